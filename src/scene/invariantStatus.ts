@@ -12,6 +12,10 @@ export function invariantStatus(property: Property, verdict: PropertyVerdict, co
   return isPropertyViolated(property, verdict, config) ? 'violated' : 'pending'
 }
 
+/** Names the failure of an invariant. An invariant that the user wrote has only its name. */
+export const formatViolatedProperty = ({ label, violationLabel }: Property): string =>
+  violationLabel ?? `“${label}” is violated`
+
 /** A status, and how many invariants have that status. Invariants that cannot be checked yet are never counted. */
 export interface InvariantStatusCount {
   readonly status: InvariantStatus

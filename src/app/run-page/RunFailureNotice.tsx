@@ -3,6 +3,7 @@ import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import { findFirstInvariantViolations } from '../../scene/firstViolations.ts'
+import { formatViolatedProperty } from '../../scene/invariantStatus.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { getHeadlineForUserCodeError } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
@@ -95,11 +96,7 @@ function useViolationMessage(
         }
       : undefined
   const { property, step } = violation
-  const more =
-    step !== cursor && violations.length > 1 ? ` In total, ${violations.length} invariants were violated.` : ''
+  const when = step === cursor ? '' : ` (step ${formatStepNumber(recording, step)})`
   const reason = describeViolation(property.name, recording.frame(step))
-  return {
-    isBroken: true,
-    says: `“${property.label}” ${step === cursor ? 'is violated at this step' : `was violated at step ${formatStepNumber(recording, step)}`}${reason ? `: ${reason}` : ''}.${more}`,
-  }
+  return { isBroken: true, says: `${formatViolatedProperty(property)}${when}${reason ? `: ${reason}` : ''}.` }
 }

@@ -64,6 +64,10 @@ export interface Property {
   readonly name: string
   /** The name shown on the page. */
   readonly label: string
+  /**
+   * The failure in plain words, such as "The ring is broken". It replaces the label while the property is violated.
+   */
+  readonly violationLabel?: string
   /** A one-sentence definition of the property, with its source. */
   readonly meaning: string
   /** The noun for the entries of a verdict's `where`, such as "key". By default they are nodes. */

@@ -1,5 +1,5 @@
 import { createOnDemandPanel } from '../../ui/hooks/loadOnDemand.tsx'
-import { InvariantRow } from '../../ui/invariants/InvariantRow.tsx'
+import { InvariantRow, putFailingInvariantsFirst } from '../../ui/invariants/InvariantRow.tsx'
 import { InvariantStatusIcon } from '../../ui/invariants/InvariantStatusIcon.tsx'
 import { InvariantSummary } from '../../ui/invariants/InvariantSummary.tsx'
 import type { InvariantListProps, RunPageFeature } from '../../ui/slots.tsx'
@@ -35,7 +35,7 @@ function CheckableInvariantList({ opened, rows }: InvariantListProps) {
   const sorted = rows
     .map((row, i) => ({ ...row, end: ends?.[i], failsWithChangedCode: ends?.[i]?.changed.holds === false }))
     .sort((a, b) => Number(b.end !== undefined) - Number(a.end !== undefined))
-  const relevant = sorted.filter(({ isRelevant }) => isRelevant)
+  const relevant = putFailingInvariantsFirst(sorted.filter(({ isRelevant }) => isRelevant))
   const shown = checked === undefined ? relevant : sorted.filter(({ property }) => property.name === checked)
   return (
     <>

@@ -35,7 +35,7 @@ function Cause({ opened }: { opened: LoadedRun }) {
   const causes = useCauseAnalyzer(opened)
   const step = frame.last
   const sentence = useMemo(
-    () => describeDirectCause(step, { causes, recording, names: protocol, actions: scenario.actions }),
+    () => describeDirectCause(step, { causes, recording, names: protocol, scenario }),
     [step, causes, recording, protocol, scenario],
   )
   return <NarrationWithoutAriaLive sentence={sentence} />

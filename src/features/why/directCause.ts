@@ -1,63 +1,36 @@
+import type { Address } from '../../engine/kernel/role.ts'
 import type { Step } from '../../engine/record/step.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { say } from '../../narration/sentence.ts'
+import { findReasonForStep } from '../../narration/stepReasons.ts'
 import { narrateStep, nodeNounPhrase } from '../../narration/stepSentence.ts'
 import type { CausalAnalysisContext } from './causalChain.ts'
 
 type DirectCauseContext = Pick<CausalAnalysisContext, 'causes' | 'recording' | 'names'> & {
-  readonly actions: Scenario['actions']
+  readonly scenario: Scenario
 }
 
-/** Returns the short answer to "Why this step?": the earlier event that led to the step most directly. */
+/** Returns the short answer to "Why this step?": the protocol's reason, or the event that led to the step. */
 export function describeDirectCause(step: Step | undefined, run: DirectCauseContext): Sentence {
   if (step === undefined) return ['The run has not started yet. Step forward to see the first event and its cause.']
   const cause = findDirectCause(step, run)
-  const work = step.kind === 'timer' ? WORK_DESCRIPTIONS.get(timerKindOf(step)) : undefined
-  if (work !== undefined) return cause === undefined ? [work] : [`${work} Earlier: `, ...narrateStep(cause, run.names)]
-  if (cause !== undefined) {
-    const hasSetTimer = step.kind === 'timer' && cause.index === step.causedBy
-    return [hasSetTimer ? 'A timer fired. It was set earlier: ' : 'Earlier: ', ...narrateStep(cause, run.names)]
-  }
-  if (step.kind === 'timer') return [...timerFired(step), ' Timers let a node act without waiting for a message.']
+  const earlier = cause && say`Earlier: ${narrateStep(cause, run.names)}`
+  const reason = findReasonForStep(step, run.scenario.lab) ?? (step.kind === 'timer' ? describeTimer(step) : undefined)
+  if (reason !== undefined) return earlier ? say`${reason} ${earlier}` : reason
+  if (earlier !== undefined) return earlier
   if (step.kind === 'message' || step.kind === 'lost') return ['No earlier event in this run affects this step.']
-  const isManual = step.action !== undefined && run.actions[step.action]?.at_step !== undefined
+  const isManual = step.action !== undefined && run.scenario.actions[step.action]?.at_step !== undefined
   return [
-    isManual
-      ? 'This step is a user action. No earlier message caused it.'
-      : 'The scenario’s script starts this step. No earlier message caused it.',
+    `${isManual ? 'You chose this action' : 'This action is part of the scenario'}. No node or message caused it.`,
   ]
 }
 
-const timerKindOf = ({ input }: Step): unknown => (input as { readonly kind?: unknown } | null | undefined)?.kind
-
-/**
- * Some timers only simulate how long some work takes, and do not exist in the real system. For each `kind` of such a
- * timer, this is the sentence to show instead of "A timer fired".
- */
-const WORK_DESCRIPTIONS: ReadonlyMap<unknown, string> = new Map([
-  ['runProgram', 'The driver continues with the program.'],
-  ['taskComputed', 'The task had all its input, and has now finished computing.'],
-])
-
-/**
- * The display names of recurring timers, by their `kind`. "Why this step?" only names such a timer, because its cause
- * is usually just its own previous firing.
- */
-const TIMER_NAMES: ReadonlyMap<unknown, string> = new Map([
-  ['allocate', 'allocation'],
-  ['allocateNow', 'allocation'],
-  ['watch', 'failure detection'],
-  ['report', 'report'],
-  ['heartbeat', 'heartbeat'],
-  ['beat', 'heartbeat'],
-])
-
-function timerFired(step: Step): Sentence {
-  const { node } = step
-  const name = TIMER_NAMES.get(timerKindOf(step))
-  const timer = name === undefined ? 'A timer' : `The ${name} timer`
-  return node === null ? [`${timer} fired.`] : say`${timer} fired at ${nodeNounPhrase(node)}.`
+/** Nothing is known about the purpose of a timer in a protocol that the user wrote, except its name. */
+function describeTimer({ input, node }: Step): Sentence {
+  const name = (input as { readonly kind?: unknown } | null | undefined)?.kind
+  const timer = typeof name === 'string' ? `its “${name}” timer` : 'its timer'
+  return say`${nodeNounPhrase(node as Address, true)} has waited until ${timer} expired.`
 }
 
 /**

@@ -45,7 +45,7 @@ export type NamenodeFact = FactUnionFromTable<{
   maintenanceStarted: FactWithoutFields
   datanodeHeartbeatReceived: { datanode: string }
   datanodeMarkedAlive: { datanode: string; isMaintaining: boolean }
-  datanodesMarkedDead: { datanodes: readonly string[]; isMaintaining: boolean }
+  datanodesMarkedDead: { datanodes: readonly string[]; missed: number; isMaintaining: boolean }
   datanodesChecked: FactWithoutFields
   datanodeChecksPaused: FactWithoutFields
   replicasRejected: {

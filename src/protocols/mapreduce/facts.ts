@@ -71,7 +71,7 @@ export type JobMasterFact = FactUnionFromTable<{
   pingsStopped: FactWithoutFields
   workerHeartbeatReceived: Worker & { hasLostAssignments: boolean }
   workerRegistered: Worker
-  workerTimedOut: Worker
+  workerTimedOut: Worker & { missed: number }
   workerRestartDetected: Worker
 }>
 

@@ -284,6 +284,7 @@ const PROPERTIES: readonly (Property & { readonly check: (survey: Survey) => Pro
   {
     name: 'EachSplitCountedOnce',
     label: 'Each input split is counted once',
+    violationLabel: 'An input split is not counted exactly once',
     meaning:
       'No reducer uses the output of a map task twice, even if the task was re-executed (MapReduce, OSDI 2004, section 3.3).',
     kind: 'always',
@@ -325,6 +326,7 @@ const PROPERTIES: readonly (Property & { readonly check: (survey: Survey) => Pro
   {
     name: 'NoDataThroughNamenode',
     label: 'File data bypasses the namenode',
+    violationLabel: 'File data passed through the namenode',
     meaning:
       'File data moves only between clients and datanodes; the namenode handles only metadata (GFS, section 2.3).',
     kind: 'always',
@@ -333,6 +335,7 @@ const PROPERTIES: readonly (Property & { readonly check: (survey: Survey) => Pro
   {
     name: 'ReadsReturnWhatWasWritten',
     label: 'Reads return the written data',
+    violationLabel: 'A read returned the wrong data',
     meaning:
       'A read returns the bytes that were written at that position. After appends, it returns only whole records and padding.',
     kind: 'always',
@@ -341,6 +344,7 @@ const PROPERTIES: readonly (Property & { readonly check: (survey: Survey) => Pro
   {
     name: 'AppendedAtLeastOnce',
     label: 'Records are appended at least once',
+    violationLabel: 'An appended record is missing',
     meaning:
       'If the client was told that an append succeeded, the record is at the same offset on every replica (GFS, section 3.3).',
     kind: 'always',

@@ -94,7 +94,7 @@ export type MesosMembershipFact = FactUnionFromTable<{
   acknowledgmentForwarded: { agent: string; framework: string }
   /** `silent` are the agents that have missed too many reports. */
   agentsChecked: { silent: Names }
-  agentMarkedDead: { agent: string }
+  agentMarkedDead: { agent: string; missed: number }
   taskLostWithAgent: { framework: string; task: string }
   agentRemoved: { agent: string }
 

@@ -53,6 +53,7 @@ const TABLE_PROPERTIES: readonly (Property & { readonly name: RoutingTableInvari
   {
     name: 'BucketsInRange',
     label: 'Contacts are in the right bucket',
+    violationLabel: 'A bucket is too full or has a wrong contact',
     meaning:
       'Every contact in bucket i has an XOR distance of at least 2^i and less than 2^(i+1). A bucket holds at most k contacts, except for the buckets closest to the node’s own ID (Maymounkov and Mazières 2002, sections 2.2 and 2.4).',
     kind: 'always',
@@ -135,6 +136,7 @@ const PROPERTIES: readonly CheckedProperty[] = [
   {
     name: 'AnswersRight',
     label: 'Lookups are correct',
+    violationLabel: 'A lookup returned the wrong node',
     meaning:
       'Every lookup returns the live node that is responsible for the key at the time of the reply. In Tapestry and Kademlia, a read may return any replica.',
     kind: 'always',

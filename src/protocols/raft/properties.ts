@@ -40,6 +40,7 @@ export const raftProperties: PropertySuite<RaftNodeState> = createPropertySuite(
     {
       name: 'ElectionSafety',
       label: 'Election safety',
+      violationLabel: 'A term has two leaders',
       kind: 'always',
       isViolationPermanent: true,
       meaning: 'At most one leader is elected in each term (Raft paper, §5.2).',
@@ -50,6 +51,7 @@ export const raftProperties: PropertySuite<RaftNodeState> = createPropertySuite(
     {
       name: 'LeaderAppendOnly',
       label: 'Leader append-only',
+      violationLabel: 'A leader has changed its own log',
       kind: 'always',
       isViolationPermanent: true,
       meaning: 'A leader never overwrites or deletes entries in its log; it only appends new ones (Raft paper, §5.3).',
@@ -58,6 +60,7 @@ export const raftProperties: PropertySuite<RaftNodeState> = createPropertySuite(
     {
       name: 'LogMatching',
       label: 'Log matching',
+      violationLabel: 'Two logs differ up to a matching entry',
       kind: 'always',
       meaning:
         'If two logs contain an entry with the same index and term, they are identical up to that index (Raft paper, §5.3).',
@@ -73,6 +76,7 @@ export const raftProperties: PropertySuite<RaftNodeState> = createPropertySuite(
     {
       name: 'LeaderCompleteness',
       label: 'Leader completeness',
+      violationLabel: 'A leader lacks a committed entry',
       kind: 'always',
       meaning: 'A leader’s log contains every entry that was committed in an earlier term (Raft paper, §5.4).',
       check: noServer((s, other) => {
@@ -88,6 +92,7 @@ export const raftProperties: PropertySuite<RaftNodeState> = createPropertySuite(
     {
       name: 'StateMachineSafety',
       label: 'State machine safety',
+      violationLabel: 'Servers applied different commands',
       kind: 'always',
       isViolationPermanent: true,
       meaning: 'No two servers ever apply different entries at the same log index (Raft paper, §5.4.3).',
@@ -100,6 +105,7 @@ export const raftProperties: PropertySuite<RaftNodeState> = createPropertySuite(
     {
       name: 'Linearizable',
       label: 'Linearizability',
+      violationLabel: 'Not linearizable',
       kind: 'always',
       isViolationPermanent: true,
       meaning:

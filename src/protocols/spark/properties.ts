@@ -112,6 +112,7 @@ export const sparkProperties = createPropertySuite(
     {
       name: 'ResultsAreCorrect',
       label: 'Failures do not change results',
+      violationLabel: 'An action returned a wrong result',
       meaning: 'Every action returns the same value as a run of the program on one machine without failures.',
       kind: 'always',
       check: checkResults,
@@ -119,6 +120,7 @@ export const sparkProperties = createPropertySuite(
     {
       name: 'OnlyLostDataIsRecomputed',
       label: 'Stored data is not recomputed',
+      violationLabel: 'Stored data was computed again',
       meaning:
         'No task computes a cached partition or a shuffle file that still exists on an executor, unless the driver has marked that executor lost.',
       kind: 'always',

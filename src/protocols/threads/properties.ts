@@ -24,6 +24,7 @@ export const threadsProperties = createPropertySuite<ThreadsNodeState, ThreadsSn
     {
       name: 'NoDeadlock',
       label: 'No deadlock',
+      violationLabel: 'The threads are deadlocked',
       kind: 'always',
       meaning:
         'Threads never wait in a cycle for each other’s locks. While there is work to do, at least one thread can run. Waiting for a killed thread is not a deadlock.',
@@ -32,6 +33,7 @@ export const threadsProperties = createPropertySuite<ThreadsNodeState, ThreadsSn
     {
       name: 'NoLivelock',
       label: 'No livelock',
+      violationLabel: 'Livelock: all threads retry',
       kind: 'always',
       meaning:
         'The threads never get stuck in a loop in which they all release their locks and retry without making progress.',
@@ -40,6 +42,7 @@ export const threadsProperties = createPropertySuite<ThreadsNodeState, ThreadsSn
     {
       name: 'NoRace',
       label: 'No data race',
+      violationLabel: 'Two threads have a data race',
       kind: 'always',
       meaning: 'Two threads are never about to access the same shared variable at once, unless both only read it.',
       check: ({ race }) => createVerdictFromViolations(race?.threads ?? []),

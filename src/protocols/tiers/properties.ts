@@ -73,6 +73,7 @@ export const webTiersProperties: PropertySuite<WebTiersNodeState> = createProper
     {
       name: 'AnswersComplete',
       label: 'Replies are complete',
+      violationLabel: 'A reply is incomplete',
       meaning: 'Every page is returned with all of its parts, and every update gets the acknowledgments that it needs.',
       kind: 'always',
       isViolationPermanent: true,
@@ -81,6 +82,7 @@ export const webTiersProperties: PropertySuite<WebTiersNodeState> = createProper
     {
       name: 'NoStaleAnswer',
       label: 'No stale reads',
+      violationLabel: 'A read is stale',
       meaning: 'A page always includes every update that was confirmed before the page was requested.',
       kind: 'always',
       isViolationPermanent: true,

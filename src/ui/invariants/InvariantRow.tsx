@@ -30,6 +30,15 @@ export interface InvariantRowModel {
   readonly isRelevant: boolean
 }
 
+/** An invariant that is false at the end of the run comes second, so that its row hardly moves when it fails. */
+export function putFailingInvariantsFirst<Row extends InvariantRowModel>(rows: readonly Row[]): Row[] {
+  const rank = ({ status, property, turns }: Row) => {
+    const last = turns.at(-1)
+    return status === 'violated' ? 0 : property.kind === 'always' && last && !last.holds && !last.isUndecided ? 1 : 2
+  }
+  return rows.toSorted((a, b) => rank(a) - rank(b))
+}
+
 interface Props extends InvariantRowModel {
   readonly opened: LoadedRun
   /** Replaces the text of the status. */

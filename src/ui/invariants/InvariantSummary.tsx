@@ -39,11 +39,9 @@ export function InvariantSummary({ rows }: { rows: readonly Row[] }) {
         first &&
         createPortal(
           <button type="button" className={styles.alert} onClick={() => revealPane('Checks')} data-invariant-alert>
-            <b>
-              {violated.length > 0 ? 'Invariant violated:' : 'With your change, this invariant is false at the end:'}
-            </b>{' '}
-            {first.label}
-            {reported.length > 1 && ` (and ${reported.length - 1} more)`}
+            {violated.length === 0 && 'With your change, this invariant is false at the end: '}
+            <b>{first.label}.</b>
+            {reported.length > 1 && ` Show all ${reported.length} failures`}
           </button>,
           alert,
         )}

@@ -3,12 +3,12 @@ import type { PropertyVerdict } from '../../engine/checker/property.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
-import { invariantStatus } from '../../scene/invariantStatus.ts'
+import { formatViolatedProperty, invariantStatus } from '../../scene/invariantStatus.ts'
 import { findPropertyStatusChanges } from '../../scene/timeline/propertyHistory.ts'
 import type { PaneId } from '../../store/paneId.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
 import { type InvariantListProps, useFeatureSlotContents } from '../slots.tsx'
-import { InvariantRow, type InvariantRowModel } from './InvariantRow.tsx'
+import { InvariantRow, type InvariantRowModel, putFailingInvariantsFirst } from './InvariantRow.tsx'
 import { InvariantSummary } from './InvariantSummary.tsx'
 import styles from './InvariantsPane.module.css'
 
@@ -46,9 +46,10 @@ export function InvariantsPane({ hidden, formatViolation, explainedBy = {} }: In
   const rows = suite.properties.map((property, i): InvariantRowModel => {
     const verdict = opened.frame.verdicts[i] as PropertyVerdict
     const status = invariantStatus(property, verdict, opened.scenario.config)
-    const violation =
-      status === 'violated' ? formatViolation?.(property.name, opened.frame, verdict.where ?? []) : undefined
-    const label = violation ?? property.label
+    const label =
+      status === 'violated'
+        ? (formatViolation?.(property.name, opened.frame, verdict.where ?? []) ?? formatViolatedProperty(property))
+        : property.label
     const isRelevant = !hidden?.includes(property.name)
     return { property, verdict, status, label, isRelevant, turns: turns?.[i] ?? [], pane: explainedBy[property.name] }
   })
@@ -60,7 +61,7 @@ export function InvariantsPane({ hidden, formatViolation, explainedBy = {} }: In
 }
 
 function PlainInvariantList({ opened, rows }: InvariantListProps) {
-  const relevant = rows.filter(({ isRelevant }) => isRelevant)
+  const relevant = putFailingInvariantsFirst(rows.filter(({ isRelevant }) => isRelevant))
   return (
     <>
       <InvariantSummary rows={relevant} />

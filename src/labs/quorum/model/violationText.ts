@@ -17,15 +17,9 @@ export function formatQuorumViolationLabel(
   where: readonly unknown[],
 ): string | undefined {
   if (property === 'FreshReads') return staleReadsText(getOrdinalsOfViolatingReads(property, frame))
-  return {
-    SetsOverlap: 'Quorums do not overlap',
-    NoInventedValues: 'A read returned a value never written',
-    EveryPutOnWReplicas:
-      where.length === 1
-        ? `Key ${truncateLabel(String(where[0]), MAX_KEY_LENGTH)} is on too few replicas`
-        : 'Keys are on too few replicas',
-    Linearizable: 'Not linearizable',
-  }[property]
+  return property === 'EveryPutOnWReplicas' && where.length === 1
+    ? `Key ${truncateLabel(String(where[0]), MAX_KEY_LENGTH)} is on too few replicas`
+    : undefined
 }
 
 const CHECKED_FIELDS = { FreshReads: 'fresh', SetsOverlap: 'overlaps', NoInventedValues: 'known' } as const

@@ -24,8 +24,7 @@ export function ThreadsInvariantsPane() {
   if (survey === undefined) return null
   const violationLabels: Readonly<Record<string, string>> = {
     NoDeadlock: `Deadlock: ${survey.deadlockCycle.length > 1 ? 'circular wait' : 'no thread can run'}`,
-    NoLivelock: 'Livelock: all threads retry',
-    NoLostUpdate: 'An update is lost',
+
     NoRace: `Data race on ${survey.race?.on}`,
   }
   return (

@@ -183,6 +183,7 @@ const properties: readonly ChordProperty[] = [
   {
     name: 'AtLeastOneRing',
     label: 'At least one ring exists',
+    violationLabel: 'The ring is broken',
     meaning:
       'If you follow each node’s first live successor, at least one path returns to the node where it started (Zave 2017).',
     kind: 'always',
@@ -194,6 +195,7 @@ const properties: readonly ChordProperty[] = [
   {
     name: 'AtMostOneRing',
     label: 'At most one ring exists',
+    violationLabel: 'The ring has split into several rings',
     meaning: 'The successor pointers form no more than one cycle (Zave 2017).',
     kind: 'always',
     ...checksOfLiveNodes(
@@ -204,6 +206,7 @@ const properties: readonly ChordProperty[] = [
   {
     name: 'OrderedRing',
     label: 'The ring is in identifier order',
+    violationLabel: 'The ring is out of order',
     meaning:
       'On the ring, the pointer from a node to its first live successor never skips another ring member (Zave 2017).',
     kind: 'always',
@@ -212,6 +215,7 @@ const properties: readonly ChordProperty[] = [
   {
     name: 'ConnectedAppendages',
     label: 'Every joined node can reach the ring',
+    violationLabel: 'A node cannot reach the ring',
     meaning: 'From any node that has joined, the successor pointers lead to the ring (Zave 2017).',
     kind: 'always',
     // A path of successors that never reaches a ring must end at a node without a live successor. So it is enough to
@@ -221,6 +225,7 @@ const properties: readonly ChordProperty[] = [
   {
     name: 'ValidSuccessorList',
     label: 'Successor lists skip no live node',
+    violationLabel: 'A successor list skips a live node',
     meaning:
       'No successor pointer skips a ring member. Also, no node’s successor list skips a live node that is in the previous node’s list (Zave 2012).',
     kind: 'always',
@@ -229,6 +234,7 @@ const properties: readonly ChordProperty[] = [
   {
     name: 'OneLiveSuccessor',
     label: 'Every node has a live successor',
+    violationLabel: 'A node has no live successor',
     meaning: 'Every member’s successor list contains at least one live node (Zave 2017).',
     kind: 'always',
     ...checksOfLiveNodes(withoutLiveSuccessor, ({ ring }) => ring.cutOff === 0),
@@ -236,6 +242,7 @@ const properties: readonly ChordProperty[] = [
   {
     name: 'SufficientPrincipals',
     label: 'At least r + 1 nodes are never skipped',
+    violationLabel: 'Successor lists skip too many nodes',
     meaning:
       'Zave (2017) calls a node a “principal” if no successor list skips it. Her proof assumes that the ring starts with at least r + 1 principals, where r > 1 is the length of a successor list.',
     kind: 'eventually',

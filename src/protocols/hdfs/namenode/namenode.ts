@@ -257,7 +257,8 @@ function checkDatanodes(n: NamenodeState, settings: MapReduceSettings, ctx: MapR
   expireBlockMoves(n, settings, ctx)
   const isMaintaining = isBlockMaintenanceActive(n)
   const expired = isMaintaining ? expireWriteLeases(n, ctx) : 0
-  if (silent.length > 0) ctx.note?.({ kind: 'datanodesMarkedDead', datanodes: silent, isMaintaining })
+  if (silent.length > 0)
+    ctx.note?.({ kind: 'datanodesMarkedDead', datanodes: silent, missed: settings.patience, isMaintaining })
   else if (repairs > 0) ctx.note?.({ kind: 'replicasMissing' })
   else if (expired === 0) ctx.note?.({ kind: 'datanodesChecked' })
 }

@@ -105,7 +105,7 @@ function checkWorkers(
     return alive && job.tick - heard - 1 >= settings.patience
   })
   for (const worker of silent) {
-    ctx.note?.({ kind: 'workerTimedOut', worker })
+    ctx.note?.({ kind: 'workerTimedOut', worker, missed: settings.patience })
     handleWorkerFailure(m, job, worker, settings, ctx)
   }
   const live = names.filter((name) => m.workers[name]?.alive)

@@ -19,6 +19,7 @@ const properties: readonly (Property & { readonly check: (found: MesosViolations
   {
     name: 'NoAgentOverCapacity',
     label: 'No agent exceeds its capacity',
+    violationLabel: 'An agent exceeds its capacity',
     meaning:
       'The tasks on an agent never use more than the agent’s capacity. In the master’s records, the allocated, offered and free resources add up to that capacity (Mesos paper, NSDI 2011, section 3.1).',
     kind: 'always',
@@ -27,6 +28,7 @@ const properties: readonly (Property & { readonly check: (found: MesosViolations
   {
     name: 'OneOfferAtATime',
     label: 'No resource is offered twice',
+    violationLabel: 'A resource is offered twice',
     meaning:
       'A resource that is allocated or offered to one framework is never offered to another at the same time (CS162 slide 60).',
     kind: 'always',

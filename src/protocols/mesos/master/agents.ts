@@ -206,7 +206,7 @@ export function detectClusterFailures(m: MesosMasterState, ctx: MesosHandlerCont
   sendFrameworkHeartbeats(m, ctx)
   ctx.note?.({ kind: 'agentsChecked', silent })
   for (const agent of silent) {
-    ctx.note?.({ kind: 'agentMarkedDead', agent })
+    ctx.note?.({ kind: 'agentMarkedDead', agent, missed: MAX_MISSED_AGENT_REPORTS })
     dropAgent(m, agent, 'lost', ctx)
   }
 }

@@ -43,6 +43,7 @@ const properties: readonly (Property & { readonly check: (input: DataForQuorumIn
   {
     name: 'EveryPutOnWReplicas',
     label: 'Writes are kept on W replicas',
+    violationLabel: 'A write is on too few replicas',
     meaning: 'The value of every successful write, or a newer value, is stored on at least W replicas (CS162 slide 3).',
     kind: 'always',
     check: putsAreStored,
@@ -50,6 +51,7 @@ const properties: readonly (Property & { readonly check: (input: DataForQuorumIn
   {
     name: 'SetsOverlap',
     label: 'Quorums overlap',
+    violationLabel: 'Quorums do not overlap',
     meaning:
       'Every read quorum includes a replica that acknowledged the latest completed write. W + R > N guarantees this overlap (CS162 slide 3).',
     kind: 'always',
@@ -59,6 +61,7 @@ const properties: readonly (Property & { readonly check: (input: DataForQuorumIn
   {
     name: 'FreshReads',
     label: 'No stale reads',
+    violationLabel: 'A read is stale',
     meaning:
       'No read returns a value older than the last write that completed before the read began. A read may also return a write that is still in progress (regular register, Lamport 1986).',
     kind: 'always',
@@ -68,6 +71,7 @@ const properties: readonly (Property & { readonly check: (input: DataForQuorumIn
   {
     name: 'Linearizable',
     label: 'Linearizable',
+    violationLabel: 'Not linearizable',
     meaning:
       'Every operation appears to take effect at one instant between its call and its return, as if there were only one replica (Herlihy and Wing 1990). If the check needs more than 2000 search states, it stops without a result.',
     kind: 'always',
@@ -80,6 +84,7 @@ const properties: readonly (Property & { readonly check: (input: DataForQuorumIn
   {
     name: 'NoInventedValues',
     label: 'No invented values',
+    violationLabel: 'A read returned a value never written',
     meaning: 'Every value that a read returns was written by some client.',
     kind: 'always',
     isViolationPermanent: true,

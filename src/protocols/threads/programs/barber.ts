@@ -21,6 +21,7 @@ export const sleepingBarberProgram: ThreadProgram = {
   invariant: {
     name: 'AChairEach',
     label: 'Every customer has a chair',
+    violationLabel: 'A customer has no chair',
     meaning: 'The number of waiting customers never exceeds the number of chairs.',
   },
   shared: ({ variant }) => ({

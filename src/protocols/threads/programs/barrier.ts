@@ -8,6 +8,7 @@ export const barrierProgram: ThreadProgram = {
   invariant: {
     name: 'SameRound',
     label: 'Reads see the current round’s value',
+    violationLabel: 'A thread read another round’s value',
     meaning: 'Every thread reads the value that its neighbor wrote in the same round.',
   },
   shared: ({ variant, threads }) => ({

@@ -17,6 +17,7 @@ export const boundedBufferProgram: ThreadProgram = {
   invariant: {
     name: 'BufferInBounds',
     label: 'No overflow or underflow',
+    violationLabel: 'The buffer overflowed or underflowed',
     meaning: 'No producer adds to a full buffer, and no consumer takes from an empty buffer.',
   },
   shared: () => ({

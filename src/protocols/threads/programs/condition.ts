@@ -19,6 +19,7 @@ export const conditionVariableProgram: ThreadProgram = {
   invariant: {
     name: 'TakesWhatIsThere',
     label: 'Item count is never negative',
+    violationLabel: 'The item count is negative',
     meaning: 'A consumer takes an item only if one is available.',
   },
   shared: () => ({

@@ -14,6 +14,7 @@ export const sharedCounterProgram: ThreadProgram = {
   invariant: {
     name: 'NoLostUpdate',
     label: 'No update is lost',
+    violationLabel: 'An update is lost',
     meaning: 'Every write increases the counter by 1, so no increment is overwritten.',
   },
   shared: ({ variant }) => ({ counter: { kind: 'variable' }, ...(variant === 'lock' && { m: { kind: 'lock' } }) }),

@@ -10,6 +10,7 @@ export const masterWorkerProgram: ThreadProgram = {
   invariant: {
     name: 'ResultsInPlace',
     label: 'Results are in the right slots',
+    violationLabel: 'A result is in the wrong slot',
     meaning: 'The master stores each result in the slot of the worker that computed it.',
   },
   shared: () => ({}),

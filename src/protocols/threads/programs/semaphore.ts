@@ -16,6 +16,7 @@ export const semaphoreProgram: ThreadProgram = {
   invariant: {
     name: 'AtMostTwoInside',
     label: 'At most two in the critical section',
+    violationLabel: 'More than two threads are in the critical section',
     meaning: 'No more than two threads are in the critical section at the same time.',
   },
   shared: ({ variant }) => ({

@@ -16,6 +16,7 @@ export const workQueueProgram: ThreadProgram = {
   invariant: {
     name: 'EachJobOnce',
     label: 'No job is done twice',
+    violationLabel: 'A job was done twice',
     meaning: 'Each job in the queue is taken by only one worker.',
   },
   shared: ({ variant }) => ({
