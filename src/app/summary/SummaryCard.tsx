@@ -33,28 +33,31 @@ function CardOfRun({ opened, views }: { opened: LoadedRun; views: LabViews }) {
   const answer = useAskedQuestion()?.answer
   const { summary, rows, suggestion, next } = useMemo(() => buildCardContent(opened, views), [opened, views])
   const idea = answer ?? summary
+  const isOutcome = rows.length > 0
   return (
-    <section className={styles.card} aria-label="Summary" data-summary>
+    <section className={styles.card} aria-label="Summary" data-summary={isOutcome ? 'outcome' : 'lesson'}>
       {idea && (
         <>
           <h2>{answer ? 'Answer' : 'Summary'}</h2>
           <p className={styles.idea}>{idea}</p>
         </>
       )}
-      {rows.length > 0 && <ComparisonTable rows={rows} />}
-      {suggestion && (
-        <div className={styles.suggestion}>
-          <h3>Try this</h3>
-          <p>{suggestion.question}</p>
-        </div>
-      )}
-      <div className={styles.buttons}>
+      {isOutcome && <ComparisonTable rows={rows} />}
+      <div className={styles.onward}>
         {suggestion && (
-          <Button onClick={() => trySuggestion(suggestion)} data-suggestion>
-            {suggestion.label}
-          </Button>
+          <div className={styles.suggestion}>
+            <h3>{isOutcome ? 'Try next' : 'Try this'}</h3>
+            <p>{suggestion.question}</p>
+          </div>
         )}
-        {next && <NextButton next={next} />}
+        <div className={styles.buttons}>
+          {suggestion && (
+            <Button weight={isOutcome ? 'solid' : 'plain'} onClick={() => trySuggestion(suggestion)} data-suggestion>
+              {suggestion.label}
+            </Button>
+          )}
+          {next && <NextButton next={next} weight={isOutcome && suggestion ? 'quiet' : 'solid'} />}
+        </div>
       </div>
     </section>
   )
@@ -74,11 +77,11 @@ function buildCardContent(opened: LoadedRun, views: LabViews) {
 }
 
 /** During a lecture, the button continues the lecture instead of opening the next topic. */
-function NextButton({ next }: { next: LessonLink }) {
+function NextButton({ next, weight }: { next: LessonLink; weight: 'quiet' | 'solid' }) {
   const continuesLecture = useLecture(isInLecture)
   return (
     <Button
-      weight="solid"
+      weight={weight}
       className={styles.next}
       onClick={() => (continuesLecture ? stepThroughLecture(1) : navigateToPath(next.path))}
       data-next-topic

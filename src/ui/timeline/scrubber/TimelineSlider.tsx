@@ -15,6 +15,8 @@ import styles from './TimelineSlider.module.css'
 import { type TimelineSliderSizes, TimelineSliderTrack } from './TimelineSliderTrack.tsx'
 import { useTimelineSliderDrag } from './useTimelineSliderDrag.ts'
 
+const FAULT_KINDS: ReadonlySet<string | undefined> = new Set(['crash', 'drop', 'partition'])
+
 /** The vertical positions of the scrubber's parts, in pixels from the top of the drawing. */
 interface TimelineSliderRows {
   readonly trackY: number
@@ -86,6 +88,7 @@ export function TimelineSlider(props: TimelineSliderProps) {
             dir="auto"
             style={{ left: labelX, width: labelWidth, top: trackY + 11 }}
             data-milestone={step}
+            data-fault={FAULT_KINDS.has(opened.recording.step(step)?.kind) || undefined}
             data-current-phase={step === phaseEnd || undefined}
             data-tense={step <= cursor ? 'past' : 'future'}
             aria-current={step === cursor ? 'step' : undefined}

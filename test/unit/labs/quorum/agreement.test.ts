@@ -143,14 +143,7 @@ test('the stale gets of a run are named by their positions', () => {
   const recording = recordedQuorum(publicScenario('quorum-stale-read'))
   const frame = recording.frame(recording.length)
   expect(getOrdinalsOfViolatingReads('FreshReads', frame)).toEqual([1, 2])
-  expect(
-    ['FreshReads', 'SetsOverlap'].map((property) => formatQuorumViolationLabel(property, frame, [])),
-  ).toMatchInlineSnapshot(`
-    [
-      "2 reads are stale",
-      "Quorums do not overlap",
-    ]
-  `)
+  expect(formatQuorumViolationLabel('FreshReads', frame, [])).toBe('2 reads are stale')
 })
 
 test('each outcome of two quorums has a sentence', () => {
