@@ -1,9 +1,6 @@
-import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordFact } from '../../protocols/chord/facts.ts'
-import { clearChordRequests } from '../../protocols/chord/node/requests.ts'
 import { chordProtocol } from '../../protocols/chord/protocol.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { createDhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
 import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { createFactNarration, withNarration } from '../createFactNarration.ts'
 import { dhtSentences, dhtNodeInSentence as node } from '../dht/sentences.ts'
@@ -16,6 +13,7 @@ import { chordTimelineMarks } from './marks.ts'
 import { chordMembershipSentences } from './membershipSentences.ts'
 import { CHORD_MILESTONES_BY_PROPERTY } from './repairMilestones.ts'
 import { chordStorageSentences } from './storageSentences.ts'
+import { chordStory } from './story/chordStory.ts'
 import { findChordProblemsAtEndOfRun } from './stuckWork.ts'
 
 const sentences: SentencesByFactKind<ChordFact, DhtId> = {
@@ -36,13 +34,6 @@ export const narratedChordProtocol = withNarration(chordProtocol, {
     message.kind === 'query' && message.query.operation !== 0 && message.request === undefined
       ? say`Without successor lists, this protocol has no timeouts, so ${node(from)} will not retry`
       : undefined,
-  stuck(world, scenario) {
-    const config = scenario.config as ChordConfig
-    const manual = { ...scenario, config: { ...config, maintenance: 'manual' } }
-    return findChordProblemsAtEndOfRun(
-      world,
-      config,
-      createDhtWhatIfSimulator(chordProtocol, world, manual, clearChordRequests),
-    )
-  },
+  stuck: findChordProblemsAtEndOfRun,
+  story: chordStory,
 })

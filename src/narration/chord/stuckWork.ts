@@ -1,15 +1,17 @@
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { nodesWithWrongPointers } from '../../protocols/chord/checks/properties.ts'
 import { analyzeChordRing, type ChordRingAnalysis } from '../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordOperation, ChordState } from '../../protocols/chord/messages.ts'
+import { clearChordRequests } from '../../protocols/chord/node/requests.ts'
+import { chordProtocol } from '../../protocols/chord/protocol.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { dhtNodesWithStatus } from '../../protocols/dht/liveNodes.ts'
 import type { DhtLookupResult } from '../../protocols/dht/lookupResults.ts'
-import type { DhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
+import { createDhtWhatIfSimulator, type DhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
 import {
   dhtNodeInSentence as node,
   PARTITIONED_NETWORK_PROBLEM,
@@ -44,15 +46,17 @@ const MAX_NODES_FOR_PAIR_TRIALS = 4
  */
 export function findChordProblemsAtEndOfRun(
   world: World<ChordState>,
-  config: ChordConfig,
-  trial: DhtWhatIfSimulator<ChordState>,
+  scenario: Scenario,
 ): readonly BlockedWorkExplanation[] {
+  const config = scenario.config as ChordConfig
   const view = analyzeChordRing(world)
   const waiting = unanswered(world)
   const wrong = nodesWithWrongPointers(view)
   const allDown = view.live.length === 0 && dhtNodesWithStatus(world, 'crashed').length > 0
   if (wrong.length === 0 && waiting.length === 0 && !allDown) return []
   const isPartitioned = world.networkPartition !== undefined
+  const manual = { ...scenario, config: { ...config, maintenance: 'manual' } }
+  const trial = createDhtWhatIfSimulator(chordProtocol, world, manual, clearChordRequests)
   const repaired = createRepair(world, config, trial)
   const repair =
     view.live.length === 0

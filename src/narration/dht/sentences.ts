@@ -15,6 +15,10 @@ export const dhtNodeInSentence = (id: Address): Sentence => say`node ${nodeInSen
 export const dhtNodeListInSentence = (ids: readonly Address[]): Sentence =>
   say`${ids.length === 1 ? 'node ' : 'nodes '}${joinSentences(ids.map((id) => [nodeInSentence(id)]))}`
 
+/** Like `dhtNodeListInSentence`, but for more than three nodes it returns only their count. */
+export const fewDhtNodesInSentence = (ids: readonly Address[]): Sentence =>
+  ids.length === 0 || ids.length > 3 ? [`${ids.length || 'no'} nodes`] : dhtNodeListInSentence(ids)
+
 export const PARTITIONED_NETWORK_PROBLEM: BlockedWorkExplanation = {
   says: say`The network is partitioned`,
   remedy: { label: 'Heal the network', actions: [{ do: 'heal' }] },

@@ -4,11 +4,12 @@ import type { CanOverlayFact } from '../../protocols/overlays/facts.ts'
 import type { SentencesByFactKind } from '../createFactNarration.ts'
 import {
   describeMissingDhtReply,
+  fewDhtNodesInSentence,
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
-import { formatShortNodeList, overlayNodesInSentence, targetKeyOrIdInSentence } from './phrases.ts'
+import { formatShortNodeList, targetKeyOrIdInSentence } from './phrases.ts'
 
 const LINE_OF_UPDATE = {
   join: 'join.announce',
@@ -45,7 +46,7 @@ export const canOverlaySentences: SentencesByFactKind<CanOverlayFact, DhtId> = {
   }),
   zoneUpdateSent: ({ to, cause }) => ({
     line: LINE_OF_UPDATE[cause],
-    sends: say`sends an ${messageInSentence('update')} to ${overlayNodesInSentence(to)}`,
+    sends: say`sends an ${messageInSentence('update')} to ${fewDhtNodesInSentence(to)}`,
   }),
   zonesOfNodeChecked({ other, wasNeighbor, isNeighbor, hasChanged }, self) {
     const change = !wasNeighbor ? 'gets a new neighbor,' : isNeighbor ? 'records the new zones of' : 'no longer borders'
@@ -90,6 +91,6 @@ export const canOverlaySentences: SentencesByFactKind<CanOverlayFact, DhtId> = {
   deadNeighborsRemoved: ({ dead }) => ({
     line: 'repair.forget',
     value: formatShortNodeList(dead),
-    says: say`It ${changedValueInSentence('removes')} ${overlayNodesInSentence(dead)} from its neighbors`,
+    says: say`It ${changedValueInSentence('removes')} ${fewDhtNodesInSentence(dead)} from its neighbors`,
   }),
 }

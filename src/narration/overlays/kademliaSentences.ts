@@ -6,16 +6,12 @@ import type { SentencesByFactKind } from '../createFactNarration.ts'
 import {
   describeIgnoredDhtReply,
   describeMissingDhtReply,
+  fewDhtNodesInSentence,
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
 import { changedValueInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
-import {
-  describeFailedOverlayOperation,
-  formatShortNodeList,
-  overlayKeysInSentence,
-  overlayNodesInSentence,
-} from './phrases.ts'
+import { describeFailedOverlayOperation, formatShortNodeList, overlayKeysInSentence } from './phrases.ts'
 
 export const kademliaOverlaySentences: SentencesByFactKind<KademliaOverlayFact, DhtId> = {
   kademliaJoinStarted: ({ via }, self) => ({
@@ -53,7 +49,7 @@ export const kademliaOverlaySentences: SentencesByFactKind<KademliaOverlayFact, 
       says: say`${describeMissingDhtReply(self, to)}${isEvicted ? eviction : []}`,
     }
   },
-  pingsSent: ({ to }) => ({ sends: say`sends ${messageInSentence('PING')} to ${overlayNodesInSentence(to)}` }),
+  pingsSent: ({ to }) => ({ sends: say`sends ${messageInSentence('PING')} to ${fewDhtNodesInSentence(to)}` }),
   pingAnswered: ({ from }, self) => ({
     line: 'repair.probe',
     says: say`${subject(self)} receives ${messageInSentence('PING')}`,
@@ -71,7 +67,7 @@ export const kademliaOverlaySentences: SentencesByFactKind<KademliaOverlayFact, 
       : {
           line: 'lookup.ask',
           value: formatShortNodeList(asked),
-          sends: say`sends ${messageInSentence(`${request.toUpperCase()}(${key})`)} to the next closest ${asked.length === 1 ? 'candidate' : 'candidates'}, ${overlayNodesInSentence(asked)}`,
+          sends: say`sends ${messageInSentence(`${request.toUpperCase()}(${key})`)} to the next closest ${asked.length === 1 ? 'candidate' : 'candidates'}, ${fewDhtNodesInSentence(asked)}`,
         },
   candidatesMerged: ({ from, closest, learned }, self) => ({
     line: 'lookup.merge',
@@ -79,7 +75,7 @@ export const kademliaOverlaySentences: SentencesByFactKind<KademliaOverlayFact, 
     says:
       learned.length === 0
         ? say`${subject(self)} finds no closer nodes in the reply from ${node(from)}`
-        : say`${subject(self)} learns about ${overlayNodesInSentence(learned)} from ${node(from)}`,
+        : say`${subject(self)} learns about ${fewDhtNodesInSentence(learned)} from ${node(from)}`,
   }),
   valueReturned: ({ key, value, to }, self) => ({
     line: 'find.value',
@@ -90,7 +86,7 @@ export const kademliaOverlaySentences: SentencesByFactKind<KademliaOverlayFact, 
   contactsReturned: ({ key, contacts }, self) => ({
     line: 'find.nodes',
     value: formatShortNodeList(contacts),
-    says: say`${subject(self)} returns its contacts closest to ID ${key}: ${contacts.length === 0 ? 'none' : overlayNodesInSentence(contacts)}`,
+    says: say`${subject(self)} returns its contacts closest to ID ${key}: ${contacts.length === 0 ? 'none' : fewDhtNodesInSentence(contacts)}`,
   }),
   lookupReplyIgnored: ({ from, read }, self) => ({
     line: 'lookup.return',
@@ -118,7 +114,7 @@ export const kademliaOverlaySentences: SentencesByFactKind<KademliaOverlayFact, 
   storesSent: ({ key, closest, to }) => ({
     line: 'put.send',
     value: formatShortNodeList(closest),
-    sends: say`sends ${messageInSentence(`STORE(${key})`)} to ${overlayNodesInSentence(to)}, which ${to.length === 1 ? 'is among the' : 'are'} closest to the key`,
+    sends: say`sends ${messageInSentence(`STORE(${key})`)} to ${fewDhtNodesInSentence(to)}, which ${to.length === 1 ? 'is among the' : 'are'} closest to the key`,
   }),
   storeReceived: ({ key, value, isStored }, self) => ({
     line: 'put.store',

@@ -2,12 +2,8 @@ import type { Sentence, SentenceSegment } from '../../engine/record/stepNote.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { formatOverlayKeyOperation } from '../../protocols/overlays/messages.ts'
 import type { OverlayKeyOperation } from '../../protocols/overlays/peer.ts'
-import { dhtNodeListInSentence, dhtNodeAtSentenceStart as subject } from '../dht/sentences.ts'
+import { dhtNodeAtSentenceStart as subject } from '../dht/sentences.ts'
 import { keyInSentence, messageInSentence, say, wrongValueInSentence } from '../sentence.ts'
-
-/** Returns "node 4", "nodes 4 and 8" or "nodes 4, 8 and 12". For more than three nodes, returns only their count. */
-export const overlayNodesInSentence = (ids: readonly DhtId[]): Sentence =>
-  ids.length === 0 || ids.length > 3 ? [`${ids.length || 'no'} nodes`] : dhtNodeListInSentence(ids)
 
 /** Formats a list of nodes for display beside a pseudocode line: "4, 8", "5 nodes" or "none". */
 export const formatShortNodeList = (ids: readonly DhtId[]): string =>

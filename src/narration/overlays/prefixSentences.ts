@@ -4,16 +4,12 @@ import { formatIdDigits, sharedPrefixLength } from '../../protocols/overlays/pre
 import type { SentencesByFactKind } from '../createFactNarration.ts'
 import {
   describeMissingDhtReply,
+  fewDhtNodesInSentence,
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
 import { changedValueInSentence, keyInSentence, say } from '../sentence.ts'
-import {
-  formatShortNodeList,
-  overlayKeysInSentence,
-  overlayNodesInSentence,
-  targetKeyOrIdInSentence,
-} from './phrases.ts'
+import { formatShortNodeList, overlayKeysInSentence, targetKeyOrIdInSentence } from './phrases.ts'
 
 const LINE_OF_CONTACT = {
   probe: 'probe.learn',
@@ -50,13 +46,13 @@ export const prefixOverlaySentences: SentencesByFactKind<PastryOrTapestryFact, D
     says:
       added.length === 0
         ? say`${subject(self)} finds no new entries in the list from ${node(from)}`
-        : say`${subject(self)} receives a list from ${node(from)} and ${changedValueInSentence('adds')} ${overlayNodesInSentence(added)} to its tables`,
+        : say`${subject(self)} receives a list from ${node(from)} and ${changedValueInSentence('adds')} ${fewDhtNodesInSentence(added)} to its tables`,
   }),
   tableBuilt: () => [],
   arrivalAnnounced: ({ to }) => ({
     line: 'join.announce',
     value: formatShortNodeList(to),
-    sends: say`announces its arrival to ${overlayNodesInSentence(to)}`,
+    sends: say`announces its arrival to ${fewDhtNodesInSentence(to)}`,
   }),
 
   pastryHopChosen({ task, hop: { next, owner, by }, leafRange, digits }, self) {
@@ -143,11 +139,11 @@ export const prefixOverlaySentences: SentencesByFactKind<PastryOrTapestryFact, D
   multicastSent: ({ children }) => ({
     line: 'insert.multicast',
     value: formatShortNodeList(children),
-    sends: say`multicasts to ${overlayNodesInSentence(children)}`,
+    sends: say`multicasts to ${fewDhtNodesInSentence(children)}`,
   }),
   multicastAckReceived: ({ newcomer, reached }, self) => ({
     line: 'insert.ack',
-    says: say`${subject(self)} learns that the multicast about ${node(newcomer)} has reached ${overlayNodesInSentence(reached)}`,
+    says: say`${subject(self)} learns that the multicast about ${node(newcomer)} has reached ${fewDhtNodesInSentence(reached)}`,
   }),
   multicastTimedOut: ({ to }, self) => ({ line: 'insert.multicast', says: describeMissingDhtReply(self, to) }),
   multicastAckSent: ({ parent }) => ({ line: 'insert.ack', sends: say`acknowledges the multicast to ${node(parent)}` }),

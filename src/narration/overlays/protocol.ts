@@ -1,8 +1,6 @@
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { createDhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
 import { hasWrongOverlayLookupResult, type OverlayLookupVerdict } from '../../protocols/overlays/checkAnswer.ts'
 import type { OverlayFact } from '../../protocols/overlays/facts.ts'
-import { clearPendingOverlayWork } from '../../protocols/overlays/peer.ts'
 import { overlayProtocol } from '../../protocols/overlays/protocol.ts'
 import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { createFactNarration, withNarration } from '../createFactNarration.ts'
@@ -13,6 +11,7 @@ import { kademliaOverlaySentences } from './kademliaSentences.ts'
 import { OVERLAY_MILESTONES_BY_PROPERTY, overlayTimelineMarks } from './milestones.ts'
 import { prefixOverlaySentences } from './prefixSentences.ts'
 import { sentencesCommonToOverlays } from './sharedSentences.ts'
+import { overlayStory } from './story/overlayStory.ts'
 import { findUnfinishedOverlayWork } from './stuckWork.ts'
 
 const sentences: SentencesByFactKind<OverlayFact, DhtId> = {
@@ -27,11 +26,8 @@ const sentences: SentencesByFactKind<OverlayFact, DhtId> = {
 export const narratedOverlayProtocol = withNarration(overlayProtocol, {
   facts: createFactNarration(sentences, overlayTimelineMarks),
   milestonesOfProperty: (name) => OVERLAY_MILESTONES_BY_PROPERTY[name],
-  stuck: (world, scenario) =>
-    findUnfinishedOverlayWork(
-      world,
-      createDhtWhatIfSimulator(overlayProtocol, world, scenario, clearPendingOverlayWork),
-    ),
+  stuck: findUnfinishedOverlayWork,
+  story: overlayStory,
   remark(operation) {
     if (!hasWrongOverlayLookupResult(operation)) return undefined
     const { responsible } = operation.judgement as OverlayLookupVerdict

@@ -5,16 +5,12 @@ import type { OverlayKeyOperation } from '../../protocols/overlays/peer.ts'
 import type { SentencesByFactKind } from '../createFactNarration.ts'
 import {
   describeIgnoredDhtReply,
+  fewDhtNodesInSentence,
   dhtNodeInSentence as node,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
 import { changedValueInSentence, keyInSentence, messageInSentence, say, wrongValueInSentence } from '../sentence.ts'
-import {
-  describeFailedOverlayOperation,
-  formatShortNodeList,
-  overlayKeysInSentence,
-  overlayNodesInSentence,
-} from './phrases.ts'
+import { describeFailedOverlayOperation, formatShortNodeList, overlayKeysInSentence } from './phrases.ts'
 
 const LINE_OF_REPLY = {
   answer: 'answered.return',
@@ -95,7 +91,7 @@ export const sentencesCommonToOverlays: SentencesByFactKind<FactCommonToOverlays
   probesSent: ({ to, reason }) => ({
     line: LINE_OF_PROBE[reason],
     value: formatShortNodeList(to),
-    sends: say`sends a ${messageInSentence('probe')} to ${overlayNodesInSentence(to)}${reason === 'fartherAway' ? ' farther away' : ''}`,
+    sends: say`sends a ${messageInSentence('probe')} to ${fewDhtNodesInSentence(to)}${reason === 'fartherAway' ? ' farther away' : ''}`,
   }),
 }
 

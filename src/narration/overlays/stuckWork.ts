@@ -1,19 +1,20 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { type DhtId, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../protocols/dht/liveNodes.ts'
 import { toCheckedDhtLookup } from '../../protocols/dht/lookupResults.ts'
-import type { DhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
+import { createDhtWhatIfSimulator, type DhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
 import { GlobalViewOfOverlay } from '../../protocols/overlays/globalView.ts'
-import type { OverlayNodeState } from '../../protocols/overlays/peer.ts'
+import { clearPendingOverlayWork, type OverlayNodeState } from '../../protocols/overlays/peer.ts'
+import { overlayProtocol } from '../../protocols/overlays/protocol.ts'
 import {
+  fewDhtNodesInSentence,
   dhtNodeInSentence as node,
   PARTITIONED_NETWORK_PROBLEM,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
 import { messageInSentence, say } from '../sentence.ts'
-import { overlayNodesInSentence } from './phrases.ts'
 
 type TrialRun = DhtWhatIfSimulator<OverlayNodeState>
 
@@ -25,7 +26,11 @@ const MAX_TRIAL_NODES = 32
 const MAX_REPAIR_ROUNDS = 4
 
 /** Returns the work that is unfinished at the end of a run, with suggested remedies. */
-export function findUnfinishedOverlayWork(world: World<OverlayNodeState>, trial: TrialRun): BlockedWorkExplanation[] {
+export function findUnfinishedOverlayWork(
+  world: World<OverlayNodeState>,
+  scenario: Scenario,
+): BlockedWorkExplanation[] {
+  const trial = createDhtWhatIfSimulator(overlayProtocol, world, scenario, clearPendingOverlayWork)
   const view = new GlobalViewOfOverlay(world)
   const [member] = sortIdsAscending(view.members.keys())
   if (member === undefined)
@@ -36,7 +41,7 @@ export function findUnfinishedOverlayWork(world: World<OverlayNodeState>, trial:
       },
     ]
   const nonMembers = liveDhtNodes(world).filter((id) => !view.members.has(id))
-  const outdated = findOutdatedNodes(view)
+  const outdated = findOutdatedOverlayNodes(view)
   const found: BlockedWorkExplanation[] = [
     ...(outdated.length === 0 ? [] : [suggestRepair(view, outdated, member, trial)]),
     ...nonMembers.map((id) => ({
@@ -48,7 +53,7 @@ export function findUnfinishedOverlayWork(world: World<OverlayNodeState>, trial:
   return found.length > 0 && world.networkPartition ? [PARTITIONED_NETWORK_PROBLEM] : found
 }
 
-function findOutdatedNodes(view: GlobalViewOfOverlay): DhtId[] {
+export function findOutdatedOverlayNodes(view: GlobalViewOfOverlay): DhtId[] {
   const properties = [...view.overlay.properties, 'NoDeadEntries' as const]
   return sortIdsAscending(
     new Set([
@@ -65,7 +70,7 @@ function suggestRepair(
   via: DhtId,
   trial: TrialRun,
 ): BlockedWorkExplanation {
-  const says = say`Routing tables or keys are out of date at ${overlayNodesInSentence(outdated)}`
+  const says = say`Routing tables or keys are out of date at ${fewDhtNodesInSentence(outdated)}`
   const repair: ScenarioAction = { do: 'repair', node: 'all' }
   if (view.members.size > MAX_TRIAL_NODES) return { says, remedy: { label: 'Repair all', actions: [repair] } }
   for (const [label, action] of [
@@ -75,7 +80,7 @@ function suggestRepair(
     for (let rounds = 1; rounds <= MAX_REPAIR_ROUNDS; rounds++) {
       const actions = Array<ScenarioAction>(rounds).fill(action)
       const after = trial(actions)
-      if (after !== undefined && findOutdatedNodes(new GlobalViewOfOverlay(after)).length === 0)
+      if (after !== undefined && findOutdatedOverlayNodes(new GlobalViewOfOverlay(after)).length === 0)
         return { says, remedy: { label, actions } }
     }
   }

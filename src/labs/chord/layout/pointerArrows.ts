@@ -41,7 +41,7 @@ const MIN_POINTER_LENGTH = 12
  * successor pointers of the other nodes.
  *
  * A node that is its own successor always shows its loop. Without the loop, the node would seem to belong to the same
- * ring as the other nodes.
+ * ring as the other nodes. A pointer at which the ring is broken is always shown too.
  */
 export function layOutPointerArrows(
   { frame, focus, layout, usesCanvas, snapshot, nodes, radiusOf, clip }: RingWithPositionedNodes,
@@ -81,6 +81,7 @@ export function layOutPointerArrows(
     if (status === 'down' || status === 'left') continue
     const state = frame.state(id) as ChordState
     const changes = CHORD_POINTER_NAMES.map((kind) => findFieldChangeInCurrentStep(focus, id, kind))
+    const isStranded = state.backups.every((backup) => frame.status(backup) !== 'up')
     const isMain = (selected || id === frame.last?.node) && changes.every((change) => change === undefined)
     for (const [i, kind] of CHORD_POINTER_NAMES.entries()) {
       const [change, to] = [changes[i], state[kind]]
@@ -89,7 +90,8 @@ export function layOutPointerArrows(
       if (change !== undefined) {
         add(kind, 'old', id, change.before)
         add(kind, 'new', id, change.after)
-      } else if (isMain || to === id) add(kind, isBroken ? 'wrong' : 'plain', id, to)
+      } else if (isMain || to === id || (isBroken && !dense && isStranded))
+        add(kind, isBroken ? 'wrong' : 'plain', id, to)
       else if (kind === 'successor' && isContext) add(kind, isBroken ? 'wrong' : 'background', id, to)
     }
   }

@@ -1,0 +1,112 @@
+import { nodesWithWrongPointers } from '../../../protocols/chord/checks/properties.ts'
+import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
+import { type ChordMessage, formatChordMessageLabel } from '../../../protocols/chord/messages.ts'
+import { chordSettingsOf } from '../../../protocols/chord/settings.ts'
+import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
+import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
+import { concludeDhtRun } from '../../dht/story/conclusion.ts'
+import { type DhtFinding, type DhtStoryRules, listMembershipChanges, verbOfDhtStep } from '../../dht/story/dhtRun.ts'
+import { explainUnavailableDhtKeys, measureDhtKeys } from '../../dht/story/keyFindings.ts'
+import { chooseDhtKeySteps, DHT_HOP_LABEL } from '../../dht/story/keySteps.ts'
+import { measureLatestDhtRequest } from '../../dht/story/requestFindings.ts'
+import { suggestNextDhtChange } from '../../dht/story/suggestion.ts'
+import { say } from '../../sentence.ts'
+import type { LabStory, RunMeasure } from '../../story/labStory.ts'
+import { findChordProblemsAtEndOfRun } from '../stuckWork.ts'
+import { explainCorrectChordRing, explainWrongChordPointers, type FinishedChordRun } from './ringFindings.ts'
+import { explainChordFingerTable, explainFailedChordTransfer, explainMovedChordKeys } from './storageFindings.ts'
+
+const KEY_STEP_LABELS = {
+  successorDropped: 'Fall back',
+  deadSuccessorRemoved: 'Fall back',
+  hopTimedOut: 'Timeout',
+  successorFound: 'Find successor',
+  predecessorChanged: 'Notify',
+  stabilized: 'New successor',
+  keysReceived: 'Keys move',
+  neighborLeft: 'Close the gap',
+  hopChosen: DHT_HOP_LABEL,
+  hopLearned: DHT_HOP_LABEL,
+  queryServed: 'Owner answers',
+  predecessorDropped: 'Detect crash',
+  fingersChanged: 'Set fingers',
+}
+
+/** Waiting for periodic maintenance on a larger ring would add too many steps. */
+const MAX_NODES_TO_WAIT_FOR = 64
+
+function rulesOf({ scenario }: FinishedChordRun): DhtStoryRules {
+  const { waits, mode, routing: defaultRouting } = chordSettingsOf(scenario)
+  const verb = mode === 'iterative' ? 'refers the asking node' : 'forwards it'
+  return {
+    formatMessage: (message) => formatChordMessageLabel(message as ChordMessage),
+    findOwner: (frame, key) => findKeyOwner(key, liveDhtNodes(frame)),
+    describeRouting: (routing = defaultRouting) =>
+      routing === 'finger'
+        ? `each node ${verb} to its closest preceding finger, until a node’s successor owns the key`
+        : `without fingers each node ${verb} only to its successor, up to the first node at or after the key`,
+    withoutRetry: waits ? undefined : 'basic Chord does not retry',
+  }
+}
+
+/** Returns the findings about pointers and keys, most important first. */
+function explainRing(run: FinishedChordRun, rules: DhtStoryRules): DhtFinding[] {
+  const view = analyzeChordRing(run.end)
+  if (view.live.length === 0) {
+    const cause = run.end.addresses.length === 0 ? 'no node has created one yet' : 'every node has crashed or left'
+    return [{ kind: 'noRing', outcome: 'There is no ring', cause: say`${cause}`, isBad: run.end.addresses.length > 0 }]
+  }
+  const wrong = explainWrongChordPointers(run, rules, view)
+  const fingers = explainChordFingerTable(run, rules)
+  return [
+    explainFailedChordTransfer(run, rules, view, wrong === undefined),
+    ...(wrong ? [wrong] : fingers?.isBad ? [fingers] : [explainCorrectChordRing(run, view), fingers]),
+    explainUnavailableDhtKeys(run),
+    explainMovedChordKeys(run, view),
+  ].filter((finding) => finding !== undefined)
+}
+
+function measureRing(run: FinishedChordRun): RunMeasure[] {
+  const { live, members, best, cycles, ring, states } = analyzeChordRing(run.end)
+  const stranded = members.filter((id) => best.get(id) === null)
+  const value = live.length === 0 ? 'None' : stranded.length > 0 ? 'Broken' : cycles.length > 1 ? 'Split' : 'Closed'
+  const evidence = stranded.slice(0, 1).map((id) => states.get(id)?.successor as DhtId)
+  const joiners = listMembershipChanges(run).filter((step) => verbOfDhtStep(step) === 'join')
+  return [
+    { label: 'Ring', value, isBad: value !== 'Closed', evidence },
+    ...joiners.slice(-1).map(({ node }): RunMeasure => {
+      const id = node as DhtId
+      const hasJoined = ring.includes(id) || members.some((other) => other !== id && best.get(other) === id)
+      const status = !states.has(id) ? 'Down' : hasJoined ? 'Joined' : 'Not joined'
+      return { label: `Node ${id}`, value: status, isBad: status !== 'Joined', evidence: [id] }
+    }),
+  ]
+}
+
+export const chordStory: LabStory<FinishedChordRun> = {
+  keySteps: (run) =>
+    chooseDhtKeySteps(
+      run,
+      rulesOf(run),
+      'Each key belongs to the first node at or after it on the ring',
+      KEY_STEP_LABELS,
+    ),
+  conclude: (run) => concludeDhtRun(run, rulesOf(run), explainRing(run, rulesOf(run))),
+  measure: (run) => [...measureLatestDhtRequest(run), ...measureRing(run), ...measureDhtKeys(run)],
+  suggest(run) {
+    const [ring, joiner] = measureRing(run)
+    // The page then offers to repeat the run with successor lists, which is the lesson of a broken ring.
+    const needsLists =
+      ring?.value === 'Broken' && run.scenario.config.successors === 1 && joiner?.value !== 'Not joined'
+    return needsLists ? undefined : suggestNextDhtChange(run, findChordProblemsAtEndOfRun(run.end, run.scenario))
+  },
+  secondsUntilConsequence({ scenario, end }) {
+    const { periods, successors } = chordSettingsOf(scenario)
+    const interval = periods?.stabilize
+    if (interval === undefined || scenario.actions.at(-1)?.do === 'advance') return undefined
+    if (end.addresses.length > MAX_NODES_TO_WAIT_FOR || nodesWithWrongPointers(analyzeChordRing(end)).length === 0)
+      return undefined
+    // Three rounds correct the neighbors of a change, and each further round corrects one entry of the successor lists.
+    return Math.ceil(((typeof interval === 'number' ? interval : interval.max) * (3 + successors)) / 1000)
+  },
+}

@@ -1,0 +1,195 @@
+import type { Step } from '../../../engine/record/step.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import type { ChordRingAnalysis } from '../../../protocols/chord/checks/ringSurvey.ts'
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { ChordMessage, ChordState } from '../../../protocols/chord/messages.ts'
+import { successorListOf } from '../../../protocols/chord/state.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { dhtNodeInSentence as node, fewDhtNodesInSentence as nodes } from '../../dht/sentences.ts'
+import {
+  type DhtFinding,
+  type DhtStoryRules,
+  describeDhtAbsence,
+  describeDhtLoss,
+  explainFailedDhtJoin,
+  findLastDhtStep,
+  findLossesCausedBy,
+  listMembershipChanges,
+  verbOfDhtStep,
+} from '../../dht/story/dhtRun.ts'
+import { say } from '../../sentence.ts'
+import type { FinishedRun } from '../../story/labStory.ts'
+import { formatSuccessorList } from '../phrases.ts'
+
+export type FinishedChordRun = FinishedRun<ChordState, ChordConfig>
+
+/** The effect of each line of pseudocode that the user can disable or replace. */
+const EFFECTS_OF_EDITS = {
+  'stabilize.if': 'the edited stabilize() lets a node choose itself as its successor',
+  'stabilize.adopt': 'the edited stabilize() never adopts a closer successor',
+  'stabilize.notify': 'the edited stabilize() never notifies the successor',
+  'notify.if': 'the edited notify() never replaces an existing predecessor',
+  'notify.transfer': 'the edited notify() transfers no keys to a new predecessor',
+  'check.nil': 'the edited check_predecessor() keeps a dead predecessor',
+  'left.successor': 'the edited on_leave() keeps a successor that has left',
+  'rectify.query': 'the edited rectify() never checks whether the predecessor is alive',
+}
+
+/** Returns the effect of the first of these lines that the user has edited. */
+export function blameEditedChordLine(
+  { scenario: { without = [], instead = {} } }: FinishedChordRun,
+  ...lines: (keyof typeof EFFECTS_OF_EDITS)[]
+): Sentence | undefined {
+  const edited = lines.find((line) => without.includes(line) || line in instead)
+  return edited && [EFFECTS_OF_EDITS[edited]]
+}
+
+/** Returns the most serious problem with the successors and predecessors, or undefined if all are correct. */
+export function explainWrongChordPointers(
+  run: FinishedChordRun,
+  rules: DhtStoryRules,
+  { live, members, states, best, cycles }: ChordRingAnalysis,
+): DhtFinding | undefined {
+  const problem = (kind: string, outcome: string, cause: Sentence) => ({ kind, outcome, cause, isBad: true })
+  const stateOf = (id: DhtId) => states.get(id) as ChordState
+  const isJoiner = (id: DhtId) => findLastDhtStep(run, 'join', id) !== undefined
+  const lossInStabilize = (id: DhtId) => {
+    const start = findLastDhtStep(run, 'stabilize', id) ?? findLastDhtStep(run, 'join', id)
+    const loss = findLossesCausedBy(run, start).findLast(({ message }) =>
+      ['askPredecessor', 'predecessor', 'notify'].includes((message as ChordMessage).kind),
+    )
+    return loss && describeDhtLoss(run, rules, loss)
+  }
+  const explainMissingNotify = (id: DhtId, successor: DhtId): Sentence => {
+    const { predecessor } = stateOf(successor)
+    if (predecessor !== null && !states.has(predecessor))
+      return (
+        blameEditedChordLine(run, 'check.nil', 'rectify.query') ??
+        say`${node(successor)} has not yet noticed that its predecessor, ${node(predecessor)}, ${describeDhtAbsence(run, predecessor)}`
+      )
+    return (
+      blameEditedChordLine(run, 'stabilize.notify') ??
+      (predecessor === null ? undefined : blameEditedChordLine(run, 'notify.if')) ??
+      lossInStabilize(id) ??
+      say`${node(successor)} learns about ${node(id)} only when ${node(id)} next runs stabilize() and notifies it`
+    )
+  }
+
+  const outside = live.find((id) => stateOf(id).successor === null)
+  if (outside !== undefined) return explainFailedDhtJoin(run, rules, outside)
+
+  const stranded = members.filter((id) => best.get(id) === null)
+  if (stranded[0] !== undefined) {
+    const list = successorListOf(stateOf(stranded[0]))
+    const dead = list[0] as DhtId
+    const pointing = stranded.filter((id) => stateOf(id).successor === dead)
+    const joiner = pointing.find((id) => isJoiner(id) && !members.some((other) => best.get(other) === id))
+    const isOnlyGap = pointing.length === stranded.length
+    const cause =
+      (run.end.status(dead) === 'stopped' ? blameEditedChordLine(run, 'left.successor') : undefined) ??
+      (run.scenario.config.successors === 1
+        ? say`${node(dead)}, the only successor of ${nodes(pointing)}, ${describeDhtAbsence(run, dead)}`
+        : say`the successor list of ${node(stranded[0])}, ${formatSuccessorList(list)}, contains no live node`)
+    const detail =
+      joiner !== undefined ? ` and node ${joiner} cannot finish joining` : isOnlyGap ? '' : ' in several places'
+    return problem('ringBroken', `The ring is broken${detail}`, cause)
+  }
+
+  const skipping = live.findIndex((id, i) => best.get(id) !== live[(i + 1) % live.length])
+  if (skipping >= 0) {
+    const [id, skipped] = [live[skipping], live[(skipping + 1) % live.length]] as [DhtId, DhtId]
+    const successor = best.get(id) as DhtId
+    const edit = live.some((one) => best.get(one) === one) ? blameEditedChordLine(run, 'stabilize.if') : undefined
+    const timeout = findFallback(run, skipped)
+    const suspicion =
+      timeout && say`${node(timeout.node as DhtId)} got no reply from ${node(skipped)} and marked it dead`
+    if (cycles.length > 1) {
+      const list = formatSuccessorList(successorListOf(stateOf(id)))
+      const cause = say`the successor list of ${node(id)}, ${list}, has lost the next live node, ${node(skipped)}`
+      return problem('ringSplit', `The nodes have split into ${cycles.length} rings`, edit ?? suspicion ?? cause)
+    }
+    const isAnnounced = stateOf(successor).predecessor === skipped
+    const notYet = say`${node(id)} still points to ${node(successor)} and looks for a closer successor only in its next stabilize()`
+    const cause = isAnnounced
+      ? (blameEditedChordLine(run, 'stabilize.adopt') ?? suspicion ?? lossInStabilize(id) ?? notYet)
+      : best.get(skipped) === successor
+        ? explainMissingNotify(skipped, successor)
+        : notYet
+    const outcome =
+      isJoiner(skipped) && !timeout ? `Node ${skipped} has not finished joining` : `The ring skips node ${skipped}`
+    return problem('nodeSkipped', outcome, edit ?? cause)
+  }
+
+  const bypassing = live.filter((id) => stateOf(id).successor !== best.get(id))
+  if (bypassing[0] !== undefined) {
+    const [id] = bypassing
+    const dead = stateOf(id).successor as DhtId
+    const many = 'every node still has a live node in its successor list'
+    return {
+      kind: 'ringSurvives',
+      outcome: `The ring stays connected${bypassing.length > 1 ? '' : ` without node ${dead}`}`,
+      cause:
+        bypassing.length > 1
+          ? [many]
+          : say`${node(id)} can fall back on ${node(best.get(id) as DhtId)} from its successor list`,
+    }
+  }
+
+  const unaware = live.findIndex((id, i) => live.length > 1 && stateOf(id).predecessor !== live.at(i - 1))
+  if (unaware < 0) return undefined
+  const [before, id] = [live.at(unaware - 1), live[unaware]] as [DhtId, DhtId]
+  const outcome = `The ring is closed, but node ${id} lacks its correct predecessor`
+  return problem('predecessorWrong', outcome, explainMissingNotify(before, id))
+}
+
+/** Returns the last step in which a node replaced its successor `dead` after a timeout. */
+const findFallback = ({ recording }: FinishedChordRun, dead: DhtId): Step<ChordState> | undefined =>
+  recording.steps.findLast(
+    ({ kind, before, after }) => kind === 'timer' && before?.successor === dead && after?.successor !== dead,
+  )
+
+/** Explains how a ring with correct pointers has dealt with the latest change of membership. */
+export function explainCorrectChordRing(run: FinishedChordRun, { live, states }: ChordRingAnalysis): DhtFinding {
+  const change = listMembershipChanges(run).at(-1)
+  const correct = (kind: string, outcome: string, cause: Sentence) => ({ kind, outcome, cause })
+  if (change === undefined) {
+    const cause = run.scenario.config.state
+      ? 'each node points to its neighbors'
+      : 'no node has joined, left or crashed'
+    return correct('ringCorrect', 'All successors and predecessors are correct', [cause])
+  }
+  const id = change.node as DhtId
+  const state = states.get(id)
+  if (live.length === 1)
+    return correct('ringCorrect', `Node ${live[0]} forms a ring of its own`, say`it is the only live node`)
+  if (state !== undefined && verbOfDhtStep(change) === 'recover')
+    return correct(
+      'ringRecovered',
+      'The ring is closed again',
+      say`${node(id)} recovered with its pointers and keys, and its neighbors point to it`,
+    )
+  if (state !== undefined) {
+    const { predecessor, successor } = state
+    const [place, pronoun] =
+      predecessor === successor
+        ? [`node ${successor}`, 'that node']
+        : [`between nodes ${predecessor} and ${successor}`, 'both']
+    return correct('nodeJoined', `Node ${id} has joined ${place}`, say`stabilization made ${pronoun} point to it`)
+  }
+  const fallback = findFallback(run, id)
+  if (fallback !== undefined) {
+    const cause = say`${node(fallback.node as DhtId)} got no reply from ${node(id)} and fell back on ${node(fallback.after?.successor as DhtId)}, the next entry of its successor list`
+    return correct('ringRepaired', 'The ring is repaired', cause)
+  }
+  return verbOfDhtStep(change) === 'leave'
+    ? correct(
+        'nodeLeft',
+        `The ring stays closed without node ${id}`,
+        say`that node introduced its neighbors to each other before it left`,
+      )
+    : correct(
+        'ringCorrect',
+        `The ring is closed without node ${id}`,
+        say`no node has it as its successor or predecessor`,
+      )
+}

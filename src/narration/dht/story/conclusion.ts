@@ -1,0 +1,85 @@
+import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
+import { changedValueInSentence, say, wrongValueInSentence } from '../../sentence.ts'
+import type { Conclusion } from '../../story/labStory.ts'
+import { dhtNodeInSentence as node } from '../sentences.ts'
+import { type DhtFinding, type DhtStoryRules, type FinishedDhtRun, listMembershipChanges } from './dhtRun.ts'
+import { explainDhtRequests, explainSkippedDhtRequest } from './requestFindings.ts'
+
+const MAX_CONCLUSION_LENGTH = 250
+
+/**
+ * Concludes a run with its two most important findings.
+ *
+ * @param structure the findings about pointers and keys, most important first. There must be at least one.
+ */
+export function concludeDhtRun(
+  run: FinishedDhtRun,
+  rules: DhtStoryRules,
+  structure: readonly DhtFinding[],
+): Conclusion {
+  const requests = explainDhtRequests(run, rules)
+  const [latest] = requests
+  const lastChange = run.changes.at(-1)?.step.index
+  const lastMembershipChange = listMembershipChanges(run).at(-1)?.index ?? -1
+  const failed = requests.find(({ isBad }) => isBad) ?? explainSkippedDhtRequest(run)
+  const isAskedByUser = latest !== undefined && latest.startStep === lastChange
+  const isLatestNews = latest !== undefined && latest.endStep >= lastMembershipChange
+  const request = isAskedByUser ? latest : (failed ?? (isLatestNews ? latest : undefined))
+  // Intact pointers are no news after a request, unless nodes have come or gone.
+  const others = structure.filter(({ isBad }) => isBad || request === undefined || lastMembershipChange >= 0)
+  const findings = [request, ...others].filter((finding) => finding !== undefined)
+  const absorbed = explainAbsorbedFault(run, rules, findings)
+  const [lead, ...rest] = (absorbed ? findings.toSpliced(1, 0, absorbed) : findings) as [DhtFinding, ...DhtFinding[]]
+  const highlight = lead.isBad ? wrongValueInSentence : changedValueInSentence
+  const first = say`${highlight(lead.outcome)}, because ${lead.cause}.`
+  const both = rest
+    .flatMap(({ outcome, cause }): Sentence[] => [
+      say`${first} ${outcome}, because ${cause}.`,
+      say`${first} ${outcome}.`,
+    ])
+    .find((says) => sentenceToText(says).length <= MAX_CONCLUSION_LENGTH)
+  return { kind: lead.kind, says: both ?? first }
+}
+
+/** Says why the user's latest fault in the network did no harm. */
+function explainAbsorbedFault(
+  run: FinishedDhtRun,
+  rules: DhtStoryRules,
+  findings: readonly DhtFinding[],
+): DhtFinding | undefined {
+  const { messages, steps } = run.recording
+  const step = run.changes.findLast(({ action }) =>
+    ['drop', 'delay', 'duplicate', 'partition'].includes(action.do),
+  )?.step
+  if (step === undefined) return undefined
+  const harmless = (fault: string, cause: Sentence): DhtFinding => ({
+    kind: 'faultAbsorbed',
+    outcome: `The ${fault} does no harm`,
+    cause,
+  })
+  const blocked = messages.find(({ lost }) => lost === 'partition')
+  if (step.kind === 'partition' && blocked === undefined)
+    return harmless('partition', say`no message has had to cross it`)
+  const record = step.kind === 'partition' ? blocked : messages.find(({ id }) => id === step.messageId)
+  const original = run.original?.end.verdicts
+  // A problem that the original run has too was not caused by the fault.
+  const isAsBefore = run.end.verdicts.every(({ holds }, i) => holds || original?.[i]?.holds === false)
+  if (record === undefined || (findings.some(({ isBad }) => isBad) && !isAsBefore) || findings[0]?.isBad)
+    return undefined
+  if (step.kind === 'duplicate') return harmless('duplicate', say`a node handles each message only once`)
+  if (record.lost === undefined) return harmless('delay', say`the message still arrives`)
+  const label = rules.formatMessage(record.message)
+  const isSentAgain = messages.some(
+    ({ id, from, to, lost, message }) =>
+      id > record.id && from === record.from && to === record.to && !lost && rules.formatMessage(message) === label,
+  )
+  const timer = steps.find(
+    ({ kind, index, node: id }) => kind === 'timer' && index > step.index && (id === record.from || id === record.to),
+  )
+  const cause = isSentAgain
+    ? say`${node(record.from)} sent that message again later`
+    : timer?.node != null
+      ? say`${node(timer.node)} went on after a timeout`
+      : say`no node depended on that message`
+  return harmless(`loss of “${label}”`, cause)
+}

@@ -1,0 +1,79 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { MessageRecord, Step } from '../../../engine/record/step.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { say } from '../../sentence.ts'
+import type { FinishedRun } from '../../story/labStory.ts'
+import { dhtNodeInSentence as node } from '../sentences.ts'
+
+/** The part of a node's state that all DHTs share. */
+export interface DhtNodeWithKeys {
+  readonly keys: Readonly<Record<DhtId, unknown>>
+}
+
+export type FinishedDhtRun = FinishedRun<DhtNodeWithKeys>
+
+/** One result of a run. It becomes the sentence "`outcome`, because `cause`." */
+export interface DhtFinding {
+  readonly kind: string
+  readonly outcome: string
+  readonly cause: Sentence
+  readonly isBad?: boolean
+}
+
+/** The parts of an explanation that differ between the DHTs. */
+export interface DhtStoryRules {
+  formatMessage(message: unknown): string
+  /** Returns the live node that is responsible for a key. */
+  findOwner(frame: Frame, key: DhtId): DhtId | undefined
+  /** Says how a request reaches its key. `routing` is the method that the user chose for this request, if any. */
+  describeRouting(routing: string | undefined): string
+  /** Says why the protocol does not retry a lost request. Undefined if it does retry. */
+  readonly withoutRetry: string | undefined
+}
+
+/** Returns the verb of a step in which a node ran a command, or the kind of any other step. */
+export const verbOfDhtStep = ({ kind, input, after }: Step): string =>
+  kind === 'command' && after !== undefined ? (input as { do: string }).do : kind
+
+export const findLastDhtStep = ({ recording }: FinishedDhtRun, verb: string, id: DhtId): Step | undefined =>
+  recording.steps.findLast((step) => step.node === id && verbOfDhtStep(step) === verb)
+
+/** Returns the steps in which a node joined, left, crashed or recovered. */
+export const listMembershipChanges = ({ recording }: FinishedDhtRun): Step[] =>
+  recording.steps.filter((step) => ['create', 'join', 'leave', 'crash', 'recover'].includes(verbOfDhtStep(step)))
+
+/** Returns the lost messages that `start` caused, directly or through other messages and timers. */
+export function findLossesCausedBy({ recording }: FinishedDhtRun, start: Step | undefined): MessageRecord[] {
+  if (start === undefined) return []
+  const caused = new Set<number | null>([start.index])
+  for (const { index, causedBy } of recording.steps) if (caused.has(causedBy)) caused.add(index)
+  return recording.messages.filter(({ lost, sentStep }) => lost !== undefined && caused.has(sentStep))
+}
+
+/** Returns "is down", "has left" or, for a node that has recovered since, "was down". */
+export const describeDhtAbsence = ({ end }: FinishedDhtRun, id: DhtId): string =>
+  ({ up: 'was down', crashed: 'is down', stopped: 'has left' })[end.status(id) ?? 'crashed']
+
+/** Says which message was lost and why, as a clause. */
+export function describeDhtLoss(run: FinishedDhtRun, rules: DhtStoryRules, loss: MessageRecord): Sentence {
+  const [from, to] = [node(loss.from), node(loss.to)]
+  const message = `“${rules.formatMessage(loss.message)}”`
+  if (loss.lost === 'receiverDown')
+    return say`${from} sent ${message} to ${to}, which ${describeDhtAbsence(run, loss.to as DhtId)}`
+  return loss.lost === 'partition'
+    ? say`the network partition blocked ${message} from ${from} to ${to}`
+    : say`the message ${message} from ${from} to ${to} was lost`
+}
+
+/** Explains why a node that has asked to join is not a member. */
+export function explainFailedDhtJoin(run: FinishedDhtRun, rules: DhtStoryRules, id: DhtId): DhtFinding {
+  const start = findLastDhtStep(run, 'join', id)
+  const loss = findLossesCausedBy(run, start).findLast(({ message }) => rules.formatMessage(message) !== 'ack')
+  const cause = loss
+    ? describeDhtLoss(run, rules, loss)
+    : findLastDhtStep(run, 'crash', id)
+      ? say`it crashed before its join was complete`
+      : say`no member answered its join request`
+  return { kind: 'joinFailed', outcome: `Node ${id} has not joined`, cause, isBad: true }
+}

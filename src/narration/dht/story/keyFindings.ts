@@ -1,0 +1,53 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import { sentenceToText } from '../../../engine/record/stepNote.ts'
+import { type DhtId, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
+import { joinSentences, say } from '../../sentence.ts'
+import type { RunMeasure } from '../../story/labStory.ts'
+import { fewDhtNodesInSentence as nodes } from '../sentences.ts'
+import type { DhtFinding, DhtNodeWithKeys, FinishedDhtRun } from './dhtRun.ts'
+
+const MAX_LISTED_KEYS = 4
+
+/** Returns "Key 4", "Keys 4 and 8" or "12 keys", for the start of a sentence. */
+export function formatDhtKeyList(keys: readonly DhtId[]): string {
+  if (keys.length > MAX_LISTED_KEYS) return `${keys.length} keys`
+  const list = joinSentences(sortIdsAscending(keys).map((key) => [`${key}`]))
+  return `${keys.length === 1 ? 'Key' : 'Keys'} ${sentenceToText(list)}`
+}
+
+/** Maps each key to the nodes that store it, including the nodes that are down. */
+export function mapDhtKeysToHolders(frame: Frame<DhtNodeWithKeys>): Map<DhtId, DhtId[]> {
+  const holders = new Map<DhtId, DhtId[]>()
+  for (const id of frame.addresses as readonly DhtId[])
+    for (const key of Object.keys(frame.state(id)?.keys ?? {}).map(Number))
+      holders.set(key, [...(holders.get(key) ?? []), id])
+  return holders
+}
+
+function findUnavailableKeys({ end }: FinishedDhtRun): { keys: DhtId[]; holders: DhtId[]; stored: DhtId[] } {
+  const all = mapDhtKeysToHolders(end)
+  const unavailable = [...all].filter(([, ids]) => ids.every((id) => end.status(id) !== 'up'))
+  const holders = sortIdsAscending(new Set(unavailable.flatMap(([, ids]) => ids)))
+  return { keys: unavailable.map(([key]) => key), holders, stored: [...all.keys()] }
+}
+
+export function explainUnavailableDhtKeys(run: FinishedDhtRun): DhtFinding | undefined {
+  const { keys, holders } = findUnavailableKeys(run)
+  if (keys.length === 0) return undefined
+  const [verb, pronoun] = keys.length === 1 ? ['is', 'it'] : ['are', 'them']
+  return {
+    kind: 'keysUnavailable',
+    outcome: `${formatDhtKeyList(keys)} ${verb} unavailable`,
+    cause: say`only ${nodes(holders)} stored ${pronoun}${holders.length > 1 ? ', and those nodes are down' : ''}`,
+    isBad: true,
+  }
+}
+
+export function measureDhtKeys(run: FinishedDhtRun): RunMeasure[] {
+  const { keys, holders, stored } = findUnavailableKeys(run)
+  // A key that was lost in a transfer is on no node, but it still counts toward the total.
+  const total = new Set([...stored, ...mapDhtKeysToHolders(run.recording.frame(0)).keys()]).size
+  const live = stored.length - keys.length
+  const measure = { label: 'Keys on live nodes', value: `${live} of ${total}`, isBad: live < total, evidence: holders }
+  return total === 0 ? [] : [measure]
+}

@@ -1,0 +1,110 @@
+import type { Step } from '../../../engine/record/step.ts'
+import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
+import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { say } from '../../sentence.ts'
+import type { StoryStep } from '../../story/labStory.ts'
+import { dhtNodeAtSentenceStart as subject } from '../sentences.ts'
+import {
+  type DhtStoryRules,
+  describeDhtLoss,
+  type FinishedDhtRun,
+  listMembershipChanges,
+  verbOfDhtStep,
+} from './dhtRun.ts'
+
+const MAX_PROTOCOL_STEPS = 4
+const MAX_HEADLINE_LENGTH = 150
+/** The label of a request's hops. Unlike other labels, it may occur several times. */
+export const DHT_HOP_LABEL = 'Next hop'
+
+/**
+ * Chooses the key steps of a run: the start, the latest changes of membership, the first lost message, and the first
+ * step of each kind in `labels`. Steps after the user's change are preferred.
+ *
+ * @param ownership says which node a key belongs to.
+ * @param labels the label for each kind of fact that is worth a key step, most important first.
+ */
+export function chooseDhtKeySteps(
+  run: FinishedDhtRun,
+  rules: DhtStoryRules,
+  ownership: string,
+  labels: Readonly<Record<string, string>>,
+): StoryStep[] {
+  const { recording, changes } = run
+  const since = changes[0]?.step.index ?? 0
+  const count = formatCountWithSeparators(recording.addressesAt(0).length, 'node')
+  const keySteps: StoryStep[] = [
+    { step: 0, label: 'Start', headline: say`The run starts with ${count}. ${ownership}.` },
+  ]
+  for (const step of listMembershipChanges(run).slice(-2)) keySteps.push(...describeMembershipChange(step))
+
+  const loss = recording.messages.find(({ lost, endStep }) => lost !== undefined && endStep >= since)
+  if (loss !== undefined) {
+    const headline = say`${subject(loss.to)} receives nothing, because ${describeDhtLoss(run, rules, loss)}.`
+    const down = say`${subject(loss.to)} is down, so it never receives “${rules.formatMessage(loss.message)}” from node ${loss.from}.`
+    keySteps.push({
+      step: loss.endStep,
+      label: 'Message lost',
+      headline: loss.lost === 'receiverDown' ? down : headline,
+    })
+  }
+
+  const candidates = Object.entries(labels).flatMap(([kind, label]) => {
+    const isHop = label === DHT_HOP_LABEL
+    const steps = (run.facts(kind) ?? [])
+      .filter(({ fact, step }) => (kind === 'stabilized' ? step.milestone : !isHop || isUserHop(fact)))
+      .map(({ step }) => step)
+    const later = steps.filter(({ index }) => index >= since)
+    return (later.length > 0 ? later : steps).slice(0, isHop ? 3 : 1).map((step) => ({ step, label }))
+  })
+  const chosen = candidates
+    .toSorted((a, b) => Number(a.step.index < since) - Number(b.step.index < since))
+    .slice(0, MAX_PROTOCOL_STEPS)
+  return [
+    ...keySteps,
+    ...chosen.map(({ step, label }) => ({ step: step.index, label, headline: summarizeNotes(step) })),
+  ]
+}
+
+/** Whether a hop belongs to a user's request, and not to a join or to maintenance. */
+function isUserHop(fact: object): boolean {
+  const { query, task } = fact as Partial<Record<'query' | 'task', { operation?: number }>>
+  const request = query ?? task
+  return request === undefined || Boolean(request.operation)
+}
+
+const MEMBERSHIP_CHANGES: Readonly<Record<string, readonly [verb: string, headline: string]>> = {
+  create: ['starts', 'creates a ring, so it is its own successor'],
+  join: ['joins', 'wants to join. It knows only one member, so it asks that member to find its place'],
+  leave: ['leaves', 'leaves on purpose, so it can first send its keys to its successor'],
+  crash: ['crashes', 'crashes without warning, so no other node knows that it is down'],
+  recover: ['recovers', 'recovers. It still has its keys and pointers, because a crash does not erase them'],
+}
+
+function describeMembershipChange(step: Step): StoryStep[] {
+  // Of many simultaneous crashes, only the last one has a sentence.
+  if (step.facts.some(({ kind }) => kind === 'crashedWithOthers')) {
+    const says = step.notes[0]?.says
+    const headline = say`${says ?? []}, so many pointers now lead to dead nodes.`
+    return says ? [{ step: step.index, label: 'Nodes crash', headline }] : []
+  }
+  const [verb, text] = MEMBERSHIP_CHANGES[verbOfDhtStep(step)] as readonly [string, string]
+  const id = step.node as DhtId
+  return [{ step: step.index, label: `Node ${id} ${verb}`, headline: say`${subject(id)} ${text}.` }]
+}
+
+/** Returns as much of a step's narration as fits in a headline. Its first sentence has the reason. */
+function summarizeNotes({ notes, node }: Step): Sentence {
+  const sentences = notes
+    .flatMap(({ says, sends }) => [says, sends && say`It ${sends}`])
+    .filter((part) => part !== undefined)
+  const opening = notes.find(({ says, sends }) => says ?? sends)
+  let headline = say`${opening?.says ?? say`${subject(node as DhtId)} ${opening?.sends ?? 'handles the message'}`}.`
+  for (const sentence of sentences.slice(1)) {
+    const longer = say`${headline} ${sentence}.`
+    if (sentenceToText(longer).length > MAX_HEADLINE_LENGTH) break
+    headline = longer
+  }
+  return headline
+}

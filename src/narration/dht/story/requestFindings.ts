@@ -1,0 +1,169 @@
+import type { UserOperation } from '../../../engine/kernel/world.ts'
+import type { Step } from '../../../engine/record/step.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { type DhtOperation, formatHopCount, toCheckedDhtLookup } from '../../../protocols/dht/lookupResults.ts'
+import { say } from '../../sentence.ts'
+import type { RunMeasure } from '../../story/labStory.ts'
+import { dhtNodeInSentence as node, fewDhtNodesInSentence as nodes } from '../sentences.ts'
+import {
+  type DhtFinding,
+  type DhtStoryRules,
+  describeDhtAbsence,
+  describeDhtLoss,
+  type FinishedDhtRun,
+  findLossesCausedBy,
+  listMembershipChanges,
+} from './dhtRun.ts'
+import { mapDhtKeysToHolders } from './keyFindings.ts'
+
+const REQUEST_NOUNS: Readonly<Record<string, string>> = { lookup: 'lookup', get: 'read', put: 'write' }
+
+/** Explaining a request reads the whole run, so only the latest requests are explained. */
+const MAX_EXPLAINED_REQUESTS = 8
+
+export const nameDhtRequest = ({ do: verb, key }: DhtOperation): string => `${REQUEST_NOUNS[verb]} of key ${key}`
+
+export interface DhtRequestFinding extends DhtFinding {
+  readonly startStep: number
+  /** The step in which the request returned, or the last step of the run. */
+  readonly endStep: number
+}
+
+/** Explains the latest requests, newest first. A request that was repeated later is left out. */
+export function explainDhtRequests(run: FinishedDhtRun, rules: DhtStoryRules): DhtRequestFinding[] {
+  const nameOf = ({ description }: UserOperation) => nameDhtRequest(description as DhtOperation)
+  const latest = run.end.operations.slice(-MAX_EXPLAINED_REQUESTS).toReversed()
+  return latest
+    .filter((operation) => latest.find((other) => nameOf(other) === nameOf(operation)) === operation)
+    .map((operation) => explainRequest(run, rules, operation))
+}
+
+/** Explains a request of the scenario that was skipped, because its node was down. */
+export function explainSkippedDhtRequest(run: FinishedDhtRun): DhtFinding | undefined {
+  const started = new Set(run.end.operations.map(({ description }) => nameDhtRequest(description as DhtOperation)))
+  const skipped = (run.scenario.actions as readonly unknown[] as readonly DhtOperation[]).find(
+    (action) =>
+      action.do in REQUEST_NOUNS && !started.has(nameDhtRequest(action)) && run.end.status(action.from) !== undefined,
+  )
+  return (
+    skipped && {
+      kind: 'requestSkipped',
+      outcome: `The ${nameDhtRequest(skipped)} never starts`,
+      cause: say`${node(skipped.from)}, which should send it, ${describeDhtAbsence(run, skipped.from)}`,
+      isBad: true,
+    }
+  )
+}
+
+function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: UserOperation): DhtRequestFinding {
+  const { recording } = run
+  const request = toCheckedDhtLookup(operation)
+  const { do: verb, key, from, owner, value, hops, path } = request
+  const start = recording.steps.findLast(
+    (step) =>
+      step.kind === 'command' &&
+      step.node === from &&
+      step.time_us === operation.invoked_us &&
+      (step.input as DhtOperation).key === key,
+  )
+  const startStep = start?.index ?? 0
+  const endStep = Math.min(recording.returnedStep(operation.id), recording.length)
+  const frame = recording.frame(endStep)
+  const losses = findLossesCausedBy(run, start).filter(({ sentStep }) => sentStep < endStep || owner === null)
+  // A lost acknowledgment is the cause only if nothing else was lost.
+  const loss = losses.findLast(({ message }) => rules.formatMessage(message) !== 'ack') ?? losses[0]
+  const lossClause = loss && describeDhtLoss(run, rules, loss)
+  const holders = mapDhtKeysToHolders(frame).get(key) ?? []
+  const crashedHolders = holders.filter((id) => frame.status(id) !== 'up')
+  const liveHolders = holders.filter((id) => frame.status(id) === 'up')
+  const membershipChanges = listMembershipChanges(run).filter(({ index }) => index <= endStep)
+  const report = (kind: string, outcome: string, cause: Sentence, isBad = true): DhtRequestFinding => ({
+    kind,
+    outcome: `The ${nameDhtRequest(request)} ${outcome}`,
+    cause,
+    isBad,
+    startStep,
+    endStep,
+  })
+
+  if (owner === null || hops === null) {
+    if (membershipChanges.some((step) => step.node === from && step.index > startStep))
+      return report('requestFailed', 'gets no answer', say`${node(from)}, where it started, went down in the meantime`)
+    const isReported = operation.result !== undefined && !frame.last?.facts.some(isOverallTimeout)
+    const sequel = rules.withoutRetry ?? (isReported ? 'no other route was left' : undefined)
+    const cause = lossClause
+      ? say`${lossClause}${sequel ? `, and ${sequel}` : ''}`
+      : say`it reached a node that knew no next hop`
+    return report('requestFailed', isReported ? 'fails' : 'gets no answer', cause)
+  }
+  if (verb === 'get' && value === null) {
+    const cause =
+      holders.length === 0
+        ? say`no node stores that key`
+        : liveHolders.length === 0
+          ? say`only ${nodes(holders)} stored the key, and ${holders.length === 1 ? 'that node was' : 'those nodes were'} down`
+          : request.ok || !lossClause
+            ? say`it ends at ${node(owner)}, which does not know that the value is on ${nodes(liveHolders)}`
+            : say`${lossClause}, so the read ended at ${node(owner)}`
+    return report('valueMissing', 'finds no value', cause, holders.length > 0)
+  }
+  if (!request.ok && (verb !== 'get' || value === null)) {
+    const responsible = rules.findOwner(frame, key)
+    const cause = lossClause ?? say`the nodes on its path did not yet know the right node`
+    const right = responsible === undefined || responsible === owner ? '' : ` instead of node ${responsible}`
+    return report('wrongOwner', `wrongly ends at node ${owner}${right}`, cause)
+  }
+
+  const earlier = [...(run.original?.end.operations ?? []), ...frame.operations.filter(({ id }) => id < operation.id)]
+    .map(toCheckedDhtLookup)
+    .findLast((other) => other.do === verb && other.key === key && other.from === from)?.hops
+  const distance = `${formatHopCount(hops)}${typeof earlier === 'number' && earlier !== hops ? ` instead of ${earlier}` : ''}`
+  const outcome = verb === 'get' ? `returns ${value}` : `reaches node ${owner}`
+  const isReplica = verb === 'get' && crashedHolders.length > 0 && holders.includes(owner)
+  const down = [...new Set(membershipChanges.map((step) => step.node as DhtId))].filter(
+    (id) => frame.status(id) === 'crashed',
+  )
+  const timeout = request.timeouts ? findFirstTimeout(run, startStep, endStep) : undefined
+  const cause = isReplica
+    ? say`${node(owner)} has a replica and answers in place of the crashed ${nodes(crashedHolders)}`
+    : timeout
+      ? say`${node(timeout.step.node as DhtId)} got no reply from ${node(timeout.to)} in time and went on with other nodes`
+      : hops === 0
+        ? say`${node(from)}, where it started, can answer it itself`
+        : !loss && down.length > 0 && !down.some((id) => path.includes(id))
+          ? say`its path avoids ${down.length > 3 ? 'all crashed nodes' : say`the crashed ${nodes(down)}`}`
+          : [rules.describeRouting((operation.description as { routing?: string }).routing)]
+  return report('requestAnswered', `${outcome} after ${distance}`, cause, false)
+}
+
+function findFirstTimeout(
+  { recording }: FinishedDhtRun,
+  first: number,
+  last: number,
+): { step: Step; to: DhtId } | undefined {
+  for (const step of recording.steps.slice(first, last)) {
+    const fact =
+      step.kind === 'timer' && step.facts.find(({ kind }) => ['hopTimedOut', 'contactTimedOut'].includes(kind))
+    if (fact && 'to' in fact) return { step, to: fact.to as DhtId }
+  }
+  return undefined
+}
+
+const isOverallTimeout = ({ kind }: { kind: string }): boolean =>
+  kind === 'operationTimedOut' || kind === 'answerTimedOut'
+
+export function measureLatestDhtRequest({ end }: FinishedDhtRun): RunMeasure[] {
+  return end.operations.slice(-1).map((operation) => {
+    const request = toCheckedDhtLookup(operation)
+    const { hops, ok, owner, from, value } = request
+    const isEmpty = request.do === 'get' && value === null
+    const isWrong = !ok && value === null
+    return {
+      label: nameDhtRequest(request).replace(/^./, (letter) => letter.toUpperCase()),
+      value: hops === null ? 'No answer' : isEmpty ? 'No value' : isWrong ? 'Wrong node' : formatHopCount(hops),
+      isBad: isEmpty || isWrong,
+      evidence: [owner ?? from],
+    }
+  })
+}

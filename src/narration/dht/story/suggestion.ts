@@ -1,0 +1,47 @@
+import type { BlockedWorkExplanation } from '../../../engine/run/protocol.ts'
+import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
+import { toCheckedDhtLookup } from '../../../protocols/dht/lookupResults.ts'
+import type { SuggestedChange } from '../../story/labStory.ts'
+import type { FinishedDhtRun } from './dhtRun.ts'
+
+/** The question for a remedy, by the verb of its first action. */
+const QUESTIONS: Readonly<Record<string, string>> = {
+  heal: 'Do the nodes find each other again when the partition heals?',
+  recover: 'Can maintenance repair the pointers after a recovery?',
+  join: 'Does the join succeed on a second attempt?',
+  lookup: 'Does the lookup succeed on a second attempt?',
+  get: 'Does the read succeed on a second attempt?',
+  put: 'Does the write succeed on a second attempt?',
+}
+
+/** Suggests the remedy for the first problem. If there is no problem, suggests a crash. */
+export function suggestNextDhtChange(
+  { end }: FinishedDhtRun,
+  problems: readonly BlockedWorkExplanation[],
+): SuggestedChange<never> | undefined {
+  const remedy = problems.find((problem) => problem.remedy !== undefined)?.remedy
+  if (remedy !== undefined)
+    return { ...remedy, question: QUESTIONS[remedy.actions[0]?.do ?? ''] ?? 'Which pointers does maintenance correct?' }
+  const live = liveDhtNodes(end)
+  if (problems.length > 0 || live.length < 2) return undefined
+  const [request] = end.operations.slice(-1).map(toCheckedDhtLookup)
+  const onPath =
+    request &&
+    live.includes(request.from) &&
+    request.path.slice(1).find((id) => id !== request.from && live.includes(id))
+  if (request && typeof onPath === 'number')
+    return {
+      question: `Can a lookup still reach key ${request.key} if node ${onPath}, on its path, crashes?`,
+      label: `Crash node ${onPath} and look up`,
+      actions: [
+        { do: 'crash', node: onPath },
+        { do: 'lookup', from: request.from, key: request.key },
+      ],
+    }
+  const node = live.at(-1)
+  return {
+    question: `What is lost if node ${node} crashes?`,
+    label: `Crash node ${node}`,
+    actions: [{ do: 'crash', node }],
+  }
+}

@@ -1,0 +1,141 @@
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { type DhtId, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
+import { dhtNodesWithStatus, liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
+import type { OverlayConfig } from '../../../protocols/overlays/config.ts'
+import { GlobalViewOfOverlay } from '../../../protocols/overlays/globalView.ts'
+import type { OverlayNodeState } from '../../../protocols/overlays/peer.ts'
+import { dhtNodeInSentence as node, fewDhtNodesInSentence as nodes } from '../../dht/sentences.ts'
+import {
+  type DhtFinding,
+  type DhtStoryRules,
+  describeDhtLoss,
+  explainFailedDhtJoin,
+  listMembershipChanges,
+} from '../../dht/story/dhtRun.ts'
+import { explainUnavailableDhtKeys, mapDhtKeysToHolders } from '../../dht/story/keyFindings.ts'
+import { say } from '../../sentence.ts'
+import type { FinishedRun } from '../../story/labStory.ts'
+
+export type FinishedOverlayRun = FinishedRun<OverlayNodeState, OverlayConfig>
+
+const REASONS_FOR_JOIN = {
+  can: 'the owner of its point gave it a zone',
+  pastry: 'it copied its routing table and leaf set from the nodes on the path to its ID',
+  tapestry: 'its surrogate announced it to the nodes that share its prefix',
+  kademlia: 'it filled its k-buckets by looking up its own ID',
+}
+
+/** Returns the findings about routing tables and keys, most important first. */
+export function explainOverlayTables(run: FinishedOverlayRun, rules: DhtStoryRules): DhtFinding[] {
+  const { end, recording, scenario } = run
+  const view = new GlobalViewOfOverlay(end)
+  const problem = (kind: string, outcome: string, cause: Sentence) => ({ kind, outcome, cause, isBad: true })
+  if (view.members.size === 0) return [problem('allDown', 'No request can be served', say`every member has crashed`)]
+  const crashed = dhtNodesWithStatus(end, 'crashed')
+  const change = listMembershipChanges(run).at(-1)
+  const outsider = liveDhtNodes(end).find((id) => !view.members.has(id))
+
+  const explainMissingUpdate = (ids: readonly DhtId[]): Sentence => {
+    const loss = recording.messages.findLast(({ lost, to }) => lost !== undefined && ids.includes(to as DhtId))
+    if (loss !== undefined) return describeDhtLoss(run, rules, loss)
+    if (crashed.length > 0) return say`repair() has not yet made up for the crash of ${nodes(crashed)}`
+    const other = recording.messages.findLast(({ lost }) => lost !== undefined)
+    if (other !== undefined) return describeDhtLoss(run, rules, other)
+    return scenario.without?.length
+      ? say`the disabled line of pseudocode no longer runs`
+      : say`no repair() has run since the last change`
+  }
+
+  const explainKeys = (): DhtFinding | undefined => {
+    const { missingReplicas, misplacedKeyHolders } = view.keyStatus
+    if (missingReplicas.length + misplacedKeyHolders.length === 0) return undefined
+    for (const [key, holders] of mapDhtKeysToHolders(end)) {
+      const live = holders.filter((id) => view.members.has(id))
+      if (live.length === 0) continue
+      const lacking = view.groundTruth.holdersOf?.(key).filter((id) => !live.includes(id)) ?? []
+      if (lacking.length > 0) {
+        const down = holders.filter((id) => crashed.includes(id))
+        const { k } = scenario.config
+        const outcome =
+          live.length < k
+            ? `Key ${key} has only ${live.length} of its k = ${k} replicas`
+            : `Key ${key} is missing on one of its closest nodes`
+        const cause =
+          down.length > 0
+            ? say`${nodes(down)} crashed and no repair() has republished the key since`
+            : explainMissingUpdate(lacking)
+        return problem('replicasMissing', outcome, cause)
+      }
+      const owner = view.groundTruth.ownerOf(key)
+      const state = view.members.get(owner ?? -1)
+      if (owner !== undefined && state && !live.includes(owner) && !view.overlay.pointers?.(state)[key]?.length)
+        return problem(
+          'keysMisplaced',
+          `Node ${owner} is responsible for key ${key} but does not know it`,
+          explainMissingUpdate([owner]),
+        )
+    }
+    return undefined
+  }
+
+  const explainTables = (): DhtFinding | undefined => {
+    const vacant = crashed.filter(
+      (id) =>
+        scenario.config.overlay === 'can' && end.state(id)?.isMember && view.groundTruth.ownerOf(id) === undefined,
+    )
+    if (vacant[0] !== undefined)
+      return problem(
+        'zoneVacant',
+        `The zone of node ${vacant[0]} has no owner`,
+        say`that node is down and no neighbor has taken over yet`,
+      )
+    const wrong = sortIdsAscending(new Set(view.overlay.properties.flatMap((name) => [...view.violatorsOf(name)])))
+    const stale = [...view.violatorsOf('NoDeadEntries')]
+    if (stale.length > 0 && crashed.length > 0) {
+      const outcome = `${stale.length === 1 ? `Node ${stale[0]} still lists` : `${stale.length} nodes still list`} ${crashed.length === 1 ? `the crashed node ${crashed[0]}` : 'a crashed node'}`
+      return { kind: 'deadEntries', outcome, cause: say`a node learns of a crash only when it contacts the dead node` }
+    }
+    if (wrong.length === 0) return undefined
+    const outcome =
+      wrong.length === 1
+        ? `The routing state of node ${wrong[0]} is wrong`
+        : `The routing state of ${wrong.length} nodes is wrong`
+    return problem('tablesWrong', outcome, explainMissingUpdate(wrong))
+  }
+
+  const explainChange = (): DhtFinding => {
+    const id = change?.node as DhtId
+    if (change === undefined)
+      return {
+        kind: 'tablesCorrect',
+        outcome: 'All routing tables are correct',
+        cause: say`no node has joined or crashed`,
+      }
+    if (change.kind === 'command')
+      return {
+        kind: 'nodeJoined',
+        outcome: `Node ${id} has joined`,
+        cause: [REASONS_FOR_JOIN[scenario.config.overlay]],
+      }
+    return change.kind === 'recover'
+      ? {
+          kind: 'nodeRecovered',
+          outcome: 'All routing tables are correct',
+          cause: say`${node(id)} recovered with its table and its keys`,
+        }
+      : {
+          kind: 'tablesRepaired',
+          outcome: `Routing works without node ${id}`,
+          cause: say`no routing table lists that node`,
+        }
+  }
+
+  const problems = [
+    outsider === undefined ? undefined : explainFailedDhtJoin(run, rules, outsider),
+    explainUnavailableDhtKeys(run),
+    explainKeys(),
+    explainTables(),
+  ].filter((finding) => finding !== undefined)
+  const hasJoined = change?.kind === 'command' && view.members.has(change.node as DhtId)
+  return problems.length === 0 || hasJoined ? [...problems, explainChange()] : problems
+}
