@@ -35,6 +35,8 @@ export const chordLessons: LabLessons = {
   fallback: {
     suggestion: {
       question: 'Can you break a ring that has successor lists with a single crash?',
+      answer:
+        'Yes. In the paper’s version, a node adopts a new successor without checking that it is alive, so the moment of the crash matters.',
       label: 'Start the challenge',
       path: '/chord/chord-challenge-no-ring',
     },

@@ -7,6 +7,8 @@ export const overlayLessons: LabLessons = {
   fallback: {
     suggestion: {
       question: 'Which DHT needs the fewest hops in a large network?',
+      answer:
+        'With 1,000 nodes, Kademlia needs the fewest hops, about 2.3, because it keeps the largest routing table. CAN keeps the smallest table and needs about 13 hops.',
       label: 'Compare with 1,000 nodes',
       path: '/overlays/compare/nodes=1000&key=rose',
     },

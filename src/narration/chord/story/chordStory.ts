@@ -43,8 +43,8 @@ function rulesOf({ scenario }: FinishedChordRun): DhtStoryRules {
     findOwner: (frame, key) => findKeyOwner(key, liveDhtNodes(frame)),
     describeRouting: (routing = defaultRouting) =>
       routing === 'finger'
-        ? `each node ${verb} to its closest preceding finger, until a node’s successor owns the key`
-        : `without fingers each node ${verb} only to its successor, up to the first node at or after the key`,
+        ? `with fingers each node ${verb} to the finger that most closely precedes the key`
+        : `without fingers each node ${verb} only to its successor`,
     withoutRetry: waits ? undefined : 'basic Chord does not retry',
   }
 }
@@ -83,7 +83,7 @@ function measureRing(run: FinishedChordRun): RunMeasure[] {
   ]
 }
 
-export const chordStory: LabStory<FinishedChordRun> = {
+export const chordStory = {
   keySteps: (run) =>
     chooseDhtKeySteps(
       run,
@@ -109,4 +109,4 @@ export const chordStory: LabStory<FinishedChordRun> = {
     // Three rounds correct the neighbors of a change, and each further round corrects one entry of the successor lists.
     return Math.ceil(((typeof interval === 'number' ? interval : interval.max) * (3 + successors)) / 1000)
   },
-}
+} satisfies LabStory<FinishedChordRun>

@@ -53,10 +53,12 @@ export function explainWrongChordPointers(
   const problem = (kind: string, outcome: string, cause: Sentence) => ({ kind, outcome, cause, isBad: true })
   const stateOf = (id: DhtId) => states.get(id) as ChordState
   const isJoiner = (id: DhtId) => findLastDhtStep(run, 'join', id) !== undefined
-  const lossInStabilize = (id: DhtId) => {
+  const lossInStabilize = (id: DhtId, successor: DhtId) => {
     const start = findLastDhtStep(run, 'stabilize', id) ?? findLastDhtStep(run, 'join', id)
-    const loss = findLossesCausedBy(run, start).findLast(({ message }) =>
-      ['askPredecessor', 'predecessor', 'notify'].includes((message as ChordMessage).kind),
+    const loss = findLossesCausedBy(run, start).findLast(
+      ({ message, from, to }) =>
+        (from === successor || to === successor) &&
+        ['askPredecessor', 'predecessor', 'notify'].includes((message as ChordMessage).kind),
     )
     return loss && describeDhtLoss(run, rules, loss)
   }
@@ -70,7 +72,7 @@ export function explainWrongChordPointers(
     return (
       blameEditedChordLine(run, 'stabilize.notify') ??
       (predecessor === null ? undefined : blameEditedChordLine(run, 'notify.if')) ??
-      lossInStabilize(id) ??
+      lossInStabilize(id, successor) ??
       say`${node(successor)} learns about ${node(id)} only when ${node(id)} next runs stabilize() and notifies it`
     )
   }
@@ -83,7 +85,9 @@ export function explainWrongChordPointers(
     const list = successorListOf(stateOf(stranded[0]))
     const dead = list[0] as DhtId
     const pointing = stranded.filter((id) => stateOf(id).successor === dead)
-    const joiner = pointing.find((id) => isJoiner(id) && !members.some((other) => best.get(other) === id))
+    const joiner = pointing.find(
+      (id) => isJoiner(id) && run.recording.steps.every(({ after }) => after?.successor !== id),
+    )
     const isOnlyGap = pointing.length === stranded.length
     const cause =
       (run.end.status(dead) === 'stopped' ? blameEditedChordLine(run, 'left.successor') : undefined) ??
@@ -105,19 +109,19 @@ export function explainWrongChordPointers(
       timeout && say`${node(timeout.node as DhtId)} got no reply from ${node(skipped)} and marked it dead`
     if (cycles.length > 1) {
       const list = formatSuccessorList(successorListOf(stateOf(id)))
-      const cause = say`the successor list of ${node(id)}, ${list}, has lost the next live node, ${node(skipped)}`
+      const cause = say`the successor list of ${node(id)}, ${list}, lacks ${node(skipped)}, the next live node`
       return problem('ringSplit', `The nodes have split into ${cycles.length} rings`, edit ?? suspicion ?? cause)
     }
     const isAnnounced = stateOf(successor).predecessor === skipped
     const notYet = say`${node(id)} still points to ${node(successor)} and looks for a closer successor only in its next stabilize()`
     const cause = isAnnounced
-      ? (blameEditedChordLine(run, 'stabilize.adopt') ?? suspicion ?? lossInStabilize(id) ?? notYet)
+      ? (blameEditedChordLine(run, 'stabilize.adopt') ?? lossInStabilize(id, successor) ?? notYet)
       : best.get(skipped) === successor
         ? explainMissingNotify(skipped, successor)
         : notYet
     const outcome =
       isJoiner(skipped) && !timeout ? `Node ${skipped} has not finished joining` : `The ring skips node ${skipped}`
-    return problem('nodeSkipped', outcome, edit ?? cause)
+    return problem('nodeSkipped', outcome, edit ?? suspicion ?? cause)
   }
 
   const bypassing = live.filter((id) => stateOf(id).successor !== best.get(id))
@@ -131,7 +135,7 @@ export function explainWrongChordPointers(
       cause:
         bypassing.length > 1
           ? [many]
-          : say`${node(id)} can fall back on ${node(best.get(id) as DhtId)} from its successor list`,
+          : say`${node(id)} can fall back on ${best.get(id) === id ? 'itself' : node(best.get(id) as DhtId)}, the next live entry of its successor list`,
     }
   }
 

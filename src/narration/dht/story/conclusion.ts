@@ -26,13 +26,15 @@ export function concludeDhtRun(
   const isLatestNews = latest !== undefined && latest.endStep >= lastMembershipChange
   const request = isAskedByUser ? latest : (failed ?? (isLatestNews ? latest : undefined))
   // Intact pointers are no news after a request, unless nodes have come or gone.
-  const others = structure.filter(({ isBad }) => isBad || request === undefined || lastMembershipChange >= 0)
+  const isMembershipNews = lastMembershipChange >= (run.changes[0]?.step.index ?? 0)
+  const others = structure.filter(({ isBad }) => isBad || request === undefined || isMembershipNews)
   const findings = [request, ...others].filter((finding) => finding !== undefined)
   const absorbed = explainAbsorbedFault(run, rules, findings)
   const [lead, ...rest] = (absorbed ? findings.toSpliced(1, 0, absorbed) : findings) as [DhtFinding, ...DhtFinding[]]
   const highlight = lead.isBad ? wrongValueInSentence : changedValueInSentence
   const first = say`${highlight(lead.outcome)}, because ${lead.cause}.`
   const both = rest
+    .filter(({ cause }) => sentenceToText(cause) !== sentenceToText(lead.cause))
     .flatMap(({ outcome, cause }): Sentence[] => [
       say`${first} ${outcome}, because ${cause}.`,
       say`${first} ${outcome}.`,
@@ -48,10 +50,8 @@ function explainAbsorbedFault(
   findings: readonly DhtFinding[],
 ): DhtFinding | undefined {
   const { messages, steps } = run.recording
-  const step = run.changes.findLast(({ action }) =>
-    ['drop', 'delay', 'duplicate', 'partition'].includes(action.do),
-  )?.step
-  if (step === undefined) return undefined
+  const { action, step } = run.changes.at(-1) ?? {}
+  if (step === undefined || !['drop', 'delay', 'duplicate', 'partition'].includes(action?.do ?? '')) return undefined
   const harmless = (fault: string, cause: Sentence): DhtFinding => ({
     kind: 'faultAbsorbed',
     outcome: `The ${fault} does no harm`,
@@ -67,14 +67,22 @@ function explainAbsorbedFault(
   if (record === undefined || (findings.some(({ isBad }) => isBad) && !isAsBefore) || findings[0]?.isBad)
     return undefined
   if (step.kind === 'duplicate') return harmless('duplicate', say`a node handles each message only once`)
-  if (record.lost === undefined) return harmless('delay', say`the message still arrives`)
+  if (step.kind === 'delay') return record.lost ? undefined : harmless('delay', say`the message still arrives`)
   const label = rules.formatMessage(record.message)
-  const isSentAgain = messages.some(
-    ({ id, from, to, lost, message }) =>
-      id > record.id && from === record.from && to === record.to && !lost && rules.formatMessage(message) === label,
-  )
+  // All acknowledgments have the same label, so a later one is not a repetition.
+  const isSentAgain =
+    label !== 'ack' &&
+    messages.some(
+      ({ id, from, to, lost, message }) =>
+        id > record.id && from === record.from && to === record.to && !lost && rules.formatMessage(message) === label,
+    )
+  const isEndpoint = (id: unknown) => id === record.from || id === record.to
   const timer = steps.find(
-    ({ kind, index, node: id }) => kind === 'timer' && index > step.index && (id === record.from || id === record.to),
+    (later) =>
+      later.kind === 'timer' &&
+      later.index > step.index &&
+      isEndpoint(later.node) &&
+      later.facts.some((fact) => isEndpoint(Reflect.get(fact, 'to') ?? Reflect.get(fact, 'dead'))),
   )
   const cause = isSentAgain
     ? say`${node(record.from)} sent that message again later`

@@ -8,9 +8,9 @@ import type { DhtFinding, DhtNodeWithKeys, FinishedDhtRun } from './dhtRun.ts'
 
 const MAX_LISTED_KEYS = 4
 
-/** Returns "Key 4", "Keys 4 and 8" or "12 keys", for the start of a sentence. */
+/** Returns "Key 4", "Keys 4 and 8" or "A total of 12 keys", for the start of a sentence. */
 export function formatDhtKeyList(keys: readonly DhtId[]): string {
-  if (keys.length > MAX_LISTED_KEYS) return `${keys.length} keys`
+  if (keys.length > MAX_LISTED_KEYS) return `A total of ${keys.length} keys`
   const list = joinSentences(sortIdsAscending(keys).map((key) => [`${key}`]))
   return `${keys.length === 1 ? 'Key' : 'Keys'} ${sentenceToText(list)}`
 }

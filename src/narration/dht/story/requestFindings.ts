@@ -1,5 +1,5 @@
 import type { UserOperation } from '../../../engine/kernel/world.ts'
-import type { Step } from '../../../engine/record/step.ts'
+
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type DhtOperation, formatHopCount, toCheckedDhtLookup } from '../../../protocols/dht/lookupResults.ts'
@@ -73,7 +73,10 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
   const losses = findLossesCausedBy(run, start).filter(({ sentStep }) => sentStep < endStep || owner === null)
   // A lost acknowledgment is the cause only if nothing else was lost.
   const loss = losses.findLast(({ message }) => rules.formatMessage(message) !== 'ack') ?? losses[0]
-  const lossClause = loss && describeDhtLoss(run, rules, loss)
+  const timeout = request.timeouts || owner === null ? findFirstTimeout(run, startStep, endStep) : undefined
+  const lossClause = loss
+    ? describeDhtLoss(run, rules, loss)
+    : timeout && say`${node(timeout.from)} got no reply from ${node(timeout.to)} in time`
   const holders = mapDhtKeysToHolders(frame).get(key) ?? []
   const crashedHolders = holders.filter((id) => frame.status(id) !== 'up')
   const liveHolders = holders.filter((id) => frame.status(id) === 'up')
@@ -103,49 +106,51 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
         ? say`no node stores that key`
         : liveHolders.length === 0
           ? say`only ${nodes(holders)} stored the key, and ${holders.length === 1 ? 'that node was' : 'those nodes were'} down`
-          : request.ok || !lossClause
+          : !request.timeouts || !lossClause
             ? say`it ends at ${node(owner)}, which does not know that the value is on ${nodes(liveHolders)}`
             : say`${lossClause}, so the read ended at ${node(owner)}`
     return report('valueMissing', 'finds no value', cause, holders.length > 0)
   }
-  if (!request.ok && (verb !== 'get' || value === null)) {
+  if (!request.ok && verb !== 'get') {
     const responsible = rules.findOwner(frame, key)
-    const cause = lossClause ?? say`the nodes on its path did not yet know the right node`
+    const cause = lossClause
+      ? say`${lossClause}, so the request went on without that node`
+      : say`the nodes on its path did not yet know the right node`
     const right = responsible === undefined || responsible === owner ? '' : ` instead of node ${responsible}`
     return report('wrongOwner', `wrongly ends at node ${owner}${right}`, cause)
   }
 
   const earlier = [...(run.original?.end.operations ?? []), ...frame.operations.filter(({ id }) => id < operation.id)]
     .map(toCheckedDhtLookup)
-    .findLast((other) => other.do === verb && other.key === key && other.from === from)?.hops
+    .findLast((other) => other.do === verb && other.key === key && other.from === from && other.value === value)?.hops
   const distance = `${formatHopCount(hops)}${typeof earlier === 'number' && earlier !== hops ? ` instead of ${earlier}` : ''}`
   const outcome = verb === 'get' ? `returns ${value}` : `reaches node ${owner}`
   const isReplica = verb === 'get' && crashedHolders.length > 0 && holders.includes(owner)
   const down = [...new Set(membershipChanges.map((step) => step.node as DhtId))].filter(
     (id) => frame.status(id) === 'crashed',
   )
-  const timeout = request.timeouts ? findFirstTimeout(run, startStep, endStep) : undefined
+
   const cause = isReplica
     ? say`${node(owner)} has a replica and answers in place of the crashed ${nodes(crashedHolders)}`
     : timeout
-      ? say`${node(timeout.step.node as DhtId)} got no reply from ${node(timeout.to)} in time and went on with other nodes`
+      ? say`${node(timeout.from)} routed around ${node(timeout.to)} after a timeout`
       : hops === 0
         ? say`${node(from)}, where it started, can answer it itself`
         : !loss && down.length > 0 && !down.some((id) => path.includes(id))
           ? say`its path avoids ${down.length > 3 ? 'all crashed nodes' : say`the crashed ${nodes(down)}`}`
           : [rules.describeRouting((operation.description as { routing?: string }).routing)]
-  return report('requestAnswered', `${outcome} after ${distance}`, cause, false)
+  return report('requestAnswered', `${isReplica || timeout ? 'still ' : ''}${outcome} in ${distance}`, cause, false)
 }
 
 function findFirstTimeout(
   { recording }: FinishedDhtRun,
   first: number,
   last: number,
-): { step: Step; to: DhtId } | undefined {
+): { from: DhtId; to: DhtId } | undefined {
   for (const step of recording.steps.slice(first, last)) {
     const fact =
       step.kind === 'timer' && step.facts.find(({ kind }) => ['hopTimedOut', 'contactTimedOut'].includes(kind))
-    if (fact && 'to' in fact) return { step, to: fact.to as DhtId }
+    if (fact && 'to' in fact) return { from: step.node as DhtId, to: fact.to as DhtId }
   }
   return undefined
 }
@@ -158,7 +163,7 @@ export function measureLatestDhtRequest({ end }: FinishedDhtRun): RunMeasure[] {
     const request = toCheckedDhtLookup(operation)
     const { hops, ok, owner, from, value } = request
     const isEmpty = request.do === 'get' && value === null
-    const isWrong = !ok && value === null
+    const isWrong = !ok && request.do !== 'get'
     return {
       label: nameDhtRequest(request).replace(/^./, (letter) => letter.toUpperCase()),
       value: hops === null ? 'No answer' : isEmpty ? 'No value' : isWrong ? 'Wrong node' : formatHopCount(hops),

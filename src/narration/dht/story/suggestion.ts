@@ -7,7 +7,8 @@ import type { FinishedDhtRun } from './dhtRun.ts'
 /** The question for a remedy, by the verb of its first action. */
 const QUESTIONS: Readonly<Record<string, string>> = {
   heal: 'Do the nodes find each other again when the partition heals?',
-  recover: 'Can maintenance repair the pointers after a recovery?',
+  recover: 'If no node stays down, can the nodes repair their pointers?',
+  repair: 'Does repair() bring the routing tables and keys up to date?',
   join: 'Does the join succeed on a second attempt?',
   lookup: 'Does the lookup succeed on a second attempt?',
   get: 'Does the read succeed on a second attempt?',
@@ -21,7 +22,10 @@ export function suggestNextDhtChange(
 ): SuggestedChange<never> | undefined {
   const remedy = problems.find((problem) => problem.remedy !== undefined)?.remedy
   if (remedy !== undefined)
-    return { ...remedy, question: QUESTIONS[remedy.actions[0]?.do ?? ''] ?? 'Which pointers does maintenance correct?' }
+    return {
+      ...remedy,
+      question: QUESTIONS[remedy.actions[0]?.do ?? ''] ?? 'Does stabilization correct the remaining pointers?',
+    }
   const live = liveDhtNodes(end)
   if (problems.length > 0 || live.length < 2) return undefined
   const [request] = end.operations.slice(-1).map(toCheckedDhtLookup)

@@ -47,7 +47,7 @@ const KEY_STEP_LABELS = {
   tapestryHopChosen: DHT_HOP_LABEL,
   candidatesMerged: 'Closer nodes',
   probeTimedOut: 'Detect crash',
-  keysHandedOver: 'Keys move',
+
   replicasShared: 'Keys move',
 }
 
@@ -58,7 +58,7 @@ const rulesOf = ({ scenario }: FinishedOverlayRun): DhtStoryRules => ({
   withoutRetry: scenario.without?.includes('route.retry') ? 'the edited code does not retry' : undefined,
 })
 
-export const overlayStory: LabStory<FinishedOverlayRun> = {
+export const overlayStory = {
   keySteps: (run) =>
     chooseDhtKeySteps(run, rulesOf(run), PRINCIPLES[run.scenario.config.overlay].ownership, KEY_STEP_LABELS),
   conclude: (run) => concludeDhtRun(run, rulesOf(run), explainOverlayTables(run, rulesOf(run))),
@@ -68,4 +68,4 @@ export const overlayStory: LabStory<FinishedOverlayRun> = {
     return [...measureLatestDhtRequest(run), ...measureDhtKeys(run), tables]
   },
   suggest: (run) => suggestNextDhtChange(run, findUnfinishedOverlayWork(run.end, run.scenario)),
-}
+} satisfies LabStory<FinishedOverlayRun>

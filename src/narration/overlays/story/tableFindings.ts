@@ -90,10 +90,13 @@ export function explainOverlayTables(run: FinishedOverlayRun, rules: DhtStoryRul
         say`that node is down and no neighbor has taken over yet`,
       )
     const wrong = sortIdsAscending(new Set(view.overlay.properties.flatMap((name) => [...view.violatorsOf(name)])))
-    const stale = [...view.violatorsOf('NoDeadEntries')]
-    if (stale.length > 0 && crashed.length > 0) {
-      const outcome = `${stale.length === 1 ? `Node ${stale[0]} still lists` : `${stale.length} nodes still list`} ${crashed.length === 1 ? `the crashed node ${crashed[0]}` : 'a crashed node'}`
-      return { kind: 'deadEntries', outcome, cause: say`a node learns of a crash only when it contacts the dead node` }
+    if (view.violatorsOf('NoDeadEntries').size > 0 && crashed.length > 0) {
+      const outcome = `Some routing tables still list ${crashed.length === 1 ? `the crashed node ${crashed[0]}` : 'crashed nodes'}`
+      return {
+        kind: 'deadEntries',
+        outcome,
+        cause: say`a node removes a dead entry only after it has checked that entry itself`,
+      }
     }
     if (wrong.length === 0) return undefined
     const outcome =

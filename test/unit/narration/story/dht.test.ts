@@ -1,0 +1,108 @@
+import { readdirSync } from 'node:fs'
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { applyRandomFaults, changeLesson, findFlawsOfExplanation, randomFaults } from '../../../support/changedRuns.ts'
+
+const LESSONS = readdirSync('public/scenarios')
+  .filter((file) => /^(chord|overlays)-/.test(file))
+  .map((file) => file.replace('.json', ''))
+
+function continueLesson(name, [first, ...rest], config = undefined) {
+  const at_step = changeLesson(name, { config }).run.recording.length
+  return changeLesson(name, { config, actions: [{ ...first, at_step }, ...rest] })
+}
+
+test('a crash of the only successor breaks the ring and the join', () => {
+  const changed = changeLesson('chord-join-50', { actions: [{ do: 'crash', node: 58, at_step: 7 }] })
+  expect(changed.conclusion).toBe(
+    'The ring is broken and node 50 cannot finish joining, because node 58, the only successor of nodes 44 and 50, is down. Keys 46, 48, 53 and 55 are unavailable, because only node 58 stored them.',
+  )
+  expect(changed.measures.map(({ value }) => value)).toEqual(['Broken', 'Not joined', '10 of 14'])
+  expect(changed.suggestion.label).toBe('Recover node 58')
+})
+
+test('a node that the user adds joins through stabilization and takes over a key', () => {
+  const { conclusion } = continueLesson('chord-join-50', [
+    { do: 'join', node: 26, via: 4 },
+    { do: 'stabilize', node: 26, at_step: 22 },
+    { do: 'stabilize', node: 20, at_step: 27 },
+  ])
+  expect(conclusion).toMatch(/^Node 26 has joined between nodes 20 and 32, because stabilization/)
+  expect(conclusion).toContain('Key 24 moved from node 32 to node 26')
+})
+
+test('a successor list repairs the ring, but does not save the keys', () => {
+  const repair = [44, 35, 32, 20, 15, 8, 4, 58].map((node) => ({ do: 'stabilize', node }))
+  const actions = [{ do: 'crash', node: 50 }, { do: 'checkPredecessor', node: 58 }, ...repair]
+  const { conclusion } = continueLesson('chord-join-50', actions, { successors: 2 })
+  expect(conclusion).toMatch(/^The ring is repaired, because node 44 .* fell back on node 58/)
+  expect(conclusion).toContain('Keys 46 and 48 are unavailable, because only node 50 stored them.')
+})
+
+test('a lookup through a crashed finger gets no answer', () => {
+  const { conclusion } = changeLesson('chord-lookup-54', { actions: [{ do: 'crash', node: 42, at_step: 0 }] })
+  expect(conclusion).toMatch(
+    /^The lookup of key 54 gets no answer, because node 8 .* node 42, which is down.* not retry/,
+  )
+})
+
+test('a lookup never starts at a crashed node', () => {
+  const { kind } = changeLesson('chord-lookup-54', { actions: [{ do: 'crash', node: 8, at_step: 0 }] })
+  expect(kind).toBe('requestSkipped')
+})
+
+test.each([
+  ['stabilize.adopt', 'never adopts a closer successor'],
+  ['stabilize.notify', 'never notifies the successor'],
+  ['notify.transfer', 'transfers no keys'],
+])('the disabled line %s is named as the cause', (line, cause) => {
+  const { conclusion } = changeLesson('chord-join-50', { edit: (old) => ({ ...old, without: [line] }) })
+  expect(conclusion).toContain(cause)
+})
+
+test('with periodic maintenance, the run goes on until the ring is repaired', () => {
+  const config = { successors: 2, maintenance: { stabilize_ms: 1000, checkPredecessor_ms: 1000 } }
+  expect(continueLesson('chord-lookup-37', [{ do: 'crash', node: 20 }], config).kind).toBe('ringRepaired')
+})
+
+test('the second Kademlia replica answers a read', () => {
+  const { conclusion } = changeLesson('overlays-kademlia-lookup', { actions: [{ do: 'crash', node: 21, at_step: 13 }] })
+  expect(conclusion).toMatch(/^The read of key 20 still returns V20 .* because node 23 has a replica/)
+  expect(conclusion).toContain('Key 20 has only 1 of its k = 2 replicas')
+})
+
+test.each(LESSONS)('%s has a flawless explanation', { tags: ['slow'] }, (name) => {
+  expect(findFlawsOfExplanation(changeLesson(name, { config: {} }))).toEqual([])
+})
+
+/** For each kind of conclusion, a fact of the run's result that must be true. */
+const FACTS_BY_KIND = {
+  ringBroken: ({ properties }) => properties.OneLiveSuccessor !== 'holds',
+  ringSplit: ({ properties }) => properties.AtMostOneRing === 'violated',
+  nodeSkipped: ({ properties }) => properties.SuccessorsCorrect === 'violated',
+  predecessorWrong: ({ properties }) => properties.PredecessorsCorrect === 'violated',
+  ringRepaired: ({ properties }) => properties.SuccessorsCorrect === 'holds',
+  ringCorrect: ({ properties }) => properties.SuccessorsCorrect === 'holds',
+  requestFailed: ({ operations }) => operations.some(({ owner }) => owner === null),
+  requestAnswered: ({ operations }) => operations.at(-1).owner !== null,
+  wrongOwner: ({ operations }) => operations.some(({ owner, ok }) => owner !== null && !ok),
+  valueMissing: ({ operations }) => operations.some((one) => one.do === 'get' && one.value === null),
+  keysUnavailable: ({ nodes }) => nodes.some(({ alive }) => !alive),
+  zoneVacant: ({ properties }) => properties.ZonesTile === 'violated',
+}
+
+test('the conclusion of a random change agrees with the result', { tags: ['slow'] }, () => {
+  const lessons = fc.constantFrom(...LESSONS.filter((name) => !/nodes|half|new|challenge/.test(name)))
+  const settings = fc.constantFrom(undefined, { mode: 'iterative' }, { successors: 3, replicas: 2 })
+  fc.assert(
+    fc.property(lessons, settings, randomFaults, (name, config, faults) => {
+      const changed = applyRandomFaults(name, faults, name.startsWith('chord') ? { config } : {})
+      const { kind, conclusion, result } = changed
+      expect(findFlawsOfExplanation(changed)).toEqual([])
+      expect(FACTS_BY_KIND[kind]?.(result) ?? true, conclusion).toBe(true)
+      for (const [, id] of conclusion.matchAll(/node (\d+), (?:which|the only successor of [^,]+,) is down/g))
+        expect(result.nodes.find((node) => node.id === Number(id)).alive, conclusion).toBe(false)
+    }),
+    { numRuns: 200 },
+  )
+})
