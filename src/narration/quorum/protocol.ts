@@ -12,6 +12,7 @@ import { quorumClientSentences } from './clientSentences.ts'
 import { leaderBasedReplicationSentences } from './leaderSentences.ts'
 import { quorumTimelineMarks } from './milestones.ts'
 import { quorumReplicaSentences } from './replicaSentences.ts'
+import { quorumStory } from './story/story.ts'
 import { findUnfinishedQuorumWork } from './stuckWork.ts'
 
 export const narratedQuorumProtocol = withNarration(quorumProtocol, {
@@ -26,6 +27,7 @@ export const narratedQuorumProtocol = withNarration(quorumProtocol, {
   ),
   stuck: findUnfinishedQuorumWork,
   remark: explainWrongQuorumRead,
+  story: quorumStory,
 })
 
 /**

@@ -43,7 +43,7 @@ export function findUnfinishedQuorumWork(world: QuorumWorld, { config, actions }
   const repairs = quorum.scheme === 'quorum' && (quorum.read !== 'none' || compares)
   return [
     ...findUnsuccessfulOperations(world).map((item) => suggestRetry(item, world, quorum)),
-    ...findUndeliveredHints(world).map((item) => suggestHintDelivery(item, world, quorum)),
+    ...explainUndeliveredHints(world, quorum),
     ...(repairs ? findDivergedReplicas(world) : []),
   ]
 }
@@ -128,6 +128,9 @@ function explainFailure(
 }
 
 const NO_QUORUM = say`it did not reach a quorum`
+
+export const explainUndeliveredHints = (world: QuorumWorld, config: QuorumConfig): BlockedWorkExplanation[] =>
+  findUndeliveredHints(world).map((item) => suggestHintDelivery(item, world, config))
 
 interface HeldHint {
   readonly holder: QuorumNodeName

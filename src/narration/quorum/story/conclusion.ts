@@ -1,0 +1,118 @@
+// Chooses the outcome that a run is about, and a second sentence that adds to it.
+import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
+import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
+import { say } from '../../sentence.ts'
+import type { Conclusion, UserChange } from '../../story/labStory.ts'
+import { clientInSentence } from '../phrases.ts'
+import { explainUndeliveredHints } from '../stuckWork.ts'
+import { describeRemainingQuorums, explainFinalReplicas } from './finalState.ts'
+import { type FinishedQuorumRun, type QuorumFinding, type QuorumOutcome, stateQuorumOutcome } from './finding.ts'
+import { listChangedQuorumFindings, listQuorumFindings } from './findings.ts'
+import { findObstacleToMessage, quorumMessageOf } from './obstacles.ts'
+
+const MAX_CONCLUSION_LENGTH = 260
+
+type Lead = QuorumOutcome & Partial<QuorumFinding>
+
+export function concludeQuorumRun(run: FinishedQuorumRun): Conclusion {
+  const state = explainFinalReplicas(run)
+  const lead = chooseLead(run, state)
+  const first = stateQuorumOutcome(lead)
+  const seconds = [...listFollowUps(run, lead), state && state !== lead && stateQuorumOutcome(state, false)]
+  const candidates = [...seconds.flatMap((second) => (second ? [say`${first} ${second}`] : [])), first]
+  const says = candidates.find((text) => sentenceToText(text).length <= MAX_CONCLUSION_LENGTH)
+  return { kind: lead.kind, says: says ?? [...first.slice(0, 1), '.'] }
+}
+
+function chooseLead(run: FinishedQuorumRun, state: QuorumOutcome | undefined): Lead {
+  const { original, changes, end } = run
+  const findings = listQuorumFindings(run)
+  const changed = listChangedQuorumFindings(run)
+  const isStateNew = state?.outcome !== (original && explainFinalReplicas(original))?.outcome
+  const harm = changed.find(({ isBad }) => isBad) ?? (state?.isBad && isStateNew ? state : undefined)
+  if (harm) return harm
+  const crashedClient = changes.find(({ step }) => step.kind === 'crash' && end.state(step.node ?? '')?.role === 'client')
+  if (crashedClient && original && end.operations.length < original.end.operations.length) {
+    const client = clientInSentence(crashedClient.step.node ?? '')
+    const cause = say`${client} crashed, and each client coordinates its own reads and writes`
+    return { kind: 'requestsSkipped', outcome: 'some requests never start', cause, isBad: true }
+  }
+  const isRequested = changes.some(({ action }) => /put|get|antiEntropy/.test(action.do))
+  const difference = isRequested ? changed.at(-1) : (changed.find(({ verb }) => verb === 'get') ?? changed[0])
+  if (difference) return difference
+  const change = changes.at(-1)
+  if (change && original) return explainHarmlessChange(run, change)
+  const notable = findings.find(({ isBad }) => isBad) ?? findings.find(({ kind }) => /siblings|sloppy/.test(kind))
+  const cause = say`no client has sent a read or a write`
+  return (
+    (state?.isBad ? state : notable) ??
+    findings.at(-1) ?? { kind: 'noRequests', outcome: 'the replicas store nothing yet', cause }
+  )
+}
+
+/** Says what absorbed a change after which every request has the same result as before. */
+function explainHarmlessChange(run: FinishedQuorumRun, { action, step }: UserChange): Lead {
+  const { recording } = run
+  const { node } = step
+  const names: Record<string, string> = {
+    crash: `the crash of ${node}`,
+    recover: `the recovery of ${node}`,
+    wipe: `erasing the disk of ${node}`,
+    refuse: action.count === 0 ? `accepting writes on ${node}` : `refusing writes on ${node}`,
+    clockSkew: `changing the clock of ${node}`,
+    partition: 'the partition',
+    heal: 'healing the partition',
+    drop: 'the lost message',
+    delay: 'the delay',
+    duplicate: 'the duplicate',
+  }
+  const outcome = `${names[action.do] ?? 'your change'} does not change any result`
+  const absorbedBy = (cause: Sentence): Lead => ({ kind: 'noEffect', outcome, cause })
+  if (action.do === 'duplicate')
+    return absorbedBy(say`a repeated write has the same value, and a reply counts only once for each replica`)
+  const message =
+    recording.message(step.messageId ?? -1) ??
+    recording.messages.find((sent) => sent.endStep >= step.index && (sent.lost === action.do || findObstacleToMessage(run, sent)?.node === node))
+  const later = listQuorumFindings(run).filter((finding) => finding.step > step.index)
+  const own = later.find(({ operation }) => message && operation === quorumMessageOf(message).operation)
+  if (action.do === 'delay' && own && message && !message.lost && message.endStep <= own.step)
+    return absorbedBy(say`the message still arrives before the timeout of ${run.scenario.config.timeout_ms} ms`)
+  const next = own ?? later.find(({ verb }) => verb === 'get') ?? later[0]
+  if (next === undefined) return absorbedBy(say`every read and write had already returned`)
+  return { kind: 'noEffect', outcome: `${outcome}: ${next.outcome}${next.isBad ? ' as before' : ''}`, cause: next.cause }
+}
+
+/** Returns the sentences that could follow the lead, the best first. */
+function listFollowUps(run: FinishedQuorumRun, lead: Lead): (Sentence | false | undefined)[] {
+  const { kind, step = 0, key } = lead
+  const { config } = run.scenario
+  const nextRead = listQuorumFindings(run).find((one) => one.verb === 'get' && one.key === key && one.step > step)
+  const [hint] = explainUndeliveredHints(run.end, config)
+  const isRuleRelevant = /staleRead|newThenOld/.test(kind) || (kind === 'freshRead' && run.changes.length === 0)
+  return [
+    lead.verb === 'put' && nextRead && stateQuorumOutcome(nextRead, false),
+    hint && say`${hint.says}.`,
+    isRuleRelevant && describeGuarantee(run, kind),
+    /noEffect|Fails/.test(kind) && describeRemainingQuorums(run),
+  ]
+}
+
+/** Says why the settings allow or prevent the result of a read. */
+function describeGuarantee({ scenario, end }: FinishedQuorumRun, kind: string): Sentence | undefined {
+  const { config } = scenario
+  const { w, r, scheme, ackAfter, sloppy, unreachable, read } = config
+  const isFresh = kind === 'freshRead'
+  if (scheme === 'leader')
+    return ackAfter === 0 ? say`With F = 0, the leader acknowledges a write before any follower has it, so a failover can lose it.` : undefined
+  const hasOwnRules = scenario.instead || end.operations.some(({ description }) => 'level' in Object(description))
+  if (scheme === 'everyone' || hasOwnRules) return undefined
+  if (kind === 'newThenOld')
+    return /none|async/.test(read) ? say`The earlier read did not wait until a write quorum had its value.` : undefined
+  const n = totalReplicaVotes(config)
+  if (w + r <= n) return say`W + R = ${w} + ${r} does not exceed N = ${n}, so a read quorum can miss the write quorum.`
+  if (sloppy) return say`A sloppy quorum counts fallback nodes, so W + R > N no longer guarantees an overlap.`
+  if (unreachable === 'answerLocal') return say`The store favors availability, so it responds even without a quorum.`
+  return isFresh
+    ? say`W + R = ${w} + ${r} exceeds N = ${n}, so every read quorum overlaps every write quorum.`
+    : say`W + R > N helps only if the replicas keep the values that they acknowledged.`
+}

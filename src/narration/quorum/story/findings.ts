@@ -1,0 +1,98 @@
+// Lists the outcomes of a run's reads, writes and anti-entropy comparisons.
+import type { Step } from '../../../engine/record/step.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
+import type { AntiEntropyMessage } from '../../../protocols/quorum/anti-entropy/messages.ts'
+import { isPutRequest, quorumRequestOf } from '../../../protocols/quorum/invariants/checkOperation.ts'
+import type { QuorumCommand, QuorumGetResult, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
+import { classifyQuorumOperationResult } from '../../../protocols/quorum/result.ts'
+import { say } from '../../sentence.ts'
+import { type FinishedQuorumRun, formatShortReplicaValue, type QuorumFinding } from './finding.ts'
+import { describeReplicaObstacles, findObstacleToMessage } from './obstacles.ts'
+import { explainQuorumOperation } from './operationOutcomes.ts'
+
+/** Each explanation searches all messages, so a long run explains only its first failures and its last requests. */
+const MAX_EXPLAINED = 24
+
+const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth']
+
+const LABELS: Readonly<Record<string, string>> = {
+  neverReturns: 'No result',
+  writeFails: 'Write fails',
+  readFails: 'Read fails',
+  belowQuorum: 'No quorum',
+  sloppyWrite: 'Sloppy quorum',
+  writeSucceeds: 'Write succeeds',
+  staleRead: 'Stale read',
+  lostUpdate: 'Lost update',
+  newThenOld: 'Older value',
+  siblings: 'Siblings',
+}
+
+const findingsByRun = new WeakMap<FinishedQuorumRun, QuorumFinding[]>()
+
+export function listQuorumFindings(run: FinishedQuorumRun): readonly QuorumFinding[] {
+  const findings =
+    findingsByRun.get(run) ?? [...explainOperations(run), ...explainComparisons(run)].sort((a, b) => a.step - b.step)
+  findingsByRun.set(run, findings)
+  return findings
+}
+
+/** Returns the findings that the original run does not have. */
+export function listChangedQuorumFindings(run: FinishedQuorumRun): QuorumFinding[] {
+  const old = run.original && listQuorumFindings(run.original)
+  return listQuorumFindings(run).filter(({ signature }) => old?.every((other) => other.signature !== signature))
+}
+
+function explainOperations(run: FinishedQuorumRun): QuorumFinding[] {
+  const { operationRecords: records, length } = run.recording
+  const reads = records.filter(({ operation }) => !isPutRequest(operation))
+  const failures = records.filter(({ operation }) => !/fresh|stored/.test(`${classifyQuorumOperationResult(operation)}`))
+  return Array.from(new Set([...failures.slice(0, MAX_EXPLAINED), ...records.slice(-MAX_EXPLAINED)]), (record) => {
+    const { id, node, result } = record.operation
+    const request = quorumRequestOf(record.operation)
+    const index = reads.indexOf(record)
+    const read = reads.length === 1 ? 'the read' : ORDINALS[index] ? `the ${ORDINALS[index]} read` : `read ${index + 1}`
+    const subject = request.do === 'put' ? `the write of ${formatShortReplicaValue(request)}` : read
+    const outcome = explainQuorumOperation(run, record, subject)
+    const number = records.filter(({ operation }) => operation.node === node).indexOf(record)
+    const value = formatShortReplicaValue(request.do === 'put' ? request : (result as QuorumGetResult | undefined)?.copy)
+    return {
+      ...outcome,
+      label: LABELS[outcome.kind] ?? 'Read returns',
+      step: Math.min(record.returnedStep, length),
+      signature: `${node} ${number} ${outcome.isBad ? outcome.kind : 'ok'} ${value}`,
+      verb: request.do,
+      operation: id,
+      key: request.key,
+    }
+  })
+}
+
+function explainComparisons(run: FinishedQuorumRun): QuorumFinding[] {
+  const { steps, messages, length } = run.recording
+  const starts = steps.filter(({ input, after }) => after && (input as QuorumCommand | null)?.do === 'antiEntropy' )
+  return (starts.filter(({ kind }) => kind === 'command') as Step<QuorumReplicaState>[])
+    .slice(-MAX_EXPLAINED)
+    .map(({ node, after, index, input }, number) => {
+      const sent = messages.filter(({ message }) => {
+        const { by, round, kind } = message as AntiEntropyMessage
+        return by === node && round === after?.rounds && kind !== 'inSync'
+      })
+      const last = sent.at(-1)
+      const obstacle = last && findObstacleToMessage(run, last)
+      const count = (last?.message as AntiEntropyMessage | undefined)?.spent.copies ?? 0
+      const result = obstacle ? 'stops early' : `sends ${count === 0 ? 'no values' : formatCount(count, 'value')}`
+      const difference =
+        sent.length === 1 ? 'their Merkle trees have the same root hash' : 'only the differing leaves of their Merkle trees are exchanged'
+      return {
+        kind: obstacle ? 'comparisonStops' : 'compared',
+        outcome: `anti-entropy between ${node} and ${(input as { with: string }).with} ${result}`,
+        cause: obstacle ? describeReplicaObstacles([obstacle]) : say`${difference}`,
+        isBad: obstacle !== undefined,
+        label: 'Anti-entropy',
+        step: Math.min(last?.endStep ?? index, length),
+        signature: `${number} ${result}`,
+        verb: 'compare',
+      }
+    })
+}

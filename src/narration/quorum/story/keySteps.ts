@@ -1,0 +1,60 @@
+import type { Step } from '../../../engine/record/step.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
+import { quorumRequestOf } from '../../../protocols/quorum/invariants/checkOperation.ts'
+import type { QuorumCommand, QuorumNodeState } from '../../../protocols/quorum/messages.ts'
+import { nodeInSentence, say } from '../../sentence.ts'
+import type { StoryStep } from '../../story/labStory.ts'
+import { clientAtSentenceStart, replicasInSentence } from '../phrases.ts'
+import { explainFinalReplicas } from './finalState.ts'
+import { type FinishedQuorumRun, formatShortReplicaValue, stateQuorumOutcome } from './finding.ts'
+import { listChangedQuorumFindings, listQuorumFindings } from './findings.ts'
+
+const MAX_FINDINGS = 3
+const MAX_FAULTS = 2
+
+export function chooseQuorumKeySteps(run: FinishedQuorumRun): StoryStep[] {
+  const { recording, changes } = run
+  const findings = listQuorumFindings(run)
+  const ranked = new Set([
+    ...listChangedQuorumFindings(run).slice(0, 2),
+    ...findings.filter(({ isBad }) => isBad).slice(0, 1),
+    ...findings.filter(({ step }) => step > (changes[0]?.step.index ?? 0)),
+  ])
+  const faults = [...changes.slice(-MAX_FAULTS).map(({ step }) => step), ...recording.steps].flatMap(describeFault)
+  const state = explainFinalReplicas(run)
+  return [
+    ...introduceRun(run),
+    ...faults.slice(0, MAX_FAULTS),
+    ...[...ranked].slice(0, MAX_FINDINGS).map((one) => ({ step: one.step, label: one.label, headline: stateQuorumOutcome(one) })),
+    ...(state?.step ? [{ step: state.step, label: 'Repair', headline: stateQuorumOutcome(state) }] : []),
+  ]
+}
+
+function introduceRun({ scenario, recording }: FinishedQuorumRun): StoryStep[] {
+  const { n, w, r, scheme, ackAfter } = scenario.config
+  const isLeaderBased = scheme === 'leader'
+  const rule = isLeaderBased
+    ? `The leader acknowledges a write when F = ${formatCount(Math.min(ackAfter, n - 1), 'follower')} ${ackAfter === 1 ? 'has' : 'have'} it, and serves every read.`
+    : `A write needs a quorum of W = ${w}, and a read needs a quorum of R = ${r}.`
+  const start = { step: 0, label: 'Start', headline: say`Each key has N = ${formatCount(n, 'replica')}. ${rule}` }
+  const [first] = recording.operationRecords
+  const request = first && quorumRequestOf(first.operation)
+  if (!first || request?.do !== 'put') return [start]
+  const target = isLeaderBased
+    ? say`the leader ${replicasInSentence(request.replicas.slice(0, 1))}, because the leader orders all writes`
+    : say`${replicasInSentence(request.replicas)}, because every replica of the key should store it`
+  const headline = say`${clientAtSentenceStart(first.operation.node)} sends ${formatShortReplicaValue(request)} to ${target}.`
+  return [start, { step: first.invokedStep, label: 'Write begins', headline }]
+}
+
+function describeFault({ index: step, kind, node, input, after }: Step<QuorumNodeState>): StoryStep[] {
+  if (kind === 'partition')
+    return [{ step, label: 'Partition', headline: say`The network is partitioned, so a client can reach only the replicas on its own side.` }]
+  if (node === null) return []
+  const name = nodeInSentence(node)
+  if (kind === 'crash')
+    return [{ step, label: `${node} crashes`, headline: say`Node ${name} crashes, so every message to it is lost until it recovers.` }]
+  if (kind === 'command' && after && (input as QuorumCommand).do === 'wipe')
+    return [{ step, label: 'Disk lost', headline: say`Replica ${name} loses its disk, so it forgets even the writes that it has acknowledged.` }]
+  return []
+}

@@ -1,0 +1,171 @@
+// Explains the result of one read or write.
+import type { OperationRecord } from '../../../engine/record/recording.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
+import {
+  didOperationSucceed,
+  isPutRequest,
+  type QuorumOperationVerdict,
+  quorumRequestOf,
+  versionWrittenByPut,
+} from '../../../protocols/quorum/invariants/checkOperation.ts'
+import type { QuorumGetResult, QuorumPutRequest, QuorumPutResult } from '../../../protocols/quorum/messages.ts'
+import {
+  compareVersions,
+  hasVersionOrNewer,
+  includesAllVersions,
+  isSamePut,
+  type WriteVersion,
+} from '../../../protocols/quorum/versions.ts'
+import { countVotes, formsQuorum, sendersOfReplies } from '../../../protocols/quorum/votes.ts'
+import { nodeInSentence, say } from '../../sentence.ts'
+import { clientInSentence, replicasInSentence } from '../phrases.ts'
+import { type FinishedQuorumRun, formatShortReplicaValue, type QuorumOutcome } from './finding.ts'
+import { describeReplicaObstacles, findObstacleToMessage, findObstacleToVersion, quorumMessageOf } from './obstacles.ts'
+
+const resultOf = ({ operation }: OperationRecord) => operation.result as Partial<QuorumPutResult & QuorumGetResult>
+const formatWrittenValue = ({ operation }: OperationRecord): string =>
+  formatShortReplicaValue(operation.description as QuorumPutRequest)
+
+/** @param subject names the operation, such as "the second read". */
+export function explainQuorumOperation(run: FinishedQuorumRun, record: OperationRecord, subject: string): QuorumOutcome {
+  const { operation, invokedStep, returnedStep } = record
+  const { scheme, unreachable, ackAfter, timeout_ms } = run.scenario.config
+  if (operation.result === undefined) {
+    const { steps } = run.recording
+    const hasCrashed = steps.some(
+      ({ node, statusAfter, index }) => node === operation.node && statusAfter === 'crashed' && index > invokedStep,
+    )
+    const cause = hasCrashed ? say`${clientInSentence(operation.node)} crashed while waiting` : say`the run ends first`
+    return { kind: 'neverReturns', outcome: `${subject} never returns`, cause, isBad: true }
+  }
+  const request = quorumRequestOf(operation)
+  const { status, acks, answers = [], copy } = resultOf(record)
+  const isLeaderBased = scheme === 'leader'
+  const repliers = acks ?? sendersOfReplies(answers)
+  const hasQuorum = formsQuorum(repliers, request)
+  const size = `${acks ? 'W' : 'R'} = ${formatCount(request.need, request.votes ? 'vote' : acks ? 'acknowledgment' : 'response')}`
+  const progress = `${countVotes(repliers, request.votes)} of ${size}`
+
+  const messages = run.recording.messages.filter((sent) => {
+    const { operation: id, kind } = quorumMessageOf(sent)
+    if (sent.sentStep > returnedStep || sent.endStep < invokedStep) return false
+    // Failover messages belong to no operation. With F = 0, the leader does not wait for its followers.
+    if (isLeaderBased) return (id ?? operation.id) === operation.id && (ackAfter > 0 || !/forward|stored/.test(kind))
+    if (id !== operation.id) return false
+    // A read that fails with a full read quorum was waiting for its repair.
+    return hasQuorum ? !/read|answer/.test(kind) : !repliers.some((name) => name === sent.to || name === sent.from)
+  })
+  const replies = messages.filter((sent) => quorumMessageOf(sent).kind === 'reply')
+  const obstacles = describeReplicaObstacles(
+    (replies.length > 0 ? replies : messages)
+      .filter(({ lost, endStep }) => status !== 'failed' || (!lost && endStep < returnedStep))
+      .map((sent) => findObstacleToMessage(run, sent, returnedStep)),
+  )
+
+  if (status !== 'ok') {
+    const progressNote = isLeaderBased ? '' : hasQuorum ? ' during its read repair' : ` with ${progress}`
+    return {
+      kind: acks ? 'writeFails' : 'readFails',
+      outcome: `${subject} ${status === 'failed' ? 'fails' : `times out${progressNote}`}`,
+      cause:
+        obstacles.length === 0
+          ? say`the ${isLeaderBased ? 'leader did' : 'replicas did'} not reply within ${timeout_ms} ms`
+          : status === 'failed' && acks && !isLeaderBased
+            ? say`it needs ${size}, and ${obstacles}`
+            : obstacles,
+      isBad: true,
+    }
+  }
+  const isBelowQuorum = !hasQuorum && unreachable === 'answerLocal'
+  const belowQuorum = say`the store favors availability and accepts ${progress}`
+  if (!acks) {
+    const read = explainSuccessfulRead(run, record, `${subject} returns ${formatShortReplicaValue(copy)}`)
+    return isBelowQuorum && !read.isBad ? { ...read, kind: 'belowQuorum', cause: belowQuorum } : read
+  }
+  const outcome = `${subject} succeeds`
+  if (isBelowQuorum) return { kind: 'belowQuorum', outcome, cause: belowQuorum }
+  const fallbacks = acks.filter((name) => !request.replicas.includes(name))
+  if (fallbacks.length > 0) {
+    const cause = say`the sloppy quorum counts the hint on ${replicasInSentence(fallbacks)} toward ${size}`
+    return { kind: 'sloppyWrite', outcome, cause }
+  }
+  const cause = !isLeaderBased
+    ? say`it needs only ${size}, which ${replicasInSentence(acks)} sent`
+    : acks.length > 1
+      ? say`the leader ${replicasInSentence(acks.slice(0, 1))} needs only F = ${formatCount(acks.length - 1, 'follower')}, and ${replicasInSentence(acks.slice(1))} stored it`
+      : say`the leader ${replicasInSentence(acks)} acknowledges it without waiting for a follower`
+  return { kind: 'writeSucceeds', outcome, cause }
+}
+
+function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, outcome: string): QuorumOutcome {
+  const { recording, scenario } = run
+  const { operation, invokedStep, returnedStep } = record
+  const { scheme } = scenario.config
+  const { key, replicas } = quorumRequestOf(operation)
+  const { answers = [], copy } = resultOf(record)
+  const { fresh, newest } = (operation.judgement as QuorumOperationVerdict).get ?? {}
+  const onKey = recording.operationRecords.filter((other) => quorumRequestOf(other.operation).key === key)
+  const puts = onKey.filter((other) => isPutRequest(other.operation) && other.invokedStep < returnedStep)
+  const findPut = (version: WriteVersion | null | undefined) =>
+    puts.find((put) => version && isSamePut(versionWrittenByPut(put.operation), version))
+  const source = findPut(copy?.version)
+  const responders = sendersOfReplies(answers)
+  const readQuorum = replicasInSentence(responders.toSorted())
+  const first = replicasInSentence(responders.slice(0, 1))
+
+  const explainMiss = (version: WriteVersion) => {
+    const isFirstTaken = answers.some((answer) => answer.copy && isSamePut(answer.copy.version, version))
+    if (isFirstTaken) return say`it takes the first response, from ${first}, without comparing versions`
+    const obstacles = responders.toSorted().map((node) => {
+      const response = recording.messages.find(
+        (sent) => sent.from === node && quorumMessageOf(sent).operation === operation.id,
+      )
+      return findObstacleToVersion(run, node, key, version, response?.sentStep ?? returnedStep)
+    })
+    return say`it uses only ${scheme === 'leader' ? 'the leader ' : ''}${readQuorum}, and ${describeReplicaObstacles(obstacles)}`
+  }
+
+  const missed = fresh ? undefined : findPut(newest)
+  if (missed && newest) {
+    const stale = { outcome: `${outcome} instead of ${formatWrittenValue(missed)}`, isBad: true }
+    if (scheme !== 'quorum' || !hasVersionOrNewer(copy, newest))
+      return { ...stale, kind: 'staleRead', cause: explainMiss(newest) }
+    const isBehind = newest.timestamp_us < missed.operation.invoked_us
+    const client = clientInSentence((isBehind ? missed : (source ?? missed)).operation.node)
+    const cause = say`the clock of ${client} is ${isBehind ? 'behind' : 'ahead'}, so last write wins discards the later write`
+    return { ...stale, kind: 'lostUpdate', cause }
+  }
+  const earlier = onKey.findLast((other) => other.returnedStep < invokedStep && resultOf(other).copy)
+  const seen = earlier && resultOf(earlier).copy
+  if (seen && !hasVersionOrNewer(copy, seen.version) && (source?.invokedStep ?? 0) < earlier.invokedStep) {
+    const afterNewer = `${outcome} after an earlier read returned ${formatShortReplicaValue(seen)}`
+    return { kind: 'newThenOld', outcome: afterNewer, cause: explainMiss(seen.version), isBad: true }
+  }
+  if (!copy || !source) return { kind: 'nothingWritten', outcome, cause: say`no write had succeeded before it began` }
+  if (copy.siblings) {
+    const cause = say`neither writer had read the other’s value, so the vector clocks keep them as siblings`
+    return { kind: 'siblings', outcome, cause }
+  }
+
+  const holders = sendersOfReplies(answers.filter((answer) => includesAllVersions(answer.copy, copy))).toSorted()
+  const holderNames = replicasInSentence(holders)
+  if (!didOperationSucceed(source.operation) || source.returnedStep > returnedStep) {
+    const hasFailed = source.returnedStep < returnedStep
+    const cause = say`${hasFailed ? 'a failed write is not undone on' : 'the unfinished write has already reached'} ${holderNames}`
+    return { kind: 'unconfirmedValue', outcome, cause }
+  }
+  const overlap = holders.filter((name) => resultOf(source).acks?.includes(name))
+  const rival = puts.findLast((put) => put !== source && put.operation.node !== source.operation.node)
+  const rivalVersion = rival && versionWrittenByPut(rival.operation)
+  let cause = say`${holderNames} received the value even without being in the write quorum`
+  if (scheme === 'leader') {
+    const role = responders[0] === replicas[0] ? 'serves every read' : 'took over after a timeout'
+    cause = say`the leader ${first} ${role} and has the latest write`
+  } else if (scheme === 'everyone') cause = say`it takes the first response, and ${first} applied that write last`
+  else if (rival && rivalVersion && !copy.version.clock && compareVersions(copy.version, rivalVersion) > 0) {
+    const isTie = copy.version.timestamp_us === rivalVersion.timestamp_us
+    cause = say`last write wins, and ${isTie ? say`the name ${nodeInSentence(source.operation.node)} breaks the tie of timestamps with` : 'this value has a later timestamp than'} ${formatWrittenValue(rival)}`
+  } else if (overlap.length > 0)
+    cause = say`its read quorum (${readQuorum}) overlaps the write quorum in ${replicasInSentence(overlap)}`
+  return { kind: 'freshRead', outcome, cause }
+}

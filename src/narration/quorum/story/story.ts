@@ -1,0 +1,73 @@
+import {
+  didOperationSucceed,
+  isPutRequest,
+  type QuorumOperationVerdict,
+} from '../../../protocols/quorum/invariants/checkOperation.ts'
+import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import type { UserOperation } from '../../../engine/kernel/world.ts'
+import type { QuorumGetResult } from '../../../protocols/quorum/messages.ts'
+import type { LabStory, RunMeasure, SuggestedChange } from '../../story/labStory.ts'
+import { findUnfinishedQuorumWork } from '../stuckWork.ts'
+import { concludeQuorumRun } from './conclusion.ts'
+import { inspectFinalReplicas } from './finalState.ts'
+import { type FinishedQuorumRun, formatShortReplicaValue } from './finding.ts'
+import { chooseQuorumKeySteps } from './keySteps.ts'
+
+export const quorumStory: LabStory<FinishedQuorumRun> = {
+  keySteps: chooseQuorumKeySteps,
+  conclude: concludeQuorumRun,
+  measure,
+  suggest,
+}
+
+const isStale = ({ judgement }: UserOperation): boolean =>
+  (judgement as QuorumOperationVerdict | undefined)?.get?.fresh === false
+
+function measure(run: FinishedQuorumRun): RunMeasure[] {
+  const { operations } = run.end
+  const reads = operations.filter((one) => !isPutRequest(one))
+  const lastRead = reads.findLast(didOperationSucceed)
+  const { replicas = [], outdated = [], newest } = inspectFinalReplicas(run) ?? {}
+  const holders = newest ? replicas.filter((name) => !outdated.includes(name) && run.end.status(name) === 'up') : []
+  const countSuccesses = (label: string, all: readonly UserOperation[]): RunMeasure[] => {
+    const count = all.filter(didOperationSucceed).length
+    return all.length === 0 ? [] : [{ label, value: `${count} of ${all.length}`, isBad: count < all.length }]
+  }
+  return [
+    ...countSuccesses('Successful writes', operations.filter(isPutRequest)),
+    { label: 'Stale reads', value: `${reads.filter(isStale).length}`, isBad: reads.some(isStale) },
+    {
+      label: 'Live replicas up to date',
+      value: `${holders.length} of ${run.scenario.config.n}`,
+      evidence: replicas.filter((name) => !holders.includes(name)),
+    },
+    ...countSuccesses('Successful reads', reads),
+    {
+      label: 'Last value read',
+      value: lastRead ? formatShortReplicaValue((lastRead.result as QuorumGetResult).copy) : 'None',
+    },
+  ]
+}
+
+function suggest(run: FinishedQuorumRun): SuggestedChange<QuorumConfig> | undefined {
+  const { end, scenario } = run
+  const { n, w, r, scheme, votes } = scenario.config
+  const { remedy } = findUnfinishedQuorumWork(end, scenario)[0] ?? {}
+  if (remedy) return { question: 'Can the store finish its work once the obstacles are gone?', ...remedy }
+  if (scheme === 'quorum' && !votes && w + r <= n && end.operations.some(isStale))
+    return { question: 'Is a read still stale if W + R > N?', label: `Set R = ${n - w + 1}`, config: { r: n - w + 1 } }
+  const { key, replicas = [] } = inspectFinalReplicas(run) ?? {}
+  const client = end.operations.findLast(({ node }) => end.status(node) === 'up')?.node
+  if (client === undefined) return undefined
+  const read = { do: 'get', client, key }
+  const live = replicas.filter((name) => end.status(name) === 'up')
+  const [node] = live
+  // The last change has not been tested by any request yet.
+  if (node === undefined || (run.changes.at(-1)?.step.index ?? 0) > (run.recording.operationRecords.at(-1)?.invokedStep ?? 0))
+    return { question: 'What does a new read return now?', label: 'Read again', actions: [read] }
+  return {
+    question: `Does a read still succeed if ${node} crashes?`,
+    label: `Crash ${node} and read`,
+    actions: [{ do: 'crash', node }, read],
+  }
+}
