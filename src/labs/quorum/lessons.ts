@@ -1,57 +1,41 @@
 import texts from 'virtual:lessons/quorum'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
-import { usePlayer } from '../../store/player/player.ts'
-import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
 import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
-import { editScenarioAndShowLastStep, LAST_STEP_CURSOR } from '../showOutcome.ts'
+import { editScenarioAndShowLastStep } from '../showOutcome.ts'
 import { withQuorumConfig } from './actions/scenarioEdits.ts'
-import { buildQuorumSliderLesson } from './sliders/sliderLesson.ts'
-import { isWorstCaseQuorumRun } from './sliders/sliderRun.ts'
+import { playWorstCaseQuorumRun, rerunWorstCaseWithQuorumSizes } from './sliders/sliderRun.ts'
 import type { QuorumRun, QuorumScenario } from './typedRun.ts'
 
-/**
- * Runs a changed scenario, and shows the step that answers the lesson's question.
- *
- * @param operation The index of a read or write. The step in which it returns is shown. By default, the last step is
- * shown.
- */
-function rerun(change: (scenario: QuorumScenario) => QuorumScenario, operation?: number): void {
+const rerun = (change: (scenario: QuorumScenario) => QuorumScenario) => () =>
   editScenarioAndShowLastStep('the scenario', change)
-  if (operation === undefined) return
-  void whenRunIsFullyRecorded(({ recording }) =>
-    usePlayer.getState().seek(recording.operationRecords[operation]?.returnedStep ?? LAST_STEP_CURSOR),
-  )
-}
 
-const setConfig = (change: Partial<QuorumConfig>, operation?: number) => () =>
-  rerun((old) => withQuorumConfig(old, change), operation)
+const setConfig = (change: Partial<QuorumConfig>) => rerun((old) => withQuorumConfig(old, change))
 
-const setActions = (change: (actions: readonly ScenarioAction[]) => ScenarioAction[]) => () =>
+const setActions = (change: (actions: readonly ScenarioAction[]) => ScenarioAction[]) =>
   rerun((old) => ({ ...old, actions: change(old.actions) }))
 
 export const quorumLessons: LabLessons<QuorumRun> = {
   byScenario: {
     ...attachButtonHandlersToLessons(texts, {
-      'quorum-overlap': setConfig({ r: 1 }, 7),
-      'quorum-lost-copy': setConfig({ r: 3 }, 1),
+      'quorum-overlap': setConfig({ r: 1 }),
+      'quorum-lost-copy': setConfig({ r: 3 }),
       'quorum-lost-copy-overlap': setActions((actions) => [
         ...actions,
         { do: 'wipe', node: 'N2' },
         { do: 'get', client: 'reader', key: 'x', from: ['N1', 'N2', 'N5'] },
       ]),
-      'quorum-put-k14': setConfig({ w: 3 }, 0),
-      'quorum-n3-alone-nil': setConfig({ r: 2 }, 1),
-      'quorum-put-at-3-get-at-3': setConfig({ r: 2 }, 2),
-      'quorum-stale-read': setConfig({ r: 5 }, 2),
+      'quorum-put-k14': setConfig({ w: 3 }),
+      'quorum-n3-alone-nil': setConfig({ r: 2 }),
+      'quorum-put-at-3-get-at-3': setConfig({ r: 2 }),
+      'quorum-stale-read': setConfig({ r: 5 }),
       'quorum-read-repair': setConfig({ read: 'none' }),
-      'quorum-new-then-old': setConfig({ read: 'blockingRepair' }, 2),
-      'quorum-write-back': setConfig({ read: 'none' }, 2),
-      'quorum-lost-update': () =>
-        rerun((old) => ({ ...old, actions: old.actions.filter((action) => action.do !== 'clockSkew') }), 2),
-      'quorum-siblings': setConfig({ versions: 'timestamp' }, 2),
-      'quorum-sloppy': setConfig({ sloppy: false, hintedHandoff: false }, 0),
+      'quorum-new-then-old': setConfig({ read: 'blockingRepair' }),
+      'quorum-write-back': setConfig({ read: 'none' }),
+      'quorum-lost-update': setActions((actions) => actions.filter((action) => action.do !== 'clockSkew')),
+      'quorum-siblings': setConfig({ versions: 'timestamp' }),
+      'quorum-sloppy': setConfig({ sloppy: false, hintedHandoff: false }),
       'quorum-merkle': setActions((actions) => [
         ...actions,
         { do: 'wipe', node: 'N3' },
@@ -64,16 +48,30 @@ export const quorumLessons: LabLessons<QuorumRun> = {
         { do: 'crash', node: 'N2' },
         { do: 'get', client: 'reader', key: 'x' },
       ]),
-      'quorum-cap-stock': setConfig({ unreachable: 'answerLocal' }, 2),
-      'quorum-cap-views': setConfig({ unreachable: 'refuse' }, 3),
+      'quorum-cap-stock': setConfig({ unreachable: 'answerLocal' }),
+      'quorum-cap-views': setConfig({ unreachable: 'refuse' }),
     }),
-    'quorum-sliders': buildQuorumSliderLesson({ n: 3, w: 2, r: 2 }),
+    'quorum-sliders': {
+      subject: 'Choosing N, W and R',
+      source: 'slide 3',
+      summary: 'If W + R > N, every read quorum overlaps every write quorum, so every read finds the latest value.',
+      suggestion: {
+        question: 'Does the read still return v2 with R = 1?',
+        label: 'Set R = 1',
+        answer: 'No. With W + R = N, the read can use only N3, which missed the write, so it returns v1.',
+        run: () => {
+          rerunWorstCaseWithQuorumSizes({ r: 1 })
+          playWorstCaseQuorumRun()
+        },
+      },
+      next: { title: 'All quorum pairs', path: '/quorum/quorum-overlap' },
+    },
   },
-  forEdited: (opened) => (isWorstCaseQuorumRun(opened) ? buildQuorumSliderLesson(opened.scenario.config) : undefined),
   fallback: {
     suggestion: {
       question: 'For which values of N, W and R can a read be stale?',
       label: 'Open the sliders',
+      answer: 'A read can be stale if W + R ≤ N, because its quorum can then miss every replica of the write quorum.',
       path: '/quorum/quorum-sliders',
     },
     next: { title: 'Chord', path: '/chord' },

@@ -20,7 +20,7 @@ export function formatLeastQuorumOverlapHeadline(sizes: ReplicaCountAndQuorumSiz
 }
 
 /** Lists the sizes in `to` that differ from those in `from`, such as "W = 2 and R = 1". */
-export const formatChangedQuorumSizes = (from: ReplicaCountAndQuorumSizes, to: ReplicaCountAndQuorumSizes): string =>
+const formatChangedQuorumSizes = (from: ReplicaCountAndQuorumSizes, to: ReplicaCountAndQuorumSizes): string =>
   (['n', 'w', 'r'] as const)
     .filter((name) => to[name] !== from[name])
     .map((name) => `${name.toUpperCase()} = ${to[name]}`)

@@ -1,5 +1,6 @@
 // Chooses the outcome that a run is about, and a second sentence that adds to it.
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
+import type { QuorumNodeState } from '../../../protocols/quorum/messages.ts'
 import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { say } from '../../sentence.ts'
 import type { Conclusion, UserChange } from '../../story/labStory.ts'
@@ -31,7 +32,9 @@ function chooseLead(run: FinishedQuorumRun, state: QuorumOutcome | undefined): L
   const isStateNew = state?.outcome !== (original && explainFinalReplicas(original))?.outcome
   const harm = changed.find(({ isBad }) => isBad) ?? (state?.isBad && isStateNew ? state : undefined)
   if (harm) return harm
-  const crashedClient = changes.find(({ step }) => step.kind === 'crash' && end.state(step.node ?? '')?.role === 'client')
+  const crashedClient = changes.find(
+    ({ step }) => step.kind === 'crash' && end.state(step.node ?? '')?.role === 'client',
+  )
   if (crashedClient && original && end.operations.length < original.end.operations.length) {
     const client = clientInSentence(crashedClient.step.node ?? '')
     const cause = say`${client} crashed, and each client coordinates its own reads and writes`
@@ -40,25 +43,28 @@ function chooseLead(run: FinishedQuorumRun, state: QuorumOutcome | undefined): L
   const isRequested = changes.some(({ action }) => /put|get|antiEntropy/.test(action.do))
   const difference = isRequested ? changed.at(-1) : (changed.find(({ verb }) => verb === 'get') ?? changed[0])
   if (difference) return difference
-  const change = changes.at(-1)
+  if (state && changes.length === 0 && original && isStateNew) return state
+  const change = changes.findLast(({ action }) => !/delay|duplicate/.test(action.do)) ?? changes.at(-1)
   if (change && original) return explainHarmlessChange(run, change)
   const notable = findings.find(({ isBad }) => isBad) ?? findings.find(({ kind }) => /siblings|sloppy/.test(kind))
   const cause = say`no client has sent a read or a write`
-  return (
-    (state?.isBad ? state : notable) ??
-    findings.at(-1) ?? { kind: 'noRequests', outcome: 'the replicas store nothing yet', cause }
-  )
+  const last = findings.findLast(({ verb }) => verb !== 'put') ?? findings.at(-1)
+  const lead = (state?.isBad ? state : notable) ?? last
+  if (lead === undefined) return { kind: 'noRequests', outcome: 'the replicas store nothing yet', cause }
+  const isSame = original?.end.operations.length === end.operations.length
+  return isSame ? { ...lead, outcome: `your change does not affect any result: ${lead.outcome}` } : lead
 }
 
 /** Says what absorbed a change after which every request has the same result as before. */
-function explainHarmlessChange(run: FinishedQuorumRun, { action, step }: UserChange): Lead {
+function explainHarmlessChange(run: FinishedQuorumRun, { action, step }: UserChange<QuorumNodeState>): Lead {
   const { recording } = run
   const { node } = step
+  const role = run.end.state(node ?? '')?.role
   const names: Record<string, string> = {
-    crash: `the crash of ${node}`,
-    recover: `the recovery of ${node}`,
+    crash: `the crash of ${role} ${node}`,
+    recover: `the recovery of ${role} ${node}`,
     wipe: `erasing the disk of ${node}`,
-    refuse: action.count === 0 ? `accepting writes on ${node}` : `refusing writes on ${node}`,
+    refuse: `${action.count === 0 ? 'accepting' : 'refusing'} writes on ${node}`,
     clockSkew: `changing the clock of ${node}`,
     partition: 'the partition',
     heal: 'healing the partition',
@@ -66,20 +72,29 @@ function explainHarmlessChange(run: FinishedQuorumRun, { action, step }: UserCha
     delay: 'the delay',
     duplicate: 'the duplicate',
   }
-  const outcome = `${names[action.do] ?? 'your change'} does not change any result`
+  const outcome = `${names[action.do] ?? 'your change'} does not affect any result`
   const absorbedBy = (cause: Sentence): Lead => ({ kind: 'noEffect', outcome, cause })
   if (action.do === 'duplicate')
     return absorbedBy(say`a repeated write has the same value, and a reply counts only once for each replica`)
+  if (action.do === 'wipe' && step.before?.role === 'replica' && Object.keys(step.before.copies).length === 0)
+    return absorbedBy(say`the replica had not stored any value yet`)
   const message =
     recording.message(step.messageId ?? -1) ??
-    recording.messages.find((sent) => sent.endStep >= step.index && (sent.lost === action.do || findObstacleToMessage(run, sent)?.node === node))
-  const later = listQuorumFindings(run).filter((finding) => finding.step > step.index)
-  const own = later.find(({ operation }) => message && operation === quorumMessageOf(message).operation)
+    recording.messages.find(
+      (sent) =>
+        sent.endStep >= step.index && (sent.lost === action.do || findObstacleToMessage(run, sent)?.node === node),
+    )
+  const findings = listQuorumFindings(run)
+  const later = findings.filter((finding) => finding.step > step.index)
+  const { operation, kind } = message ? quorumMessageOf(message) : {}
+  // A repair can matter only to a later read. A message that a crash or partition loses may be older than the change.
+  const candidates = step.messageId === null || kind === 'repair' ? later : findings
+  const own = candidates.find((finding) => operation && finding.operation === operation)
   if (action.do === 'delay' && own && message && !message.lost && message.endStep <= own.step)
     return absorbedBy(say`the message still arrives before the timeout of ${run.scenario.config.timeout_ms} ms`)
   const next = own ?? later.find(({ verb }) => verb === 'get') ?? later[0]
   if (next === undefined) return absorbedBy(say`every read and write had already returned`)
-  return { kind: 'noEffect', outcome: `${outcome}: ${next.outcome}${next.isBad ? ' as before' : ''}`, cause: next.cause }
+  return { kind: 'noEffect', outcome: `${outcome}: ${next.outcome}`, cause: next.cause, isBad: next.isBad }
 }
 
 /** Returns the sentences that could follow the lead, the best first. */
@@ -103,7 +118,9 @@ function describeGuarantee({ scenario, end }: FinishedQuorumRun, kind: string): 
   const { w, r, scheme, ackAfter, sloppy, unreachable, read } = config
   const isFresh = kind === 'freshRead'
   if (scheme === 'leader')
-    return ackAfter === 0 ? say`With F = 0, the leader acknowledges a write before any follower has it, so a failover can lose it.` : undefined
+    return ackAfter === 0
+      ? say`With F = 0, the leader acknowledges a write before any follower has it, so a failover can lose it.`
+      : undefined
   const hasOwnRules = scenario.instead || end.operations.some(({ description }) => 'level' in Object(description))
   if (scheme === 'everyone' || hasOwnRules) return undefined
   if (kind === 'newThenOld')

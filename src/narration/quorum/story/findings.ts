@@ -46,7 +46,9 @@ export function listChangedQuorumFindings(run: FinishedQuorumRun): QuorumFinding
 function explainOperations(run: FinishedQuorumRun): QuorumFinding[] {
   const { operationRecords: records, length } = run.recording
   const reads = records.filter(({ operation }) => !isPutRequest(operation))
-  const failures = records.filter(({ operation }) => !/fresh|stored/.test(`${classifyQuorumOperationResult(operation)}`))
+  const failures = records.filter(
+    ({ operation }) => !/fresh|stored/.test(`${classifyQuorumOperationResult(operation)}`),
+  )
   return Array.from(new Set([...failures.slice(0, MAX_EXPLAINED), ...records.slice(-MAX_EXPLAINED)]), (record) => {
     const { id, node, result } = record.operation
     const request = quorumRequestOf(record.operation)
@@ -55,7 +57,9 @@ function explainOperations(run: FinishedQuorumRun): QuorumFinding[] {
     const subject = request.do === 'put' ? `the write of ${formatShortReplicaValue(request)}` : read
     const outcome = explainQuorumOperation(run, record, subject)
     const number = records.filter(({ operation }) => operation.node === node).indexOf(record)
-    const value = formatShortReplicaValue(request.do === 'put' ? request : (result as QuorumGetResult | undefined)?.copy)
+    const value = formatShortReplicaValue(
+      request.do === 'put' ? request : (result as QuorumGetResult | undefined)?.copy,
+    )
     return {
       ...outcome,
       label: LABELS[outcome.kind] ?? 'Read returns',
@@ -70,7 +74,7 @@ function explainOperations(run: FinishedQuorumRun): QuorumFinding[] {
 
 function explainComparisons(run: FinishedQuorumRun): QuorumFinding[] {
   const { steps, messages, length } = run.recording
-  const starts = steps.filter(({ input, after }) => after && (input as QuorumCommand | null)?.do === 'antiEntropy' )
+  const starts = steps.filter(({ input, after }) => after && (input as QuorumCommand | null)?.do === 'antiEntropy')
   return (starts.filter(({ kind }) => kind === 'command') as Step<QuorumReplicaState>[])
     .slice(-MAX_EXPLAINED)
     .map(({ node, after, index, input }, number) => {
@@ -83,7 +87,9 @@ function explainComparisons(run: FinishedQuorumRun): QuorumFinding[] {
       const count = (last?.message as AntiEntropyMessage | undefined)?.spent.copies ?? 0
       const result = obstacle ? 'stops early' : `sends ${count === 0 ? 'no values' : formatCount(count, 'value')}`
       const difference =
-        sent.length === 1 ? 'their Merkle trees have the same root hash' : 'only the differing leaves of their Merkle trees are exchanged'
+        sent.length === 1
+          ? 'their Merkle trees have the same root hash'
+          : 'only the differing leaves of their Merkle trees are exchanged'
       return {
         kind: obstacle ? 'comparisonStops' : 'compared',
         outcome: `anti-entropy between ${node} and ${(input as { with: string }).with} ${result}`,

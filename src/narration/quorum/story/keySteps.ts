@@ -25,7 +25,9 @@ export function chooseQuorumKeySteps(run: FinishedQuorumRun): StoryStep[] {
   return [
     ...introduceRun(run),
     ...faults.slice(0, MAX_FAULTS),
-    ...[...ranked].slice(0, MAX_FINDINGS).map((one) => ({ step: one.step, label: one.label, headline: stateQuorumOutcome(one) })),
+    ...[...ranked]
+      .slice(0, MAX_FINDINGS)
+      .map((one) => ({ step: one.step, label: one.label, headline: stateQuorumOutcome(one) })),
     ...(state?.step ? [{ step: state.step, label: 'Repair', headline: stateQuorumOutcome(state) }] : []),
   ]
 }
@@ -49,12 +51,30 @@ function introduceRun({ scenario, recording }: FinishedQuorumRun): StoryStep[] {
 
 function describeFault({ index: step, kind, node, input, after }: Step<QuorumNodeState>): StoryStep[] {
   if (kind === 'partition')
-    return [{ step, label: 'Partition', headline: say`The network is partitioned, so a client can reach only the replicas on its own side.` }]
+    return [
+      {
+        step,
+        label: 'Partition',
+        headline: say`The network is partitioned, so a client can reach only the replicas on its own side.`,
+      },
+    ]
   if (node === null) return []
   const name = nodeInSentence(node)
   if (kind === 'crash')
-    return [{ step, label: `${node} crashes`, headline: say`Node ${name} crashes, so every message to it is lost until it recovers.` }]
+    return [
+      {
+        step,
+        label: `${node} crashes`,
+        headline: say`Node ${name} crashes, so it sends nothing and loses every message until it recovers.`,
+      },
+    ]
   if (kind === 'command' && after && (input as QuorumCommand).do === 'wipe')
-    return [{ step, label: 'Disk lost', headline: say`Replica ${name} loses its disk, so it forgets even the writes that it has acknowledged.` }]
+    return [
+      {
+        step,
+        label: 'Disk lost',
+        headline: say`Replica ${name} loses its disk, so it forgets even the writes that it has acknowledged.`,
+      },
+    ]
   return []
 }

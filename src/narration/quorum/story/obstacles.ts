@@ -1,8 +1,11 @@
 // Finds out why a message had no effect, or why a replica lacks a value. Needs no facts, so it works on long runs too.
+
+import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import type { QuorumMessage, QuorumNodeState, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
+import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import {
   hasVersionOrNewer,
   isSamePut,
@@ -12,7 +15,7 @@ import {
 } from '../../../protocols/quorum/versions.ts'
 import { joinSentences, say } from '../../sentence.ts'
 import { replicasInSentence } from '../phrases.ts'
-import type { FinishedQuorumRun } from './finding.ts'
+import { type FinishedQuorumRun, formatShortReplicaValue } from './finding.ts'
 
 /** A clause about one node. Nodes with the same words before and after them share a clause. */
 interface ReplicaObstacle {
@@ -37,10 +40,26 @@ const MESSAGE_NOUNS: Readonly<Record<string, string>> = {
   collected: 'failover reply from',
 }
 
+const REPAIR_NAMES: Readonly<Record<string, string>> = {
+  repair: 'read repair',
+  handoff: 'hinted handoff',
+  copies: 'anti-entropy',
+}
+
 export const quorumMessageOf = ({ message }: MessageRecord): QuorumMessage => message as QuorumMessage
 
-export const replicaValueInState = (state: QuorumNodeState | undefined, key: string): ReplicaValue | undefined =>
+const replicaValueInState = (state: QuorumNodeState | undefined, key: string): ReplicaValue | undefined =>
   state?.role === 'replica' ? state.copies[key] : undefined
+
+/** Returns the last of these steps that changed a key's value, if that step was a repair. */
+export function findLastReplicaRepair(steps: readonly Step<QuorumNodeState>[], key: string) {
+  const update = steps.findLast(
+    ({ before, after }) => replicaValueInState(before, key) !== replicaValueInState(after, key),
+  )
+  const name = REPAIR_NAMES[(update?.input as QuorumMessage | undefined)?.kind ?? '']
+  if (!update?.node || !name) return undefined
+  return { step: update.index, cause: say`${name} brought the value to ${replicasInSentence([update.node])}` }
+}
 
 /** Returns the reason why a message has had no effect by a step, or undefined if it was handled normally. */
 export function findObstacleToMessage(
@@ -74,10 +93,17 @@ export function findObstacleToVersion(
   const includes = (copy: ReplicaValue | undefined) => listVersions(copy).some((one) => isSamePut(one.version, version))
   const loss = recording.stateChangingSteps(node).findLast(({ index, kind, before, after }) => {
     const old = replicaValueInState(before, key)
-    const wasStored = kind === 'command' ? hasVersionOrNewer(old, version) : includes(old)
-    return index <= step && wasStored && !includes(replicaValueInState(after, key)) && replicaValueInState(after, key) !== old
+    const now = replicaValueInState(after, key)
+    return (
+      index <= step && (kind === 'command' ? !now && hasVersionOrNewer(old, version) : includes(old) && !includes(now))
+    )
   })
-  if (loss) return { node, after: loss.kind === 'command' ? ' lost the disk' : ' applied another write after it' }
+  if (loss?.kind === 'command') return { node, after: ' lost the disk' }
+  if (loss)
+    return {
+      node,
+      after: ` kept ${formatShortReplicaValue(replicaValueInState(loss.after, key))}, the write that arrived last`,
+    }
   const carriers = recording.messages.filter(({ to, sentStep, message }) => {
     const { copy, put } = message as { copy?: ReplicaValue; put?: ReplicaValue }
     return to === node && sentStep <= step && includes(copy ?? put)
@@ -86,27 +112,24 @@ export function findObstacleToVersion(
   if (obstacle?.after === ' was down') return { node, after: ' was down during the write' }
   if (obstacle) return obstacle
   if (carriers.length > 0) return { node, after: ' did not apply the write' }
-  const isLeaderBased = scenario.config.scheme === 'leader'
-  return { before: isLeaderBased ? 'the write was not forwarded to ' : 'the write was not sent to ', node }
+  if (version.term === undefined) return { before: 'the write was not sent to ', node }
+  const replicas = createReplicaPlacement(scenario.config)(key)
+  const leader = replicas[(version.term - 1) % replicas.length] as Address
+  if (recording.statusAt(leader, step) === 'up') return { before: 'the write had not been forwarded to ', node }
+  return { before: 'the old leader ', node: leader, after: ' crashed before it forwarded the write' }
 }
 
 /** Joins obstacles as "N3 refused the write and N4 and N5 were down". Only the first obstacle of a node counts. */
 export function describeReplicaObstacles(obstacles: readonly (ReplicaObstacle | undefined)[]): Sentence {
-  const nodesByWords = new Map<string, Address[]>()
-  const seen = new Set<Address>()
-  for (const obstacle of obstacles) {
-    if (obstacle === undefined || seen.has(obstacle.node)) continue
-    const { before = '', node, after = '' } = obstacle
-    const words = `${before}|${after}`
-    seen.add(node)
-    nodesByWords.set(words, [...(nodesByWords.get(words) ?? []), node])
-  }
+  const firstOfEachNode = obstacles
+    .filter((obstacle) => obstacle !== undefined)
+    .filter(({ node }, i, all) => all.findIndex((other) => other.node === node) === i)
   return joinSentences(
-    Array.from(nodesByWords, ([words, nodes]) => {
-      const [before = '', after = ''] = words.split('|')
-      const isPlural = nodes.length > 1
-      const verb = isPlural && before === '' ? after.replace('was', 'were') : after
-      return say`${before}${replicasInSentence(nodes)}${verb.replace('the disk', isPlural ? 'their disks' : 'its disk')}`
+    Array.from(groupItemsBy(firstOfEachNode, ({ before, after }) => `${before} ${after}`).values(), (group) => {
+      const { before = '', after = '' } = group[0] as ReplicaObstacle
+      const isPlural = group.length > 1
+      const verb = isPlural && before === '' ? after.replace(/^ was/, ' were') : after
+      return say`${before}${replicasInSentence(group.map(({ node }) => node))}${verb.replace(/the disk$/, isPlural ? 'their disks' : 'its disk')}`
     }),
   )
 }

@@ -1,5 +1,6 @@
 // Explains the result of one read or write.
 import type { OperationRecord } from '../../../engine/record/recording.ts'
+import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import {
   didOperationSucceed,
@@ -17,17 +18,27 @@ import {
   type WriteVersion,
 } from '../../../protocols/quorum/versions.ts'
 import { countVotes, formsQuorum, sendersOfReplies } from '../../../protocols/quorum/votes.ts'
-import { nodeInSentence, say } from '../../sentence.ts'
+import { say } from '../../sentence.ts'
 import { clientInSentence, replicasInSentence } from '../phrases.ts'
 import { type FinishedQuorumRun, formatShortReplicaValue, type QuorumOutcome } from './finding.ts'
-import { describeReplicaObstacles, findObstacleToMessage, findObstacleToVersion, quorumMessageOf } from './obstacles.ts'
+import {
+  describeReplicaObstacles,
+  findLastReplicaRepair,
+  findObstacleToMessage,
+  findObstacleToVersion,
+  quorumMessageOf,
+} from './obstacles.ts'
 
 const resultOf = ({ operation }: OperationRecord) => operation.result as Partial<QuorumPutResult & QuorumGetResult>
 const formatWrittenValue = ({ operation }: OperationRecord): string =>
   formatShortReplicaValue(operation.description as QuorumPutRequest)
 
 /** @param subject names the operation, such as "the second read". */
-export function explainQuorumOperation(run: FinishedQuorumRun, record: OperationRecord, subject: string): QuorumOutcome {
+export function explainQuorumOperation(
+  run: FinishedQuorumRun,
+  record: OperationRecord,
+  subject: string,
+): QuorumOutcome {
   const { operation, invokedStep, returnedStep } = record
   const { scheme, unreachable, ackAfter, timeout_ms } = run.scenario.config
   if (operation.result === undefined) {
@@ -79,7 +90,12 @@ export function explainQuorumOperation(run: FinishedQuorumRun, record: Operation
   const isBelowQuorum = !hasQuorum && unreachable === 'answerLocal'
   const belowQuorum = say`the store favors availability and accepts ${progress}`
   if (!acks) {
-    const read = explainSuccessfulRead(run, record, `${subject} returns ${formatShortReplicaValue(copy)}`)
+    const hasRetried = hasQuorum && (operation.returned_us ?? 0) - operation.invoked_us >= timeout_ms * 1000
+    const read = explainSuccessfulRead(
+      run,
+      record,
+      `${subject} ${hasRetried ? 'retries and ' : ''}returns ${formatShortReplicaValue(copy)}`,
+    )
     return isBelowQuorum && !read.isBad ? { ...read, kind: 'belowQuorum', cause: belowQuorum } : read
   }
   const outcome = `${subject} succeeds`
@@ -90,7 +106,7 @@ export function explainQuorumOperation(run: FinishedQuorumRun, record: Operation
     return { kind: 'sloppyWrite', outcome, cause }
   }
   const cause = !isLeaderBased
-    ? say`it needs only ${size}, which ${replicasInSentence(acks)} sent`
+    ? say`it needs ${size} and has ${request.need === 1 ? 'it' : 'them'} from ${replicasInSentence(acks)}`
     : acks.length > 1
       ? say`the leader ${replicasInSentence(acks.slice(0, 1))} needs only F = ${formatCount(acks.length - 1, 'follower')}, and ${replicasInSentence(acks.slice(1))} stored it`
       : say`the leader ${replicasInSentence(acks)} acknowledges it without waiting for a follower`
@@ -122,7 +138,10 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
       )
       return findObstacleToVersion(run, node, key, version, response?.sentStep ?? returnedStep)
     })
-    return say`it uses only ${scheme === 'leader' ? 'the leader ' : ''}${readQuorum}, and ${describeReplicaObstacles(obstacles)}`
+    const reason = describeReplicaObstacles(obstacles)
+    // Avoids "only N3, and N3 refused the write".
+    const isSameSubject = sentenceToText(reason.slice(0, -1)) === sentenceToText(readQuorum)
+    return say`it uses only ${scheme === 'leader' ? 'the leader ' : ''}${readQuorum}, ${isSameSubject ? say`which${reason.slice(-1)}` : say`and ${reason}`}`
   }
 
   const missed = fresh ? undefined : findPut(newest)
@@ -130,9 +149,10 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
     const stale = { outcome: `${outcome} instead of ${formatWrittenValue(missed)}`, isBad: true }
     if (scheme !== 'quorum' || !hasVersionOrNewer(copy, newest))
       return { ...stale, kind: 'staleRead', cause: explainMiss(newest) }
-    const isBehind = newest.timestamp_us < missed.operation.invoked_us
-    const client = clientInSentence((isBehind ? missed : (source ?? missed)).operation.node)
-    const cause = say`the clock of ${client} is ${isBehind ? 'behind' : 'ahead'}, so last write wins discards the later write`
+    const skewed = [missed, source].find(
+      (put) => put && versionWrittenByPut(put.operation).timestamp_us !== put.operation.invoked_us,
+    )
+    const cause = say`last write wins trusts the timestamps, and ${skewed ? say`the clock of ${clientInSentence(skewed.operation.node)} is ${newest.timestamp_us < missed.operation.invoked_us ? 'behind' : 'wrong'}` : 'they are equal'}`
     return { ...stale, kind: 'lostUpdate', cause }
   }
   const earlier = onKey.findLast((other) => other.returnedStep < invokedStep && resultOf(other).copy)
@@ -149,22 +169,29 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
 
   const holders = sendersOfReplies(answers.filter((answer) => includesAllVersions(answer.copy, copy))).toSorted()
   const holderNames = replicasInSentence(holders)
+  const repair = findLastReplicaRepair(
+    recording.stateChangingSteps(holders[0] ?? '').filter(({ index }) => index < returnedStep),
+    key,
+  )
   if (!didOperationSucceed(source.operation) || source.returnedStep > returnedStep) {
     const hasFailed = source.returnedStep < returnedStep
-    const cause = say`${hasFailed ? 'a failed write is not undone on' : 'the unfinished write has already reached'} ${holderNames}`
-    return { kind: 'unconfirmedValue', outcome, cause }
+    const cause =
+      repair?.cause ??
+      say`${hasFailed ? 'a failed write is not undone on' : 'the unfinished write has already reached'} ${holderNames}`
+    return { kind: 'unconfirmedValue', outcome: hasFailed ? `${outcome} anyway` : outcome, cause }
   }
   const overlap = holders.filter((name) => resultOf(source).acks?.includes(name))
   const rival = puts.findLast((put) => put !== source && put.operation.node !== source.operation.node)
   const rivalVersion = rival && versionWrittenByPut(rival.operation)
-  let cause = say`${holderNames} received the value even without being in the write quorum`
+  let cause = repair?.cause ?? say`the write also reached ${holderNames}, outside the write quorum`
   if (scheme === 'leader') {
     const role = responders[0] === replicas[0] ? 'serves every read' : 'took over after a timeout'
     cause = say`the leader ${first} ${role} and has the latest write`
   } else if (scheme === 'everyone') cause = say`it takes the first response, and ${first} applied that write last`
   else if (rival && rivalVersion && !copy.version.clock && compareVersions(copy.version, rivalVersion) > 0) {
     const isTie = copy.version.timestamp_us === rivalVersion.timestamp_us
-    cause = say`last write wins, and ${isTie ? say`the name ${nodeInSentence(source.operation.node)} breaks the tie of timestamps with` : 'this value has a later timestamp than'} ${formatWrittenValue(rival)}`
+    cause = say`last write wins, and this value ${isTie ? 'wins the tie of timestamps against' : 'has a later timestamp than'} ${formatWrittenValue(rival)}`
+    return { kind: 'lastWriteWins', outcome, cause }
   } else if (overlap.length > 0)
     cause = say`its read quorum (${readQuorum}) overlaps the write quorum in ${replicasInSentence(overlap)}`
   return { kind: 'freshRead', outcome, cause }

@@ -1,10 +1,10 @@
+import type { UserOperation } from '../../../engine/kernel/world.ts'
+import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import {
   didOperationSucceed,
   isPutRequest,
   type QuorumOperationVerdict,
 } from '../../../protocols/quorum/invariants/checkOperation.ts'
-import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { QuorumGetResult } from '../../../protocols/quorum/messages.ts'
 import type { LabStory, RunMeasure, SuggestedChange } from '../../story/labStory.ts'
 import { findUnfinishedQuorumWork } from '../stuckWork.ts'
@@ -63,7 +63,10 @@ function suggest(run: FinishedQuorumRun): SuggestedChange<QuorumConfig> | undefi
   const live = replicas.filter((name) => end.status(name) === 'up')
   const [node] = live
   // The last change has not been tested by any request yet.
-  if (node === undefined || (run.changes.at(-1)?.step.index ?? 0) > (run.recording.operationRecords.at(-1)?.invokedStep ?? 0))
+  if (
+    node === undefined ||
+    (run.changes.at(-1)?.step.index ?? 0) > (run.recording.operationRecords.at(-1)?.invokedStep ?? 0)
+  )
     return { question: 'What does a new read return now?', label: 'Read again', actions: [read] }
   return {
     question: `Does a read still succeed if ${node} crashes?`,

@@ -1,0 +1,90 @@
+import { readdirSync } from 'node:fs'
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { applyRandomFaults, changeLesson, findFlawsOfExplanation, randomFaults } from '../../../support/changedRuns.ts'
+
+const LESSONS = readdirSync('public/scenarios')
+  .filter((file) => file.startsWith('quorum-'))
+  .map((file) => file.replace('.json', ''))
+
+const append = (...actions) => ({ edit: (document) => ({ ...document, actions: [...document.actions, ...actions] }) })
+
+test.each([
+  [
+    'put-k14',
+    { actions: [{ do: 'crash', node: 'N4', at_step: 4 }] },
+    /write of V14 times out with 1 of W = 2.*N3 refused.*N4 was down.*returns V14.*not undone on N1/,
+  ],
+  ['sliders', { config: { w: 3 } }, /write of v2 times out.*W = 3.*N3 was lost.*returns v2.*not undone/],
+  [
+    'read-repair',
+    { actions: [{ do: 'drop', message: 13, at_step: 13 }] },
+    /does not affect any result.*second read returns V14.*in N4.*every replica stores.*read repair.*N3/,
+  ],
+  [
+    'sloppy',
+    { actions: [{ do: 'crash', node: 'd', at_step: 10 }] },
+    /returns NIL instead of 1.*only a and c, which were down.*hint for replica a, because d is down/,
+  ],
+  ['read-repair', { config: { read: 'none' } }, /V14 is missing on 1 of 3 replicas, because N3 refused/],
+  ['overlap', { config: { r: 1 } }, /returns V1 instead of V2.*only N2, which refused.*does not exceed N = 3/],
+  ['lost-update', {}, /returns book instead of book\+pen.*clock of client bob is behind/],
+  ['leader-lost', {}, /returns NIL instead of 1.*N1 crashed before it forwarded.*F = 0/],
+  ['new-then-old', {}, /returns NIL after an earlier read returned 1.*still in flight/],
+  ['merkle', append({ do: 'wipe', node: 'N3' }, { do: 'antiEntropy', node: 'N1', with: 'N3' }), /sends 8 values/],
+  [
+    'lost-copy',
+    append({ do: 'wipe', node: 'N2' }),
+    /acknowledged write of 1 is lost, because N1 and N2 lost their disks and N3 refused/,
+  ],
+])('the conclusion of quorum-%s with %j gives the outcome and its cause', (name, change, expected) => {
+  const changed = changeLesson(`quorum-${name}`, change)
+  expect(changed.conclusion).toMatch(expected)
+  expect(findFlawsOfExplanation(changed)).toEqual([])
+})
+
+test.each(LESSONS)('%s has a flawless explanation', (name) => {
+  expect(findFlawsOfExplanation(changeLesson(name))).toEqual([])
+})
+
+const isFailure = ({ status }) => status === 'failed' || status === 'unavailable'
+const WITNESSES = {
+  writeFails: (operation) => operation.do === 'put' && isFailure(operation),
+  readFails: (operation) => operation.do === 'get' && isFailure(operation),
+  neverReturns: ({ status }) => status === 'pending',
+  siblings: ({ siblings }) => siblings !== undefined,
+  staleRead: ({ outcome }) => outcome === 'stale' || outcome === 'NIL',
+  lostUpdate: ({ outcome }) => outcome === 'stale',
+  freshRead: ({ outcome }) => outcome === 'fresh',
+  writeSucceeds: ({ outcome }) => outcome === 'stored',
+}
+
+const settings = fc.record(
+  {
+    w: fc.integer({ min: 1, max: 3 }),
+    r: fc.integer({ min: 1, max: 3 }),
+    read: fc.constantFrom('asyncRepair', 'blockingRepair', 'writeBack'),
+    versions: fc.constant('vectorClock'),
+    unreachable: fc.constant('answerLocal'),
+    hintedHandoff: fc.constant(true),
+  },
+  { requiredKeys: [] },
+)
+
+test('the conclusion of a randomly changed run agrees with its result', { tags: ['slow'] }, () => {
+  fc.assert(
+    fc.property(fc.constantFrom(...LESSONS), randomFaults, settings, (name, faults, config) => {
+      const changed = applyRandomFaults(name, faults, /leader|order-lost/.test(name) ? {} : { config })
+      const { kind, conclusion, result, run } = changed
+      const { operations } = result as unknown as { operations: { do: string; value: string | null }[] }
+      expect(findFlawsOfExplanation(changed)).toEqual([])
+      if (kind in WITNESSES) expect(operations.some(WITNESSES[kind]), conclusion).toBe(true)
+      for (const [, value] of conclusion.matchAll(/read (?:retries and )?returns ([\w+]+)/g))
+        expect(operations.filter((one) => one.do === 'get').map((one) => one.value ?? 'NIL')).toContain(value)
+      const crashed = run.scenario.actions.filter((action) => action.do === 'crash').map(({ node }) => node)
+      for (const [, node] of conclusion.matchAll(/(\w+)(?:, which)? (?:was|were|is) down/g))
+        if (node !== 'which') expect(crashed).toContain(node)
+    }),
+    { numRuns: 200 },
+  )
+})
