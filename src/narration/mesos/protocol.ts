@@ -13,6 +13,7 @@ import { mesosFrameworkSentences } from './frameworkSentences.ts'
 import { describeLeadingMasterCrash, mesosMembershipSentences } from './membershipSentences.ts'
 import { mesosTimelineMarks } from './milestones.ts'
 import { masterAsSentenceSubject } from './phrases.ts'
+import { mesosStory } from './story/story.ts'
 import { diagnoseStuckMesosTasks } from './stuck.ts'
 
 export const narratedMesosProtocol = withNarration(mesosProtocol, {
@@ -21,6 +22,7 @@ export const narratedMesosProtocol = withNarration(mesosProtocol, {
     mesosTimelineMarks,
   ),
   stuck: diagnoseStuckMesosTasks,
+  story: mesosStory,
 
   explainCrash: (node, world) => describeMesosCrash(String(node), world),
   // The loss of these messages is not worth showing, because they are sent again anyway. For example, a new master

@@ -119,7 +119,7 @@ function diagnoseFramework(name: string, world: MesosWorld): StuckMesosTaskDiagn
   const [task, needs] = unfinishedMesosTasks(f)[0] as [string, FrameworkTask]
   const { state, agent } = needs
   const claim: StuckTaskClaim = { kind: 'taskWaits', framework: name, task }
-  const quota = state === 'waiting' ? diagnoseQuota(name, task, world) : undefined
+  const quota = state === 'waiting' ? diagnoseMesosQuota(name, task, world) : undefined
   if (quota !== undefined) return { ...quota, claim }
   const offer = openOffersTo(master, name)[0] ?? master.offers[0]
   if (offer !== undefined) return diagnoseOpenOffer(offer.framework, offer.id, world)
@@ -150,7 +150,7 @@ function diagnoseFramework(name: string, world: MesosWorld): StuckMesosTaskDiagn
 /**
  * Diagnoses a task that fits on an agent but is blocked by its role's quota limit or by the guarantees of other roles.
  */
-function diagnoseQuota(name: string, task: string, world: MesosWorld): BlockedWorkExplanation | undefined {
+export function diagnoseMesosQuota(name: string, task: string, world: MesosWorld): BlockedWorkExplanation | undefined {
   const master = leadingMasterState(world)
   const { group, tasks } = frameworkStateOf(world, name)
   const needs = tasks[task] as FrameworkTask

@@ -8,10 +8,12 @@ import { createFactNarration, withNarration } from '../createFactNarration.ts'
 import { messageInSentence, nodeInSentence, say, wrongValueInSentence } from '../sentence.ts'
 import { webTiersTimelineMarks } from './milestones.ts'
 import { webTiersSentences } from './sentences.ts'
+import { webTiersStory } from './story/story.ts'
 
 export const narratedWebTiersProtocol = withNarration(webTiersProtocol, {
   facts: createFactNarration(webTiersSentences, webTiersTimelineMarks),
   stuck: findTiersStuckWork,
+  story: webTiersStory,
   remark: (operation) =>
     say` after ${Math.round(getRequestLatency_ms(operation) ?? 0)} ms${wasStaleRead(operation) ? say`. This is ${wrongValueInSentence('a stale read')}: a newer version was confirmed before the request` : ''}`,
 })

@@ -1,0 +1,164 @@
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
+import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
+import { activeAgents } from '../../../protocols/mesos/master/allocationState.ts'
+import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
+import {
+  formatResourceShare,
+  formatResources,
+  type Resources,
+  resourcesFit,
+  subtractResources,
+} from '../../../protocols/mesos/resources.ts'
+import { frameworkStateOf, type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
+import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
+import type { Conclusion } from '../../story/labStory.ts'
+import { NEXT_OFFER_CRITERION_TEXTS } from '../phrases.ts'
+import { diagnoseMesosQuota } from '../stuck.ts'
+import {
+  type FinishedMesosRun,
+  formatMesosSeconds,
+  isMesosTaskRemote,
+  type MesosTaskHistory,
+  nameMesosTasks,
+  summarizeMesosProgress,
+} from './tasks.ts'
+
+type Tasks = readonly MesosTaskHistory[]
+
+const hasRoom = (world: MesosWorld, task: Resources): boolean =>
+  activeAgents(leadingMasterState(world)).some(([, { total, allocated }]) =>
+    resourcesFit(task, subtractResources(total, allocated)),
+  )
+
+export function concludeOversizedMesosTask({ end }: FinishedMesosRun, tasks: Tasks): Conclusion | undefined {
+  const agents = mesosNodesWithRole(end, 'agent').filter(([name]) => end.status(name) !== 'stopped')
+  const task = tasks.find(
+    (task) => task.state === 'waiting' && !agents.some(([, { total }]) => resourcesFit(task, total)),
+  )
+  if (task === undefined) return undefined
+  const [largest] = agents.toSorted(([, a], [, b]) => b.total.cpus - a.total.cpus)
+  const cause = largest
+    ? say`it needs ${formatResources(task)} on one agent, and no agent is that large. The agent with the most CPUs, ${nodeInSentence(largest[0])}, has ${formatResources(largest[1].total)}`
+    : 'the cluster has no agent left'
+  return {
+    kind: 'taskTooLarge',
+    says: say`${wrongValueInSentence(`${nameMesosTasks([task])} cannot run`)}, because ${cause}.`,
+  }
+}
+
+/** Returns the framework that started all the first tasks, because no other had registered before the first offer. */
+export function findFrameworkFavoredByJoinOrder(run: FinishedMesosRun, tasks: Tasks): string | undefined {
+  const { registration, allocator } = run.scenario.config
+  const offer = run.recording.milestones.find(({ kind }) => kind === 'offer')
+  if (offer === undefined || registration === 'together' || allocator === 'priority') return undefined
+  const { frameworks, agents } = leadingMasterState(run.recording.frame(offer.step))
+  const [first, second] = Object.keys(frameworks)
+  // A single agent goes to one framework in any order of registration.
+  if (second !== undefined || Object.keys(agents).length < 2) return undefined
+  const firstEnd = tasks.reduce(
+    (step, { execution }) => Math.min(step, execution?.returnedStep ?? step),
+    run.recording.length,
+  )
+  const others = tasks.filter(({ framework }) => framework !== first)
+  const frame = run.recording.frame(firstEnd)
+  const early = tasks.filter(({ execution }) => execution && execution.invokedStep < firstEnd)
+  const isAlone = early.length > 0 && early.every(({ framework }) => framework === first)
+  return isAlone && others.length > 0 && !others.some((task) => hasRoom(frame, task)) ? first : undefined
+}
+
+/** Explains how the cluster is divided when the run ends with waiting tasks. */
+export function concludeWaitingMesosTasks(run: FinishedMesosRun, tasks: Tasks): Conclusion | undefined {
+  const waiting = tasks.filter(({ execution }) => execution === undefined)
+  if (waiting.length === 0) return undefined
+  const { end, scenario } = run
+  const outcome = changedValueInSentence(summarizeMesosProgress(run))
+  const conclude = (cause: Sentence) => ({ kind: 'tasksWait', says: say`${outcome}${cause}.` })
+  const fitting = waiting.find((task) => hasRoom(end, task))
+  if (fitting !== undefined) {
+    const quota = diagnoseMesosQuota(fitting.framework, fitting.name, end)
+    return conclude(
+      say`. ${quota?.says ?? `${nameMesosTasks([fitting])} would fit, but the run ends before ${fitting.framework} has accepted an offer for it`}`,
+    )
+  }
+  const favored = findFrameworkFavoredByJoinOrder(run, tasks)
+  if (favored !== undefined) return conclude(say`, because ${explainJoinOrder(favored)}`)
+  const { frameworks, allocator } = scenario.config
+  if (frameworks.length < 2 || frameworks.some(({ tasksPerOffer }) => tasksPerOffer !== 1))
+    return conclude(
+      say`. No agent has ${formatResources(waiting[0] as Resources)} free for ${nameMesosTasks(waiting.slice(0, 1))}, and Mesos never takes resources back from running tasks`,
+    )
+  const shares = rankFrameworks(leadingMasterState(end)).map(
+    ({ framework, dominant }) => `${framework} ${formatResourceShare(dominant)}`,
+  )
+  const weights = frameworks.some(({ weight }) => weight !== 1) && allocator !== 'priority' ? ' per unit of weight' : ''
+  return conclude(
+    say`, because each offer goes first to the framework with ${NEXT_OFFER_CRITERION_TEXTS[allocator]}${weights}. No further task fits, and the dominant shares are ${formatTruncatedNameList(shares.sort())}`,
+  )
+}
+
+const explainJoinOrder = (framework: string): Sentence =>
+  say`${nodeInSentence(framework)} registered first and was offered the whole cluster, and Mesos never takes resources back from running tasks`
+
+/** Explains a run in which every task has started, by the placement or the wait that mattered most. */
+export function concludeMesosSchedule(run: FinishedMesosRun, all: Tasks): Conclusion {
+  const progress = summarizeMesosProgress(run)
+  const conclude = (kind: string, cause: Sentence) => ({
+    kind,
+    says: say`${changedValueInSentence(progress)}. ${cause}.`,
+  })
+  const [change] = run.changes
+  const isNew = ({ framework, name }: MesosTaskHistory) =>
+    change !== undefined &&
+    frameworkStateOf(run.recording.frame(change.step.index - 1), framework)?.tasks[name] === undefined
+  const added = all.filter(isNew)
+  const tasks = added.length > 0 ? added : all
+  const remote = tasks.find(isMesosTaskRemote)
+  if (remote !== undefined) return { kind: 'remoteTask', says: say`${explainRemoteTask(run, remote)}. ${progress}.` }
+  const patient = run.facts('declinedForLocality')?.[0]
+  if (patient !== undefined && added.length === 0)
+    return conclude(
+      'waitedForLocality',
+      say`Every task ran beside its input, because ${nodeInSentence(patient.step.node as string)} declined other agents until ${patient.fact.prefers.slice(0, 3).join(' or ')} was offered with enough room (delay scheduling)`,
+    )
+  const favored = findFrameworkFavoredByJoinOrder(run, tasks)
+  if (favored !== undefined)
+    return conclude('registeredFirst', say`The other frameworks had to wait, because ${explainJoinOrder(favored)}`)
+  const latest = tasks.reduce((a, b) => ((a.execution?.invokedStep ?? 0) > (b.execution?.invokedStep ?? 0) ? a : b))
+  const start = formatMesosSeconds(latest.execution?.operation.invoked_us ?? 0)
+  const subject = `${nameMesosTasks([latest])} started after ${start}`
+  const isWaitingAt = (step: number) =>
+    frameworkStateOf(run.recording.frame(step), latest.framework)?.tasks[latest.name]?.state === 'waiting'
+  const firstEnd = run.recording.milestones.find(({ kind, step }) => kind === 'finishTask' && isWaitingAt(step))
+  if (firstEnd !== undefined && !hasRoom(run.recording.frame(firstEnd.step), latest))
+    return conclude(
+      'waitedForRoom',
+      say`${subject}, because no agent had ${formatResources(latest)} free until other tasks finished`,
+    )
+  const agent = nodeInSentence(latest.agent as string)
+  const { policy } = frameworkStateOf(run.end, latest.framework)
+  if (added.length > 0)
+    return conclude(
+      'hadRoom',
+      say`${subject}, because ${agent} had room for it and the master offered that room to ${latest.framework}`,
+    )
+  const isManual = policy === 'manual' || run.changes.some(({ action }) => action.do === 'accept')
+  const { scheduler, allocation_interval_s } = run.scenario.config
+  const rounds =
+    scheduler === 'mesos' && !isManual ? `, and the master makes offers every ${allocation_interval_s} s` : ''
+  return conclude(
+    'hadRoom',
+    say`${isManual ? 'Your placement left' : 'The agents had'} room for the tasks, so ${latest.framework} only had to wait for an offer${rounds}`,
+  )
+}
+
+function explainRemoteTask({ end }: FinishedMesosRun, task: MesosTaskHistory): Sentence {
+  const { policy, wait_us } = frameworkStateOf(end, task.framework)
+  const patience = policy === 'delay' && wait_us > 0 ? `waits only ${formatMesosSeconds(wait_us)}` : 'does not wait'
+  const holders = task.prefers.slice(0, 3).join(' or ')
+  const cause =
+    policy === 'manual'
+      ? `its input is on ${holders}`
+      : `${task.framework} ${patience} for an offer of ${holders}, where the input is stored`
+  return say`${changedValueInSentence(`${nameMesosTasks([task])} ran without data locality`)} on ${nodeInSentence(task.agent as string)}, because ${cause}`
+}

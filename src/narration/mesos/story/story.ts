@@ -1,0 +1,100 @@
+import { findMesosViolations } from '../../../protocols/mesos/invariants/violations.ts'
+import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
+import type { Conclusion, LabStory } from '../../story/labStory.ts'
+import { diagnoseStuckMesosTasks } from '../stuck.ts'
+import {
+  concludeKilledMesosTasks,
+  concludeLostMesosTasks,
+  concludeStuckMesosTasks,
+  concludeToleratedMesosFault,
+} from './failures.ts'
+import { chooseMesosKeySteps } from './keySteps.ts'
+import {
+  concludeMesosSchedule,
+  concludeOversizedMesosTask,
+  concludeWaitingMesosTasks,
+  findFrameworkFavoredByJoinOrder,
+} from './scheduling.ts'
+import { type FinishedMesosRun, formatMesosFinishTime, isMesosTaskRemote, listMesosTaskHistories } from './tasks.ts'
+
+/** Only changed code can make the master's records inconsistent. */
+function concludeWrongRecords({ end }: FinishedMesosRun): Conclusion | undefined {
+  const { overloaded, unbalanced, offeredTwice, outOfSync } = findMesosViolations(end)
+  const [agent] = [...overloaded, ...unbalanced, ...offeredTwice, ...outOfSync]
+  if (agent === undefined) return undefined
+  return {
+    kind: 'wrongRecords',
+    says: say`With the changed code, ${wrongValueInSentence('the master’s records are wrong')} for agent ${nodeInSentence(agent)}. The master makes offers only from these records, so it can overload the agent or leave it idle.`,
+  }
+}
+
+export const mesosStory: LabStory<FinishedMesosRun> = {
+  keySteps: chooseMesosKeySteps,
+
+  conclude(run) {
+    const tasks = listMesosTaskHistories(run)
+    if (tasks.length === 0)
+      return {
+        kind: 'noTasks',
+        says: say`${changedValueInSentence('The agents stay idle')}, because no framework has a task to launch.`,
+      }
+    const { without = [], instead } = run.scenario
+    return (
+      (without.length > 0 || instead ? concludeWrongRecords(run) : undefined) ??
+      concludeKilledMesosTasks(run, tasks) ??
+      concludeOversizedMesosTask(run, tasks) ??
+      concludeStuckMesosTasks(run, tasks) ??
+      concludeLostMesosTasks(run, tasks) ??
+      concludeToleratedMesosFault(run, tasks) ??
+      concludeWaitingMesosTasks(run, tasks) ??
+      concludeMesosSchedule(run, tasks)
+    )
+  },
+
+  measure(run) {
+    const tasks = listMesosTaskHistories(run)
+    const waiting = tasks.filter(({ execution }) => execution === undefined)
+    const retried = tasks.filter(({ attempt }) => attempt > 1)
+    const remote = tasks.filter(isMesosTaskRemote)
+    const frameworksOf = (some: typeof tasks) => [...new Set(some.map(({ framework }) => framework))]
+    return [
+      { label: 'Last task finished', value: formatMesosFinishTime(run) ?? 'Not yet' },
+      {
+        label: 'Tasks started',
+        value: `${tasks.length - waiting.length} of ${tasks.length}`,
+        isBad: waiting.length > 0,
+        evidence: frameworksOf(waiting),
+      },
+      {
+        label: 'Tasks launched again',
+        value: `${retried.length}`,
+        isBad: retried.length > 0,
+        evidence: frameworksOf(retried),
+      },
+      {
+        label: 'Tasks without locality',
+        value: `${remote.length}`,
+        evidence: [...new Set(remote.map(({ agent }) => agent as string))],
+      },
+    ]
+  },
+
+  suggest(run) {
+    const tasks = listMesosTaskHistories(run)
+    if (findFrameworkFavoredByJoinOrder(run, tasks) !== undefined)
+      return {
+        question: 'How is the cluster shared if all frameworks register before the first offer?',
+        label: 'Register together',
+        config: { registration: 'together' },
+      }
+    const remedy = diagnoseStuckMesosTasks(run.end).find(({ remedy }) => remedy)?.remedy
+    if (remedy !== undefined) return { question: 'Can the remaining tasks finish after this step?', ...remedy }
+    const allocator = run.scenario.config.allocator === 'drf' ? 'priority' : 'drf'
+    if (run.scenario.config.scheduler !== 'mesos' || tasks.length === 0) return undefined
+    return {
+      question: 'Does another allocation module change which tasks run first?',
+      label: allocator === 'drf' ? 'Use DRF' : 'Use strict priority',
+      config: { allocator },
+    }
+  },
+}

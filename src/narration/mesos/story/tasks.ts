@@ -1,0 +1,70 @@
+import type { OperationRecord } from '../../../engine/record/recording.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
+import type { MesosFact } from '../../../protocols/mesos/facts.ts'
+import type { MesosOperationDescription } from '../../../protocols/mesos/result.ts'
+import type { MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
+import type { FrameworkTask, MesosNodeState } from '../../../protocols/mesos/state.ts'
+import { mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
+import type { FinishedRun } from '../../story/labStory.ts'
+
+export type FinishedMesosRun = FinishedRun<MesosNodeState, MesosConfig, MesosFact>
+
+/** A task as its framework knows it, with what has really happened to its latest attempt on the agent. */
+export interface MesosTaskHistory extends FrameworkTask {
+  readonly framework: string
+  readonly name: string
+  /** Undefined if the latest attempt has not started. */
+  readonly execution: OperationRecord | undefined
+  readonly hasFinished: boolean
+}
+
+export function listMesosTaskHistories({ recording, end }: FinishedMesosRun): MesosTaskHistory[] {
+  const executions = new Map<string, OperationRecord>()
+  for (const record of recording.operationRecords) {
+    const about = record.operation.description as MesosOperationDescription
+    if (about.of === 'task') executions.set([about.framework, about.task, about.attempt].join(), record)
+  }
+  return mesosNodesWithRole(end, 'framework').flatMap(([framework, { tasks }]) =>
+    Object.entries(tasks).map(([name, task]) => {
+      const execution = task.state === 'waiting' ? undefined : executions.get([framework, name, task.attempt].join())
+      const result = execution?.operation.result as { state: string } | undefined
+      return { ...task, framework, name, execution, hasFinished: result?.state === 'finished' }
+    }),
+  )
+}
+
+export const formatMesosSeconds = (time_us: number): string =>
+  `${Number((time_us / 1e6).toFixed(time_us < 3e6 ? 1 : 0))} s`
+
+/** Names one or two tasks, and counts more. */
+export const nameMesosTasks = (tasks: readonly MesosTaskHistory[]): string =>
+  tasks.length > 2
+    ? `${tasks.length} tasks`
+    : tasks.map(({ framework, name }) => `${framework}’s ${name}`).join(' and ')
+
+export const isMesosTaskRemote = ({ prefers, agent, execution }: MesosTaskHistory): boolean =>
+  execution !== undefined && prefers.length > 0 && !prefers.includes(agent as string)
+
+/** Returns when the last task finished, or undefined if some task has not finished. */
+export function formatMesosFinishTime(run: FinishedMesosRun): string | undefined {
+  const tasks = listMesosTaskHistories(run)
+  if (tasks.length === 0 || !tasks.every(({ hasFinished }) => hasFinished)) return undefined
+  return formatMesosSeconds(tasks.reduce((last, task) => Math.max(last, task.execution?.operation.returned_us ?? 0), 0))
+}
+
+/** Says how far the tasks have come, as a clause that starts a sentence. */
+export function summarizeMesosProgress(run: FinishedMesosRun): string {
+  const time = formatMesosFinishTime(run)
+  if (time !== undefined) {
+    const before = run.original && formatMesosFinishTime(run.original)
+    const comparison = before === time ? ', as before' : ` instead of ${before}`
+    return `The last task finished after ${time}${before ? comparison : ''}`
+  }
+  const tasks = listMesosTaskHistories(run)
+  const started = tasks.filter(({ execution }) => execution)
+  const [first, second, third] = new Set(tasks.map(({ framework }) => framework))
+  if (second === undefined || third !== undefined)
+    return `The agents started ${started.length} of ${formatCount(tasks.length, 'task')}`
+  const count = started.filter(({ framework }) => framework === first).length
+  return `${first} started ${formatCount(count, 'task')} and ${second} started ${started.length - count}`
+}
