@@ -70,10 +70,13 @@ export function findFrameworkFavoredByJoinOrder(run: FinishedMesosRun, tasks: Ta
 /** Explains how the cluster is divided when the run ends with waiting tasks. */
 export function concludeWaitingMesosTasks(run: FinishedMesosRun, tasks: Tasks): Conclusion | undefined {
   const waiting = tasks.filter(({ execution }) => execution === undefined)
-  if (waiting.length === 0) return undefined
+  if (waiting.length === 0 && !tasks.some(({ state }) => state === 'failed')) return undefined
   const { end, scenario } = run
   const outcome = changedValueInSentence(summarizeMesosProgress(run))
   const conclude = (cause: Sentence) => ({ kind: 'tasksWait', says: say`${outcome}${cause}.` })
+  const failed = tasks.filter(({ state }) => state === 'failed')
+  if (failed.length > 0)
+    return conclude(say`. The framework gave up ${nameMesosTasks(failed)} instead of launching again`)
   const fitting = waiting.find((task) => hasRoom(end, task))
   if (fitting !== undefined) {
     const quota = diagnoseMesosQuota(fitting.framework, fitting.name, end)
@@ -113,6 +116,8 @@ export function concludeMesosSchedule(run: FinishedMesosRun, all: Tasks): Conclu
     frameworkStateOf(run.recording.frame(change.step.index - 1), framework)?.tasks[name] === undefined
   const added = all.filter(isNew)
   const tasks = added.length > 0 ? added : all
+  const resized = added.length === 0 && explainAgentChange(run, all)
+  if (resized) return conclude('agentsChanged', resized)
   const remote = tasks.find(isMesosTaskRemote)
   if (remote !== undefined) return { kind: 'remoteTask', says: say`${explainRemoteTask(run, remote)}. ${progress}.` }
   const patient = run.facts('declinedForLocality')?.[0]
@@ -135,21 +140,31 @@ export function concludeMesosSchedule(run: FinishedMesosRun, all: Tasks): Conclu
       'waitedForRoom',
       say`${subject}, because no agent had ${formatResources(latest)} free until other tasks finished`,
     )
-  const agent = nodeInSentence(latest.agent as string)
-  const { policy } = frameworkStateOf(run.end, latest.framework)
   if (added.length > 0)
     return conclude(
       'hadRoom',
-      say`${subject}, because ${agent} had room for it and the master offered that room to ${latest.framework}`,
+      say`The new work could start, because ${nodeInSentence(latest.agent as string)} had room for it, and the master offers free resources to any framework that wants them`,
     )
-  const isManual = policy === 'manual' || run.changes.some(({ action }) => action.do === 'accept')
   const { scheduler, allocation_interval_s } = run.scenario.config
-  const rounds =
-    scheduler === 'mesos' && !isManual ? `, and the master makes offers every ${allocation_interval_s} s` : ''
+  const isManual = run.changes.some(({ action }) => action.do === 'accept')
+  const turn =
+    scheduler === 'mesos' ? `an offer, which the master makes every ${allocation_interval_s} s` : 'the scheduler'
   return conclude(
     'hadRoom',
-    say`${isManual ? 'Your placement left' : 'The agents had'} room for the tasks, so ${latest.framework} only had to wait for an offer${rounds}`,
+    say`${isManual ? 'Your placement left' : 'The agents had'} enough room, so ${nodeInSentence(latest.framework)} had to wait only for ${turn}`,
   )
+}
+
+function explainAgentChange({ changes }: FinishedMesosRun, tasks: Tasks): Sentence | undefined {
+  const { action, step } = changes.at(-1) ?? {}
+  if (action?.do === 'removeAgent')
+    return say`Removing agent ${nodeInSentence(action.agent as string)} lost no task, because no task was running there`
+  if (action?.do !== 'addAgent') return undefined
+  const name = step?.node as string
+  const hosted = tasks.filter(({ agent }) => agent === name)
+  return hosted.length > 0
+    ? say`The master offered the new agent ${nodeInSentence(name)} after it had registered, so ${nameMesosTasks(hosted)} ran there`
+    : say`The new agent ${nodeInSentence(name)} stayed idle, because the frameworks placed all tasks on other agents, and Mesos never moves a task`
 }
 
 function explainRemoteTask({ end }: FinishedMesosRun, task: MesosTaskHistory): Sentence {

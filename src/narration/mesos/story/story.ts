@@ -2,12 +2,7 @@ import { findMesosViolations } from '../../../protocols/mesos/invariants/violati
 import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import type { Conclusion, LabStory } from '../../story/labStory.ts'
 import { diagnoseStuckMesosTasks } from '../stuck.ts'
-import {
-  concludeKilledMesosTasks,
-  concludeLostMesosTasks,
-  concludeStuckMesosTasks,
-  concludeToleratedMesosFault,
-} from './failures.ts'
+import { concludeKilledMesosTasks, concludeLostMesosTasks, concludeStuckMesosTasks } from './failures.ts'
 import { chooseMesosKeySteps } from './keySteps.ts'
 import {
   concludeMesosSchedule,
@@ -16,6 +11,7 @@ import {
   findFrameworkFavoredByJoinOrder,
 } from './scheduling.ts'
 import { type FinishedMesosRun, formatMesosFinishTime, isMesosTaskRemote, listMesosTaskHistories } from './tasks.ts'
+import { concludeToleratedMesosFault } from './toleratedFaults.ts'
 
 /** Only changed code can make the master's records inconsistent. */
 function concludeWrongRecords({ end }: FinishedMesosRun): Conclusion | undefined {
@@ -45,7 +41,7 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
       concludeOversizedMesosTask(run, tasks) ??
       concludeStuckMesosTasks(run, tasks) ??
       concludeLostMesosTasks(run, tasks) ??
-      concludeToleratedMesosFault(run, tasks) ??
+      concludeToleratedMesosFault(run) ??
       concludeWaitingMesosTasks(run, tasks) ??
       concludeMesosSchedule(run, tasks)
     )

@@ -40,7 +40,7 @@ export const formatMesosSeconds = (time_us: number): string =>
 export const nameMesosTasks = (tasks: readonly MesosTaskHistory[]): string =>
   tasks.length > 2
     ? `${tasks.length} tasks`
-    : tasks.map(({ framework, name }) => `${framework}’s ${name}`).join(' and ')
+    : tasks.map(({ framework, name }, i) => (tasks[i - 1]?.framework === framework ? name : `${framework}’s ${name}`)).join(' and ')
 
 export const isMesosTaskRemote = ({ prefers, agent, execution }: MesosTaskHistory): boolean =>
   execution !== undefined && prefers.length > 0 && !prefers.includes(agent as string)
@@ -52,14 +52,20 @@ export function formatMesosFinishTime(run: FinishedMesosRun): string | undefined
   return formatMesosSeconds(tasks.reduce((last, task) => Math.max(last, task.execution?.operation.returned_us ?? 0), 0))
 }
 
-/** Says how far the tasks have come, as a clause that starts a sentence. */
+/** Whether the tasks have come exactly as far as in the original run. */
+export const hasSameMesosProgress = (run: FinishedMesosRun): boolean =>
+  run.original !== undefined && describeProgress(run.original) === describeProgress(run)
+
+/** Says how far the tasks have come compared with the original run, as a clause that starts a sentence. */
 export function summarizeMesosProgress(run: FinishedMesosRun): string {
+  if (hasSameMesosProgress(run)) return `${describeProgress(run)}, as before`
+  const before = formatMesosFinishTime(run) && run.original && formatMesosFinishTime(run.original)
+  return `${describeProgress(run)}${before ? ` instead of ${before}` : ''}`
+}
+
+function describeProgress(run: FinishedMesosRun): string {
   const time = formatMesosFinishTime(run)
-  if (time !== undefined) {
-    const before = run.original && formatMesosFinishTime(run.original)
-    const comparison = before === time ? ', as before' : ` instead of ${before}`
-    return `The last task finished after ${time}${before ? comparison : ''}`
-  }
+  if (time !== undefined) return `The last task finished after ${time}`
   const tasks = listMesosTaskHistories(run)
   const started = tasks.filter(({ execution }) => execution)
   const [first, second, third] = new Set(tasks.map(({ framework }) => framework))

@@ -1,3 +1,4 @@
+import type { Address } from '../../../engine/kernel/role.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
@@ -36,10 +37,20 @@ export const WEB_REQUEST_ENDINGS = [
 const ofKind = (messages: readonly Message[], ...kinds: WebTiersMessage['kind'][]) =>
   messages.filter(({ message }) => kinds.includes(message.kind))
 
+const NODE_NOUNS: Readonly<Record<string, string>> = { u: 'user', w: 'web server', j: 'node' }
+const UNIQUE_NODES: Readonly<Record<string, string>> = {
+  db: 'the database',
+  index: 'the index',
+  lb: 'the load balancer',
+}
+
+export const nameWebTiersNode = (node: Address): Sentence =>
+  say`${UNIQUE_NODES[node] ?? say`${NODE_NOUNS[String(node).charAt(0)] ?? 'replica'} ${nodeInSentence(node)}`}`
+
 export function explainWebTiersMessageLoss({ lost, from, to, message }: MessageRecord): Sentence {
-  if (lost === 'receiverDown') return to === 'db' ? say`the database was down` : say`${nodeInSentence(to)} was down`
-  if (lost === 'partition') return say`a partition separated ${nodeInSentence(from)} from ${nodeInSentence(to)}`
-  return say`the message ${messageInSentence(formatWebTiersMessage(message as WebTiersMessage))} to ${nodeInSentence(to)} was lost`
+  if (lost === 'receiverDown') return say`${nameWebTiersNode(to)} was down`
+  if (lost === 'partition') return say`a partition separated ${nameWebTiersNode(from)} from ${nameWebTiersNode(to)}`
+  return say`the message ${messageInSentence(formatWebTiersMessage(message as WebTiersMessage))} to ${nameWebTiersNode(to)} was lost`
 }
 
 /** Explains one request in one sentence, from the messages that carry its ID. */
@@ -64,7 +75,7 @@ export function explainWebRequest(run: FinishedWebTiersRun, { operation }: Opera
     return fail(
       'unanswered',
       `${user} gets no reply for page ${key}`,
-      cause ? say`${cause}, and neither the user nor the load balancer retries` : say`the run ends first`,
+      cause ? say`${cause}, and the request is never retried` : say`the run ends first`,
     )
   }
   if (response.missing > 0) {
@@ -97,7 +108,7 @@ export function explainWebRequest(run: FinishedWebTiersRun, { operation }: Opera
     return fail(
       'stale',
       `${user} reads an old version of page ${key}`,
-      say`the update was confirmed although replica ${nodeInSentence(replica ?? '')} had not stored it${cause}`,
+      say`the update was confirmed although replica ${nodeInSentence(replica ?? '')} lacked the new version${cause}`,
     )
   }
   const [kind, cause] = explainLatency(run, messages)
@@ -108,7 +119,7 @@ export function explainWebRequest(run: FinishedWebTiersRun, { operation }: Opera
 /** Explains the duration of a successful request by the reply that completed it. */
 function explainLatency({ scenario }: FinishedWebTiersRun, messages: readonly Message[]): [string, Sentence] {
   const { fanOut, hedge_ms } = scenario.config
-  const answer = ofKind(messages, 'page', 'ok')[0] as Message
+  const answer = messages.find(({ message }) => 'missing' in message && message.missing === 0) as Message
   const last = messages.find(({ endStep }) => endStep === answer.sentStep) as Message
   const replica = nodeInSentence(last.from)
   const isSlow = (last.dueAt_us ?? 0) - last.sentAt_us >= SLOW_REPLY_THRESHOLD_ms * 1000
@@ -149,6 +160,12 @@ function explainLatency({ scenario }: FinishedWebTiersRun, messages: readonly Me
   }
   if (ofKind(messages, 'find').some(({ from }) => from === last.from))
     return ['cacheMiss', say`replica ${replica} had a cache miss and had to wait for the database’s disk`]
+  const hedge = ofShard.find(({ lost }) => lost)
+  if (isSlow && hedge)
+    return [
+      'slow',
+      say`replica ${replica} was slow and the hedged request failed: ${explainWebTiersMessageLoss(hedge)}`,
+    ]
   if (isSlow)
     return [
       'slow',

@@ -1,17 +1,20 @@
+import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import type { WebTiersMessage } from '../../../protocols/tiers/messages.ts'
+import { BACKGROUND_JOBS_NODE } from '../../../protocols/tiers/names.ts'
 import { getWebTiersResponse, wasStaleRead } from '../../../protocols/tiers/properties.ts'
 import { webTiersProtocol } from '../../../protocols/tiers/protocol.ts'
 import { getRequestLatency_ms, getWebTiersCacheStats } from '../../../protocols/tiers/result.ts'
-import { changedValueInSentence, nodeInSentence, say } from '../../sentence.ts'
+import { changedValueInSentence, say } from '../../sentence.ts'
 import { narrateStep } from '../../stepSentence.ts'
 import type { LabStory, StoryStep } from '../../story/labStory.ts'
 import {
   explainWebRequest,
   explainWebTiersMessageLoss,
   type FinishedWebTiersRun,
+  nameWebTiersNode,
   WEB_REQUEST_ENDINGS,
 } from './requests.ts'
 
@@ -29,39 +32,43 @@ const MILESTONE_LABELS: Readonly<Record<string, string>> = {
   propagate: 'Replicate',
 }
 
+function endsAsBefore({ original }: FinishedWebTiersRun, operation: UserOperation): boolean {
+  const before = original?.end.operations.find(({ id }) => id === operation.id)
+  return (
+    before !== undefined &&
+    getRequestLatency_ms(before) === getRequestLatency_ms(operation) &&
+    wasStaleRead(before) === wasStaleRead(operation)
+  )
+}
+
 /** Returns the most remarkable request. A request that ends differently than in the original run comes first. */
 function findMainRequest(run: FinishedWebTiersRun): OperationRecord | undefined {
-  const before = run.original?.end.operations ?? []
   const candidates = run.recording.operationRecords.slice(-MAX_EXPLAINED_REQUESTS).map((record) => {
-    const { operation } = record
-    const old = before.find(({ id }) => id === operation.id)
     const rank = WEB_REQUEST_ENDINGS.indexOf(explainWebRequest(run, record).kind)
-    const isSame =
-      old !== undefined &&
-      getRequestLatency_ms(old) === getRequestLatency_ms(operation) &&
-      wasStaleRead(old) === wasStaleRead(operation)
-    return { record, rank: isSame && !wasStaleRead(operation) ? rank - WEB_REQUEST_ENDINGS.length : rank }
+    return { record, rank: endsAsBefore(run, record.operation) ? rank - WEB_REQUEST_ENDINGS.length : rank }
   })
   return candidates.sort((a, b) => a.rank - b.rank).at(-1)?.record
 }
 
 /** Returns a sentence about an effect that no request shows: a failed rebuild, or a change that did no harm. */
-function explainSideEffect({ recording, changes, end }: FinishedWebTiersRun): Sentence {
+function explainSideEffect(run: FinishedWebTiersRun): Sentence {
+  const { recording, changes, end } = run
   const lostJob = recording.messages.find(({ lost, message }) => lost && !('op' in (message as WebTiersMessage)))
   if (lostJob) return say` The index was not rebuilt, because ${explainWebTiersMessageLoss(lostJob)}.`
-  const { action, step } = changes.at(-1) ?? {}
-  if (action === undefined || step === undefined) return []
-  const node = nodeInSentence(step.node ?? '')
-  const later = recording.messages.filter(({ endStep }) => endStep > step.index)
-  const state = end.state(step.node ?? '')
-  if (action.do === 'duplicate') return say` The duplicate did no harm, because only the first reply counts.`
-  if (action.do === 'partition' && !later.some(({ lost }) => lost === 'partition'))
-    return say` The partition did no harm, because no message had to cross it.`
-  if (action.do === 'crash' && state?.role === 'jobs' && state.input !== null)
-    return say` The crash of ${node} stopped the index rebuild, but no user waits for that job.`
-  if (['crash', 'stall', 'clear'].includes(action.do) && !later.some(({ to }) => to === step.node))
-    return say` Your change had no effect, because no later message went to ${node}.`
-  return []
+  const jobs = end.state(BACKGROUND_JOBS_NODE)
+  if (jobs?.role === 'jobs' && jobs.input !== null && end.status(BACKGROUND_JOBS_NODE) === 'crashed')
+    return say` The crash stopped the index rebuild, but no user waits for that job.`
+  if (!end.operations.every((operation) => endsAsBefore(run, operation))) return []
+  const { action, step } = changes.findLast(({ step }) => step.kind !== 'recover' && step.kind !== 'heal') ?? {}
+  if (step === undefined || action?.do === 'rebuild') return []
+  if (step.kind === 'duplicate') return say` The duplicate delayed no reply, because only the first answer counts.`
+  const unneeded =
+    step.kind === 'partition'
+      ? 'a blocked message'
+      : step.kind === 'drop' || step.kind === 'delay'
+        ? 'that message'
+        : nameWebTiersNode(step.node as string)
+  return say` Your change delayed no reply, because no request then depended on ${unneeded}.`
 }
 
 export const webTiersStory: LabStory<FinishedWebTiersRun> = {
@@ -88,7 +95,11 @@ export const webTiersStory: LabStory<FinishedWebTiersRun> = {
       return found ? describe(found.step, label) : []
     })
     const reply = { step: returnedStep, label: 'Reply', headline: explainWebRequest(run, request).says }
-    return [describe(invokedStep, 'Request'), ...steps, ...(returnedStep < recording.length ? [reply] : [])]
+    return [
+      describe(invokedStep, 'Request'),
+      ...steps,
+      ...(returnedStep < recording.length && request !== recording.operationRecords.at(-1) ? [reply] : []),
+    ]
   },
 
   conclude(run) {

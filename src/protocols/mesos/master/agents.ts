@@ -31,7 +31,7 @@ export const MAX_MISSED_AGENT_REPORTS = 5
  * How long a new master waits for an agent to register again before it marks the agent dead (Apache Mesos docs, "High
  * Availability").
  */
-const REREGISTER_TIMEOUT_us = secondsToMicroseconds(600)
+export const AGENT_REREGISTRATION_TIMEOUT_us = secondsToMicroseconds(600)
 
 /** Registers an agent that joins for the first time, after a crash, or after a leader change. */
 export function registerAgent(
@@ -200,7 +200,7 @@ export function detectClusterFailures(m: MesosMasterState, ctx: MesosHandlerCont
     if (entry.state === 'removed') continue
     entry.silent++
     if (entry.state === 'active' && entry.silent > MAX_MISSED_AGENT_REPORTS) silent.push(name)
-    if (entry.state === 'recovering' && entry.silent * m.report_us > REREGISTER_TIMEOUT_us) silent.push(name)
+    if (entry.state === 'recovering' && entry.silent * m.report_us > AGENT_REREGISTRATION_TIMEOUT_us) silent.push(name)
   }
   if (m.epoch > 1) announceNewMaster(m, ctx)
   sendFrameworkHeartbeats(m, ctx)
