@@ -27,6 +27,7 @@ export const mesosLessons: LabLessons<MesosRun> = {
   fallback: {
     suggestion: {
       question: 'Can you place Hadoop’s tasks near their input and still leave enough resources for MPI?',
+      answer: 'Yes. Only S3 is large enough for MPI’s task, so Hadoop’s three tasks must share S1 and S2.',
       label: 'Answer an offer yourself',
       path: '/mesos/mesos-place-tasks',
     },

@@ -44,7 +44,8 @@ export function concludeStuckMesosTasks(run: FinishedMesosRun, tasks: Tasks): Co
   let rest = ''
   if (['accept', 'decline'].includes(stuck.remedy?.actions[0]?.do ?? ''))
     rest = ', so its tasks wait and the offered resources stay locked for all other frameworks'
-  else if (fault?.claim?.kind === 'finishedUnnoticed') rest = '. The task itself was not affected, because it needs only its agent'
+  else if (fault?.claim?.kind === 'finishedUnnoticed')
+    rest = '. The task itself was not affected, because it needs only its agent'
   else if (fault && tasks.some(({ execution }) => execution === undefined))
     rest = '. To launch a task, the framework, the master and an agent must all exchange messages'
   return { kind: 'stuck', says: say`${wrongValueInSentence(outcome)}${cause}${rest}.` }

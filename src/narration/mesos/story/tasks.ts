@@ -40,7 +40,9 @@ export const formatMesosSeconds = (time_us: number): string =>
 export const nameMesosTasks = (tasks: readonly MesosTaskHistory[]): string =>
   tasks.length > 2
     ? `${tasks.length} tasks`
-    : tasks.map(({ framework, name }, i) => (tasks[i - 1]?.framework === framework ? name : `${framework}’s ${name}`)).join(' and ')
+    : tasks
+        .map(({ framework, name }, i) => (tasks[i - 1]?.framework === framework ? name : `${framework}’s ${name}`))
+        .join(' and ')
 
 export const isMesosTaskRemote = ({ prefers, agent, execution }: MesosTaskHistory): boolean =>
   execution !== undefined && prefers.length > 0 && !prefers.includes(agent as string)

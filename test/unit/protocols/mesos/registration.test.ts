@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { runModelCheck } from '../../../../src/engine/checker/runModelCheck.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
-import { findFrameworkFavoredByJoinOrder } from '../../../../src/labs/mesos/model/registrationOrder.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
-import { publicScenario } from '../../../support/scenarios.ts'
+import { findFrameworkFavoredByJoinOrder } from '../../../../src/narration/mesos/story/scheduling.ts'
+import { listMesosTaskHistories } from '../../../../src/narration/mesos/story/tasks.ts'
+import { createFinishedRun } from '../../../../src/narration/story/finishedRun.ts'
+import { publicScenario, recorded } from '../../../support/scenarios.ts'
 import { mesosScenario, run } from './support.ts'
 
 const frameworks = ['A', 'B'].map((name) => ({ name, tasks: [{ cpus: 1, mem_gb: 1, count: 20 }] }))
@@ -66,9 +68,14 @@ describe('config.registration', () => {
 })
 
 describe('findFrameworkFavoredByJoinOrder', () => {
+  function findFavored(scenario) {
+    const finished = createFinishedRun(narratedMesosProtocol, scenario, recorded(narratedMesosProtocol, scenario))
+    return findFrameworkFavoredByJoinOrder(finished, listMesosTaskHistories(finished))
+  }
+
   it('names the framework that got everything because it registered first', () => {
-    expect(findFrameworkFavoredByJoinOrder(twoEqualFrameworks())).toBe('A')
-    expect(findFrameworkFavoredByJoinOrder(twoEqualFrameworks({ frameworks: frameworks.toReversed() }))).toBe('B')
+    expect(findFavored(twoEqualFrameworks())).toBe('A')
+    expect(findFavored(twoEqualFrameworks({ frameworks: frameworks.toReversed() }))).toBe('B')
   })
 
   it('names no framework if the cluster is shared, or if registering together would not help', () => {
@@ -78,6 +85,6 @@ describe('findFrameworkFavoredByJoinOrder', () => {
       twoEqualFrameworks({ allocator: 'priority' }),
       twoEqualFrameworks({ agents: { count: 1, cpus: 10, mem_gb: 10 } }),
     ]
-    for (const scenario of scenarios) expect(findFrameworkFavoredByJoinOrder(scenario)).toBeUndefined()
+    for (const scenario of scenarios) expect(findFavored(scenario)).toBeUndefined()
   })
 })

@@ -1,0 +1,109 @@
+import { readdirSync } from 'node:fs'
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { applyRandomFaults, changeLesson, findFlawsOfExplanation, randomFaults } from '../../../support/changedRuns.ts'
+
+const LESSONS = readdirSync('public/scenarios')
+  .filter((file) => file.startsWith('mesos-'))
+  .map((file) => file.replace('.json', ''))
+
+const editFramework = (name, change) => ({
+  edit: (document) => ({
+    ...document,
+    config: {
+      ...document.config,
+      frameworks: document.config.frameworks.map((old) => (old.name === name ? { ...old, ...change(old) } : old)),
+    },
+  }),
+})
+
+/** Performs an action at the first step at which the given number of tasks has reached the agents. */
+function actAfterLaunches(name, count, action) {
+  const launches = changeLesson(name).run.recording.steps.filter(({ input }) => input?.kind === 'runTask')
+  return changeLesson(name, { actions: [{ ...action, at_step: launches[count - 1].index }] })
+}
+
+describe('the conclusion of a Mesos run', () => {
+  it('names the tasks lost on a shared agent and the time to detect the crash', () => {
+    const { conclusion, keySteps } = changeLesson('mesos-two-frameworks', {
+      actions: [{ do: 'crash', node: 'S1', at_step: 21 }],
+    })
+    expect(conclusion).toMatch(
+      /^Hadoop’s task 1 and MPI’s task 1 were lost on S1 and then ran on S2\..*90 s.*97 s instead of 7 s/,
+    )
+    expect(keySteps.map(({ label }) => label)).toEqual(expect.arrayContaining(['Marked dead', 'Task lost', 'Retry']))
+  })
+
+  it('names only the task of the crashed agent', () => {
+    const { conclusion } = changeLesson('mesos-two-frameworks', { actions: [{ do: 'crash', node: 'S2', at_step: 25 }] })
+    expect(conclusion).toMatch(/^Hadoop’s task 2 was lost on S2 and then ran on S1\..*5 missed reports.*96 s/)
+  })
+
+  it.each([{ wait_s: 0 }, { policy: 'greedy' }])('explains the loss of data locality with %o', (setting) => {
+    const { conclusion } = changeLesson(
+      'mesos-blue-file',
+      editFramework('Hadoop', () => setting),
+    )
+    expect(conclusion).toMatch(
+      /^Hadoop’s task 1 ran without data locality on S1, because Hadoop does not wait.*as before/,
+    )
+  })
+
+  it('compares an oversized task with the largest agent', () => {
+    const edit = editFramework('MPI', ({ tasks }) => ({ tasks: [{ ...tasks[0], cpus: 20 }] }))
+    expect(changeLesson('mesos-two-frameworks', edit).conclusion).toMatch(
+      /^MPI’s task 1 cannot run, because it needs <20 CPU.*S3, has <16 CPU/,
+    )
+  })
+
+  it('lets Torch use all four GPUs, as the lesson answers', () => {
+    const task = { cpus: 4, mem_gb: 12, gpus: 1, duration_s: 12, count: 2 }
+    const { result, kind } = actAfterLaunches('mesos-gpus', 6, { do: 'submit', framework: 'Torch', task })
+    const torch = result.tasks.filter(({ framework }) => framework === 'Torch')
+    expect(Math.max(...torch.map(({ started_us }) => started_us))).toBeLessThan(
+      Math.min(...torch.map(({ ended_us }) => ended_us)),
+    )
+    expect(kind).toBe('hadRoom')
+  })
+
+  it('says that master 3 takes over from master 2, as the lesson answers', () => {
+    const { step } = changeLesson('mesos-three-masters').run.recording.milestones.find(
+      ({ kind }) => kind === 'becomeLeader',
+    )
+    const { conclusion } = changeLesson('mesos-three-masters', { actions: [{ do: 'failMaster', at_step: step }] })
+    expect(conclusion).toMatch(/^The last task finished.*master 3 took over/)
+  })
+
+  it('says that a new agent stays idle if all tasks are placed', () => {
+    const action = { do: 'addAgent', agent: { name: 'S4', cpus: 8, mem_gb: 16 } }
+    expect(actAfterLaunches('mesos-two-frameworks', 3, action).conclusion).toContain('The new agent S4 stayed idle')
+  })
+
+  it.each(LESSONS)('is well formed for %s', (name) => {
+    expect(findFlawsOfExplanation(changeLesson(name))).toEqual([])
+  })
+
+  it('agrees with the result after random faults and settings', { tags: ['slow'], timeout: 120_000 }, () => {
+    const names = fc.constantFrom('mesos-two-frameworks', 'mesos-blue-file', 'mesos-drf-contended', 'mesos-remainder')
+    const settings = fc.record({
+      allocator: fc.constantFrom('drf', 'fair', 'priority'),
+      registration: fc.constantFrom('inOrder', 'together'),
+      allocation_interval_s: fc.integer({ min: 1, max: 5 }),
+    })
+    fc.assert(
+      fc.property(names, settings, randomFaults, (name, config, faults) => {
+        const changed = applyRandomFaults(name, faults, { config })
+        const { kind, conclusion, result } = changed
+        expect(findFlawsOfExplanation(changed)).toEqual([])
+        if (kind === 'stuck') expect(result.tasks.some(({ state }) => state !== 'finished')).toBe(true)
+        if (kind === 'remoteTask') expect(result.tasks.some(({ local }) => local === false)).toBe(true)
+        const seconds = /last task finished after ([\d.]+) s/.exec(conclusion)?.[1]
+        if (seconds)
+          expect(
+            Math.abs(Math.max(...result.tasks.map(({ ended_us }) => ended_us)) / 1e6 - Number(seconds)),
+          ).toBeLessThanOrEqual(0.5)
+      }),
+      { numRuns: 60 },
+    )
+  })
+})

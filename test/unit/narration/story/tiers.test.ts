@@ -1,0 +1,65 @@
+import { readdirSync } from 'node:fs'
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { applyRandomFaults, changeLesson, findFlawsOfExplanation, randomFaults } from '../../../support/changedRuns.ts'
+
+const LESSONS = readdirSync('public/scenarios')
+  .filter((file) => file.startsWith('tiers-'))
+  .map((file) => file.replace('.json', ''))
+
+describe('the conclusion of a run of the cloud tiers', () => {
+  it('explains an empty page and a failed rebuild by the crash of the database', () => {
+    const { conclusion } = changeLesson('tiers-request', { actions: [{ do: 'crash', node: 'db', at_step: 7 }] })
+    expect(conclusion).toMatch(
+      /^User u3 gets page 99 without its content after 604 ms, because the data was not in the cache and the database was down\. The index was not rebuilt/,
+    )
+  })
+
+  it.each([
+    ['tiers-stale', { updates: 'wait' }, /update of page 1 fails.*replica 1b was lost/],
+    ['tiers-update', { updates: 'background' }, /confirmed after 6 ms.*in the background/],
+  ])('answers the question of %s', (name, config, answer) => {
+    expect(changeLesson(name, { config }).conclusion).toMatch(answer)
+  })
+
+  it.each(LESSONS)('is well formed for %s', (name) => {
+    expect(findFlawsOfExplanation(changeLesson(name))).toEqual([])
+  })
+
+  it('agrees with the result after random faults and settings', { tags: ['slow'], timeout: 120_000 }, () => {
+    const names = fc.constantFrom(
+      'tiers-request',
+      'tiers-cold-cache',
+      'tiers-hedged',
+      'tiers-lost-shard',
+      'tiers-update',
+    )
+    const settings = fc.record({
+      replicas: fc.constantFrom(2, 3),
+      hedge_ms: fc.constantFrom(0, 10, 40),
+      slow: fc.constantFrom(0, 0.25),
+      warm: fc.boolean(),
+      updates: fc.constantFrom('wait', 'background'),
+    })
+    const isOfKind = {
+      unanswered: ({ latency_ms }) => latency_ms === null,
+      incomplete: ({ missing }) => missing > 0,
+      stale: ({ stale }) => stale,
+    }
+    fc.assert(
+      fc.property(names, settings, randomFaults, (name, config, faults) => {
+        const changed = applyRandomFaults(name, faults, { config })
+        const { kind, conclusion, result } = changed
+        expect(findFlawsOfExplanation(changed)).toEqual([])
+        if (kind === 'noRequests') return
+        const isNamed =
+          isOfKind[kind] ??
+          (({ missing, latency_ms }) => missing === 0 && conclusion.includes(`after ${Math.round(latency_ms)} ms`))
+        expect(
+          result.operations.some((operation) => conclusion.startsWith(`User ${operation.user}`) && isNamed(operation)),
+        ).toBe(true)
+      }),
+      { numRuns: 150 },
+    )
+  })
+})
