@@ -9,6 +9,7 @@ import type { Conclusion } from '../../story/labStory.ts'
 import { diagnoseStuckMesosTasks } from '../stuck.ts'
 import {
   type FinishedMesosRun,
+  fitsOnSomeMesosAgent,
   formatMesosSeconds,
   type MesosTaskHistory,
   nameMesosTasks,
@@ -42,9 +43,11 @@ export function concludeStuckMesosTasks(run: FinishedMesosRun, tasks: Tasks): Co
   if (stuck === undefined) return undefined
   const [outcome = '', cause = ''] = sentenceToText(stuck.says).split(/(?=, (?:because|so|which) )/)
   let rest = ''
-  if (['accept', 'decline'].includes(stuck.remedy?.actions[0]?.do ?? ''))
-    rest = ', so its tasks wait and the offered resources stay locked for all other frameworks'
-  else if (fault?.claim?.kind === 'finishedUnnoticed')
+  if (['accept', 'decline'].includes(stuck.remedy?.actions[0]?.do ?? '')) {
+    // An open offer is not the cause if no waiting task would fit anyway.
+    if (!tasks.some((task) => task.state === 'waiting' && fitsOnSomeMesosAgent(run.end, task))) return undefined
+    rest = ', so tasks are waiting. The offered resources stay locked for all other frameworks until it answers'
+  } else if (fault?.claim?.kind === 'finishedUnnoticed')
     rest = '. The task itself was not affected, because it needs only its agent'
   else if (fault && tasks.some(({ execution }) => execution === undefined))
     rest = '. To launch a task, the framework, the master and an agent must all exchange messages'

@@ -1,22 +1,21 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
-import { activeAgents } from '../../../protocols/mesos/master/allocationState.ts'
 import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import {
   formatResourceShare,
   formatResources,
   type Resources,
   resourcesFit,
-  subtractResources,
 } from '../../../protocols/mesos/resources.ts'
-import { frameworkStateOf, type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
+import { frameworkStateOf, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import type { Conclusion } from '../../story/labStory.ts'
 import { NEXT_OFFER_CRITERION_TEXTS } from '../phrases.ts'
 import { diagnoseMesosQuota } from '../stuck.ts'
 import {
   type FinishedMesosRun,
+  fitsOnSomeMesosAgent,
   formatMesosSeconds,
   isMesosTaskRemote,
   type MesosTaskHistory,
@@ -25,11 +24,6 @@ import {
 } from './tasks.ts'
 
 type Tasks = readonly MesosTaskHistory[]
-
-const hasRoom = (world: MesosWorld, task: Resources): boolean =>
-  activeAgents(leadingMasterState(world)).some(([, { total, allocated }]) =>
-    resourcesFit(task, subtractResources(total, allocated)),
-  )
 
 export function concludeOversizedMesosTask({ end }: FinishedMesosRun, tasks: Tasks): Conclusion | undefined {
   const agents = mesosNodesWithRole(end, 'agent').filter(([name]) => end.status(name) !== 'stopped')
@@ -56,6 +50,7 @@ export function findFrameworkFavoredByJoinOrder(run: FinishedMesosRun, tasks: Ta
   const [first, second] = Object.keys(frameworks)
   // A single agent goes to one framework in any order of registration.
   if (second !== undefined || Object.keys(agents).length < 2) return undefined
+  if (frameworkStateOf(run.end, first as string).policy === 'manual') return undefined
   const firstEnd = tasks.reduce(
     (step, { execution }) => Math.min(step, execution?.returnedStep ?? step),
     run.recording.length,
@@ -64,7 +59,7 @@ export function findFrameworkFavoredByJoinOrder(run: FinishedMesosRun, tasks: Ta
   const frame = run.recording.frame(firstEnd)
   const early = tasks.filter(({ execution }) => execution && execution.invokedStep < firstEnd)
   const isAlone = early.length > 0 && early.every(({ framework }) => framework === first)
-  return isAlone && others.length > 0 && !others.some((task) => hasRoom(frame, task)) ? first : undefined
+  return isAlone && others.length > 0 && !others.some((task) => fitsOnSomeMesosAgent(frame, task)) ? first : undefined
 }
 
 /** Explains how the cluster is divided when the run ends with waiting tasks. */
@@ -77,11 +72,11 @@ export function concludeWaitingMesosTasks(run: FinishedMesosRun, tasks: Tasks): 
   const failed = tasks.filter(({ state }) => state === 'failed')
   if (failed.length > 0)
     return conclude(say`. The framework gave up ${nameMesosTasks(failed)} instead of launching again`)
-  const fitting = waiting.find((task) => hasRoom(end, task))
+  const fitting = waiting.find((task) => fitsOnSomeMesosAgent(end, task))
   if (fitting !== undefined) {
     const quota = diagnoseMesosQuota(fitting.framework, fitting.name, end)
     return conclude(
-      say`. ${quota?.says ?? `${nameMesosTasks([fitting])} would fit, but the run ends before ${fitting.framework} has accepted an offer for it`}`,
+      say`. ${quota?.says ?? `${nameMesosTasks([fitting])} would fit, but the run ends before its launch, and the master makes offers only every ${scenario.config.allocation_interval_s} s`}`,
     )
   }
   const favored = findFrameworkFavoredByJoinOrder(run, tasks)
@@ -124,7 +119,7 @@ export function concludeMesosSchedule(run: FinishedMesosRun, all: Tasks): Conclu
   if (patient !== undefined && added.length === 0)
     return conclude(
       'waitedForLocality',
-      say`Every task ran beside its input, because ${nodeInSentence(patient.step.node as string)} declined other agents until ${patient.fact.prefers.slice(0, 3).join(' or ')} was offered with enough room (delay scheduling)`,
+      say`Every task ran beside its input, because ${nodeInSentence(patient.step.node as string)} declined other agents until ${patient.fact.prefers.slice(0, 3).join(' or ')} was offered with enough resources (delay scheduling)`,
     )
   const favored = findFrameworkFavoredByJoinOrder(run, tasks)
   if (favored !== undefined)
@@ -135,23 +130,23 @@ export function concludeMesosSchedule(run: FinishedMesosRun, all: Tasks): Conclu
   const isWaitingAt = (step: number) =>
     frameworkStateOf(run.recording.frame(step), latest.framework)?.tasks[latest.name]?.state === 'waiting'
   const firstEnd = run.recording.milestones.find(({ kind, step }) => kind === 'finishTask' && isWaitingAt(step))
-  if (firstEnd !== undefined && !hasRoom(run.recording.frame(firstEnd.step), latest))
+  if (firstEnd !== undefined && !fitsOnSomeMesosAgent(run.recording.frame(firstEnd.step), latest))
     return conclude(
-      'waitedForRoom',
+      'waitedForResources',
       say`${subject}, because no agent had ${formatResources(latest)} free until other tasks finished`,
     )
   if (added.length > 0)
     return conclude(
-      'hadRoom',
-      say`The new work could start, because ${nodeInSentence(latest.agent as string)} had room for it, and the master offers free resources to any framework that wants them`,
+      'hadResources',
+      say`The new work could start, because ${nodeInSentence(latest.agent as string)} had enough resources, and the master offers them to any framework that wants them`,
     )
   const { scheduler, allocation_interval_s } = run.scenario.config
   const isManual = run.changes.some(({ action }) => action.do === 'accept')
   const turn =
     scheduler === 'mesos' ? `an offer, which the master makes every ${allocation_interval_s} s` : 'the scheduler'
   return conclude(
-    'hadRoom',
-    say`${isManual ? 'Your placement left' : 'The agents had'} enough room, so ${nodeInSentence(latest.framework)} had to wait only for ${turn}`,
+    'hadResources',
+    say`${isManual ? 'Your placement left' : 'The agents had'} enough resources, so ${nodeInSentence(latest.framework)} had to wait only for ${turn}`,
   )
 }
 

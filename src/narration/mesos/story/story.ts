@@ -14,13 +14,17 @@ import { type FinishedMesosRun, formatMesosFinishTime, isMesosTaskRemote, listMe
 import { concludeToleratedMesosFault } from './toleratedFaults.ts'
 
 /** Only changed code can make the master's records inconsistent. */
-function concludeWrongRecords({ end }: FinishedMesosRun): Conclusion | undefined {
-  const { overloaded, unbalanced, offeredTwice, outOfSync } = findMesosViolations(end)
+function concludeWrongRecords({ recording }: FinishedMesosRun): Conclusion | undefined {
+  // The first invariant checks the agents' capacity. Its violation may be over by the end of the run.
+  const step = recording.verdictChanges.find(({ verdicts }) => verdicts[0]?.holds === false)?.index
+  const { overloaded, unbalanced, offeredTwice, outOfSync } = findMesosViolations(
+    recording.frame(step ?? recording.length),
+  )
   const [agent] = [...overloaded, ...unbalanced, ...offeredTwice, ...outOfSync]
   if (agent === undefined) return undefined
   return {
     kind: 'wrongRecords',
-    says: say`With the changed code, ${wrongValueInSentence('the master’s records are wrong')} for agent ${nodeInSentence(agent)}. The master makes offers only from these records, so it can overload the agent or leave it idle.`,
+    says: say`With the changed code, ${wrongValueInSentence('the master’s records became wrong')} for agent ${nodeInSentence(agent)}. The master makes offers only from these records, so it can overload the agent or leave it idle.`,
   }
 }
 

@@ -1,10 +1,13 @@
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { MesosFact } from '../../../protocols/mesos/facts.ts'
+import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
+import { activeAgents } from '../../../protocols/mesos/master/allocationState.ts'
+import { type Resources, resourcesFit, subtractResources } from '../../../protocols/mesos/resources.ts'
 import type { MesosOperationDescription } from '../../../protocols/mesos/result.ts'
 import type { MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
 import type { FrameworkTask, MesosNodeState } from '../../../protocols/mesos/state.ts'
-import { mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
+import { type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 import type { FinishedRun } from '../../story/labStory.ts'
 
 export type FinishedMesosRun = FinishedRun<MesosNodeState, MesosConfig, MesosFact>
@@ -43,6 +46,12 @@ export const nameMesosTasks = (tasks: readonly MesosTaskHistory[]): string =>
     : tasks
         .map(({ framework, name }, i) => (tasks[i - 1]?.framework === framework ? name : `${framework}’s ${name}`))
         .join(' and ')
+
+/** Whether the task fits beside the tasks that the master has allocated. Open offers do not count. */
+export const fitsOnSomeMesosAgent = (world: MesosWorld, task: Resources): boolean =>
+  activeAgents(leadingMasterState(world)).some(([, { total, allocated }]) =>
+    resourcesFit(task, subtractResources(total, allocated)),
+  )
 
 export const isMesosTaskRemote = ({ prefers, agent, execution }: MesosTaskHistory): boolean =>
   execution !== undefined && prefers.length > 0 && !prefers.includes(agent as string)

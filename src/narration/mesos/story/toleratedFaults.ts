@@ -40,6 +40,8 @@ function rateFault({ kind, input }: Step): number {
 
 /** Explains how Mesos has dealt with the most serious fault, which lost no task. The user's faults come first. */
 export function concludeToleratedMesosFault(run: FinishedMesosRun): Conclusion | undefined {
+  // If only the settings have changed, they explain the difference, and the scenario's own faults do not.
+  if (run.changes.length === 0 && run.original && !hasSameMesosProgress(run)) return undefined
   const changes = run.changes.map(({ step }) => step).filter(({ kind }) => kind !== 'recover' && kind !== 'heal')
   const faults = (changes.length > 0 ? changes : run.recording.steps).filter((step) => rateFault(step) > 0)
   const fault = faults.sort((a, b) => rateFault(a) - rateFault(b)).at(-1)

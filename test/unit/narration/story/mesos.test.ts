@@ -63,7 +63,7 @@ describe('the conclusion of a Mesos run', () => {
     expect(Math.max(...torch.map(({ started_us }) => started_us))).toBeLessThan(
       Math.min(...torch.map(({ ended_us }) => ended_us)),
     )
-    expect(kind).toBe('hadRoom')
+    expect(kind).toBe('hadResources')
   })
 
   it('says that master 3 takes over from master 2, as the lesson answers', () => {
