@@ -49,7 +49,7 @@ export function createFactNarration<F extends Fact, Self extends Address = Addre
 type LabNarration<S, M, T, C> = ProtocolNarration<S, M> &
   Pick<NonNullable<LabProtocol<S, M, T, C>['progress']>, 'stuck' | 'userCodeFailure'> & {
     /** A story reads a `FinishedRun` with the lab's own types. */
-    readonly story?: LabStory<never>
+    readonly story?: Omit<LabStory<never>, 'suggest'> & { suggest?(run: never): unknown }
   }
 
 export function withNarration<S, M, T, C>(
