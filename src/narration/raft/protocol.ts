@@ -16,6 +16,7 @@ import { raftElectionSentences } from './electionSentences.ts'
 import { raftTimelineMarks } from './milestones.ts'
 import { raftReplicationSentences } from './replicationSentences.ts'
 import { raftServerSentences } from './serverSentences.ts'
+import { raftStory } from './story/raftStory.ts'
 
 export const narratedRaftProtocol = withNarration(raftProtocol, {
   facts: createFactNarration<RaftFact, string>(
@@ -23,6 +24,7 @@ export const narratedRaftProtocol = withNarration(raftProtocol, {
     raftTimelineMarks,
   ),
   stuck: explainMissingRaftLeader,
+  story: raftStory,
   isLossRoutine: isRaftHeartbeat,
   explainCrash: (name, world) =>
     world.state(name)?.role === 'leader'

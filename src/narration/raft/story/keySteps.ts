@@ -1,0 +1,95 @@
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
+import { lastLogIndex } from '../../../protocols/raft/log.ts'
+import { nodeInSentence, say } from '../../sentence.ts'
+import type { StoryStep } from '../../story/labStory.ts'
+import { explainElectionTimeout } from './elections.ts'
+import {
+  type FinishedRaftRun,
+  findRaftEvents,
+  formatVotesOfElection,
+  type RaftEventKind,
+  type RaftServerStep,
+} from './history.ts'
+import { findRaftViolation } from './violations.ts'
+
+const MAX_EVENT_STEPS = 4
+
+type EventText = (step: RaftServerStep, run: FinishedRaftRun) => readonly [label: string, predicate: Sentence]
+
+/** In the order of their importance. */
+const EVENT_TEXTS: Readonly<Record<RaftEventKind, EventText>> = {
+  election: (step, run) => [
+    `${step.node} is elected`,
+    say`becomes the leader of term ${step.after.currentTerm}, because ${formatVotesOfElection(run, step)} voted for it.`,
+  ],
+  candidacy: (step, run) => [
+    `${step.node} times out`,
+    say`becomes a candidate in term ${step.after.currentTerm}, because ${explainElectionTimeout(run, step)}.`,
+  ],
+  commit: ({ after }) => [
+    'Commit',
+    say`commits its log up to entry ${after.commitIndex}, because a majority stores that entry.`,
+  ],
+  snapshotInstall: () => [
+    'Snapshot',
+    say`installs the leader’s snapshot, because the leader has discarded entries that it lacks.`,
+  ],
+  truncation: () => ['Log repair', say`deletes entries from its log, because they conflict with the leader’s log.`],
+  stepDown: ({ node, after }) => [
+    `${node} steps down`,
+    say`becomes a follower, because a message shows it the higher term ${after.currentTerm}.`,
+  ],
+  append: ({ after }) => [
+    'Append',
+    say`appends entry ${lastLogIndex(after)} for a client, but cannot reply until a majority stores it.`,
+  ],
+}
+
+export function chooseRaftKeySteps(run: FinishedRaftRun): StoryStep[] {
+  const { leader, servers, members = servers } = run.scenario.config
+  const changedAtStep = run.changes[0]?.step.index ?? 0
+  const majority = `a majority of ${Math.floor(members.length / 2) + 1}`
+  const cluster = formatCount(members.length, 'server')
+  const start = leader
+    ? say`${nodeInSentence(leader)} leads a cluster of ${cluster}. It needs ${majority} to commit an entry.`
+    : say`The cluster of ${cluster} has no leader yet. A candidate needs ${majority} to win an election.`
+  const events = Object.entries(EVENT_TEXTS).flatMap(([kind, describe]) => {
+    const steps = findRaftEvents(run, kind as RaftEventKind).filter(({ index }) => index >= changedAtStep)
+    const step = kind === 'election' || kind === 'commit' ? steps.at(-1) : steps[0]
+    if (step === undefined) return []
+    const [label, predicate] = describe(step, run)
+    return { step: step.index, label, headline: say`${nodeInSentence(step.node)} ${predicate}` }
+  })
+  const violation = findRaftViolation(run)
+  return [
+    { step: 0, label: 'Start', headline: start },
+    ...(violation ? [violation] : []),
+    ...describeFirstFault(run),
+    ...events.slice(0, MAX_EVENT_STEPS),
+  ]
+}
+
+function describeFirstFault({ recording }: FinishedRaftRun): StoryStep[] {
+  const step = recording.steps.find(({ kind }) => kind === 'crash' || kind === 'partition')
+  if (step === undefined) return []
+  const { index, node } = step
+  if (node === null)
+    return [
+      {
+        step: index,
+        label: 'Partition',
+        headline: say`The network is partitioned. Only a side with a majority of the servers can elect a leader or commit.`,
+      },
+    ]
+  const role = recording.stateAt(node, index)?.role
+  const consequence =
+    role === 'client'
+      ? 'it can receive no reply'
+      : role === 'leader'
+        ? 'its heartbeats stop. The other servers can notice this only by a timeout'
+        : 'it can neither vote nor store entries'
+  return [
+    { step: index, label: `${node} is down`, headline: say`${nodeInSentence(node)} goes down, so ${consequence}.` },
+  ]
+}

@@ -1,0 +1,99 @@
+import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
+import type { OperationRecord } from '../../../engine/record/recording.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
+import { latestMembershipKnownToServer, type NamedRaftServer } from '../../../protocols/raft/cluster.ts'
+import { logIncludingSnapshot } from '../../../protocols/raft/log.ts'
+import type { RaftClientRequest, RaftRequestOutcome } from '../../../protocols/raft/state.ts'
+import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
+import { formatServersReachedByLeader } from './elections.ts'
+import { type FinishedRaftRun, findRaftEvents } from './history.ts'
+
+const MAX_QUOTED_LENGTH = 12
+
+const shorten = (text: string): string =>
+  text.length > MAX_QUOTED_LENGTH ? `${[...text].slice(0, MAX_QUOTED_LENGTH).join('')}…` : text
+
+export function nameRaftRequest({ operation }: OperationRecord): string {
+  const asked = operation.description as RaftClientRequest
+  if (asked.do === 'change') return `change to ${formatCount(asked.members.length, 'member')}`
+  return asked.do === 'put' ? `write ${shorten(asked.key)}=${shorten(asked.value)}` : `read of ${shorten(asked.key)}`
+}
+
+export const formatRaftReadResult = ({ operation }: OperationRecord): string =>
+  shorten((operation.result as RaftRequestOutcome).value ?? 'NIL')
+
+export const isRaftRequestAnswered = ({ operation }: OperationRecord): boolean =>
+  (operation.result as RaftRequestOutcome | undefined)?.status === 'ok'
+
+const MEMBERSHIP_REASONS = {
+  joint: 'majorities of the old and the new members committed C(old,new), and then C(new) was committed',
+  single: 'the leader changed one member at a time and committed each C(new) entry before the next',
+  direct: 'a majority of the new members stored C(new), although a direct change is not always safe',
+}
+
+export function explainAnsweredRaftRequest(
+  run: FinishedRaftRun,
+  request: OperationRecord,
+  leader: NamedRaftServer,
+): Sentence {
+  const { config, without } = run.scenario
+  const name = nameRaftRequest(request)
+  const asked = request.operation.description as RaftClientRequest
+  if (asked.do === 'change') {
+    const isNeeded = logIncludingSnapshot(leader[1]).some(({ command }) => command.do === 'configure')
+    return say`${changedValueInSentence(`The ${name} succeeds`)}, because ${isNeeded ? MEMBERSHIP_REASONS[config.membership] : 'the cluster already has these members'}.`
+  }
+  const replier = say`leader ${nodeInSentence(run.recording.step(request.returnedStep)?.from ?? leader[0])}`
+  if (asked.do === 'put')
+    return say`${changedValueInSentence(`The ${name} is committed`)}, because ${replier} stored it on a majority of the servers.`
+  const cause = !config.readIndex
+    ? 'ordered it after all committed writes in the log'
+    : without?.includes('serve.confirm')
+      ? 'answered from its own state without asking a majority'
+      : 'answered only after a majority had confirmed its leadership'
+  return say`${changedValueInSentence(`The ${name} returns ${formatRaftReadResult(request)}`)}, because ${replier} ${cause}.`
+}
+
+/** Returns the reason why a client has no reply although the cluster has a leader, and the fate of its write. */
+export function explainUnansweredRaftRequest(
+  run: FinishedRaftRun,
+  request: OperationRecord,
+  leader: NamedRaftServer,
+): [outcome: Sentence, fate: Sentence | undefined] {
+  const { end, recording } = run
+  const { node, result, description } = request.operation
+  const asked = description as RaftClientRequest
+  const [name, state] = leader
+  const seq = recording.operationRecords.filter((other) => other.operation.node === node).indexOf(request) + 1
+  const findEntry = (server: NamedRaftServer[1]) =>
+    logIncludingSnapshot(server).findIndex(({ serial }) => serial?.client === node && serial.seq === seq) + 1
+  const index = findEntry(state)
+  const isOverwritten = index === 0 && findRaftEvents(run, 'truncation').some(({ before }) => findEntry(before) > 0)
+  const missing =
+    asked.do === 'change'
+      ? asked.members.find(
+          (member) => end.status(member) !== 'up' || areSeparatedByPartition(end.networkPartition, name, member),
+        )
+      : undefined
+  let cause: Sentence
+  if (end.status(node) !== 'up') cause = say`the client has crashed`
+  else if (areSeparatedByPartition(end.networkPartition, node, name))
+    cause = say`the partition separates it from leader ${nodeInSentence(name)}`
+  else if (missing && !latestMembershipKnownToServer(end, state).members.includes(missing))
+    cause = say`the leader waits for the new server ${nodeInSentence(missing)} to catch up, but cannot reach it`
+  else if (result !== undefined) cause = say`it used up its retries before a leader could answer`
+  else if (!end.state(node)?.isHeld) cause = say`the run ends first`
+  else if (isOverwritten) cause = say`a later leader overwrote its entry before it was committed`
+  else if (index > state.commitIndex) cause = say`the timers are frozen, so the leader does not replicate by itself`
+  else cause = say`the timers are frozen, so it does not retry`
+  const outcome = say`Client ${nodeInSentence(node)} ${wrongValueInSentence(`gets no reply to its ${nameRaftRequest(request)}`)}, because ${cause}.`
+  if (asked.do !== 'put') return [outcome, undefined]
+  if (index === 0) return [outcome, say`The log of leader ${nodeInSentence(name)} does not contain this write.`]
+  return [
+    outcome,
+    index <= state.commitIndex
+      ? say`The write is committed anyway, because a majority stored it.`
+      : say`Leader ${nodeInSentence(name)} reaches ${formatServersReachedByLeader(run, leader)}, but has not committed entry ${index} yet.`,
+  ]
+}

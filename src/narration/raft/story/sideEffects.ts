@@ -1,0 +1,137 @@
+import type { MessageId } from '../../../engine/kernel/instruction.ts'
+import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { type NamedRaftServer, raftServersOf } from '../../../protocols/raft/cluster.ts'
+import { lastLogIndex } from '../../../protocols/raft/log.ts'
+import type { RaftMessage, RaftNodeState, RaftServerState } from '../../../protocols/raft/state.ts'
+import { nodesInSentence } from '../../nodesInSentence.ts'
+import { nodeInSentence, say } from '../../sentence.ts'
+import type { UserChange } from '../../story/labStory.ts'
+import { formatLogEntryRange } from '../phrases.ts'
+import { explainTermWithoutLeader, formatServersReachedByLeader, serversAre } from './elections.ts'
+import { type FinishedRaftRun, findRaftEvents } from './history.ts'
+
+/** Explains how a cluster that ends with a leader dealt with a user's change. */
+export function explainEffectOfRaftChange(
+  run: FinishedRaftRun,
+  change: UserChange<RaftNodeState>,
+  leader: NamedRaftServer,
+): Sentence | undefined {
+  const { action, step } = change
+  if (action.message !== undefined) return explainMessageFault(run, change)
+  if (action.do === 'partition') return explainUnreachableServers(run, leader)
+  if (action.do === 'hold') return say`The timers are frozen, so no server sends heartbeats or times out.`
+  const { node } = step
+  const state = node === null ? undefined : run.end.state(node)
+  if (node === null || state === undefined) return undefined
+  const name = nodeInSentence(node)
+  if (state.role === 'client')
+    return action.do === 'crash'
+      ? say`The crash of client ${name} does not matter to the servers, because clients do not vote.`
+      : undefined
+  if (action.do === 'snapshot')
+    return state.snapshot.lastIncludedIndex === 0
+      ? say`${name} took no snapshot, because it had not applied any entry.`
+      : say`The snapshot of ${name} replaces ${formatLogEntryRange(1, state.snapshot.lastIncludedIndex)} without changing any value.`
+  if (run.end.status(node) !== 'up') return state.role === 'leader' ? undefined : explainUnreachableServers(run, leader)
+  if (action.do === 'recover' && state.role === 'follower')
+    return state.leaderId === leader[0] && lastLogIndex(state) === lastLogIndex(leader[1])
+      ? say`${name} is back as a follower, and the leader has brought it up to date.`
+      : say`${name} is back as a follower, but has not caught up with the leader yet.`
+  return undefined
+}
+
+function explainMessageFault(run: FinishedRaftRun, { action, step }: UserChange<RaftNodeState>): Sentence | undefined {
+  const { messages } = run.recording
+  const record = run.recording.message(action.message as MessageId)
+  if (record === undefined) return undefined
+  const message = record.message as RaftMessage
+  const isReply = ['vote', 'preVote', 'appended', 'reply', 'redirect'].includes(message.kind)
+  const [caller, callee] = isReply ? [record.to, record.from] : [record.from, record.to]
+  const isVote = message.kind === 'vote' || message.kind === 'requestVote'
+  if (message.kind === 'preVote' || message.kind === 'requestPreVote')
+    return say`A pre-vote changes no term, so a fault in it only affects when an election starts.`
+  if (action.do === 'duplicate') {
+    if (isVote) return say`The duplicate adds no vote, because a candidate counts each voter once.`
+    if (!('seq' in message)) return say`The duplicate adds nothing, because the log index identifies each entry.`
+    return run.scenario.without?.includes('commit.once')
+      ? undefined
+      : say`The duplicate is not applied twice, because the sequence number identifies the request.`
+  }
+  if (action.do !== 'drop' && action.do !== 'delay') return undefined
+  const fault = `${action.do === 'drop' ? 'lost' : 'delayed'} ${isReply ? 'reply' : 'message'}`
+  const arrivalStep = record.lost ? Infinity : record.endStep
+  if (isVote) {
+    const election = findRaftEvents(run, 'election').find(({ after }) => after.currentTerm === message.term)
+    if (election === undefined) return explainTermWithoutLeader(run, message.term)
+    if (election.node !== caller)
+      return say`The ${fault} belonged to ${nodeInSentence(caller)}, which did not win term ${message.term}.`
+    if (election.index < arrivalStep)
+      return say`${nodeInSentence(caller)} did not need the ${fault}, because any majority of the votes is enough.`
+  } else {
+    const isResent = messages.some(({ from, to, sentStep, lost, endStep, message: other }) => {
+      const sent = other as RaftMessage
+      const isRetry = 'seq' in message ? 'seq' in sent && sent.seq === message.seq : to === callee && 'isBeat' in sent
+      return from === caller && sentStep > step.index && !lost && endStep < arrivalStep && isRetry
+    })
+    if (isResent)
+      return 'seq' in message
+        ? say`Client ${nodeInSentence(caller)} made up for the ${fault} by retrying with the same sequence number.`
+        : say`The next AppendEntries from ${nodeInSentence(caller)} to ${nodeInSentence(callee)} made up for the ${fault}.`
+  }
+  if (arrivalStep <= run.recording.length) return say`The ${fault} still arrived before a retry replaced it.`
+  return 'seq' in message ? undefined : say`A leader needs only a majority, so it does not wait for the ${fault}.`
+}
+
+export function explainUnreachableServers(run: FinishedRaftRun, leader: NamedRaftServer): Sentence | undefined {
+  const { end } = run
+  const servers = raftServersOf(end)
+  const down = servers.map(([name]) => name).filter((name) => end.status(name) !== 'up')
+  const isolated = servers.filter(
+    ([name]) => !down.includes(name) && areSeparatedByPartition(end.networkPartition, leader[0], name),
+  )
+  const stale = isolated.find(([, { role }]) => role === 'leader')
+  if (stale)
+    return say`${nodeInSentence(stale[0])} still acts as the leader of term ${stale[1].currentTerm}, but the partition keeps it from committing.`
+  if (isolated.length > 0)
+    return say`${serversAre(isolated.map(([name]) => name))} behind the partition, but the leader’s side is a majority.`
+  if (down.length > 0)
+    return say`${serversAre(down)} down, but the leader still reaches ${formatServersReachedByLeader(run, leader)}.`
+  return end.networkPartition && say`The partition does not separate the leader from any other server.`
+}
+
+/** Returns the sentences about the mechanisms that this run has used, most specific first. */
+export function describeRaftMechanisms(run: FinishedRaftRun, [leader, state]: NamedRaftServer): Sentence[] {
+  const { recording } = run
+  const sentences: Sentence[] = []
+  const install = findRaftEvents(run, 'snapshotInstall').at(-1)
+  if (install)
+    sentences.push(
+      say`${nodeInSentence(install.node)} caught up from a snapshot, because the leader had discarded the entries that it lacked.`,
+    )
+  const truncated = [...new Set(findRaftEvents(run, 'truncation').map(({ node }) => node))]
+  if (truncated.length > 0)
+    sentences.push(
+      say`${nodesInSentence(truncated)} deleted uncommitted entries that conflicted with the leader’s log.`,
+    )
+  const duplicate = run.facts('requestAccepted')?.find(({ fact }) => fact.isDuplicate)
+  if (duplicate)
+    sentences.push(
+      say`The leader recognized a repeated request of client ${nodeInSentence(duplicate.fact.client)} and did not apply it again.`,
+    )
+  const refusal = run.facts('preVoteDecided')?.findLast(({ fact }) => fact.hasLiveLeader)
+  if (refusal && state.currentTerm === (recording.stateAt(leader, 0) as RaftServerState).currentTerm)
+    sentences.push(
+      say`${nodeInSentence(refusal.fact.candidateId)} could not start a new term, because its pre-vote was refused while the leader was alive.`,
+    )
+  const recovery = recording.steps.findLast(({ kind, after }) => kind === 'recover' && after?.role === 'follower')
+  if (recovery && !install) {
+    const name = recovery.node as string
+    const now = run.end.state(name) as RaftServerState
+    if (now.role === 'follower' && lastLogIndex(now) > lastLogIndex(recovery.after as RaftServerState))
+      sentences.push(
+        say`${nodeInSentence(name)} caught up through AppendEntries, because the leader still had the missing entries in its log.`,
+      )
+  }
+  return sentences
+}

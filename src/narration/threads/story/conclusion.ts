@@ -1,0 +1,189 @@
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { ConfiguredThreadProgram } from '../../../protocols/threads/code.ts'
+import type { ThreadProgramName, ThreadsConfig } from '../../../protocols/threads/config.ts'
+import type { ThreadLabFact } from '../../../protocols/threads/facts.ts'
+import { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
+import type { ThreadsNodeState } from '../../../protocols/threads/state.ts'
+import { nodesInSentence } from '../../nodesInSentence.ts'
+import { changedValueInSentence, joinSentences, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
+import type { Conclusion, FinishedRun } from '../../story/labStory.ts'
+import { formatThreadsOutcome, THREADS_OUTCOME_TEXTS } from '../outcomeText.ts'
+import { describeWhatThreadWaitsFor } from '../stuck.ts'
+
+export type FinishedThreadsRun = FinishedRun<ThreadsNodeState, ThreadsConfig, ThreadLabFact>
+
+/** For each program, its correct variant and the reason why that variant works in every interleaving. */
+export const CORRECT_THREAD_VARIANTS: Readonly<Record<ThreadProgramName, readonly [variant: string, reason: string]>> =
+  {
+    counter: ['lock', 'the lock lets only one thread at a time read and write the counter'],
+    semaphore: ['semaphore', 'down() tests and decrements the semaphore in one atomic step'],
+    condition: ['while', 'a consumer checks the condition again after it wakes up'],
+    barrier: ['barrier', 'the barrier holds every thread until all threads have written'],
+    philosophers: [
+      'oneRight',
+      'every philosopher takes the lower-numbered fork first, so no cycle of waiting can form',
+    ],
+    barber: ['semaphores', 'the semaphore remembers a signal even if the barber is not asleep yet'],
+    smokers: ['both', 'a smoker takes either both ingredients or none'],
+    buffer: ['downFirst', 'a thread waits for a slot or an item before it acquires the lock'],
+    master: ['sender', 'the master stores each reply in the slot of its sender'],
+    queue: ['lock', 'the lock lets only one worker at a time take the next job'],
+  }
+
+/** For each program's faulty variant, the cause of its failure, and the reason why a run can still succeed. */
+const FAULTY_VARIANTS: Readonly<Record<ThreadProgramName, readonly [failure: string, luck: string]>> = {
+  counter: [
+    'another thread wrote the counter between its read and its write',
+    'no thread wrote between another thread’s read and write',
+  ],
+  semaphore: [
+    'testing and decrementing “free” are two steps, and another thread ran between them',
+    'no third thread entered while two were inside',
+  ],
+  condition: [
+    'another consumer took the item first, and “if” does not check again after wait()',
+    'no woken consumer lost its item to another consumer',
+  ],
+  barrier: [
+    'no barrier keeps it in the same phase as its neighbor',
+    'each thread happened to read just after its neighbor had written',
+  ],
+  philosophers: ['', 'the philosophers did not get stuck with one fork each'],
+  barber: [
+    'another customer sat down between its check for a free chair and its own sitting down',
+    'the barber missed no customer’s last signal',
+  ],
+  smokers: [
+    'the smokers take ingredients one at a time, and the wrong smoker took one',
+    'the right smoker happened to take each ingredient',
+  ],
+  buffer: [
+    'a thread blocks in down() while it holds the lock that the others need',
+    'no thread had to wait in down() while it held the lock',
+  ],
+  master: [
+    'the replies arrived in another order than the master had sent the work',
+    'the replies happened to arrive in the workers’ order',
+  ],
+  queue: ['two workers read “next” before either had advanced it', 'no job was handed out twice'],
+}
+
+const MAX_NAMED_WAITS = 2
+
+const capitalize = (text: string): string => text.replace(/^./, (first) => first.toUpperCase())
+
+export function concludeThreadsRun(run: FinishedThreadsRun): Conclusion {
+  const snapshot = new ThreadsSnapshot(run.end)
+  const { outcome, killed, deadlocked, blockedByKilled, deadlockCycle, livelocked, ready, code, memory } = snapshot
+  const { program, variant } = memory.setup
+  const disabled = describeDisabledLines(snapshot)
+  const [correctVariant, reason] = CORRECT_THREAD_VARIANTS[program]
+  const [failure, luck] = FAULTY_VARIANTS[program]
+  const conclude = (kind: string, says: Sentence): Conclusion => ({ kind, says })
+
+  if (blockedByKilled.length > 0)
+    return conclude(
+      'blockedByKilled',
+      say`${wrongValueInSentence(`${blockedByKilled.length === 1 ? 'A thread is' : `${blockedByKilled.length} threads are`} blocked forever`)}, because ${describeKilled(snapshot)}. ${describeWaits(snapshot, blockedByKilled)}.`,
+    )
+  if (deadlockCycle.length > 1) {
+    const lock = code.program.lockNoun ?? 'lock'
+    return conclude(
+      'deadlock',
+      say`${wrongValueInSentence('Deadlock')}: ${nodesInSentence(deadlockCycle)} can never continue, because each holds a ${lock} and waits for the ${lock} of the next, in a cycle.${disabled ? ` Also, ${disabled}.` : ''}`,
+    )
+  }
+  if (deadlocked.length > 0) {
+    const cause =
+      disabled ??
+      (killed.length > 0
+        ? describeKilled(snapshot)
+        : program === 'barber'
+          ? LOST_WAKE_UP
+          : failure || 'no thread can run')
+    return conclude(
+      'deadlock',
+      say`${wrongValueInSentence('The threads deadlock')}, because ${cause}. ${describeWaits(snapshot, deadlocked)}.`,
+    )
+  }
+  const violation = describeThreadViolation(snapshot)
+  if (violation) {
+    const { threads, rounds } = memory.setup
+    const total =
+      outcome?.kind === 'counter' ? ` The counter ends at ${outcome.count} instead of ${threads * rounds}.` : ''
+    return conclude('violation', say`${violation}${total}`)
+  }
+  if (outcome === undefined) {
+    if (livelocked.length > 0)
+      return conclude(
+        'livelock',
+        say`${wrongValueInSentence('Livelock')}: ${nodesInSentence(livelocked)} ${livelocked.length === 1 ? 'keeps' : 'keep'} retrying without eating, because ${killed.length > 0 ? describeKilled(snapshot) : (disabled ?? 'each finds the second fork taken and releases the first')}.`,
+      )
+    const waiting = snapshot.threads.filter(({ phase }) => phase === 'waiting').map(({ name }) => name)
+    const cause =
+      memory.scheduler === 'hand'
+        ? 'you choose the next thread'
+        : killed.length > 0
+          ? describeKilled(snapshot)
+          : (disabled ?? 'the run has reached its time limit')
+    return conclude(
+      'unfinished',
+      say`${changedValueInSentence('The program has not finished')}, because ${cause}. ${waiting.length > 0 ? say`${describeWaits(snapshot, waiting)}, but ` : ''}${nodesInSentence(ready)} can run.`,
+    )
+  }
+  if (outcome.kind === 'threadKilled') {
+    const counter = program === 'counter' ? `, and the counter ends at ${memory.cells.counter?.value}` : ''
+    const survivors = snapshot.threads.some(({ phase }) => phase !== 'killed')
+    return conclude(
+      'threadKilled',
+      say`${wrongValueInSentence('A thread does not finish')}, because ${describeKilled(snapshot)}.${survivors ? ` The other threads do not have to wait for it${counter}.` : ''}`,
+    )
+  }
+  const result =
+    outcome.kind === 'counter'
+      ? `The counter ends at ${outcome.count}`
+      : outcome.kind === 'haircuts'
+        ? `The barber gives ${formatThreadsOutcome(outcome)}`
+        : capitalize(formatThreadsOutcome(outcome))
+  if (outcome.isWrong)
+    return conclude('workLeft', say`${wrongValueInSentence(result)}, because ${disabled ?? LOST_WAKE_UP}.`)
+  const cause = disabled
+    ? `although ${disabled}. That did no harm in this interleaving, but it may in another`
+    : variant === correctVariant
+      ? `because ${reason}`
+      : `because ${luck}. The program does not guarantee this in other interleavings`
+  return conclude('succeeded', say`${changedValueInSentence(result)}, ${cause}.`)
+}
+
+const LOST_WAKE_UP = 'the bell rang after the barber had checked the chairs but before he slept, so the signal was lost'
+
+export function describeThreadViolation(snapshot: ThreadsSnapshot): Sentence | undefined {
+  const { violation, violators, memory } = snapshot
+  if (violation === undefined) return undefined
+  const cause = describeDisabledLines(snapshot) ?? FAULTY_VARIANTS[memory.setup.program][0]
+  return say`${wrongValueInSentence(capitalize(THREADS_OUTCOME_TEXTS[violation]))} when thread ${nodeInSentence(violators[0] as string)} runs, because ${cause}.`
+}
+
+function describeDisabledLines({ memory }: ThreadsSnapshot): string | undefined {
+  const { lines } = ConfiguredThreadProgram.of({ ...memory.setup, without: [] })
+  const texts = [...new Set(memory.setup.without.flatMap((id) => lines.get(id)?.text.trim() ?? []))]
+  if (texts.length === 0) return undefined
+  return texts.length > 2
+    ? `${texts.length} lines are disabled`
+    : `${texts.join(' and ')} ${texts.length === 1 ? 'is' : 'are'} disabled`
+}
+
+function describeKilled({ killed, threads }: ThreadsSnapshot): Sentence {
+  const held = threads.filter(({ name }) => killed.includes(name)).flatMap(({ holds }) => holds)
+  const locks = held.slice(0, MAX_NAMED_WAITS).map((name) => (name === 'm' ? 'lock m' : name))
+  return say`${nodesInSentence(killed)} ${killed.length === 1 ? 'was' : 'were'} killed${held.length > 0 ? ` and ${locks.join(' and ')} ${locks.length === 1 ? 'is' : 'are'} never released` : ''}`
+}
+
+function describeWaits(snapshot: ThreadsSnapshot, names: readonly string[]): Sentence {
+  const threads = snapshot.threads.filter(({ name }) => names.includes(name)).slice(0, MAX_NAMED_WAITS)
+  return joinSentences(
+    threads.map(
+      (thread) => say`${nodeInSentence(thread.name)} waits for ${describeWhatThreadWaitsFor(snapshot, thread)}`,
+    ),
+  )
+}
