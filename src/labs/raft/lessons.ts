@@ -27,6 +27,8 @@ export const raftLessons: LabLessons = {
     suggestion: {
       question: 'Can a log entry be lost after a majority of the servers has stored it?',
       label: 'Open figure 8',
+      answer:
+        'Yes, if the entry is from an older term and is not committed yet. Here S5 overwrites entry 2, although three of five servers stored it.',
       path: '/raft/raft-figure-8',
     },
     next: { title: 'Concurrency', path: '/threads' },

@@ -25,6 +25,7 @@ export const threadsLessons: LabLessons = {
     suggestion: {
       question: 'Can you schedule two philosophers so that they deadlock?',
       label: 'Start the challenge',
+      answer: 'A deadlock needs a cycle: let each philosopher take one fork before either takes a second fork.',
       path: '/threads/threads-challenge-deadlock',
     },
     next: { title: 'Cloud tiers', path: '/tiers/slowest' },

@@ -2,22 +2,29 @@ import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.t
 import { findRaftLeader } from '../../../protocols/raft/cluster.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../../sentence.ts'
 import type { Conclusion } from '../../story/labStory.ts'
-import {
-  concludeWithoutRaftLeader,
-  explainRaftElection,
-  explainTermWithoutLeader,
-  formatServersReachedByLeader,
-} from './elections.ts'
+import { concludeWithoutRaftLeader, explainRaftElection, explainTermWithoutLeader } from './elections.ts'
 import { type FinishedRaftRun, findRaftEvents } from './history.ts'
 import { explainAnsweredRaftRequest, explainUnansweredRaftRequest, isRaftRequestAnswered } from './requests.ts'
-import { describeRaftMechanisms, explainEffectOfRaftChange, explainUnreachableServers } from './sideEffects.ts'
+import {
+  describeRaftMechanisms,
+  explainCrashedServers,
+  explainEffectOfRaftChange,
+  explainIsolatedServers,
+} from './sideEffects.ts'
 import { findRaftViolation } from './violations.ts'
 
 const MAX_CONCLUSION_LENGTH = 250
 
 export function concludeRaftRun(run: FinishedRaftRun): Conclusion {
   const violation = findRaftViolation(run)
-  if (violation) return { kind: 'safetyViolated', says: violation.headline }
+  if (violation) {
+    const isInherited = run.changes.length > 0 && run.original && findRaftViolation(run.original)
+    return withDetail(
+      'safetyViolated',
+      violation.headline,
+      isInherited ? [say`Your change does not prevent this.`] : [],
+    )
+  }
   const leader = findRaftLeader(run.end)
   if (leader === undefined) return concludeWithoutRaftLeader(run)
 
@@ -53,7 +60,7 @@ export function concludeRaftRun(run: FinishedRaftRun): Conclusion {
   const answered = request && explainAnsweredRaftRequest(run, request, leader)
   const failedTerm = explainTermWithoutLeader(run, currentTerm - 1)
   const mechanisms = describeRaftMechanisms(run, leader)
-  const unreachable = explainUnreachableServers(run, leader)
+  const unreachable = explainIsolatedServers(run, leader) ?? explainCrashedServers(run, leader)
   const isRequestNew = request !== undefined && request.returnedStep >= changedAtStep
   const isRequestLatestChange = run.changes.at(-1)?.step.index === request?.invokedStep
   if (elected && isElectionNew && !(request && isRequestLatestChange)) {
@@ -71,7 +78,7 @@ export function concludeRaftRun(run: FinishedRaftRun): Conclusion {
     return withDetail('requestAnswered', answered, [...effects, ...mechanisms, unreachable, compareTiming(run)])
   return withDetail(
     'leaderKept',
-    say`${nodeInSentence(name)} ${changedValueInSentence(`stays the leader of term ${currentTerm}`)}, because ${effects.includes(undefined) || !unreachable ? `it reaches ${formatServersReachedByLeader(run, leader)} and has seen no higher term` : 'it has seen no higher term'}.`,
+    say`${nodeInSentence(name)} ${changedValueInSentence(`stays the leader of term ${currentTerm}`)}, because it still reaches a majority and has seen no higher term.`,
     [...effects, ...mechanisms, unreachable, answered],
   )
 }

@@ -29,8 +29,15 @@ export function explainElectionTimeout(run: FinishedRaftRun, { index, node, acti
     return say`${leader} ${(frame.state(previous) as NamedRaftServer[1]).isPaused ? 'was paused' : 'crashed'}`
   if (areSeparatedByPartition(frame.networkPartition, previous, node))
     return say`the partition separated it from ${leader}`
-  if (frame.state(previous)?.role !== 'leader') return say`${nodeInSentence(previous)} was no longer the leader`
-  return action === undefined ? say`no heartbeat of ${leader} reached it in time` : say`its timeout was triggered early`
+  if (frame.state(previous)?.role !== 'leader') {
+    const last = run.recording
+      .stateChangingSteps(previous)
+      .findLast((step) => step.index < index && step.before?.role === 'leader')
+    return say`${leader} ${last?.kind === 'recover' ? 'had crashed' : 'had stepped down'}`
+  }
+  return action === undefined
+    ? say`no heartbeat of ${leader} reached it in time`
+    : say`its election timer was made to expire`
 }
 
 export function explainRaftElection(run: FinishedRaftRun, election: RaftServerStep): Sentence {
@@ -55,6 +62,7 @@ export function explainTermWithoutLeader(run: FinishedRaftRun, term: number): Se
   const connected = candidacies
     .filter(({ index, node }) => serversConnectedToMajority(recording.frame(index)).some(([name]) => name === node))
     .map(({ node }) => node)
+    .sort()
   if (connected.length === 0)
     return because(say`${nodesInSentence(candidacies.map(({ node }) => node))} could not reach a majority`)
   const ballots = recording.messages.filter(({ message }) => {
@@ -71,7 +79,7 @@ export function explainTermWithoutLeader(run: FinishedRaftRun, term: number): Se
   const isLost = ballots.some(({ lost }) => lost === 'dropped' || lost === 'network')
   if (connected.length > 1)
     return because(
-      say`${connected.length > 3 ? `${connected.length} candidates` : nodesInSentence(connected)} ${isLost ? 'split the vote and a message was lost' : 'timed out almost together and split the vote'}`,
+      say`${connected.length > 3 ? `${connected.length} candidates` : nodesInSentence(connected)} ${isLost ? 'split the vote after a message loss' : 'timed out almost together and split the vote'}`,
     )
   return because(
     say`too few votes reached ${nodesInSentence(connected)} ${isLost ? 'after a message was lost' : 'in time'}`,
@@ -110,10 +118,12 @@ export function concludeWithoutRaftLeader(run: FinishedRaftRun): Conclusion {
   }
   const term = Math.max(...live.map(([, s]) => s.currentTerm))
   const outcome = wrongValueInSentence('The cluster has no leader that can commit')
+  const [downLeader] =
+    raftServersOf(end).findLast(([other, s]) => s.role === 'leader' && end.status(other) !== 'up') ?? []
   if (hasLiveRaftNodeWithFrozenTimers(end))
     return {
       kind: 'timersFrozen',
-      says: say`${outcome}, because the timers are frozen, so no server starts a new election. ${explainTermWithoutLeader(run, term) ?? 'Enough servers are up to elect a leader once the timers run.'}`,
+      says: say`${outcome}, because ${downLeader ? say`${nodeInSentence(downLeader)} is down and ` : ''}the frozen timers start no new election. ${explainTermWithoutLeader(run, term) ?? 'Enough servers are up to elect a leader once the timers run.'}`,
     }
   const { timeout_ms, spread_ms } = scenario.config
   const cause =

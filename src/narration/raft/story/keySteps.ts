@@ -1,3 +1,4 @@
+import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { lastLogIndex } from '../../../protocols/raft/log.ts'
@@ -62,18 +63,18 @@ export function chooseRaftKeySteps(run: FinishedRaftRun): StoryStep[] {
     return { step: step.index, label, headline: say`${nodeInSentence(step.node)} ${predicate}` }
   })
   const violation = findRaftViolation(run)
+  const faults = [run.recording.steps.find(isFault), ...run.changes.slice(-2).map(({ step }) => step)]
   return [
     { step: 0, label: 'Start', headline: start },
     ...(violation ? [violation] : []),
-    ...describeFirstFault(run),
+    ...faults.flatMap((step) => (step && isFault(step) ? describeFault(run, step) : [])),
     ...events.slice(0, MAX_EVENT_STEPS),
   ]
 }
 
-function describeFirstFault({ recording }: FinishedRaftRun): StoryStep[] {
-  const step = recording.steps.find(({ kind }) => kind === 'crash' || kind === 'partition')
-  if (step === undefined) return []
-  const { index, node } = step
+const isFault = ({ kind }: Step): boolean => kind === 'crash' || kind === 'partition'
+
+function describeFault({ recording }: FinishedRaftRun, { index, node }: Step): StoryStep[] {
   if (node === null)
     return [
       {

@@ -51,9 +51,9 @@ function measure(run: FinishedRaftRun): RunMeasure[] {
   ].filter((fact) => fact !== false)
 }
 
-function suggest({ end }: FinishedRaftRun): SuggestedChange<RaftConfig> {
+function suggest({ end, scenario }: FinishedRaftRun): SuggestedChange<RaftConfig> {
   const leader = findRaftLeader(end)
-  const down = end.addresses.find((name) => end.status(name) !== 'up')
+  const down = scenario.config.servers.find((name) => end.status(name) !== 'up')
   if (hasLiveRaftNodeWithFrozenTimers(end))
     return {
       question: 'Which log do the servers agree on once their timers run?',

@@ -2,7 +2,11 @@ import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { latestMembershipKnownToServer, type NamedRaftServer } from '../../../protocols/raft/cluster.ts'
+import {
+  latestMembershipKnownToServer,
+  type NamedRaftServer,
+  serversConnectedToMajority,
+} from '../../../protocols/raft/cluster.ts'
 import { logIncludingSnapshot } from '../../../protocols/raft/log.ts'
 import type { RaftClientRequest, RaftRequestOutcome } from '../../../protocols/raft/state.ts'
 import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
@@ -76,19 +80,24 @@ export function explainUnansweredRaftRequest(
           (member) => end.status(member) !== 'up' || areSeparatedByPartition(end.networkPartition, name, member),
         )
       : undefined
+  const isHeld = end.state(node)?.isHeld
   let cause: Sentence
-  if (end.status(node) !== 'up') cause = say`the client has crashed`
+  if (isOverwritten && isHeld) cause = say`a later leader overwrote its entry before it was committed`
+  else if (end.status(node) !== 'up') cause = say`the client has crashed`
   else if (areSeparatedByPartition(end.networkPartition, node, name))
     cause = say`the partition separates it from leader ${nodeInSentence(name)}`
   else if (missing && !latestMembershipKnownToServer(end, state).members.includes(missing))
     cause = say`the leader waits for the new server ${nodeInSentence(missing)} to catch up, but cannot reach it`
-  else if (result !== undefined) cause = say`it used up its retries before a leader could answer`
-  else if (!end.state(node)?.isHeld) cause = say`the run ends first`
-  else if (isOverwritten) cause = say`a later leader overwrote its entry before it was committed`
+  else if (result !== undefined)
+    cause =
+      serversConnectedToMajority(recording.frame(request.returnedStep)).length > 0
+        ? say`it used up its retries before a leader’s reply reached it`
+        : say`it used up its retries while too few servers were reachable for a majority`
+  else if (!isHeld) cause = say`the run ends first`
   else if (index > state.commitIndex) cause = say`the timers are frozen, so the leader does not replicate by itself`
   else cause = say`the timers are frozen, so it does not retry`
   const outcome = say`Client ${nodeInSentence(node)} ${wrongValueInSentence(`gets no reply to its ${nameRaftRequest(request)}`)}, because ${cause}.`
-  if (asked.do !== 'put') return [outcome, undefined]
+  if (asked.do !== 'put' || (isOverwritten && isHeld)) return [outcome, undefined]
   if (index === 0) return [outcome, say`The log of leader ${nodeInSentence(name)} does not contain this write.`]
   return [
     outcome,

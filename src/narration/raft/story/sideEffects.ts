@@ -19,7 +19,11 @@ export function explainEffectOfRaftChange(
 ): Sentence | undefined {
   const { action, step } = change
   if (action.message !== undefined) return explainMessageFault(run, change)
-  if (action.do === 'partition') return explainUnreachableServers(run, leader)
+  if (action.do === 'partition')
+    return (
+      run.end.networkPartition &&
+      (explainIsolatedServers(run, leader) ?? say`The partition separates the leader from no live server.`)
+    )
   if (action.do === 'hold') return say`The timers are frozen, so no server sends heartbeats or times out.`
   const { node } = step
   const state = node === null ? undefined : run.end.state(node)
@@ -33,7 +37,7 @@ export function explainEffectOfRaftChange(
     return state.snapshot.lastIncludedIndex === 0
       ? say`${name} took no snapshot, because it had not applied any entry.`
       : say`The snapshot of ${name} replaces ${formatLogEntryRange(1, state.snapshot.lastIncludedIndex)} without changing any value.`
-  if (run.end.status(node) !== 'up') return state.role === 'leader' ? undefined : explainUnreachableServers(run, leader)
+  if (run.end.status(node) !== 'up') return state.role === 'leader' ? undefined : explainCrashedServers(run, leader)
   if (action.do === 'recover' && state.role === 'follower')
     return state.leaderId === leader[0] && lastLogIndex(state) === lastLogIndex(leader[1])
       ? say`${name} is back as a follower, and the leader has brought it up to date.`
@@ -53,7 +57,8 @@ function explainMessageFault(run: FinishedRaftRun, { action, step }: UserChange<
     return say`A pre-vote changes no term, so a fault in it only affects when an election starts.`
   if (action.do === 'duplicate') {
     if (isVote) return say`The duplicate adds no vote, because a candidate counts each voter once.`
-    if (!('seq' in message)) return say`The duplicate adds nothing, because the log index identifies each entry.`
+    if (!('seq' in message))
+      return say`The duplicate does no harm, because handling AppendEntries or its reply twice adds no entry.`
     return run.scenario.without?.includes('commit.once')
       ? undefined
       : say`The duplicate is not applied twice, because the sequence number identifies the request.`
@@ -79,25 +84,26 @@ function explainMessageFault(run: FinishedRaftRun, { action, step }: UserChange<
         ? say`Client ${nodeInSentence(caller)} made up for the ${fault} by retrying with the same sequence number.`
         : say`The next AppendEntries from ${nodeInSentence(caller)} to ${nodeInSentence(callee)} made up for the ${fault}.`
   }
-  if (arrivalStep <= run.recording.length) return say`The ${fault} still arrived before a retry replaced it.`
+  if (arrivalStep <= run.recording.length)
+    return say`The ${fault} arrived in the end: a delay can slow Raft down, but cannot make it unsafe.`
   return 'seq' in message ? undefined : say`A leader needs only a majority, so it does not wait for the ${fault}.`
 }
 
-export function explainUnreachableServers(run: FinishedRaftRun, leader: NamedRaftServer): Sentence | undefined {
-  const { end } = run
-  const servers = raftServersOf(end)
-  const down = servers.map(([name]) => name).filter((name) => end.status(name) !== 'up')
-  const isolated = servers.filter(
-    ([name]) => !down.includes(name) && areSeparatedByPartition(end.networkPartition, leader[0], name),
+export function explainIsolatedServers({ end }: FinishedRaftRun, [leader]: NamedRaftServer): Sentence | undefined {
+  const isolated = raftServersOf(end).filter(
+    ([name]) => end.status(name) === 'up' && areSeparatedByPartition(end.networkPartition, leader, name),
   )
   const stale = isolated.find(([, { role }]) => role === 'leader')
   if (stale)
-    return say`${nodeInSentence(stale[0])} still acts as the leader of term ${stale[1].currentTerm}, but the partition keeps it from committing.`
-  if (isolated.length > 0)
-    return say`${serversAre(isolated.map(([name]) => name))} behind the partition, but the leader’s side is a majority.`
-  if (down.length > 0)
-    return say`${serversAre(down)} down, but the leader still reaches ${formatServersReachedByLeader(run, leader)}.`
-  return end.networkPartition && say`The partition does not separate the leader from any other server.`
+    return say`${nodeInSentence(stale[0])} still acts as the leader of term ${stale[1].currentTerm} on the other side of the partition.`
+  if (isolated.length === 0) return undefined
+  return say`${serversAre(isolated.map(([name]) => name))} behind the partition, but the leader’s side is a majority.`
+}
+
+export function explainCrashedServers(run: FinishedRaftRun, leader: NamedRaftServer): Sentence | undefined {
+  const down = run.scenario.config.servers.filter((name) => run.end.status(name) !== 'up')
+  if (down.length === 0) return undefined
+  return say`${serversAre(down)} down, but ${formatServersReachedByLeader(run, leader)} are enough to commit.`
 }
 
 /** Returns the sentences about the mechanisms that this run has used, most specific first. */
@@ -111,9 +117,7 @@ export function describeRaftMechanisms(run: FinishedRaftRun, [leader, state]: Na
     )
   const truncated = [...new Set(findRaftEvents(run, 'truncation').map(({ node }) => node))]
   if (truncated.length > 0)
-    sentences.push(
-      say`${nodesInSentence(truncated)} deleted uncommitted entries that conflicted with the leader’s log.`,
-    )
+    sentences.push(say`${nodesInSentence(truncated)} deleted entries that conflicted with the leader’s log.`)
   const duplicate = run.facts('requestAccepted')?.find(({ fact }) => fact.isDuplicate)
   if (duplicate)
     sentences.push(

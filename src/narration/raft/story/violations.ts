@@ -21,14 +21,19 @@ const DISABLED_RULES: Readonly<Record<string, readonly [effect: string, ...invar
   'change.ownTerm': ['a leader may change the members before it commits in its own term', 'LeaderCompleteness'],
 }
 
-/** Returns the first violation of a safety invariant as a key step. */
+/**
+ * Returns the first violation of a safety invariant as a key step. Two leaders in a term outweigh earlier violations.
+ */
 export function findRaftViolation(run: FinishedRaftRun): StoryStep | undefined {
-  const { recording, scenario } = run
+  const { recording, scenario, end } = run
+  const { properties } = raftProperties
+  const electionSafety = properties.findIndex(({ name }) => name === 'ElectionSafety')
+  const hasTwoLeaders = isViolation(end.verdicts[electionSafety])
   for (const step of [0, ...recording.verdictChanges.map(({ index }) => index)]) {
     const { verdicts } = recording.frame(step)
-    const position = raftProperties.properties.findIndex(({ kind }, i) => kind === 'always' && isViolation(verdicts[i]))
-    const property = raftProperties.properties[position]
-    if (property === undefined) continue
+    const position = properties.findIndex(({ kind }, i) => kind === 'always' && isViolation(verdicts[i]))
+    const property = properties[position]
+    if (property === undefined || (hasTwoLeaders && position !== electionSafety)) continue
     const disabled = (scenario.without ?? []).flatMap((line) => (DISABLED_RULES[line] ? [DISABLED_RULES[line]] : []))
     const rules = disabled.filter((rule) => disabled.length === 1 || rule.includes(property.name))
     const isDirect =
@@ -53,7 +58,7 @@ function describeViolation({ recording }: FinishedRaftRun, step: number, name: s
   const servers = nodesInSentence(where)
   const term = (recording.stateAt(where[0] ?? '', step) as RaftServerState | undefined)?.currentTerm ?? 0
   const read = recording.operationRecords.find(({ returnedStep }) => returnedStep === step)
-  if (name === 'ElectionSafety') return say`${servers} both win the same term`
+  if (name === 'ElectionSafety') return say`${servers} win the same term`
   if (name === 'LeaderCompleteness') return say`${servers} leads term ${term} without a committed entry`
   if (name === 'LogMatching') return say`two logs share an entry but differ before it`
   if (name === 'StateMachineSafety') return say`servers apply different entries at the same index`

@@ -2,12 +2,13 @@ import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { ConfiguredThreadProgram } from '../../../protocols/threads/code.ts'
 import type { ThreadProgramName, ThreadsConfig } from '../../../protocols/threads/config.ts'
 import type { ThreadLabFact } from '../../../protocols/threads/facts.ts'
-import { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
+import type { ThreadViolation } from '../../../protocols/threads/releasedCodes.ts'
+import { type ThreadStatus, ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
 import type { ThreadsNodeState } from '../../../protocols/threads/state.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
 import { changedValueInSentence, joinSentences, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import type { Conclusion, FinishedRun } from '../../story/labStory.ts'
-import { formatThreadsOutcome, THREADS_OUTCOME_TEXTS } from '../outcomeText.ts'
+import { formatThreadsOutcome } from '../outcomeText.ts'
 import { describeWhatThreadWaitsFor } from '../stuck.ts'
 
 export type FinishedThreadsRun = FinishedRun<ThreadsNodeState, ThreadsConfig, ThreadLabFact>
@@ -48,10 +49,10 @@ const FAULTY_VARIANTS: Readonly<Record<ThreadProgramName, readonly [failure: str
     'no barrier keeps it in the same phase as its neighbor',
     'each thread happened to read just after its neighbor had written',
   ],
-  philosophers: ['', 'the philosophers did not get stuck with one fork each'],
+  philosophers: ['each philosopher holds one fork', 'each of them eventually found both forks free'],
   barber: [
-    'another customer sat down between its check for a free chair and its own sitting down',
-    'the barber missed no customer’s last signal',
+    'another customer took the last chair after it had checked',
+    'he never fell asleep with a customer left waiting',
   ],
   smokers: [
     'the smokers take ingredients one at a time, and the wrong smoker took one',
@@ -66,6 +67,19 @@ const FAULTY_VARIANTS: Readonly<Record<ThreadProgramName, readonly [failure: str
     'the replies happened to arrive in the workers’ order',
   ],
   queue: ['two workers read “next” before either had advanced it', 'no job was handed out twice'],
+}
+
+const VIOLATION_PREDICATES: Readonly<Record<ThreadViolation, string>> = {
+  lostUpdate: 'overwrites an update',
+  tooManyInside: 'enters a full critical section',
+  missingItem: 'takes an item that is not there',
+  earlyRead: 'reads its neighbor’s part too early',
+  lateRead: 'reads its neighbor’s part too late',
+  sharedChair: 'sits down although no chair is free',
+  bufferOverflow: 'adds an item to a full buffer',
+  bufferUnderflow: 'takes an item from an empty buffer',
+  misplacedResult: 'stores a result in the wrong slot',
+  duplicateJob: 'does a job a second time',
 }
 
 const MAX_NAMED_WAITS = 2
@@ -94,13 +108,12 @@ export function concludeThreadsRun(run: FinishedThreadsRun): Conclusion {
     )
   }
   if (deadlocked.length > 0) {
-    const cause =
-      disabled ??
-      (killed.length > 0
-        ? describeKilled(snapshot)
-        : program === 'barber'
-          ? LOST_WAKE_UP
-          : failure || 'no thread can run')
+    // A disabled line is not the cause if the state shows the bug of the faulty variant.
+    const isOwnBug =
+      variant === 'lockFirst' &&
+      snapshot.threads.some(({ holds, waitsAt }) => holds.length > 0 && waitsAt !== undefined && waitsAt !== 'm')
+    const ownBug = program === 'barber' ? LOST_WAKE_UP : failure
+    const cause = isOwnBug ? ownBug : (disabled ?? (killed.length > 0 ? describeKilled(snapshot) : ownBug))
     return conclude(
       'deadlock',
       say`${wrongValueInSentence('The threads deadlock')}, because ${cause}. ${describeWaits(snapshot, deadlocked)}.`,
@@ -136,7 +149,7 @@ export function concludeThreadsRun(run: FinishedThreadsRun): Conclusion {
     const survivors = snapshot.threads.some(({ phase }) => phase !== 'killed')
     return conclude(
       'threadKilled',
-      say`${wrongValueInSentence('A thread does not finish')}, because ${describeKilled(snapshot)}.${survivors ? ` The other threads do not have to wait for it${counter}.` : ''}`,
+      say`${wrongValueInSentence('Not every thread finishes')}, because ${describeKilled(snapshot)}.${survivors ? ` No other thread is blocked by this${counter}.` : ''}`,
     )
   }
   const result =
@@ -150,7 +163,7 @@ export function concludeThreadsRun(run: FinishedThreadsRun): Conclusion {
   const cause = disabled
     ? `although ${disabled}. That did no harm in this interleaving, but it may in another`
     : variant === correctVariant
-      ? `because ${reason}`
+      ? `because ${reason}${snapshot.threads.some(({ phase }) => phase === 'killed') ? '. Killing a thread after it has finished changes nothing' : ''}`
       : `because ${luck}. The program does not guarantee this in other interleavings`
   return conclude('succeeded', say`${changedValueInSentence(result)}, ${cause}.`)
 }
@@ -160,8 +173,13 @@ const LOST_WAKE_UP = 'the bell rang after the barber had checked the chairs but 
 export function describeThreadViolation(snapshot: ThreadsSnapshot): Sentence | undefined {
   const { violation, violators, memory } = snapshot
   if (violation === undefined) return undefined
-  const cause = describeDisabledLines(snapshot) ?? FAULTY_VARIANTS[memory.setup.program][0]
-  return say`${wrongValueInSentence(capitalize(THREADS_OUTCOME_TEXTS[violation]))} when thread ${nodeInSentence(violators[0] as string)} runs, because ${cause}.`
+  const { program, variant, without } = memory.setup
+  const isOwnBug =
+    variant !== CORRECT_THREAD_VARIANTS[program][0] &&
+    program !== 'buffer' &&
+    !without.some((id) => id.endsWith('.lock'))
+  const cause = (isOwnBug ? undefined : describeDisabledLines(snapshot)) ?? FAULTY_VARIANTS[program][0]
+  return say`Thread ${nodeInSentence(violators[0] as string)} ${wrongValueInSentence(VIOLATION_PREDICATES[violation])}, because ${cause}.`
 }
 
 function describeDisabledLines({ memory }: ThreadsSnapshot): string | undefined {
@@ -173,17 +191,28 @@ function describeDisabledLines({ memory }: ThreadsSnapshot): string | undefined 
     : `${texts.join(' and ')} ${texts.length === 1 ? 'is' : 'are'} disabled`
 }
 
-function describeKilled({ killed, threads }: ThreadsSnapshot): Sentence {
-  const held = threads.filter(({ name }) => killed.includes(name)).flatMap(({ holds }) => holds)
+function describeKilled({ killed, threads, memory }: ThreadsSnapshot): Sentence {
+  const held = threads
+    .filter(({ name }) => killed.includes(name))
+    .flatMap(({ holds }) => holds)
+    .filter((lock) => memory.gaveWay.length > 0 || memory.cells[lock]?.queue.length)
   const locks = held.slice(0, MAX_NAMED_WAITS).map((name) => (name === 'm' ? 'lock m' : name))
   return say`${nodesInSentence(killed)} ${killed.length === 1 ? 'was' : 'were'} killed${held.length > 0 ? ` and ${locks.join(' and ')} ${locks.length === 1 ? 'is' : 'are'} never released` : ''}`
 }
 
+/** Names the threads that wait directly for a killed thread first. */
 function describeWaits(snapshot: ThreadsSnapshot, names: readonly string[]): Sentence {
-  const threads = snapshot.threads.filter(({ name }) => names.includes(name)).slice(0, MAX_NAMED_WAITS)
+  const { threads, killed, code } = snapshot
+  const waitsForKilled = (thread: ThreadStatus) =>
+    Number(snapshot.waitsFor(thread).some((name) => killed.includes(name)))
   return joinSentences(
-    threads.map(
-      (thread) => say`${nodeInSentence(thread.name)} waits for ${describeWhatThreadWaitsFor(snapshot, thread)}`,
-    ),
+    threads
+      .filter(({ name }) => names.includes(name))
+      .sort((a, b) => waitsForKilled(b) - waitsForKilled(a))
+      .slice(0, MAX_NAMED_WAITS)
+      .map((thread) => {
+        const kind = code.program.lockNoun ? undefined : code.shared[thread.waitsAt ?? '']?.kind
+        return say`${nodeInSentence(thread.name)} waits for ${kind ? `${kind} ` : ''}${describeWhatThreadWaitsFor(snapshot, thread)}`
+      }),
   )
 }

@@ -16,7 +16,18 @@ export const threadsStory: LabStory<FinishedThreadsRun> = { keySteps, conclude: 
 
 function keySteps(run: FinishedThreadsRun): StoryStep[] {
   const { recording, changes } = run
-  const { threads } = new ThreadsSnapshot(run.end)
+  const { threads, code } = new ThreadsSnapshot(run.end)
+  const scheduled = [...changes.slice(0, 1), ...changes.slice(-2)].flatMap(
+    ({ step: { index, node, before }, action }) => {
+      const line = action.do === 'run' && before?.role === 'thread' && code.lineAt(before)
+      if (!line || node === null) return []
+      return {
+        step: index,
+        label: `${node} runs`,
+        headline: say`Thread ${nodeInSentence(node)} is scheduled, so it runs its next line, “${line.text.trim()}”.`,
+      }
+    },
+  )
   const violationStep = run.facts('violationCaused')?.[0]?.step.index
   const violation = violationStep && describeThreadViolation(new ThreadsSnapshot(recording.frame(violationStep)))
   const accesses = (run.facts('accessAnswered') ?? []).filter(({ step }) => step.index >= (changes[0]?.step.index ?? 0))
@@ -31,6 +42,7 @@ function keySteps(run: FinishedThreadsRun): StoryStep[] {
       headline: say`The program has ${formatCount(threads.length, 'thread')}. The scheduler can switch between them after any line, so many interleavings are possible.`,
     },
     ...(violation ? [{ step: violationStep, label: 'Error', headline: violation }] : []),
+    ...scheduled,
     ...chosen
       .filter((access) => access !== undefined)
       .map(({ fact, step }) => {

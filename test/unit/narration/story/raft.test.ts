@@ -1,0 +1,55 @@
+import { readdirSync } from 'node:fs'
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { applyRandomFaults, changeLesson, findFlawsOfExplanation, randomFaults } from '../../../support/changedRuns.ts'
+
+const LESSONS = readdirSync('public/scenarios').flatMap((file) => /^(raft-.*)\.json$/.exec(file)?.[1] ?? [])
+const crash = (node, at_step) => ({ do: 'crash', node, at_step })
+
+test.each(LESSONS)('%s has a well-formed explanation', (name) => {
+  expect(findFlawsOfExplanation(changeLesson(name))).toEqual([])
+})
+
+test('the remaining majority elects a leader after a split vote', () => {
+  const { conclusion } = changeLesson('raft-election', { actions: [crash('S5', 26)] })
+  expect(conclusion).toMatch(
+    /S2 becomes the leader of term 4, because .* 3 remaining servers are still a majority of 5/,
+  )
+  expect(conclusion).toMatch(/Term 3 had no leader, because S2 and S3 .* split the vote/)
+})
+
+test('a run without a majority goes on until an election fails', () => {
+  const { conclusion, keySteps, run } = changeLesson('raft-election', { actions: [crash('S2', 6), crash('S3', 7)] })
+  expect(conclusion).toMatch(/No leader can be elected .* only S4 and S5 are up, and a majority needs 3 of 5/)
+  expect(run.scenario.actions.at(-1).do).toBe('advance')
+  expect(keySteps.map(({ label }) => label)).toContain('S5 times out')
+})
+
+test.each([
+  ['raft-figure-7', ['append.match'], /Log matching .* without checking the previous entry/],
+  ['raft-figure-8-kept', ['vote.complete'], /S5 leads term 5 .* without comparing logs/],
+  ['raft-retry', ['serve.known', 'commit.once'], /outdated value 1, .* a second time/],
+  ['raft-read-index', ['serve.confirm'], /outdated value 1, .* without asking a majority/],
+  ['raft-two-leaders', [], /S1 and S5 win the same term, because a direct membership change/],
+])('%s without %j names the violation and its cause', (name, without, expected) => {
+  expect(changeLesson(name, { edit: (document) => ({ ...document, without }) }).conclusion).toMatch(expected)
+})
+
+test('the conclusion of a randomly changed run agrees with its result', { tags: ['slow'] }, () => {
+  const settings = fc.record({ preVote: fc.boolean(), disk_ms: fc.constantFrom(0, 5) })
+  fc.assert(
+    fc.property(fc.constantFrom(...LESSONS), randomFaults, settings, (name, faults, config) => {
+      const changed = applyRandomFaults(name, faults, { config })
+      const { kind, conclusion, result } = changed
+      expect(findFlawsOfExplanation(changed)).toEqual([])
+      expect(kind === 'safetyViolated').toBe(result.violations.length > 0)
+      if (kind === 'safetyViolated') return
+      const { leader, servers, operations } = result
+      expect(['noMajority', 'timersFrozen', 'noElection'].includes(kind)).toBe(leader === null)
+      if (kind === 'requestUnanswered') expect(operations.some(({ status }) => status !== 'ok')).toBe(true)
+      const named = /(\w+) (?:becomes|stays) the leader of term (\d+)/.exec(conclusion)
+      if (named) expect(named.slice(1)).toEqual([leader, `${servers.find((server) => server.name === leader).term}`])
+    }),
+    { numRuns: 60 },
+  )
+})
