@@ -9,6 +9,7 @@ import { namenodeSentences } from '../hdfs/namenodeSentences.ts'
 import { jobClientSentences } from './clientSentences.ts'
 import { jobMasterSentences } from './masterSentences.ts'
 import { mapReduceTimelineMarks } from './milestones.ts'
+import { mapReduceJobStory } from './story/jobStory.ts'
 import { findStuckMapReduceWork, findUserFunctionFailure } from './stuckWork.ts'
 import { jobWorkerSentences } from './workerSentences.ts'
 
@@ -27,4 +28,5 @@ export const narratedMapReduceProtocol = withNarration(mapReduceProtocol, {
 
   stuck: findStuckMapReduceWork,
   userCodeFailure: findUserFunctionFailure,
+  story: mapReduceJobStory,
 })

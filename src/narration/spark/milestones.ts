@@ -42,19 +42,3 @@ export const sparkTimelineMarks: TimelineMarksByFactKind<SparkFact> = {
   driverIgnoredMessage: routine,
   executorIgnoredMessage: routine,
 }
-
-const MAX_OUTLINE_LENGTH = 10
-/** The kinds of milestones to leave out of the key steps. The lists are tried in order, until few enough remain. */
-const OMITTED_KINDS: readonly (readonly string[])[] = [[], ['rddDefined'], ['rddDefined', 'stageDone']]
-
-/**
- * Chooses the key steps for a program that the user has edited. Returns undefined if there are too few or too many
- * milestones.
- */
-export function chooseSparkKeySteps<Item extends { readonly kind: string }>(
-  milestones: readonly Item[],
-): Item[] | undefined {
-  return OMITTED_KINDS.map((omitted) => milestones.filter(({ kind }, i) => i === 0 || !omitted.includes(kind))).find(
-    ({ length }) => length > 1 && length <= MAX_OUTLINE_LENGTH,
-  )
-}

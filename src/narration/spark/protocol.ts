@@ -1,38 +1,16 @@
-import type { World } from '../../engine/kernel/world.ts'
-import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
-import { lostSparkExecutors } from '../../protocols/spark/driver/role.ts'
 import type { SparkFact } from '../../protocols/spark/facts.ts'
-import { formatSparkProgramFailure } from '../../protocols/spark/programFailure.ts'
-import { isWaitingForExecutors } from '../../protocols/spark/progress.ts'
 import { loadSparkProtocol } from '../../protocols/spark/protocol.ts'
-import { SPARK_DRIVER_ADDRESS, type SparkNodeState, sparkDriverOf } from '../../protocols/spark/state.ts'
 import { createFactNarration, withNarration } from '../createFactNarration.ts'
-import { nodeInSentence, say } from '../sentence.ts'
 import { sparkDriverSentences } from './driverSentences.ts'
 import { sparkExecutorSentences } from './executorSentences.ts'
 import { sparkTimelineMarks } from './milestones.ts'
+import { sparkStory } from './story/sparkStory.ts'
+import { findStuckSparkWork } from './stuckWork.ts'
 
 export const loadNarratedSparkProtocol = async () =>
   withNarration(await loadSparkProtocol(), {
     facts: createFactNarration<SparkFact>({ ...sparkDriverSentences, ...sparkExecutorSentences }, sparkTimelineMarks),
-    stuck: findStuckWork,
+    stuck: findStuckSparkWork,
+    story: sparkStory,
     isLossRoutine: ({ kind }) => kind === 'restartExecutor',
   })
-
-function findStuckWork(world: World<SparkNodeState>): BlockedWorkExplanation[] {
-  const driver = sparkDriverOf(world)
-  if (driver.failure !== null) {
-    const recovery = world.status(SPARK_DRIVER_ADDRESS) === 'up' ? [] : [{ do: 'recover', node: SPARK_DRIVER_ADDRESS }]
-    const heal = world.networkPartition === undefined ? [] : [{ do: 'heal' }]
-    const remedy = { label: 'Run the program again', actions: [...recovery, ...heal, { do: 'submit' }] }
-    return [{ says: say`The program failed, because ${formatSparkProgramFailure(driver.failure)}`, remedy }]
-  }
-  if (!isWaitingForExecutors(world)) return []
-  const says = say`The job cannot continue, because the ${nodeInSentence(SPARK_DRIVER_ADDRESS)} has lost every executor`
-  if (world.networkPartition !== undefined)
-    return [{ says, remedy: { label: 'Heal the network', actions: [{ do: 'heal' }] } }]
-  const node = lostSparkExecutors(driver).find((name) => world.status(name) === 'crashed')
-  return [
-    node === undefined ? { says } : { says, remedy: { label: `Recover ${node}`, actions: [{ do: 'recover', node }] } },
-  ]
-}

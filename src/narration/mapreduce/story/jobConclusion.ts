@@ -1,0 +1,98 @@
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { blocksOfOutputFile } from '../../../protocols/mapreduce/cluster.ts'
+import { mapReduceProperties } from '../../../protocols/mapreduce/properties.ts'
+import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
+import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
+import { changedValueInSentence, nodeInSentence, nodesInSentence, say, wrongValueInSentence } from '../../sentence.ts'
+import {
+  chooseMainFaultOfJob,
+  explainSilenceOfNode,
+  findLastStepWithMilestone,
+  formatJobDelay,
+} from '../../story/jobFaults.ts'
+import type { Conclusion } from '../../story/labStory.ts'
+import { explainAbsorbedFault, explainWastedAttempts } from './jobRecovery.ts'
+import { describeEffectOfJobSetting, describeJobResult } from './jobResult.ts'
+import { type FinishedJobRun, summarizeJobRun } from './jobSummary.ts'
+import { concludeUnfinishedJob } from './unfinishedJob.ts'
+
+/** Why the output is wrong if the user disables or replaces a line of the pseudocode. */
+const MUTATION_EFFECTS: Readonly<Record<string, string>> = {
+  'schedule.barrier': 'without the barrier, a reducer starts to reduce before it has the output of every map task',
+  'map.finish': 'a map task stops at the end of its split, so a line that continues in the next split is cut off',
+  'map.combine': 'the combiner averages the values of a key, so the reducers no longer add up the original values',
+  'reduce.sort':
+    'without sorting, the values of a key from different map tasks are not grouped, so the key is reduced several times',
+}
+
+export function concludeJob(run: FinishedJobRun): Conclusion {
+  if (!summarizeJobRun(run).isDone) return concludeUnfinishedJob(run)
+  return findFlawOfFinishedJob(run) ?? { kind: 'jobDone', says: explainCorrectJob(run) }
+}
+
+function findFlawOfFinishedJob(run: FinishedJobRun): Conclusion | undefined {
+  const summary = summarizeJobRun(run)
+  const { client, workers, namenode, job } = summary
+  for (const reducer of job?.reduces.keys() ?? []) {
+    const blocks = blocksOfOutputFile(namenode, reducer)
+    const holders = (blocks ?? [])
+      .map(({ id }) => workers.filter(({ state }) => state.blocks[id]))
+      .find((all) => all.length > 0 && all.every(({ isUp }) => !isUp))
+    if (blocks && !holders) continue
+    const cause = holders
+      ? say`it is stored only on ${nodesInSentence(holders.map(({ name }) => name))}, which crashed`
+      : 'it has been deleted from HDFS'
+    return {
+      kind: 'outputUnavailable',
+      says: say`The job has finished, but ${wrongValueInSentence(`output file ${reducer} cannot be read`)}, because ${cause}.`,
+    }
+  }
+  const mismatch = findCombinerOutputMismatch(summary)
+  if (mismatch) {
+    const [outcome = '', example = ''] = mismatch.change.replace(/\. The result also .*/, '').split(/: (.*)/s)
+    return {
+      kind: 'outputWrong',
+      says: say`${wrongValueInSentence(outcome)}: ${example}. Reduce gets partial results instead of the original values, which works for a sum but not for an average.`,
+    }
+  }
+  const verdict =
+    run.end.verdicts[mapReduceProperties.properties.findIndex(({ name }) => name === 'OutputIsDirectCount')]
+  if (verdict?.holds === false && verdict.outside === undefined) {
+    const { without = [], instead = {} } = run.scenario
+    const mutation = [...without, ...Object.keys(instead)].map((line) => MUTATION_EFFECTS[line]).find(Boolean)
+    const cause = client.own?.compare
+      ? 'keys that compare() treats as equal reach different reducers. The partitioner must send such keys to the same reducer'
+      : 'the result of the functions depends on how the pairs are divided among the tasks'
+    return {
+      kind: 'outputWrong',
+      says: say`${wrongValueInSentence('The output differs from a sequential run')}, because ${mutation ?? cause}.`,
+    }
+  }
+  if (client.phase === 'done') return undefined
+  const silent = run.end.status(MAPREDUCE_MASTER) === 'crashed' ? MAPREDUCE_MASTER : MAPREDUCE_CLIENT
+  return {
+    kind: 'clientNotNotified',
+    says: say`The job writes the correct output, but ${wrongValueInSentence('the client never learns that it is done')}, because ${explainSilenceOfNode(run, silent)}. The tasks do not need the client after the submission.`,
+  }
+}
+
+function explainCorrectJob(run: FinishedJobRun): Sentence {
+  const { wasted, workers } = summarizeJobRun(run)
+  const outcome = changedValueInSentence(`The job gives the correct output ${formatJobDelay(run)}`)
+  if (findLastStepWithMilestone(run, 'rerunJob'))
+    return say`${outcome}, because the client submitted it again after the failure. A failed job keeps no map output, so all its tasks had to run from the start.`
+  const fault = chooseMainFaultOfJob(run)
+  const setting = describeEffectOfJobSetting(run)
+  // The original run may have a failure of its own, but the user wants to know the effect of their change.
+  const known = run.original ? summarizeJobRun(run.original).wasted : []
+  const isNew = wasted.some(
+    ({ task, worker }) => !known.some((old) => old.task.id === task.id && old.worker === worker),
+  )
+  if (setting && run.changes.length === 0) return setting
+  if (wasted.length > 0 && (isNew || !fault)) return say`${outcome}${explainWastedAttempts(run, wasted)}`
+  if (fault) return say`${outcome}. ${explainAbsorbedFault(run, fault)}`
+  const slow = workers.findLast(({ state }) => state.slow > 1)
+  if (slow)
+    return say`${outcome}. The tasks that ${nodeInSentence(slow.name)} starts after its slowdown take ${slow.state.slow} times as long, and a job ends only when its slowest task is done.`
+  return setting ?? describeJobResult(run)
+}

@@ -1,0 +1,85 @@
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { formatCountWithSeparators as count } from '../../../engine/text/plural.ts'
+import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
+import { mapReduceProtocol } from '../../../protocols/mapreduce/protocol.ts'
+import { formatEmittedPairs } from '../../../protocols/mapreduce/text/phrases.ts'
+import { changedValueInSentence, say } from '../../sentence.ts'
+import { formatJobDelay } from '../../story/jobFaults.ts'
+import { type FinishedJobRun, formatReducedKey, formatReducedValues, summarizeJobRun } from './jobSummary.ts'
+
+const MAX_EXAMPLE_LENGTH = 40
+
+/** Describes the output of a finished job, and how the job computed it. */
+export function describeJobResult(run: FinishedJobRun): Sentence {
+  const { jobs, job, keys, counters, isSum, isWordCount } = summarizeJobRun(run)
+  const { MAP_INPUT_RECORDS: lines = 0, MAP_OUTPUT_RECORDS: pairs = 0, REDUCE_OUTPUT_RECORDS: rows = 0 } = counters
+  const [first] = keys
+  if (job?.reduces.length === 0)
+    return say`${changedValueInSentence(`The job writes ${count(pairs, 'line')}`)}. It has no reducers, so each map task writes its output straight to HDFS, without a shuffle.`
+  if (pairs === 0)
+    return say`${changedValueInSentence('The output is empty')}, because map emitted no pairs for the ${count(lines, 'line')} of its input.`
+  if (jobs.length > 1) {
+    const example = formatEmittedPairs(parsePairs(first?.reducer.output ?? '').slice(0, 1))
+    return say`${changedValueInSentence(`The chain of ${jobs.length} jobs ends with ${count(rows, 'pair')}`)}${example && example.length < MAX_EXAMPLE_LENGTH ? `, such as ${example}` : ''}. Each job had to write its output to HDFS, because the next job can read only files.`
+  }
+  const outcome = isWordCount
+    ? `The job counts ${count(pairs, 'word')}, ${rows.toLocaleString('en-US')} of them different`
+    : `The job reduces ${count(pairs, 'pair')} from map to ${count(rows, 'output pair')}`
+  if (first === undefined)
+    return say`${changedValueInSentence(outcome)}, because the shuffle groups all values of a key at one reducer.`
+  const [key, values, { task }] = [formatReducedKey(first), formatReducedValues(first), first.reducer]
+  if (first.values.length === 1)
+    return say`${changedValueInSentence(outcome)}. No key comes from two map tasks, so each list has one value: reducer ${task} gets ${values} for ${key}.`
+  const isMostFrequent = isWordCount && keys.every((other) => other === first || other.total < first.total)
+  return isSum
+    ? say`${changedValueInSentence(outcome)}. ${isMostFrequent ? `The most frequent word, ${key},` : `The ${isWordCount ? 'word' : 'key'} ${key}`} gets the total ${first.total}, because the shuffle brings its values ${values} to reducer ${task}, which adds them up.`
+    : say`${changedValueInSentence(outcome)}. The shuffle brings all values of a key to one reducer, so reducer ${task} gets ${values} for ${key} in one call of reduce.`
+}
+
+/** The effect of each parameter that cannot change the output. */
+const PARAMETER_EFFECTS: Readonly<Record<string, string>> = {
+  speculative: 'A job is only as fast as its slowest task, and only a backup task can overtake a straggler',
+  slowstart:
+    'Reducers that start early fetch map output during the map phase, but they can reduce only after the last map task',
+  mappers: 'Each input split gets its own map task, and each line is read only by the task in whose split it starts',
+  workers: 'The number of workers decides only how many tasks run in parallel and where they run',
+  partitioner: 'The partitioner decides only which reducer gets a key, and all values of a key still meet there',
+  replication: 'Each replica adds a hop to every HDFS write, and gives the master another worker with local input',
+  racks: 'Racks affect only where replicas and tasks are placed',
+  heartbeat: 'The heartbeat interval affects only how soon the master notices a failed or slow worker',
+  delay: 'Every request and reply waits for the network, but the result does not depend on timing',
+}
+
+/** Compares a finished job with the original run, if the user has changed how the same job runs on the same input. */
+export function describeEffectOfJobSetting(run: FinishedJobRun): Sentence | undefined {
+  const { original, scenario } = run
+  if (original === undefined || !summarizeJobRun(original).isDone) return undefined
+  const [now, before] = [run, original].map(
+    ({ scenario: at }): Record<string, string> => ({
+      ...mapReduceProtocol.display?.parameters?.(at),
+      delay: `a network delay of ${typeof at.network.latency_ms === 'number' ? `${at.network.latency_ms} ms` : 'random length'}`,
+      work: JSON.stringify([at.config.input, at.config.job, at.config.words]),
+    }),
+  )
+  const changed = Object.keys(now ?? {}).filter((name) => now?.[name] !== before?.[name])
+  if (changed.includes('work')) return undefined
+  const [summary, old] = [summarizeJobRun(run), summarizeJobRun(original)]
+  const compare = (counter: string, noun: string) =>
+    `${count(summary.counters[counter] ?? 0, noun)} instead of ${old.counters[counter]?.toLocaleString('en-US')}`
+  if (changed.includes('combiner')) {
+    const { combiner } = scenario.config
+    if (summary.counters.REDUCE_INPUT_RECORDS === old.counters.REDUCE_INPUT_RECORDS)
+      return say`${changedValueInSentence('The output is correct, and the reducers receive as many pairs as before')}. A combiner saves traffic only if it can merge pairs with the same key within one map task.`
+    const listBefore = ({ key }: { key: string }) => old.keys.find((other) => other.key === key)
+    const key = summary.keys.slice(0, 100).find((at) => (listBefore(at) ?? at).values.length !== at.values.length)
+    const lists = key
+      ? `, so ${formatReducedKey(key)} gets ${formatReducedValues(key)} instead of ${formatReducedValues(listBefore(key) ?? key)}`
+      : ''
+    return say`${changedValueInSentence(`The output is correct, and the reducers receive ${compare('REDUCE_INPUT_RECORDS', 'pair')}`)}. ${combiner ? 'The combiner merges the pairs of a key within each map task' : 'Without the combiner, each pair is sent separately'}${lists}.`
+  }
+  if (changed.includes('reducers') && summary.jobs.length === 1)
+    return say`${changedValueInSentence(`The job writes its output to ${count(scenario.config.reducers, 'file')}`)}, because each reducer writes one file. The output is still correct, because all values of a key go to the same reducer.`
+  const name = Object.keys(PARAMETER_EFFECTS).find((parameter) => changed.includes(parameter))
+  if (name === undefined) return undefined
+  return say`With ${now?.[name] ?? ''}${changed.length > 1 ? ' and your other settings' : ''}, ${changedValueInSentence(`the job gives the correct output ${formatJobDelay(run)}`)}. ${PARAMETER_EFFECTS[name] ?? ''}.`
+}

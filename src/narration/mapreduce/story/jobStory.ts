@@ -1,0 +1,63 @@
+import { findJobEnd, formatJobSeconds, suggestRemedyForJob } from '../../story/jobFaults.ts'
+import type { LabStory, RunMeasure } from '../../story/labStory.ts'
+import { findStuckMapReduceWork } from '../stuckWork.ts'
+import { concludeJob } from './jobConclusion.ts'
+import { chooseKeyStepsOfJob } from './jobKeySteps.ts'
+import { type FinishedJobRun, summarizeJobRun } from './jobSummary.ts'
+
+const STATUS_BY_CONCLUSION: Readonly<Record<string, string>> = {
+  jobDone: 'Correct',
+  clientNotNotified: 'Correct',
+  outputWrong: 'Wrong',
+  outputUnavailable: 'Unavailable',
+}
+
+function measureJob(run: FinishedJobRun): RunMeasure[] {
+  const { isDone, wasted, counters, job } = summarizeJobRun(run)
+  const output = STATUS_BY_CONCLUSION[concludeJob(run).kind] ?? 'Incomplete'
+  const counter = (label: string, name: string) => ({ label, value: (counters[name] ?? 0).toLocaleString('en-US') })
+  return [
+    { label: 'Output', value: output, isBad: output !== 'Correct' },
+    {
+      label: 'Wasted task attempts',
+      value: String(wasted.length),
+      evidence: [...new Set(wasted.map(({ worker }) => worker))],
+    },
+    ...(isDone
+      ? [
+          counter('Pairs shuffled', 'REDUCE_INPUT_RECORDS'),
+          counter('Bytes shuffled', 'SHUFFLED_BYTES'),
+          { label: 'Finished after', value: formatJobSeconds(findJobEnd(run)?.time_us ?? 0) },
+        ]
+      : []),
+    {
+      label: 'Reducers done',
+      value: `${job?.reducesDone ?? 0} of ${job?.reduces.length || run.scenario.config.reducers}`,
+    },
+  ]
+}
+
+/** The story of a run that has a MapReduce job. */
+export const mapReduceJobStory: LabStory<FinishedJobRun> = {
+  keySteps: chooseKeyStepsOfJob,
+  conclude: concludeJob,
+  measure: measureJob,
+  suggest(run) {
+    const { client, isDone, isSum } = summarizeJobRun(run)
+    const { combiner, reducers } = run.scenario.config
+    const remedy = suggestRemedyForJob(findStuckMapReduceWork(run.end, run.scenario))
+    if (remedy) return remedy
+    if (client.phase === 'idle')
+      return { question: 'How does the job divide its work?', label: 'Run the job', actions: [{ do: 'submit' }] }
+    if (!isDone || client.recordedOutput) return undefined
+    if (combiner && combiner === (run.original?.scenario.config.combiner ?? true))
+      return {
+        question: 'What do the reducers receive without the combiner?',
+        label: 'Turn off the combiner',
+        config: { combiner: false },
+      }
+    return isSum && reducers > 1
+      ? { question: 'Does a single reducer give the same output?', label: 'Use one reducer', config: { reducers: 1 } }
+      : undefined
+  },
+}

@@ -1,0 +1,86 @@
+import { cacheByIdentity, sumOverItems } from '../../../protocols/collections.ts'
+import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { keyAsText } from '../../../protocols/mapreduce/data/keys.ts'
+import { parseKeysWithValues } from '../../../protocols/mapreduce/data/pairs.ts'
+import type { MapReduceFact } from '../../../protocols/mapreduce/facts.ts'
+import { hadoopJobCounters } from '../../../protocols/mapreduce/result.ts'
+import { inputModeOfMapFunction } from '../../../protocols/mapreduce/settings.ts'
+import {
+  formatAttemptId,
+  type MapReduceState,
+  type ReduceAttempt,
+  type ValueOfPair,
+} from '../../../protocols/mapreduce/state.ts'
+import { formatQuotedKey } from '../../../protocols/mapreduce/text/phrases.ts'
+import type { FinishedRun } from '../../story/labStory.ts'
+
+export type FinishedJobRun = FinishedRun<MapReduceState, MapReduceConfig, MapReduceFact>
+
+/** A key with the list of values that its reducer received. */
+export interface ReducedKey {
+  readonly key: string
+  readonly values: readonly ValueOfPair[]
+  /** The sum of the values in a built-in job, and otherwise their number. */
+  readonly total: number
+  readonly reducer: ReduceAttempt
+}
+
+const MAX_SHOWN_CHARACTERS = 24
+
+const shorten = (text: string): string =>
+  text.length > MAX_SHOWN_CHARACTERS ? `${text.slice(0, MAX_SHOWN_CHARACTERS).toWellFormed()}…` : text
+
+export const formatReducedKey = ({ key }: ReducedKey): string =>
+  formatQuotedKey(keyAsText(key), shorten(keyAsText(key)))
+
+export function formatReducedValues({ values }: ReducedKey): string {
+  const shown = values.slice(0, MAX_SHOWN_CHARACTERS).map(pairValueForDisplay).join(', ')
+  // A list is cut between two values, because a part of a number would look like another number.
+  return `[${shorten(shown).replace(/, [^,]*…$/, ', …')}]`
+}
+
+/** Collects what the story needs from the end of a run. In a chain, `counters` and `keys` describe the last job. */
+export const summarizeJobRun = cacheByIdentity(({ end, scenario: { config } }: FinishedJobRun) => {
+  const cluster = mapReduceClusterOf(end)
+  const { job, finishedJobs = [] } = cluster.master
+  const isSum = config.job === 'wordcount'
+  const keys = (job?.reduces ?? []).flatMap(({ winner }, task): ReducedKey[] => {
+    const worker = cluster.workers.find(({ name }) => name === winner?.worker)
+    const reducer = worker?.state.reduces[formatAttemptId('reduce', task, winner?.attempt ?? 0)]
+    if (!reducer?.grouped) return []
+    return parseKeysWithValues(reducer.grouped).map(([key, values]) => ({
+      key,
+      values,
+      reducer,
+      total: isSum ? sumOverItems(values, Number) : values.length,
+    }))
+  })
+  // A key with several values shows best why the shuffle is needed. Of equal keys, a long word is easiest to spot.
+  keys.sort(
+    (a, b) =>
+      Number(b.values.length > 1) - Number(a.values.length > 1) || b.total - a.total || b.key.length - a.key.length,
+  )
+  const jobs = job ? [...finishedJobs, job] : []
+  return {
+    ...cluster,
+    job,
+    jobs,
+    keys,
+    isSum,
+    isWordCount: isSum && inputModeOfMapFunction(config) !== 'pairs',
+    isDone: job?.phase === 'done' && job.chain?.job === job.chain?.jobCount,
+    counters: hadoopJobCounters(job),
+    /** The attempts whose work was wasted, each with its task. */
+    wasted: jobs
+      .flatMap(({ maps, reduces }) => [...maps, ...reduces])
+      .flatMap((task) =>
+        task.attempts
+          .slice(task.earlier)
+          .flatMap((attempt) => (/done|running/.test(attempt.state) ? [] : { ...attempt, task })),
+      ),
+  }
+})
+
+export type JobRunSummary = ReturnType<typeof summarizeJobRun>

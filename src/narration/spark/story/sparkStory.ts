@@ -1,0 +1,78 @@
+import type { RecordedMilestone } from '../../../engine/record/recording.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
+import { withoutCacheCalls } from '../../../protocols/spark/config.ts'
+import { sparkResultOf } from '../../../protocols/spark/result.ts'
+import { say } from '../../sentence.ts'
+import { explainSilenceOfNode, findJobEnd, formatJobSeconds, suggestRemedyForJob } from '../../story/jobFaults.ts'
+import type { LabStory, StoryStep } from '../../story/labStory.ts'
+import { findStuckSparkWork } from '../stuckWork.ts'
+import { concludeSparkRun, type FinishedSparkRun, summarizeSparkTasks } from './sparkConclusion.ts'
+
+/** How many milestones of each kind become key steps. */
+const KEY_STEP_COUNTS = {
+  rddDefined: 1,
+  jobStarts: 2,
+  stageDone: 1,
+  executorLost: 2,
+  cacheRecomputed: 1,
+  stageDoneAgain: 1,
+  computedAgain: 1,
+}
+
+const SHORT_LABELS: Readonly<Record<string, string>> = {
+  rddDefined: 'Lineage',
+  cacheRecomputed: 'Recompute',
+  stageDoneAgain: 'Stage rerun',
+}
+
+function describeMilestone(run: FinishedSparkRun, { kind, args, step, label }: RecordedMilestone): StoryStep[] {
+  const event = run.recording.step(step)
+  if (event === undefined) return []
+  // The narration of the other milestones already gives their reason.
+  const headline =
+    kind === 'executorLost'
+      ? say`The driver marks an executor lost, because ${explainSilenceOfNode(run, String(args[0]), step)}. Its cached partitions and shuffle files now count as missing.`
+      : say`${event.notes.find(({ says }) => says)?.says ?? label}.`
+  return [{ step, label: SHORT_LABELS[kind] ?? label, headline }]
+}
+
+export const sparkStory: LabStory<FinishedSparkRun> = {
+  keySteps: (run) => [
+    {
+      step: 0,
+      label: 'Start',
+      headline: [
+        'The driver runs the program. The executors stay idle until it calls an action, because transformations are lazy.',
+      ],
+    },
+    ...Object.entries(KEY_STEP_COUNTS)
+      .flatMap(([kind, count]) =>
+        run.recording.milestones.filter((milestone) => milestone.kind === kind).slice(0, count),
+      )
+      .flatMap((milestone) => describeMilestone(run, milestone)),
+  ],
+  conclude: concludeSparkRun,
+  measure(run) {
+    const { status, tasks, bytes_read, bytes_shuffled } = sparkResultOf(run.end)
+    const { restored } = summarizeSparkTasks(run)
+    const isDone = status === 'done'
+    return [
+      {
+        label: 'Program',
+        value: isDone ? `Done after ${formatJobSeconds(findJobEnd(run)?.time_us ?? run.end.now_us)}` : 'No result',
+        isBad: !isDone,
+      },
+      { label: 'Tasks launched', value: String(tasks.length), evidence: restored.map(({ executor }) => executor) },
+      { label: 'Read from the file', value: formatCount(bytes_read, 'byte') },
+      { label: 'Shuffled', value: formatCount(bytes_shuffled, 'byte') },
+    ]
+  },
+  suggest({ end, scenario: { config } }) {
+    const remedy = suggestRemedyForJob(findStuckSparkWork(end))
+    if (remedy) return remedy
+    const program = withoutCacheCalls(config.program)
+    return program === config.program
+      ? undefined
+      : { question: 'How much work does Spark repeat without the cache?', label: 'Remove cache()', config: { program } }
+  },
+}
