@@ -1,0 +1,111 @@
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
+import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
+import { formatDiskUsage } from '../../../protocols/hdfs/text/reasonTexts.ts'
+import type { MapReduceFact } from '../../../protocols/mapreduce/facts.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../sentence.ts'
+import type { StoryStep } from '../../story/labStory.ts'
+import { formatPlacementReason } from '../formatPlacementReason.ts'
+import { nodeAsSentenceSubject } from '../nodePhrases.ts'
+import { findHdfsTimeoutAfterChange } from './concludeHdfsRun.ts'
+import { datanodesInSentence, type FinishedHdfsRun } from './hdfsRun.ts'
+import { describeFailedHdfsRequest, listHdfsFileRequests } from './requestOutcomes.ts'
+
+const MAX_KEY_STEPS = 6
+
+export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
+  const { block_bytes, replication, timeout_s } = run.scenario.config
+  const since = run.changes[0]?.step.index ?? 0
+  const at = (step: number | undefined, label: string, headline: Sentence): StoryStep[] =>
+    step === undefined ? [] : [{ step, label, headline }]
+  /** Returns a key step at the first fact of a kind after the user's change. */
+  function atFact<Kind extends MapReduceFact['kind']>(
+    kind: Kind,
+    label: string,
+    describe: (fact: Extract<MapReduceFact, { kind: Kind }>) => Sentence,
+  ): StoryStep[] {
+    const found = run.facts(kind)?.find(({ step }) => step.index > since)
+    return found ? at(found.step.index, label, describe(found.fact)) : []
+  }
+  const requests = listHdfsFileRequests(run)
+  const failure = requests.find(({ hasSucceeded, lastStep }) => !hasSucceeded && lastStep >= since)
+  const timeout = findHdfsTimeoutAfterChange(run)
+  const crash = run.recording.steps.find(({ kind, index }) => kind === 'crash' && index >= since)
+  const crashed = crash?.node ?? ''
+  const isDatanodeCrash = run.end.state(crashed)?.role === 'worker'
+  // The most important steps come first, because only `MAX_KEY_STEPS` fit into the footer.
+  const candidates = [
+    at(
+      requests[0]?.firstStep ?? 0,
+      'Start',
+      say`HDFS splits files into ${changedValueInSentence('fixed-size blocks')} of ${formatFileSize(block_bytes)}. The namenode aims to keep ${formatCount(replication, 'replica')} of each block.`,
+    ),
+    at(
+      isDatanodeCrash ? crash?.index : undefined,
+      `${crashed} crashes`,
+      say`Datanode ${nodeInSentence(crashed)} ${changedValueInSentence('crashes')}. The namenode does not know yet, because it detects a crash only by missing heartbeats.`,
+    ),
+    timeout
+      ? at(
+          timeout.step,
+          'Timeout',
+          say`${changedValueInSentence('No reply came in time')}, because ${timeout.cause}. So ${timeout.reaction}.`,
+        )
+      : [],
+    failure ? at(failure.lastStep, 'Request fails', describeFailedHdfsRequest(run, failure).says) : [],
+    atFact(
+      'datanodesMarkedDead',
+      'Marked dead',
+      ({ datanodes }) =>
+        say`The namenode ${changedValueInSentence('marks')} ${datanodesInSentence(datanodes)} ${changedValueInSentence('dead')}, because no heartbeat has arrived for ${timeout_s} s.`,
+    ),
+    atFact(
+      'blockMoveStarted',
+      'Rebalance',
+      ({ block, from, to, sourceUse, targetUse }) =>
+        say`${changedValueInSentence('Rebalancing')} moves ${block} from ${nodeInSentence(from)} to ${nodeInSentence(to)}, because their disks are ${formatDiskUsage(sourceUse)} and ${formatDiskUsage(targetUse)} full.`,
+    ),
+    atFact(
+      'replicaSent',
+      'New replica',
+      ({ block, to }) =>
+        say`On the namenode’s order, a datanode ${changedValueInSentence(`copies ${block}`)} directly to ${nodeInSentence(to)}, so no data passes through the namenode.`,
+    ),
+    atFact(
+      'datanodeMarkedAlive',
+      'Marked alive',
+      ({ datanode }) =>
+        say`The namenode ${changedValueInSentence(`marks ${datanode} alive`)}, because it sends heartbeats again. Its block report lists the replicas on its disk.`,
+    ),
+    atFact(
+      'blockAllocated',
+      'Placement',
+      ({ block, placements }) =>
+        say`The namenode ${changedValueInSentence(`places ${block}`)} on ${
+          placements
+            .slice(0, 3)
+            .map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`)
+            .join(', ') || 'no datanode'
+        }${placements.length > 3 ? ` and ${placements.length - 3} more` : ''}.`,
+    ),
+    atFact(
+      'recordOrdered',
+      'Primary',
+      ({ block, offset, isFull }) =>
+        say`The ${changedValueInSentence('primary')} ${isFull ? `pads ${block}, because the record does not fit` : `chooses offset ${offset} of ${block}, so that all replicas store the record in the same place`}.`,
+    ),
+    atFact(
+      'blockForwarded',
+      'Pipeline',
+      ({ block, next }) =>
+        say`Block ${block} flows down ${changedValueInSentence('a pipeline')} to ${nodeInSentence(next)}, so the writer has to send it only once.`,
+    ),
+    atFact(
+      'blockLocated',
+      'Locate',
+      ({ client, file }) =>
+        say`${nodeAsSentenceSubject(client)} reads ${file}. The namenode returns ${changedValueInSentence('only metadata')}, so that it does not become a bottleneck.`,
+    ),
+  ]
+  return candidates.flat().slice(0, MAX_KEY_STEPS)
+}

@@ -1,0 +1,48 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import type { BlockInfo } from '../../../protocols/hdfs/state.ts'
+import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import type { MapReduceFact } from '../../../protocols/mapreduce/facts.ts'
+import { type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { nodesInSentence } from '../../nodesInSentence.ts'
+import { say } from '../../sentence.ts'
+import type { FinishedRun } from '../../story/labStory.ts'
+
+export type FinishedHdfsRun = FinishedRun<MapReduceState, MapReduceConfig, MapReduceFact>
+export type HdfsFrame = Frame<MapReduceState>
+
+/** Whether a node is up and can reach the namenode. The namenode itself may not know this yet. */
+export const isHdfsNodeLive = (frame: HdfsFrame, node: Address): boolean =>
+  frame.status(node) === 'up' && !areSeparatedByPartition(frame.networkPartition, node, NAMENODE)
+
+export interface BlockWithLiveReplicas extends BlockInfo {
+  readonly file: string
+  readonly live: readonly string[]
+}
+
+/** Returns the blocks of all complete files, starting with those that have the fewest live replicas. */
+export function listBlocksByLiveReplicas(frame: HdfsFrame): BlockWithLiveReplicas[] {
+  return Object.entries(mapReduceClusterOf(frame).namenode.files)
+    .flatMap(([file, blocks]) =>
+      blocks.map((block) => ({ ...block, file, live: block.replicas.filter((name) => isHdfsNodeLive(frame, name)) })),
+    )
+    .sort((a, b) => a.live.length - b.live.length)
+}
+
+const MAX_NAMED_DATANODES = 4
+
+export const datanodesInSentence = (names: readonly string[]): Sentence =>
+  names.length > MAX_NAMED_DATANODES ? say`${names.length} datanodes` : nodesInSentence(names)
+
+/** Says why a block has no live replica, as a clause that can follow "because". */
+export function explainMissingReplicas(frame: HdfsFrame, { id, replicas }: BlockInfo, isPast: boolean): Sentence {
+  if (replicas.length === 0) return say`no datanode has reported a replica of ${id}`
+  const [is, are] = isPast ? ['was', 'were'] : ['is', 'are']
+  const status = replicas.some((name) => frame.status(name) === 'up') ? 'unreachable' : 'down'
+  return replicas.length === 1
+    ? say`the only replica of ${id} ${is} on ${datanodesInSentence(replicas)}, which ${is} ${status}`
+    : say`all replicas of ${id} ${are} on ${datanodesInSentence(replicas)}, which ${are} ${status}`
+}

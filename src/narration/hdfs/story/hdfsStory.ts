@@ -1,0 +1,88 @@
+import { hasRepairableFileOrBlock } from '../../../protocols/hdfs/namenode/onDemandMaintenance.ts'
+import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import type { LabStory, RunMeasure, SuggestedChange } from '../../story/labStory.ts'
+import { concludeHdfsRun } from './concludeHdfsRun.ts'
+import { chooseHdfsKeySteps } from './hdfsKeySteps.ts'
+import { type FinishedHdfsRun, isHdfsNodeLive, listBlocksByLiveReplicas } from './hdfsRun.ts'
+import { listHdfsFileRequests } from './requestOutcomes.ts'
+
+function measure(run: FinishedHdfsRun): RunMeasure[] {
+  const { end, scenario } = run
+  const requests = listHdfsFileRequests(run)
+  const failed = requests.filter(({ hasSucceeded }) => !hasSucceeded)
+  const { live, replicas } = listBlocksByLiveReplicas(end)[0] ?? {}
+  const down = [NAMENODE, ...mapReduceClusterOf(end).workers.map(({ name }) => name)].filter(
+    (name) => !isHdfsNodeLive(end, name),
+  )
+  const longest_us = requests.reduce(
+    (longest, { operation }) =>
+      Math.max(longest, operation?.returned_us ? operation.returned_us - operation.invoked_us : 0),
+    0,
+  )
+  return [
+    {
+      label: 'Failed requests',
+      value: `${failed.length} of ${requests.length}`,
+      isBad: failed.length > 0,
+      evidence: failed.slice(0, 1).map(({ node }) => node),
+    },
+    {
+      label: 'Fewest live replicas',
+      value: `${live?.length ?? 'No blocks'}`,
+      isBad: live !== undefined && live.length < scenario.config.replication,
+      evidence: live?.length ? live : replicas,
+    },
+    { label: 'Slowest request', value: `${(longest_us / 1e6).toFixed(1)} s` },
+    { label: 'Unavailable nodes', value: `${down.length}`, evidence: down },
+  ]
+}
+
+function suggest({ end }: FinishedHdfsRun): SuggestedChange<MapReduceConfig> {
+  const [weakest] = listBlocksByLiveReplicas(end)
+  if (end.networkPartition !== undefined)
+    return {
+      question: 'What does the namenode do when the partition heals?',
+      label: 'Heal the partition',
+      actions: [{ do: 'heal' }],
+    }
+  const needed = [NAMENODE, MAPREDUCE_CLIENT, ...(weakest?.replicas ?? [])].find((name) => end.status(name) !== 'up')
+  if (needed !== undefined)
+    return {
+      question: `What changes when ${needed === NAMENODE || needed === MAPREDUCE_CLIENT ? 'the ' : ''}${needed} recovers?`,
+      label: `Recover ${needed}`,
+      actions: [{ do: 'recover', node: needed }],
+    }
+  if (weakest === undefined || weakest.live.length === 0)
+    return {
+      question: 'Where does the namenode place the blocks of a new file?',
+      label: 'Write a file',
+      actions: [{ do: 'write', client: MAPREDUCE_CLIENT, file: `new${end.operations.length}.txt`, bytes: 128 }],
+    }
+  return {
+    question: `Can HDFS repair ${weakest.id} if all its datanodes crash at once?`,
+    label: `Crash ${weakest.live.join(', ')}`,
+    actions: weakest.live.map((node) => ({ do: 'crash', node })),
+  }
+}
+
+/** The simulation waits for the detection of a crash, but not for that of a partition, a healing or a recovery. */
+function secondsUntilConsequence({ end, scenario }: FinishedHdfsRun): number | undefined {
+  if (end.status(NAMENODE) !== 'up' || scenario.actions.at(-1)?.do === 'advance') return undefined
+  const cluster = mapReduceClusterOf(end)
+  const isMistaken = cluster.workers.some(
+    ({ name }) => isHdfsNodeLive(end, name) !== cluster.namenode.datanodes[name]?.alive,
+  )
+  const { timeout_s, heartbeat_s } = scenario.config
+  return isMistaken || hasRepairableFileOrBlock(end, cluster) ? timeout_s + 3 * heartbeat_s : undefined
+}
+
+/** Explains a run of the MapReduce lab that has no job. */
+export const hdfsStory: LabStory<FinishedHdfsRun> = {
+  keySteps: chooseHdfsKeySteps,
+  conclude: concludeHdfsRun,
+  measure,
+  suggest,
+  secondsUntilConsequence,
+}

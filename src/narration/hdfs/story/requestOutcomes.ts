@@ -1,0 +1,200 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import type { OperationRecord } from '../../../engine/record/recording.ts'
+import type { MessageRecord, Step } from '../../../engine/record/step.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
+import { hdfsWriteResultOf } from '../../../protocols/hdfs/checks/writeOutcomes.ts'
+import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
+import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
+import type { MapReduceFact } from '../../../protocols/mapreduce/facts.ts'
+import {
+  type HdfsUserCommand,
+  type MapReduceMessage,
+  mapReduceMessageLabel,
+} from '../../../protocols/mapreduce/messages.ts'
+import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { changedValueInSentence, say, wrongValueInSentence } from '../../sentence.ts'
+import type { Conclusion } from '../../story/labStory.ts'
+import { nodeAsSentenceObject } from '../nodePhrases.ts'
+import {
+  datanodesInSentence,
+  explainMissingReplicas,
+  type FinishedHdfsRun,
+  listBlocksByLiveReplicas,
+} from './hdfsRun.ts'
+
+/** A read, write, append or delete. */
+export interface HdfsFileRequest {
+  readonly command: HdfsUserCommand
+  readonly node: Address
+  /** Such as "The read of book.txt". */
+  readonly subject: string
+  readonly firstStep: number
+  /** The last step of the run, if the request never returned. */
+  readonly lastStep: number
+  /** Undefined if the request never started, because its node was down. */
+  readonly operation: OperationRecord['operation'] | undefined
+  readonly hasSucceeded: boolean
+}
+
+export function listHdfsFileRequests({ recording }: FinishedHdfsRun): HdfsFileRequest[] {
+  const records = new Map(recording.operationRecords.map((record) => [record.invokedStep, record]))
+  return recording.steps.flatMap(({ kind, input, node, index }) => {
+    const command = input as HdfsUserCommand
+    if (kind !== 'command' || node === null || !('file' in command)) return []
+    const { operation, returnedStep = index } = records.get(index) ?? {}
+    return {
+      command,
+      node,
+      subject: `The ${command.do === 'delete' ? 'deletion' : command.do} ${command.do === 'append' ? 'to' : 'of'} ${command.file}`,
+      firstStep: index,
+      lastStep: Math.min(returnedStep, recording.length),
+      operation,
+      hasSucceeded: operation?.result !== undefined && Object(operation.result).why === undefined,
+    }
+  })
+}
+
+/** Whether a message or timer belongs to a request. Leases and pipeline timers do not name their request. */
+function belongsToRequest(input: unknown, { command, operation }: HdfsFileRequest): boolean {
+  const { kind, writer, reader, user } = Object(input)
+  if (kind === 'noRelay') return command.do === 'write'
+  if (kind === 'askLease' || kind === 'lease') return command.do === 'append'
+  return (writer ?? reader ?? user) === `${command.do} ${operation?.id}`
+}
+
+const listMessagesOfRequest = ({ recording }: FinishedHdfsRun, request: HdfsFileRequest): MessageRecord[] =>
+  recording.steps
+    .slice(request.firstStep - 1, request.lastStep)
+    .flatMap(({ sent }) => sent.flatMap((id) => recording.message(id) ?? []))
+    .filter(({ message }) => belongsToRequest(message, request))
+
+const isLostOrDelayed = ({ lost, earlierPlans }: MessageRecord) => lost !== undefined || earlierPlans !== undefined
+
+/** Says what happened to a lost or delayed message, as a clause that can follow "because". */
+function describeMessageFault({ lost, from, to, message }: MessageRecord): Sentence {
+  const receiver = nodeAsSentenceObject(to)
+  if (lost === 'receiverDown') return say`${receiver} was down`
+  if (lost === 'partition') return say`a partition separated ${nodeAsSentenceObject(from)} from ${receiver}`
+  return say`the message “${mapReduceMessageLabel(message as MapReduceMessage)}” to ${receiver} was ${lost ? 'lost' : 'delayed'}`
+}
+
+function explainFailure(run: FinishedHdfsRun, request: HdfsFileRequest): Sentence {
+  const { command, node, operation, lastStep } = request
+  const frame = run.recording.frame(lastStep)
+  const why = ((frame.last?.facts ?? []) as MapReduceFact[]).find((fact) => fact.kind === 'operationFailed')?.why
+  const text: string | undefined = Object(operation?.result).why
+  if (operation === undefined) return say`${nodeAsSentenceObject(node)}, which was to start it, was down`
+  if (frame.status(node) !== 'up' || text === `${node} crashed`)
+    return say`${nodeAsSentenceObject(node)} crashed before it was finished`
+  if (text === undefined) return say`the run ended before it was finished`
+  if (why?.kind === 'noSuchFile' || why?.kind === 'fileExists' || why?.kind === 'fileLeased') return [text]
+  const fault = listMessagesOfRequest(run, request).findLast(isLostOrDelayed)
+  const isNamenodeFault = fault !== undefined && [fault.from, fault.to].includes(NAMENODE)
+  const needed = mapReduceClusterOf(frame).namenode.files[command.file]?.at(Object(why).index ?? -1)
+  const block = listBlocksByLiveReplicas(frame).find(({ id }) => id === needed?.id)
+  if (isNamenodeFault && why?.kind !== 'noDatanode' && why?.kind !== 'leaseExpired' && why?.kind !== 'blockUnavailable')
+    return say`${describeMessageFault(fault)}, and only the namenode can place and locate blocks`
+  if (block?.live.length === 0) return explainMissingReplicas(frame, block, true)
+  return fault ? say`${describeMessageFault(fault)} and ${text}` : [text]
+}
+
+export function describeFailedHdfsRequest(run: FinishedHdfsRun, request: HdfsFileRequest): Conclusion {
+  const { command, operation, subject } = request
+  const write =
+    command.do === 'write' && operation && hdfsWriteResultOf(operation, mapReduceClusterOf(run.end).namenode)
+  const rest =
+    write && write.outcome === 'recovered'
+      ? `; when the lease expired, the namenode closed the file with ${formatFileSize(write.stored_bytes)}`
+      : ''
+  return {
+    kind: 'requestFailed',
+    says: say`${wrongValueInSentence(`${subject} failed`)}, because ${explainFailure(run, request)}${rest}.`,
+  }
+}
+
+/** Says what a node did after a timeout, which the message that it sent shows. */
+function describeReaction({ recording }: FinishedHdfsRun, timeout: Step): Sentence {
+  const { to = NAMENODE, message } = recording.message(timeout.sent[0] as number) ?? {}
+  const receiver = nodeAsSentenceObject(to)
+  const reactions: Readonly<Record<string, Sentence>> = {
+    read: say`asked the next replica, on ${receiver}`,
+    write: say`sent the block on to ${receiver}`,
+    stored: say`ended the pipeline with fewer replicas`,
+    appended: say`told ${receiver} to retry`,
+  }
+  return say`${nodeAsSentenceObject(timeout.node as Address)} timed out and ${reactions[Object(message).kind] ?? say`asked ${receiver} again`}`
+}
+
+export interface HdfsRequestTimeout {
+  readonly request: HdfsFileRequest
+  readonly step: number
+  readonly cause: Sentence
+  readonly reaction: Sentence
+}
+
+/** Finds the first timeout of a request that follows a lost or delayed message for which `isRelevant` holds. */
+export function findHdfsRequestTimeout(
+  run: FinishedHdfsRun,
+  request: HdfsFileRequest,
+  isRelevant: (fault: MessageRecord) => boolean,
+): HdfsRequestTimeout | undefined {
+  const fault = listMessagesOfRequest(run, request).filter(isLostOrDelayed).find(isRelevant)
+  const timeout =
+    fault &&
+    run.recording.steps
+      .slice(fault.sentStep, request.lastStep)
+      .find(({ kind, input }) => kind === 'timer' && belongsToRequest(input, request))
+  return (
+    timeout && {
+      request,
+      step: timeout.index,
+      cause: describeMessageFault(fault),
+      reaction: describeReaction(run, timeout),
+    }
+  )
+}
+
+export function describeRetriedHdfsRequest({ request, cause, reaction }: HdfsRequestTimeout): Conclusion {
+  const { returned_us = 0, invoked_us = 0 } = request.operation ?? {}
+  const outcome = `${request.subject} succeeded after ${Number(((returned_us - invoked_us) / 1e6).toFixed(1))} s`
+  return { kind: 'requestRetried', says: say`${changedValueInSentence(outcome)}, although ${cause}: ${reaction}.` }
+}
+
+export function describeDuplicateRecord(
+  { end }: FinishedHdfsRun,
+  { operation, command }: HdfsFileRequest,
+): Conclusion | undefined {
+  if (command.do !== 'append') return undefined
+  const holders = mapReduceClusterOf(end).workers.flatMap(({ name, state }) => {
+    const parts = Object.values(state.blocks).flatMap((block) => block.parts ?? [])
+    return parts.filter(({ record }) => record === operation?.id).length > 1 ? name : []
+  })
+  if (holders.length === 0) return undefined
+  return {
+    kind: 'duplicateRecord',
+    says: say`${wrongValueInSentence(`Record “rec ${operation?.id}” is duplicated`)} on ${datanodesInSentence(holders)}, because a failed attempt is not undone before the retry.`,
+  }
+}
+
+export function describeSuccessfulHdfsRequest(run: FinishedHdfsRun, request: HdfsFileRequest): Conclusion {
+  const { command, operation, subject, node } = request
+  const { bytes, offset, being_written } = Object(operation?.result)
+  const { block_bytes } = run.scenario.config
+  const listSenders = (kind: string) => {
+    const replies = listMessagesOfRequest(run, request).filter(({ message }) => Object(message).kind === kind)
+    return [...new Set(replies.map(({ from }) => String(from)))]
+  }
+  const explain = (): Sentence => {
+    if (command.do === 'write')
+      return say`its ${formatFileSize(bytes)} went to the datanodes as ${formatCount(Math.ceil(bytes / block_bytes), 'block')}, because a block holds at most ${formatFileSize(block_bytes)}`
+    if (command.do === 'delete') return say`the namenode removes only the name, and garbage collection frees the blocks`
+    if (command.do === 'append')
+      return say`the record is at offset ${offset} on every replica, because the primary ${datanodesInSentence(listSenders('appended').slice(-1))} chose that offset for all`
+    if (bytes < command.length)
+      return say`it returned ${formatFileSize(bytes)}, because the file ${being_written ? 'was still being written' : 'ends before the requested range does'}`
+    const sources = listSenders('data')
+    return say`the namenode gave only the locations, and ${nodeAsSentenceObject(node)} read ${formatFileSize(bytes)} ${sources.length > 0 ? say`directly from ${datanodesInSentence(sources)}` : 'from its own disk'}`
+  }
+  return { kind: 'requestSucceeded', says: say`${changedValueInSentence(`${subject} succeeded`)}: ${explain()}.` }
+}

@@ -1,0 +1,112 @@
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
+import { hasRepairableFileOrBlock } from '../../../protocols/hdfs/namenode/onDemandMaintenance.ts'
+import { formatBalancerOutcome, formatDiskUsage } from '../../../protocols/hdfs/text/reasonTexts.ts'
+import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
+import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
+import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
+import type { Conclusion } from '../../story/labStory.ts'
+import {
+  datanodesInSentence,
+  explainMissingReplicas,
+  type FinishedHdfsRun,
+  isHdfsNodeLive,
+  listBlocksByLiveReplicas,
+} from './hdfsRun.ts'
+
+/** Describes the data that the client cannot read at the end of the run. */
+export function describeUnavailableHdfsData({ end }: FinishedHdfsRun): Conclusion | undefined {
+  const isDown = end.status(NAMENODE) !== 'up'
+  if (isDown || (end.status(MAPREDUCE_CLIENT) === 'up' && !isHdfsNodeLive(end, MAPREDUCE_CLIENT)))
+    return {
+      kind: 'namenodeUnavailable',
+      says: say`${wrongValueInSentence('The client cannot read or write any file')}, because only the ${nodeInSentence(NAMENODE)} knows where the blocks are, and ${isDown ? 'it is down' : 'a partition separates the two'}.`,
+    }
+  const [first, ...others] = listBlocksByLiveReplicas(end).filter(({ live }) => live.length === 0)
+  const outcome =
+    others.length > 0 ? `${others.length + 1} blocks are unavailable` : `A block of ${first?.file} is unavailable`
+  return (
+    first && {
+      kind: 'blockUnavailable',
+      says: say`${wrongValueInSentence(outcome)} and cannot be re-replicated, because ${others.length > 0 ? 'no live datanode has them: ' : ''}${explainMissingReplicas(end, first, false)}.`,
+    }
+  )
+}
+
+/** Describes the latest period in which all datanodes of a block were down, if a recovery after `since` ended it. */
+export function describeEndedBlockOutage({ recording }: FinishedHdfsRun, since: number): Conclusion | undefined {
+  const steps = recording.steps.filter(({ kind }) => kind === 'crash' || kind === 'recover')
+  for (const { kind, node, index, time_us } of steps.toReversed()) {
+    if (kind !== 'recover' || index < since) continue
+    const frame = recording.frame(index - 1)
+    const block = listBlocksByLiveReplicas(frame).find(
+      ({ replicas }) => replicas.includes(node as string) && replicas.every((name) => frame.status(name) !== 'up'),
+    )
+    const crash = steps.findLast((step) => step.index < index && block?.replicas.includes(step.node as string))
+    if (block === undefined || crash === undefined) continue
+    const seconds = Math.round((time_us - crash.time_us) / 1e6)
+    return {
+      kind: 'blockAvailableAgain',
+      says: say`${changedValueInSentence(`Block ${block.id} was unavailable ${seconds > 0 ? `for ${seconds} s` : 'briefly'}`)}, because ${explainMissingReplicas(frame, block, true)} until ${nodeInSentence(node as string)} recovered with its disk.`,
+    }
+  }
+  return undefined
+}
+
+export function describeHdfsBalancing({ end }: FinishedHdfsRun): Conclusion | undefined {
+  const { outcome, moves = [] } = mapReduceClusterOf(end).namenode.balancing ?? {}
+  if (!outcome) return undefined
+  const targets = moves.flatMap(({ phase, to }) => (phase === 'done' ? to : []))
+  const reason =
+    'meanUse' in outcome
+      ? `every live datanode was ${targets.length > 0 ? 'then' : 'already'} close to the mean disk usage of ${formatDiskUsage(outcome.meanUse)}`
+      : formatBalancerOutcome(outcome)
+  const moved = targets.length > 0 ? say` to ${datanodesInSentence([...new Set(targets)])} and stopped` : ''
+  return {
+    kind: 'rebalanced',
+    says: say`${changedValueInSentence(`The balancer moved ${formatCount(targets.length, 'block')}`)}${moved}, because ${reason}.`,
+  }
+}
+
+function explainUnderReplication({ end }: FinishedHdfsRun): Sentence {
+  const cluster = mapReduceClusterOf(end)
+  const live = cluster.workers.filter(({ name }) => isHdfsNodeLive(end, name))
+  if (hasRepairableFileOrBlock(end, cluster)) return say`re-replication has not finished yet`
+  if (live.length >= cluster.namenode.replication) return say`no other live datanode has space for it`
+  return say`only ${formatCount(live.length, 'datanode is', 'datanodes are')} live, and each stores a block at most once`
+}
+
+/** Describes how well the blocks are replicated at the end of a run in which all of them are available. */
+export function describeHdfsReplication(run: FinishedHdfsRun): Conclusion {
+  const { replication, datanodes } = mapReduceClusterOf(run.end).namenode
+  const blocks = listBlocksByLiveReplicas(run.end)
+  const [weakest] = blocks
+  if (weakest === undefined)
+    return { kind: 'empty', says: say`${changedValueInSentence('HDFS stores no data')}, because no file has a block.` }
+  if (weakest.live.length < replication)
+    return {
+      kind: 'underReplicated',
+      says: say`${wrongValueInSentence(`Block ${weakest.id} has only ${weakest.live.length} of ${replication} replicas`)}, because ${explainUnderReplication(run)}.`,
+    }
+  const outcome = `Every block has ${formatCount(replication, 'replica')}`
+  const copies = run.recording.messages.filter(({ message, lost }) => {
+    const { kind, moves } = Object(message)
+    return kind === 'replica' && !moves && !lost
+  })
+  if (copies.length > 0) {
+    const copied = formatTruncatedList([...new Set<string>(copies.map(({ message }) => Object(message).block))])
+    const targets = datanodesInSentence([...new Set(copies.map(({ to }) => String(to)))].sort())
+    return {
+      kind: 'reReplicated',
+      says: say`${changedValueInSentence(`${outcome} again`)}, because the namenode had ${copied} copied to ${targets}.`,
+    }
+  }
+  const spansRacks = blocks.every(({ live }) => new Set(live.map((name) => datanodes[name]?.rack)).size > 1)
+  const tolerance = spansRacks
+    ? ' in more than one rack, so the data survives the failure of a whole rack'
+    : replication > 1
+      ? `, so the data survives ${formatCount(replication - 1, 'crash', 'crashes')}, but not the failure of a rack that has all replicas of a block`
+      : ', so a single crash can make a file unreadable'
+  return { kind: 'replicated', says: say`${changedValueInSentence(outcome)}${tolerance}.` }
+}
