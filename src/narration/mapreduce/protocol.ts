@@ -5,13 +5,28 @@ import { hdfsClientSentences } from '../hdfs/clientSentences.ts'
 import { datanodeSentences } from '../hdfs/datanodeSentences.ts'
 import { hdfsTimelineMarks } from '../hdfs/milestones.ts'
 import { namenodeSentences } from '../hdfs/namenodeSentences.ts'
+import { hdfsStory } from '../hdfs/story/hdfsStory.ts'
+import type { LabStory } from '../story/labStory.ts'
 
 import { jobClientSentences } from './clientSentences.ts'
 import { jobMasterSentences } from './masterSentences.ts'
 import { mapReduceTimelineMarks } from './milestones.ts'
 import { mapReduceJobStory } from './story/jobStory.ts'
+import type { FinishedJobRun } from './story/jobSummary.ts'
 import { findStuckMapReduceWork, findUserFunctionFailure } from './stuckWork.ts'
 import { jobWorkerSentences } from './workerSentences.ts'
+
+const storyOf = ({ scenario }: FinishedJobRun): LabStory<FinishedJobRun> =>
+  scenario.config.input === undefined ? hdfsStory : mapReduceJobStory
+
+/** The lab has two topics: a scenario without input runs only HDFS. */
+const story: LabStory<FinishedJobRun> = {
+  keySteps: (run) => storyOf(run).keySteps(run),
+  conclude: (run) => storyOf(run).conclude(run),
+  measure: (run) => storyOf(run).measure(run),
+  suggest: (run) => storyOf(run).suggest?.(run),
+  secondsUntilConsequence: (run) => storyOf(run).secondsUntilConsequence?.(run),
+}
 
 export const narratedMapReduceProtocol = withNarration(mapReduceProtocol, {
   facts: createFactNarration<MapReduceFact>(
@@ -28,5 +43,5 @@ export const narratedMapReduceProtocol = withNarration(mapReduceProtocol, {
 
   stuck: findStuckMapReduceWork,
   userCodeFailure: findUserFunctionFailure,
-  story: mapReduceJobStory,
+  story,
 })

@@ -3,7 +3,8 @@ import { blocksOfOutputFile } from '../../../protocols/mapreduce/cluster.ts'
 import { mapReduceProperties } from '../../../protocols/mapreduce/properties.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
 import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
-import { changedValueInSentence, nodeInSentence, nodesInSentence, say, wrongValueInSentence } from '../../sentence.ts'
+import { nodesInSentence } from '../../nodesInSentence.ts'
+import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import {
   chooseMainFaultOfJob,
   explainSilenceOfNode,

@@ -1,7 +1,8 @@
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { formatJobFailure, rootCauseOfFailure } from '../../../protocols/mapreduce/text/failures.ts'
-import { joinSentences, nodeInSentence, nodesInSentence, say } from '../../sentence.ts'
+import { nodesInSentence } from '../../nodesInSentence.ts'
+import { joinSentences, nodeInSentence, say } from '../../sentence.ts'
 import {
   explainMessageFaultOfJob,
   explainSilenceOfNode,

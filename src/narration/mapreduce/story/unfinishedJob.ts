@@ -4,7 +4,8 @@ import { isJobRunning } from '../../../protocols/mapreduce/cluster.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { formatJobFailure, type JobFailure, rootCauseOfFailure } from '../../../protocols/mapreduce/text/failures.ts'
 import { formatMapReduceTask } from '../../../protocols/mapreduce/text/taskNames.ts'
-import { nodesInSentence, say, wrongValueInSentence } from '../../sentence.ts'
+import { nodesInSentence } from '../../nodesInSentence.ts'
+import { say, wrongValueInSentence } from '../../sentence.ts'
 import { explainSilenceOfNode, findLastStepWithMilestone, formatJobSeconds } from '../../story/jobFaults.ts'
 import type { Conclusion } from '../../story/labStory.ts'
 import { findStuckMapReduceWork } from '../stuckWork.ts'
@@ -75,7 +76,7 @@ function explainFailure(run: FinishedJobRun, failure: JobFailure): Sentence {
       return say`${silenceOf(cause.node)}. ${ROLES[cause.node] ?? 'Every retry timed out.'}`
     case 'noWorkers':
     case 'noDatanode':
-      return say`${names.every(isDown) ? 'every worker has crashed' : frame.networkPartition ? 'a network partition leaves no worker within reach' : formatJobFailure(cause)}. ${cause.kind === 'noWorkers' ? 'The master has marked all workers dead, so it cannot assign any task' : `HDFS needs at least one datanode to store ${cause.file}`}.`
+      return say`${names.every(isDown) ? 'every worker has crashed' : frame.networkPartition ? 'a network partition leaves no worker within reach' : formatJobFailure(cause)}. ${cause.kind === 'noWorkers' ? 'The master has marked all workers dead, so it cannot assign any task' : 'HDFS needs at least one datanode to store a block'}.`
     case 'blockUnavailable':
     case 'blockUnreadable': {
       const blocks = namenode.files[cause.file] ?? []
