@@ -1,4 +1,3 @@
-import type { MessageRecord } from '../../../engine/record/step.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { say } from '../../sentence.ts'
 import type { Conclusion } from '../../story/labStory.ts'
@@ -9,9 +8,9 @@ import {
   describeFailedHdfsRequest,
   describeRetriedHdfsRequest,
   describeSuccessfulHdfsRequest,
-  findHdfsRequestTimeout,
   type HdfsRequestTimeout,
   listHdfsFileRequests,
+  listHdfsRequestTimeouts,
 } from './requestOutcomes.ts'
 import {
   describeEndedBlockOutage,
@@ -32,15 +31,23 @@ function findFirstRelevantStep({ changes }: FinishedHdfsRun): number {
 export function findHdfsTimeoutAfterChange(run: FinishedHdfsRun): HdfsRequestTimeout | undefined {
   const { changes } = run
   const since = findFirstRelevantStep(run)
-  for (const request of listHdfsFileRequests(run)) {
-    const isDueToUser = ({ lost, to }: MessageRecord) =>
-      changes.length === 0 ||
-      lost !== 'receiverDown' ||
-      changes.some(({ step }) => step.index === request.firstStep || (step.kind === 'crash' && step.node === to))
-    const timeout = request.lastStep >= since ? findHdfsRequestTimeout(run, request, isDueToUser) : undefined
-    if (timeout !== undefined) return timeout
-  }
-  return undefined
+  return listHdfsFileRequests(run)
+    .flatMap((request) => (request.lastStep >= since ? listHdfsRequestTimeouts(run, request) : []))
+    .find(
+      ({ request, fault }) =>
+        changes.length === 0 ||
+        fault.lost !== 'receiverDown' ||
+        changes.some(
+          ({ step }) => step.index === request.firstStep || (step.kind === 'crash' && step.node === fault.to),
+        ),
+    )
+}
+
+/** The sentence after a failed request, for each kind of unavailable data. */
+const CONSEQUENCES: Readonly<Record<string, string>> = {
+  namenodeUnavailable: 'The datanodes keep their blocks, but the client cannot find them.',
+  blockUnavailable:
+    'A block without a live replica cannot be re-replicated, so it is unavailable until its datanode is back.',
 }
 
 /** Returns the sentences that are true of a run, the most important first. */
@@ -53,18 +60,15 @@ function listFindings(run: FinishedHdfsRun): (Conclusion | undefined | false)[] 
   const replication = unavailable === undefined && describeHdfsReplication(run)
   if (failure !== undefined) {
     const next = failed.slice(failed.indexOf(failure) + 1).find(({ subject }) => subject !== failure.subject)
-    const says = next
-      ? say`${next.subject} failed too.`
-      : unavailable?.kind === 'blockUnavailable' &&
-        say`The namenode cannot re-replicate a block that has no live replica.`
-    return [describeFailedHdfsRequest(run, failure), says && { kind: 'consequence', says }, unavailable]
+    const text = next ? `${next.subject} failed too.` : CONSEQUENCES[unavailable?.kind ?? '']
+    return [describeFailedHdfsRequest(run, failure), text !== undefined && { kind: 'consequence', says: [text] }]
   }
   const change = run.changes.at(-1)?.step
   const asked = requests.find(({ firstStep }) => firstStep === change?.index)
   const timeout = findHdfsTimeoutAfterChange(run)
   const retried = timeout?.request.hasSucceeded && describeRetriedHdfsRequest(timeout)
   const outage = describeEndedBlockOutage(run, since)
-  const appended = timeout?.request ?? requests.find(({ lastStep }) => lastStep >= since)
+  const wait = run.facts('primaryUnavailable')?.find(({ step }) => step.index > since)?.fact
   const answered = !retried && asked?.hasSucceeded && describeSuccessfulHdfsRequest(run, asked)
   const balancing = describeHdfsBalancing(run)
   return [
@@ -73,7 +77,12 @@ function listFindings(run: FinishedHdfsRun): (Conclusion | undefined | false)[] 
     unavailable,
     !unavailable && outage,
     retried,
-    appended && describeDuplicateRecord(run, appended),
+    retried &&
+      wait && {
+        kind: 'leaseAwaited',
+        says: say`The namenode could name a new primary only after the lease of ${wait.holder} had expired.`,
+      },
+    timeout && describeDuplicateRecord(run, timeout.request),
     change && !(unavailable || outage || timeout) && describeAbsorbedHdfsFault(run, change),
     failed[0] && describeFailedHdfsRequest(run, failed[0]),
     replication && replication.kind === 'underReplicated' && replication,

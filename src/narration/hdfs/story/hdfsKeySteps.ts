@@ -3,6 +3,7 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
 import { formatDiskUsage } from '../../../protocols/hdfs/text/reasonTexts.ts'
 import type { MapReduceFact } from '../../../protocols/mapreduce/facts.ts'
+import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../../sentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
 import { formatPlacementReason } from '../formatPlacementReason.ts'
@@ -27,8 +28,7 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
     const found = run.facts(kind)?.find(({ step }) => step.index > since)
     return found ? at(found.step.index, label, describe(found.fact)) : []
   }
-  const requests = listHdfsFileRequests(run)
-  const failure = requests.find(({ hasSucceeded, lastStep }) => !hasSucceeded && lastStep >= since)
+  const failure = listHdfsFileRequests(run).find(({ hasSucceeded, lastStep }) => !hasSucceeded && lastStep >= since)
   const timeout = findHdfsTimeoutAfterChange(run)
   const crash = run.recording.steps.find(({ kind, index }) => kind === 'crash' && index >= since)
   const crashed = crash?.node ?? ''
@@ -36,7 +36,7 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
   // The most important steps come first, because only `MAX_KEY_STEPS` fit into the footer.
   const candidates = [
     at(
-      requests[0]?.firstStep ?? 0,
+      0,
       'Start',
       say`HDFS splits files into ${changedValueInSentence('fixed-size blocks')} of ${formatFileSize(block_bytes)}. The namenode aims to keep ${formatCount(replication, 'replica')} of each block.`,
     ),
@@ -81,12 +81,7 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
       'blockAllocated',
       'Placement',
       ({ block, placements }) =>
-        say`The namenode ${changedValueInSentence(`places ${block}`)} on ${
-          placements
-            .slice(0, 3)
-            .map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`)
-            .join(', ') || 'no datanode'
-        }${placements.length > 3 ? ` and ${placements.length - 3} more` : ''}.`,
+        say`The namenode ${changedValueInSentence(`places ${block}`)} on ${formatTruncatedList(placements.map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`)) || 'no datanode'}.`,
     ),
     atFact(
       'recordOrdered',

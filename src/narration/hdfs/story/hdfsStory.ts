@@ -13,9 +13,6 @@ function measure(run: FinishedHdfsRun): RunMeasure[] {
   const requests = listHdfsFileRequests(run)
   const failed = requests.filter(({ hasSucceeded }) => !hasSucceeded)
   const { live, replicas } = listBlocksByLiveReplicas(end)[0] ?? {}
-  const down = [NAMENODE, ...mapReduceClusterOf(end).workers.map(({ name }) => name)].filter(
-    (name) => !isHdfsNodeLive(end, name),
-  )
   const longest_us = requests.reduce(
     (longest, { operation }) =>
       Math.max(longest, operation?.returned_us ? operation.returned_us - operation.invoked_us : 0),
@@ -26,7 +23,7 @@ function measure(run: FinishedHdfsRun): RunMeasure[] {
       label: 'Failed requests',
       value: `${failed.length} of ${requests.length}`,
       isBad: failed.length > 0,
-      evidence: failed.slice(0, 1).map(({ node }) => node),
+      evidence: end.status(NAMENODE) === 'up' ? [] : [NAMENODE],
     },
     {
       label: 'Fewest live replicas',
@@ -35,7 +32,6 @@ function measure(run: FinishedHdfsRun): RunMeasure[] {
       evidence: live?.length ? live : replicas,
     },
     { label: 'Slowest request', value: `${(longest_us / 1e6).toFixed(1)} s` },
-    { label: 'Unavailable nodes', value: `${down.length}`, evidence: down },
   ]
 }
 

@@ -12,7 +12,7 @@ import {
   type MapReduceMessage,
   mapReduceMessageLabel,
 } from '../../../protocols/mapreduce/messages.ts'
-import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { changedValueInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import type { Conclusion } from '../../story/labStory.ts'
 import { nodeAsSentenceObject } from '../nodePhrases.ts'
@@ -37,22 +37,30 @@ export interface HdfsFileRequest {
   readonly hasSucceeded: boolean
 }
 
-export function listHdfsFileRequests({ recording }: FinishedHdfsRun): HdfsFileRequest[] {
-  const records = new Map(recording.operationRecords.map((record) => [record.invokedStep, record]))
-  return recording.steps.flatMap(({ kind, input, node, index }) => {
-    const command = input as HdfsUserCommand
-    if (kind !== 'command' || node === null || !('file' in command)) return []
-    const { operation, returnedStep = index } = records.get(index) ?? {}
-    return {
-      command,
-      node,
-      subject: `The ${command.do === 'delete' ? 'deletion' : command.do} ${command.do === 'append' ? 'to' : 'of'} ${command.file}`,
-      firstStep: index,
-      lastStep: Math.min(returnedStep, recording.length),
-      operation,
-      hasSucceeded: operation?.result !== undefined && Object(operation.result).why === undefined,
-    }
-  })
+export function listHdfsFileRequests({ recording, scenario }: FinishedHdfsRun): HdfsFileRequest[] {
+  const records = new Map(
+    recording.operationRecords.map((record) => [recording.step(record.invokedStep)?.action, record]),
+  )
+  const crashes = recording.steps.filter(({ kind }) => kind === 'crash')
+  return scenario.actions
+    .flatMap((action, i) => {
+      const command = action as unknown as HdfsUserCommand
+      const node = (action.client ?? MAPREDUCE_CLIENT) as Address
+      // A request to a crashed node has no step of its own, so it is placed at the crash.
+      const crashStep = crashes.findLast((crash) => crash.node === node)?.index
+      const { operation, invokedStep = crashStep, returnedStep = crashStep ?? 0 } = records.get(i) ?? {}
+      if (command.file === undefined || invokedStep === undefined) return []
+      return {
+        command,
+        node,
+        subject: `The ${command.do === 'delete' ? 'deletion' : command.do} ${command.do === 'append' ? 'to' : 'of'} ${command.file}`,
+        firstStep: invokedStep,
+        lastStep: Math.min(returnedStep, recording.length),
+        operation,
+        hasSucceeded: operation?.result !== undefined && Object(operation.result).why === undefined,
+      }
+    })
+    .sort((a, b) => a.firstStep - b.firstStep)
 }
 
 /** Whether a message or timer belongs to a request. Leases and pipeline timers do not name their request. */
@@ -69,8 +77,6 @@ const listMessagesOfRequest = ({ recording }: FinishedHdfsRun, request: HdfsFile
     .flatMap(({ sent }) => sent.flatMap((id) => recording.message(id) ?? []))
     .filter(({ message }) => belongsToRequest(message, request))
 
-const isLostOrDelayed = ({ lost, earlierPlans }: MessageRecord) => lost !== undefined || earlierPlans !== undefined
-
 /** Says what happened to a lost or delayed message, as a clause that can follow "because". */
 function describeMessageFault({ lost, from, to, message }: MessageRecord): Sentence {
   const receiver = nodeAsSentenceObject(to)
@@ -84,12 +90,12 @@ function explainFailure(run: FinishedHdfsRun, request: HdfsFileRequest): Sentenc
   const frame = run.recording.frame(lastStep)
   const why = ((frame.last?.facts ?? []) as MapReduceFact[]).find((fact) => fact.kind === 'operationFailed')?.why
   const text: string | undefined = Object(operation?.result).why
-  if (operation === undefined) return say`${nodeAsSentenceObject(node)}, which was to start it, was down`
+  if (operation === undefined) return say`${nodeAsSentenceObject(node)} was down and could not start it`
   if (frame.status(node) !== 'up' || text === `${node} crashed`)
-    return say`${nodeAsSentenceObject(node)} crashed before it was finished`
+    return say`${nodeAsSentenceObject(node)} crashed in the middle of it`
   if (text === undefined) return say`the run ended before it was finished`
   if (why?.kind === 'noSuchFile' || why?.kind === 'fileExists' || why?.kind === 'fileLeased') return [text]
-  const fault = listMessagesOfRequest(run, request).findLast(isLostOrDelayed)
+  const fault = listHdfsRequestTimeouts(run, request).at(-1)?.fault
   const isNamenodeFault = fault !== undefined && [fault.from, fault.to].includes(NAMENODE)
   const needed = mapReduceClusterOf(frame).namenode.files[command.file]?.at(Object(why).index ?? -1)
   const block = listBlocksByLiveReplicas(frame).find(({ id }) => id === needed?.id)
@@ -119,7 +125,7 @@ function describeReaction({ recording }: FinishedHdfsRun, timeout: Step): Senten
   const receiver = nodeAsSentenceObject(to)
   const reactions: Readonly<Record<string, Sentence>> = {
     read: say`asked the next replica, on ${receiver}`,
-    write: say`sent the block on to ${receiver}`,
+    write: say`sent the block to ${receiver}`,
     stored: say`ended the pipeline with fewer replicas`,
     appended: say`told ${receiver} to retry`,
   }
@@ -129,30 +135,21 @@ function describeReaction({ recording }: FinishedHdfsRun, timeout: Step): Senten
 export interface HdfsRequestTimeout {
   readonly request: HdfsFileRequest
   readonly step: number
+  /** The lost or delayed message that caused the timeout. */
+  readonly fault: MessageRecord
   readonly cause: Sentence
   readonly reaction: Sentence
 }
 
-/** Finds the first timeout of a request that follows a lost or delayed message for which `isRelevant` holds. */
-export function findHdfsRequestTimeout(
-  run: FinishedHdfsRun,
-  request: HdfsFileRequest,
-  isRelevant: (fault: MessageRecord) => boolean,
-): HdfsRequestTimeout | undefined {
-  const fault = listMessagesOfRequest(run, request).filter(isLostOrDelayed).find(isRelevant)
-  const timeout =
-    fault &&
-    run.recording.steps
-      .slice(fault.sentStep, request.lastStep)
-      .find(({ kind, input }) => kind === 'timer' && belongsToRequest(input, request))
-  return (
-    timeout && {
-      request,
-      step: timeout.index,
-      cause: describeMessageFault(fault),
-      reaction: describeReaction(run, timeout),
-    }
-  )
+export function listHdfsRequestTimeouts(run: FinishedHdfsRun, request: HdfsFileRequest): HdfsRequestTimeout[] {
+  return run.recording.steps.slice(request.firstStep, request.lastStep).flatMap((step) => {
+    if (step.kind !== 'timer' || !belongsToRequest(step.input, request)) return []
+    const awaited = listMessagesOfRequest(run, { ...request, firstStep: step.causedBy ?? 1, lastStep: step.index - 1 })
+    const fault = awaited.find(({ lost }) => lost) ?? awaited.find(({ earlierPlans }) => earlierPlans)
+    return fault
+      ? { request, step: step.index, fault, cause: describeMessageFault(fault), reaction: describeReaction(run, step) }
+      : []
+  })
 }
 
 export function describeRetriedHdfsRequest({ request, cause, reaction }: HdfsRequestTimeout): Conclusion {

@@ -61,7 +61,9 @@ export function describeHdfsBalancing({ end }: FinishedHdfsRun): Conclusion | un
   const reason =
     'meanUse' in outcome
       ? `every live datanode was ${targets.length > 0 ? 'then' : 'already'} close to the mean disk usage of ${formatDiskUsage(outcome.meanUse)}`
-      : formatBalancerOutcome(outcome)
+      : outcome.kind === 'noMovableBlock'
+        ? 'the placement rules and its limit per round allowed no further move'
+        : formatBalancerOutcome(outcome)
   const moved = targets.length > 0 ? say` to ${datanodesInSentence([...new Set(targets)])} and stopped` : ''
   return {
     kind: 'rebalanced',
@@ -95,7 +97,7 @@ export function describeHdfsReplication(run: FinishedHdfsRun): Conclusion {
     return kind === 'replica' && !moves && !lost
   })
   if (copies.length > 0) {
-    const copied = formatTruncatedList([...new Set<string>(copies.map(({ message }) => Object(message).block))])
+    const copied = formatTruncatedList([...new Set<string>(copies.map(({ message }) => Object(message).block))].sort())
     const targets = datanodesInSentence([...new Set(copies.map(({ to }) => String(to)))].sort())
     return {
       kind: 'reReplicated',

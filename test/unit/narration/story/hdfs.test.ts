@@ -1,0 +1,52 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { applyRandomFaults, changeLesson, findFlawsOfExplanation, randomFaults } from '../../../support/changedRuns.ts'
+
+const LESSONS = ['write', 'read', 'silent', 'append', 'rebalance'].map((name) => `mapreduce-hdfs-${name}`)
+const crash = (node, at_step) => ({ actions: [{ do: 'crash', node, at_step }] })
+
+describe('the conclusion of an HDFS run', () => {
+  test.each([
+    ['write', crash('w4', 17), /write of book.txt succeeded.*w4 was down: w3 timed out.*3 replicas again.*blk_1/],
+    ['write', crash('namenode', 21), /write of book.txt failed, because the namenode was down.*read.*failed too/],
+    ['write', crash('w1', 6), /write of book.txt failed, because w1 was down and could not start it/],
+    ['write', crash('client', 16), /read of book.txt failed, because the client was down/],
+    ['silent', crash('w4', 57), /blk_1 was unavailable for 24 s.*w1, w3 and w4.*until w3 recovered.*copied/],
+    ['read', { config: { replication: 1 } }, /read of book.txt failed.*only replica of blk_1 was on w1.*re-replicated/],
+    ['write', { config: { replication: 2 } }, /2 replicas in more than one rack/],
+    ['append', {}, /w4 was down.*“rec 4” is duplicated/],
+    ['append', crash('w2', 36), /append to log.txt succeeded.*lease of w2/],
+  ])('of %s with %j gives the outcome and the cause', (name, change, expected) => {
+    const changed = changeLesson(`mapreduce-hdfs-${name}`, change)
+    expect(changed.conclusion).toMatch(expected)
+    expect(findFlawsOfExplanation(changed)).toEqual([])
+  })
+
+  test('does not blame a short delay for a timeout that a crash caused', () => {
+    const { recording } = changeLesson('mapreduce-hdfs-read').run
+    const { id, sentStep } = recording.messages.findLast(({ message }) => Object(message).kind === 'locate')
+    const actions = [{ do: 'delay', message: id, ms: 50, at_step: sentStep }]
+    expect(changeLesson('mapreduce-hdfs-read', { actions }).conclusion).toMatch(/delayed message made no request time/)
+  })
+
+  test.each([...LESSONS, 'mapreduce-challenge-lost-block'])('of %s has no flaw', (name) => {
+    expect(findFlawsOfExplanation(changeLesson(name))).toEqual([])
+  })
+
+  test('agrees with the result after random faults and settings', { tags: ['slow'] }, () => {
+    const check = (name, replication, faults) => {
+      const changed = applyRandomFaults(name, faults, { config: { replication } })
+      const { kind, conclusion, run, result } = changed
+      expect(findFlawsOfExplanation(changed)).toEqual([])
+      const isUp = (node) => run.end.status(node) === 'up'
+      const counts = Object(result.result).blocks.map(({ replicas }) => replicas.filter(isUp).length)
+      if (conclusion.includes('Every block has')) expect(Math.min(...counts)).toBeGreaterThanOrEqual(replication)
+      if (kind === 'faultAbsorbed') expect(counts).not.toContain(0)
+      if (run.end.networkPartition !== undefined) return
+      if (kind === 'blockUnavailable') expect(counts).toContain(0)
+      if (kind === 'namenodeUnavailable') expect(isUp('namenode')).toBe(false)
+    }
+    const property = fc.property(fc.constantFrom(...LESSONS), fc.integer({ min: 1, max: 4 }), randomFaults, check)
+    fc.assert(property, { seed: 50, numRuns: 40 })
+  })
+})
