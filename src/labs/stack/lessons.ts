@@ -13,6 +13,8 @@ export const stackLessons: LabLessons = {
   fallback: {
     suggestion: {
       question: 'Which layer is the first to detect that a machine has crashed?',
+      answer:
+        'Chord is first, because it probes its neighbors every few seconds. HDFS is last, because copying blocks by mistake is costly.',
       label: 'Crash a machine during the job',
       path: '/stack/stack-machine-dies',
     },

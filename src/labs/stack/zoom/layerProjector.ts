@@ -36,6 +36,8 @@ export function createLayerRunExtractor(layer: CombinedSystemsLayer): (full: Loa
   const share = { part: SUBPROTOCOLS_BY_NAME[name], ...(layer === 'hdfs' && { has: isHdfsInput }) }
   const protocol: AnyProtocol = {
     ...(narratedCombinedSystemsProtocol as AnyProtocol),
+    // The stack's story reads the nodes of all layers, and the projected recording has only those of one.
+    story: undefined,
     label: (message) => lab.label(message),
     narration: {
       ...narratedCombinedSystemsProtocol.narration,

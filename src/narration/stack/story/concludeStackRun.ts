@@ -1,0 +1,157 @@
+import { formatCount } from '../../../engine/text/plural.ts'
+import { formatJobFailure } from '../../../protocols/mapreduce/text/failures.ts'
+import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
+import type { CombinedSystemsConfig } from '../../../protocols/stack/config.ts'
+import { formatRequestBetweenLayers } from '../../../protocols/stack/layerRequests.ts'
+import {
+  getMapReduceClusterInStack,
+  getStoreClientState,
+  getStoreReplicaOnMachine,
+  isMachineUp,
+  liveMachinesInRingOrder,
+  machineNamesInWorld,
+  wordCountsWrittenToStore,
+} from '../../../protocols/stack/layers.ts'
+import { combinedSystemsProperties } from '../../../protocols/stack/properties.ts'
+
+import { changedValueInSentence, wrongValueInSentence } from '../../sentence.ts'
+import type { Conclusion, FinishedRun } from '../../story/labStory.ts'
+
+export type FinishedStackRun = FinishedRun<unknown, CombinedSystemsConfig>
+
+interface Finding {
+  readonly kind: string
+  readonly outcome: string
+  /** The rest of the sentence. */
+  readonly cause: string
+  readonly isBad: boolean
+}
+
+const good = (kind: string, outcome: string, cause: string): Finding => ({ kind, outcome, cause, isBad: false })
+const bad = (kind: string, outcome: string, cause: string): Finding => ({ kind, outcome, cause, isBad: true })
+
+export const listCrashedMachines = ({ end }: FinishedStackRun): string[] =>
+  machineNamesInWorld(end).filter((name) => !isMachineUp(end, name))
+
+export const listWordsOnLiveMachines = ({ end }: FinishedStackRun): string[] => [
+  ...new Set(liveMachinesInRingOrder(end).flatMap((name) => Object.keys(getStoreReplicaOnMachine(end, name).copies))),
+]
+
+export function listRepeatedTasks({ end }: FinishedStackRun): string[] {
+  const { maps = [], reduces = [] } = getMapReduceClusterInStack(end).master.job ?? {}
+  return [...maps, ...reduces].flatMap(({ id, attempts }) => (attempts.length > 1 ? id : []))
+}
+
+/** The requests between layers that are sent only once. */
+const UNREPEATED_REQUESTS = ['submit', 'launched', 'lost', 'finish', 'results']
+
+/** Returns " after the crash of w1 and w2", or nothing if all machines are running. */
+function formatCrashes(run: FinishedStackRun, preposition = 'after'): string {
+  const down = listCrashedMachines(run)
+  return down.length > 0 ? ` ${preposition} the crash of ${formatTruncatedList(down, 4)}` : ''
+}
+
+/** Names the fault that keeps work from finishing. */
+function explainStall(run: FinishedStackRun): string {
+  const lost = run.recording.messages.find(
+    ({ lost, message }) =>
+      lost === 'dropped' && Object(message).isHandover && UNREPEATED_REQUESTS.includes(Object(message).body.do),
+  )
+  return lost
+    ? `, because the message “${formatRequestBetweenLayers(Object(lost.message).body)}” was lost, and one layer never repeats such a request to another`
+    : formatCrashes(run) || ' when the run ends'
+}
+
+function describeJob(run: FinishedStackRun): Finding {
+  const { phase, why } = getMapReduceClusterInStack(run.end).client
+  if (phase === 'idle') return good('noJob', 'There are no counts yet', ', because the job has not been submitted')
+  if (why) return bad('jobFailed', 'The job failed', `${formatCrashes(run)}, because ${formatJobFailure(why)}`)
+  if (phase !== 'done') return bad('jobStalled', 'The job has not finished', explainStall(run))
+  const repeated = listRepeatedTasks(run).length
+  return repeated > 0
+    ? good(
+        'tasksRepeated',
+        'The job still finished',
+        `, because the jobtracker ran ${formatCount(repeated, 'lost task')} again on resources that Mesos offered`,
+      )
+    : good('jobDone', 'The job finished', ' without having to repeat a task')
+}
+
+function describeStore(run: FinishedStackRun): Finding {
+  const { end, recording, scenario } = run
+  const { n, w } = scenario.config.parts.quorum
+  const live = liveMachinesInRingOrder(end).length
+
+  const available = listWordsOnLiveMachines(run)
+  const missing = [...wordCountsWrittenToStore(end).keys()].filter((word) => !available.includes(word))
+  if (getStoreClientState(end).postponed.length > 0)
+    return bad(
+      'writesPostponed',
+      'Some counts could not be stored',
+      `, because a write needs W = ${w} replicas, and too few answered${formatCrashes(run)}`,
+    )
+  if (missing.length > 0)
+    return bad(
+      'countsUnavailable',
+      `The store cannot return ${formatCount(missing.length, 'count')}`,
+      `, such as that of “${missing[0]}”, because no running machine has a replica${formatCrashes(run)}`,
+    )
+  if (!combinedSystemsProperties.checkProperty(end, 'ResultsStored').holds)
+    return bad('countsIncomplete', 'The store lacks some counts or replicas', explainStall(run))
+  const outcome = `All ${available.length} counts are on ${formatCount(Math.min(n, live), 'machine')}`
+  if (live < n) return bad('tooFewMachines', outcome, ` instead of N = ${n}, because no other machine is running`)
+  if (formatCrashes(run))
+    return good(
+      'countsRepaired',
+      outcome,
+      `${formatCrashes(run, 'despite')}, because Chord repaired the ring and the next machines on it took over`,
+    )
+  return recording.milestones.some(({ kind }) => kind === 'crashMachine')
+    ? good('machinesBack', outcome, ', because every crashed machine came back with its disk and rejoined the ring')
+    : good('countsStored', outcome, `, because Chord assigns each word to N = ${n} consecutive machines on its ring`)
+}
+
+/** Describes the user's latest action, if it is a read. */
+function describeRead({ changes, end, scenario }: FinishedStackRun): Finding | undefined {
+  const { action, step } = changes.at(-1) ?? {}
+  if (action?.do !== 'get' || step === undefined) return undefined
+  const { r } = scenario.config.parts.quorum
+  const read = end.operations.find(
+    ({ description, result, invoked_us }) =>
+      invoked_us >= step.time_us &&
+      Object(description).do === 'get' &&
+      Object(description).key === action.key &&
+      Object(result).status === 'ok',
+  )
+  const subject = `The read of “${action.key}”`
+  if (read === undefined) return bad('readFailed', `${subject} fails`, `, because it cannot reach R = ${r} replicas`)
+  const replicas = formatTruncatedList(Object(read.description).replicas)
+  const { copy } = Object(read.result)
+  return good(
+    'readAnswered',
+    `${subject} returns ${copy?.value ?? 'no count'}`,
+    `: Chord locates its replicas on ${replicas}, and R = ${r} of them answered${copy ? '' : ' without that word'}`,
+  )
+}
+
+export function concludeStackRun(run: FinishedStackRun): Conclusion {
+  const job = describeJob(run)
+  const store = job.isBad || job.kind === 'noJob' ? undefined : describeStore(run)
+  const isLossAbsorbed = run.changes.at(-1)?.action.do === 'drop' && store?.isBad === false
+  const latest = isLossAbsorbed
+    ? good(
+        'lossAbsorbed',
+        'The lost message cost no result',
+        ', because the layers repeat periodic messages and retry after a timeout',
+      )
+    : describeRead(run)
+  const isJobAffected =
+    job.kind === 'tasksRepeated' && !store?.isBad && run.changes.every(({ action }) => action.do !== 'recover')
+  const findings = job.isBad ? [job] : isJobAffected ? [latest, job, store] : [latest, store, job]
+  const [first, second] = findings.filter(Boolean) as [Finding, Finding?]
+  const highlight = first.isBad ? wrongValueInSentence : changedValueInSentence
+  return {
+    kind: first.kind,
+    says: [highlight(first.outcome), `${first.cause}.${second ? ` ${second.outcome}${second.cause}.` : ''}`],
+  }
+}

@@ -1,0 +1,78 @@
+import { getMapReduceClusterInStack, liveMachinesInRingOrder } from '../../../protocols/stack/layers.ts'
+import type { LabStory } from '../../story/labStory.ts'
+import {
+  concludeStackRun,
+  type FinishedStackRun,
+  listCrashedMachines,
+  listRepeatedTasks,
+  listWordsOnLiveMachines,
+} from './concludeStackRun.ts'
+
+/**
+ * The label and headline of each crash, and of the first milestone of other kinds. `#` stands for the milestone's
+ * machines.
+ */
+const KEY_STEPS_BY_MILESTONE: Readonly<Record<string, readonly [label: string, headline: string]>> = {
+  inputWritten: [
+    'Input in HDFS',
+    'HDFS stores the input first, so that map tasks can run on the machines that have their blocks.',
+  ],
+  crashMachine: [
+    '# crashes',
+    'Machine # crashes in all five layers at once. Each layer must detect the crash with its own timeout.',
+  ],
+  jobLosesMachine: [
+    'Tasks lost',
+    'Mesos reports a lost task on #, so the jobtracker marks the machine dead and schedules its work again.',
+  ],
+  mapsDone: ['Maps done', 'All map tasks have finished, so the reducers can fetch and add up the counts.'],
+  jobDone: [
+    'Job done',
+    'The job is done. Its reducers passed their counts to the store, which uses Chord to place each word.',
+  ],
+  fullyReplicated: [
+    'HDFS repaired',
+    'Every block is fully replicated again, because the namenode had the surviving replicas copied.',
+  ],
+  storeUnavailable: [
+    'No quorum',
+    'The store client abandons its request, because too few replicas answer for a quorum.',
+  ],
+}
+
+export const stackStory: LabStory<FinishedStackRun> = {
+  conclude: concludeStackRun,
+  keySteps: ({ recording }) => [
+    {
+      step: 0,
+      label: 'Start',
+      headline: ['Five layers share the same machines, so the crash of one machine affects all of them.'],
+    },
+    ...recording.milestones.flatMap(({ kind, args, step }, i, all) => {
+      const texts = KEY_STEPS_BY_MILESTONE[kind]?.map((text) => text.replace('#', args.join(', ')))
+      const isShown = kind === 'crashMachine' || all.findIndex((other) => other.kind === kind) === i
+      return texts && isShown ? { step, label: texts[0] as string, headline: texts.slice(1) } : []
+    }),
+  ],
+  measure: (run) => [
+    { label: 'Counts available', value: `${listWordsOnLiveMachines(run).length}` },
+    { label: 'Tasks run again', value: `${listRepeatedTasks(run).length}` },
+    { label: 'Machines running', value: `${liveMachinesInRingOrder(run.end).length}` },
+  ],
+  suggest(run) {
+    const [down] = listCrashedMachines(run)
+    if (down !== undefined)
+      return {
+        question: `What does each layer do when ${down} comes back?`,
+        label: `Recover ${down}`,
+        actions: [{ do: 'recover', node: down }],
+      }
+    return getMapReduceClusterInStack(run.end).client.phase === 'idle'
+      ? { question: 'How does a job use the five layers?', label: 'Submit the job', actions: [{ do: 'submit' }] }
+      : {
+          question: 'Do the counts survive the crash of a machine?',
+          label: 'Crash w1',
+          actions: [{ do: 'crash', node: 'w1' }],
+        }
+  },
+}
