@@ -39,7 +39,7 @@ describe('the conclusion of an HDFS run', () => {
       const { kind, conclusion, run, result } = changed
       expect(findFlawsOfExplanation(changed)).toEqual([])
       const isUp = (node) => run.end.status(node) === 'up'
-      const counts = Object(result.result).blocks.map(({ replicas }) => replicas.filter(isUp).length)
+      const counts = Object(result).blocks.map(({ replicas }) => replicas.filter(isUp).length)
       if (conclusion.includes('Every block has')) expect(Math.min(...counts)).toBeGreaterThanOrEqual(replication)
       if (kind === 'faultAbsorbed') expect(counts).not.toContain(0)
       if (run.end.networkPartition !== undefined) return
