@@ -1,4 +1,5 @@
 import type { Recording } from '../../engine/record/recording.ts'
+import { isRoutineStep } from '../../engine/record/step.ts'
 import { type Sentence, sentenceToText } from '../../engine/record/stepNote.ts'
 import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../engine/run/resultSnapshot.ts'
 import type { AnyProtocol } from '../registry.ts'
@@ -25,6 +26,8 @@ export function tellStoryOfRun(
   const byStep = new Map<number, StoryStep>()
   for (const change of [...changes.slice(0, 1), ...changes.slice(-MAX_LATEST_CHANGES)]) {
     const { step } = change
+    // A machine crashes one node at a time, and only its last step describes the crash.
+    if (step.kind === 'crash' && isRoutineStep(step)) continue
     byStep.set(step.index, { step: step.index, label: labelUserChange(change), headline: narrateStep(step, protocol) })
   }
   // If the lab names a step twice, its first choice wins.
