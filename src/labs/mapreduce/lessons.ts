@@ -17,6 +17,8 @@ const HDFS_FALLBACK: LabLessons['fallback'] = {
     question: 'Can you crash datanodes so that a block is lost?',
     label: 'Start the challenge',
     path: '/mapreduce/mapreduce-challenge-lost-block',
+    answer:
+      'Yes, if every datanode with a replica crashes before the namenode has copied the block to another datanode.',
   },
   next: { title: 'Other DHTs', path: '/overlays/compare' },
 }
@@ -38,6 +40,8 @@ export const mapReduceLessons: LabLessons<MapReduceRun> = {
       question: 'What happens when a worker crashes during a job?',
       label: 'See a worker crash',
       path: '/mapreduce/mapreduce-worker-crash',
+      answer:
+        'The master misses the worker’s heartbeats, marks it dead and runs its tasks on other workers. The output is the same.',
     },
     next: { title: 'HDFS: the write pipeline', path: '/mapreduce/mapreduce-hdfs-write' },
   },

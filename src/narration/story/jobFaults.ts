@@ -1,12 +1,16 @@
 // Phrases about faults and their cost, for the labs that run a job to its end.
 import type { Address } from '../../engine/kernel/role.ts'
-import type { MessageRecord, Step } from '../../engine/record/step.ts'
+import type { Step } from '../../engine/record/step.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import { nodeInSentence, say } from '../sentence.ts'
 import type { FinishedRun, SuggestedChange } from './labStory.ts'
 
-const FAULT_KINDS = ['crash', 'partition', 'drop', 'delay', 'duplicate']
+/** The faults in the order of how likely they are to explain a delay, if none of them has blocked a request. */
+const FAULT_KINDS = ['drop', 'delay', 'crash', 'partition', 'duplicate']
+
+/** No task waits for these messages. */
+const UNAWAITED_MESSAGES = /ping|pong|heartbeat|register|restart|kill|submitted|received|copied/
 
 export const formatJobSeconds = (time_us: number): string =>
   time_us < 1e5 ? `${Math.round(time_us / 1e3)} ms` : `${Number((time_us / 1e6).toFixed(1))} s`
@@ -19,12 +23,6 @@ export function findLastStepWithMilestone({ recording }: FinishedRun, ...kinds: 
 export const findJobEnd = (run: FinishedRun): Step | undefined =>
   findLastStepWithMilestone(run, 'jobDone', 'chainedJobDone')
 
-/** Returns the user's faults, or the scenario's faults if the run has no original. */
-export const findFaultsOfJob = (run: FinishedRun): Step[] =>
-  (run.original ? run.changes.map(({ step }) => step) : run.recording.steps).filter(({ kind }) =>
-    FAULT_KINDS.includes(kind),
-  )
-
 /**
  * Returns how much later the job ends than in the original run. Returns undefined if the user's action has discarded an
  * action of the original, because the difference would then have two causes.
@@ -36,7 +34,9 @@ export function measureJobDelay(run: FinishedRun): number | undefined {
   const [end, originalEnd] = [findJobEnd(run), original && findJobEnd(original)]
   if (!original || !end || !originalEnd || countActions(run) - run.changes.length < countActions(original))
     return undefined
-  return end.time_us - originalEnd.time_us
+  const delay_us = end.time_us - originalEnd.time_us
+  // A fault can shorten a run only by chance, for example by moving a task away from a later crash.
+  return delay_us < 0 && run.changes.length > 0 ? undefined : delay_us
 }
 
 /** Returns a phrase such as "5 s later", or "after 12 s" if there is nothing to compare with. */
@@ -64,40 +64,64 @@ export function explainSilenceOfNode({ recording }: FinishedRun, node: Address, 
 }
 
 /** Returns a node's chip, with an article if its name is a role such as "master". */
-export const formatJobNode = (node: Address): Sentence =>
+const formatJobNode = (node: Address): Sentence =>
   say`${/^(client|master|namenode|driver)$/.test(String(node)) ? 'the ' : ''}${nodeInSentence(node)}`
 
+/** Whether a crash or a partition has stopped a message that the job had to wait for. */
+function hasBlockedJob(run: FinishedRun, { kind, node, index }: Step): boolean {
+  const end = findJobEnd(run)?.index ?? 0
+  return run.recording.messages.some(
+    ({ to, lost, endStep, message }) =>
+      endStep >= index &&
+      endStep < end &&
+      (kind === 'crash' ? to === node && lost === 'receiverDown' : kind === 'partition' && lost === kind) &&
+      !UNAWAITED_MESSAGES.test((message as { kind: string }).kind),
+  )
+}
+
+/** Returns the user's fault that matters most. In a run without an original, all faults count as the user's. */
+export function chooseMainFaultOfJob(run: FinishedRun): Step | undefined {
+  const steps = run.original ? run.changes.map(({ step }) => step) : run.recording.steps
+  const faults = FAULT_KINDS.flatMap((kind) => steps.filter((step) => step.kind === kind).reverse())
+  return faults.find((fault) => hasBlockedJob(run, fault)) ?? faults[0]
+}
+
 /**
- * Says what a dropped, delayed or duplicated message cost a job that did not have to repeat a task.
+ * Says what absorbed a fault for which no task had to run again.
  *
- * @param recoveries how the lab makes up for a lost message, by the kind of message.
+ * @param recoveries how the lab makes up for a lost message, by the kinds of messages, joined with `|`.
  */
-export function explainMessageFaultOfJob(
+export function explainFaultAbsorbedByJob(
   run: FinishedRun,
   fault: Step,
   recoveries: Readonly<Record<string, string>>,
 ): Sentence {
-  const { from, to, message } = run.recording.message(fault.messageId as number) as MessageRecord
-  const subject = say`message from ${formatJobNode(from)} to ${formatJobNode(to)}`
-  const delay_us = measureJobDelay(run)
-  if (fault.kind === 'duplicate')
+  const { kind, node, messageId, index } = fault
+  const mayBeLate = measureJobDelay(run) !== 0
+  const record = run.recording.message(messageId ?? -1)
+  if (record === undefined) {
+    const subject = node === null ? 'The network partition' : say`The crash of ${formatJobNode(node)}`
+    if (index > (findJobEnd(run)?.index ?? 0)) return say`${subject} came after the last task had finished.`
+    return mayBeLate && hasBlockedJob(run, fault)
+      ? say`${subject} cost no task, but the requests that it blocked had to time out before the job could go on.`
+      : say`${subject} did no harm, because it affected no running task and no data that a later task needed.`
+  }
+  const subject = say`message from ${formatJobNode(record.from)} to ${formatJobNode(record.to)}`
+  if (kind === 'duplicate')
     return say`The duplicated ${subject} did no harm, because handling it twice changes no result.`
-  if (fault.kind === 'delay')
-    return delay_us === undefined || delay_us > 0
-      ? say`The delayed ${subject} could only cost time, because the result does not depend on when a message arrives.`
-      : say`The delayed ${subject} cost no time, because the end of the job did not have to wait for it.`
-  const recovery =
-    recoveries[(message as { kind: string }).kind] ?? 'a request that gets no reply is repeated after a timeout'
+  if (kind === 'delay')
+    return say`The delayed ${subject} ${mayBeLate ? 'can only cost time, because the result does not depend on when a message arrives' : 'cost no time, because the end of the job did not have to wait for it'}.`
+  const [, recovery = 'a request that gets no reply is repeated after a timeout'] =
+    Object.entries(recoveries).find(([kinds]) =>
+      kinds.split('|').includes((record.message as { kind: string }).kind),
+    ) ?? []
   return say`The lost ${subject} did not affect the result, because ${recovery}.`
 }
 
-/** Of several faults, returns the one that explains a delay best: a fault that lost messages, or else the latest. */
-export function chooseMainFaultOfJob(run: FinishedRun): Step | undefined {
-  const faults = findFaultsOfJob(run)
-  const end = findJobEnd(run)?.index ?? 0
-  const early = faults.filter(({ index }) => index < end)
-  return early.findLast(({ kind }) => kind !== 'delay' && kind !== 'duplicate') ?? early.at(-1) ?? faults.at(-1)
-}
+/** Whether the user's crash or partition has hit a node. */
+export const isNodeHitByUser = ({ changes, recording }: FinishedRun, node: Address): boolean =>
+  changes.some(({ step }) => step.kind === 'crash' && step.node === node) ||
+  recording.messages.some(({ to, lost }) => to === node && lost === 'partition')
 
 export function suggestRemedyForJob([stuck]: readonly BlockedWorkExplanation[]): SuggestedChange<never> | undefined {
   return stuck?.remedy && { question: 'Can the job still finish, and which work must it repeat?', ...stuck.remedy }

@@ -7,12 +7,14 @@ import { nodesInSentence } from '../../nodesInSentence.ts'
 import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import {
   chooseMainFaultOfJob,
+  explainFaultAbsorbedByJob,
   explainSilenceOfNode,
   findLastStepWithMilestone,
   formatJobDelay,
+  isNodeHitByUser,
 } from '../../story/jobFaults.ts'
 import type { Conclusion } from '../../story/labStory.ts'
-import { explainAbsorbedFault, explainWastedAttempts } from './jobRecovery.ts'
+import { explainWastedAttempts, JOB_MESSAGE_RECOVERIES } from './jobRecovery.ts'
 import { describeEffectOfJobSetting, describeJobResult } from './jobResult.ts'
 import { type FinishedJobRun, summarizeJobRun } from './jobSummary.ts'
 import { concludeUnfinishedJob } from './unfinishedJob.ts'
@@ -73,27 +75,32 @@ function findFlawOfFinishedJob(run: FinishedJobRun): Conclusion | undefined {
   const silent = run.end.status(MAPREDUCE_MASTER) === 'crashed' ? MAPREDUCE_MASTER : MAPREDUCE_CLIENT
   return {
     kind: 'clientNotNotified',
-    says: say`The job writes the correct output, but ${wrongValueInSentence('the client never learns that it is done')}, because ${explainSilenceOfNode(run, silent)}. The tasks do not need the client after the submission.`,
+    says: say`The job writes the correct output, but ${wrongValueInSentence('the client never learns that it is done')}, because ${explainSilenceOfNode(run, silent)}. The output files are in HDFS all the same.`,
   }
 }
 
 function explainCorrectJob(run: FinishedJobRun): Sentence {
-  const { wasted, workers } = summarizeJobRun(run)
-  const outcome = changedValueInSentence(`The job gives the correct output ${formatJobDelay(run)}`)
+  const { changes, original } = run
+  const outcome = (article: string) =>
+    changedValueInSentence(`${article} job gives the correct output ${formatJobDelay(run)}`)
   if (findLastStepWithMilestone(run, 'rerunJob'))
-    return say`${outcome}, because the client submitted it again after the failure. A failed job keeps no map output, so all its tasks had to run from the start.`
-  const fault = chooseMainFaultOfJob(run)
+    return say`${outcome('The')}, because the client submitted it again after the failure. A failed job keeps no map output, so all its tasks had to run from the start.`
   const setting = describeEffectOfJobSetting(run)
+  if (setting && changes.length === 0) return setting
+  const fault = chooseMainFaultOfJob(run)
+  const slowdown = changes.findLast(({ action }) => action.do === 'slow')?.step.node
   // The original run may have a failure of its own, but the user wants to know the effect of their change.
-  const known = run.original ? summarizeJobRun(run.original).wasted : []
-  const isNew = wasted.some(
-    ({ task, worker }) => !known.some((old) => old.task.id === task.id && old.worker === worker),
+  const known = original && (fault || slowdown) ? summarizeJobRun(original).wasted : []
+  const wasted = summarizeJobRun(run).wasted.filter(
+    ({ worker, backup, state }) =>
+      !(backup && state === 'killed') && (isNodeHitByUser(run, worker) || !known.some((old) => old.worker === worker)),
   )
-  if (setting && run.changes.length === 0) return setting
-  if (wasted.length > 0 && (isNew || !fault)) return say`${outcome}${explainWastedAttempts(run, wasted)}`
-  if (fault) return say`${outcome}. ${explainAbsorbedFault(run, fault)}`
-  const slow = workers.findLast(({ state }) => state.slow > 1)
-  if (slow)
-    return say`${outcome}. The tasks that ${nodeInSentence(slow.name)} starts after its slowdown take ${slow.state.slow} times as long, and a job ends only when its slowest task is done.`
-  return setting ?? describeJobResult(run)
+  if (wasted.length > 0) {
+    const [cause, recovery] = explainWastedAttempts(run, wasted)
+    return say`Although ${cause}, ${outcome('the')}. ${recovery}.`
+  }
+  if (fault) return say`${outcome('The')}. ${explainFaultAbsorbedByJob(run, fault, JOB_MESSAGE_RECOVERIES)}`
+  return slowdown
+    ? say`${outcome('The')}. The new speed of ${nodeInSentence(slowdown)} affects only the tasks that it starts afterward, and a job ends when its slowest task is done.`
+    : (setting ?? describeJobResult(run))
 }

@@ -49,7 +49,7 @@ function describeMilestone(
   switch (kind) {
     case 'workerFailed':
       return at(
-        say`The master ${mark('declares a worker failed')}, because ${explainSilenceOfNode(run, name, step)}. Any work that the job still needs from ${nodeInSentence(name)} is lost.`,
+        say`The master ${mark('marks a worker dead')}, because ${explainSilenceOfNode(run, name, step)}. Any work that the job still needs from ${nodeInSentence(name)} is lost.`,
       )
     case 'backupTask':
       return at(
@@ -62,7 +62,7 @@ function describeMilestone(
         'Re-executed',
       )
     case 'jobFailed':
-      return at(say`${mark('The job is aborted')}, because retrying cannot overcome this failure.`)
+      return at(say`${run.recording.step(step)?.notes.findLast(({ says }) => says)?.says ?? label}.`)
     case 'rerunJob':
       return at(say`The client ${mark('submits the job again')}, because a failed job cannot be resumed.`)
     case 'mapsDone':
@@ -120,7 +120,7 @@ function followKeyThroughJob(run: FinishedJobRun): StoryStep[] {
       findTimer('mapped', mapAttempt)?.index,
       'Map',
       isWordCount
-        ? say`Map emits one pair for every word of its split. ${task} emits ${mark(`(${key}, 1)`)} ${source.size === 1 ? 'once' : `${source.size} times`}.`
+        ? say`Map emits one pair for every word of its split. ${task} emits ${mark(`(${key}, 1)`)} ${['once', 'twice'][source.size - 1] ?? `${source.size} times`}.`
         : say`${task} ${mark(`emits ${count(emitted, 'pair')}`)} for its split. The key of a pair, such as ${key}, decides which reducer gets the pair.`,
     ],
     [

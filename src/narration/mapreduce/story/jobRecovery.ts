@@ -1,36 +1,27 @@
-import type { Step } from '../../../engine/record/step.ts'
+import type { Address } from '../../../engine/kernel/role.ts'
+import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { formatJobFailure, rootCauseOfFailure } from '../../../protocols/mapreduce/text/failures.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
 import { joinSentences, nodeInSentence, say } from '../../sentence.ts'
-import {
-  explainMessageFaultOfJob,
-  explainSilenceOfNode,
-  findJobEnd,
-  formatJobNode,
-  measureJobDelay,
-} from '../../story/jobFaults.ts'
+import { explainSilenceOfNode, findJobEnd } from '../../story/jobFaults.ts'
 import { formatMapReduceTasks } from '../jobPhrases.ts'
-import { type FinishedJobRun, type JobRunSummary, summarizeJobRun } from './jobSummary.ts'
+import type { FinishedJobRun, JobRunSummary } from './jobSummary.ts'
 
 type WastedAttempts = JobRunSummary['wasted']
 
-/** Groups the kinds of messages by the mechanism that makes up for their loss. */
-const KINDS_BY_RECOVERY = {
-  'a node is marked dead only after a long silence, and heartbeats are repeated': 'ping pong heartbeat',
-  'the next heartbeat shows that the worker lacks the task, and the master resends it': 'assignMap assignReduce',
-  'a worker repeats its report when the master pings it': 'mapDone reduceDone attemptFailed copied',
-  'the reducer times out and fetches that map output again': 'fetch piece',
-  'the next heartbeat shows the gap, and the master resends the map output locations': 'outputs',
-  'the master uses only the first attempt that finishes': 'kill',
-  'an HDFS write times out and continues with the datanodes that reply': 'write stored',
-  'an HDFS read times out and tries the replicas again': 'read data',
-  'it only confirms work that is already done': 'noted',
+/** How a job makes up for each kind of lost message. */
+export const JOB_MESSAGE_RECOVERIES = {
+  'ping|pong|heartbeat': 'a node is marked dead only after a long silence, and heartbeats are repeated',
+  'assignMap|assignReduce': 'the next heartbeat shows that the worker lacks the task, and the master resends it',
+  'mapDone|reduceDone|attemptFailed|copied': 'a worker repeats its report when the master pings it',
+  'fetch|piece': 'the reducer times out and fetches that map output again',
+  outputs: 'the next heartbeat shows the gap, and the master resends the map output locations',
+  kill: 'the master uses only the first attempt that finishes',
+  'write|stored': 'an HDFS write times out and continues with the datanodes that reply',
+  'read|data': 'an HDFS read times out and tries the replicas again',
+  'noted|received': 'it only confirms work that is already done',
 }
-
-const RECOVERIES = Object.fromEntries(
-  Object.entries(KINDS_BY_RECOVERY).flatMap(([recovery, kinds]) => kinds.split(' ').map((kind) => [kind, recovery])),
-)
 
 /** Returns a clause such as "map task 1 ran again on w3". */
 function describeReruns(attempts: WastedAttempts, verb: string): Sentence {
@@ -43,67 +34,44 @@ function describeReruns(attempts: WastedAttempts, verb: string): Sentence {
   return say`${tasks.length > 3 ? `${tasks.length} tasks` : formatMapReduceTasks(tasks)} ${isBack ? 'ran again' : say`${verb} ${where}`}`
 }
 
-/** Says why tasks ran more than once, as the rest of a conclusion after its outcome. */
-export function explainWastedAttempts(run: FinishedJobRun, wasted: WastedAttempts): Sentence {
-  const operationOf = ({ operation }: WastedAttempts[number]) =>
-    run.recording.operationRecords.find((record) => record.operation.id === operation)
+/** Returns the failure that made tasks run more than once, and a sentence about the recovery. */
+export function explainWastedAttempts(run: FinishedJobRun, wasted: WastedAttempts): [Sentence, Sentence] {
+  const silenceOf = (node: Address) => explainSilenceOfNode(run, node, findJobEnd(run)?.index)
   const lost = wasted.filter(({ state, why }) => state === 'lost' || why?.kind === 'outputUnavailable')
-  if (lost.length > 0) {
-    const workers = [...new Set(lost.map(({ worker }) => worker))]
-    const causes = workers.slice(-2).map((worker) => explainSilenceOfNode(run, worker, findJobEnd(run)?.index))
-    // The master has recorded a map task as done before it lost the output.
+  const workers = [...new Set(lost.map(({ worker }) => worker))]
+  if (workers.length > 1)
+    return [
+      joinSentences(workers.slice(-2).map(silenceOf)),
+      say`Work was lost on ${workers.length} workers, so ${describeReruns(lost, 'ran again on')}`,
+    ]
+  const [worker] = workers
+  if (worker) {
+    // The operation of a map attempt keeps the result `done` even if the output is lost later.
     const finished = lost.filter(
-      (attempt) => (operationOf(attempt)?.operation.result as { state: string } | undefined)?.state === 'done',
+      ({ operation }) =>
+        (findOperationById(run.end.operations, operation)?.result as { state: string } | undefined)?.state === 'done',
     )
     const running = lost.filter(({ task }) => !finished.some((other) => other.task === task))
-    const moved = running.length > 0 ? describeReruns(running, 'moved to') : undefined
-    const [worker] = finished.map((attempt) => attempt.worker)
-    const disk = workers.length === 1 && worker ? say`the local disk of ${nodeInSentence(worker)}` : 'a local disk'
-    const effect = worker
-      ? say`Map output is kept only on ${disk}, so ${describeReruns(finished, 'ran again on')}${moved && workers.length === 1 ? say`; ${moved}` : ''}`
-      : say`The master noticed the failure, so ${moved ?? ''}`
-    return say`, although ${joinSentences(causes)}. ${effect}.`
+    const moved = describeReruns(running, 'moved to')
+    return [
+      silenceOf(worker),
+      finished.length > 0
+        ? say`Finished map output was only on the local disk of ${nodeInSentence(worker)}, so ${describeReruns(finished, 'ran again on')}${running.length > 0 ? say`; ${moved}` : ''}`
+        : say`The master reassigns the tasks of a worker that it has marked dead, so ${moved}`,
+    ]
   }
-  const failed = wasted.find(({ why }) => why !== null)
-  if (failed?.why) {
-    const cause = rootCauseOfFailure(failed.why)
-    const reason =
-      'node' in cause
-        ? explainSilenceOfNode(run, cause.node, operationOf(failed)?.returnedStep)
-        : formatJobFailure(cause)
-    return say`. An attempt on ${nodeInSentence(failed.worker)} failed (${reason}), so ${describeReruns([failed], 'ran again on')}.`
+  const attempt = wasted.find(({ why }) => why) ?? (wasted[0] as WastedAttempts[number])
+  const where = nodeInSentence(attempt.worker)
+  if (attempt.why) {
+    const cause = rootCauseOfFailure(attempt.why)
+    return [
+      'node' in cause ? silenceOf(cause.node) : say`an HDFS request failed (${formatJobFailure(cause)})`,
+      say`This made a task fail on ${where}, and the master retries failed tasks, so ${describeReruns([attempt], 'ran again on')}`,
+    ]
   }
-  const overtaken = wasted.find(({ backup }) => !backup)
-  if (overtaken === undefined)
-    return say`. The master started a backup of a slow task, but the first attempt finished earlier.`
-  const { worker } = overtaken
-  const isSilent = run.recording.messages.some(({ to, lost }) => to === worker && lost && lost !== 'dropped')
-  const cause = isSilent
-    ? explainSilenceOfNode(run, worker)
-    : say`the attempt on ${nodeInSentence(worker)} was a straggler`
-  return say`, although ${cause}. A backup finished first, because ${describeReruns([overtaken], 'also ran on')}, so the job did not wait.`
-}
-
-/** Says what absorbed a fault after which no task ran again. */
-export function explainAbsorbedFault(run: FinishedJobRun, fault: Step): Sentence {
-  const { recording } = run
-  const end = findJobEnd(run)?.index ?? 0
-  const { node } = fault
-  if (fault.messageId !== null) return explainMessageFaultOfJob(run, fault, RECOVERIES)
-  const subject = node === null ? say`The network partition` : say`The crash of ${formatJobNode(node)}`
-  if (fault.index > end) return say`${subject} came after the job had written its output to HDFS.`
-  const isBlocking = recording.messages.some(
-    ({ to, lost, endStep, message }) =>
-      endStep < end &&
-      (node === null ? lost === 'partition' : to === node && lost === 'receiverDown') &&
-      !/ping|pong|heartbeat|register|kill|submitted/.test((message as { kind: string }).kind),
-  )
-  const isWorker = summarizeJobRun(run).workers.some(({ name }) => name === node)
-  if (isBlocking && measureJobDelay(run) !== 0)
-    return isWorker
-      ? say`${subject} cost no task, but requests to it had to time out before HDFS or the master tried again.`
-      : say`${subject} cost no task, but the requests that it blocked had to time out and be repeated.`
-  return isWorker
-    ? say`${subject} did no harm, because it held no running task and no map output that a reducer still needed.`
-    : say`${subject} did no harm, because it blocked no message that the tasks had to wait for.`
+  const isSilent = run.recording.messages.some(({ to, lost }) => to === attempt.worker && lost && lost !== 'dropped')
+  return [
+    isSilent ? silenceOf(attempt.worker) : say`the task on ${where} was a straggler`,
+    say`The master started a backup, so ${describeReruns([attempt], 'also ran on')}, and the backup finished first`,
+  ]
 }

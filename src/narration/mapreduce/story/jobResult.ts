@@ -8,6 +8,7 @@ import { formatJobDelay } from '../../story/jobFaults.ts'
 import { type FinishedJobRun, formatReducedKey, formatReducedValues, summarizeJobRun } from './jobSummary.ts'
 
 const MAX_EXAMPLE_LENGTH = 40
+const MAX_COMPARED_KEYS = 100
 
 /** Describes the output of a finished job, and how the job computed it. */
 export function describeJobResult(run: FinishedJobRun): Sentence {
@@ -23,7 +24,7 @@ export function describeJobResult(run: FinishedJobRun): Sentence {
     return say`${changedValueInSentence(`The chain of ${jobs.length} jobs ends with ${count(rows, 'pair')}`)}${example && example.length < MAX_EXAMPLE_LENGTH ? `, such as ${example}` : ''}. Each job had to write its output to HDFS, because the next job can read only files.`
   }
   const outcome = isWordCount
-    ? `The job counts ${count(pairs, 'word')}, ${rows.toLocaleString('en-US')} of them different`
+    ? `The job counts ${count(pairs, 'word')} and finds ${count(rows, 'different word')}`
     : `The job reduces ${count(pairs, 'pair')} from map to ${count(rows, 'output pair')}`
   if (first === undefined)
     return say`${changedValueInSentence(outcome)}, because the shuffle groups all values of a key at one reducer.`
@@ -39,8 +40,7 @@ export function describeJobResult(run: FinishedJobRun): Sentence {
 /** The effect of each parameter that cannot change the output. */
 const PARAMETER_EFFECTS: Readonly<Record<string, string>> = {
   speculative: 'A job is only as fast as its slowest task, and only a backup task can overtake a straggler',
-  slowstart:
-    'Reducers that start early fetch map output during the map phase, but they can reduce only after the last map task',
+  slowstart: 'An early start lets the shuffle overlap the map phase, but reduce must always wait for the last map task',
   mappers: 'Each input split gets its own map task, and each line is read only by the task in whose split it starts',
   workers: 'The number of workers decides only how many tasks run in parallel and where they run',
   partitioner: 'The partitioner decides only which reducer gets a key, and all values of a key still meet there',
@@ -64,18 +64,16 @@ export function describeEffectOfJobSetting(run: FinishedJobRun): Sentence | unde
   const changed = Object.keys(now ?? {}).filter((name) => now?.[name] !== before?.[name])
   if (changed.includes('work')) return undefined
   const [summary, old] = [summarizeJobRun(run), summarizeJobRun(original)]
-  const compare = (counter: string, noun: string) =>
-    `${count(summary.counters[counter] ?? 0, noun)} instead of ${old.counters[counter]?.toLocaleString('en-US')}`
   if (changed.includes('combiner')) {
     const { combiner } = scenario.config
-    if (summary.counters.REDUCE_INPUT_RECORDS === old.counters.REDUCE_INPUT_RECORDS)
+    const [pairs = 0, oldPairs = 0] = [summary, old].map(({ counters }) => counters.REDUCE_INPUT_RECORDS)
+    if (pairs === oldPairs)
       return say`${changedValueInSentence('The output is correct, and the reducers receive as many pairs as before')}. A combiner saves traffic only if it can merge pairs with the same key within one map task.`
-    const listBefore = ({ key }: { key: string }) => old.keys.find((other) => other.key === key)
-    const key = summary.keys.slice(0, 100).find((at) => (listBefore(at) ?? at).values.length !== at.values.length)
-    const lists = key
-      ? `, so ${formatReducedKey(key)} gets ${formatReducedValues(key)} instead of ${formatReducedValues(listBefore(key) ?? key)}`
-      : ''
-    return say`${changedValueInSentence(`The output is correct, and the reducers receive ${compare('REDUCE_INPUT_RECORDS', 'pair')}`)}. ${combiner ? 'The combiner merges the pairs of a key within each map task' : 'Without the combiner, each pair is sent separately'}${lists}.`
+    const [lists = ''] = summary.keys.slice(0, MAX_COMPARED_KEYS).flatMap((key) => {
+      const [list, oldList] = [key, old.keys.find((other) => other.key === key.key) ?? key].map(formatReducedValues)
+      return list === oldList ? [] : `, so ${formatReducedKey(key)} gets ${list} instead of ${oldList}`
+    })
+    return say`${changedValueInSentence(`The output is correct, and the reducers receive ${count(pairs, 'pair')} instead of ${oldPairs.toLocaleString('en-US')}`)}. ${combiner ? 'The combiner merges the pairs of a key within each map task' : 'Without the combiner, each pair is sent separately'}${lists}.`
   }
   if (changed.includes('reducers') && summary.jobs.length === 1)
     return say`${changedValueInSentence(`The job writes its output to ${count(scenario.config.reducers, 'file')}`)}, because each reducer writes one file. The output is still correct, because all values of a key go to the same reducer.`

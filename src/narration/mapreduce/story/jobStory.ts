@@ -13,7 +13,7 @@ const STATUS_BY_CONCLUSION: Readonly<Record<string, string>> = {
 }
 
 function measureJob(run: FinishedJobRun): RunMeasure[] {
-  const { isDone, wasted, counters, job } = summarizeJobRun(run)
+  const { isDone, wasted, counters } = summarizeJobRun(run)
   const output = STATUS_BY_CONCLUSION[concludeJob(run).kind] ?? 'Incomplete'
   const counter = (label: string, name: string) => ({ label, value: (counters[name] ?? 0).toLocaleString('en-US') })
   return [
@@ -30,10 +30,6 @@ function measureJob(run: FinishedJobRun): RunMeasure[] {
           { label: 'Finished after', value: formatJobSeconds(findJobEnd(run)?.time_us ?? 0) },
         ]
       : []),
-    {
-      label: 'Reducers done',
-      value: `${job?.reducesDone ?? 0} of ${job?.reduces.length || run.scenario.config.reducers}`,
-    },
   ]
 }
 
@@ -43,21 +39,20 @@ export const mapReduceJobStory: LabStory<FinishedJobRun> = {
   conclude: concludeJob,
   measure: measureJob,
   suggest(run) {
-    const { client, isDone, isSum } = summarizeJobRun(run)
-    const { combiner, reducers } = run.scenario.config
+    const { client, isDone } = summarizeJobRun(run)
+    const { combiner } = run.scenario.config
     const remedy = suggestRemedyForJob(findStuckMapReduceWork(run.end, run.scenario))
     if (remedy) return remedy
     if (client.phase === 'idle')
       return { question: 'How does the job divide its work?', label: 'Run the job', actions: [{ do: 'submit' }] }
     if (!isDone || client.recordedOutput) return undefined
-    if (combiner && combiner === (run.original?.scenario.config.combiner ?? true))
-      return {
-        question: 'What do the reducers receive without the combiner?',
-        label: 'Turn off the combiner',
-        config: { combiner: false },
-      }
-    return isSum && reducers > 1
-      ? { question: 'Does a single reducer give the same output?', label: 'Use one reducer', config: { reducers: 1 } }
+    // If the user has just switched the combiner, switching it back would show nothing new.
+    return combiner && run.original?.scenario.config.combiner !== false
+      ? {
+          question: 'What do the reducers receive without the combiner?',
+          label: 'Turn off the combiner',
+          config: { combiner: false },
+        }
       : undefined
   },
 }

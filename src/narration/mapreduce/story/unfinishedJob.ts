@@ -64,7 +64,7 @@ function explainFailure(run: FinishedJobRun, failure: JobFailure): Sentence {
   const cause = rootCauseOfFailure(failure)
   const taskFailure = failure.kind === 'inChain' ? failure.cause : failure
   const task = taskFailure.kind === 'taskFailed' ? taskFailure : undefined
-  const abort = task ? `The master gives up after ${formatMapReduceTask(task.task)} has failed ${task.times} times` : ''
+  const abort = task ? `master gives up after ${formatMapReduceTask(task.task)} has failed ${task.times} times` : ''
   const names = workers.map(({ name }) => name)
   const isDown = (name: string) => frame.status(name) === 'crashed'
   switch (cause.kind) {
@@ -91,10 +91,10 @@ function explainFailure(run: FinishedJobRun, failure: JobFailure): Sentence {
       const fault = holders.every(isDown)
         ? 'which crashed'
         : say`and ${silenceOf(holders.find((name) => !isDown(name)) ?? first)}`
-      return say`${where}, ${fault}. ${abort} to read that input.`
+      return say`${where}, ${fault}. No worker can read that input, so the ${abort}.`
     }
     case 'outputUnavailable':
-      return say`${silenceOf(wasted.findLast(({ why }) => why?.kind === cause.kind)?.worker ?? '')}, so the reducers cannot fetch their input. ${abort}.`
+      return say`${silenceOf(wasted.findLast(({ why }) => why?.kind === cause.kind)?.worker ?? '')}, so the reducers cannot fetch their input. The ${abort}.`
   }
-  return say`${formatJobFailure(cause)}.${abort && ` ${abort}.`}`
+  return say`${formatJobFailure(cause)}.${abort && ` The ${abort}.`}`
 }

@@ -1,4 +1,3 @@
-import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { SparkConfig } from '../../../protocols/spark/config.ts'
@@ -10,12 +9,10 @@ import { findCachedInputOfTask, type SparkNodeState, sparkDriverOf } from '../..
 import { changedValueInSentence, joinSentences, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import {
   chooseMainFaultOfJob,
-  explainMessageFaultOfJob,
+  explainFaultAbsorbedByJob,
   explainSilenceOfNode,
-  findJobEnd,
   formatJobDelay,
-  formatJobNode,
-  measureJobDelay,
+  isNodeHitByUser,
 } from '../../story/jobFaults.ts'
 import type { Conclusion, FinishedRun } from '../../story/labStory.ts'
 import { formatCacheAndShuffleFileCounts, formatRddName, formatRddPartition } from '../phrases.ts'
@@ -23,9 +20,10 @@ import { formatCacheAndShuffleFileCounts, formatRddName, formatRddPartition } fr
 export type FinishedSparkRun = FinishedRun<SparkNodeState, SparkConfig, SparkFact>
 
 const MAX_VALUE_CHARACTERS = 30
-const RESEND = 'the driver sends a task again if its result is late, and the executor runs it only once'
-const REFETCH = 'an executor repeats its fetch request after a timeout'
-const RECOVERIES = { launchTask: RESEND, taskFinished: RESEND, fetchBlocks: REFETCH, blocks: REFETCH }
+const RECOVERIES = {
+  'launchTask|taskFinished': 'the driver sends a task again if its result is late, and the executor runs it only once',
+  'fetchBlocks|blocks': 'an executor repeats its fetch request after a timeout',
+}
 
 /** Lists the tasks of the latest submission, and the work that they repeated. */
 export function summarizeSparkTasks({ end }: FinishedSparkRun) {
@@ -59,7 +57,7 @@ export function concludeSparkRun(run: FinishedSparkRun): Conclusion {
     const live = names.find((name) => run.end.status(name) === 'up')
     return {
       kind: 'noExecutors',
-      says: say`${wrongValueInSentence('The job cannot continue')}, because ${live ? say`the driver has lost every executor: ${explainSilenceOfNode(run, live)}` : 'every executor has crashed'}. The driver still has the lineage, so the job can resume when an executor returns.`,
+      says: say`${wrongValueInSentence('The job cannot continue')}, because ${live ? say`${explainSilenceOfNode(run, live)}, and the driver has no other executor left` : 'every executor has crashed'}. The lineage is safe, so the job can resume when an executor returns.`,
     }
   }
   if (status === 'idle')
@@ -82,52 +80,47 @@ function explainFinishedProgram(run: FinishedSparkRun): Sentence {
   const json = JSON.stringify(value) ?? ''
   const shown =
     Array.isArray(value) && jobs.at(-1)?.action.operation !== 'reduce' ? formatCount(value.length, 'record') : json
-  const subject = results.length === 1 && jobs[0] ? `The action ${jobs[0].action.operation}()` : 'The last action'
-  const outcome = changedValueInSentence(
-    isSame
-      ? `The program returns the same ${results.length > 1 ? 'results' : 'result'} ${formatJobDelay(run)}`
-      : `${subject} returns ${shown.length > MAX_VALUE_CHARACTERS ? 'its result' : shown}`,
-  )
+  const subject = results.length === 1 && jobs[0] ? `action ${jobs[0].action.operation}()` : 'last action'
+  const result = isSame
+    ? `program returns the same ${results.length > 1 ? 'results' : 'result'} ${formatJobDelay(run)}`
+    : `${subject} returns ${shown.length > MAX_VALUE_CHARACTERS ? 'its result' : shown}`
+  const outcome = changedValueInSentence(`The ${result}`)
   const fault = chooseMainFaultOfJob(run)
-  const recovery = explainRecovery(run)
-  if (recovery) return say`${outcome}, although ${recovery}.`
+  // The original run may have a failure of its own, but the user wants to know the effect of their change.
+  const known = run.original && fault && findLostExecutors(run.original)
+  const causes = [...findLostExecutors(run)]
+    .filter(([name]) => isNodeHitByUser(run, name) || !known?.has(name))
+    .map(([name, step]) => explainSilenceOfNode(run, name, step))
+  const recovery = causes.length > 0 && explainRecovery(run)
+  if (recovery)
+    return say`Although ${joinSentences(causes.slice(-2))}, ${changedValueInSentence(`the ${result}`)}. ${recovery}.`
   if (application > 1)
     return say`${outcome}, because it was run again. A new application cannot use the earlier cache or shuffle files, so it computed everything from the input.`
-  if (fault) return say`${outcome}. ${explainAbsorbedFault(run, fault)}`
+  if (fault) return say`${outcome}. ${explainFaultAbsorbedByJob(run, fault, RECOVERIES)}`
   const count = Object.keys(executors).length
   if (old && count !== Object.keys(old.executors).length && old.program.source === run.scenario.config.program)
     return say`${outcome} with ${formatCount(count, 'executor')}. A stage has one task per partition, and each executor runs one task at a time, so the executors limit how many tasks run in parallel.`
   return say`${outcome}. ${explainDataFlow(run)}.`
 }
 
-/** Says how the program recovered from lost executors, after "although". Returns undefined if no work was repeated. */
+/** Returns the step at which the driver last marked each executor lost. */
+const findLostExecutors = ({ recording }: FinishedSparkRun): Map<string, number> =>
+  new Map(
+    recording.milestones.filter(({ kind }) => kind === 'executorLost').map(({ args, step }) => [String(args[0]), step]),
+  )
+
+/** Says how the program recovered from lost executors. Returns undefined if no work was repeated. */
 function explainRecovery(run: FinishedSparkRun): Sentence | undefined {
-  const { launched, restored, rewrittenFiles } = summarizeSparkTasks(run)
-  const interrupted = launched.length - launched.filter(({ status }) => status === 'done').length
+  const { launched, done, restored, rewrittenFiles } = summarizeSparkTasks(run)
+  const interrupted = launched.length - done.length
   const data = formatCacheAndShuffleFileCounts(restored.length, rewrittenFiles)
   if (data === '' && interrupted === 0) return undefined
-  const losses = new Map(
-    run.recording.milestones.flatMap(({ kind, args, step }) =>
-      kind === 'executorLost' ? [[String(args[0]), step] as const] : [],
-    ),
-  )
-  const causes = joinSentences([...losses].slice(-2).map(([name, step]) => explainSilenceOfNode(run, name, step)))
   const [first] = restored
   if (first && restored.length + rewrittenFiles === 1)
-    return say`${causes}. The cached ${formatRddPartition(sparkDriverOf(run.end).rdds[first.rdd] as Rdd, first.partition)} was lost, so ${nodeInSentence(first.executor)} followed the lineage and recomputed only that partition`
+    return say`The cached ${formatRddPartition(sparkDriverOf(run.end).rdds[first.rdd] as Rdd, first.partition)} was lost, so ${nodeInSentence(first.executor)} followed the lineage and recomputed only that partition`
   return data === ''
-    ? say`${causes}. The driver ran ${formatCount(interrupted, 'interrupted task')} again, and no stored data had to be recomputed`
-    : say`${causes}. Spark followed the lineage to recompute only the lost data: ${data}`
-}
-
-function explainAbsorbedFault(run: FinishedSparkRun, fault: Step): Sentence {
-  if (fault.messageId !== null) return explainMessageFaultOfJob(run, fault, RECOVERIES)
-  const subject = fault.node === null ? say`The network partition` : say`The crash of ${formatJobNode(fault.node)}`
-  if (fault.index > (findJobEnd(run)?.index ?? 0))
-    return say`${subject} came after the driver had received the last result.`
-  return measureJobDelay(run) && run.recording.messages.some(({ lost }) => lost)
-    ? say`${subject} cost no data, and the messages that it blocked were sent again after a timeout.`
-    : say`${subject} did no harm, because it cost no running task and no data that a later task needed.`
+    ? say`The driver ran ${formatCount(interrupted, 'interrupted task')} again, and no stored data had to be recomputed`
+    : say`Spark followed the lineage to recompute the lost data: ${data}`
 }
 
 /** Names the feature of the program that decides how much work its tasks do. */

@@ -1,0 +1,41 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { withoutCacheCalls } from '../../../../src/protocols/spark/config.ts'
+import { applyRandomFaults, changeLesson, findFlawsOfExplanation, randomFaults } from '../../../support/changedRuns.ts'
+import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
+
+test('a lost cached partition is recomputed from the lineage', () => {
+  const { conclusion } = changeLesson('spark-lazy', { actions: [{ do: 'crash', node: 'E2', at_step: 14 }] })
+  expect(conclusion).toMatch(/E2 crashed.*same results 2.7 s later.*cached partition 1 .* E1 followed the lineage/)
+})
+
+test('without cache(), the second action reads the file again', () => {
+  const program = withoutCacheCalls(publicScenario('spark-lazy').config.program)
+  const { conclusion } = changeLesson('spark-lazy', { config: { program } })
+  expect(conclusion).toMatch(/same results.*read the file again and ran 3 tasks.*without cache\(\)/)
+})
+
+test('a program without an action runs no task', () => {
+  expect(changeLesson('spark-lazy', { config: { program: "sc.textFile('log.txt', 3)" } }).kind).toBe('noAction')
+})
+
+test.each(publicScenarioNames.filter((name) => name.startsWith('spark-')))('%s has a well-formed explanation', (name) =>
+  expect(findFlawsOfExplanation(changeLesson(name))).toEqual([]),
+)
+
+test('the conclusion of a randomly changed program agrees with its result', { tags: ['slow'] }, () => {
+  const names = fc.constantFrom('spark-lazy', 'spark-reduce-by-key', 'spark-recovery')
+  fc.assert(
+    fc.property(names, fc.integer({ min: 2, max: 4 }), randomFaults, (name, executors, faults) => {
+      const changed = applyRandomFaults(name, faults, { config: { executors } })
+      const { kind, conclusion, result, run } = changed
+      expect(findFlawsOfExplanation(changed)).toEqual([])
+      expect(kind === 'programDone').toBe(result.status === 'done')
+      expect(kind === 'programFailed').toBe(result.status === 'failed')
+      for (const [, node] of conclusion.matchAll(/(E\d|driver) crashed/g))
+        expect(run.scenario.actions).toContainEqual(expect.objectContaining({ do: 'crash', node }))
+      if (conclusion.includes('followed the lineage')) expect(result.bytes_recomputed).toBeGreaterThan(0)
+    }),
+    { numRuns: 40 },
+  )
+})
