@@ -35,7 +35,9 @@ export type {
   PlainValue,
   ProtocolCommandHandler,
   ProtocolContext,
-  ProtocolDefinition,
+    ProtocolDefinition,
+  ProtocolRunEvent,
+  ProtocolRunSummary,
 } from './libraryProtocolTypes.ts'
 export type {
   CheckBounds,

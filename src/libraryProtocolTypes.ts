@@ -46,6 +46,42 @@ export type ProtocolCommandHandler<State, Message> = (state: State, ctx: Protoco
  */
 type StateField<State> = State extends unknown ? (keyof State extends never ? string : keyof State & string) : never
 
+/** Something that happened in a run. */
+export interface ProtocolRunEvent<State = object, Message = PlainValue> {
+  readonly step: number
+  readonly kind: 'start' | 'message' | 'timer' | 'command' | 'crash' | 'recover' | 'lost' | 'delay' | 'duplicate' | 'partition' | 'heal'
+  /** The event as a clause in the past tense, such as "[C] crashed". */
+  readonly text: string
+  /** The node at which the event happened, or the receiver of the message. */
+  readonly node?: string
+  readonly from?: string
+  readonly message?: Message
+  /** The name of the timer or command. */
+  readonly name?: string
+  /** The reason why the message was lost. */
+  readonly reason?: 'dropped' | 'network' | 'partition' | 'receiverDown'
+  /** The node's state after the event. */
+  readonly state?: State
+}
+
+/** The second argument of `conclusion`. In a very long run, each list has only its latest events. */
+export interface ProtocolRunSummary<State = object, Message = PlainValue> {
+  readonly nodes: readonly string[]
+  /** The nodes that are down at the end. */
+  readonly crashed: readonly string[]
+  /** The invariants that were false after some step. */
+  readonly violated: readonly string[]
+  /** False if the run was stopped while a message or a timer was pending. */
+  readonly isIdle: boolean
+  readonly events: readonly ProtocolRunEvent<State, Message>[]
+  /** The messages that never arrived. */
+  readonly lost: readonly ProtocolRunEvent<State, Message>[]
+  /** The crashes and partitions, and the messages that the network dropped, delayed or duplicated. */
+  readonly faults: readonly ProtocolRunEvent<State, Message>[]
+  /** Returns a text such as "[A], [B] and [C]". */
+  formatNodes(names: readonly string[]): string
+}
+
 /** The default export of a protocol file. The handlers change `state` in place. */
 export interface ProtocolDefinition<State extends object = object, Message = DefaultMessage> {
   readonly nodes: readonly string[]
@@ -69,4 +105,9 @@ export interface ProtocolDefinition<State extends object = object, Message = Def
   >
   /** Conditions that must be true after every step. `all` lists the states in the order of `nodes`. */
   readonly invariants?: Readonly<Record<string, (all: readonly Readonly<NoInfer<State>>[]) => boolean>>
+  /**
+   * Returns the outcome of a finished run and its cause, in at most 260 characters. `*text*` is highlighted, and `[A]`
+   * is drawn as the node A. If it returns nothing, the page writes the text.
+   */
+  conclusion?(all: readonly Readonly<NoInfer<State>>[], run: ProtocolRunSummary<NoInfer<State>, Message>): string | undefined
 }

@@ -34,6 +34,7 @@ export default {
     // Some node still has the last version that A published.
     NoLostUpdate: (all) => all.some((s) => s.version === all[0].published),
   },
+  conclusion,
 }
 
 function publish(state, ctx) {
@@ -46,4 +47,38 @@ function spread(state, version, ctx) {
   state.version = version
   state.roundsLeft = ROUNDS
   ctx.setTimer('round', ROUND_MS)
+}
+
+// Explains the end of a run. If it returns nothing, the page writes the text.
+function conclusion(all, run) {
+  const { events, nodes } = run
+  const latest = all[0].published
+  const stateBefore = ({ node, step }) => events.findLast((e) => e.node === node && e.step < step && e.state)?.state
+  const behind = nodes.filter((_, i) => all[i].version < latest)
+  const outcome = behind.length === nodes.length ? `*Version ${latest} is lost*`
+    : `*Only ${nodes.length - behind.length} of the ${nodes.length} nodes ended with version ${latest}*`
+  const setback = events.findLast((e) => e.kind === 'message' && behind.includes(e.node) &&
+    e.state.version < latest && stateBefore(e)?.version === latest)
+  if (setback)
+    return `${outcome}, because [${setback.node}] replaced it with the older version ${setback.state.version} ` +
+      `from [${setback.from}]. A node must take only higher versions.`
+  if (run.violated.length > 0 || !run.isIdle) return
+
+  if (behind.length === 0) {
+    const fault = run.faults.at(-1)
+    const reason = {
+      crash: 'versions are durable and several nodes spread them',
+      duplicate: 'a node ignores a version that it already has',
+    }[fault?.kind] ?? 'each node needs only one of the many rumors'
+    return `*All ${nodes.length} nodes have version ${latest}*, because the nodes passed it on to random peers.` +
+      (fault ? ` It did no harm that ${fault.text}, because ${reason}.` : '')
+  }
+  const missed = run.lost.findLast((m) => m.message.version === latest && behind.includes(m.node))
+  if (missed)
+    return `${outcome}. [${missed.node}] missed it, because ${missed.text}, and no other rumor brought that version.`
+  const crash = run.faults.find((f) => f.kind === 'crash' &&
+    stateBefore(f)?.roundsLeft > 0 && stateBefore(f).version === latest)
+  return `${outcome}, because no node that had it picked ${run.formatNodes(behind)} at random. ` + (crash
+    ? `[${crash.node}] crashed before it had finished its ${ROUNDS} rounds.`
+    : `Each node stops after ${ROUNDS} rounds, so gossip can miss a node.`)
 }

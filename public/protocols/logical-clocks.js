@@ -25,6 +25,7 @@ export default {
     // Events of one process form a chain, so no vector entry exceeds the Lamport clock.
     LamportCoversVector: (all) => all.every((s) => s.lamport >= Math.max(...s.vector)),
   },
+  conclusion,
 }
 
 function tick(state, ctx) {
@@ -40,4 +41,28 @@ function sendTo(receiver) {
       ctx.send(receiver, { type: 'update', ...state })
     },
   }
+}
+
+// Explains the end of a run. If it returns nothing, the page writes the text.
+function conclusion(all, run) {
+  if (run.violated.length > 0) return
+  const knows = (i, j, count = all[j].vector[j]) => all[i].vector[j] >= count
+  const missed = run.lost.findLast(({ node, from, message }) =>
+    !knows(NODES.indexOf(node), NODES.indexOf(from), message.vector[NODES.indexOf(from)]))
+  if (missed)
+    return `*${missed.node} never learns of a send event of ${missed.from}*, because ${missed.text}. ` +
+      `So that event does not happen before any event of [${missed.node}].`
+  const fault = run.lost.at(-1) ?? run.faults.at(-1)
+  const effect = {
+    lost: 'another message brought the news of that send event',
+    crash: 'its clocks are durable and never go back',
+    duplicate: 'the copy counts only as one more receive event',
+  }[fault?.kind] ?? 'every receive event has a later timestamp than its send event'
+  const ending = fault ? `Although ${fault.text}, ${effect}.` : 'Lamport clocks alone cannot show this.'
+  const pairs = NODES.flatMap((_, i) => NODES.slice(0, i).map((_, j) => [j, i]))
+  const [a, b] = pairs.find(([i, j]) => !knows(i, j) && !knows(j, i)) ?? []
+  if (a === undefined)
+    return `*No two last events are concurrent*, because in each pair one vector covers the other. ${ending}`
+  return `*The last events of ${NODES[a]} and ${NODES[b]} are concurrent*, because [${all[a].vector}] ` +
+    `and [${all[b].vector}] each have a larger entry. ${ending}`
 }

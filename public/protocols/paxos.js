@@ -34,6 +34,7 @@ export default {
       return new Set(values.filter(Boolean)).size <= 1
     },
   },
+  conclusion,
 }
 
 function propose(state, ctx) {
@@ -80,4 +81,70 @@ function proposer(state, { type, ballot, ...reply }, from, ctx) {
   state.phase = 2
   for (const node of ACCEPTORS) ctx.send(node, { type: 'accept', ballot, value })
   ctx.say(`${ctx.self} has a majority of promises, so it proposes ${value}.`)
+}
+
+// Explains the end of a run. If it returns nothing, the page writes the text.
+function conclusion(all, run) {
+  const { events, formatNodes } = run
+  const accepts = events.filter((e) =>
+    e.message?.type === 'accept' && e.state?.acceptedBallot === e.message.ballot)
+  const votersOf = (ballot, step) => ACCEPTORS.filter((node) =>
+    accepts.some((e) => e.node === node && e.message.ballot === ballot && e.step <= step))
+  const wins = accepts.filter((e) => isMajority(votersOf(e.message.ballot, e.step)))
+  const proposalOf = (ballot) => events.find((e) => e.state?.ballot === ballot && e.state.phase === 2)
+  const ballots = events.map((e) => e.state?.ballot).filter(Boolean)
+
+  // Returns the fault that kept the proposer of a ballot from finishing it.
+  function findFault(ballot) {
+    const start = events.find((e) => e.state?.ballot === ballot)
+    const types = proposalOf(ballot) ? ['accept', 'accepted'] : ['prepare', 'promise']
+    const lost = run.lost.filter((m) => m.message.ballot === ballot && types.includes(m.message.type) &&
+      !(m.node === start.node && m.reason === 'receiverDown'))
+    const silent = ACCEPTORS.filter((node) => lost.some((m) => m.node === node || m.from === node))
+    if (!isMajority(ACCEPTORS.filter((node) => !silent.includes(node)))) {
+      const reason = lost.every((m) => m.reason === 'receiverDown') ? `${formatNodes(silent)} were down`
+        : lost.every((m) => m.reason === 'partition') ? `the partition cut off ${formatNodes(silent)}`
+        : `messages to or from ${formatNodes(silent)} were lost`
+      return `${reason}, so ballot ${ballot} of [${start.node}] got no majority of replies`
+    }
+    const last = events.findLast((e) => e.state?.ballot === ballot && e.state.phase > 0)
+    if (!run.faults.some((f) => f.kind === 'crash' && f.node === start.node && f.step > last?.step)) return
+    if (wins.some((e) => e.message.ballot === ballot)) return `[${start.node}] crashed before the replies arrived`
+    if (!proposalOf(ballot)) return `[${start.node}] crashed before it proposed a value in ballot ${ballot}`
+  }
+
+  if (wins.length === 0) {
+    const fault = run.isIdle && ballots.length > 0 && findFault(Math.max(...ballots))
+    return fault ? `*No value is chosen*, because ${fault}. No proposer tries again.` : undefined
+  }
+  const [{ from: winner, step, message: { ballot, value } }] = wins
+  const rival = wins.find((e) => e.message.value !== value)
+  if (rival && proposalOf(rival.message.ballot)?.state.highest?.[1] === value)
+    return `*Both ${value} and ${rival.message.value} are chosen*, because [${rival.from}] proposed its own value ` +
+      `in ballot ${rival.message.ballot}. It ignored the promise that reported ${value} as accepted.`
+  if (rival || run.violated.length > 0 || !run.isIdle) return
+
+  const chosen = `*The value ${value} is chosen*`
+  const earlier = ballots.filter((other) => other < ballot)
+  const setback = earlier.length > 0 && findFault(Math.max(...earlier))
+  const reported = proposalOf(ballot)?.state.highest?.[1]
+  if (setback)
+    return `${chosen} in ballot ${ballot}, because ${setback}. ` + (reported
+      ? `A promise reported ${reported}, ${reported === value ? 'so' : 'but'} [${winner}] proposed ${value}.`
+      : `The promises reported no value, so [${winner}] was free to propose its own.`)
+  const unaware = run.nodes.filter((_, i) => all[i].chosen === null)
+  const outcome = `${chosen}${unaware.length === 0 ? ' and both proposers learn it' : ''}, because ` +
+    `${formatNodes(votersOf(ballot, step))}, a majority of the acceptors, accepted it in ballot ${ballot}.`
+  for (const node of unaware) {
+    const own = all[run.nodes.indexOf(node)].ballot
+    const crash = run.faults.find((f) => f.kind === 'crash' && f.node === node)
+    const fault = own > 0 ? findFault(own) : crash && 'it crashed before it started a ballot'
+    if (fault) return `${outcome} [${node}] does not learn it, because ${fault}.`
+  }
+  const fault = run.faults.at(-1)
+  if (fault?.kind === 'duplicate') return `${outcome} Each acceptor counts once, although ${fault.text}.`
+  if (fault) return `${outcome} One majority is enough, although ${fault.text}.`
+  if (earlier.length > 0) return `${outcome} Each earlier ballot was interrupted by a higher ballot.`
+  if (unaware.length > 0) return outcome
+  return `${outcome} The later proposer found ${value} in the promises and proposed it again.`
 }

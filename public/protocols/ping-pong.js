@@ -23,10 +23,23 @@ export default {
   invariants: {
     NoExtraPongs: (all) => all.every((s) => s.pongs <= s.pings),
   },
+  conclusion,
 }
 
 function ping(state, ctx) {
   state.pings++
   ctx.broadcast({ type: 'ping' })
   ctx.say(`${ctx.self} sends a ping.`)
+}
+
+// Explains the end of a run. If it returns nothing, the page writes the text.
+function conclusion(all, { faults, lost, isIdle }) {
+  const copy = faults.find((fault) => fault.kind === 'duplicate')
+  if (copy && all.some((s) => s.pongs > s.pings))
+    return `*A node counts more pongs than pings*, because ${copy.text}.`
+  if (lost[0] && all.some((s) => s.pongs < s.pings))
+    return `*A ping gets no pong*, because ${lost[0].text}. Nothing is resent.`
+  if (isIdle && !lost[0] && all[0].pings && all.every((s) => s.pongs === s.pings))
+    return '*Every ping gets its pong*, because every message arrived' +
+      (faults[0] ? `, although ${faults[0].text}.` : '.')
 }

@@ -30,6 +30,7 @@ export default {
     UniqueTickets: ([alice, bob]) =>
       !alice.tickets.some((ticket) => bob.tickets.includes(ticket)),
   },
+  conclusion,
 }
 
 function request(state, ctx) {
@@ -67,4 +68,47 @@ function secondServer(state, { type, client, ticket }, from, ctx) {
   state.lastTicket = Math.max(state.lastTicket, ticket)
   ctx.send('S1', { type: 'ack', client, ticket })
   ctx.say(`S2 stores ticket ${ticket} and acknowledges it.`)
+}
+
+// Explains the end of a run. If it returns nothing, the page writes the text.
+function conclusion([alice, bob], run) {
+  const { events, lost } = run
+  const received = (type) => events.filter((e) => e.kind === 'message' && e.message.type === type)
+  const takeover = received('request').find((e) => e.node === 'S2')
+  const shared = alice.tickets.find((ticket) => bob.tickets.includes(ticket))
+  if (takeover && received('ticket').some((e) => e.from === 'S1' && e.message.ticket === shared))
+    return `*Alice and Bob both have ticket ${shared}*, because [S1] and [S2] each gave it out. ` +
+      '[S2] had taken over, but it did not stop the old primary.'
+  if (run.violated.length > 0 || !run.isIdle) return
+
+  for (const [client, { tickets }] of Object.entries({ Alice: alice, Bob: bob })) {
+    const own = events.filter((e) => e.node === client)
+    const requests = own.filter((e) => e.kind === 'command' || (e.kind === 'start' && client === 'Alice'))
+    if (tickets.length > requests.length) {
+      const copy = run.faults.find((f) => f.kind === 'duplicate' && [f.from, f.node, f.message.client].includes(client))
+      return `*${client} receives more tickets than requested*, because ` +
+        `${copy?.text ?? 'both servers answered the same request after a timeout'}. ` +
+        'Nothing detects duplicates, but the two clients share no ticket.'
+    }
+    if (tickets.length === requests.length) continue
+    const outcome = `*A request of ${client} gets no ticket*`
+    const retry = lost.findLast((m) => [m.from, m.node].includes(client) && [m.from, m.node].includes('S2'))
+    if (retry)
+      return `${outcome}, because ${retry.text}. ` + (lost.some((m) => m.message.type === 'replicate')
+        ? '[S1] cannot reply without an acknowledgment from [S2].'
+        : 'After a timeout, a client asks [S2] only once.')
+    if (own.some((e) => e.kind === 'crash'))
+      return `${outcome}, because [${client}] crashed while waiting. The crash canceled the timer for a retry.`
+    return `${outcome}, because requests overlapped. A client has only one timer, so it does not retry each request.`
+  }
+  const fault = run.faults.at(-1)
+  const harmless = fault ? ` Every request got a ticket, although ${fault.text}.` : ''
+  if (!takeover)
+    return `*Every ticket is unique*, because only [S1] gave out tickets, after [S2] had stored each one.${harmless}`
+  const outcome = '*Every ticket is unique*, because [S2] continued from its copy of the counter' +
+    (received('refuse').length > 0 ? ' and refused the old primary.' : '.')
+  if (fault?.step > takeover.step) return outcome + harmless
+  const cause = [...lost, ...run.faults.filter((f) => f.kind === 'delay')].findLast((m) =>
+    m.step < takeover.step && [m.from, m.node, m.message.client].includes(takeover.from))
+  return `${outcome} It took over when [${takeover.from}] timed out${cause ? `, because ${cause.text}` : ''}.`
 }

@@ -50,6 +50,7 @@ export default {
     Validity: (all) => !all.some((s) => s.decision === 'commit')
                     || !all.some((s) => s.vote === 'no'),
   },
+  conclusion,
 }
 
 function decide(state, decision, reason, ctx) {
@@ -64,4 +65,70 @@ function askCoordinator(state, ctx) {
   state.blocked = true
   ctx.send('C', { type: 'query' })
   ctx.say(`${ctx.self} is blocked: it voted yes, so only C can decide.`)
+}
+
+// Explains the end of a run. If it returns nothing, the page writes the text.
+function conclusion(all, run) {
+  const { events, lost, formatNodes } = run
+  const stateOf = (node) => all[run.nodes.indexOf(node)]
+  const decisionAt = (node) => events.find((e) => e.node === node && e.state?.decision)
+  const { decision } = stateOf('C')
+  const forgetful = PARTICIPANTS.find((p) =>
+    decisionAt(p)?.kind === 'recover' && events.some((e) => e.node === p && e.state?.vote === 'yes'))
+  if (forgetful && decision === 'commit')
+    return `*The nodes disagree*: [C] commits, but [${forgetful}] aborts. ` +
+      `[${forgetful}] voted yes and forgot that vote in its crash, because the vote is not durable.`
+  if (run.violated.length > 0 || !run.isIdle) return
+
+  const blocked = PARTICIPANTS.filter((p) => stateOf(p).blocked)
+  const [are, they] = blocked.length > 1 ? ['are', 'they'] : ['is', 'it']
+  const areBlocked = `*${formatNodes(blocked)} ${are} blocked*`
+  if (!decision && run.crashed.includes('C')) {
+    if (blocked.length === 0)
+      return '*The coordinator crashed before it decided*, so nothing commits. ' +
+        'No participant is blocked, because none is up with a stored yes vote.'
+    return `${areBlocked}, because the coordinator [C] crashed before it decided. ` +
+      `After voting yes, ${they} can neither commit nor abort until [C] recovers.`
+  }
+  const missed = lost.findLast((m) => m.message.type === decision && blocked.includes(m.node))
+  if (missed)
+    return `${areBlocked} after voting yes, because the decision never arrived: ${missed.text}. ` +
+      `Asking [C] once brought no answer either.`
+  const decided = decisionAt('C')
+  if (!decided || blocked.length > 0) return
+
+  if (decided.kind === 'recover')
+    return '*The transaction aborts*, because [C] crashed before it decided and found no decision on its disk. ' +
+      (events.some((e) => e.state?.blocked && e.step < decided.step)
+        ? 'A participant that had voted yes was blocked until [C] recovered.'
+        : 'Aborting is safe, because no participant can have committed.')
+  if (decided.kind === 'timer') {
+    const [late] = decided.state.waitingFor
+    const concerns = (m) => m.step < decided.step && [m.from, m.node].includes(late) &&
+      ['prepare', 'yes', 'no'].includes(m.message?.type)
+    const cause = lost.find(concerns) ?? run.faults.find((f) => f.kind === 'delay' && concerns(f)) ??
+      run.faults.find((f) => f.kind === 'crash' && f.node === late && !stateOf(late).vote)
+    const isUnanimous = PARTICIPANTS.every((p) => stateOf(p).vote === 'yes')
+    return `*The transaction aborts*${isUnanimous ? ', although every participant voted yes' : ''}. ` +
+      `[C] needs every vote to commit, and it timed out without the vote of [${late}]` +
+      (cause ? `, because ${cause.text}.` : ', which took too long.')
+  }
+  const outcome = decision === 'commit'
+    ? '*The transaction commits*, because every participant voted yes.'
+    : `*The transaction aborts*, because [${decided.from}] voted no.`
+  const absent = PARTICIPANTS.find((p) => !stateOf(p).decision)
+  if (absent)
+    return `${outcome} [${absent}] crashed before it learned this, and when it recovers, it will ` +
+      (stateOf(absent).vote === 'yes' ? 'find its yes vote on disk and ask [C].' : 'find no vote on disk and abort.')
+  const resent = lost.findLast((m) => m.message.type === decision && decisionAt(m.node)?.step > m.step &&
+    decisionAt(m.node).from === 'C')
+  if (resent) return `${outcome} Although ${resent.text}, [C] sent its stored decision again.`
+  const fault = run.faults.at(-1)
+  if (!fault) return outcome
+  const reason = {
+    crash: fault.step > decisionAt(fault.node)?.step ? 'it had already stored the decision' : 'it recovered',
+    duplicate: 'a repeated message changes no vote or decision',
+    delay: '[C] could still decide before its timeout',
+  }[fault.kind] ?? 'every message that was still needed arrived'
+  return `${outcome} It did no harm that ${fault.text}, because ${reason}.`
 }

@@ -24,6 +24,7 @@ export default {
     Consistent: ([{ rmState }]) =>
       !RM.some((rm) => rmState[rm] === 'committed') || !RM.some((rm) => rmState[rm] === 'aborted'),
   },
+  conclusion,
 }
 
 // Whether this message is in flight follows from the state, so it adds no states.
@@ -55,4 +56,11 @@ function takeAction(state, name, rm) {
     state.msgs[`Prepared ${rm}`] = true
   } else if (name === 'RMRcvCommitMsg') state.rmState[rm] = 'committed'
   else state.rmState[rm] = 'aborted' // RMChooseToAbort and RMRcvAbortMsg
+}
+
+// Explains the end of a run. If it returns nothing, the page writes the text.
+function conclusion([{ msgs }], run) {
+  if (run.violated.length > 0 || run.faults.length > 0) return
+  if (msgs.Commit) return '*The transaction commits*, because every resource manager had prepared.'
+  if (msgs.Abort) return '*The transaction aborts*, because the model took TMAbort, which needs no votes.'
 }

@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs'
-import { EXAMPLE_SOURCES, exampleScenarioUrl, readExampleSource } from './sources.ts'
+import { EXAMPLE_ADDITIONS_URL, EXAMPLE_SOURCES, exampleScenarioUrl, readExampleAdditions, readExampleSource } from './sources.ts'
 
 const SOURCE_FIELD = /"source": "(?:[^"\\]|\\.)*"/
 
@@ -13,3 +13,5 @@ for (const [name, example] of Object.entries(EXAMPLE_SOURCES)) {
     readFileSync(file, 'utf8').replace(SOURCE_FIELD, () => field),
   )
 }
+
+writeFileSync(EXAMPLE_ADDITIONS_URL, `${JSON.stringify(readExampleAdditions(), null, 2)}\n`)

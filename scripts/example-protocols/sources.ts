@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 
 const PUBLIC_FOLDER = new URL('../../public/', import.meta.url)
 
@@ -43,12 +43,25 @@ export const EXAMPLE_SOURCES: Readonly<Record<string, ExampleSource>> = {
 
 const EXERCISE_AND_NEXT_LINE = /^( *)\/\/ Break it: .*\n.*/m
 
+const ADDITIONS = /^( {2}conclusion,\n.*?)^\}$.*^(\/\/ Explains the end of a run.*)/ms
+
 /** Returns the JavaScript that belongs in a scenario's `config.source`. */
 export function readExampleSource({ file, bug }: ExampleSource): string {
   const source = readFileSync(new URL(`protocols/${file}`, PUBLIC_FOLDER), 'utf8')
   if (bug === undefined) return source
   if (!EXERCISE_AND_NEXT_LINE.test(source)) throw new Error(`${file} has no "// Break it:" comment.`)
   return source.replace(EXERCISE_AND_NEXT_LINE, (_, indent: string) => `${indent}// Bug: ${bug[0]}\n${indent}${bug[1]}`)
+}
+
+export const EXAMPLE_ADDITIONS_URL = new URL('../../src/narration/custom/story/exampleAdditions.json', import.meta.url)
+
+/** Returns the code that each example has gained since its release: the last members, and the functions at its end. */
+export function readExampleAdditions(): Record<string, { members: string; functions: string }> {
+  const entries = readdirSync(new URL('protocols/', PUBLIC_FOLDER)).map((file) => {
+    const [, members, functions] = ADDITIONS.exec(readExampleSource({ file })) ?? []
+    return [file, { members, functions }]
+  })
+  return Object.fromEntries(entries)
 }
 
 export const exampleScenarioUrl = (name: string): URL => new URL(`scenarios/${name}.json`, PUBLIC_FOLDER)

@@ -3,6 +3,7 @@ import { createFactNarration, withNarration } from '../createFactNarration.ts'
 import { defineMilestones } from '../defineMilestones.ts'
 import { customProtocolSentences, describeCustomProtocolEvent } from './sentences.ts'
 import { explainWhichLimitEndedRun } from './stoppedRun.ts'
+import { customProtocolStory } from './story/story.ts'
 import { describeCustomProtocolTransition } from './transitionSentence.ts'
 
 const milestones = defineMilestones({ violated: (invariant: string) => `${invariant} is violated` })
@@ -13,5 +14,6 @@ export const loadNarratedCustomProtocol = async () =>
     milestonesOfProperty: (name) => ({ lost: () => milestones.violated(name) }),
     describeTransition: describeCustomProtocolTransition,
     stuck: explainWhichLimitEndedRun,
+    story: customProtocolStory,
     describeEvent: describeCustomProtocolEvent,
   })

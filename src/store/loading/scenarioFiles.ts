@@ -4,6 +4,7 @@ import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { loadScenarioDependencies } from '../../loading/loadScenarioDependencies.ts'
 import { assertScenarioFitsInBrowser } from '../../loading/pageLimits.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
+import { upgradeExampleCode } from '../../upgrade/upgradeFile.ts'
 import { precomputeUserFunctionResults } from '../user-code/precompute.ts'
 import { readResponseText } from './readResponseText.ts'
 
@@ -19,7 +20,7 @@ const texts = new Map<string, string>()
  */
 export async function prepareScenarioInBrowser(scenario: Scenario): Promise<ScenarioLoadResult> {
   try {
-    const prepared = await loadScenarioDependencies(scenario, { readFile: fetchTextFile, now: () => performance.now() })
+    const prepared = await loadScenarioDependencies(await upgradeExampleCode(scenario), { readFile: fetchTextFile, now: () => performance.now() })
     assertScenarioFitsInBrowser(getLoadedProtocol(prepared.lab), prepared)
     const controller = new AbortController()
     await precomputeUserFunctionResults(prepared, controller)

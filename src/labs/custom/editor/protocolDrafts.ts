@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { upgradeReleasedExample } from '../../../narration/custom/story/releasedExamples.ts'
 import { createDraftId, DraftStore } from '../../../store/drafts/DraftStore.ts'
 
 const draftSchema = v.object({
@@ -22,7 +23,11 @@ const draftSchema = v.object({
 /** Code that the user has typed. Opening a link, a file or an example never overwrites a draft. */
 export type ProtocolDraft = Readonly<v.InferOutput<typeof draftSchema>>
 
-export const protocolDrafts = new DraftStore<ProtocolDraft>('protocolDraft.', v.parser(draftSchema))
+export const protocolDrafts = new DraftStore<ProtocolDraft>('protocolDraft.', (stored) => {
+  const draft = v.parse(draftSchema, stored)
+  // A draft of an earlier release must still open beside its example, whose code has grown since then.
+  return draft.example === '' ? draft : { ...draft, runSource: upgradeReleasedExample(draft.runSource) }
+})
 
 /**
  * Remembers which draft this browser tab showed last, and for which run. Each tab needs its own record, because two

@@ -14,7 +14,7 @@ export type SandboxValueOutline =
 type Outline = SandboxValueOutline | undefined
 type Description = Omit<ProtocolModule, 'initialStates' | 'fieldOrders' | 'warnings'>
 
-const HANDLER_NAMES = ['init', 'onStart', 'onMessage', 'onTimer', 'onRecover'] as const
+const HANDLER_NAMES = ['init', 'onStart', 'onMessage', 'onTimer', 'onRecover', 'conclusion'] as const
 const PROTOCOL_KEYS = ['nodes', 'durable', ...HANDLER_NAMES, 'commands', 'invariants']
 const NODE_NAME = new RegExp(`^[A-Za-z0-9][\\w-]{0,${CUSTOM_PROTOCOL_LIMITS.nodeNameCharacters - 1}}$`)
 

@@ -12,6 +12,9 @@ export const CUSTOM_PROTOCOL_LIMITS = {
   messageCharacters: 10_000,
   nestingDepth: 32,
   sayCharacters: 500,
+  conclusionCharacters: 260,
+  /** The maximum length of each list of events that `conclusion` gets, as JSON. */
+  historyCharacters: 300_000,
   timerMs: 3_600_000,
   effectsPerCall: 1000,
   choicesPerCall: 50,

@@ -107,6 +107,29 @@ function callInvariants(operation: 'check' | 'trace', module: ProtocolModule, st
   return { reply, work: CUSTOM_PROTOCOL_LIMITS.workPerCall - budget.remaining }
 }
 
+/** Returns the text of the module's `conclusion`, or '' if there is none. Throws a `UserCodeError`. */
+export function runProtocolConclusion(module: ProtocolModule, states: readonly unknown[], run: object): string {
+  const lines = module.handlers.conclusion
+  if (lines === undefined) return ''
+  const lists = Object.entries(run).map(([key, value]) => [key, Array.isArray(value) ? latestThatFit(value) : value])
+  return interpreter.get().call(getEvaluated(module.source), {
+    operation: 'conclude',
+    json: JSON.stringify([withSortedKeys(states), Object.fromEntries(lists)]),
+    budget: { remaining: CUSTOM_PROTOCOL_LIMITS.workPerCall },
+    toError: (failure) => toProtocolCodeError(failure, undefined, lines.from),
+  }) as string
+}
+
+/** The whole history of a long run would not fit in the sandbox's memory. */
+function latestThatFit(items: readonly unknown[]): readonly unknown[] {
+  let remaining: number = CUSTOM_PROTOCOL_LIMITS.historyCharacters
+  const lastOmitted = items.findLastIndex((item) => {
+    remaining -= JSON.stringify(item).length
+    return remaining < 0
+  })
+  return items.slice(lastOmitted + 1)
+}
+
 /** Returns the lines of the function that handles an input, or undefined if the module has no such handler. */
 export function findHandlerSourceRange(
   module: ProtocolModule,

@@ -91,6 +91,13 @@ const operations = {
     refuseChangedVariables()
     return json
   },
+    conclude([states, run]) {
+    const formatNodes = (names) => names.map((name) => '[' + name + ']').join(', ').replace(/, (?=[^,]*$)/, ' and ')
+    const text = protocol.conclusion(states, { ...run, formatNodes }) ?? ''
+    if (typeof text !== 'string') refuse('The result must be a string, but it is ' + formatArgument(text))
+    // Markup does not count toward the limit, so the caller shortens the text.
+    return stringify(text.trim().slice(0, 2 * LIMITS.conclusionCharacters))
+  },
   trace: (states) => stringify(invariants.map((check) => traceReads(check, states))),
   check(states) {
     freezeJson(states)

@@ -14,7 +14,7 @@ export interface SourceLineRange {
   readonly to: number
 }
 
-export type ProtocolHandlerName = 'init' | 'onStart' | 'onMessage' | 'onTimer' | 'onRecover'
+export type ProtocolHandlerName = 'init' | 'onStart' | 'onMessage' | 'onTimer' | 'onRecover' | 'conclusion'
 
 export interface ProtocolCommand {
   readonly name: string

@@ -1,0 +1,51 @@
+import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
+import type { LabStory, RunMeasure } from '../../story/labStory.ts'
+import { concludeCustomRun, formatShortProtocolValue } from './conclusion.ts'
+import { chooseCustomKeySteps } from './keySteps.ts'
+import { type FinishedCustomRun, readCustomRunHistory } from './runHistory.ts'
+
+export const customProtocolStory: LabStory<FinishedCustomRun> = {
+  keySteps: chooseCustomKeySteps,
+  conclude: concludeCustomRun,
+  measure(run) {
+    const { violated, crashed, lost } = readCustomRunHistory(run)
+    return [
+      { label: 'Violated invariants', value: violated.join(', ') || 'None', isBad: violated.length > 0 },
+      ...measureFieldsInInvariants(run),
+      { label: 'Nodes down', value: crashed.join(', ') || 'None', isBad: crashed.length > 0, evidence: crashed },
+      { label: 'Lost messages', value: String(lost.length) },
+    ]
+  },
+  suggest({ end, scenario }) {
+    const node = end.addresses.find((address) => end.status(address) === 'crashed')
+    if (end.networkPartition !== undefined) {
+      const question = 'Does the protocol catch up on its own when the partition heals?'
+      return { question, label: 'Heal the network', actions: [{ do: 'heal' }] }
+    }
+    if (node !== undefined) {
+      const question = `What does ${node} do when it restarts with only its durable fields?`
+      return { question, label: `Recover ${node}`, actions: [{ do: 'recover', node }] }
+    }
+    const [command] = loadProtocolModule(scenario.config.source).commands
+    // A run that was stopped offers Continue instead.
+    if (command?.nodes[0] === undefined || end.inFlight.length + end.timers.length > 0) return undefined
+    const { name, nodes } = command
+    const question = `What changes if ${nodes[0]} runs the command “${name}” now?`
+    return { question, label: 'Run the command', actions: [{ do: 'command', node: nodes[0], name }] }
+  },
+}
+
+/** The fields that the invariants mention are the best guess at the result of an unknown protocol. */
+function measureFieldsInInvariants({ scenario: { config }, end }: FinishedCustomRun): RunMeasure[] {
+  const { nodes, invariants, fieldOrders } = loadProtocolModule(config.source)
+  const code = invariants.flatMap(({ lines }) => config.source.split('\n').slice(lines.from - 1, lines.to))
+  const words = code.join(' ').split(/\W+/)
+  return [...new Set(fieldOrders.flat())]
+    .filter((field) => words.includes(field) || invariants.length === 0)
+    .map((field) => {
+      const owners = nodes.filter((node) => end.state(node)?.[field] !== undefined)
+      const groups = [...Map.groupBy(owners, (node) => formatShortProtocolValue(end.state(node)?.[field]))]
+      const parts = groups.map(([value, { length, 0: first }]) => `${value} at ${length > 1 ? `${length} nodes` : first}`)
+      return { label: field, value: groups.length > 2 ? `${groups.length} different values` : parts.join(', ') || 'None' }
+    })
+}
