@@ -3,6 +3,7 @@ import type { Milestone } from '../engine/kernel/milestone.ts'
 import type { Address } from '../engine/kernel/role.ts'
 import type { StepExplanation, StepTimelineAnnotation } from '../engine/record/stepNote.ts'
 import type { FactNarrator, LabProtocol, ProtocolNarration } from '../engine/run/protocol.ts'
+import { guardStory } from './story/guardStory.ts'
 import type { LabStory } from './story/labStory.ts'
 
 type FactTable<F extends Fact, Result, Self> = {
@@ -59,7 +60,7 @@ export function withNarration<S, M, T, C>(
   return {
     ...protocol,
     // The cast is safe, because a story is given only runs of its own lab.
-    story: story as LabStory | undefined,
+    story: story && guardStory(story as LabStory),
     narration,
     progress: { ...protocol.progress, ...(stuck && { stuck }), ...(userCodeFailure && { userCodeFailure }) },
   }

@@ -57,8 +57,9 @@ function locateMarks(figure: Element, rows: readonly RunMeasure[]): NodeMarks[] 
   return [...new Set(evidence.flat())].flatMap((address) => {
     const node = figure.querySelector(`[data-node="${CSS.escape(address)}"]`)
     if (node === null) return []
-    // A node's group may also hold marks that lie far from it, so measure its shape.
-    const { left, top, width } = getElementRectInViewport(node.querySelector(':scope > :is(circle, rect)') ?? node)
+    // A node's group may also hold marks that lie far from it, so measure its largest shape.
+    const shapes = [...node.querySelectorAll(':scope > :is(circle, rect)')].map(getElementRectInViewport)
+    const { left, top, width } = shapes.sort((a, b) => b.width - a.width)[0] ?? getElementRectInViewport(node)
     const facts = evidence.flatMap((nodes, i) => (nodes.includes(address) ? i : []))
     return width > 0 ? { left: Math.round(left - origin.left), top: Math.round(top - origin.top), facts } : []
   })

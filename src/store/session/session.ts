@@ -157,7 +157,6 @@ export const createSessionStore = (initial?: LoadedRun) =>
      * Shows a branch and records its missing steps. Resolves when the requested step is recorded or recording ends.
      *
      * @param undoHistory the undo history that belongs to this state.
-     
      */
     async function show(
       shown: SessionSnapshot,

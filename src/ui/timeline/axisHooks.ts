@@ -46,7 +46,8 @@ function buildKeyStepMarkers(
   summaryAt: number | undefined,
 ): TimelineSliderMarker[] {
   const labels = new Map(keySteps.map((placed) => [placed.step, labelOf(run, placed)]))
-  if (summaryAt !== undefined) labels.set(summaryAt, 'Summary')
+  const endsWithOutcome = keySteps.some(({ step, isDerived }) => isDerived && step === summaryAt)
+  if (summaryAt !== undefined && !endsWithOutcome) labels.set(summaryAt, 'Summary')
   return [...labels].map(([step, label]) => ({ step, label }))
 }
 

@@ -1,0 +1,27 @@
+import type { LabStory } from './labStory.ts'
+
+/** Keeps a bug in a story from taking the user's run off the screen. The error is still reported as uncaught. */
+export function guardStory(story: LabStory): LabStory {
+  const guard =
+    <Run, Result>(method: ((run: Run) => Result) | undefined, fallback: Result) =>
+    (run: Run): Result => {
+      try {
+        return method ? method(run) : fallback
+      } catch (error) {
+        setTimeout(() => {
+          throw error
+        })
+        return fallback
+      }
+    }
+  return {
+    keySteps: guard(story.keySteps, []),
+    conclude: guard(story.conclude, {
+      kind: 'internalError',
+      says: ['An internal error prevents an explanation of this run.'],
+    }),
+    measure: guard(story.measure, []),
+    suggest: guard(story.suggest, undefined),
+    secondsUntilConsequence: guard(story.secondsUntilConsequence, undefined),
+  }
+}
