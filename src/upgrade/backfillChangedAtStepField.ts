@@ -1,18 +1,18 @@
 import { markScenarioChangedAtStep, type Scenario } from '../engine/scenario/scenario.ts'
-
-/** Returns the built-in scenario that has the same lab and title as `scenario`, if there is one. */
-export type BuiltInScenarioFinder = (scenario: Scenario) => Promise<Scenario | undefined>
+import { javaStringHash } from '../engine/text/javaStringHash.ts'
 
 /**
  * Adds `changed_at_step` to a file in which an earlier release saved a changed run of a built-in scenario. Such a file
- * has the title and key steps of the built-in scenario, and user actions with an `at_event` field.
+ * has the headlines of that release, and either `basedOn` or user actions with an `at_event` field. A file whose author
+ * has rewritten a headline is left alone.
  */
-export async function backfillChangedAtStepField(
-  scenario: Scenario,
-  findBuiltIn: BuiltInScenarioFinder,
-): Promise<Scenario> {
-  const step = scenario.actions.find(({ at_event }) => at_event !== undefined)?.at_step
-  if (step === undefined || scenario.beats === undefined || scenario.changed_at_step !== undefined) return scenario
-  const isBranch = JSON.stringify((await findBuiltIn(scenario))?.beats) === JSON.stringify(scenario.beats)
-  return isBranch ? markScenarioChangedAtStep(scenario, step + 1) : scenario
+export async function backfillChangedAtStepField(scenario: Scenario): Promise<Scenario> {
+  const { actions, basedOn, beats, changed_at_step } = scenario
+  const branchStep = actions.find(({ at_event }) => at_event !== undefined)?.at_step
+  if (beats === undefined || changed_at_step !== undefined || (basedOn ?? branchStep) === undefined) return scenario
+  // The file has one hash for each version of each lesson's headlines, from the releases that did not write the field.
+  const { default: released } = await import('./releasedKeyStepHashes.json')
+  const isInherited = released.includes(javaStringHash(beats.map(({ claim }) => claim).join('\n')))
+  const step = basedOn === undefined && branchStep !== undefined ? branchStep + 1 : 0
+  return isInherited ? markScenarioChangedAtStep(scenario, step) : scenario
 }

@@ -4,23 +4,20 @@
 
 import type { LectureStop } from '../engine/lecture/lecture.ts'
 import type { Scenario, ScenarioAction, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
-import { type BuiltInScenarioFinder, backfillChangedAtStepField } from './backfillChangedAtStepField.ts'
+import { backfillChangedAtStepField } from './backfillChangedAtStepField.ts'
 
 /**
  * Upgrades a scenario file, which must be ready to run.
  *
  * @returns the scenario, and a sentence for each user action that moved to another step.
  */
-export async function upgradeScenarioFile(
-  written: Scenario,
-  findBuiltIn?: BuiltInScenarioFinder,
-): Promise<{ scenario: Scenario; lines: string[] }> {
+export async function upgradeScenarioFile(written: Scenario): Promise<{ scenario: Scenario; lines: string[] }> {
   if (written.actions.every(({ at_step }) => at_step === undefined))
-    return { scenario: await upgradeKeySteps(written), lines: [] }
+    return { scenario: await upgradeKeySteps(await backfillChangedAtStepField(written)), lines: [] }
   const { migrateLegacyUserActions, formatMigratedAction } = await import('./migrateBranch.ts')
   const { scenario, migrated } = await migrateLegacyUserActions(written)
   return {
-    scenario: await upgradeKeySteps(findBuiltIn ? await backfillChangedAtStepField(scenario, findBuiltIn) : scenario),
+    scenario: await upgradeKeySteps(await backfillChangedAtStepField(scenario)),
     lines: migrated.map(formatMigratedAction),
   }
 }

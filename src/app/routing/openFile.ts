@@ -20,7 +20,6 @@ import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 import { upgradeScenarioFile } from '../../upgrade/upgradeFile.ts'
 import { loadLabsWithContents, loadLabViews } from '../shell/labLoaders.ts'
-import { findBuiltInScenarioByTitle } from './findBuiltInScenarioByTitle.ts'
 import { openLabPage } from './links.ts'
 import { openScenario, showScenarioWarnings } from './openScenario.ts'
 
@@ -161,8 +160,7 @@ async function createScenarioFromText(name: string, text: string): Promise<Scena
 /** Opens a scenario from a file, after converting it to today's format. Returns whether it was opened. */
 async function openStoredScenario(written: Scenario, isCurrent: () => boolean): Promise<boolean> {
   // If the upgrade's code cannot be loaded, the file still opens, and its skipped actions are reported.
-  const { scenario = written, lines = [] } =
-    (await upgradeScenarioFile(written, findBuiltInScenarioByTitle).catch(() => undefined)) ?? {}
+  const { scenario = written, lines = [] } = (await upgradeScenarioFile(written).catch(() => undefined)) ?? {}
   let editor: ReturnType<typeof findEditorForRefusedText> | undefined
   const findEditor = () => {
     editor = findEditorForRefusedText(serializeScenario(scenario)).catch(() => undefined)

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
-import { findBuiltInScenarioByTitle } from '../../../src/app/routing/findBuiltInScenarioByTitle.ts'
 import { renameScenario } from '../../../src/app/routing/newScenario.ts'
 import { serializeScenario } from '../../../src/engine/scenario/parse.ts'
 import { COURSE_TOPICS } from '../../../src/labs/topics.ts'
@@ -12,6 +11,7 @@ import { scenarioOfCurrentBranch } from '../../../src/store/session/openRun.ts'
 import { mainSession } from '../../../src/store/session/session.ts'
 import { applyUserActions } from '../../../src/store/session/userEdits.ts'
 import { backfillChangedAtStepField } from '../../../src/upgrade/backfillChangedAtStepField.ts'
+import releasedHeadlines from '../../released/join-50-headlines.json'
 import { LECTURE_IDS, publicLecture } from '../../support/lectures.ts'
 import { publicScenario, publicScenarioNames, publicText, read } from '../../support/scenarios.ts'
 
@@ -94,11 +94,15 @@ describe('after a crash at step 9 of join(50)', () => {
 
   test('a file from a release without changed_at_step is recognized, unless it has its own key steps', async () => {
     await crash()
-    const { changed_at_step: _, ...saved } = scenarioOfCurrentBranch(opened())
-    await open(await backfillChangedAtStepField(saved, findBuiltInScenarioByTitle))
+    const { changed_at_step: _, ...branch } = scenarioOfCurrentBranch(opened())
+    // These are the headlines of commit f80026ce, which differ from today's.
+    const saved = { ...branch, beats: releasedHeadlines.map((claim, i) => ({ ...branch.beats[i], claim })) }
+    await open(await backfillChangedAtStepField(saved))
     expectTextOnlyBeforeCrash()
+    const edited = { ...saved, actions: [], basedOn: 'chord-join-50' }
+    expect((await backfillChangedAtStepField(edited)).changed_at_step).toBe(0)
     const reworded = { ...saved, beats: saved.beats.map((keyStep) => ({ ...keyStep, claim: 'My own words.' })) }
-    expect(await backfillChangedAtStepField(reworded, findBuiltInScenarioByTitle)).toBe(reworded)
+    expect(await backfillChangedAtStepField(reworded)).toBe(reworded)
   })
 
   test('Undo brings the text back', async () => {
