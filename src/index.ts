@@ -35,7 +35,7 @@ export type {
   PlainValue,
   ProtocolCommandHandler,
   ProtocolContext,
-    ProtocolDefinition,
+  ProtocolDefinition,
   ProtocolRunEvent,
   ProtocolRunSummary,
 } from './libraryProtocolTypes.ts'

@@ -49,7 +49,18 @@ type StateField<State> = State extends unknown ? (keyof State extends never ? st
 /** Something that happened in a run. */
 export interface ProtocolRunEvent<State = object, Message = PlainValue> {
   readonly step: number
-  readonly kind: 'start' | 'message' | 'timer' | 'command' | 'crash' | 'recover' | 'lost' | 'delay' | 'duplicate' | 'partition' | 'heal'
+  readonly kind:
+    | 'start'
+    | 'message'
+    | 'timer'
+    | 'command'
+    | 'crash'
+    | 'recover'
+    | 'lost'
+    | 'delay'
+    | 'duplicate'
+    | 'partition'
+    | 'heal'
   /** The event as a clause in the past tense, such as "[C] crashed". */
   readonly text: string
   /** The node at which the event happened, or the receiver of the message. */
@@ -64,7 +75,7 @@ export interface ProtocolRunEvent<State = object, Message = PlainValue> {
   readonly state?: State
 }
 
-/** The second argument of `conclusion`. In a very long run, each list has only its latest events. */
+/** The second argument of `conclusion`. If `conclusion` reads a list that is too long, the page writes the text. */
 export interface ProtocolRunSummary<State = object, Message = PlainValue> {
   readonly nodes: readonly string[]
   /** The nodes that are down at the end. */
@@ -109,5 +120,8 @@ export interface ProtocolDefinition<State extends object = object, Message = Def
    * Returns the outcome of a finished run and its cause, in at most 260 characters. `*text*` is highlighted, and `[A]`
    * is drawn as the node A. If it returns nothing, the page writes the text.
    */
-  conclusion?(all: readonly Readonly<NoInfer<State>>[], run: ProtocolRunSummary<NoInfer<State>, Message>): string | undefined
+  conclusion?(
+    all: readonly Readonly<NoInfer<State>>[],
+    run: ProtocolRunSummary<NoInfer<State>, Message>,
+  ): string | undefined
 }

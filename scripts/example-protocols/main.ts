@@ -1,5 +1,11 @@
 import { readFileSync, writeFileSync } from 'node:fs'
-import { EXAMPLE_ADDITIONS_URL, EXAMPLE_SOURCES, exampleScenarioUrl, readExampleAdditions, readExampleSource } from './sources.ts'
+import {
+  EXAMPLE_ADDITIONS_URL,
+  EXAMPLE_SOURCES,
+  exampleScenarioUrl,
+  readExampleAdditions,
+  readExampleSource,
+} from './sources.ts'
 
 const SOURCE_FIELD = /"source": "(?:[^"\\]|\\.)*"/
 

@@ -8,7 +8,8 @@ export const customProtocolLessons: LabLessons = {
     suggestion: {
       question: 'Does your protocol survive a crash? See how a forgotten vote breaks two-phase commit.',
       label: 'Open the example',
-      answer: 'P1 forgets its yes vote in the crash and aborts, while the others commit. A node must store every promise in a durable field before it sends the promise.',
+      answer:
+        'P1 forgets its yes vote in the crash and aborts, while the others commit. A node must store every promise in a durable field before it sends the promise.',
       path: '/custom/custom-two-phase-commit-broken',
     },
     next: { title: 'Two-phase commit', path: '/custom/custom-two-phase-commit' },

@@ -20,7 +20,10 @@ const texts = new Map<string, string>()
  */
 export async function prepareScenarioInBrowser(scenario: Scenario): Promise<ScenarioLoadResult> {
   try {
-    const prepared = await loadScenarioDependencies(await upgradeExampleCode(scenario), { readFile: fetchTextFile, now: () => performance.now() })
+    const prepared = await loadScenarioDependencies(await upgradeExampleCode(scenario), {
+      readFile: fetchTextFile,
+      now: () => performance.now(),
+    })
     assertScenarioFitsInBrowser(getLoadedProtocol(prepared.lab), prepared)
     const controller = new AbortController()
     await precomputeUserFunctionResults(prepared, controller)

@@ -14,7 +14,12 @@ import { parseKeyStepHeadline, stripHeadlineMarkup } from '../../story/keyStepCl
 import type { Conclusion } from '../../story/labStory.ts'
 import { explainWhichLimitEndedRun } from '../stoppedRun.ts'
 import { upgradeReleasedExample } from './releasedExamples.ts'
-import { type CustomRunHistory, type FinishedCustomRun, readCustomRunHistory } from './runHistory.ts'
+import {
+  type CustomRunHistory,
+  type FinishedCustomRun,
+  findFirstViolation,
+  readCustomRunHistory,
+} from './runHistory.ts'
 
 const MAX_CHARACTERS = CUSTOM_PROTOCOL_LIMITS.conclusionCharacters
 
@@ -33,7 +38,7 @@ export function concludeCustomRun(run: FinishedCustomRun): Conclusion {
     )
   })
   if (own instanceof UserCodeError) {
-    const text = `The run is complete, but its conclusion has an error in line ${own.line}: ${own.reason}`
+    const text = `The function “conclusion” has an error in line ${own.line}: ${own.reason}`
     return { kind: 'conclusionFailed', says: [shortenWithEllipsis(text, MAX_CHARACTERS)] }
   }
   const [kind, text] = own ? ['own', own] : describeEnding(run, history)
@@ -51,39 +56,42 @@ function parseConclusion(text: string, { nodes, violated }: CustomRunHistory): S
 
 function describeEnding(run: FinishedCustomRun, history: CustomRunHistory): [kind: string, text: string] {
   const { recording, end, scenario } = run
-  const { violated, faults, events } = history
-  const describeChange = (step: Step | undefined) => {
-    const change = step && findFieldChange(step)
-    const event = events.find((event) => event.step === step?.index)
-    return change ? `[${change.node}] set ${change.field} to ${formatShortProtocolValue(change.after)} when ${event?.text}` : undefined
+  const { faults, events } = history
+  const firstViolation = findFirstViolation(run)
+  const describeStep = (step: Step) => {
+    const values = listFieldChanges(step).map(({ field, after }) => `${field} to ${formatShortProtocolValue(after)}`)
+    const cause = events.find((event) => event.step === step.index)?.text
+    return `[${step.node}] ${values.length > 0 ? `set ${values.join(' and ')}` : 'changed its state'} when ${cause}`
   }
-  if (violated.length > 0) {
-    const index = recording.initialVerdicts.findIndex(({ holds }) => !holds)
-    if (index >= 0) return ['violated', '*An invariant is violated from the start*, because it is false for the states from init.']
-    const step = recording.verdictChanges[0] as Step
-    const { name } = loadProtocolModule(scenario.config.source).invariants[step.verdicts.findIndex(({ holds }) => !holds)] ?? {}
+  if (firstViolation) {
+    const { name, step } = firstViolation
+    const outcome = `*The invariant ${name} is violated*, because`
+    if (step === undefined) return ['violated', `${outcome} it is already false for the states from init.`]
     const earlier = faults.findLast((fault) => fault.step < step.index)
-    return ['violated', `*The invariant ${name} is violated*, because ${describeChange(step)}.${earlier ? ` Before that, ${earlier.text}.` : ''}`]
+    return ['violated', `${outcome} ${describeStep(step)}.${earlier ? ` Before that, ${earlier.text}.` : ''}`]
   }
   const [limit] = explainWhichLimitEndedRun(end, scenario)
   if (limit) return ['stopped', sentenceToText(limit.says)]
   const comparison = compareWithOriginal(run, history)
   if (comparison) return comparison
-  const outcome = history.isIdle ? '*The protocol has nothing left to do*, because no message or timer is pending' : '*The run ends at its time limit*'
-  const last = describeChange(recording.steps.findLast(findFieldChange))
-  const ending = last ? `In the last change, ${last}` : 'No node has changed its state'
+  const outcome = history.isIdle
+    ? '*The protocol has nothing left to do*, because no message or timer is pending'
+    : '*The run ends at its time limit*'
+  const last = recording.steps.findLast((step) => listFieldChanges(step).length > 0)
+  const ending = last ? `In the last change, ${describeStep(last)}` : 'No node has changed its state'
   const loss = history.lost.at(-1) ?? faults.at(-1)
-  return ['ended', `${outcome}. ${loss ? `Before that, ${loss.text}` : ending}.`]
+  return ['ended', `${outcome}. ${loss ? `During the run, ${loss.text}` : ending}.`]
 }
 
-const findFieldChange = (step: Step) => stateChangesOf({ ...step, statusAfter: step.statusBefore })[0]
+const listFieldChanges = (step: Step) => stateChangesOf({ ...step, statusAfter: step.statusBefore })
 
 /** Runs are repeatable. So if the user has only added actions, those actions caused every difference. */
 function compareWithOriginal(
   { original, scenario, changes, end }: FinishedCustomRun,
   { nodes, events, lost, crashed }: CustomRunHistory,
 ): [kind: string, text: string] | undefined {
-  if (original === undefined || serializeRunParameters(original.scenario) !== serializeRunParameters(scenario)) return undefined
+  if (original === undefined || serializeRunParameters(original.scenario) !== serializeRunParameters(scenario))
+    return undefined
   const causes = changes.flatMap(({ step }) => events.find((event) => event.step === step.index) ?? [])
   const [first] = causes
   if (first === undefined || causes.length > 2) return undefined

@@ -1,11 +1,15 @@
 import { type Step, stateChangesOf } from '../../../engine/record/step.ts'
 import type { ProtocolRunEvent } from '../../../libraryProtocolTypes.ts'
-import { createCustomMessage, formatCustomMessageLabel, shortenWithEllipsis } from '../../../protocols/custom/messages.ts'
+import {
+  createCustomMessage,
+  formatCustomMessageLabel,
+  shortenWithEllipsis,
+} from '../../../protocols/custom/messages.ts'
 import { say } from '../../sentence.ts'
 import { narrateStep } from '../../stepSentence.ts'
 import { parseKeyStepHeadline } from '../../story/keyStepClaims.ts'
 import type { StoryStep } from '../../story/labStory.ts'
-import { type FinishedCustomRun, readCustomRunHistory } from './runHistory.ts'
+import { type FinishedCustomRun, findFirstViolation, readCustomRunHistory } from './runHistory.ts'
 
 const MAX_CHOSEN_STEPS = 4
 const MAX_LABEL_CHARACTERS = 18
@@ -18,28 +22,38 @@ export function chooseCustomKeySteps(run: FinishedCustomRun): StoryStep[] {
   const { recording, changes } = run
   const { nodes, events } = readCustomRunHistory(run)
   const changedAt = changes[0]?.step.index ?? 0
-  const violation = recording.verdictChanges[0]
+  const { step: violation, name } = findFirstViolation(run) ?? {}
   const firstOfKind = new Map<string, { event: ProtocolRunEvent; step: Step; weight: number }>()
   for (const event of events) {
     const step = recording.step(event.step) as Step
     if (event.step <= changedAt || event.step === recording.length || step.isRoutine) continue
     const fields = stateChangesOf(step).map(({ field }) => field)
     const isLoss = event.kind === 'lost'
-    const kind = isLoss ? 'lost' : JSON.stringify([step === violation, event.message ?? event.name, fields, step.sent.length])
+    const kind = isLoss
+      ? 'lost'
+      : JSON.stringify([step === violation, event.message ?? event.name, fields, step.sent.length])
     const isTurningPoint = step === violation || !['message', 'start'].includes(event.kind)
     const weight = fields.length + step.sent.length + 4 * Number(isTurningPoint) + 100 * Number(step === violation)
     if (weight > 0 && !firstOfKind.has(kind)) firstOfKind.set(kind, { event, step, weight })
   }
   const chosen = [...firstOfKind.values()].sort((a, b) => b.weight - a.weight).slice(0, MAX_CHOSEN_STEPS)
   return [
-    { step: 0, label: 'Start', headline: ['Each node starts with its state from init, and knows of the others only through messages.'] },
+    {
+      step: 0,
+      label: 'Start',
+      headline: ['Each node starts with its initial state. It can learn about other nodes only through messages.'],
+    },
     ...chosen.map(({ event, step }) => {
       const said = narrateStep(step, { label: formatCustomMessageLabel })
       // A message that is lost when it is sent shares the step of its sender.
       const loss = event.kind === 'lost' && step.after ? parseKeyStepHeadline(` But ${event.text}.`, nodes) : []
       return step === violation
-        ? { step: step.index, label: 'Violation', headline: say`${said} This violates an invariant.` }
-        : { step: step.index, label: shortenWithEllipsis(labelEvent(event), MAX_LABEL_CHARACTERS), headline: say`${said}${loss}` }
+        ? { step: step.index, label: 'Violation', headline: say`${said} This violates the invariant ${String(name)}.` }
+        : {
+            step: step.index,
+            label: shortenWithEllipsis(labelEvent(event), MAX_LABEL_CHARACTERS),
+            headline: say`${said}${loss}`,
+          }
     }),
   ]
 }
@@ -53,6 +67,7 @@ function labelEvent({ kind, node, name, message = null }: ProtocolRunEvent): str
     crash: `${node} crashes`,
     recover: `${node} recovers`,
     lost: 'Message lost',
+    delay: 'Message delayed',
   }
   return labels[kind] ?? kind.replace(/^./, (letter) => letter.toUpperCase())
 }

@@ -1,21 +1,10 @@
-import { javaStringHash } from '../../../engine/text/javaStringHash.ts'
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import additions from './exampleAdditions.json' with { type: 'json' }
+import hashes from './releasedExampleHashes.json' with { type: 'json' }
 
-/** The examples that were released without `conclusion`, by the hash of their code. Some have a variant with a bug. */
-const RELEASED_EXAMPLES: Readonly<Record<number, keyof typeof additions>> = {
-  [1550695428]: 'gossip.js',
-  [-1494500748]: 'gossip.js',
-  [-640974611]: 'logical-clocks.js',
-  [-1613965699]: 'paxos.js',
-  [-132347623]: 'paxos.js',
-  [-101091701]: 'ping-pong.js',
-  [1491054993]: 'primary-backup.js',
-  [-1310641384]: 'primary-backup.js',
-  [144455500]: 'snapshot.js',
-  [-58829611]: 'two-phase-commit.js',
-  [2690373]: 'two-phase-commit.js',
-  [628561435]: 'two-phase-tla.js',
-}
+/** The examples that were released without `conclusion`, by the SHA-256 of their code. Some have a variant with a bug. */
+const RELEASED_EXAMPLES = hashes as Readonly<Record<string, keyof typeof additions>>
 
 /**
  * Returns today's code for the code of a released example, and any other code unchanged. An example has gained only
@@ -24,7 +13,7 @@ const RELEASED_EXAMPLES: Readonly<Record<number, keyof typeof additions>> = {
  */
 export function upgradeReleasedExample(source: string): string {
   const code = source.replaceAll('\r\n', '\n').trim()
-  const file = RELEASED_EXAMPLES[javaStringHash(code)]
+  const file = RELEASED_EXAMPLES[bytesToHex(sha256(utf8ToBytes(code)))]
   if (file === undefined) return source
   const { members, functions } = additions[file]
   return `${code.replace('\n  },\n}\n', `\n  },\n${members}}\n`)}\n\n${functions}`

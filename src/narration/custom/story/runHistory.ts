@@ -1,6 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
 import type { ProtocolRunEvent, ProtocolRunSummary } from '../../../libraryProtocolTypes.ts'
+import { cacheByIdentity } from '../../../protocols/collections.ts'
 import { formatCustomMessageLabel } from '../../../protocols/custom/messages.ts'
 import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
 import type {
@@ -19,20 +20,31 @@ export type CustomRunHistory = Omit<ProtocolRunSummary, 'formatNodes'>
 
 const FAULT_KINDS = ['crash', 'partition', 'delay', 'duplicate']
 
-export function readCustomRunHistory({ scenario, recording, end }: FinishedCustomRun): CustomRunHistory {
-  const { nodes, invariants } = loadProtocolModule(scenario.config.source)
-  const lost = recording.messages.filter((record) => record.lost).map(toLossEvent)
-  const events = [...recording.steps.flatMap((step) => toEvent(step, end)), ...lost].sort((a, b) => a.step - b.step)
-  const verdicts = [recording.initialVerdicts, ...recording.verdictChanges.map((step) => step.verdicts)]
-  return {
-    nodes,
-    crashed: nodes.filter((node) => end.status(node) === 'crashed'),
-    violated: invariants.filter((_, i) => verdicts.some((all) => !all[i]?.holds)).map(({ name }) => name),
-    isIdle: end.inFlight.length + end.timers.length === 0,
-    events,
-    lost: events.filter(({ kind }) => kind === 'lost'),
-    faults: events.filter(({ kind, reason }) => FAULT_KINDS.includes(kind) || /dropped|network/.test(reason ?? '')),
+export const readCustomRunHistory = cacheByIdentity(
+  ({ scenario, recording, end }: FinishedCustomRun): CustomRunHistory => {
+    const { nodes, invariants } = loadProtocolModule(scenario.config.source)
+    const lost = recording.messages.filter((record) => record.lost).map(toLossEvent)
+    const events = [...recording.steps.flatMap((step) => toEvent(step, end)), ...lost].sort((a, b) => a.step - b.step)
+    const verdicts = [recording.initialVerdicts, ...recording.verdictChanges.map((step) => step.verdicts)]
+    return {
+      nodes,
+      crashed: nodes.filter((node) => end.status(node) === 'crashed'),
+      violated: invariants.filter((_, i) => verdicts.some((all) => !all[i]?.holds)).map(({ name }) => name),
+      isIdle: end.inFlight.length + end.timers.length === 0,
+      events,
+      lost: events.filter(({ kind }) => kind === 'lost'),
+      faults: events.filter(({ kind, reason }) => FAULT_KINDS.includes(kind) || /dropped|network/.test(reason ?? '')),
+    }
+  },
+)
+
+/** Returns the invariant that became false first, and its step. There is no step if it is false from the start. */
+export function findFirstViolation({ scenario, recording }: FinishedCustomRun) {
+  for (const step of [undefined, ...recording.verdictChanges]) {
+    const index = (step?.verdicts ?? recording.initialVerdicts).findIndex(({ holds }) => !holds)
+    if (index >= 0) return { step, name: loadProtocolModule(scenario.config.source).invariants[index]?.name }
   }
+  return undefined
 }
 
 function toMessageFields({ from, to, message }: MessageRecord) {

@@ -1,3 +1,4 @@
+import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
 import type { LabStory, RunMeasure } from '../../story/labStory.ts'
 import { concludeCustomRun, formatShortProtocolValue } from './conclusion.ts'
@@ -44,8 +45,13 @@ function measureFieldsInInvariants({ scenario: { config }, end }: FinishedCustom
     .filter((field) => words.includes(field) || invariants.length === 0)
     .map((field) => {
       const owners = nodes.filter((node) => end.state(node)?.[field] !== undefined)
-      const groups = [...Map.groupBy(owners, (node) => formatShortProtocolValue(end.state(node)?.[field]))]
-      const parts = groups.map(([value, { length, 0: first }]) => `${value} at ${length > 1 ? `${length} nodes` : first}`)
-      return { label: field, value: groups.length > 2 ? `${groups.length} different values` : parts.join(', ') || 'None' }
+      const groups = [...groupItemsBy(owners, (node) => formatShortProtocolValue(end.state(node)?.[field]))]
+      const parts = groups.map(
+        ([value, { length, 0: first }]) => `${value} at ${length > 1 ? `${length} nodes` : first}`,
+      )
+      return {
+        label: field,
+        value: groups.length > 2 ? `${groups.length} different values` : parts.join(', ') || 'None',
+      }
     })
 }

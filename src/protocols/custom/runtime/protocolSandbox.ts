@@ -107,11 +107,17 @@ function callInvariants(operation: 'check' | 'trace', module: ProtocolModule, st
   return { reply, work: CUSTOM_PROTOCOL_LIMITS.workPerCall - budget.remaining }
 }
 
-/** Returns the text of the module's `conclusion`, or '' if there is none. Throws a `UserCodeError`. */
+/**
+ * Returns the text of the module's `conclusion`. Returns '' if there is none, or if it reads a list of `run` that is too
+ * long for the sandbox. Throws a `UserCodeError`.
+ */
 export function runProtocolConclusion(module: ProtocolModule, states: readonly unknown[], run: object): string {
   const lines = module.handlers.conclusion
   if (lines === undefined) return ''
-  const lists = Object.entries(run).map(([key, value]) => [key, Array.isArray(value) ? latestThatFit(value) : value])
+  const lists = Object.entries(run).map(([key, value]) => [
+    key,
+    Array.isArray(value) && !fitsInSandbox(value) ? null : value,
+  ])
   return interpreter.get().call(getEvaluated(module.source), {
     operation: 'conclude',
     json: JSON.stringify([withSortedKeys(states), Object.fromEntries(lists)]),
@@ -121,13 +127,12 @@ export function runProtocolConclusion(module: ProtocolModule, states: readonly u
 }
 
 /** The whole history of a long run would not fit in the sandbox's memory. */
-function latestThatFit(items: readonly unknown[]): readonly unknown[] {
-  let remaining: number = CUSTOM_PROTOCOL_LIMITS.historyCharacters
-  const lastOmitted = items.findLastIndex((item) => {
-    remaining -= JSON.stringify(item).length
-    return remaining < 0
+function fitsInSandbox(items: readonly unknown[]): boolean {
+  let characters = 0
+  return items.every((item) => {
+    characters += JSON.stringify(item).length
+    return characters <= CUSTOM_PROTOCOL_LIMITS.historyCharacters
   })
-  return items.slice(lastOmitted + 1)
 }
 
 /** Returns the lines of the function that handles an input, or undefined if the module has no such handler. */

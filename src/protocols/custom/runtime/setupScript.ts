@@ -91,9 +91,18 @@ const operations = {
     refuseChangedVariables()
     return json
   },
-    conclude([states, run]) {
-    const formatNodes = (names) => names.map((name) => '[' + name + ']').join(', ').replace(/, (?=[^,]*$)/, ' and ')
-    const text = protocol.conclusion(states, { ...run, formatNodes }) ?? ''
+  conclude([states, run]) {
+    run.formatNodes = (names) => names.map((name) => '[' + name + ']').join(', ').replace(/, (?=[^,]*$)/, ' and ')
+    let text, needsOmittedList = false
+    for (const key of Object.keys(run)) {
+      if (run[key] === null) Object.defineProperty(run, key, { get() { needsOmittedList = true; return [] } })
+    }
+    try {
+      text = protocol.conclusion(states, run) ?? ''
+    } finally {
+      // A text or an error that is based on an omitted list would be misleading.
+      if (needsOmittedList) return '""'
+    }
     if (typeof text !== 'string') refuse('The result must be a string, but it is ' + formatArgument(text))
     // Markup does not count toward the limit, so the caller shortens the text.
     return stringify(text.trim().slice(0, 2 * LIMITS.conclusionCharacters))
