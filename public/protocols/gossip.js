@@ -67,18 +67,18 @@ function conclusion(all, run) {
   if (behind.length === 0) {
     const fault = run.faults.at(-1)
     const reason = {
-      crash: 'versions are durable and several nodes spread them',
+      crash: 'its version is durable and other nodes spread it too',
       duplicate: 'a node ignores a version that it already has',
-    }[fault?.kind] ?? 'each node needs only one of the many rumors'
+    }[fault?.kind] ?? 'each node got at least one of the many rumors'
     return `*All ${nodes.length} nodes have version ${latest}*, because the nodes passed it on to random peers.` +
-      (fault ? ` It did no harm that ${fault.text}, because ${reason}.` : '')
+      (fault ? ` Although ${fault.text}, ${reason}.` : '')
   }
   const missed = run.lost.findLast((m) => m.message.version === latest && behind.includes(m.node))
   if (missed)
-    return `${outcome}. [${missed.node}] missed it, because ${missed.text}, and no other rumor brought that version.`
+    return `${outcome}, because ${missed.text}. No other rumor brought that version to [${missed.node}].`
   const crash = run.faults.find((f) => f.kind === 'crash' &&
     stateBefore(f)?.roundsLeft > 0 && stateBefore(f).version === latest)
-  return `${outcome}, because no node that had it picked ${run.formatNodes(behind)} at random. ` + (crash
-    ? `[${crash.node}] crashed before it had finished its ${ROUNDS} rounds.`
-    : `Each node stops after ${ROUNDS} rounds, so gossip can miss a node.`)
+  const limit = crash ? `[${crash.node}] crashed before it had finished its ${ROUNDS} rounds`
+    : `Each node stops after ${ROUNDS} rounds, so gossip can miss a node`
+  return `${outcome}, because no node that had it picked ${run.formatNodes(behind).replace(' and ', ' or ')} at random. ${limit}.`
 }

@@ -45,7 +45,7 @@ function sendTo(receiver) {
 
 // Explains the end of a run. If it returns nothing, the page writes the text.
 function conclusion(all, run) {
-  if (run.violated.length > 0) return
+  if (run.violated.length > 0 || !run.isIdle) return
   const knows = (i, j, count = all[j].vector[j]) => all[i].vector[j] >= count
   const missed = run.lost.findLast(({ node, from, message }) =>
     !knows(NODES.indexOf(node), NODES.indexOf(from), message.vector[NODES.indexOf(from)]))
@@ -54,7 +54,7 @@ function conclusion(all, run) {
       `So that event does not happen before any event of [${missed.node}].`
   const fault = run.lost.at(-1) ?? run.faults.at(-1)
   const effect = {
-    lost: 'another message brought the news of that send event',
+    lost: 'the receiver learned of that send event from another message',
     crash: 'its clocks are durable and never go back',
     duplicate: 'the copy counts only as one more receive event',
   }[fault?.kind] ?? 'every receive event has a later timestamp than its send event'
@@ -62,7 +62,7 @@ function conclusion(all, run) {
   const pairs = NODES.flatMap((_, i) => NODES.slice(0, i).map((_, j) => [j, i]))
   const [a, b] = pairs.find(([i, j]) => !knows(i, j) && !knows(j, i)) ?? []
   if (a === undefined)
-    return `*No two last events are concurrent*, because in each pair one vector covers the other. ${ending}`
-  return `*The last events of ${NODES[a]} and ${NODES[b]} are concurrent*, because [${all[a].vector}] ` +
-    `and [${all[b].vector}] each have a larger entry. ${ending}`
+    return `*No two last events are concurrent*, because the vector clocks put them all in one order. ${ending}`
+  return `*The last events of ${NODES[a]} and ${NODES[b]} are concurrent*, because neither vector, ` +
+    `[${all[a].vector.join(', ')}] or [${all[b].vector.join(', ')}], is at least as large in every entry. ${ending}`
 }

@@ -103,9 +103,9 @@ function conclusion(all, run) {
     const silent = ACCEPTORS.filter((node) => lost.some((m) => m.node === node || m.from === node))
     if (!isMajority(ACCEPTORS.filter((node) => !silent.includes(node)))) {
       const reason = lost.every((m) => m.reason === 'receiverDown') ? `${formatNodes(silent)} were down`
-        : lost.every((m) => m.reason === 'partition') ? `the partition cut off ${formatNodes(silent)}`
+        : lost.every((m) => m.reason === 'partition') ? `the partition separated [${start.node}] from ${formatNodes(silent)}`
         : `messages to or from ${formatNodes(silent)} were lost`
-      return `${reason}, so ballot ${ballot} of [${start.node}] got no majority of replies`
+      return `${reason}, so [${start.node}] got no majority in ballot ${ballot}`
     }
     const last = events.findLast((e) => e.state?.ballot === ballot && e.state.phase > 0)
     if (!run.faults.some((f) => f.kind === 'crash' && f.node === start.node && f.step > last?.step)) return
@@ -128,10 +128,10 @@ function conclusion(all, run) {
   const earlier = ballots.filter((other) => other < ballot)
   const setback = earlier.length > 0 && findFault(Math.max(...earlier))
   const reported = proposalOf(ballot)?.state.highest?.[1]
-  if (setback)
-    return `${chosen} in ballot ${ballot}, because ${setback}. ` + (reported
-      ? `A promise reported ${reported}, ${reported === value ? 'so' : 'but'} [${winner}] proposed ${value}.`
-      : `The promises reported no value, so [${winner}] was free to propose its own.`)
+  const choice = reported
+    ? `A promise reported ${reported}, ${reported === value ? 'so' : 'but'} [${winner}] proposed ${value}.`
+    : `The promises reported no value, so [${winner}] was free to propose its own.`
+  if (setback) return `${chosen} in ballot ${ballot}, because ${setback}. ${choice}`
   const unaware = run.nodes.filter((_, i) => all[i].chosen === null)
   const outcome = `${chosen}${unaware.length === 0 ? ' and both proposers learn it' : ''}, because ` +
     `${formatNodes(votersOf(ballot, step))}, a majority of the acceptors, accepted it in ballot ${ballot}.`
@@ -141,9 +141,12 @@ function conclusion(all, run) {
     const fault = own > 0 ? findFault(own) : crash && 'it crashed before it started a ballot'
     if (fault) return `${outcome} [${node}] does not learn it, because ${fault}.`
   }
+  const slow = run.faults.findLast((f) => f.kind !== 'duplicate' && f.message?.ballot < ballot &&
+    !events.some((e) => e.step < f.step && e.state?.ballot > f.message.ballot))
+  if (slow) return `${outcome} A higher ballot interrupted ballot ${slow.message.ballot} after ${slow.text}.`
   const fault = run.faults.at(-1)
-  if (fault?.kind === 'duplicate') return `${outcome} Each acceptor counts once, although ${fault.text}.`
-  if (fault) return `${outcome} One majority is enough, although ${fault.text}.`
+  if (fault?.kind === 'duplicate') return `${outcome} Although ${fault.text}, each acceptor counts only once.`
+  if (fault) return `${outcome} Although ${fault.text}, one majority is enough.`
   if (earlier.length > 0) return `${outcome} Each earlier ballot was interrupted by a higher ballot.`
   if (unaware.length > 0) return outcome
   return `${outcome} The later proposer found ${value} in the promises and proposed it again.`

@@ -40,6 +40,6 @@ function conclusion(all, { faults, lost, isIdle }) {
   if (lost[0] && all.some((s) => s.pongs < s.pings))
     return `*A ping gets no pong*, because ${lost[0].text}. Nothing is resent.`
   if (isIdle && !lost[0] && all[0].pings && all.every((s) => s.pongs === s.pings))
-    return '*Every ping gets its pong*, because every message arrived' +
-      (faults[0] ? `, although ${faults[0].text}.` : '.')
+    return (faults[0] ? `Although ${faults[0].text}, *every` : '*Every') +
+      ' ping gets its pong*, because every message arrived.'
 }

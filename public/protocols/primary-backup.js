@@ -91,12 +91,12 @@ function conclusion([alice, bob], run) {
         'Nothing detects duplicates, but the two clients share no ticket.'
     }
     if (tickets.length === requests.length) continue
-    const outcome = `*A request of ${client} gets no ticket*`
+    const outcome = `*${client} gets no ticket for a request*`
     const retry = lost.findLast((m) => [m.from, m.node].includes(client) && [m.from, m.node].includes('S2'))
-    if (retry)
-      return `${outcome}, because ${retry.text}. ` + (lost.some((m) => m.message.type === 'replicate')
-        ? '[S1] cannot reply without an acknowledgment from [S2].'
-        : 'After a timeout, a client asks [S2] only once.')
+    const limit = lost.some((m) => m.message.type === 'replicate' && m.message.client === client)
+      ? '[S1] cannot reply without an acknowledgment from [S2].'
+      : 'After a timeout, a client asks [S2] only once.'
+    if (retry) return `${outcome}, because ${retry.text}. ${limit}`
     if (own.some((e) => e.kind === 'crash'))
       return `${outcome}, because [${client}] crashed while waiting. The crash canceled the timer for a retry.`
     return `${outcome}, because requests overlapped. A client has only one timer, so it does not retry each request.`
@@ -110,5 +110,5 @@ function conclusion([alice, bob], run) {
   if (fault?.step > takeover.step) return outcome + harmless
   const cause = [...lost, ...run.faults.filter((f) => f.kind === 'delay')].findLast((m) =>
     m.step < takeover.step && [m.from, m.node, m.message.client].includes(takeover.from))
-  return `${outcome} It took over when [${takeover.from}] timed out${cause ? `, because ${cause.text}` : ''}.`
+  return `${outcome} [S2] took over when [${takeover.from}] timed out${cause ? ` after ${cause.text}` : ''}.`
 }

@@ -86,22 +86,25 @@ function conclusion(all, run) {
   if (!decision && run.crashed.includes('C')) {
     if (blocked.length === 0)
       return '*The coordinator crashed before it decided*, so nothing commits. ' +
-        'No participant is blocked, because none is up with a stored yes vote.'
+        'No participant is blocked, because no running participant has a stored yes vote.'
     return `${areBlocked}, because the coordinator [C] crashed before it decided. ` +
       `After voting yes, ${they} can neither commit nor abort until [C] recovers.`
   }
   const missed = lost.findLast((m) => m.message.type === decision && blocked.includes(m.node))
   if (missed)
     return `${areBlocked} after voting yes, because the decision never arrived: ${missed.text}. ` +
-      `Asking [C] once brought no answer either.`
+      'A blocked participant asks [C] only once, and no answer came.'
   const decided = decisionAt('C')
   if (!decided || blocked.length > 0) return
 
+  const absent = PARTICIPANTS.find((p) => !stateOf(p).decision)
+  const absence = absent && `[${absent}] is down and does not know this yet, but when it recovers, it will ` +
+    (stateOf(absent).vote === 'yes' ? 'find its yes vote on disk and ask [C].' : 'find no vote on disk and abort.')
   if (decided.kind === 'recover')
     return '*The transaction aborts*, because [C] crashed before it decided and found no decision on its disk. ' +
-      (events.some((e) => e.state?.blocked && e.step < decided.step)
+      (absence ?? (events.some((e) => e.state?.blocked && e.step < decided.step)
         ? 'A participant that had voted yes was blocked until [C] recovered.'
-        : 'Aborting is safe, because no participant can have committed.')
+        : 'Aborting is safe, because no participant can have committed.'))
   if (decided.kind === 'timer') {
     const [late] = decided.state.waitingFor
     const concerns = (m) => m.step < decided.step && [m.from, m.node].includes(late) &&
@@ -109,26 +112,27 @@ function conclusion(all, run) {
     const cause = lost.find(concerns) ?? run.faults.find((f) => f.kind === 'delay' && concerns(f)) ??
       run.faults.find((f) => f.kind === 'crash' && f.node === late && !stateOf(late).vote)
     const isUnanimous = PARTICIPANTS.every((p) => stateOf(p).vote === 'yes')
-    return `*The transaction aborts*${isUnanimous ? ', although every participant voted yes' : ''}. ` +
+    return `*The transaction aborts${absent ? '' : ' everywhere'}*` +
+      (isUnanimous ? ', although every participant voted yes. ' : '. ') +
       `[C] needs every vote to commit, and it timed out without the vote of [${late}]` +
       (cause ? `, because ${cause.text}.` : ', which took too long.')
   }
   const outcome = decision === 'commit'
     ? '*The transaction commits*, because every participant voted yes.'
     : `*The transaction aborts*, because [${decided.from}] voted no.`
-  const absent = PARTICIPANTS.find((p) => !stateOf(p).decision)
-  if (absent)
-    return `${outcome} [${absent}] crashed before it learned this, and when it recovers, it will ` +
-      (stateOf(absent).vote === 'yes' ? 'find its yes vote on disk and ask [C].' : 'find no vote on disk and abort.')
+  if (absence) return `${outcome} ${absence}`
   const resent = lost.findLast((m) => m.message.type === decision && decisionAt(m.node)?.step > m.step &&
     decisionAt(m.node).from === 'C')
   if (resent) return `${outcome} Although ${resent.text}, [C] sent its stored decision again.`
   const fault = run.faults.at(-1)
   if (!fault) return outcome
   const reason = {
-    crash: fault.step > decisionAt(fault.node)?.step ? 'it had already stored the decision' : 'it recovered',
+    crash: fault.step > decisionAt(fault.node)?.step ? 'it had already stored the decision'
+      : 'it recovered and reached the same decision',
     duplicate: 'a repeated message changes no vote or decision',
-    delay: '[C] could still decide before its timeout',
-  }[fault.kind] ?? 'every message that was still needed arrived'
-  return `${outcome} It did no harm that ${fault.text}, because ${reason}.`
+    delay: fault.message?.type === decision ? 'the decision stays the same whenever it arrives'
+      : '[C] still decided before its timeout',
+  }[fault.kind] ?? (decision === 'abort' && fault.message?.type !== 'abort' ? 'one no vote is enough to abort'
+    : 'every node still reached the same decision')
+  return `${outcome} Although ${fault.text}, ${reason}.`
 }

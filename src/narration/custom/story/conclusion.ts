@@ -56,7 +56,7 @@ function parseConclusion(text: string, { nodes, violated }: CustomRunHistory): S
 
 function describeEnding(run: FinishedCustomRun, history: CustomRunHistory): [kind: string, text: string] {
   const { recording, end, scenario } = run
-  const { faults, events } = history
+  const { faults, events, lost, isIdle } = history
   const firstViolation = findFirstViolation(run)
   const describeStep = (step: Step) => {
     const values = listFieldChanges(step).map(({ field, after }) => `${field} to ${formatShortProtocolValue(after)}`)
@@ -74,12 +74,12 @@ function describeEnding(run: FinishedCustomRun, history: CustomRunHistory): [kin
   if (limit) return ['stopped', sentenceToText(limit.says)]
   const comparison = compareWithOriginal(run, history)
   if (comparison) return comparison
-  const outcome = history.isIdle
+  const outcome = isIdle
     ? '*The protocol has nothing left to do*, because no message or timer is pending'
     : '*The run ends at its time limit*'
   const last = recording.steps.findLast((step) => listFieldChanges(step).length > 0)
   const ending = last ? `In the last change, ${describeStep(last)}` : 'No node has changed its state'
-  const loss = history.lost.at(-1) ?? faults.at(-1)
+  const loss = lost.at(-1) ?? faults.at(-1)
   return ['ended', `${outcome}. ${loss ? `During the run, ${loss.text}` : ending}.`]
 }
 

@@ -28,10 +28,10 @@ export function chooseCustomKeySteps(run: FinishedCustomRun): StoryStep[] {
     const step = recording.step(event.step) as Step
     if (event.step <= changedAt || event.step === recording.length || step.isRoutine) continue
     const fields = stateChangesOf(step).map(({ field }) => field)
-    const isLoss = event.kind === 'lost'
-    const kind = isLoss
-      ? 'lost'
-      : JSON.stringify([step === violation, event.message ?? event.name, fields, step.sent.length])
+    const kind =
+      event.kind === 'lost'
+        ? 'lost'
+        : JSON.stringify([step === violation, event.message ?? event.name, fields, step.sent.length])
     const isTurningPoint = step === violation || !['message', 'start'].includes(event.kind)
     const weight = fields.length + step.sent.length + 4 * Number(isTurningPoint) + 100 * Number(step === violation)
     if (weight > 0 && !firstOfKind.has(kind)) firstOfKind.set(kind, { event, step, weight })
@@ -59,7 +59,7 @@ export function chooseCustomKeySteps(run: FinishedCustomRun): StoryStep[] {
 }
 
 function labelEvent({ kind, node, name, message = null }: ProtocolRunEvent): string {
-  const labels: Partial<Record<typeof kind, string>> = {
+  const labels = {
     message: `${node} gets ${createCustomMessage(message).kind}`,
     timer: `Timer at ${node}`,
     command: `${node}: ${name}`,
@@ -68,6 +68,9 @@ function labelEvent({ kind, node, name, message = null }: ProtocolRunEvent): str
     recover: `${node} recovers`,
     lost: 'Message lost',
     delay: 'Message delayed',
+    duplicate: 'Duplicate',
+    partition: 'Partition',
+    heal: 'Partition heals',
   }
-  return labels[kind] ?? kind.replace(/^./, (letter) => letter.toUpperCase())
+  return labels[kind]
 }

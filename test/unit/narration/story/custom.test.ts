@@ -1,0 +1,204 @@
+import { readdirSync } from 'node:fs'
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { EXAMPLE_SOURCES, readExampleSource } from '../../../../scripts/example-protocols/sources.ts'
+import { simulate } from '../../../../src/engine/run/simulation.ts'
+import { upgradeReleasedExample } from '../../../../src/narration/custom/story/releasedExamples.ts'
+import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
+import { explainRecordedRun } from '../../../../src/narration/story/explainRun.ts'
+import { upgradeExampleCode } from '../../../../src/upgrade/upgradeFile.ts'
+import { applyRandomFaults, changeLesson, findFlawsOfExplanation, randomFaults } from '../../../support/changedRuns.ts'
+import { customScenario } from '../../../support/customProtocol.ts'
+import { publicScenario, publicText, recorded } from '../../../support/scenarios.ts'
+
+const LESSONS = Object.keys(EXAMPLE_SOURCES)
+
+const crash = (node, at_step) => ({ do: 'crash', node, at_step })
+const drop = (message, at_step) => ({ do: 'drop', message, at_step })
+const isolate = (node, others, at_step) => ({ do: 'partition', groups: [[node], others], at_step })
+
+test.each([
+  [
+    'two-phase-commit',
+    [crash('C', 9)],
+    /P1, P2 and P3 are blocked, because the coordinator C crashed before it decided.*neither commit nor abort/,
+  ],
+  [
+    'two-phase-commit',
+    [drop(10, 9)],
+    /aborts everywhere, although every participant voted yes.*timed out without the vote of P3.*was lost/,
+  ],
+  ['two-phase-commit', [crash('P1', 10)], /commits.*P1 is down.*find its yes vote on disk/],
+  ['paxos', [crash('A1', 5)], /red is chosen and both proposers learn it, because A2 and A3, a majority.*A1 crashed/],
+  ['paxos', [crash('P1', 8)], /blue is chosen.*P1 crashed before it proposed.*P2 was free to propose its own/],
+  [
+    'paxos',
+    [isolate('P2', ['P1', 'A1', 'A2', 'A3'], 16)],
+    /P2 does not learn it, because the partition separated P2 from A1, A2 and A3/,
+  ],
+  ['paxos', [crash('A1', 5), crash('A2', 6)], /No value is chosen, because A1 and A2 were down/],
+  ['snapshot', [drop(2, 3)], /counts \$290 instead of \$300, because the message “transfer” from C to A was lost/],
+  ['new', [drop(2, 3)], /A ping gets no pong, because the message “pong” from B to A was lost/],
+])('the conclusion of custom-%s with %j gives the outcome and its cause', (name, actions, expected) => {
+  const changed = changeLesson(`custom-${name}`, { actions })
+  expect(changed.conclusion).toMatch(expected)
+  expect(findFlawsOfExplanation(changed)).toEqual([])
+})
+
+test.each(LESSONS)('%s has its own conclusion, and answers its question', (name) => {
+  const changed = changeLesson(name)
+  expect([changed.kind, ...findFlawsOfExplanation(changed)]).toEqual(['own'])
+  const suggestion = JSON.parse(publicText(name)).lesson?.suggestion
+  if (suggestion) expect(suggestion.answer).toMatch(/\.$/)
+})
+
+const namesIn = (text) => text.split(/, | and /)
+const holdsAll = ({ properties }) => Object.values(properties).every((outcome) => outcome === 'holds')
+const valuesOf = ({ nodes }, field) => Object.values<object>(nodes).map((state) => state[field])
+const sumOf = (result, field) => valuesOf(result, field).reduce((sum, value) => sum + value, 0)
+const isComplete = ({ recorded, recording }) => recorded !== null && recording.length === 0
+
+/** Each pattern is a statement in a conclusion, and its function checks that statement against the run's result. */
+const OUTCOMES: [RegExp, (result, ...parts: string[]) => boolean][] = [
+  [/^(.*) (?:is|are) blocked(?:,| after)/, ({ nodes }, names) => namesIn(names).every((name) => nodes[name].blocked)],
+  [/^The transaction (commit|abort)s/, (result, decision) => result.nodes.C.decision === decision],
+  [/aborts everywhere/, (result) => valuesOf(result, 'decision').every((decision) => decision === 'abort')],
+  [/^The coordinator crashed/, ({ nodes, crashed }) => crashed.includes('C') && nodes.C.decision === null],
+  [/^The nodes disagree: C commits, but (\w+)/, ({ nodes }, name) => nodes[name].decision === 'abort'],
+  [/^The value (\w+) is chosen/, (result, value) => valuesOf(result, 'chosen').every((v) => !v || v === value)],
+  [/both proposers learn it/, ({ nodes }) => Boolean(nodes.P1.chosen && nodes.P2.chosen)],
+  [/(\w+) does not learn it/, ({ nodes }, name) => nodes[name].chosen === null],
+  [/^No value is chosen/, (result) => !valuesOf(result, 'chosen').some(Boolean)],
+  [/^Both red and blue/, (result) => valuesOf(result, 'acceptedValue').includes('blue')],
+  [/^All 5 nodes have version (\d)/, (result, version) => valuesOf(result, 'version').every((v) => v === +version)],
+  [
+    /^Only (\d) of the 5 nodes ended with version (\d)/,
+    (result, count, version) => valuesOf(result, 'version').filter((v) => v === +version).length === +count,
+  ],
+  [/^Version (\d) is lost/, (result, version) => !valuesOf(result, 'version').includes(+version)],
+  [
+    /^Alice and Bob both have ticket (\d)/,
+    ({ nodes }, n) => [nodes.Alice, nodes.Bob].every((s) => s.tickets.includes(+n)),
+  ],
+  [/^Every ticket is unique|share no ticket|gets no ticket/, holdsAll],
+  [
+    /^The snapshot (?:counts(?: all)?|has) \$(\d+)/,
+    (result, total) => sumOf(result, 'recorded') + sumOf(result, 'inChannels') === +total,
+  ],
+  [/^The snapshot never completes|^No snapshot/, ({ nodes }) => !Object.values(nodes).every(isComplete)],
+  [/^A ping gets no pong/, ({ nodes }) => nodes.A.pongs < nodes.A.pings],
+  [/ping gets its pong/, ({ nodes }) => nodes.A.pongs === nodes.A.pings],
+  [/more pongs than pings/, ({ nodes }) => nodes.A.pongs > nodes.A.pings],
+  [
+    /^The last events of P(\d) and P(\d) are concurrent/,
+    ({ nodes }, a, b) => {
+      const [first, second] = [nodes[`P${a}`].vector, nodes[`P${b}`].vector]
+      return first.some((n, i) => n > second[i]) && first.some((n, i) => n < second[i])
+    },
+  ],
+  [
+    /^No two last events/,
+    (result) => {
+      const vectors = valuesOf(result, 'vector')
+      return vectors.every((a) => vectors.every((b) => a.every((n, i) => n <= b[i]) || a.every((n, i) => n >= b[i])))
+    },
+  ],
+  [
+    /^P(\d) never learns of a send event of P(\d)/,
+    ({ nodes }, a, b) => nodes[`P${a}`].vector[+b - 1] < nodes[`P${b}`].vector[+b - 1],
+  ],
+]
+
+test.each(LESSONS)('after random faults, the conclusion of %s is true', { timeout: 120_000 }, (name) => {
+  fc.assert(
+    fc.property(randomFaults, (faults) => {
+      const changed = applyRandomFaults(name, faults)
+      const { conclusion, result, kind, run } = changed
+      expect([kind, ...findFlawsOfExplanation(changed)], conclusion).toEqual(['own'])
+      expect([...run.end.inFlight, ...run.end.timers], 'the run goes on until nothing is pending').toEqual([])
+      const verdicts = OUTCOMES.flatMap(([pattern, isTrue]) => {
+        const match = pattern.exec(conclusion)
+        return match ? [isTrue(result, ...match.slice(1))] : []
+      })
+      expect(new Set(verdicts), conclusion).toEqual(new Set([true]))
+      for (const [, node] of conclusion.matchAll(/\b([A-Z]\w*) (?:crashed|was down|is down)/g))
+        expect(
+          run.recording.steps.some((step) => step.kind === 'crash' && step.node === node),
+          conclusion,
+        ).toBe(true)
+      for (const [, from, to] of conclusion.matchAll(/from (\w+) to (\w+) was lost/g))
+        expect(
+          run.recording.messages.some((m) => m.lost && m.from === from && m.to === to),
+          conclusion,
+        ).toBe(true)
+    }),
+    { seed: 50 + LESSONS.indexOf(name), numRuns: Number(process.env.CU_RUNS ?? 6), endOnFailure: true },
+  )
+})
+
+describe('a protocol of one’s own', () => {
+  const HELLO = `onStart(state, ctx) { if (ctx.self === 'A') ctx.send('B', { type: 'hello' }) },
+    onMessage(state) { state.log.push(1) },`
+  const ENDLESS = `onStart(state, ctx) { ctx.setTimer('tick', 4) }, onTimer(state, name, ctx) { ctx.setTimer('tick', 4) },
+    init: () => ({ text: 'x'.repeat(200) }),`
+
+  function conclude(members, fields = undefined) {
+    const [protocol, scenario] = [getLoadedProtocol('custom'), customScenario(members, fields)]
+    return explainRecordedRun(protocol, scenario, recorded(protocol, scenario)).conclusion
+  }
+
+  test.each([
+    ['uses the final states', `conclusion: ([, b]) => '*[B]* has ' + b.log.length + ' entry'`, /^B has 1 entry\.$/],
+    ['throws', 'conclusion() { throw new Error("oops") }', /^The function “conclusion” has an error in line 3.*oops/],
+    ['loops', 'conclusion() { for (;;); }', /^The function “conclusion” has an error in line 3/],
+    ['returns a number', 'conclusion: () => 7', /must be a string, but it is 7/],
+    ['returns a promise', `conclusion: () => Promise.resolve('x')`, /must be a string/],
+    ['returns a huge text', `conclusion: () => 'word '.repeat(100000)`, /^(word ){51}.{1,5}$/],
+    ['returns nothing', 'conclusion() {}', /nothing left to do.*B set log to \[1\] when the message “hello”/],
+  ])('has a conclusion that %s', (_, member, expected) => {
+    expect(conclude(`${HELLO} ${member}`)).toMatch(expected)
+  })
+
+  test('names the invariant that became false first, with every field of that step', () => {
+    const members = `${HELLO} onMessage(state) { state.log.push(1); state.seen = true },
+      invariants: { Fine: () => true, Unseen: ([, b]) => !b.seen }`
+    expect(conclude(members)).toBe(
+      'The invariant Unseen is violated, because B set log to [1] and seen to true when the message “hello” from A to B arrived.',
+    )
+  })
+
+  test('names an invariant that is false from the start', () => {
+    expect(conclude(`${HELLO} invariants: { Never: () => false }`)).toMatch(/Never is violated.*states from init/)
+  })
+
+  test('never concludes from a part of a long history', () => {
+    expect(conclude(`${ENDLESS} conclusion: (all, run) => run.events.length + ' events'`)).toMatch(/was stopped/)
+    expect(conclude(`${ENDLESS} conclusion: (all, run) => run.events[0].text`)).toMatch(/was stopped/)
+    expect(conclude(`${ENDLESS} conclusion: (all, run) => run.lost.length + ' losses'`)).toBe('0 losses.')
+  })
+})
+
+describe('an example that was released without a conclusion', () => {
+  /** The upgrade recognizes the result by its SHA-256, so a test passes only if this is the released code. */
+  const toReleased = (source) => source.replace(/^ {2}conclusion,\n/m, '').replace(/\n\/\/ Explains the end.*/s, '')
+  const files = readdirSync('public/protocols').map((file) => [file, { file }] as const)
+
+  test.each([...files, ...Object.entries(EXAMPLE_SOURCES)])('%s gets today’s code', (_, example) => {
+    const source = readExampleSource(example)
+    const released = toReleased(source)
+    expect(released).not.toContain('conclusion')
+    expect(upgradeReleasedExample(released)).toBe(source)
+    expect(upgradeReleasedExample(released.replaceAll('\n', '\r\n'))).toBe(source)
+    expect(upgradeReleasedExample(`${released}// edited`)).toBe(`${released}// edited`)
+  })
+
+  test.each(LESSONS)('%s keeps its result and its steps', async (name) => {
+    const [protocol, current] = [getLoadedProtocol('custom'), publicScenario(name)]
+    const source = toReleased(readExampleSource(EXAMPLE_SOURCES[name]))
+    const stored = { ...current, basedOn: name, config: { source } }
+    const explain = (scenario) => explainRecordedRun(protocol, scenario, recorded(protocol, scenario))
+    expect(simulate(protocol, stored)).toEqual(simulate(protocol, current))
+    expect(explain(stored)).toEqual(explain(current))
+    expect((await upgradeExampleCode(stored)).config).toEqual(current.config)
+  })
+})
