@@ -5,13 +5,14 @@ import { chordSettingsOf } from '../../../protocols/chord/settings.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
 import { concludeDhtRun } from '../../dht/story/conclusion.ts'
-import { type DhtFinding, type DhtStoryRules, listMembershipChanges, verbOfDhtStep } from '../../dht/story/dhtRun.ts'
+import { type DhtStoryRules, listMembershipChanges, verbOfDhtStep } from '../../dht/story/dhtRun.ts'
 import { explainUnavailableDhtKeys, measureDhtKeys } from '../../dht/story/keyFindings.ts'
 import { chooseDhtKeySteps, DHT_HOP_LABEL } from '../../dht/story/keySteps.ts'
 import { measureLatestDhtRequest } from '../../dht/story/requestFindings.ts'
 import { suggestNextDhtChange } from '../../dht/story/suggestion.ts'
 import { say } from '../../sentence.ts'
 import type { LabStory, RunMeasure } from '../../story/labStory.ts'
+import type { RunFinding } from '../../story/storyParts.ts'
 import { findChordProblemsAtEndOfRun } from '../stuckWork.ts'
 import { explainCorrectChordRing, explainWrongChordPointers, type FinishedChordRun } from './ringFindings.ts'
 import { explainChordFingerTable, explainFailedChordTransfer, explainMovedChordKeys } from './storageFindings.ts'
@@ -50,7 +51,7 @@ function rulesOf({ scenario }: FinishedChordRun): DhtStoryRules {
 }
 
 /** Returns the findings about pointers and keys, most important first. */
-function explainRing(run: FinishedChordRun, rules: DhtStoryRules): DhtFinding[] {
+function explainRing(run: FinishedChordRun, rules: DhtStoryRules): RunFinding[] {
   const view = analyzeChordRing(run.end)
   if (view.live.length === 0) {
     const cause = run.end.addresses.length === 0 ? 'no node has created one yet' : 'every node has crashed or left'

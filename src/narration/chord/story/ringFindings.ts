@@ -7,7 +7,6 @@ import { successorListOf } from '../../../protocols/chord/state.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { dhtNodeInSentence as node, fewDhtNodesInSentence as nodes } from '../../dht/sentences.ts'
 import {
-  type DhtFinding,
   type DhtStoryRules,
   describeDhtAbsence,
   describeDhtLoss,
@@ -19,6 +18,7 @@ import {
 } from '../../dht/story/dhtRun.ts'
 import { say } from '../../sentence.ts'
 import type { FinishedRun } from '../../story/labStory.ts'
+import { createBadFinding, createFinding, type RunFinding } from '../../story/storyParts.ts'
 import { formatSuccessorList } from '../phrases.ts'
 
 export type FinishedChordRun = FinishedRun<ChordState, ChordConfig>
@@ -49,8 +49,7 @@ export function explainWrongChordPointers(
   run: FinishedChordRun,
   rules: DhtStoryRules,
   { live, members, states, best, cycles }: ChordRingAnalysis,
-): DhtFinding | undefined {
-  const problem = (kind: string, outcome: string, cause: Sentence) => ({ kind, outcome, cause, isBad: true })
+): RunFinding | undefined {
   const stateOf = (id: DhtId) => states.get(id) as ChordState
   const isJoiner = (id: DhtId) => findLastDhtStep(run, 'join', id) !== undefined
   const lossInStabilize = (id: DhtId, successor: DhtId) => {
@@ -96,7 +95,7 @@ export function explainWrongChordPointers(
         : say`the successor list of ${node(stranded[0])}, ${formatSuccessorList(list)}, contains no live node`)
     const detail =
       joiner !== undefined ? ` and node ${joiner} cannot finish joining` : isOnlyGap ? '' : ' in several places'
-    return problem('ringBroken', `The ring is broken${detail}`, cause)
+    return createBadFinding('ringBroken', `The ring is broken${detail}`, cause)
   }
 
   const skipping = live.findIndex((id, i) => best.get(id) !== live[(i + 1) % live.length])
@@ -110,7 +109,11 @@ export function explainWrongChordPointers(
     if (cycles.length > 1) {
       const list = formatSuccessorList(successorListOf(stateOf(id)))
       const cause = say`the successor list of ${node(id)}, ${list}, lacks ${node(skipped)}, the next live node`
-      return problem('ringSplit', `The nodes have split into ${cycles.length} rings`, edit ?? suspicion ?? cause)
+      return createBadFinding(
+        'ringSplit',
+        `The nodes have split into ${cycles.length} rings`,
+        edit ?? suspicion ?? cause,
+      )
     }
     const isAnnounced = stateOf(successor).predecessor === skipped
     const notYet = say`${node(id)} still points to ${node(successor)} and looks for a closer successor only in its next stabilize()`
@@ -121,7 +124,7 @@ export function explainWrongChordPointers(
         : notYet
     const outcome =
       isJoiner(skipped) && !timeout ? `Node ${skipped} has not finished joining` : `The ring skips node ${skipped}`
-    return problem('nodeSkipped', outcome, edit ?? suspicion ?? cause)
+    return createBadFinding('nodeSkipped', outcome, edit ?? suspicion ?? cause)
   }
 
   const bypassing = live.filter((id) => stateOf(id).successor !== best.get(id))
@@ -129,21 +132,20 @@ export function explainWrongChordPointers(
     const [id] = bypassing
     const dead = stateOf(id).successor as DhtId
     const many = 'every node still has a live node in its successor list'
-    return {
-      kind: 'ringSurvives',
-      outcome: `The ring stays connected${bypassing.length > 1 ? '' : ` without node ${dead}`}`,
-      cause:
-        bypassing.length > 1
-          ? [many]
-          : say`${node(id)} can fall back on ${best.get(id) === id ? 'itself' : node(best.get(id) as DhtId)}, the next live entry of its successor list`,
-    }
+    return createFinding(
+      'ringSurvives',
+      `The ring stays connected${bypassing.length > 1 ? '' : ` without node ${dead}`}`,
+      bypassing.length > 1
+        ? [many]
+        : say`${node(id)} can fall back on ${best.get(id) === id ? 'itself' : node(best.get(id) as DhtId)}, the next live entry of its successor list`,
+    )
   }
 
   const unaware = live.findIndex((id, i) => live.length > 1 && stateOf(id).predecessor !== live.at(i - 1))
   if (unaware < 0) return undefined
   const [before, id] = [live.at(unaware - 1), live[unaware]] as [DhtId, DhtId]
   const outcome = `The ring is closed, but node ${id} lacks its correct predecessor`
-  return problem('predecessorWrong', outcome, explainMissingNotify(before, id))
+  return createBadFinding('predecessorWrong', outcome, explainMissingNotify(before, id))
 }
 
 /** Returns the last step in which a node replaced its successor `dead` after a timeout. */
@@ -153,21 +155,20 @@ const findFallback = ({ recording }: FinishedChordRun, dead: DhtId): Step<ChordS
   )
 
 /** Explains how a ring with correct pointers has dealt with the latest change of membership. */
-export function explainCorrectChordRing(run: FinishedChordRun, { live, states }: ChordRingAnalysis): DhtFinding {
+export function explainCorrectChordRing(run: FinishedChordRun, { live, states }: ChordRingAnalysis): RunFinding {
   const change = listMembershipChanges(run).at(-1)
-  const correct = (kind: string, outcome: string, cause: Sentence) => ({ kind, outcome, cause })
   if (change === undefined) {
     const cause = run.scenario.config.state
       ? 'each node points to its neighbors'
       : 'no node has joined, left or crashed'
-    return correct('ringCorrect', 'All successors and predecessors are correct', [cause])
+    return createFinding('ringCorrect', 'All successors and predecessors are correct', [cause])
   }
   const id = change.node as DhtId
   const state = states.get(id)
   if (live.length === 1)
-    return correct('ringCorrect', `Node ${live[0]} forms a ring of its own`, say`it is the only live node`)
+    return createFinding('ringCorrect', `Node ${live[0]} forms a ring of its own`, say`it is the only live node`)
   if (state !== undefined && verbOfDhtStep(change) === 'recover')
-    return correct(
+    return createFinding(
       'ringRecovered',
       'The ring is closed again',
       say`${node(id)} recovered with its pointers and keys, and its neighbors point to it`,
@@ -178,20 +179,20 @@ export function explainCorrectChordRing(run: FinishedChordRun, { live, states }:
       predecessor === successor
         ? [`node ${successor}`, 'that node']
         : [`between nodes ${predecessor} and ${successor}`, 'both']
-    return correct('nodeJoined', `Node ${id} has joined ${place}`, say`stabilization made ${pronoun} point to it`)
+    return createFinding('nodeJoined', `Node ${id} has joined ${place}`, say`stabilization made ${pronoun} point to it`)
   }
   const fallback = findFallback(run, id)
   if (fallback !== undefined) {
     const cause = say`${node(fallback.node as DhtId)} got no reply from ${node(id)} and fell back on ${node(fallback.after?.successor as DhtId)}, the next entry of its successor list`
-    return correct('ringRepaired', 'The ring is repaired', cause)
+    return createFinding('ringRepaired', 'The ring is repaired', cause)
   }
   return verbOfDhtStep(change) === 'leave'
-    ? correct(
+    ? createFinding(
         'nodeLeft',
         `The ring stays closed without node ${id}`,
         say`that node introduced its neighbors to each other before it left`,
       )
-    : correct(
+    : createFinding(
         'ringCorrect',
         `The ring is closed without node ${id}`,
         say`no node has it as its successor or predecessor`,

@@ -4,7 +4,6 @@ import { keysTransferredByMessage } from '../../../protocols/chord/state.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import { dhtNodeInSentence as node, fewDhtNodesInSentence as nodes } from '../../dht/sentences.ts'
 import {
-  type DhtFinding,
   type DhtStoryRules,
   describeDhtLoss,
   findLossesCausedBy,
@@ -13,6 +12,7 @@ import {
 } from '../../dht/story/dhtRun.ts'
 import { formatDhtKeyList, mapDhtKeysToHolders } from '../../dht/story/keyFindings.ts'
 import { say } from '../../sentence.ts'
+import { createBadFinding, createFinding, type RunFinding } from '../../story/storyParts.ts'
 import { blameEditedChordLine, type FinishedChordRun } from './ringFindings.ts'
 
 const keysIn = ({ message }: { message: unknown }): DhtId[] =>
@@ -24,7 +24,7 @@ export function explainFailedChordTransfer(
   rules: DhtStoryRules,
   { live }: ChordRingAnalysis,
   hasCorrectPointers: boolean,
-): DhtFinding | undefined {
+): RunFinding | undefined {
   const holders = mapDhtKeysToHolders(run.end)
   const losses = run.recording.messages.filter(({ lost }) => lost !== undefined)
   for (const loss of losses) {
@@ -32,7 +32,7 @@ export function explainFailedChordTransfer(
     if (gone.length === 0) continue
     const outcome = `${formatDhtKeyList(gone)} ${gone.length === 1 ? 'is' : 'are'} lost for good`
     const cause = say`${describeDhtLoss(run, rules, loss)}, and the sender kept no replica`
-    return { kind: 'keysLost', outcome, cause, isBad: true }
+    return createBadFinding('keysLost', outcome, cause)
   }
   const misplaced = [...holders]
     .filter(
@@ -47,14 +47,14 @@ export function explainFailedChordTransfer(
     (loss
       ? describeDhtLoss(run, rules, loss)
       : say`the owner of key ${first} never received it from ${nodes(holders.get(first) ?? [])}`)
-  return { kind: 'keysMisplaced', outcome: `${formatDhtKeyList(misplaced)} cannot be found`, cause, isBad: true }
+  return createBadFinding('keysMisplaced', `${formatDhtKeyList(misplaced)} cannot be found`, cause)
 }
 
 /** Says what the latest change of membership did to the keys that are still on live nodes. */
 export function explainMovedChordKeys(
   run: FinishedChordRun,
   { live, states }: ChordRingAnalysis,
-): DhtFinding | undefined {
+): RunFinding | undefined {
   const change = listMembershipChanges(run).at(-1)
   if (change === undefined) return undefined
   const id = change.node as DhtId
@@ -63,7 +63,7 @@ export function explainMovedChordKeys(
     const holders = mapDhtKeysToHolders(run.end)
     const isSafe = keys.length > 0 && keys.every((key) => holders.get(key)?.some((holder) => states.has(holder)))
     const outcome = `${formatDhtKeyList(keys)} ${keys.length === 1 ? 'survives' : 'survive'} the crash of node ${id}`
-    return isSafe ? { kind: 'keysSurvive', outcome, cause: say`other nodes store replicas` } : undefined
+    return isSafe ? createFinding('keysSurvive', outcome, say`other nodes store replicas`) : undefined
   }
   const transfer = run.recording.messages.findLast(
     (record) =>
@@ -74,15 +74,15 @@ export function explainMovedChordKeys(
   )
   const keys = transfer ? keysIn(transfer).filter((key) => findKeyOwner(key, live) === transfer.to) : []
   if (transfer === undefined || keys.length === 0) return undefined
-  return {
-    kind: 'keysMoved',
-    outcome: `${formatDhtKeyList(keys)} moved from node ${transfer.from} to node ${transfer.to}`,
-    cause: say`${node(transfer.to)} is now the first node at or after ${keys.length === 1 ? 'that key' : 'them'}`,
-  }
+  return createFinding(
+    'keysMoved',
+    `${formatDhtKeyList(keys)} moved from node ${transfer.from} to node ${transfer.to}`,
+    say`${node(transfer.to)} is now the first node at or after ${keys.length === 1 ? 'that key' : 'them'}`,
+  )
 }
 
 /** Explains the latest fix_fingers() that an action started, if it was the node's last action. */
-export function explainChordFingerTable(run: FinishedChordRun, rules: DhtStoryRules): DhtFinding | undefined {
+export function explainChordFingerTable(run: FinishedChordRun, rules: DhtStoryRules): RunFinding | undefined {
   const start = run.recording.steps.findLast(({ kind }) => kind === 'command')
   if (
     start === undefined ||
@@ -97,9 +97,9 @@ export function explainChordFingerTable(run: FinishedChordRun, rules: DhtStoryRu
   if (count === bits) {
     const cause = say`it looked up the first node at or after ${id} + 2^i for each power of two`
     const loss = findLossesCausedBy(run, start).length > 0
-    return loss ? undefined : { kind: 'fingersBuilt', outcome: `Node ${id} has all ${bits} fingers`, cause }
+    return loss ? undefined : createFinding('fingersBuilt', `Node ${id} has all ${bits} fingers`, cause)
   }
   const loss = findLossesCausedBy(run, start).at(-1)
   const outcome = `Node ${id} has only ${count} of its ${bits} fingers`
-  return loss && { kind: 'fingersMissing', outcome, cause: describeDhtLoss(run, rules, loss), isBad: true }
+  return loss && createBadFinding('fingersMissing', outcome, describeDhtLoss(run, rules, loss))
 }

@@ -1,8 +1,9 @@
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
-import { changedValueInSentence, say, wrongValueInSentence } from '../../sentence.ts'
+import { say } from '../../sentence.ts'
 import type { Conclusion } from '../../story/labStory.ts'
+import { createFinding, outcomeInSentence, type RunFinding, stepOfFirstChange } from '../../story/storyParts.ts'
 import { dhtNodeInSentence as node } from '../sentences.ts'
-import { type DhtFinding, type DhtStoryRules, type FinishedDhtRun, listMembershipChanges } from './dhtRun.ts'
+import { type DhtStoryRules, type FinishedDhtRun, listMembershipChanges } from './dhtRun.ts'
 import { explainDhtRequests, explainSkippedDhtRequest } from './requestFindings.ts'
 
 const MAX_CONCLUSION_LENGTH = 250
@@ -15,7 +16,7 @@ const MAX_CONCLUSION_LENGTH = 250
 export function concludeDhtRun(
   run: FinishedDhtRun,
   rules: DhtStoryRules,
-  structure: readonly DhtFinding[],
+  structure: readonly RunFinding[],
 ): Conclusion {
   const requests = explainDhtRequests(run, rules)
   const [latest] = requests
@@ -26,13 +27,12 @@ export function concludeDhtRun(
   const isLatestNews = latest !== undefined && latest.endStep >= lastMembershipChange
   const request = isAskedByUser ? latest : (failed ?? (isLatestNews ? latest : undefined))
   // Intact pointers are no news after a request, unless nodes have come or gone.
-  const isMembershipNews = lastMembershipChange >= (run.changes[0]?.step.index ?? 0)
+  const isMembershipNews = lastMembershipChange >= stepOfFirstChange(run)
   const others = structure.filter(({ isBad }) => isBad || request === undefined || isMembershipNews)
   const findings = [request, ...others].filter((finding) => finding !== undefined)
   const absorbed = explainAbsorbedFault(run, rules, findings)
-  const [lead, ...rest] = (absorbed ? findings.toSpliced(1, 0, absorbed) : findings) as [DhtFinding, ...DhtFinding[]]
-  const highlight = lead.isBad ? wrongValueInSentence : changedValueInSentence
-  const first = say`${highlight(lead.outcome)}, because ${lead.cause}.`
+  const [lead, ...rest] = (absorbed ? findings.toSpliced(1, 0, absorbed) : findings) as [RunFinding, ...RunFinding[]]
+  const first = say`${outcomeInSentence(lead.outcome, lead.isBad)}, because ${lead.cause}.`
   const both = rest
     .filter(({ cause }) => sentenceToText(cause) !== sentenceToText(lead.cause))
     .flatMap(({ outcome, cause }): Sentence[] => [
@@ -47,16 +47,13 @@ export function concludeDhtRun(
 function explainAbsorbedFault(
   run: FinishedDhtRun,
   rules: DhtStoryRules,
-  findings: readonly DhtFinding[],
-): DhtFinding | undefined {
+  findings: readonly RunFinding[],
+): RunFinding | undefined {
   const { messages, steps } = run.recording
   const { action, step } = run.changes.at(-1) ?? {}
   if (step === undefined || !['drop', 'delay', 'duplicate', 'partition'].includes(action?.do ?? '')) return undefined
-  const harmless = (fault: string, cause: Sentence): DhtFinding => ({
-    kind: 'faultAbsorbed',
-    outcome: `The ${fault} does no harm`,
-    cause,
-  })
+  const harmless = (fault: string, cause: Sentence): RunFinding =>
+    createFinding('faultAbsorbed', `The ${fault} does no harm`, cause)
   const blocked = messages.find(({ lost }) => lost === 'partition')
   if (step.kind === 'partition' && blocked === undefined)
     return harmless('partition', say`no message has had to cross it`)

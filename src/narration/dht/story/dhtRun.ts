@@ -4,6 +4,7 @@ import type { Sentence } from '../../../engine/record/stepNote.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { say } from '../../sentence.ts'
 import type { FinishedRun } from '../../story/labStory.ts'
+import { createBadFinding, type RunFinding } from '../../story/storyParts.ts'
 import { dhtNodeInSentence as node } from '../sentences.ts'
 
 /** The part of a node's state that all DHTs share. */
@@ -12,14 +13,6 @@ export interface DhtNodeWithKeys {
 }
 
 export type FinishedDhtRun = FinishedRun<DhtNodeWithKeys>
-
-/** One result of a run. It becomes the sentence "`outcome`, because `cause`." */
-export interface DhtFinding {
-  readonly kind: string
-  readonly outcome: string
-  readonly cause: Sentence
-  readonly isBad?: boolean
-}
 
 /** The parts of an explanation that differ between the DHTs. */
 export interface DhtStoryRules {
@@ -67,7 +60,7 @@ export function describeDhtLoss(run: FinishedDhtRun, rules: DhtStoryRules, loss:
 }
 
 /** Explains why a node that has asked to join is not a member. */
-export function explainFailedDhtJoin(run: FinishedDhtRun, rules: DhtStoryRules, id: DhtId): DhtFinding {
+export function explainFailedDhtJoin(run: FinishedDhtRun, rules: DhtStoryRules, id: DhtId): RunFinding {
   const start = findLastDhtStep(run, 'join', id)
   const loss = findLossesCausedBy(run, start).findLast(({ message }) => rules.formatMessage(message) !== 'ack')
   const cause = loss
@@ -75,5 +68,5 @@ export function explainFailedDhtJoin(run: FinishedDhtRun, rules: DhtStoryRules, 
     : findLastDhtStep(run, 'crash', id)
       ? say`it crashed before its join was complete`
       : say`no member answered its join request`
-  return { kind: 'joinFailed', outcome: `Node ${id} has not joined`, cause, isBad: true }
+  return createBadFinding('joinFailed', `Node ${id} has not joined`, cause)
 }

@@ -3,8 +3,9 @@ import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { type DhtId, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { joinSentences, say } from '../../sentence.ts'
 import type { RunMeasure } from '../../story/labStory.ts'
+import { createBadFinding, type RunFinding } from '../../story/storyParts.ts'
 import { fewDhtNodesInSentence as nodes } from '../sentences.ts'
-import type { DhtFinding, DhtNodeWithKeys, FinishedDhtRun } from './dhtRun.ts'
+import type { DhtNodeWithKeys, FinishedDhtRun } from './dhtRun.ts'
 
 const MAX_LISTED_KEYS = 4
 
@@ -31,16 +32,15 @@ function findUnavailableKeys({ end }: FinishedDhtRun): { keys: DhtId[]; holders:
   return { keys: unavailable.map(([key]) => key), holders, stored: [...all.keys()] }
 }
 
-export function explainUnavailableDhtKeys(run: FinishedDhtRun): DhtFinding | undefined {
+export function explainUnavailableDhtKeys(run: FinishedDhtRun): RunFinding | undefined {
   const { keys, holders } = findUnavailableKeys(run)
   if (keys.length === 0) return undefined
   const [verb, pronoun] = keys.length === 1 ? ['is', 'it'] : ['are', 'them']
-  return {
-    kind: 'keysUnavailable',
-    outcome: `${formatDhtKeyList(keys)} ${verb} unavailable`,
-    cause: say`only ${nodes(holders)} stored ${pronoun}${holders.length > 1 ? ', and those nodes are down' : ''}`,
-    isBad: true,
-  }
+  return createBadFinding(
+    'keysUnavailable',
+    `${formatDhtKeyList(keys)} ${verb} unavailable`,
+    say`only ${nodes(holders)} stored ${pronoun}${holders.length > 1 ? ', and those nodes are down' : ''}`,
+  )
 }
 
 export function measureDhtKeys(run: FinishedDhtRun): RunMeasure[] {

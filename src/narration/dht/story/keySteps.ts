@@ -4,6 +4,7 @@ import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { say } from '../../sentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
+import { createStartStep, stepOfFirstChange } from '../../story/storyParts.ts'
 import { dhtNodeAtSentenceStart as subject } from '../sentences.ts'
 import {
   type DhtStoryRules,
@@ -31,12 +32,10 @@ export function chooseDhtKeySteps(
   ownership: string,
   labels: Readonly<Record<string, string>>,
 ): StoryStep[] {
-  const { recording, changes } = run
-  const since = changes[0]?.step.index ?? 0
+  const { recording } = run
+  const since = stepOfFirstChange(run)
   const count = formatCountWithSeparators(recording.addressesAt(0).length, 'node')
-  const keySteps: StoryStep[] = [
-    { step: 0, label: 'Start', headline: say`The run starts with ${count}. ${ownership}.` },
-  ]
+  const keySteps: StoryStep[] = [createStartStep(say`The run starts with ${count}. ${ownership}.`)]
   for (const step of listMembershipChanges(run).slice(-2)) keySteps.push(...describeMembershipChange(step))
 
   const loss = recording.messages.find(({ lost, endStep }) => lost !== undefined && endStep >= since)

@@ -1,13 +1,12 @@
 import type { UserOperation } from '../../../engine/kernel/world.ts'
-
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type DhtOperation, formatHopCount, toCheckedDhtLookup } from '../../../protocols/dht/lookupResults.ts'
 import { say } from '../../sentence.ts'
 import type { RunMeasure } from '../../story/labStory.ts'
+import { createBadFinding, type RunFinding } from '../../story/storyParts.ts'
 import { dhtNodeInSentence as node, fewDhtNodesInSentence as nodes } from '../sentences.ts'
 import {
-  type DhtFinding,
   type DhtStoryRules,
   describeDhtAbsence,
   describeDhtLoss,
@@ -24,7 +23,7 @@ const MAX_EXPLAINED_REQUESTS = 8
 
 export const nameDhtRequest = ({ do: verb, key }: DhtOperation): string => `${REQUEST_NOUNS[verb]} of key ${key}`
 
-export interface DhtRequestFinding extends DhtFinding {
+export interface DhtRequestFinding extends RunFinding {
   readonly startStep: number
   /** The step in which the request returned, or the last step of the run. */
   readonly endStep: number
@@ -40,19 +39,19 @@ export function explainDhtRequests(run: FinishedDhtRun, rules: DhtStoryRules): D
 }
 
 /** Explains a request of the scenario that was skipped, because its node was down. */
-export function explainSkippedDhtRequest(run: FinishedDhtRun): DhtFinding | undefined {
+export function explainSkippedDhtRequest(run: FinishedDhtRun): RunFinding | undefined {
   const started = new Set(run.end.operations.map(({ description }) => nameDhtRequest(description as DhtOperation)))
   const skipped = (run.scenario.actions as readonly unknown[] as readonly DhtOperation[]).find(
     (action) =>
       action.do in REQUEST_NOUNS && !started.has(nameDhtRequest(action)) && run.end.status(action.from) !== undefined,
   )
   return (
-    skipped && {
-      kind: 'requestSkipped',
-      outcome: `The ${nameDhtRequest(skipped)} never starts`,
-      cause: say`${node(skipped.from)}, which should send it, ${describeDhtAbsence(run, skipped.from)}`,
-      isBad: true,
-    }
+    skipped &&
+    createBadFinding(
+      'requestSkipped',
+      `The ${nameDhtRequest(skipped)} never starts`,
+      say`${node(skipped.from)}, which should send it, ${describeDhtAbsence(run, skipped.from)}`,
+    )
   )
 }
 

@@ -6,6 +6,7 @@ import type { MapReduceFact } from '../../../protocols/mapreduce/facts.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../../sentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
+import { stepOfFirstChange } from '../../story/storyParts.ts'
 import { formatPlacementReason } from '../formatPlacementReason.ts'
 import { nodeAsSentenceSubject } from '../nodePhrases.ts'
 import { findHdfsTimeoutAfterChange } from './concludeHdfsRun.ts'
@@ -16,7 +17,7 @@ const MAX_KEY_STEPS = 6
 
 export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
   const { block_bytes, replication, timeout_s } = run.scenario.config
-  const since = run.changes[0]?.step.index ?? 0
+  const since = stepOfFirstChange(run)
   const at = (step: number | undefined, label: string, headline: Sentence): StoryStep[] =>
     step === undefined ? [] : [{ step, label, headline }]
   /** Returns a key step at the first fact of a kind after the user's change. */

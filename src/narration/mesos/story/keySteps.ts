@@ -9,6 +9,7 @@ import { formatResourceShare, RESOURCE_LABELS } from '../../../protocols/mesos/r
 import { changedValueInSentence, say } from '../../sentence.ts'
 import { narrateStep, narrateStepWithoutSends } from '../../stepSentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
+import { createStartStep } from '../../story/storyParts.ts'
 import type { FinishedMesosRun } from './tasks.ts'
 
 const MAX_KEY_STEPS = 6
@@ -66,13 +67,7 @@ export function chooseMesosKeySteps({ recording, changes }: FinishedMesosRun): S
     ...chosen.slice(0, MAX_KEY_STEPS),
     ...(first
       ? []
-      : [
-          {
-            step: 0,
-            label: 'Start',
-            headline: say`Agents and frameworks must register with the master before it can offer resources.`,
-          },
-        ]),
+      : [createStartStep(say`Agents and frameworks must register with the master before it can offer resources.`)]),
   ]
 }
 

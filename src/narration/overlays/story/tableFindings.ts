@@ -6,7 +6,6 @@ import { GlobalViewOfOverlay } from '../../../protocols/overlays/globalView.ts'
 import type { OverlayNodeState } from '../../../protocols/overlays/peer.ts'
 import { dhtNodeInSentence as node, fewDhtNodesInSentence as nodes } from '../../dht/sentences.ts'
 import {
-  type DhtFinding,
   type DhtStoryRules,
   describeDhtLoss,
   explainFailedDhtJoin,
@@ -15,6 +14,7 @@ import {
 import { explainUnavailableDhtKeys, mapDhtKeysToHolders } from '../../dht/story/keyFindings.ts'
 import { say } from '../../sentence.ts'
 import type { FinishedRun } from '../../story/labStory.ts'
+import { createBadFinding, createFinding, type RunFinding } from '../../story/storyParts.ts'
 
 export type FinishedOverlayRun = FinishedRun<OverlayNodeState, OverlayConfig>
 
@@ -26,11 +26,11 @@ const REASONS_FOR_JOIN = {
 }
 
 /** Returns the findings about routing tables and keys, most important first. */
-export function explainOverlayTables(run: FinishedOverlayRun, rules: DhtStoryRules): DhtFinding[] {
+export function explainOverlayTables(run: FinishedOverlayRun, rules: DhtStoryRules): RunFinding[] {
   const { end, recording, scenario } = run
   const view = new GlobalViewOfOverlay(end)
-  const problem = (kind: string, outcome: string, cause: Sentence) => ({ kind, outcome, cause, isBad: true })
-  if (view.members.size === 0) return [problem('allDown', 'No request can be served', say`every member has crashed`)]
+  if (view.members.size === 0)
+    return [createBadFinding('allDown', 'No request can be served', say`every member has crashed`)]
   const crashed = dhtNodesWithStatus(end, 'crashed')
   const change = listMembershipChanges(run).at(-1)
   const outsider = liveDhtNodes(end).find((id) => !view.members.has(id))
@@ -46,7 +46,7 @@ export function explainOverlayTables(run: FinishedOverlayRun, rules: DhtStoryRul
       : say`no repair() has run since the last change`
   }
 
-  const explainKeys = (): DhtFinding | undefined => {
+  const explainKeys = (): RunFinding | undefined => {
     const { missingReplicas, misplacedKeyHolders } = view.keyStatus
     if (missingReplicas.length + misplacedKeyHolders.length === 0) return undefined
     for (const [key, holders] of mapDhtKeysToHolders(end)) {
@@ -64,12 +64,12 @@ export function explainOverlayTables(run: FinishedOverlayRun, rules: DhtStoryRul
           down.length > 0
             ? say`${nodes(down)} crashed and no repair() has republished the key since`
             : explainMissingUpdate(lacking)
-        return problem('replicasMissing', outcome, cause)
+        return createBadFinding('replicasMissing', outcome, cause)
       }
       const owner = view.groundTruth.ownerOf(key)
       const state = view.members.get(owner ?? -1)
       if (owner !== undefined && state && !live.includes(owner) && !view.overlay.pointers?.(state)[key]?.length)
-        return problem(
+        return createBadFinding(
           'keysMisplaced',
           `Node ${owner} is responsible for key ${key} but does not know it`,
           explainMissingUpdate([owner]),
@@ -78,13 +78,13 @@ export function explainOverlayTables(run: FinishedOverlayRun, rules: DhtStoryRul
     return undefined
   }
 
-  const explainTables = (): DhtFinding | undefined => {
+  const explainTables = (): RunFinding | undefined => {
     const vacant = crashed.filter(
       (id) =>
         scenario.config.overlay === 'can' && end.state(id)?.isMember && view.groundTruth.ownerOf(id) === undefined,
     )
     if (vacant[0] !== undefined)
-      return problem(
+      return createBadFinding(
         'zoneVacant',
         `The zone of node ${vacant[0]} has no owner`,
         say`that node is down and no neighbor has taken over yet`,
@@ -92,45 +92,33 @@ export function explainOverlayTables(run: FinishedOverlayRun, rules: DhtStoryRul
     const wrong = sortIdsAscending(new Set(view.overlay.properties.flatMap((name) => [...view.violatorsOf(name)])))
     if (view.violatorsOf('NoDeadEntries').size > 0 && crashed.length > 0) {
       const outcome = `Some routing tables still list ${crashed.length === 1 ? `the crashed node ${crashed[0]}` : 'crashed nodes'}`
-      return {
-        kind: 'deadEntries',
+      return createFinding(
+        'deadEntries',
         outcome,
-        cause: say`a node removes a dead entry only after it has checked that entry itself`,
-      }
+        say`a node removes a dead entry only after it has checked that entry itself`,
+      )
     }
     if (wrong.length === 0) return undefined
     const outcome =
       wrong.length === 1
         ? `The routing state of node ${wrong[0]} is wrong`
         : `The routing state of ${wrong.length} nodes is wrong`
-    return problem('tablesWrong', outcome, explainMissingUpdate(wrong))
+    return createBadFinding('tablesWrong', outcome, explainMissingUpdate(wrong))
   }
 
-  const explainChange = (): DhtFinding => {
+  const explainChange = (): RunFinding => {
     const id = change?.node as DhtId
     if (change === undefined)
-      return {
-        kind: 'tablesCorrect',
-        outcome: 'All routing tables are correct',
-        cause: say`no node has joined or crashed`,
-      }
+      return createFinding('tablesCorrect', 'All routing tables are correct', say`no node has joined or crashed`)
     if (change.kind === 'command')
-      return {
-        kind: 'nodeJoined',
-        outcome: `Node ${id} has joined`,
-        cause: [REASONS_FOR_JOIN[scenario.config.overlay]],
-      }
+      return createFinding('nodeJoined', `Node ${id} has joined`, [REASONS_FOR_JOIN[scenario.config.overlay]])
     return change.kind === 'recover'
-      ? {
-          kind: 'nodeRecovered',
-          outcome: 'All routing tables are correct',
-          cause: say`${node(id)} recovered with its table and its keys`,
-        }
-      : {
-          kind: 'tablesRepaired',
-          outcome: `Routing works without node ${id}`,
-          cause: say`no routing table lists that node`,
-        }
+      ? createFinding(
+          'nodeRecovered',
+          'All routing tables are correct',
+          say`${node(id)} recovered with its table and its keys`,
+        )
+      : createFinding('tablesRepaired', `Routing works without node ${id}`, say`no routing table lists that node`)
   }
 
   const problems = [

@@ -1,19 +1,21 @@
 // Chooses the outcome that a run is about, and a second sentence that adds to it.
+
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
 import type { QuorumNodeState } from '../../../protocols/quorum/messages.ts'
 import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { say } from '../../sentence.ts'
 import type { Conclusion, UserChange } from '../../story/labStory.ts'
+import { createBadFinding, createFinding, type RunFinding } from '../../story/storyParts.ts'
 import { clientInSentence } from '../phrases.ts'
 import { explainUndeliveredHints } from '../stuckWork.ts'
 import { describeRemainingQuorums, explainFinalReplicas } from './finalState.ts'
-import { type FinishedQuorumRun, type QuorumFinding, type QuorumOutcome, stateQuorumOutcome } from './finding.ts'
+import { type FinishedQuorumRun, type QuorumFinding, stateQuorumOutcome } from './finding.ts'
 import { listChangedQuorumFindings, listQuorumFindings } from './findings.ts'
 import { findObstacleToMessage, quorumMessageOf } from './obstacles.ts'
 
 const MAX_CONCLUSION_LENGTH = 260
 
-type Lead = QuorumOutcome & Partial<QuorumFinding>
+type Lead = RunFinding & Partial<QuorumFinding>
 
 export function concludeQuorumRun(run: FinishedQuorumRun): Conclusion {
   const state = explainFinalReplicas(run)
@@ -25,7 +27,7 @@ export function concludeQuorumRun(run: FinishedQuorumRun): Conclusion {
   return { kind: lead.kind, says: says ?? [...first.slice(0, 1), '.'] }
 }
 
-function chooseLead(run: FinishedQuorumRun, state: QuorumOutcome | undefined): Lead {
+function chooseLead(run: FinishedQuorumRun, state: RunFinding | undefined): Lead {
   const { original, changes, end } = run
   const findings = listQuorumFindings(run)
   const changed = listChangedQuorumFindings(run)
@@ -38,7 +40,7 @@ function chooseLead(run: FinishedQuorumRun, state: QuorumOutcome | undefined): L
   if (crashedClient && original && end.operations.length < original.end.operations.length) {
     const client = clientInSentence(crashedClient.step.node ?? '')
     const cause = say`${client} crashed, and each client coordinates its own reads and writes`
-    return { kind: 'requestsSkipped', outcome: 'some requests never start', cause, isBad: true }
+    return createBadFinding('requestsSkipped', 'some requests never start', cause)
   }
   const isRequested = changes.some(({ action }) => /put|get|antiEntropy/.test(action.do))
   const difference = isRequested ? changed.at(-1) : (changed.find(({ verb }) => verb === 'get') ?? changed[0])
@@ -50,7 +52,7 @@ function chooseLead(run: FinishedQuorumRun, state: QuorumOutcome | undefined): L
   const cause = say`no client has sent a read or a write`
   const last = findings.findLast(({ verb }) => verb !== 'put') ?? findings.at(-1)
   const lead = (state?.isBad ? state : notable) ?? last
-  if (lead === undefined) return { kind: 'noRequests', outcome: 'the replicas store nothing yet', cause }
+  if (lead === undefined) return createFinding('noRequests', 'the replicas store nothing yet', cause)
   const isSame = original?.end.operations.length === end.operations.length
   return isSame ? { ...lead, outcome: `your change does not affect any result: ${lead.outcome}` } : lead
 }
@@ -73,7 +75,7 @@ function explainHarmlessChange(run: FinishedQuorumRun, { action, step }: UserCha
     duplicate: 'the duplicate',
   }
   const outcome = `${names[action.do] ?? 'your change'} does not affect any result`
-  const absorbedBy = (cause: Sentence): Lead => ({ kind: 'noEffect', outcome, cause })
+  const absorbedBy = (cause: Sentence): Lead => createFinding('noEffect', outcome, cause)
   if (action.do === 'duplicate')
     return absorbedBy(say`a repeated write has the same value, and a reply counts only once for each replica`)
   if (action.do === 'wipe' && step.before?.role === 'replica' && Object.keys(step.before.copies).length === 0)

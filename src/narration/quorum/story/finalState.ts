@@ -1,4 +1,5 @@
 // Explains what the replicas store at the end of a run, and which quorums the clients can still reach.
+
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import {
@@ -18,8 +19,9 @@ import {
 } from '../../../protocols/quorum/versions.ts'
 import { countVotes } from '../../../protocols/quorum/votes.ts'
 import { say } from '../../sentence.ts'
+import { createBadFinding, type RunFinding } from '../../story/storyParts.ts'
 import { clientInSentence, replicasInSentence } from '../phrases.ts'
-import { type FinishedQuorumRun, formatShortReplicaValue, type QuorumOutcome } from './finding.ts'
+import { type FinishedQuorumRun, formatShortReplicaValue } from './finding.ts'
 import { describeReplicaObstacles, findLastReplicaRepair, findObstacleToVersion } from './obstacles.ts'
 
 /** Describes the replicas of the latest key on which they differ, or else of the key that was used last. */
@@ -33,7 +35,7 @@ export function inspectFinalReplicas({ end }: FinishedQuorumRun) {
 }
 
 /** Returns undefined if the replicas agree without any repair. `step` is the step in which a repair updated the last replica. */
-export function explainFinalReplicas(run: FinishedQuorumRun): (QuorumOutcome & { readonly step?: number }) | undefined {
+export function explainFinalReplicas(run: FinishedQuorumRun): (RunFinding & { readonly step?: number }) | undefined {
   const { end, recording, scenario } = run
   const state = inspectFinalReplicas(run)
   if (state === undefined) return undefined
@@ -49,7 +51,7 @@ export function explainFinalReplicas(run: FinishedQuorumRun): (QuorumOutcome & {
     .some((node) => node?.role === 'replica' && node.hints.length > 0)
   if (written && !hasHints && !hasVersionOrNewer(newest, versionWrittenByPut(written))) {
     const outcome = `the acknowledged write of ${formatShortReplicaValue(written.description as QuorumPutRequest)} is lost`
-    return { kind: 'writeLost', outcome, cause: explainAbsence(replicas, versionWrittenByPut(written)), isBad: true }
+    return createBadFinding('writeLost', outcome, explainAbsence(replicas, versionWrittenByPut(written)))
   }
   if (!newest) return undefined
   const [firstOutdated] = outdated

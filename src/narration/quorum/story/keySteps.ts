@@ -4,6 +4,7 @@ import { quorumRequestOf } from '../../../protocols/quorum/invariants/checkOpera
 import type { QuorumCommand, QuorumNodeState } from '../../../protocols/quorum/messages.ts'
 import { nodeInSentence, say } from '../../sentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
+import { createStartStep, stepOfFirstChange } from '../../story/storyParts.ts'
 import { clientAtSentenceStart, replicasInSentence } from '../phrases.ts'
 import { explainFinalReplicas } from './finalState.ts'
 import { type FinishedQuorumRun, formatShortReplicaValue, stateQuorumOutcome } from './finding.ts'
@@ -18,7 +19,7 @@ export function chooseQuorumKeySteps(run: FinishedQuorumRun): StoryStep[] {
   const ranked = new Set([
     ...listChangedQuorumFindings(run).slice(0, 2),
     ...findings.filter(({ isBad }) => isBad).slice(0, 1),
-    ...findings.filter(({ step }) => step > (changes[0]?.step.index ?? 0)),
+    ...findings.filter(({ step }) => step > stepOfFirstChange(run)),
   ])
   const faults = [...changes.slice(-MAX_FAULTS).map(({ step }) => step), ...recording.steps].flatMap(describeFault)
   const state = explainFinalReplicas(run)
@@ -38,7 +39,7 @@ function introduceRun({ scenario, recording }: FinishedQuorumRun): StoryStep[] {
   const rule = isLeaderBased
     ? `The leader acknowledges a write when F = ${formatCount(Math.min(ackAfter, n - 1), 'follower')} ${ackAfter === 1 ? 'has' : 'have'} it, and serves every read.`
     : `A write needs a quorum of W = ${w}, and a read needs a quorum of R = ${r}.`
-  const start = { step: 0, label: 'Start', headline: say`Each key has N = ${formatCount(n, 'replica')}. ${rule}` }
+  const start = createStartStep(say`Each key has N = ${formatCount(n, 'replica')}. ${rule}`)
   const [first] = recording.operationRecords
   const request = first && quorumRequestOf(first.operation)
   if (!first || request?.do !== 'put') return [start]

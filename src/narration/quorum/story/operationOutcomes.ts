@@ -1,4 +1,5 @@
 // Explains the result of one read or write.
+
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
@@ -19,8 +20,9 @@ import {
 } from '../../../protocols/quorum/versions.ts'
 import { countVotes, formsQuorum, sendersOfReplies } from '../../../protocols/quorum/votes.ts'
 import { say } from '../../sentence.ts'
+import { createBadFinding, createFinding, type RunFinding } from '../../story/storyParts.ts'
 import { clientInSentence, replicasInSentence } from '../phrases.ts'
-import { type FinishedQuorumRun, formatShortReplicaValue, type QuorumOutcome } from './finding.ts'
+import { type FinishedQuorumRun, formatShortReplicaValue } from './finding.ts'
 import {
   describeReplicaObstacles,
   findLastReplicaRepair,
@@ -34,11 +36,7 @@ const formatWrittenValue = ({ operation }: OperationRecord): string =>
   formatShortReplicaValue(operation.description as QuorumPutRequest)
 
 /** @param subject names the operation, such as "the second read". */
-export function explainQuorumOperation(
-  run: FinishedQuorumRun,
-  record: OperationRecord,
-  subject: string,
-): QuorumOutcome {
+export function explainQuorumOperation(run: FinishedQuorumRun, record: OperationRecord, subject: string): RunFinding {
   const { operation, invokedStep, returnedStep } = record
   const { scheme, unreachable, ackAfter, timeout_ms } = run.scenario.config
   if (operation.result === undefined) {
@@ -47,7 +45,7 @@ export function explainQuorumOperation(
       ({ node, statusAfter, index }) => node === operation.node && statusAfter === 'crashed' && index > invokedStep,
     )
     const cause = hasCrashed ? say`${clientInSentence(operation.node)} crashed while waiting` : say`the run ends first`
-    return { kind: 'neverReturns', outcome: `${subject} never returns`, cause, isBad: true }
+    return createBadFinding('neverReturns', `${subject} never returns`, cause)
   }
   const request = quorumRequestOf(operation)
   const { status, acks, answers = [], copy } = resultOf(record)
@@ -75,17 +73,15 @@ export function explainQuorumOperation(
 
   if (status !== 'ok') {
     const progressNote = isLeaderBased ? '' : hasQuorum ? ' during its read repair' : ` with ${progress}`
-    return {
-      kind: acks ? 'writeFails' : 'readFails',
-      outcome: `${subject} ${status === 'failed' ? 'fails' : `times out${progressNote}`}`,
-      cause:
-        obstacles.length === 0
-          ? say`the ${isLeaderBased ? 'leader did' : 'replicas did'} not reply within ${timeout_ms} ms`
-          : status === 'failed' && acks && !isLeaderBased
-            ? say`it needs ${size}, and ${obstacles}`
-            : obstacles,
-      isBad: true,
-    }
+    return createBadFinding(
+      acks ? 'writeFails' : 'readFails',
+      `${subject} ${status === 'failed' ? 'fails' : `times out${progressNote}`}`,
+      obstacles.length === 0
+        ? say`the ${isLeaderBased ? 'leader did' : 'replicas did'} not reply within ${timeout_ms} ms`
+        : status === 'failed' && acks && !isLeaderBased
+          ? say`it needs ${size}, and ${obstacles}`
+          : obstacles,
+    )
   }
   const isBelowQuorum = !hasQuorum && unreachable === 'answerLocal'
   const belowQuorum = say`the store favors availability and accepts ${progress}`
@@ -99,21 +95,21 @@ export function explainQuorumOperation(
     return isBelowQuorum && !read.isBad ? { ...read, kind: 'belowQuorum', cause: belowQuorum } : read
   }
   const outcome = `${subject} succeeds`
-  if (isBelowQuorum) return { kind: 'belowQuorum', outcome, cause: belowQuorum }
+  if (isBelowQuorum) return createFinding('belowQuorum', outcome, belowQuorum)
   const fallbacks = acks.filter((name) => !request.replicas.includes(name))
   if (fallbacks.length > 0) {
     const cause = say`the sloppy quorum counts the hint on ${replicasInSentence(fallbacks)} toward ${size}`
-    return { kind: 'sloppyWrite', outcome, cause }
+    return createFinding('sloppyWrite', outcome, cause)
   }
   const cause = !isLeaderBased
     ? say`it needs ${size} and has ${request.need === 1 ? 'it' : 'them'} from ${replicasInSentence(acks)}`
     : acks.length > 1
       ? say`the leader ${replicasInSentence(acks.slice(0, 1))} needs only F = ${formatCount(acks.length - 1, 'follower')}, and ${replicasInSentence(acks.slice(1))} stored it`
       : say`the leader ${replicasInSentence(acks)} acknowledges it without waiting for a follower`
-  return { kind: 'writeSucceeds', outcome, cause }
+  return createFinding('writeSucceeds', outcome, cause)
 }
 
-function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, outcome: string): QuorumOutcome {
+function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, outcome: string): RunFinding {
   const { recording, scenario } = run
   const { operation, invokedStep, returnedStep } = record
   const { scheme } = scenario.config
@@ -159,12 +155,12 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
   const seen = earlier && resultOf(earlier).copy
   if (seen && !hasVersionOrNewer(copy, seen.version) && (source?.invokedStep ?? 0) < earlier.invokedStep) {
     const afterNewer = `${outcome} after an earlier read returned ${formatShortReplicaValue(seen)}`
-    return { kind: 'newThenOld', outcome: afterNewer, cause: explainMiss(seen.version), isBad: true }
+    return createBadFinding('newThenOld', afterNewer, explainMiss(seen.version))
   }
-  if (!copy || !source) return { kind: 'nothingWritten', outcome, cause: say`no write had succeeded before it began` }
+  if (!copy || !source) return createFinding('nothingWritten', outcome, say`no write had succeeded before it began`)
   if (copy.siblings) {
     const cause = say`neither writer had read the other’s value, so the vector clocks keep them as siblings`
-    return { kind: 'siblings', outcome, cause }
+    return createFinding('siblings', outcome, cause)
   }
 
   const holders = sendersOfReplies(answers.filter((answer) => includesAllVersions(answer.copy, copy))).toSorted()
@@ -178,7 +174,7 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
     const cause =
       repair?.cause ??
       say`${hasFailed ? 'a failed write is not undone on' : 'the unfinished write has already reached'} ${holderNames}`
-    return { kind: 'unconfirmedValue', outcome: hasFailed ? `${outcome} anyway` : outcome, cause }
+    return createFinding('unconfirmedValue', hasFailed ? `${outcome} anyway` : outcome, cause)
   }
   const overlap = holders.filter((name) => resultOf(source).acks?.includes(name))
   const rival = puts.findLast((put) => put !== source && put.operation.node !== source.operation.node)
@@ -191,8 +187,8 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
   else if (rival && rivalVersion && !copy.version.clock && compareVersions(copy.version, rivalVersion) > 0) {
     const isTie = copy.version.timestamp_us === rivalVersion.timestamp_us
     cause = say`last write wins, and this value ${isTie ? 'wins the tie of timestamps against' : 'has a later timestamp than'} ${formatWrittenValue(rival)}`
-    return { kind: 'lastWriteWins', outcome, cause }
+    return createFinding('lastWriteWins', outcome, cause)
   } else if (overlap.length > 0)
     cause = say`its read quorum (${readQuorum}) overlaps the write quorum in ${replicasInSentence(overlap)}`
-  return { kind: 'freshRead', outcome, cause }
+  return createFinding('freshRead', outcome, cause)
 }

@@ -2,6 +2,7 @@ import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.t
 import { findRaftLeader } from '../../../protocols/raft/cluster.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../../sentence.ts'
 import type { Conclusion } from '../../story/labStory.ts'
+import { stepOfFirstChange } from '../../story/storyParts.ts'
 import { concludeWithoutRaftLeader, explainRaftElection, explainTermWithoutLeader } from './elections.ts'
 import { type FinishedRaftRun, findRaftEvents } from './history.ts'
 import { explainAnsweredRaftRequest, explainUnansweredRaftRequest, isRaftRequestAnswered } from './requests.ts'
@@ -30,7 +31,7 @@ export function concludeRaftRun(run: FinishedRaftRun): Conclusion {
 
   const [name, { currentTerm, isHeld }] = leader
   const requests = run.recording.operationRecords
-  const changedAtStep = run.changes[0]?.step.index ?? 0
+  const changedAtStep = stepOfFirstChange(run)
   const effects = run.changes
     .toReversed()
     .slice(0, 3)

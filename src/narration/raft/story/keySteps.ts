@@ -4,6 +4,7 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import { lastLogIndex } from '../../../protocols/raft/log.ts'
 import { nodeInSentence, say } from '../../sentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
+import { createStartStep, stepOfFirstChange } from '../../story/storyParts.ts'
 import { explainElectionTimeout } from './elections.ts'
 import {
   type FinishedRaftRun,
@@ -49,7 +50,7 @@ const EVENT_TEXTS: Readonly<Record<RaftEventKind, EventText>> = {
 
 export function chooseRaftKeySteps(run: FinishedRaftRun): StoryStep[] {
   const { leader, servers, members = servers } = run.scenario.config
-  const changedAtStep = run.changes[0]?.step.index ?? 0
+  const changedAtStep = stepOfFirstChange(run)
   const majority = `a majority of ${Math.floor(members.length / 2) + 1}`
   const cluster = formatCount(members.length, 'server')
   const start = leader
@@ -65,7 +66,7 @@ export function chooseRaftKeySteps(run: FinishedRaftRun): StoryStep[] {
   const violation = findRaftViolation(run)
   const faults = [run.recording.steps.find(isFault), ...run.changes.slice(-2).map(({ step }) => step)]
   return [
-    { step: 0, label: 'Start', headline: start },
+    createStartStep(start),
     ...(violation ? [violation] : []),
     ...faults.flatMap((step) => (step && isFault(step) ? describeFault(run, step) : [])),
     ...events.slice(0, MAX_EVENT_STEPS),

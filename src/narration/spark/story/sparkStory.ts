@@ -5,6 +5,7 @@ import { sparkResultOf } from '../../../protocols/spark/result.ts'
 import { say } from '../../sentence.ts'
 import { explainSilenceOfNode, findJobEnd, formatJobSeconds, suggestRemedyForJob } from '../../story/jobFaults.ts'
 import type { LabStory, StoryStep } from '../../story/labStory.ts'
+import { createStartStep } from '../../story/storyParts.ts'
 import { findStuckSparkWork } from '../stuckWork.ts'
 import { concludeSparkRun, type FinishedSparkRun, summarizeSparkTasks } from './sparkConclusion.ts'
 
@@ -38,13 +39,9 @@ function describeMilestone(run: FinishedSparkRun, { kind, args, step, label }: R
 
 export const sparkStory: LabStory<FinishedSparkRun> = {
   keySteps: (run) => [
-    {
-      step: 0,
-      label: 'Start',
-      headline: [
-        'The driver runs the program. The executors stay idle until it calls an action, because transformations are lazy.',
-      ],
-    },
+    createStartStep([
+      'The driver runs the program. The executors stay idle until it calls an action, because transformations are lazy.',
+    ]),
     ...Object.entries(KEY_STEP_COUNTS)
       .flatMap(([kind, count]) =>
         run.recording.milestones.filter((milestone) => milestone.kind === kind).slice(0, count),

@@ -13,9 +13,8 @@ import {
   wordCountsWrittenToStore,
 } from '../../../protocols/stack/layers.ts'
 import { combinedSystemsProperties } from '../../../protocols/stack/properties.ts'
-
-import { changedValueInSentence, wrongValueInSentence } from '../../sentence.ts'
 import type { Conclusion, FinishedRun } from '../../story/labStory.ts'
+import { outcomeInSentence } from '../../story/storyParts.ts'
 
 export type FinishedStackRun = FinishedRun<unknown, CombinedSystemsConfig>
 
@@ -149,9 +148,11 @@ export function concludeStackRun(run: FinishedStackRun): Conclusion {
     job.kind === 'tasksRepeated' && !store?.isBad && run.changes.every(({ action }) => action.do !== 'recover')
   const findings = job.isBad ? [job] : isJobAffected ? [latest, job, store] : [latest, store, job]
   const [first, second] = findings.filter(Boolean) as [Finding, Finding?]
-  const highlight = first.isBad ? wrongValueInSentence : changedValueInSentence
   return {
     kind: first.kind,
-    says: [highlight(first.outcome), `${first.cause}.${second ? ` ${second.outcome}${second.cause}.` : ''}`],
+    says: [
+      outcomeInSentence(first.outcome, first.isBad),
+      `${first.cause}.${second ? ` ${second.outcome}${second.cause}.` : ''}`,
+    ],
   }
 }

@@ -1,5 +1,6 @@
 import { getMapReduceClusterInStack, liveMachinesInRingOrder } from '../../../protocols/stack/layers.ts'
 import type { LabStory } from '../../story/labStory.ts'
+import { createStartStep } from '../../story/storyParts.ts'
 import {
   concludeStackRun,
   type FinishedStackRun,
@@ -43,11 +44,7 @@ const KEY_STEPS_BY_MILESTONE: Readonly<Record<string, readonly [label: string, h
 export const stackStory: LabStory<FinishedStackRun> = {
   conclude: concludeStackRun,
   keySteps: ({ recording }) => [
-    {
-      step: 0,
-      label: 'Start',
-      headline: ['Five layers share the same machines, so the crash of one machine affects all of them.'],
-    },
+    createStartStep(['Five layers share the same machines, so the crash of one machine affects all of them.']),
     ...recording.milestones.flatMap(({ kind, args, step }, i, all) => {
       const texts = KEY_STEPS_BY_MILESTONE[kind]?.map((text) => text.replace('#', args.join(', ')))
       const isShown = kind === 'crashMachine' || all.findIndex((other) => other.kind === kind) === i

@@ -3,6 +3,7 @@ import type { ThreadsConfig } from '../../../protocols/threads/config.ts'
 import { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
 import { nodeInSentence, say } from '../../sentence.ts'
 import type { LabStory, RunMeasure, StoryStep, SuggestedChange } from '../../story/labStory.ts'
+import { createStartStep, stepOfFirstChange } from '../../story/storyParts.ts'
 import { describeMemoryAccess } from '../memoryAccessText.ts'
 import { formatThreadsOutcome } from '../outcomeText.ts'
 import {
@@ -30,17 +31,15 @@ function keySteps(run: FinishedThreadsRun): StoryStep[] {
   )
   const violationStep = run.facts('violationCaused')?.[0]?.step.index
   const violation = violationStep && describeThreadViolation(new ThreadsSnapshot(recording.frame(violationStep)))
-  const accesses = (run.facts('accessAnswered') ?? []).filter(({ step }) => step.index >= (changes[0]?.step.index ?? 0))
+  const accesses = (run.facts('accessAnswered') ?? []).filter(({ step }) => step.index >= stepOfFirstChange(run))
   const blocks = accesses.filter(({ fact }) => fact.answer.waits)
   const chosen = violationStep
     ? accesses.filter(({ step }) => step.index < violationStep).slice(-3)
     : [accesses[0], blocks[0], accesses.find(({ fact }) => fact.answer.woken.length > 0), blocks.at(-1) ?? accesses[1]]
   return [
-    {
-      step: 0,
-      label: 'Start',
-      headline: say`The program has ${formatCount(threads.length, 'thread')}. The scheduler can switch between them after any line, so many interleavings are possible.`,
-    },
+    createStartStep(
+      say`The program has ${formatCount(threads.length, 'thread')}. The scheduler can switch between them after any line, so many interleavings are possible.`,
+    ),
     ...(violation ? [{ step: violationStep, label: 'Error', headline: violation }] : []),
     ...scheduled,
     ...chosen

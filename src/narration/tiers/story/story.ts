@@ -10,6 +10,7 @@ import { getRequestLatency_ms, getWebTiersCacheStats } from '../../../protocols/
 import { changedValueInSentence, say } from '../../sentence.ts'
 import { narrateStep } from '../../stepSentence.ts'
 import type { LabStory, StoryStep } from '../../story/labStory.ts'
+import { createStartStep } from '../../story/storyParts.ts'
 import {
   explainWebRequest,
   explainWebTiersMessageLoss,
@@ -76,13 +77,7 @@ export const webTiersStory: LabStory<FinishedWebTiersRun> = {
     const { recording } = run
     const request = findMainRequest(run)
     if (request === undefined)
-      return [
-        {
-          step: 0,
-          label: 'Start',
-          headline: say`Caches in the first tier answer requests, so that few requests reach the database.`,
-        },
-      ]
+      return [createStartStep(say`Caches in the first tier answer requests, so that few requests reach the database.`)]
     const { invokedStep, returnedStep } = request
     const describe = (step: number, label: string): StoryStep => ({
       step,
