@@ -5,6 +5,7 @@ import type { Frame } from '../engine/record/frame.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import { lastPseudocodeLineId } from '../engine/record/step.ts'
 import type { PseudocodeProcedure } from '../engine/run/protocol.ts'
+import { distinctItems } from '../engine/text/collections.ts'
 import { findPseudocodeLine } from '../narration/stepSentence.ts'
 import { messagesMentionedInNarration } from './visibleMessages.ts'
 
@@ -70,7 +71,7 @@ export function suggestStepToInjectFault(recording: AnyRecording, cursor: number
 export function suggestNodesToCrash(recording: AnyRecording, cursor: number): readonly Address[] {
   const frame = recording.frame(cursor)
   const upcoming = recording.steps.slice(cursor, cursor + MAX_SEARCHED_STEPS).map(({ node }) => node)
-  const running = [...new Set([...upcoming, ...frame.addresses])].filter(
+  const running = distinctItems([...upcoming, ...frame.addresses]).filter(
     (node): node is Address => node !== null && frame.status(node) === 'up',
   )
   const roleOf = (node: Address) => (frame.state(node) as { role?: unknown } | undefined)?.role

@@ -1,6 +1,7 @@
 import { CommandEmpty, CommandGroup, CommandInput, CommandItem, CommandList, CommandRoot } from 'cmdk'
 import { Search } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
+import { distinctItems } from '../../engine/text/collections.ts'
 import type { LabCommand, LabWithContents } from '../../labs/lab.ts'
 import type { AppCommand } from './appCommand.ts'
 import styles from './CommandPalette.module.css'
@@ -76,7 +77,7 @@ const GROUP_ORDER = Object.keys(COMMAND_GROUP_LABELS) as readonly GroupName[]
 
 /** Returns the command groups in their default order or, during a search, ordered by their best match. */
 function orderGroups(commands: readonly AppCommand[], query: string): readonly GroupName[] {
-  const groups = [...new Set(commands.map(({ group }) => group))]
+  const groups = distinctItems(commands.map(({ group }) => group))
   return query.trim() === '' ? GROUP_ORDER.filter((group) => groups.includes(group)) : groups
 }
 

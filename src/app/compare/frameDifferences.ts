@@ -2,6 +2,7 @@ import { isPropertyViolated, VERDICT_NOT_APPLICABLE } from '../../engine/checker
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import type { FieldLabels } from '../../scene/fieldNames.ts'
 import { type DifferingValue, diffValues } from './diffValues.ts'
 import { type ComparedRun, mapValuesOfBothRuns, type ValuesOfBothRuns } from './runPairing.ts'
@@ -42,7 +43,7 @@ export function diffFrames(runs: ValuesOfBothRuns<ComparedRun>, frames: ValuesOf
   }
   return {
     checks: diffInvariants(runs, frames),
-    nodes: [...new Set(found.map(({ node }) => node))],
+    nodes: distinctItems(found.map(({ node }) => node)),
     // Only a few table rows are visible at once. So list the first difference of each node, then the second difference
     // of each node, and so on.
     values: found.toSorted((a, b) => a.rank - b.rank).slice(0, MAX_VALUES),

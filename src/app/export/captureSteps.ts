@@ -1,4 +1,5 @@
 import { sentenceToText } from '../../engine/record/stepNote.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import { narrationBeforeFirstStep, narrationForFrame } from '../../scene/caption.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { currentKeyStepHeadline, currentStoryHeadline, keyStepsOfRun } from '../../store/player/keySteps.ts'
@@ -54,7 +55,7 @@ export async function captureKeyStepsForExport(
   if (keySteps.length > 0) setSteppingMode('keySteps')
   return withLightThemeAndPresenterMode(async () => {
     const screens: ExportedScreen[] = []
-    for await (const now of visitSteps(opened, [...new Set(steps)].slice(0, MAX_EXPORT_FRAMES), progress)) {
+    for await (const now of visitSteps(opened, distinctItems(steps).slice(0, MAX_EXPORT_FRAMES), progress)) {
       const claim = currentKeyStepHeadline(now) ?? currentStoryHeadline(now)
       // The question and notes were written for the key step's headline. If the headline is not true in this run, leave
       // them out and export the step's normal narration.

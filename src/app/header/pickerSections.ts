@@ -1,3 +1,4 @@
+import { distinctItems } from '../../engine/text/collections.ts'
 import { findExercisePage } from '../../labs/exercisePages.ts'
 import type { LabWithContents } from '../../labs/lab.ts'
 import { type CourseTopic, findCourseTopic } from '../../labs/topics.ts'
@@ -45,7 +46,7 @@ export function buildScenarioPickerSections(lab: LabWithContents, topic: CourseT
   ]
   const headings = ordered.map(({ heading }) => heading)
   const leading = [...headings.slice(0, 1), ...headings.filter((heading) => heading === EXERCISES_HEADING)]
-  return [...new Set([...leading, ...headings])].map((heading) => ({
+  return distinctItems([...leading, ...headings]).map((heading) => ({
     heading,
     entries: ordered.filter((item) => item.heading === heading).map(({ entry }) => entry),
   }))

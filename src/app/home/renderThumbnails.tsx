@@ -1,6 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import type { LectureFile } from '../../engine/lecture/lectureSchema.ts'
 import { Recorder } from '../../engine/record/recorder.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import type { LabThumbnail, LabWithContents } from '../../labs/lab.ts'
 import { LABS } from '../../labs/registry.ts'
 import { COURSE_TOPICS } from '../../labs/topics.ts'
@@ -54,7 +55,7 @@ export async function renderRunAndPageThumbnails(): Promise<ThumbnailsByPath> {
   const lessonPaths = listFirstLessonPaths(labs).filter(
     (path) => !stopPaths.some((stop) => stop.startsWith(`${path}/`)),
   )
-  const drawn = [...new Set([...stopPaths, ...lessonPaths])].map(async (path) => {
+  const drawn = distinctItems([...stopPaths, ...lessonPaths]).map(async (path) => {
     const svg = await renderThumbnail(path, labs)
     return svg === undefined ? [] : [[path, assertNoInlineStyles(svg, path)] as const]
   })

@@ -1,5 +1,6 @@
 import { ChevronDown } from 'lucide-react'
 import { useId, useState } from 'react'
+import { distinctItems } from '../../engine/text/collections.ts'
 import type { ProblemType } from '../../problems/problem.ts'
 import { PROBLEM_TYPES } from '../../problems/problemTypes.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -15,7 +16,7 @@ import { resetPracticeProgress, usePracticeProgress } from './practiceStore.ts'
 export function ProblemTypeList({ current }: { current: ProblemType | undefined }) {
   const [isOpen, setOpen] = useState(false)
   const listId = useId()
-  const topics = [...new Set(PROBLEM_TYPES.map(({ topic }) => topic))]
+  const topics = distinctItems(PROBLEM_TYPES.map(({ topic }) => topic))
   return (
     <nav className={styles.side} aria-label="Problem types">
       <Button className={styles.toggle} aria-expanded={isOpen} aria-controls={listId} onClick={() => setOpen(!isOpen)}>

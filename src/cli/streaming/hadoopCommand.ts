@@ -1,4 +1,5 @@
 import { basename, normalize, resolve, sep } from 'node:path'
+import { distinctItems } from '../../engine/text/collections.ts'
 import { getUserWorkingDirectory } from '../installation.ts'
 import { findHadoopPropertyId, SUPPORTED_HADOOP_PROPERTIES } from './hadoopProperties.ts'
 import { findShippedFileByCommandPath } from './run/workspace.ts'
@@ -62,7 +63,7 @@ export function describeFilesThatHadoopRefuses(job: StreamingJob, unshippedPaths
       return `Hadoop will refuse the command below, because -files takes URIs, and the name "${part}" contains ${character === ' ' ? 'a space' : `the character ${character}`}. ${advice}`
     })
   })
-  return [...new Set(warnings)]
+  return distinctItems(warnings)
 }
 
 /**

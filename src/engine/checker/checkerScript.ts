@@ -1,6 +1,7 @@
 import type { Address } from '../kernel/role.ts'
 import type { ScenarioAction } from '../scenario/scenario.ts'
 import { toCanonicalJson } from '../text/canonical.ts'
+import { distinctItems } from '../text/collections.ts'
 
 /** The scripted actions of one node, which performs them in order. */
 interface ActionSequence {
@@ -59,7 +60,7 @@ export class ModelCheckerActions {
       else part.actions.push(action)
     }
     this.parts = [...parts, ...unordered.map((actions) => ({ node: undefined, actions }))]
-    const addresses = [...new Set([...existingNodes, ...[...planned, ...may].flatMap(nodesOf)])]
+    const addresses = distinctItems([...existingNodes, ...[...planned, ...may].flatMap(nodesOf)])
     this.addresses = addresses
     // An action for all nodes becomes a separate action for each node.
     this.may = may.flatMap((action) =>

@@ -1,5 +1,6 @@
 import type { Address } from '../kernel/role.ts'
 import type { World } from '../kernel/world.ts'
+import { distinctItems } from '../text/collections.ts'
 import { createStateSpace, type ModelCheckQuery, type StateSpace } from './stateSpace.ts'
 import type { StateVector } from './stateVector.ts'
 import { VisitedStateSet } from './storage/visitedStates.ts'
@@ -107,7 +108,7 @@ export class InterleavingCounter<S, M, T, C> {
       totals && some.map((state) => totals.get(state) as PathTotals).reduce(addTotals, ZERO_TOTALS)
     const count = sumOf(ends)?.count
     const listed = count !== undefined && count <= maxListed ? [...pathsFrom(states[0] as State, [])] : undefined
-    const results = [...new Set(ends.map(({ ending }) => ending?.words))].map((words): OutcomeWithInterleavings => {
+    const results = distinctItems(ends.map(({ ending }) => ending?.words)).map((words): OutcomeWithInterleavings => {
       const groupEnds = ends.filter(({ ending }) => ending?.words === words)
       const first = groupEnds[0] as State
       const shortest = this.#seen.pathTo(states.indexOf(first)).map((node) => this.#space.stateCodec.address(node))

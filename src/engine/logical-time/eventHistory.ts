@@ -2,6 +2,7 @@ import type { MessageId } from '../kernel/instruction.ts'
 import type { Address } from '../kernel/role.ts'
 import type { Recording } from '../record/recording.ts'
 import type { MessageRecord, Step } from '../record/step.ts'
+import { distinctItems } from '../text/collections.ts'
 
 /**
  * A local, send or receive event, as in Lamport's model of a distributed system. A simulation step that receives a
@@ -136,5 +137,5 @@ function participatingNodes(recording: RecordedRun, steps: readonly Step[]): Add
   }
   const existing = recording.addressesAt(steps.length).filter((node) => found.has(node))
   // A message can be addressed to a node that does not exist.
-  return [...new Set([...existing, ...found])]
+  return distinctItems([...existing, ...found])
 }

@@ -4,3 +4,6 @@ export const inclusiveIntegerRange = (from: number, to: number): readonly number
 
 export const typedObjectKeys = <N extends string>(record: Readonly<Record<N, unknown>>): readonly N[] =>
   Object.keys(record) as N[]
+
+/** Returns the items without duplicates, in the order of their first occurrence. */
+export const distinctItems = <Item>(items: Iterable<Item>): Item[] => [...new Set(items)]

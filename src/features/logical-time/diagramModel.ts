@@ -1,6 +1,7 @@
 import type { EventCut } from '../../engine/logical-time/consistentCut.ts'
 import { buildEventHistory, type EventHistory, type LogicalEvent } from '../../engine/logical-time/eventHistory.ts'
 import type { Recording } from '../../engine/record/recording.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import type { LogicalTimeSettings } from './settings.ts'
 
@@ -36,7 +37,7 @@ export function buildEventHistoryWithSelection(
   settings: LogicalTimeSettings,
 ): EventHistoryWithSelection {
   const { history, limit } = limitedHistoryOf(recording, frame.revealsFuture ? length : cursor)
-  const chosen = [...new Set(settings.events)].flatMap(
+  const chosen = distinctItems(settings.events).flatMap(
     (letters) => history.events.find((event) => letterLabelOfEvent(event) === letters) ?? [],
   )
   const counts = settings.cut

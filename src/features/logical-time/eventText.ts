@@ -2,6 +2,7 @@ import type { CutConsistencyResult } from '../../engine/logical-time/consistentC
 import type { EventHistory, LogicalEvent, MessageBetweenEvents } from '../../engine/logical-time/eventHistory.ts'
 import { causalOrderOf, findCausalPath } from '../../engine/logical-time/happensBefore.ts'
 import type { Recording } from '../../engine/record/recording.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { NarratableProtocol } from '../../narration/stepSentence.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
@@ -41,7 +42,7 @@ export function describeLogicalEvent(event: LogicalEvent, { recording, protocol 
   const label = protocol.label(first.record.message)
   if (event.kind === 'receive') return `${node} receives “${label}” from ${formatNodeName(first.record.from)}`
   const isOneMessage = event.messages.every(({ record }) => protocol.label(record.message) === label)
-  const receivers = [...new Set(event.messages.map(({ record }) => formatNodeName(record.to)))]
+  const receivers = distinctItems(event.messages.map(({ record }) => formatNodeName(record.to)))
   const content = isOneMessage ? `“${label}”` : formatCount(event.messages.length, 'message')
   return `${node} sends ${content} to ${formatShortList(receivers)}`
 }

@@ -1,3 +1,4 @@
+import { distinctItems } from '../../engine/text/collections.ts'
 import styles from './ChoiceOverlay.module.css'
 import type { QuizQuestion } from './question.ts'
 import { QUIZ_CHOICE_LETTERS } from './quizControls.ts'
@@ -13,7 +14,7 @@ type Props = { quiz: QuizState; question: QuizQuestion; figure: HTMLElement }
 export function QuizChoiceOverlay({ quiz, question, figure }: Props) {
   const { choices, guess, choiceProps } = quiz
   const outlines = useQuizChoiceOutlines(figure, question.choices)
-  const shown = guess ? [...new Set([guess, question.right])] : choices
+  const shown = guess ? distinctItems([guess, question.right]) : choices
   return (
     <svg className={styles.targets} aria-hidden="true">
       {shown.map((choice, index) => {

@@ -1,5 +1,6 @@
 import { lastPseudocodeLineId, type Step } from '../../engine/record/step.ts'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import { messageInSentence, say } from '../../narration/sentence.ts'
 import { findPseudocodeLine } from '../../narration/stepSentence.ts'
 import { formatFieldName } from '../../scene/fieldNames.ts'
@@ -83,7 +84,7 @@ export const generateQuestionAboutComputedValue: QuizQuestionGenerator = (step, 
   const found = valuesOf(step)
   // Skip the question if its own text already contains the answer.
   if (found.some((value) => sentenceToText(describeStepTrigger(step, context)).includes(value))) return undefined
-  const seen = [...new Set(stepsNear(step, context).flatMap(valuesOf))].sort(byName.compare)
+  const seen = distinctItems(stepsNear(step, context).flatMap(valuesOf)).sort(byName.compare)
   return {
     kind: 'value',
     prompt: say`${describeStepTrigger(step, context)} What is the result of ${messageInSentence(line.text)}?`,
@@ -102,7 +103,9 @@ export const generateQuestionAboutStateChange: QuizQuestionGenerator = (step, co
     kind: 'change',
     prompt: say`${describeStepTrigger(step, context)} Which part of its state changes?`,
     choices: [
-      ...[...new Set(own.flatMap(fieldsOf))].sort().map((label) => ({ label, isRight: changed.includes(label) })),
+      ...distinctItems(own.flatMap(fieldsOf))
+        .sort()
+        .map((label) => ({ label, isRight: changed.includes(label) })),
       { label: 'Nothing changes', isRight: changed.length === 0 },
     ],
   }

@@ -1,6 +1,7 @@
 import type { Property } from '../../engine/checker/property.ts'
 import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import { wrongValueInSentence } from '../../narration/sentence.ts'
 import type { DeliveryOrderOutcome } from './deliveryOrders.ts'
 
@@ -33,7 +34,7 @@ export function groupDeliveryOrdersByOutcome(
   const summaries = results.map((result) => ({
     result,
     // Only the set of milestones matters, not their order or how often they occur.
-    milestones: [...new Set(result.milestones.map(({ id }) => id))].sort(),
+    milestones: distinctItems(result.milestones.map(({ id }) => id)).sort(),
     violated: result.broken.filter((name) => !hidden.includes(name) && !neverSatisfied.includes(name)),
   }))
   const all = [

@@ -4,6 +4,7 @@ import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep, type Step } from '../../engine/record/step.ts'
 import { type Sentence, type StepNote, sentenceToText } from '../../engine/record/stepNote.ts'
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import { say, wrongValueInSentence } from '../../narration/sentence.ts'
 import {
   findPseudocodeLine,
@@ -199,7 +200,9 @@ function describeWrittenFields(
   const [path] = shown
   if (path === undefined) return `the list of events that ${formatNodeName(reader.node)} is waiting for`
   if (shown.length > 1 || path.length > 1)
-    return [...new Set(shown.map((item) => formatFieldPath(item.slice(0, 1), fieldLabels)))].slice(0, 2).join(', ')
+    return distinctItems(shown.map((item) => formatFieldPath(item.slice(0, 1), fieldLabels)))
+      .slice(0, 2)
+      .join(', ')
   const value = formatShortValue(valueAtStatePath(state, path))
   const field = formatFieldPath(path, fieldLabels)
   return value === undefined ? field : `${field} (now ${value})`

@@ -1,3 +1,4 @@
+import { distinctItems } from '../../engine/text/collections.ts'
 import { describeStepTrigger, type QuizChoice, type QuizQuestionGenerator } from '../../features/predict/question.ts'
 import { generateQuestionAboutReceiver } from '../../features/predict/questionGenerators.ts'
 import { say } from '../../narration/sentence.ts'
@@ -17,7 +18,7 @@ const askPointer: QuizQuestionGenerator<ChordConfig> = (step, trace) => {
   if (step.kind !== 'message' || !step.notes.some(({ line = '' }) => POINTER_UPDATE_LINES.test(line))) return undefined
   const stateOf = (id: number, cursor: number) => trace.recording.stateAt(id, cursor) as ChordState | undefined
   const stateBefore = step.before as ChordState | undefined
-  const ids = [...new Set([step.node, step.from, stateBefore?.predecessor])].filter((id) => typeof id === 'number')
+  const ids = distinctItems([step.node, step.from, stateBefore?.predecessor]).filter((id) => typeof id === 'number')
   const pointers = sortIdsAscending(ids).flatMap((id) =>
     CHORD_POINTER_NAMES.map((kind): QuizChoice => {
       const [was, is] = [step.index - 1, step.index].map((cursor) => stateOf(id, cursor)?.[kind] ?? 'nil')
@@ -47,7 +48,7 @@ const askHop: QuizQuestionGenerator<ChordConfig> = (step, trace) => {
   const stateBefore = step.before as ChordState | undefined
   if (step.kind !== 'message' || stateBefore === undefined) return undefined
   if (trace.config.routing === 'successor') return undefined
-  const fingers = [...new Set(stateBefore.fingers)].filter((id) => id !== null)
+  const fingers = distinctItems(stateBefore.fingers).filter((id) => id !== null)
   if (fingers.length < 2 || !step.notes.some(({ line }) => /^(?:find|lookup)\./.test(line ?? ''))) return undefined
   const draft = generateQuestionAboutReceiver(step, trace)
   return draft && { ...draft, given: `The fingers of node ${step.node} point to nodes ${fingers.join(', ')}.` }

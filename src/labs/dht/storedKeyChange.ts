@@ -1,3 +1,4 @@
+import { distinctItems } from '../../engine/text/collections.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../scene/frameFocus.ts'
 import { findFieldChangeInCurrentStep } from '../../scene/frameFocus.ts'
@@ -11,5 +12,5 @@ export function getOldAndNewStoredKeys<Keys extends object>(focus: DisplayedStep
   const change = findFieldChangeInCurrentStep(focus, id, 'keys')
   const before = (change?.before ?? keys) as Keys
   const after = (change?.after ?? keys) as Keys
-  return { before, after, all: [...new Set([...Object.keys(before), ...Object.keys(after)])] }
+  return { before, after, all: distinctItems([...Object.keys(before), ...Object.keys(after)]) }
 }

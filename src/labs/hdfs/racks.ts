@@ -1,8 +1,9 @@
+import { distinctItems } from '../../engine/text/collections.ts'
 import { type MapReduceConfig, workerConfigsOf } from '../../protocols/mapreduce/config.ts'
 
 /** Returns the names of the racks, in the order of their first datanodes. */
 export function listRackNames(config: MapReduceConfig): string[] {
-  return [...new Set(workerConfigsOf(config).map(({ rack }) => rack))]
+  return distinctItems(workerConfigsOf(config).map(({ rack }) => rack))
 }
 
 /**

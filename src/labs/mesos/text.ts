@@ -1,4 +1,5 @@
 import { group } from 'd3-array'
+import { distinctItems } from '../../engine/text/collections.ts'
 import { NEXT_OFFER_CRITERION_TEXTS } from '../../narration/mesos/phrases.ts'
 import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
 import { formatTruncatedNameList, type MesosMessage } from '../../protocols/mesos/messages.ts'
@@ -87,7 +88,7 @@ const TASK_STATE_LABELS = {
 /** Counts a framework's tasks by state: "1 waiting, 2 starting, 3 done". */
 export function formatFrameworkTaskCounts(tasks: FrameworkState['tasks']): string {
   const byLabel = group(Object.values(tasks), ({ state }) => TASK_STATE_LABELS[state])
-  const labels = [...new Set(Object.values(TASK_STATE_LABELS))].filter((label) => byLabel.has(label))
+  const labels = distinctItems(Object.values(TASK_STATE_LABELS)).filter((label) => byLabel.has(label))
   return labels.map((label) => `${byLabel.get(label)?.length} ${label}`).join(', ') || 'none'
 }
 

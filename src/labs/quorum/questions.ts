@@ -1,3 +1,4 @@
+import { distinctItems } from '../../engine/text/collections.ts'
 import {
   createQuizChoiceForNode,
   describeStepTrigger,
@@ -27,7 +28,7 @@ const askOverlap: QuizQuestionGenerator = (step, trace) => {
   const put = findNewestPut(
     quorumOperationsOnKey(recording.frame(step.index), get.key).filter(isQuorumPut).filter(didOperationSucceed),
   )
-  const read = [...new Set(messagesSentByStep(step, trace).map(({ to }) => String(to)))].sort()
+  const read = distinctItems(messagesSentByStep(step, trace).map(({ to }) => String(to))).sort()
   if (put === undefined || read.length === 0) return undefined
   const { acks } = put.result as QuorumPutResult
   const { value } = put.description as QuorumRequest & { do: 'put' }

@@ -1,6 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
-import { typedObjectKeys } from '../../engine/text/collections.ts'
+import { distinctItems, typedObjectKeys } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { ALLOCATION_MODULES, type FrameworkShare } from '../../protocols/mesos/allocator/modules.ts'
 import type { RoleQuota } from '../../protocols/mesos/allocator/quota.ts'
@@ -191,7 +191,7 @@ function describeNoOffer(fact: MesosAllocationFact & { kind: 'noOfferMade' }, se
   if (pause !== undefined) return pause
   if (fact.hasFreeResources)
     return say`${master(self)} makes no offer in this round, because no framework currently wants the free resources${fact.hasQuotas ? ' that are not reserved by a quota' : ''}`
-  const holders = [...new Set(fact.holders)]
+  const holders = distinctItems(fact.holders)
   return holders.length === 0
     ? say`${master(self)} has no free resources to offer`
     : say`${master(self)} has no free resources to offer, because ${formatTruncatedNameList(holders)} ${holders.length === 1 ? 'has not answered its offer' : 'have not answered their offers'}`

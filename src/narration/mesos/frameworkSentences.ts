@@ -1,4 +1,5 @@
 import type { Address } from '../../engine/kernel/role.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import type { MesosFrameworkFact } from '../../protocols/mesos/facts.ts'
 import { formatAgentNamesInOffer, formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
 import type { OfferedResourceList } from '../../protocols/mesos/resources.ts'
@@ -51,7 +52,7 @@ export const mesosFrameworkSentences: SentencesByFactKind<MesosFrameworkFact> = 
   tasksPlaced({ launches, willSuppress, scheduler }, self) {
     const list =
       launches.length > 2
-        ? `${launches.length} tasks on ${formatTruncatedNameList([...new Set(launches.map(({ agent }) => agent))])}`
+        ? `${launches.length} tasks on ${formatTruncatedNameList(distinctItems(launches.map(({ agent }) => agent)))}`
         : launches.map(({ task, agent }) => `${formatMesosTask(task)} on ${agent}`).join(' and ')
     const value = formatTaskLaunches(launches)
     const tasks = launches.length === 1 ? 'the task' : 'the tasks'

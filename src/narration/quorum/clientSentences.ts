@@ -1,5 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Sentence, StepExplanation } from '../../engine/record/stepNote.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { QuorumClientFact } from '../../protocols/quorum/facts.ts'
 import {
@@ -33,9 +34,8 @@ import {
 const formatAcks = (op: QuorumPutState) => formatQuorumProgress(op.acks, op, 'ack')
 const formatResponses = (op: QuorumGetState) =>
   formatQuorumProgress(sendersOfReplies(firstRepliesFormingQuorum(op.answers, op)), op, 'response')
-const distinctValues = ({ answers }: QuorumGetState) => [
-  ...new Set(answers.map(({ copy }) => formatReplicaValue(copy))),
-]
+const distinctValues = ({ answers }: QuorumGetState) =>
+  distinctItems(answers.map(({ copy }) => formatReplicaValue(copy)))
 
 /** Returns a phrase such as " with W = ALL" for a request that overrides the scenario's W or R. */
 const formatOwnLevel = (letter: 'W' | 'R', level: QuorumLevel | undefined) =>

@@ -1,4 +1,5 @@
 import type { StepExplanation } from '../../engine/record/stepNote.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { QuorumReplicaFact } from '../../protocols/quorum/facts.ts'
 import { MAX_HANDOFF_ATTEMPTS } from '../../protocols/quorum/hintedHandoff.ts'
@@ -100,7 +101,7 @@ export const quorumReplicaSentences: SentencesByFactKind<QuorumReplicaFact> = {
     value: formatCount(count, 'hint'),
     says:
       lastAttemptsTo.length > 0
-        ? say`Node ${nodeInSentence(self)} makes the ${changedValueInSentence(`last of ${MAX_HANDOFF_ATTEMPTS} attempts`)} to reach ${replicasInSentence([...new Set(lastAttemptsTo)])}`
+        ? say`Node ${nodeInSentence(self)} makes the ${changedValueInSentence(`last of ${MAX_HANDOFF_ATTEMPTS} attempts`)} to reach ${replicasInSentence(distinctItems(lastAttemptsTo))}`
         : say`Node ${nodeInSentence(self)} tries to deliver its hints (hinted handoff)`,
     sends:
       count === 1

@@ -1,3 +1,4 @@
+import { distinctItems } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { SparkDriverFact } from '../../protocols/spark/facts.ts'
 import type { Rdd } from '../../protocols/spark/program/types.ts'
@@ -54,7 +55,7 @@ export const sparkDriverSentences: SentencesByFactKind<SparkDriverFact> = {
   },
   tasksLaunched({ tasks, lineage }) {
     const task = tasks[0] as SparkTask
-    const stages = [...new Set(tasks.map(({ stage }) => stage))]
+    const stages = distinctItems(tasks.map(({ stage }) => stage))
     const stageNames = say`${stages.length > 1 ? 'stages' : 'stage'} ${joinSentences(stages.map((id) => [String(id)]))}`
     const launched =
       tasks.length > 1

@@ -1,4 +1,4 @@
-import { inclusiveIntegerRange } from '../../engine/text/collections.ts'
+import { distinctItems, inclusiveIntegerRange } from '../../engine/text/collections.ts'
 import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import { fingerStart } from '../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
@@ -123,7 +123,7 @@ function diagnoseFinger(task: FingerTask, i: number, value: ProblemPartValue): s
 
 /** Returns one key step for each step that sets fingers. One step sets all the fingers that point to the same node. */
 function keyStepsOf(task: FingerTask, parts: readonly ProblemPart[]): Record<string, unknown>[] {
-  const steps = [...new Set(parts.map(({ at }) => at))].map((at) => {
+  const steps = distinctItems(parts.map(({ at }) => at)).map((at) => {
     const indexes = parts.flatMap((part, i) => (part.at === at ? [i] : []))
     const first = indexes[0] as number
     const { expected, working } = parts[first] as ProblemPart
@@ -144,7 +144,7 @@ function drawFingers(task: FingerTask, fingers: readonly DhtId[], submitted?: Su
   const { node } = task
   const given = { ring: task, mainNode: node, description: describePracticeRing(task) }
   if (submitted === undefined) return drawPracticeRing(given)
-  const targets = [...new Set(fingers)]
+  const targets = distinctItems(fingers)
   const arrows = targets.map((to): RingProblemArrow => ({ from: node, to, tone: 'ink' }))
   const labels = targets.map((id) => {
     const [first, last] = [fingers.indexOf(id), fingers.lastIndexOf(id)]

@@ -1,3 +1,4 @@
+import { distinctItems } from '../../engine/text/collections.ts'
 import { type DhtId, inOpenInterval } from '../../protocols/dht/identifiers.ts'
 import { fingersOnPracticeRing, firstNodeAtOrAfter, type PracticeRing } from './ring.ts'
 import { formatIdsWithNoun } from './ringText.ts'
@@ -8,7 +9,7 @@ export interface LookupPathQuestion extends PracticeRing {
   readonly key: DhtId
 }
 
-const distinctFingers = (ring: PracticeRing, node: DhtId): DhtId[] => [...new Set(fingersOnPracticeRing(ring, node))]
+const distinctFingers = (ring: PracticeRing, node: DhtId): DhtId[] => distinctItems(fingersOnPracticeRing(ring, node))
 
 /** Gives the reason why `node` forwards the lookup to `next`. The text ends with the next node. */
 export function explainLookupHop(task: LookupPathQuestion, node: DhtId, next: DhtId): string {

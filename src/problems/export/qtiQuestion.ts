@@ -1,3 +1,4 @@
+import { distinctItems } from '../../engine/text/collections.ts'
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
 import { formatXmlTextElement, wrapInXmlElement } from './markup.ts'
 import {
@@ -76,7 +77,7 @@ function createShortAnswerQuestion(title: string, parts: readonly ProblemPart[])
       formatXmlTextElement('p', sentences.join(' ')),
     ].join('\n'),
     options: [],
-    acceptedAnswers: [...new Set(spellings)],
+    acceptedAnswers: distinctItems(spellings),
   }
 }
 

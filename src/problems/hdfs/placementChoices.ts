@@ -1,3 +1,4 @@
+import { distinctItems } from '../../engine/text/collections.ts'
 import type { DatanodeInRack } from '../../page-models/hdfs/write-exercise/fileWrite.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
 
@@ -19,7 +20,7 @@ export function createInvalidReplicaPlacements(
       datanodes.flatMap((datanode) => (datanode.rack === rack && datanode !== writer ? [datanode.name] : [])),
     )
   const remoteRacks = random.shuffle(
-    [...new Set(datanodes.map(({ rack }) => rack))].filter((rack) => rack !== writer.rack),
+    distinctItems(datanodes.map(({ rack }) => rack)).filter((rack) => rack !== writer.rack),
   )
   const [near = [], far = [], third = []] = [writer.rack, ...remoteRacks].map(othersIn)
   const notOnWriter = `This placement has no replica on ${writer.name}, but the first replica stays on the writer’s datanode.`

@@ -1,3 +1,4 @@
+import { distinctItems } from '../../engine/text/collections.ts'
 import type { DatanodeInRack } from '../../page-models/hdfs/write-exercise/fileWrite.ts'
 import type { FigureShape, ProblemFigure } from '../figure.ts'
 import { drawFigureText } from '../figure.ts'
@@ -71,7 +72,7 @@ function drawDatanode(name: string, x: number, y: number, { writer, solution }: 
 
 /** Draws the file above the racks. The blocks and their replicas appear only with the solution. */
 export function drawHdfsPlacementFigure(data: PlacementFigureData, description: string): ProblemFigure {
-  const racks = [...new Set(data.datanodes.map(({ rack }) => rack))].flatMap((rack, column): FigureShape[] => {
+  const racks = distinctItems(data.datanodes.map(({ rack }) => rack)).flatMap((rack, column): FigureShape[] => {
     const x = FILE_BAR.x + column * RACK.pitch
     return [
       { kind: 'box', x, y: RACK.y, width: RACK.width, height: RACK.height, stroke: 'track', strokeWidth: 2 },

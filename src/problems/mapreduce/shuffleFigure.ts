@@ -1,3 +1,4 @@
+import { distinctItems } from '../../engine/text/collections.ts'
 import type { FigureColorName, FigureShape, ProblemFigure } from '../figure.ts'
 import { drawFigureText } from '../figure.ts'
 import { formatShufflePair, type ShufflePair, type ShuffleQuestion } from './shuffleTask.ts'
@@ -71,7 +72,7 @@ export function drawShuffleFigure(task: ShuffleQuestion, fetched?: FetchedShuffl
 }
 
 function groupByKey(pairs: readonly ShufflePair[]): [key: string, values: number[]][] {
-  const keys = [...new Set(pairs.map(([key]) => key))].sort()
+  const keys = distinctItems(pairs.map(([key]) => key)).sort()
   return keys.map((key) => [key, pairs.filter(([other]) => other === key).map(([, value]) => value)])
 }
 

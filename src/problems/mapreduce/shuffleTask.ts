@@ -1,3 +1,4 @@
+import { distinctItems } from '../../engine/text/collections.ts'
 import { reducerForKey } from '../../protocols/mapreduce/data/partitioners.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
 
@@ -37,7 +38,7 @@ export function emittedValuesOfAskedKey({ mapOutputs, key }: ShuffleQuestion): n
 }
 
 export function shuffleKeysOf({ mapOutputs }: ShuffleQuestion): string[] {
-  return [...new Set(mapOutputs.flat().map(([key]) => key))].sort()
+  return distinctItems(mapOutputs.flat().map(([key]) => key)).sort()
 }
 
 /** Returns all keys that go to the same reducer as the problem's key, including that key. */

@@ -3,6 +3,7 @@ import { secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { mesosAgentRole } from './agentRole.ts'
 import { ALLOCATION_MODULES } from './allocator/modules.ts'
@@ -55,7 +56,7 @@ function describeMesosParameters({ config }: Scenario): Record<string, string> {
   const { agents, frameworks, allocator, registration, allocation_interval_s, quota = [] } = config as MesosConfig
   return {
     agents: formatCount(toAgentSpecs(agents).length, 'agent'),
-    resources: `agents of size ${[...new Set(toAgentSpecs(agents).map(formatResources))].join(' or ')}`,
+    resources: `agents of size ${distinctItems(toAgentSpecs(agents).map(formatResources)).join(' or ')}`,
     frameworks: formatCount(frameworks.length, 'framework'),
     allocator: `allocation by ${ALLOCATION_MODULES[allocator].title}`,
     registration: registration === 'together' ? 'frameworks registering together' : 'frameworks registering in order',

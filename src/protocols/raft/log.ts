@@ -1,3 +1,4 @@
+import { distinctItems } from '../../engine/text/collections.ts'
 import { concatLogs, findLastConfigurationEntry, sliceLog } from './longLogs.ts'
 import type { RaftClusterMembership, RaftLogEntry, RaftServerState } from './state.ts'
 
@@ -54,7 +55,7 @@ export function latestClusterConfiguration(
 }
 
 export const votersInConfiguration = ({ members, old }: RaftClusterMembership): readonly string[] =>
-  old ? [...new Set([...old, ...members])] : members
+  old ? distinctItems([...old, ...members]) : members
 
 const groupsOf = ({ members, old }: RaftClusterMembership) => (old ? [old, members] : [members])
 

@@ -8,6 +8,7 @@ import {
   VERDICT_UNDECIDED,
 } from '../../engine/checker/property.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import { findRaftLeader, raftServersOf } from './cluster.ts'
 import {
   checkRaftLinearizability,
@@ -126,7 +127,7 @@ export const raftProperties: PropertySuite<RaftNodeState> = createPropertySuite(
 
 function verdictOfHistory({ verdict, witness }: RaftLinearizabilityResult): PropertyVerdict {
   if (verdict === null) return VERDICT_UNDECIDED
-  return verdict ? VERDICT_HOLDS : { holds: false, where: [...new Set(witness.map(({ node }) => node))] }
+  return verdict ? VERDICT_HOLDS : { holds: false, where: distinctItems(witness.map(({ node }) => node)) }
 }
 
 /**

@@ -1,4 +1,5 @@
 import { areEqualAsJson } from '../../engine/record/difference.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import type { ChordState } from '../chord/messages.ts'
 import { successorListOf } from '../chord/state.ts'
 import type { DhtId } from '../dht/identifiers.ts'
@@ -40,7 +41,7 @@ export function createChordLayerRole(
 }
 
 function sendReplicaList(n: ChordState, id: DhtId, replicaCount: number, ctx: LayerHandlerContext): void {
-  const nodes = [...new Set([ctx.self as DhtId, ...successorListOf(n)])].slice(0, replicaCount)
+  const nodes = distinctItems([ctx.self as DhtId, ...successorListOf(n)]).slice(0, replicaCount)
   ctx.handOver(QUORUM_SUBPROTOCOL, STORE_CLIENT_ADDRESS, { do: 'placed', key: id, nodes })
   ctx.note?.({ kind: 'replicaListSent', id, replicas: nodes })
 }

@@ -9,6 +9,7 @@ import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import { dhtRequestTimeoutFor } from '../dht/pendingRequests.ts'
 import { actionsAcceptedBySchema, validateAtMost } from '../formatChecks.ts'
 import { HADOOP_FRAMEWORK_NAME, isAllowedMesosFrameworkName, SUBPROTOCOL_NAMES } from './addresses.ts'
@@ -79,7 +80,7 @@ function validateJob({ parts }: CombinedSystemsConfig): ValidationError[] {
   if (!texts) return [createExpectedGotError(path, '{"text"} or {"files"}', input)]
   const long = atMost(path, 'characters', texts.join('').length)
   if (long.length > 0) return long
-  const words = [...new Set(texts.join(' ').match(/[^ \t\n\r\f\ufeff]+/g))]
+  const words = distinctItems(texts.join(' ').match(/[^ \t\n\r\f\ufeff]+/g))
   const blocks = texts.reduce((sum, { length }) => sum + Math.max(1, Math.ceil(length / block_bytes)), 0)
   return [
     ...atMost(path, 'words', words.length),

@@ -2,6 +2,7 @@ import { createExpectedGotError, type ValidationError } from '../../engine/scena
 import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import { actionsAcceptedBySchema, validateNameIsKnown } from '../formatChecks.ts'
 import { ConfiguredThreadProgram, THREAD_PROGRAMS, threadProgramSetupOf } from './code.ts'
 import {
@@ -26,7 +27,7 @@ const OPTIONAL_LINES = THREAD_PROGRAM_NAMES.flatMap((program) =>
 /** The format of threads scenarios: the schema and the checks that involve several fields. */
 export const threadsScenarioFormat: ScenarioParsingRules = {
   schema: scenarioSchema('threads', threadsConfigSchema, threadsActionSchema),
-  mutations: [...new Set(OPTIONAL_LINES)].map((line) => ({ line, canDisable: true })),
+  mutations: distinctItems(OPTIONAL_LINES).map((line) => ({ line, canDisable: true })),
   properties: threadsProperties.properties.map(({ name }) => name),
   check({ config, actions, network }, isValidAt) {
     if (!isObject(config) || !isValidAt(['config'])) return []

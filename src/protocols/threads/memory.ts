@@ -1,3 +1,4 @@
+import { distinctItems } from '../../engine/text/collections.ts'
 import type { ConfiguredThreadProgram } from './code.ts'
 import type { ThreadsRole } from './facts.ts'
 import type { MemoryAccess, MemoryAccessResult, SharedMemoryState, SharedObjectState } from './state.ts'
@@ -47,7 +48,7 @@ function performAccess(
       break
     case 'try':
       cell.holder ??= thread
-      memory.gaveWay = cell.holder === thread ? [] : [...new Set([...memory.gaveWay, thread])].sort()
+      memory.gaveWay = cell.holder === thread ? [] : distinctItems([...memory.gaveWay, thread]).sort()
       break
     case 'unlock':
       woken = release(cell, thread)

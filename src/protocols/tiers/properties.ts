@@ -6,6 +6,7 @@ import {
 } from '../../engine/checker/property.ts'
 import { createOperationSummarizer, upsertInInvocationOrder } from '../../engine/kernel/operationChanges.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import { getOrCompute } from '../collections.ts'
 import type { WebTiersNodeState, WebTiersRequest, WebTiersResponse } from './messages.ts'
 
@@ -58,7 +59,7 @@ export function isReadOlderThanConfirmedUpdate(page: UserOperation, { operations
 export const wasStaleRead = ({ judgement }: UserOperation): boolean => judgement === true
 
 const holdsIfNone = (operations: readonly UserOperation[]): PropertyVerdict =>
-  createVerdictFromViolations([...new Set(operations.map(({ node }) => node))])
+  createVerdictFromViolations(distinctItems(operations.map(({ node }) => node)))
 
 export const webTiersProperties: PropertySuite<WebTiersNodeState> = createPropertySuite(
   (world: World<WebTiersNodeState>) => summarizeOperations(world.operations),

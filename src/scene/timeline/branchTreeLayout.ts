@@ -1,3 +1,4 @@
+import { distinctItems } from '../../engine/text/collections.ts'
 import { type BranchIdAndParent, listBranchesDepthFirst } from './forks.ts'
 
 /**
@@ -27,13 +28,13 @@ export function layOutBranchTree(branches: readonly BranchIdAndParent[]): Branch
     while (parent?.origin && stepOf(parent) >= stepOf(branch)) parent = branches[parent.origin.parent]
     return { id: branch.id, origin: branch.origin && parent && { ...branch.origin, parent: parent.id } }
   })
-  const steps = [...new Set(reparented.map(stepOf))].sort((a, b) => a - b)
+  const steps = distinctItems(reparented.map(stepOf)).sort((a, b) => a - b)
   const rows = listBranchesDepthFirst(reparented.toSorted((a, b) => stepOf(b) - stepOf(a))).map(({ id }, _, all) => {
     const branch = reparented[id] as BranchIdAndParent
     const parentRow = all.findIndex((row) => row.id === branch.origin?.parent)
     return { id, from: steps.indexOf(stepOf(branch)) / steps.length, parentRow }
   })
-  const positions = (some: typeof rows) => [...new Set(some.map(({ from }) => from))]
+  const positions = (some: typeof rows) => distinctItems(some.map(({ from }) => from))
   return rows.map(({ id, from }, row) => ({
     id,
     from,

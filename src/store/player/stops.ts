@@ -1,3 +1,4 @@
+import { distinctItems } from '../../engine/text/collections.ts'
 import { isEmbedded } from '../embedded.ts'
 import type { LoadedRun } from '../session/openRun.ts'
 import { keyStepsOfRun } from './keySteps.ts'
@@ -12,7 +13,7 @@ export type SteppingMode = 'events' | 'keySteps'
 export function listStepsVisitedInKeyStepMode(opened: LoadedRun): number[] {
   const steps = keyStepsOfRun(opened).map(({ step }) => step)
   const endsOnSummary = steps.length > 0 && !isEmbedded && !opened.isRecording
-  return [...new Set(endsOnSummary ? [...steps, opened.length] : steps)]
+  return distinctItems(endsOnSummary ? [...steps, opened.length] : steps)
 }
 
 /**

@@ -1,6 +1,7 @@
 // Finds mistakes in a job's files before the job starts, because they can make it fail with a misleading message.
 
 import { basename, join, normalize, relative, resolve } from 'node:path'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { decodeTextFile } from '../../../engine/text/decode.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { FileShippedToTasks, StreamingJob } from '../streamingJob.ts'
@@ -52,7 +53,7 @@ export function findScriptWarnings(job: StreamingJob, files: readonly FileShippe
   )
   // A command can also name a script inside a folder that was passed to `-file` or `-files`.
   const scriptsInFolders = files.flatMap(({ path, name }) =>
-    [...new Set(commands.flat())]
+    distinctItems(commands.flat())
       .filter((word) => word.startsWith(join(name, '/')))
       .map((word) => ({ path: join(path, relative(name, word)), name: word })),
   )

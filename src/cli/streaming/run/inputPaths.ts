@@ -1,5 +1,6 @@
 import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:fs'
 import { basename, join, parse, resolve, sep } from 'node:path'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { InputError } from '../../portable/inputError.ts'
 
 export interface StreamingInputFile {
@@ -64,7 +65,7 @@ function expandPattern(pattern: string, folder: string): string[] {
     const names = alternative.slice(root.length).split(sep === '/' ? '/' : /[\\/]/)
     return names.reduce((paths, name) => paths.flatMap((path) => matchInFolder(path, name)), [resolve(folder, root)])
   })
-  return [...new Set(matches)].sort()
+  return distinctItems(matches).sort()
 }
 
 function expandBraces(pattern: string): string[] {

@@ -13,6 +13,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, isAbsolute, join, normalize, resolve, sep } from 'node:path'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { InputError } from '../../portable/inputError.ts'
 import type { FileShippedToTasks, StreamingCommand, StreamingJob } from '../streamingJob.ts'
 import { runAndWrapWriteErrors } from './byteBuffer.ts'
@@ -145,7 +146,9 @@ export function findNeededButUnshippedFiles(job: StreamingJob, folder: string): 
     .flatMap(wordsOfCommand)
     .filter((word) => !isAbsolute(word) && isRegularFile(resolve(folder, word)) && !isInstalled(word))
     .map((word) => normalize(word))
-  return [...new Set(paths)].filter((path) => !isShipped(path)).map((path) => ({ path, name: path }))
+  return distinctItems(paths)
+    .filter((path) => !isShipped(path))
+    .map((path) => ({ path, name: path }))
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { Recording } from '../../../engine/record/recording.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { ChordCommand, ChordMessage, ChordState } from '../../../protocols/chord/messages.ts'
 import { countIdsBelow, type DhtId } from '../../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
@@ -71,7 +72,7 @@ function listNodesWithCards(
   const inJoin = [...(isPassingOn ? [] : nodes.slice(0, 1)), ...changes.map(({ node }) => node), ...joinNodes]
   const shown = (joinNodes.length > 0 ? inJoin : nodes) as readonly DhtId[]
   const hasChosen = chosen !== undefined && frame.status(chosen) !== undefined
-  return [...new Set(hasChosen ? [chosen, ...shown] : shown)].slice(0, SLOTS.length)
+  return distinctItems(hasChosen ? [chosen, ...shown] : shown).slice(0, SLOTS.length)
 }
 
 /**

@@ -1,4 +1,5 @@
 import { range } from 'd3-array'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { fingerStart } from '../../../protocols/chord/node/fixFingers.ts'
@@ -70,7 +71,7 @@ export function groupFingersByTarget(rows: readonly FingerRow[]): FingersWithSam
 export function findFormerFingerTargets(rows: readonly FingerRow[]): DhtId[] {
   const still = new Set(rows.map(({ after }) => after))
   const old = rows.flatMap(({ before, after }) => (before === undefined || before === after ? [] : [before]))
-  return [...new Set(old)].filter((id) => !still.has(id))
+  return distinctItems(old).filter((id) => !still.has(id))
 }
 
 /** Formats the numbers of consecutive fingers, such as "5" or "0 to 4". */

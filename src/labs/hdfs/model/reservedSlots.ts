@@ -1,6 +1,6 @@
 import { groups, max } from 'd3-array'
 import type { Recording } from '../../../engine/record/recording.ts'
-import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
+import { distinctItems, inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
@@ -52,11 +52,11 @@ export function reserveBlockPositions(snapshots: readonly HdfsStorageViewModel[]
   const strips = snapshots.flatMap(listFileStrips)
   const blocks = snapshots.flatMap((snapshot) => snapshot.blocks)
   const datanodes = snapshots.flatMap((snapshot) => snapshot.datanodes)
-  const onDisks = [...new Set(datanodes.flatMap((datanode) => datanode.blocks.map(({ id }) => id)))]
+  const onDisks = distinctItems(datanodes.flatMap((datanode) => datanode.blocks.map(({ id }) => id)))
   const aligned = onDisks.length <= MAX_ALIGNED_BLOCKS ? new Map(onDisks.map((id, slot) => [id, slot])) : undefined
   return {
-    files: [...new Set(strips.map(({ name }) => name))],
-    blocks: [...new Set(groups(blocks, ({ file }) => file).flatMap(([, ofFile]) => ofFile.map(({ id }) => id)))],
+    files: distinctItems(strips.map(({ name }) => name)),
+    blocks: distinctItems(groups(blocks, ({ file }) => file).flatMap(([, ofFile]) => ofFile.map(({ id }) => id))),
     fileOfBlock: new Map(blocks.map(({ id, file }) => [id, file])),
     maxBlocksPerFile: max(strips, ({ pieces }) => pieces.length) ?? 0,
     maxLocationsPerBlock: max(blocks, ({ locations }) => locations.length) ?? 0,

@@ -1,6 +1,7 @@
 import { range, rollup } from 'd3-array'
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { cacheByIdentity } from '../../../protocols/collections.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
@@ -243,7 +244,7 @@ function rowOfGroup(group: ReduceCall): ReducerKeyWithValues {
     sum: describeGroupOutput(group),
     outputLines: output.length,
     ...(keys.length > 1 && { equalWords: keys.slice(1).map(keyAsText) }),
-    ...(emitted.length > 0 && { emittedWords: [...new Set(emitted)].map(keyAsText) }),
+    ...(emitted.length > 0 && { emittedWords: distinctItems(emitted).map(keyAsText) }),
   }
 }
 

@@ -1,3 +1,4 @@
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { type KeyStepWithStepNumber, parseKeyStepHeadline } from '../../../narration/story/keyStepClaims.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
 import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
@@ -31,5 +32,5 @@ export function getMesosStepFocus(frame: MesosFrame, keyStep?: KeyStepWithStepNu
   const named = marked.flatMap((part) => ('node' in part ? part.node : []))
   const highlightedText = marked.flatMap((part) => ('change' in part ? part.change : [])).join(' ')
   const ends = messages.flatMap(({ record, look }) => (look.tone === 'told' ? [record.from, record.to] : []))
-  return { ...details, nodes: [...new Set([...named, ...ends])], messages, highlightedText }
+  return { ...details, nodes: distinctItems([...named, ...ends]), messages, highlightedText }
 }

@@ -1,4 +1,5 @@
 import { sort } from 'd3-array'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
 import { editFrameworkSettings, findFrameworkSettings } from '../parameters/frameworkSettings.ts'
@@ -32,7 +33,7 @@ export function FrameworkSettingsControls({ name }: { name: string }) {
             }
           >
             <option value="all">all tasks that fit</option>
-            {[...new Set([1, 2, 3, 4, tasksPerOffer ?? 1])].map((count) => (
+            {distinctItems([1, 2, 3, 4, tasksPerOffer ?? 1]).map((count) => (
               <option key={count} value={count}>
                 {count === 1 ? '1 task per offer' : `${count} tasks per offer`}
               </option>

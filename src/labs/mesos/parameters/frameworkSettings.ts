@@ -1,3 +1,4 @@
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { Resources } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkConfig } from '../../../protocols/mesos/scenario/config.ts'
 import type { MesosScenario } from '../typedRun.ts'
@@ -50,7 +51,7 @@ export function listRoleQuotas(scenario: MesosScenario): { role: string; kept: R
   const roles = allSettings(scenario).map(({ name, role }) =>
     role === DEFAULT_ROLE ? name : (role.split('/')[0] as string),
   )
-  return [...new Set([...roles, ...quota.map(({ role }) => role)])].map((role) => {
+  return distinctItems([...roles, ...quota.map(({ role }) => role)]).map((role) => {
     const { cpus = 0, mem_gb = 0 } = quota.find((item) => item.role === role) ?? {}
     return { role, kept: cpus + mem_gb === 0 ? undefined : { cpus, mem_gb } }
   })

@@ -1,3 +1,4 @@
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
 import { COORDINATE_SPACE_WIDTH, idToTorusPoint, zoneContains } from '../../../protocols/overlays/can/zones.ts'
@@ -28,7 +29,7 @@ export function layOutCanKeys(
   const stored = tiles.flatMap(({ id, isDead }) =>
     isDead ? [] : getKeysStoredOnOverlayNode(frame.state(id) as OverlayNodeState),
   )
-  return [...new Set(request ? [request.task.key, ...stored] : stored)].flatMap((key) => {
+  return distinctItems(request ? [request.task.key, ...stored] : stored).flatMap((key) => {
     const point = idToTorusPoint(key, rules)
     // In one dimension the nodes occupy the center line, so keys are drawn below it.
     const [x = 0, y = COORDINATE_SPACE_WIDTH / 10] = point

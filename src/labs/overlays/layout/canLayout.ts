@@ -1,4 +1,5 @@
 import { range, sort } from 'd3-array'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { CanNodeState } from '../../../protocols/overlays/can/state.ts'
 import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
@@ -80,7 +81,7 @@ export function layOutCanFigure(picture: OverlayViewModel, square: PixelRect, ma
   const messageEndpoints = new Set(listMessageEndpoints(frame.inFlight))
   const usedZones = new Set<string>()
   const outside: DhtId[] = []
-  const marks = [...new Set([...important, ...ids])].flatMap((id) => {
+  const marks = distinctItems([...important, ...ids]).flatMap((id) => {
     const anchorZone = findAnchorZone(frame, id, slice)
     if (anchorZone === undefined || usedZones.has(anchorZone.code)) {
       if (important.has(id) || slice.length === 0) outside.push(id)

@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import type { KademliaNodeState } from '../../../protocols/overlays/kademlia/buckets.ts'
@@ -55,7 +56,7 @@ export function buildOverlayViewModel(frame: OverlayFrame, selected?: Address): 
     allIds: sortIdsAscending(frame.recording.addressesAt(Number.POSITIVE_INFINITY) as DhtId[]),
     before: own?.before ?? state,
     after: own?.after ?? state,
-    featured: [...new Set([focusedNode, ...focus.nodes, request?.origin, ...contacted].filter(exists))],
+    featured: distinctItems([focusedNode, ...focus.nodes, request?.origin, ...contacted].filter(exists)),
   }
 }
 

@@ -1,3 +1,4 @@
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { OverlayNodeState } from '../../../protocols/overlays/peer.ts'
 import { useView } from '../../../store/view.ts'
@@ -72,7 +73,7 @@ export function OverlayInspector() {
 /** Lists the nodes in a routing entry, and highlights the nodes that were added or removed. */
 function Contacts({ before, after }: { before: readonly DhtId[]; after: readonly DhtId[] }) {
   const toneOf = useNodeChipStyle()
-  const all = [...new Set([...after, ...before])]
+  const all = distinctItems([...after, ...before])
   const stays = (id: DhtId) => before.includes(id) && after.includes(id)
   const maxIds = Math.floor(DIGITS_PER_LINE / (String(Math.max(...all)).length + 0.5))
   const shown = all.filter((id, i) => i < maxIds || !stays(id))

@@ -1,6 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatErrorSentences } from '../../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import { validateQuorumRequest } from '../../../protocols/quorum/validation/validateRequest.ts'
@@ -92,7 +93,11 @@ export function QuorumActionBar() {
           ...createQuorumSizeFormFields('r', config),
           // The user may enter a key that is stored on other nodes, so list all nodes, starting with the current key's
           // replicas.
-          checkboxesField('from', 'Replicas to ask first (default: all)', [...new Set([...replicas, ...config.nodes])]),
+          checkboxesField(
+            'from',
+            'Replicas to ask first (default: all)',
+            distinctItems([...replicas, ...config.nodes]),
+          ),
         ]}
         onSubmit={({ from, r, ...values }) => {
           const first = from ? { from: from.split(',') } : {}

@@ -1,4 +1,5 @@
 import type { Frame } from '../../../engine/record/frame.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumClientState, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
@@ -54,7 +55,9 @@ function peersOf(node: QuorumNodeName, frame: Frame, config: QuorumConfig): Quor
     ...quorumOperationsOf(frame).map(({ description }) => description.key),
     ...Object.keys(config.placement),
   ]
-  const replicaSets = [...new Set(keys)].map(replicasOf).filter((names) => names.includes(node))
+  const replicaSets = distinctItems(keys)
+    .map(replicasOf)
+    .filter((names) => names.includes(node))
   return config.nodes
     .filter((name) => name !== node && replicaSets.some((names) => names.includes(name)))
     .slice(0, MAX_PEERS)

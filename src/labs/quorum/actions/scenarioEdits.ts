@@ -1,5 +1,6 @@
 import { range } from 'd3-array'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
@@ -75,7 +76,7 @@ export function withReplicaCount(scenario: QuorumScenario, n: number): QuorumSce
   const clients = scenario.actions.map(({ client }) => client)
   const nodes = withMinimumNodeCount(old.nodes, n, clients)
   const placement = Object.fromEntries(
-    Object.entries(old.placement).map(([key, replicas]) => [key, [...new Set([...replicas, ...nodes])].slice(0, n)]),
+    Object.entries(old.placement).map(([key, replicas]) => [key, distinctItems([...replicas, ...nodes]).slice(0, n)]),
   )
   const config: QuorumConfig = { ...old, nodes, n, w: Math.min(old.w, n), r: Math.min(old.r, n), placement }
   const replicasOf = createReplicaPlacement(config)

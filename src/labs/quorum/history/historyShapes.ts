@@ -1,5 +1,6 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { linearizationPoints } from '../../../engine/linearizability/linearizationPoints.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { type HistoryOperationStatus, type OperationOnKey, operationStatusAt } from './historyOperations.ts'
 import { layOutOperationIntervals, type OperationIntervalLayout } from './intervalLayout.ts'
 import type { KeyLinearizabilityVerdict } from './keyVerdict.ts'
@@ -61,7 +62,7 @@ export function layOutOperationHistory(
     to: end,
     labelWidth: widthOf(label),
   }))
-  const clients = [...new Set(operations.map(({ client }) => client))]
+  const clients = distinctItems(operations.map(({ client }) => client))
   return layOutOperationIntervals(intervals, clients, { available, rowHeight: HISTORY_ROW_DIMENSIONS.height })
 }
 

@@ -1,6 +1,7 @@
 import { group } from 'd3-array'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import {
   buildMerkleTree,
   getMerkleLeafPathForKey,
@@ -67,7 +68,7 @@ function buildComparisonView(
   const copiesOf = (node: QuorumNodeName) => (frame.state(node) as QuorumReplicaState).copies
   const storedKeys = [by, other].flatMap((node) => Object.keys(copiesOf(node)))
   // Anti-entropy compares only the keys that belong on both replicas.
-  const keys = [...new Set(storedKeys)].filter((key) => [by, other].every((node) => replicasOf(key).includes(node)))
+  const keys = distinctItems(storedKeys).filter((key) => [by, other].every((node) => replicasOf(key).includes(node)))
   const done = sides.every((side) => side.done)
   const leaves = group(keys.sort(), (key) => getMerkleLeafPathForKey(key, depth))
   return {

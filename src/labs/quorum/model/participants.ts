@@ -1,6 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
@@ -90,7 +91,7 @@ function replicasAt(frame: Frame, config: QuorumConfig, key: string): readonly Q
   const last = quorumOperationsOnKey(frame, key).at(-1)
   if (last === undefined) return createReplicaPlacement(config)(key)
   const holders = config.nodes.filter((name) => Object.hasOwn((frame.state(name) as QuorumReplicaState).copies, key))
-  return [...new Set([...last.description.replicas, ...holders])]
+  return distinctItems([...last.description.replicas, ...holders])
 }
 
 const plannedPartition = (actions: readonly ScenarioAction[]) =>

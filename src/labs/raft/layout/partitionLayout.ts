@@ -6,6 +6,7 @@ import {
   hasOverlappingGroups,
   type NetworkPartition,
 } from '../../../engine/network/partition.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { RaftLayout, RaftNodePositionAndSize } from './raftLayout.ts'
 
 /**
@@ -28,7 +29,7 @@ export function layOutRaftPartition(
     return { lines: [], sides: nodes.map(([name, box]) => ({ ...box, side: numbersOf(name) })) }
   }
   const firsts = nodes.map(([name]) => nodes.findIndex(([other]) => !areSeparatedByPartition(partition, name, other)))
-  const groups = [...new Set(firsts)]
+  const groups = distinctItems(firsts)
   const sides = nodes.map(([, box], i) => ({ ...box, side: String(groups.indexOf(firsts[i] as number) + 1) }))
   const turns = sides.filter(({ side }, i) => i > 0 && side !== sides[i - 1]?.side)
   const between = turns.filter((turn) => sides.find(({ row }) => row === turn.row) === turn)

@@ -1,3 +1,4 @@
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { type SparkConfig, sparkExecutorNames } from '../../../protocols/spark/config.ts'
 import { MAX_SPARK_EXECUTORS } from '../../../protocols/spark/format.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
@@ -11,7 +12,7 @@ import { editSparkScenario, useSparkRun } from '../typedRun.ts'
  */
 function resizeExecutors({ executors }: SparkConfig, count: number): SparkConfig['executors'] {
   if (typeof executors === 'number') return count
-  return [...new Set([...executors, ...sparkExecutorNames({ executors: count })])].slice(0, count)
+  return distinctItems([...executors, ...sparkExecutorNames({ executors: count })]).slice(0, count)
 }
 
 export function SparkParameterControls() {

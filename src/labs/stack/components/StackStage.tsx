@@ -1,5 +1,6 @@
 import { ZoomIn } from 'lucide-react'
 import { use, useMemo } from 'react'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { COMBINED_SYSTEMS_LAYERS } from '../../../protocols/stack/layers.ts'
 import { nodeAddressesOnMachine } from '../../../protocols/stack/parts.ts'
 import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
@@ -59,9 +60,10 @@ export function StackStage() {
     <StageFigure
       label={`${machines.length} machines as columns, five layers as rows`}
       stage={stage}
-      ids={[
-        ...new Set([...machines.flatMap(({ name }) => nodeAddressesOnMachine(name).reverse()), ...frame.addresses]),
-      ]}
+      ids={distinctItems([
+        ...machines.flatMap(({ name }) => nodeAddressesOnMachine(name).reverse()),
+        ...frame.addresses,
+      ])}
       menuTitle={(node) => findMachineOfNode(node, config) ?? String(node)}
       menuOf={(node) => buildStackNodeMenu(node, model)}
       staticShapes={

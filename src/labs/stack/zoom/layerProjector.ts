@@ -2,6 +2,7 @@ import type { StepEvent } from '../../../engine/kernel/observer.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { AnyProtocol } from '../../../narration/registry.ts'
 import { NARRATED_PROTOCOLS_BY_LAYER } from '../../../narration/stack/layers.ts'
 import { narratedCombinedSystemsProtocol } from '../../../narration/stack/protocol.ts'
@@ -57,9 +58,9 @@ export function createLayerRunExtractor(layer: CombinedSystemsLayer): (full: Loa
   )
   const scenarioOf = cacheByIdentity((full: Scenario) => layerScenario(full, layer))
   const treeOf = cacheByIdentity((full: BranchTree) => full.mapScenarios(scenarioOf))
-  const listingOf = cacheByIdentity((full: Scenario) => [
-    ...new Set([...pseudocodeForSubprotocol(full, name), ...(name === 'mapreduce' ? HDFS_PSEUDOCODE : [])]),
-  ])
+  const listingOf = cacheByIdentity((full: Scenario) =>
+    distinctItems([...pseudocodeForSubprotocol(full, name), ...(name === 'mapreduce' ? HDFS_PSEUDOCODE : [])]),
+  )
   return cacheByIdentity((full: LoadedRun) => ({
     ...full,
     protocol,

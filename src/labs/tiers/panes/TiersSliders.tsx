@@ -1,3 +1,4 @@
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatProbabilityAsOneInN } from '../../../protocols/tiers/parameters.ts'
 import { DiscreteValueSlider } from '../../../ui/controls/DiscreteValueSlider.tsx'
 import { editWebTiersSettings, minAllowedShardsAndReplicas } from '../edits.ts'
@@ -51,7 +52,7 @@ function Sliders({ settings }: { settings: readonly Setting[] }) {
     <div className={styles.sliders}>
       {settings.map(({ name, letter, description, stops, text = String }) => {
         const value = run.scenario.config[name]
-        const values = [...new Set([...stops, value])]
+        const values = distinctItems([...stops, value])
           .filter((item) => item >= (minimums[name] ?? 0))
           .sort((a, b) => a - b)
         return (

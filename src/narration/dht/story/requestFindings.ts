@@ -1,5 +1,6 @@
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type DhtOperation, formatHopCount, toCheckedDhtLookup } from '../../../protocols/dht/lookupResults.ts'
 import { say } from '../../sentence.ts'
@@ -125,7 +126,7 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
   const distance = `${formatHopCount(hops)}${typeof earlier === 'number' && earlier !== hops ? ` instead of ${earlier}` : ''}`
   const outcome = verb === 'get' ? `returns ${value}` : `reaches node ${owner}`
   const isReplica = verb === 'get' && crashedHolders.length > 0 && holders.includes(owner)
-  const down = [...new Set(membershipChanges.map((step) => step.node as DhtId))].filter(
+  const down = distinctItems(membershipChanges.map((step) => step.node as DhtId)).filter(
     (id) => frame.status(id) === 'crashed',
   )
 

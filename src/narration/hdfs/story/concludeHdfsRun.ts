@@ -1,4 +1,5 @@
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { say } from '../../sentence.ts'
 import type { Conclusion } from '../../story/labStory.ts'
 import { describeAbsorbedHdfsFault } from './absorbedFaults.ts'
@@ -92,7 +93,7 @@ function listFindings(run: FinishedHdfsRun): (Conclusion | undefined | false)[] 
 }
 
 export function concludeHdfsRun(run: FinishedHdfsRun): Conclusion {
-  const [first, second] = [...new Set(listFindings(run))].filter(Boolean) as [Conclusion, Conclusion?]
+  const [first, second] = distinctItems(listFindings(run)).filter(Boolean) as [Conclusion, Conclusion?]
   // Only the first sentence keeps its highlight.
   const rest = second?.says.map((part) => (typeof part === 'object' && 'node' in part ? part : sentenceToText([part])))
   const says = rest ? say`${first.says} ${rest}` : first.says

@@ -2,6 +2,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { hdfsWriteResultOf } from '../../../protocols/hdfs/checks/writeOutcomes.ts'
 import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
@@ -180,7 +181,7 @@ export function describeSuccessfulHdfsRequest(run: FinishedHdfsRun, request: Hdf
   const { block_bytes } = run.scenario.config
   const listSenders = (kind: string) => {
     const replies = listMessagesOfRequest(run, request).filter(({ message }) => Object(message).kind === kind)
-    return [...new Set(replies.map(({ from }) => String(from)))]
+    return distinctItems(replies.map(({ from }) => String(from)))
   }
   const explain = (): Sentence => {
     if (command.do === 'write')

@@ -1,4 +1,5 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { hasRepairableFileOrBlock } from '../../../protocols/hdfs/namenode/onDemandMaintenance.ts'
 import { formatBalancerOutcome, formatDiskUsage } from '../../../protocols/hdfs/text/reasonTexts.ts'
@@ -64,7 +65,7 @@ export function describeHdfsBalancing({ end }: FinishedHdfsRun): Conclusion | un
       : outcome.kind === 'noMovableBlock'
         ? 'the placement rules and its limit per round allowed no further move'
         : formatBalancerOutcome(outcome)
-  const moved = targets.length > 0 ? say` to ${datanodesInSentence([...new Set(targets)])} and stopped` : ''
+  const moved = targets.length > 0 ? say` to ${datanodesInSentence(distinctItems(targets))} and stopped` : ''
   return {
     kind: 'rebalanced',
     says: say`${changedValueInSentence(`The balancer moved ${formatCount(targets.length, 'block')}`)}${moved}, because ${reason}.`,
@@ -97,8 +98,8 @@ export function describeHdfsReplication(run: FinishedHdfsRun): Conclusion {
     return kind === 'replica' && !moves && !lost
   })
   if (copies.length > 0) {
-    const copied = formatTruncatedList([...new Set<string>(copies.map(({ message }) => Object(message).block))].sort())
-    const targets = datanodesInSentence([...new Set(copies.map(({ to }) => String(to)))].sort())
+    const copied = formatTruncatedList(distinctItems<string>(copies.map(({ message }) => Object(message).block)).sort())
+    const targets = datanodesInSentence(distinctItems(copies.map(({ to }) => String(to))).sort())
     return {
       kind: 'reReplicated',
       says: say`${changedValueInSentence(`${outcome} again`)}, because the namenode had ${copied} copied to ${targets}.`,

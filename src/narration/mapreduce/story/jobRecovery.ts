@@ -1,6 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatJobFailure, rootCauseOfFailure } from '../../../protocols/mapreduce/text/failures.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
 import { joinSentences, nodeInSentence, say } from '../../sentence.ts'
@@ -25,7 +26,7 @@ export const JOB_MESSAGE_RECOVERIES = {
 
 /** Returns a clause such as "map task 1 ran again on w3". */
 function describeReruns(attempts: WastedAttempts, verb: string): Sentence {
-  const tasks = [...new Set(attempts.map(({ task }) => task.id))].sort()
+  const tasks = distinctItems(attempts.map(({ task }) => task.id)).sort()
   const workers = new Set(
     attempts.flatMap(({ task }) => task.attempts.findLast(({ state }) => state === 'done')?.worker ?? []),
   )
@@ -38,7 +39,7 @@ function describeReruns(attempts: WastedAttempts, verb: string): Sentence {
 export function explainWastedAttempts(run: FinishedJobRun, wasted: WastedAttempts): [Sentence, Sentence] {
   const silenceOf = (node: Address) => explainSilenceOfNode(run, node, findJobEnd(run)?.index)
   const lost = wasted.filter(({ state, why }) => state === 'lost' || why?.kind === 'outputUnavailable')
-  const workers = [...new Set(lost.map(({ worker }) => worker))]
+  const workers = distinctItems(lost.map(({ worker }) => worker))
   if (workers.length > 1)
     return [
       joinSentences(workers.slice(-2).map(silenceOf)),

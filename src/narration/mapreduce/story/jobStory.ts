@@ -1,3 +1,4 @@
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { findJobEnd, formatJobSeconds, suggestRemedyForJob } from '../../story/jobFaults.ts'
 import type { LabStory, RunMeasure } from '../../story/labStory.ts'
 import { findStuckMapReduceWork } from '../stuckWork.ts'
@@ -21,7 +22,7 @@ function measureJob(run: FinishedJobRun): RunMeasure[] {
     {
       label: 'Wasted task attempts',
       value: String(wasted.length),
-      evidence: [...new Set(wasted.map(({ worker }) => worker))],
+      evidence: distinctItems(wasted.map(({ worker }) => worker)),
     },
     ...(isDone
       ? [

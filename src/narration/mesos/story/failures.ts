@@ -1,4 +1,5 @@
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { isPartitionedFromMesosLeader, leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { AGENT_REREGISTRATION_TIMEOUT_us, MAX_MISSED_AGENT_REPORTS } from '../../../protocols/mesos/master/agents.ts'
 import type { MesosMessageOf } from '../../../protocols/mesos/messages.ts'
@@ -75,7 +76,7 @@ export function concludeLostMesosTasks(run: FinishedMesosRun, tasks: Tasks): Con
     losses.filter(({ agent }) => agent === last.agent).map(({ update }) => `${update.framework} ${update.task}`),
   )
   const lost = tasks.filter(({ framework, name }) => names.has(`${framework} ${name}`))
-  const hosts = [...new Set(lost.map(({ agent }) => agent as string))].sort()
+  const hosts = distinctItems(lost.map(({ agent }) => agent as string)).sort()
   const where = hosts.length > 2 ? `${hosts.length} agents` : nodesInSentence(hosts)
   const waiting = lost.filter(({ execution }) => execution === undefined)
   const retry = waiting.length === 0 ? say`then ran on ${where}` : 'must run again'

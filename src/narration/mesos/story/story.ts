@@ -1,3 +1,4 @@
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { findMesosViolations } from '../../../protocols/mesos/invariants/violations.ts'
 import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import type { Conclusion, LabStory } from '../../story/labStory.ts'
@@ -56,7 +57,7 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
     const waiting = tasks.filter(({ execution }) => execution === undefined)
     const retried = tasks.filter(({ attempt }) => attempt > 1)
     const remote = tasks.filter(isMesosTaskRemote)
-    const frameworksOf = (some: typeof tasks) => [...new Set(some.map(({ framework }) => framework))]
+    const frameworksOf = (some: typeof tasks) => distinctItems(some.map(({ framework }) => framework))
     return [
       { label: 'Last task finished', value: formatMesosFinishTime(run) ?? 'Not yet' },
       {
@@ -74,7 +75,7 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
       {
         label: 'Tasks without locality',
         value: `${remote.length}`,
-        evidence: [...new Set(remote.map(({ agent }) => agent as string))],
+        evidence: distinctItems(remote.map(({ agent }) => agent as string)),
       },
     ]
   },

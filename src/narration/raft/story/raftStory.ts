@@ -1,3 +1,4 @@
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { findRaftLeader, hasLiveRaftNodeWithFrozenTimers, raftServersOf } from '../../../protocols/raft/cluster.ts'
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
 import type { LabStory, RunMeasure, SuggestedChange } from '../../story/labStory.ts'
@@ -35,7 +36,7 @@ function measure(run: FinishedRaftRun): RunMeasure[] {
       label: 'Requests answered',
       value: `${requests.length - open.length} of ${requests.length}`,
       isBad: open.length > 0,
-      evidence: [...new Set(open)],
+      evidence: distinctItems(open),
     },
     {
       label: 'Servers up',

@@ -1,6 +1,7 @@
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { type NamedRaftServer, raftServersOf } from '../../../protocols/raft/cluster.ts'
 import { lastLogIndex } from '../../../protocols/raft/log.ts'
 import type { RaftMessage, RaftNodeState, RaftServerState } from '../../../protocols/raft/state.ts'
@@ -115,7 +116,7 @@ export function describeRaftMechanisms(run: FinishedRaftRun, [leader, state]: Na
     sentences.push(
       say`${nodeInSentence(install.node)} caught up from a snapshot, because the leader had discarded the entries that it lacked.`,
     )
-  const truncated = [...new Set(findRaftEvents(run, 'truncation').map(({ node }) => node))]
+  const truncated = distinctItems(findRaftEvents(run, 'truncation').map(({ node }) => node))
   if (truncated.length > 0)
     sentences.push(say`${nodesInSentence(truncated)} deleted entries that conflicted with the leader’s log.`)
   const duplicate = run.facts('requestAccepted')?.find(({ fact }) => fact.isDuplicate)

@@ -1,3 +1,4 @@
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatJobFailure } from '../../../protocols/mapreduce/text/failures.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
@@ -32,9 +33,8 @@ const bad = (kind: string, outcome: string, cause: string): Finding => ({ kind, 
 export const listCrashedMachines = ({ end }: FinishedStackRun): string[] =>
   machineNamesInWorld(end).filter((name) => !isMachineUp(end, name))
 
-export const listWordsOnLiveMachines = ({ end }: FinishedStackRun): string[] => [
-  ...new Set(liveMachinesInRingOrder(end).flatMap((name) => Object.keys(getStoreReplicaOnMachine(end, name).copies))),
-]
+export const listWordsOnLiveMachines = ({ end }: FinishedStackRun): string[] =>
+  distinctItems(liveMachinesInRingOrder(end).flatMap((name) => Object.keys(getStoreReplicaOnMachine(end, name).copies)))
 
 export function listRepeatedTasks({ end }: FinishedStackRun): string[] {
   const { maps = [], reduces = [] } = getMapReduceClusterInStack(end).master.job ?? {}

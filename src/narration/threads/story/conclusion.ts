@@ -1,4 +1,5 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { ConfiguredThreadProgram } from '../../../protocols/threads/code.ts'
 import type { ThreadProgramName, ThreadsConfig } from '../../../protocols/threads/config.ts'
 import type { ThreadLabFact } from '../../../protocols/threads/facts.ts'
@@ -184,7 +185,7 @@ export function describeThreadViolation(snapshot: ThreadsSnapshot): Sentence | u
 
 function describeDisabledLines({ memory }: ThreadsSnapshot): string | undefined {
   const { lines } = ConfiguredThreadProgram.of({ ...memory.setup, without: [] })
-  const texts = [...new Set(memory.setup.without.flatMap((id) => lines.get(id)?.text.trim() ?? []))]
+  const texts = distinctItems(memory.setup.without.flatMap((id) => lines.get(id)?.text.trim() ?? []))
   if (texts.length === 0) return undefined
   return texts.length > 2
     ? `${texts.length} lines are disabled`

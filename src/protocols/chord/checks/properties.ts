@@ -7,6 +7,7 @@ import {
   VERDICT_HOLDS,
   VERDICT_UNDECIDED,
 } from '../../../engine/checker/property.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../dht/identifiers.ts'
 import type { ChordConfig } from '../config.ts'
 import type { ChordMessage, ChordState } from '../messages.ts'
@@ -144,7 +145,7 @@ function fingersCorrect({ live, states, bits }: ChordRingAnalysis): PropertyVerd
 
 /** Returns the live nodes with a wrong successor, predecessor or successor list. */
 export function nodesWithWrongPointers(survey: ChordRingAnalysis): DhtId[] {
-  return [...new Set([...wrongSuccessors(survey), ...wrongPredecessors(survey), ...wrongLists(survey)])]
+  return distinctItems([...wrongSuccessors(survey), ...wrongPredecessors(survey), ...wrongLists(survey)])
 }
 
 /**

@@ -9,6 +9,7 @@ import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { createOperationSummarizer, upsertInInvocationOrder } from '../../../engine/kernel/operationChanges.ts'
 import { operationIdKnownToNodes, type UserOperation, type World } from '../../../engine/kernel/world.ts'
 import { findChangedRecordKeys } from '../../../engine/record/sharedTable.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { cacheByIdentity, getOrCompute } from '../../collections.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import type { MapReduceMessage, MapReduceOperation } from '../../mapreduce/messages.ts'
@@ -228,5 +229,5 @@ export function checkAppendedAtLeastOnce(
       )
     return info.replicas.every(has) ? [] : [info.id]
   })
-  return createVerdictFromViolations([...new Set(lost)])
+  return createVerdictFromViolations(distinctItems(lost))
 }

@@ -2,6 +2,7 @@
 // (Shvachko et al., MSST 2010, section III.A). Only users' writes have leases. A job writes temporary files, which get
 // their names when they are complete.
 
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { sumOfField } from '../../collections.ts'
 import type { MapReduceContext } from '../../mapreduce/settings.ts'
 import type { HdfsFailure } from '../failures.ts'
@@ -66,7 +67,7 @@ export function rememberWritePipeline(
     lease.reserved ??= {}
     if (!targets.includes(datanode)) lease.reserved[datanode] = (lease.reserved[datanode] ?? 0) + bytes
   }
-  lease.blocks[index] = { bytes, targets: [...new Set([...targets, ...pipeline])], reportedBy: [...reportedBy] }
+  lease.blocks[index] = { bytes, targets: distinctItems([...targets, ...pipeline]), reportedBy: [...reportedBy] }
 }
 
 /** Records which blocks of open files a datanode has reported. */

@@ -1,3 +1,4 @@
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { addResources, NO_RESOURCES, type Resources } from '../resources.ts'
 import { type AllocationModule, dominantShare, type FrameworkShare, type RankedFrameworkOrRole } from './modules.ts'
 
@@ -109,7 +110,7 @@ export class AllocationSorter {
   orderByRole(): string[] {
     const order = [...this.order()]
     const roles = order.map((framework) => this.topLevelRoleOf(framework))
-    return [...new Set(roles)].flatMap((role) => order.filter((_, i) => roles[i] === role))
+    return distinctItems(roles).flatMap((role) => order.filter((_, i) => roles[i] === role))
   }
 
   topLevelRoleOf(framework: string): TopLevelRoleAllocation {

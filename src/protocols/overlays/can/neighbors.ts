@@ -1,3 +1,4 @@
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { OverlayContext, ZoneUpdateCause } from '../facts.ts'
 import type { OverlayMessage, OverlayMessageOf } from '../messages.ts'
@@ -33,7 +34,7 @@ export function sendZoneUpdate(
   ctx: OverlayContext,
   more?: Pick<OverlayMessageOf<'update'>, 'dead' | 'corrects'>,
 ): void {
-  const others = [...new Set(to)].filter((id) => id !== ctx.self)
+  const others = distinctItems(to).filter((id) => id !== ctx.self)
   if (others.length === 0) return
   const message: OverlayMessage = { kind: 'update', view: createZoneAdvertisement(n), ...more }
   for (const id of others) ctx.send(id, message)

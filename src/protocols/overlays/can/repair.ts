@@ -1,3 +1,4 @@
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext, OverlayProbeReason } from '../facts.ts'
@@ -55,7 +56,7 @@ function updateRepairState(n: CanNodeState, found: Partial<ZoneRepairProgress>):
 }
 
 function probe(n: CanNodeState, ids: readonly DhtId[], reason: OverlayProbeReason, ctx: OverlayContext): void {
-  const ring = [...new Set(ids)]
+  const ring = distinctItems(ids)
   if (ring.length === 0) return
   const view = createZoneAdvertisement(n)
   updateRepairState(n, { asked: [...getRepairState(n).asked, ...ring] })

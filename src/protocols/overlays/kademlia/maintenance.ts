@@ -1,3 +1,4 @@
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { createContextWithoutNarration } from '../../dht/forwardingContext.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { OverlayContext } from '../facts.ts'
@@ -29,7 +30,7 @@ export function startKademliaJoin(n: KademliaNodeState, via: DhtId, ctx: Overlay
 }
 
 export function startKademliaRepair(n: KademliaNodeState, extraContacts: readonly DhtId[], ctx: OverlayContext): void {
-  const contacts = [...new Set([...n.buckets.flat(), ...extraContacts])]
+  const contacts = distinctItems([...n.buckets.flat(), ...extraContacts])
   n.upkeep = Object.freeze([
     { do: 'findSelf' },
     ...getKeysStoredOnOverlayNode(n).map((key): KademliaMaintenanceTask => ({ do: 'republish', key })),

@@ -1,3 +1,4 @@
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import { EMPTY_LIST } from '../peer.ts'
@@ -54,7 +55,7 @@ export function getLeafSetRange({ leaves, rules }: PastryNodeState): readonly [D
   return leaves.length < rules.leaves ? undefined : [leaves[half] as DhtId, leaves[half - 1] as DhtId]
 }
 
-export const getPastryContacts = (n: PastryNodeState): DhtId[] => [...new Set([...n.leaves, ...n.table.flat(2)])]
+export const getPastryContacts = (n: PastryNodeState): DhtId[] => distinctItems([...n.leaves, ...n.table.flat(2)])
 
 /** Returns the next hop toward a key (Rowstron and Druschel 2001, table 1). */
 export function getPastryNextHop(

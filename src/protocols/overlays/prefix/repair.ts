@@ -1,4 +1,5 @@
 import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { definePseudocodeProcedure } from '../../definePseudocodeProcedure.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { endDhtRequest } from '../../dht/pendingRequests.ts'
@@ -79,7 +80,7 @@ export function createRoutingTableHandlers<S extends PrefixRoutingNodeState>(mai
     ctx: OverlayContext,
   ): void {
     const upkeep = n.upkeep as RepairState
-    const fresh = [...new Set(ids)].filter((id) => !upkeep.asked.includes(id))
+    const fresh = distinctItems(ids).filter((id) => !upkeep.asked.includes(id))
     if (fresh.length === 0) return
     n.upkeep = Object.freeze({ ...upkeep, asked: [...upkeep.asked, ...fresh] })
     for (const id of fresh)

@@ -1,3 +1,4 @@
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import type { OverlayContext } from '../facts.ts'
@@ -40,7 +41,7 @@ export function chooseHopAndUpdateObjectPointers(
 
 function addPointers(n: TapestryNodeState, object: DhtId, servers: readonly DhtId[]): void {
   const known = n.pointers[object] ?? EMPTY_LIST
-  const all = [...new Set([...servers, ...known])]
+  const all = distinctItems([...servers, ...known])
   if (all.join() !== known.join()) n.pointers = Object.freeze({ ...n.pointers, [object]: all })
 }
 

@@ -7,6 +7,7 @@ import {
 } from '../../../engine/linearizability/checkLinearizability.ts'
 import { IncrementalLinearizabilityChecker } from '../../../engine/linearizability/growingHistory.ts'
 import { linearizationPoints } from '../../../engine/linearizability/linearizationPoints.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { QuorumGetResult, QuorumRequest } from '../messages.ts'
 import {
   didOperationSucceed,
@@ -172,7 +173,7 @@ function needsCheck(before: KeyVerdict | undefined, returned: number): boolean {
 function combineKeyVerdicts(byKey: ReadonlyMap<string, KeyVerdict>): ClientsViolatingLinearizability {
   const all = [...byKey.values()]
   return {
-    clients: [...new Set(all.flatMap(({ violators }) => violators))],
+    clients: distinctItems(all.flatMap(({ violators }) => violators)),
     isUndecided: all.some(({ isUndecided }) => isUndecided),
   }
 }
@@ -194,5 +195,5 @@ export function didLastResultBreakLinearizability(world: World, key: string): bo
 function checkKey(operations: readonly UserOperation[], returned: number, bound: number | undefined): KeyVerdict {
   const { verdict, witness } = checkQuorumLinearizability(operations, bound)
   const clients = verdict === false ? witness.map(({ operation }) => String(operation.node)) : []
-  return { returned, violators: [...new Set(clients)], isUndecided: verdict === null }
+  return { returned, violators: distinctItems(clients), isUndecided: verdict === null }
 }

@@ -7,6 +7,7 @@ import {
   type PropertyVerdict,
   VERDICT_UNDECIDED,
 } from '../../../engine/checker/property.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { QuorumNodeState } from '../messages.ts'
 import type { QuorumOperationVerdict } from './checkOperation.ts'
 import {
@@ -22,7 +23,7 @@ function checkAllGets(
 ): PropertyVerdict {
   if (!hasSuccessfulGet) return nothingToCheckVerdict('no reads yet')
   const failed = wrongGets.filter(({ judgement }) => !(judgement as QuorumOperationVerdict).get?.[check])
-  return createVerdictFromViolations([...new Set(failed.map(({ node }) => node))])
+  return createVerdictFromViolations(distinctItems(failed.map(({ node }) => node)))
 }
 
 function putsAreStored({ keys }: DataForQuorumInvariants): PropertyVerdict {
@@ -35,7 +36,7 @@ function replicasAgree({ keys }: DataForQuorumInvariants): PropertyVerdict {
   if (stored.length === 0) return nothingToCheckVerdict('no data yet')
   if (!stored.some(({ hasLiveReplica }) => hasLiveReplica)) return nothingToCheckVerdict('all replicas are down')
 
-  return createVerdictFromViolations([...new Set(stored.flatMap(({ outdatedReplicas }) => outdatedReplicas))])
+  return createVerdictFromViolations(distinctItems(stored.flatMap(({ outdatedReplicas }) => outdatedReplicas)))
 }
 
 /** The invariants of the quorum lab. Some of them hold only in certain configurations. */

@@ -1,4 +1,5 @@
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { withoutUndefinedFields } from '../../collections.ts'
 import { DEFAULT_INPUT_FILE_NAME } from '../../textInput.ts'
 import { subtractFromMainThreadWorkBudget } from './workBudget.ts'
@@ -27,7 +28,7 @@ export function matchInputFiles(path: string, names: readonly string[], line: nu
   for (const part of path.split(/,(?![^{]*\})/)) {
     const patterns = expandBraces(part)
     if (patterns.length > MAX_ALTERNATIVES) throw fail(`A path can have at most ${MAX_ALTERNATIVES} alternatives.`)
-    const found = [...new Set(patterns.flatMap((pattern) => matchPattern(pattern, names)))].sort()
+    const found = distinctItems(patterns.flatMap((pattern) => matchPattern(pattern, names))).sort()
     files.push(...found.map((name) => names.indexOf(name)))
     if (found.length > 1 && /[^./]\//.test(part) && !names.some((name) => name.includes('/')))
       warning = `The input has no folders, so the path "${part}" ignores its folder and reads ${found.join(', ')}.`

@@ -1,6 +1,7 @@
 import { sum } from 'd3-array'
 import { CircleCheck, CircleDashed, CircleX } from 'lucide-react'
 import { useMemo } from 'react'
+import { distinctItems } from '../../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
 import { splitIntoNormalizedWords } from '../../../../protocols/mapreduce/data/normalizeWords.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
@@ -46,7 +47,7 @@ interface WordDetailsPaneProps {
 export function WordDetailsPane({ selection, mode, words, total, share }: WordDetailsPaneProps) {
   const { word, found, split, hit, select } = selection
   const { count = 0, hits = [] } = found?.splits[split] ?? {}
-  const lines = [...new Set(hits.map(({ text }) => text))]
+  const lines = distinctItems(hits.map(({ text }) => text))
   return (
     <>
       <header className={styles.head}>

@@ -1,5 +1,6 @@
 import { sum } from 'd3-array'
 import { useMemo } from 'react'
+import { distinctItems } from '../../../../engine/text/collections.ts'
 import type { TaskExecutionInterval } from '../../../../experiments/mesos/runScheduler.ts'
 import { getSchedulerWorkloadByName } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import type { ComparedSchedulerResults } from '../../../../page-models/mesos/schedulers/runs.ts'
@@ -36,7 +37,7 @@ export function SchedulerComparisonTimeline({ outcomes, now_us, last_us, onGo }:
    * each distinct count, such as "10 or 100".
    */
   const count = (predicate: (task: TaskExecutionInterval) => boolean, separator: string) =>
-    [...new Set(outcomes.map((outcome) => outcome.tasks.filter(predicate).length))].join(separator)
+    distinctItems(outcomes.map((outcome) => outcome.tasks.filter(predicate).length)).join(separator)
   const work_s = sum(tasks, ({ from_us, to_us }) => to_us - from_us) / 1e6
   return (
     <LabPageTimeline className={styles.bar} data-aside>

@@ -1,3 +1,4 @@
+import { distinctItems } from '../../../../engine/text/collections.ts'
 import { invalidInputResult, type ParsedInput, quoteUserInput } from '../../../../engine/text/parsedInput.ts'
 import { parsePastedInteger, splitPastedList } from '../../../../engine/text/pastedList.ts'
 import type { QuorumScriptStep } from '../../../../experiments/quorum/requestRun.ts'
@@ -93,5 +94,5 @@ function parseReplicas(words: string[], { nodes }: ListLimits): ParsedInput<stri
   const unknown = words.find((_, i) => !nodes.includes(names[i] as string))
   const range = `from N1 to N${nodes.length}`
   if (unknown !== undefined) return invalidInputResult(`${quoteUserInput(unknown)} is not a replica ${range}.`)
-  return names.length === 0 ? invalidInputResult(`name a replica ${range}.`) : { ok: true, value: [...new Set(names)] }
+  return names.length === 0 ? invalidInputResult(`name a replica ${range}.`) : { ok: true, value: distinctItems(names) }
 }

@@ -1,3 +1,4 @@
+import { distinctItems } from '../../../../engine/text/collections.ts'
 import { DATA_GROWTH_FIRST_YEAR, projectDataGrowth } from '../../../../page-models/tiers/data-growth/growth.ts'
 import { growthRatesInSelectedChart } from '../../../../page-models/tiers/data-growth/growthRates.ts'
 import {
@@ -26,7 +27,7 @@ export function DataGrowthSidebar({ settings, onChange }: DataGrowthSidebarProps
   const presenting = useView((view) => view.presenting)
   const projection = projectDataGrowth(settings, year)
   // Presenter mode has little space, so it lists only the scan times or the sizes, depending on the selected chart.
-  const scanTimes = [...new Set([1, machines])].map(
+  const scanTimes = distinctItems([1, machines]).map(
     (count) => [formatMachineCount(count), formatReadableDuration(projection.alone_s / count)] as const,
   )
   const sizes = [

@@ -1,4 +1,5 @@
 import { sort } from 'd3-array'
+import { distinctItems } from '../../../../../engine/text/collections.ts'
 import { getLookupHopsAtStep } from '../../../../../page-models/overlays/compare/lookupComparison.ts'
 import { type DhtId, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../../../scene/graphics/geometry.ts'
@@ -21,7 +22,7 @@ export const layOutKademliaDiagram: DhtDiagramLayoutFunction = (run, step, { wid
   const ids = sortIdsAscending(
     isNamed
       ? testbed.tables.keys()
-      : [...new Set([from, owner ?? from, ...queried])].slice(0, Math.max(2, height / MIN_ROW_HEIGHT)),
+      : distinctItems([from, owner ?? from, ...queried]).slice(0, Math.max(2, height / MIN_ROW_HEIGHT)),
   )
   const label = estimateDhtTextWidth(2 ** workload.bits) + 16
   const box = { x: 2, y: 4, width: 0.68 * width - label, height: height - 8 }
