@@ -1,6 +1,7 @@
 import { groupItemsBy } from '../engine/groupItemsBy.ts'
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address } from '../engine/kernel/role.ts'
+import { isNodeUp } from '../engine/kernel/world.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import { lastPseudocodeLineId } from '../engine/record/step.ts'
@@ -72,7 +73,7 @@ export function suggestNodesToCrash(recording: AnyRecording, cursor: number): re
   const frame = recording.frame(cursor)
   const upcoming = recording.steps.slice(cursor, cursor + MAX_SEARCHED_STEPS).map(({ node }) => node)
   const running = distinctItems([...upcoming, ...frame.addresses]).filter(
-    (node): node is Address => node !== null && frame.status(node) === 'up',
+    (node): node is Address => node !== null && isNodeUp(frame, node),
   )
   const roleOf = (node: Address) => (frame.state(node) as { role?: unknown } | undefined)?.role
   const nodesByRole = groupItemsBy(running, roleOf)

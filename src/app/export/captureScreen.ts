@@ -1,3 +1,4 @@
+import { isNodeCrashed } from '../../engine/kernel/world.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainView } from '../../store/view.ts'
@@ -102,7 +103,7 @@ function describeRun(main: Element, { frame, protocol }: LoadedRun): string[] {
   const nodes = frame.addresses
     .filter((node) => drawnNodes.has(String(node)))
     .sort((a, b) => String(a).localeCompare(String(b), 'en', { numeric: true }))
-    .map((node) => (frame.status(node) === 'crashed' ? `${node} (crashed)` : String(node)))
+    .map((node) => (isNodeCrashed(frame, node) ? `${node} (crashed)` : String(node)))
   const messages = frame.inFlight
     .filter(({ id }) => drawnMessages.has(String(id)))
     .map(({ message, from, to }) => `“${protocol.label(message)}” from ${from} to ${to}`)

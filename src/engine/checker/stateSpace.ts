@@ -1,4 +1,5 @@
 import type { Address } from '../kernel/role.ts'
+import { isNodeUp } from '../kernel/world.ts'
 import type { Protocol } from '../run/protocol.ts'
 import { instructionsForAction, type ScenarioRun } from '../run/run.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
@@ -53,7 +54,7 @@ export function createStateSpace<S, M, T, C>(
   const { kernel } = run
   // The nodes' startup steps cannot be postponed, so they run before the search or as its first transitions.
   while (run.isIntervening && !(spec.isFullyAsynchronous && run.pendingStartup.length > 0)) run.step()
-  const startup = run.pendingStartup.filter((item) => 'node' in item && kernel.status(item.node) === 'up')
+  const startup = run.pendingStartup.filter((item) => 'node' in item && isNodeUp(kernel, item.node))
   const isSearched = (action: ScenarioAction) =>
     spec.isOrderingOnly?.(action) !== true && spec.reduction?.hasNoEffect?.(action) !== true
   const userActions = spec.isFullyAsynchronous ? run.pendingUserActions.filter(isSearched) : []

@@ -2,6 +2,7 @@ import type { PendingKernelEvent } from '../kernel/eventLoop.ts'
 import type { Kernel } from '../kernel/kernel.ts'
 import { noopObserver } from '../kernel/observer.ts'
 import type { Address, OperationId } from '../kernel/role.ts'
+import { isNodeUp } from '../kernel/world.ts'
 import { areSeparatedByPartition } from '../network/partition.ts'
 import { ScenarioRun } from '../run/run.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
@@ -130,7 +131,7 @@ class TraceTranslator<S, M, T, C> {
     const lost: number[] = []
     this.#kernel.eachPending((event) => {
       if (event.kind !== 'message') return
-      const isDown = this.#kernel.status(event.to) !== 'up'
+      const isDown = !isNodeUp(this.#kernel, event.to)
       if (isDown || areSeparatedByPartition(networkPartition, event.from, event.to)) lost.push(event.id)
     })
     return lost

@@ -67,3 +67,8 @@ export interface RunningWorld<S> extends World<S> {
 
 /** Returns the id by which node states and messages refer to an operation. */
 export const operationIdKnownToNodes = ({ id, idInNodeStates }: UserOperation): OperationId => idInNodeStates ?? id
+
+export const isNodeUp = (world: Pick<World, 'status'>, address: Address): boolean => world.status(address) === 'up'
+
+export const isNodeCrashed = (world: Pick<World, 'status'>, address: Address): boolean =>
+  world.status(address) === 'crashed'

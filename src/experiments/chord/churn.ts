@@ -1,5 +1,6 @@
 import { bisectLeft } from 'd3-array'
 import { secondsToMicroseconds } from '../../engine/kernel/time.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import { ITEMS_BETWEEN_GENERATOR_YIELDS } from '../../protocols/dht/distinctIntegers.ts'
 import { type DhtId, findKeyOwnerIndex } from '../../protocols/dht/identifiers.ts'
 import { chartAxisFromZero, defineMetricCurve } from '../chartSpecs.ts'
@@ -205,7 +206,7 @@ class ChurningRing extends ChordTestRing {
       return false
     })
     this.#leaving = this.#leaving.filter((id) => {
-      if (this.kernel.status(id) === 'up') return true
+      if (isNodeUp(this.kernel, id)) return true
       this.live.splice(findKeyOwnerIndex(id, this.live), 1)
       return false
     })

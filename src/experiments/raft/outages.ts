@@ -1,5 +1,6 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { type Microseconds, millisecondsToMicroseconds, secondsToMicroseconds } from '../../engine/kernel/time.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import { findRaftLeader, serversConnectedToMajority } from '../../protocols/raft/cluster.ts'
 import type { RaftRequestOutcome } from '../../protocols/raft/state.ts'
 import {
@@ -63,7 +64,7 @@ function withOutages(
   random: RandomStream,
 ): (time_us: Microseconds, condition?: () => boolean) => boolean {
   const { down, repair_s } = values
-  const isUp = (node: string) => cluster.status(node) === 'up'
+  const isUp = (node: string) => isNodeUp(cluster, node)
   const nextChangeTime = (node: string) => {
     const mean_s = isUp(node) ? (repair_s * (1 - down)) / down : repair_s
     return down === 0

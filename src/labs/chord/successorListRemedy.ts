@@ -1,3 +1,4 @@
+import { isNodeCrashed } from '../../engine/kernel/world.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
@@ -65,5 +66,5 @@ function repairActions(frame: ChordFrame, { variant }: ChordConfig): ScenarioAct
 
 function pointsToCrashed(frame: ChordFrame, node: DhtId, pointer: ChordPointerName): boolean {
   const target = (frame.state(node) as ChordState)[pointer]
-  return target !== null && frame.status(target) === 'crashed'
+  return target !== null && isNodeCrashed(frame, target)
 }

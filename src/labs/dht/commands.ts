@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import { mainSession } from '../../store/session/session.ts'
 import type { LabCommand } from '../lab.ts'
 import { crashRandomNodes } from './crashRandomNodes.ts'
@@ -22,5 +23,5 @@ export const createDhtPaletteCommands = (lab: string, maintenanceTitle: string):
 
 function hasLiveNode(): boolean {
   const frame = mainSession.getState().opened?.frame
-  return frame?.addresses.some((address) => frame.status(address) === 'up') ?? false
+  return frame?.addresses.some((address) => isNodeUp(frame, address)) ?? false
 }

@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { inapplicableOutputInvariantNames } from '../../protocols/mapreduce/recorded/recordedOutput.ts'
@@ -89,7 +90,7 @@ export const mapReduceViews = defineLabViews<MapReduceState, MapReduceConfig>({
   legend: mapReduceLegend,
   lanes: listMapReduceTimelineLanes,
   laneState: (frame, address) =>
-    frame.status(address) === undefined ? 'absent' : frame.status(address) === 'up' ? 'member' : 'down',
+    frame.status(address) === undefined ? 'absent' : isNodeUp(frame, address) ? 'member' : 'down',
   bars: buildTaskTimelineBars,
   formatLane: formatMapReduceLaneLabel,
   touches: wordTimelineMarkers,

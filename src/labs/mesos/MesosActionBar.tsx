@@ -1,4 +1,5 @@
 import { Fragment } from 'react'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import { isMesosLeaderUp } from '../../protocols/mesos/leader.ts'
 import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
 import { namesOf } from '../../protocols/mesos/scenario/specs.ts'
@@ -78,7 +79,7 @@ export function MesosActionBar() {
   if (opened === undefined) return null
   const world = opened.frame
   const { agents, frameworks } = getMesosAgentsAndFrameworks(world)
-  const live = frameworks.filter((name) => world.status(name) === 'up')
+  const live = frameworks.filter((name) => isNodeUp(world, name))
   const names = namesOf(agents)
   // Whether an offer is waiting for the user's answer. The Answer and Decline buttons then need the space, so the agent
   // actions move into the overflow menu.

@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { FrameworkState } from '../../protocols/mesos/state.ts'
 import type { MesosWorld } from '../../protocols/mesos/world.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
@@ -6,7 +7,7 @@ import { editFrameworkSettings } from './parameters/frameworkSettings.ts'
 
 /** Returns the menu items that are currently available for a node. */
 export function getMesosNodeMenuItems(node: string, world: MesosWorld): MenuItem[] {
-  const state = world.status(node) === 'up' ? world.state(node) : undefined
+  const state = isNodeUp(world, node) ? world.state(node) : undefined
   const buttons = getMesosNodeButtons(node, world)
   if (state?.role === 'framework' && state.offers.length > 0) {
     const hint = 'Return all offered resources to the master'

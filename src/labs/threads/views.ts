@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { ThreadsConfig } from '../../protocols/threads/config.ts'
 import { inapplicableThreadInvariantNames } from '../../protocols/threads/properties.ts'
 import type { ThreadsNodeState } from '../../protocols/threads/state.ts'
@@ -36,6 +37,6 @@ export const threadsViews = defineLabViews<ThreadsNodeState, ThreadsConfig>({
   glossary: threadsGlossary,
   legend: threadsLegend,
   lanes: (recording, length) => recording.addressesAt(length).filter((name) => name !== SHARED_MEMORY_ADDRESS),
-  laneState: (frame, name) => (frame.status(name) === 'up' ? 'member' : 'down'),
+  laneState: (frame, name) => (isNodeUp(frame, name) ? 'member' : 'down'),
   hiddenProperties: (config) => inapplicableThreadInvariantNames(config.program),
 })

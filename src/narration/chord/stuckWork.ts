@@ -1,4 +1,5 @@
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -97,7 +98,7 @@ function whyUnanswered(operation: UserOperation, world: World<ChordState>): Sent
   const { do: verb, key: sought } = operation.description as ChordOperation
   const what = say`The ${verb === 'get' ? 'read' : verb === 'put' ? 'write' : verb} of ${keyInSentence(sought)} got no reply`
   const asked = operation.node
-  return world.status(asked) === 'up'
+  return isNodeUp(world, asked)
     ? say`${what}: a message was lost, and ${node(asked)} does not retry`
     : say`${what}, because ${node(asked)}, where it started, is down`
 }
@@ -138,7 +139,7 @@ function describeWrongPointers(
     const next = live[(i + 1) % live.length] as DhtId
     const { successor } = states.get(id) as ChordState
     if (successor === next) continue
-    return world.status(successor as DhtId) === 'up'
+    return isNodeUp(world, successor as DhtId)
       ? say`${subject(id)} does not yet point to its correct successor, ${node(next)}`
       : say`${subject(id)} still points to ${node(successor as DhtId)}, which is down`
   }
@@ -157,7 +158,7 @@ function describeWrongPointers(
 function explainFailedJoin(outside: DhtId, world: World<ChordState>, { members, states }: ChordRingAnalysis): Sentence {
   const before = members.findLast((id) => id < outside) ?? members.at(-1)
   const successor = before === undefined ? null : (states.get(before)?.successor ?? null)
-  return successor === null || world.status(successor) === 'up'
+  return successor === null || isNodeUp(world, successor)
     ? say`${subject(outside)} has not joined, because its join request got no reply`
     : say`${subject(outside)} has not joined, because ${node(before as DhtId)} still points to ${node(successor)}, which is down`
 }

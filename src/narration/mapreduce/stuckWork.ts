@@ -1,5 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeCrashed } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -25,7 +26,7 @@ export function findStuckMapReduceWork(
   const { client, namenode } = cluster
   // A scenario with only HDFS has no job to wait for.
   if (isBlockMaintenanceActive(namenode) && !namenode.isOnDemand) return describeUnavailableBlocks(cluster)
-  const isDown = (address: Address) => world.status(address) === 'crashed'
+  const isDown = (address: Address) => isNodeCrashed(world, address)
   const userFailure = findUserFunctionFailure(world)
   if (userFailure !== undefined) return [userFailure]
   if (isJobRunning(cluster)) return isDown(MAPREDUCE_MASTER) ? [waitsForMaster] : []
@@ -87,7 +88,7 @@ const waitsForMaster: BlockedWorkExplanation = {
 
 /** Describes a failed job. The remedy heals the network, recovers all crashed nodes and resubmits the job. */
 function failedJob(why: string, world: World<MapReduceState>): BlockedWorkExplanation {
-  const down = world.addresses.filter((address) => world.status(address) === 'crashed').map(String)
+  const down = world.addresses.filter((address) => isNodeCrashed(world, address)).map(String)
   const heal = healActions(world)
   const steps = [
     ...(heal.length > 0 ? ['heal the network'] : []),

@@ -1,3 +1,4 @@
+import { isNodeCrashed, isNodeUp } from '../../engine/kernel/world.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -100,7 +101,7 @@ function diagnoseUnreachable(
   name: string,
   world: MesosWorld,
 ): { why: string; remedy: NonNullable<BlockedWorkExplanation['remedy']> } | undefined {
-  if (world.status(name) === 'crashed')
+  if (isNodeCrashed(world, name))
     return { why: 'is down', remedy: { label: `Recover ${name}`, actions: [{ do: 'recover', node: name }] } }
   return isPartitionedFromMesosLeader(world, name)
     ? { why: 'cannot reach the master', remedy: { label: 'Heal the network', actions: [{ do: 'heal' }] } }
@@ -220,7 +221,7 @@ function diagnoseOversizedTask(
     return { says: say`${nodeInSentence(name)}’s ${task} is too large for every available agent` }
   const waits = say`${nodeInSentence(name)}’s ${task} is waiting for agent ${nodeInSentence(unreachable)}, which`
   const why = diagnoseUnreachable(unreachable, world)
-  if (world.status(unreachable) === 'crashed' && why !== undefined)
+  if (isNodeCrashed(world, unreachable) && why !== undefined)
     return { says: say`${waits} ${why.why}`, remedy: why.remedy }
   // An agent stops trying to register after too many unanswered attempts, so it must be restarted.
   const restart = [
@@ -244,7 +245,7 @@ function diagnoseOversizedTask(
 function diagnoseStarvation(name: string, world: MesosWorld): BlockedWorkExplanation {
   const { frameworks } = leadingMasterState(world)
   const others = Object.keys(frameworks).filter(
-    (other) => other !== name && frameworks[other]?.suppressed === false && world.status(other) === 'up',
+    (other) => other !== name && frameworks[other]?.suppressed === false && isNodeUp(world, other),
   )
   if (others.length === 0) return suggestRevive(name)
   const suppress = others.map((framework) => ({ do: 'suppress', framework }))

@@ -1,5 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
+import { isNodeCrashed, isNodeUp } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
@@ -76,7 +77,7 @@ function suggestRetry(
   // A get also writes if it repairs replicas before it returns.
   const isWriting = request.do === 'put' || read === 'blockingRepair' || read === 'writeBack'
   const findObstacles = isWriting ? obstaclesToWrites : obstaclesBetween
-  const clientObstacles = world.status(client) === 'up' ? [] : [crashObstacle(client)]
+  const clientObstacles = isNodeUp(world, client) ? [] : [crashObstacle(client)]
   const obstacles = [...clientObstacles, ...request.replicas.flatMap((home) => findObstacles(client, home, world))]
   const call = say`The call ${quorumCallInSentence(request)} by ${clientInSentence(client)}`
   const { why, missing } = explainFailure(operation, world, scheme)
@@ -164,7 +165,7 @@ function suggestHintDelivery(
     ({ version }) => !hasVersionOrNewer(valueStoredOnReplica(world, home, key), version),
   )
   const writers = lacking.flatMap(({ version: { writer } }) => [
-    ...(world.status(writer) === 'up' ? [] : [crashObstacle(writer)]),
+    ...(isNodeUp(world, writer) ? [] : [crashObstacle(writer)]),
     ...obstaclesToWrites(writer, home, world),
   ])
   const puts = lacking.map(
@@ -202,7 +203,7 @@ const crashObstacle = (name: Address): Obstacle => ({
 /** Returns the obstacles that keep a node from reaching a replica. */
 function obstaclesBetween(from: Address, home: QuorumNodeName, world: QuorumWorld): Obstacle[] {
   return [
-    ...[from, home].filter((name) => world.status(name) === 'crashed').map(crashObstacle),
+    ...[from, home].filter((name) => isNodeCrashed(world, name)).map(crashObstacle),
     ...(areSeparatedByPartition(world.networkPartition, from, home)
       ? [{ why: say`the network is partitioned`, label: 'heal the network', action: { do: 'heal' } }]
       : []),

@@ -1,4 +1,5 @@
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import {
   findRaftLeader,
@@ -35,7 +36,7 @@ export const narratedRaftProtocol = withNarration(raftProtocol, {
 /** Explains why a run ended without a leader, and suggests a remedy. */
 function explainMissingRaftLeader(world: World<RaftNodeState>): BlockedWorkExplanation[] {
   if (findRaftLeader(world)) return []
-  const down = raftServersOf(world).filter(([name]) => world.status(name) !== 'up')
+  const down = raftServersOf(world).filter(([name]) => !isNodeUp(world, name))
   if (serversConnectedToMajority(world).length > 0) {
     const remedy = hasLiveRaftNodeWithFrozenTimers(world)
       ? { label: 'Unfreeze timers', actions: [{ do: 'release' }] }

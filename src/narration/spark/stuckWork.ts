@@ -1,4 +1,5 @@
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeCrashed, isNodeUp } from '../../engine/kernel/world.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import { lostSparkExecutors } from '../../protocols/spark/driver/role.ts'
 import { formatSparkProgramFailure } from '../../protocols/spark/programFailure.ts'
@@ -9,7 +10,7 @@ import { nodeInSentence, say } from '../sentence.ts'
 export function findStuckSparkWork(world: World<SparkNodeState>): BlockedWorkExplanation[] {
   const driver = sparkDriverOf(world)
   if (driver.failure !== null) {
-    const recovery = world.status(SPARK_DRIVER_ADDRESS) === 'up' ? [] : [{ do: 'recover', node: SPARK_DRIVER_ADDRESS }]
+    const recovery = isNodeUp(world, SPARK_DRIVER_ADDRESS) ? [] : [{ do: 'recover', node: SPARK_DRIVER_ADDRESS }]
     const heal = world.networkPartition === undefined ? [] : [{ do: 'heal' }]
     const remedy = { label: 'Run the program again', actions: [...recovery, ...heal, { do: 'submit' }] }
     return [{ says: say`The program failed, because ${formatSparkProgramFailure(driver.failure)}`, remedy }]
@@ -18,7 +19,7 @@ export function findStuckSparkWork(world: World<SparkNodeState>): BlockedWorkExp
   const says = say`The job cannot continue, because the ${nodeInSentence(SPARK_DRIVER_ADDRESS)} has lost every executor`
   if (world.networkPartition !== undefined)
     return [{ says, remedy: { label: 'Heal the network', actions: [{ do: 'heal' }] } }]
-  const node = lostSparkExecutors(driver).find((name) => world.status(name) === 'crashed')
+  const node = lostSparkExecutors(driver).find((name) => isNodeCrashed(world, name))
   return [
     node === undefined ? { says } : { says, remedy: { label: `Recover ${node}`, actions: [{ do: 'recover', node }] } },
   ]

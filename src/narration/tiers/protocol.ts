@@ -1,4 +1,5 @@
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeCrashed } from '../../engine/kernel/world.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { WebTiersNodeState } from '../../protocols/tiers/messages.ts'
 import { getWebTiersRequest, wasStaleRead } from '../../protocols/tiers/properties.ts'
@@ -22,9 +23,7 @@ export const narratedWebTiersProtocol = withNarration(webTiersProtocol, {
 function findTiersStuckWork(world: World<WebTiersNodeState>): BlockedWorkExplanation[] {
   const repairActions = [
     ...(world.networkPartition === undefined ? [] : [{ do: 'heal' }]),
-    ...world.addresses
-      .filter((name) => world.status(name) === 'crashed')
-      .map((name) => ({ do: 'recover', node: name })),
+    ...world.addresses.filter((name) => isNodeCrashed(world, name)).map((name) => ({ do: 'recover', node: name })),
   ]
   const latest = new Map(
     world.operations.map((operation) => [JSON.stringify([operation.node, operation.description]), operation]),

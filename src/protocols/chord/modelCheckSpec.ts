@@ -1,5 +1,6 @@
 import type { ModelCheckBounds, ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { liveDhtNodes } from '../dht/liveNodes.ts'
@@ -48,7 +49,7 @@ function withoutRequestCounter(n: ChordState): ChordState {
  * are not reused.
  */
 function allows(action: ScenarioAction, world: World<ChordState>): boolean {
-  const isUp = (id: DhtId) => world.status(id) === 'up' && world.state(id)?.successor !== null
+  const isUp = (id: DhtId) => isNodeUp(world, id) && world.state(id)?.successor !== null
   if (action.do === 'join') return world.status(action.node as DhtId) === undefined
   if (action.do !== 'crash') return true
   const others = liveDhtNodes(world).filter((id) => id !== action.node && isUp(id))

@@ -1,5 +1,6 @@
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { RunningWorld, UserOperation, World } from '../../engine/kernel/world.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
@@ -85,7 +86,7 @@ function isAnsweredByCorrectOwner(operation: UserOperation, world: RunningWorld<
  */
 function ownsByLocalPointers(owner: DhtId, key: DhtId, world: World<ChordState>): boolean {
   const predecessor = world.state(owner)?.predecessor ?? null
-  if (predecessor === null || world.status(owner) !== 'up' || world.status(predecessor) !== 'up') return false
+  if (predecessor === null || !isNodeUp(world, owner) || !isNodeUp(world, predecessor)) return false
   return world.state(predecessor)?.successor === owner && inHalfOpenInterval(key, predecessor, owner)
 }
 
@@ -97,7 +98,7 @@ function ringOf(world: RunningWorld<ChordState>): ChordRingTopology {
   const known = rings.get(world) ?? { ring: new ChordRingTopology(world), steps: world.steps }
   rings.set(world, known)
   for (const address of world.touchedSince(known.steps)) {
-    known.ring.updateNode(address as DhtId, world.status(address) === 'up', world.state(address) as ChordState)
+    known.ring.updateNode(address as DhtId, isNodeUp(world, address), world.state(address) as ChordState)
   }
   known.steps = world.steps
   return known.ring

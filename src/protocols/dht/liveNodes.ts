@@ -2,6 +2,7 @@ import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeCrashed } from '../../engine/kernel/world.ts'
 import { pickDistinctRandomIntegers } from './distinctIntegers.ts'
 import type { DhtFact } from './facts.ts'
 import type { DhtId } from './identifiers.ts'
@@ -45,7 +46,7 @@ export function* instructionsToStartDhtNode<const C>(
   command: C,
   world: World,
 ): Generator<KernelInstruction<C>> {
-  if (world.status(node) === 'crashed') yield { do: 'recover', node }
+  if (isNodeCrashed(world, node)) yield { do: 'recover', node }
   yield createCommandInstruction(node, command)
 }
 

@@ -1,4 +1,5 @@
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { DhtId } from './identifiers.ts'
 import { sortIdsAscending } from './identifiers.ts'
@@ -53,7 +54,7 @@ export function toCheckedDhtLookup({ description, result, judgement }: UserOpera
 export function buildDhtRunResult<S>(world: World<S>, describeNode: (state: S) => object): Record<string, unknown> {
   const ids = sortIdsAscending(world.addresses as readonly DhtId[])
   return {
-    nodes: ids.map((id) => ({ id, alive: world.status(id) === 'up', ...describeNode(world.state(id) as S) })),
+    nodes: ids.map((id) => ({ id, alive: isNodeUp(world, id), ...describeNode(world.state(id) as S) })),
     operations: world.operations.map(toCheckedDhtLookup),
   }
 }

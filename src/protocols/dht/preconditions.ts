@@ -1,4 +1,5 @@
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { NodeAndKeyNames } from './hashedNames.ts'
@@ -15,7 +16,7 @@ export function createDhtPreconditionChecks<S>(isMember: (state: S) => boolean, 
   function findObstacle(action: ScenarioAction, field: string, world: World<S>): string | undefined {
     const id = action[field]
     if (typeof id !== 'number') return undefined
-    const isLive = world.status(id) === 'up'
+    const isLive = isNodeUp(world, id)
     if (action.do === 'recover') return isLive ? `Node ${id} cannot recover, because it has not crashed.` : undefined
     const isNew = (action.do === 'join' || action.do === 'create') && field === 'node'
     if (!isNew) return isLive ? undefined : `Node ${id} is not running at this step. Choose a live node.`

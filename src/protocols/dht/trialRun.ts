@@ -1,4 +1,5 @@
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeCrashed } from '../../engine/kernel/world.ts'
 import type { Protocol } from '../../engine/run/protocol.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -36,7 +37,7 @@ export function createDhtWhatIfSimulator<S, M, T, C>(
       network: { latency_ms: scenario.network.latency_ms, loss: 0, duplication: 0 },
       until_ms: undefined,
     } as unknown as Scenario)
-    for (const node of addresses) if (world.status(node) === 'crashed') run.kernel.execute({ do: 'crash', node })
+    for (const node of addresses) if (isNodeCrashed(world, node)) run.kernel.execute({ do: 'crash', node })
     run.toEnd(MAX_STEPS)
     return run.kernel
   }

@@ -1,5 +1,6 @@
 import type { ByteString } from '../../engine/input/utf8.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import { getOwnPropertyValue } from '../collections.ts'
 import { contentsOfFileData } from '../hdfs/fileData.ts'
 import type { BlockInfo, NamenodeState } from '../hdfs/state.ts'
@@ -27,7 +28,7 @@ export function mapReduceClusterOf(world: World<MapReduceState>): MapReduceClust
   const workers: MapReduceCluster['workers'][number][] = []
   for (const address of world.addresses) {
     const state = world.state(address)
-    if (state?.role === 'worker') workers.push({ name: String(address), isUp: world.status(address) === 'up', state })
+    if (state?.role === 'worker') workers.push({ name: String(address), isUp: isNodeUp(world, address), state })
   }
   return {
     client: world.state(MAPREDUCE_CLIENT) as MapReduceClientState,

@@ -1,4 +1,5 @@
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { findLeasedFile } from '../hdfs/namenode/writeLeases.ts'
@@ -12,7 +13,7 @@ import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from './state.ts'
 export function mapReducePreconditionErrors(action: ScenarioAction, world: World<MapReduceState>): ValidationError[] {
   const errorWith = (text: string): ValidationError[] => [{ path: '', text }]
   if (action.do === 'submit' || action.do === 'resubmit') {
-    if (world.status(MAPREDUCE_CLIENT) !== 'up') return errorWith('The client is down.')
+    if (!isNodeUp(world, MAPREDUCE_CLIENT)) return errorWith('The client is down.')
     const { client } = mapReduceClusterOf(world)
     if (client.input.length === 0) return errorWith('This scenario has no job, because it has no input.')
     if (action.do === 'submit' && client.phase !== 'idle') return errorWith('The job has already been submitted.')
@@ -22,12 +23,11 @@ export function mapReducePreconditionErrors(action: ScenarioAction, world: World
     return []
   }
   if (action.do === 'rebalance') {
-    return world.status(NAMENODE) === 'up' ? [] : errorWith('The namenode is down.')
+    return isNodeUp(world, NAMENODE) ? [] : errorWith('The namenode is down.')
   }
   if (action.do === 'read' || action.do === 'write' || action.do === 'delete' || action.do === 'append') {
     const { client = MAPREDUCE_CLIENT, file = '' } = action as { client?: string; file?: string }
-    if (world.status(client) !== 'up')
-      return errorWith(`${client === MAPREDUCE_CLIENT ? 'The client' : client} is down.`)
+    if (!isNodeUp(world, client)) return errorWith(`${client === MAPREDUCE_CLIENT ? 'The client' : client} is down.`)
     const { namenode } = mapReduceClusterOf(world)
     const fileExists = Object.hasOwn(namenode.files, file) || findLeasedFile(namenode, file) !== undefined
     // Allow a second writer on an open file, so that the user can see the namenode refuse the write.

@@ -2,6 +2,7 @@ import { countInputSplits } from '../../engine/input/inputSplits.ts'
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { isViolation } from '../../engine/run/violations.ts'
@@ -168,8 +169,7 @@ export const mapReduceProtocol: MapReduceProtocol = {
     hasUnfinishedWork: (world) => {
       const cluster = mapReduceClusterOf(world)
       return (
-        (world.status(MAPREDUCE_MASTER) === 'up' && isJobRunning(cluster)) ||
-        shouldWaitForBlockMaintenance(world, cluster)
+        (isNodeUp(world, MAPREDUCE_MASTER) && isJobRunning(cluster)) || shouldWaitForBlockMaintenance(world, cluster)
       )
     },
     whenSettled: nextBlockMaintenanceStartCommand,

@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import { FIRST_MESOS_MASTER_NAME, MAX_MASTER_EPOCH, type MesosMasterState } from './state.ts'
 import type { MesosWorld } from './world.ts'
@@ -23,7 +24,7 @@ export const initialLeadingMasterState = (world: MesosWorld): MesosMasterState =
 export const isPartitionedFromMesosLeader = (world: MesosWorld, name: string): boolean =>
   areSeparatedByPartition(world.networkPartition, name, mesosLeaderOf(world))
 
-export const isMesosLeaderUp = (world: MesosWorld): boolean => world.status(mesosLeaderOf(world)) === 'up'
+export const isMesosLeaderUp = (world: MesosWorld): boolean => isNodeUp(world, mesosLeaderOf(world))
 
 /** Returns the state of the leading master, which holds the allocation state of the cluster. */
 export function leadingMasterState(world: MesosWorld): MesosMasterState {
@@ -34,6 +35,6 @@ export function leadingMasterState(world: MesosWorld): MesosMasterState {
 export function hasStandbyMaster(world: MesosWorld): boolean {
   return initialLeadingMasterState(world).masters.some((name) => {
     const { leading, epoch } = world.state(name) as MesosMasterState
-    return world.status(name) === 'up' && !leading && epoch < MAX_MASTER_EPOCH
+    return isNodeUp(world, name) && !leading && epoch < MAX_MASTER_EPOCH
   })
 }

@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { isMesosLeaderUp } from './leader.ts'
@@ -82,7 +83,7 @@ export type MesosFrameworkAction = Extract<
 
 function checkFrameworkAction(action: MesosFrameworkAction, world: MesosWorld): ValidationError[] {
   const state = world.state(action.framework)
-  if (state?.role !== 'framework' || world.status(action.framework) !== 'up') {
+  if (state?.role !== 'framework' || !isNodeUp(world, action.framework)) {
     return preconditionError(`No framework named ${action.framework} is running at this step.`)
   }
   if (action.do === 'submit') {

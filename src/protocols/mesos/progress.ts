@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import { isWaitingForLocality } from './framework/delayScheduling.ts'
 import { getTasksBelievedActive } from './framework/heartbeat.ts'
 import { hasStandbyMaster, isMesosLeaderUp, isPartitionedFromMesosLeader, leadingMasterState } from './leader.ts'
@@ -38,7 +39,7 @@ export function mesosHasPendingWork(world: MesosWorld): boolean {
   return world.addresses.some((address) => {
     const state = world.state(address) as MesosNodeState
     if (state.role === 'master') return false
-    const node = { name: String(address), isUp: world.status(address) === 'up', isWaiting, world, master }
+    const node = { name: String(address), isUp: isNodeUp(world, address), isWaiting, world, master }
     if (node.isUp && willLearnOfLeader(state, node)) return true
     return state.role === 'agent' ? agentIsUnsettled(state, node) : frameworkIsUnsettled(state, node)
   })
@@ -67,7 +68,7 @@ function agentIsUnsettled(state: AgentState, { name, isUp, isWaiting, world, mas
   if (entry?.state === 'recovering' && hasUnfinishedTasks(world, name)) return true
   if (!isUp) return entry?.state === 'active'
   if (!state.registered) return state.tries < MAX_MESOS_SEND_ATTEMPTS
-  if (state.updates.some(({ sent, framework }) => sent < MAX_MESOS_SEND_ATTEMPTS && world.status(framework) === 'up'))
+  if (state.updates.some(({ sent, framework }) => sent < MAX_MESOS_SEND_ATTEMPTS && isNodeUp(world, framework)))
     return true
   if (entry === undefined) return false
   if (entry.state === 'recovering') return entry.silent < MAX_SILENT_ROUNDS

@@ -1,5 +1,6 @@
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import { secondsToMicroseconds } from '../../engine/kernel/time.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -191,7 +192,7 @@ function startNewNode(name: string, start: MesosCommand, world: MesosWorld): Mes
 function finishTask(framework: string, task: string, world: MesosWorld): MesosInstruction[] {
   const runs = mesosNodesWithRole(world, 'agent').flatMap(([agent, state]) => {
     const run = findTaskRunningOnAgent(state, { framework, task })
-    return run && world.status(agent) === 'up' ? [{ agent, attempt: run.attempt }] : []
+    return run && isNodeUp(world, agent) ? [{ agent, attempt: run.attempt }] : []
   })
   const [last] = runs.sort((a, b) => b.attempt - a.attempt)
   return last === undefined ? [] : [createCommandInstruction(last.agent, { do: 'finish', framework, task })]

@@ -1,5 +1,6 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import type { UserOperation } from '../../engine/kernel/world.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import { mapRecordValues } from '../collections.ts'
 import { dominantShare } from './allocator/modules.ts'
 import { leadingMasterState } from './leader.ts'
@@ -89,7 +90,7 @@ function agentRows(world: MesosWorld, master: MesosMasterState) {
   return mesosNodesWithRole(world, 'agent').map(([name, { total, executors }]) => {
     const entry = master.agents[name]
     const { allocated = NO_RESOURCES, offered = NO_RESOURCES, free = NO_RESOURCES } = entry ?? {}
-    const state = world.status(name) === 'up' ? (entry?.state ?? 'unregistered') : 'down'
+    const state = isNodeUp(world, name) ? (entry?.state ?? 'unregistered') : 'down'
     return { name, total, allocated, offered, free, state, executors: Object.keys(executors) }
   })
 }

@@ -1,5 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { FrameworkState, MesosNodeState } from './state.ts'
 
 /** The state of all masters, agents and frameworks at one moment. */
@@ -26,6 +27,6 @@ export function hasLiveMesosNodeWhere<Role extends NodeRole>(
 ): boolean {
   return world.addresses.some((address) => {
     const state = world.state(address)
-    return state?.role === role && world.status(address) === 'up' && condition(state as StateOf<Role>)
+    return state?.role === role && isNodeUp(world, address) && condition(state as StateOf<Role>)
   })
 }

@@ -1,4 +1,5 @@
 import type { RunningWorld, World } from '../../engine/kernel/world.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { OverlayAlgorithm, OverlayGroundTruth, RoutingTableInvariantName } from './overlay.ts'
 import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
@@ -54,7 +55,7 @@ export class GlobalViewOfOverlay {
     const { overlay } = this
     const before = this.#members.get(id)
     const state = this.world.state(id)
-    const now = this.world.status(id) === 'up' && state?.isMember ? state : undefined
+    const now = isNodeUp(this.world, id) && state?.isMember ? state : undefined
     if (now !== undefined) this.#members.set(id, { ...now })
     else if (!this.#members.delete(id)) return
     if (

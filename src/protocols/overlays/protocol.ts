@@ -1,5 +1,6 @@
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeCrashed, isNodeUp } from '../../engine/kernel/world.ts'
 import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import type { LabProtocol, PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
@@ -89,7 +90,7 @@ function* instructions(
   switch (action.do) {
     case 'join':
       // A scenario may repeat a join in case the first attempt failed. Do nothing if that attempt succeeded.
-      if (world.status(action.node) !== 'crashed' && world.state(action.node)?.isMember) return
+      if (!isNodeCrashed(world, action.node) && world.state(action.node)?.isMember) return
       return yield* instructionsToStartDhtNode(action.node, { do: 'join', via: action.via }, world)
     case 'repair':
       for (const node of nodesTargetedByAction(action.node, world))
@@ -116,7 +117,7 @@ function createOverlayMonitors(world: World<OverlayNodeState>): InvariantMonitor
     BucketsInRange: {
       afterStep(node) {
         const peer = world.state(node) as KademliaNodeState
-        return peer.isMember && world.status(node) === 'up' && hasContactInWrongBucket(peer, node as DhtId)
+        return peer.isMember && isNodeUp(world, node) && hasContactInWrongBucket(peer, node as DhtId)
       },
     },
   }

@@ -1,5 +1,6 @@
 import { copyData } from '../../engine/checker/storage/plainData.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { QuorumContext } from './facts.ts'
 import type { HandoffHint, QuorumNodeName, QuorumNodeState, QuorumReplicaState } from './messages.ts'
@@ -99,11 +100,11 @@ export function deleteDeliveredHint(
 export function hasHintToDeliver(world: World<QuorumNodeState>): boolean {
   return world.addresses.some((address) => {
     const state = world.state(address)
-    if (state?.role !== 'replica' || state.handoffTimer === null || world.status(address) !== 'up') return false
+    if (state?.role !== 'replica' || state.handoffTimer === null || !isNodeUp(world, address)) return false
     return state.hints.some(
       (hint) =>
         hasAttemptsLeft(hint) &&
-        world.status(hint.home) === 'up' &&
+        isNodeUp(world, hint.home) &&
         !areSeparatedByPartition(world.networkPartition, address, hint.home),
     )
   })

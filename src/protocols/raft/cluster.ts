@@ -1,4 +1,5 @@
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import {
   hasMajorityInConfiguration,
@@ -25,7 +26,7 @@ export function latestMembershipKnownToServer(world: World<RaftNodeState>, s: Ra
 }
 
 const reaches = (world: World<RaftNodeState>, from: string) => (to: string) =>
-  world.status(to) === 'up' && !areSeparatedByPartition(world.networkPartition, from, to)
+  isNodeUp(world, to) && !areSeparatedByPartition(world.networkPartition, from, to)
 
 /** Returns the live servers that can reach a majority of the members in their own configuration. */
 export function serversConnectedToMajority(world: World<RaftNodeState>): NamedRaftServer[] {
@@ -33,8 +34,7 @@ export function serversConnectedToMajority(world: World<RaftNodeState>): NamedRa
   const names = servers.map(([name]) => name)
   return servers.filter(
     ([name, s]) =>
-      world.status(name) === 'up' &&
-      hasMajorityInConfiguration(latestClusterConfiguration(s, names), reaches(world, name)),
+      isNodeUp(world, name) && hasMajorityInConfiguration(latestClusterConfiguration(s, names), reaches(world, name)),
   )
 }
 
@@ -60,4 +60,4 @@ export function laggingRaftMembers(world: World<RaftNodeState>, [leader, l]: Nam
 }
 
 export const hasLiveRaftNodeWithFrozenTimers = (world: World<RaftNodeState>): boolean =>
-  world.addresses.some((name) => world.status(name) === 'up' && world.state(name)?.isHeld)
+  world.addresses.some((name) => isNodeUp(world, name) && world.state(name)?.isHeld)

@@ -1,5 +1,6 @@
 import { millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import {
   findRaftLeader,
   hasLiveRaftNodeWithFrozenTimers,
@@ -23,7 +24,7 @@ export function shouldStopWaitingForRaftLeader(
   return (
     waited_us > MAX_ELECTION_TIMEOUTS * millisecondsToMicroseconds(timeout_ms + spread_ms) &&
     !hasLiveRaftNodeWithFrozenTimers(world) &&
-    world.operations.every(({ node, returned_us }) => returned_us !== undefined || world.status(node) !== 'up')
+    world.operations.every(({ node, returned_us }) => returned_us !== undefined || !isNodeUp(world, node))
   )
 }
 

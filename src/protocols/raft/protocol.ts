@@ -2,6 +2,7 @@ import { createCommandInstruction, type KernelInstruction } from '../../engine/k
 import type { Address, ProtocolBehavior } from '../../engine/kernel/role.ts'
 import { millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeCrashed, isNodeUp } from '../../engine/kernel/world.ts'
 import type { InvariantMonitor, InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { isViolation } from '../../engine/run/violations.ts'
@@ -61,7 +62,7 @@ export const raftProtocol: LabProtocol<RaftNodeState, RaftMessage, RaftTimer, Ra
         ? []
         : configOf(scenario).servers.map((name) => createCommandInstruction(name, { do: 'start' })),
     checkPreconditions: ({ do: verb, node: name, client = name }, world) =>
-      verb !== 'recover' && world.status(client as Address) === 'crashed'
+      verb !== 'recover' && isNodeCrashed(world, client as Address)
         ? [{ path: '', text: `${client as string} has crashed or is paused. Recover it first.` }]
         : [],
     missedWhileDown: (name, world) =>
@@ -167,7 +168,7 @@ function result(world: World<RaftNodeState>): Record<string, unknown> {
       const { members, old = null } = latestMembershipKnownToServer(world, s)
       return {
         name,
-        alive: world.status(name) === 'up',
+        alive: isNodeUp(world, name),
         role: s.role,
         term: s.currentTerm,
         votedFor: s.votedFor,

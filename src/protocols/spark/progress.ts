@@ -1,5 +1,6 @@
 import { secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { Protocol } from '../../engine/run/protocol.ts'
 import { lostSparkExecutors } from './driver/role.ts'
@@ -14,7 +15,7 @@ export function isWaitingForExecutors(world: World<SparkNodeState>): boolean {
 }
 
 const canReachDriver = (world: World<SparkNodeState>, executor: string): boolean =>
-  world.status(executor) === 'up' && !areSeparatedByPartition(world.networkPartition, SPARK_DRIVER_ADDRESS, executor)
+  isNodeUp(world, executor) && !areSeparatedByPartition(world.networkPartition, SPARK_DRIVER_ADDRESS, executor)
 
 export const sparkRunEndRules: NonNullable<Protocol<SparkNodeState, never, never, never>['progress']> = {
   hasUnfinishedWork: (world) =>

@@ -1,5 +1,6 @@
 import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -31,7 +32,7 @@ const configOf = ({ config }: Scenario) => config as unknown as SparkConfig
 
 function checkPreconditions(action: ScenarioAction, world: World<SparkNodeState>): ValidationError[] {
   if (action.do !== 'submit') return []
-  if (world.status(SPARK_DRIVER_ADDRESS) !== 'up')
+  if (!isNodeUp(world, SPARK_DRIVER_ADDRESS))
     return [{ path: '', text: 'The program cannot start, because the driver has crashed.' }]
   return sparkDriverOf(world).status === 'running' ? [{ path: '', text: 'The program is already running.' }] : []
 }

@@ -1,6 +1,7 @@
 import { worldOfSubprotocol } from '../../engine/compose/protocolPart.ts'
 import { createOperationSummarizer, upsertInInvocationOrder } from '../../engine/kernel/operationChanges.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { ChordState } from '../chord/messages.ts'
 import { successorListOf } from '../chord/state.ts'
 import { findKeyOwnerIndex } from '../dht/identifiers.ts'
@@ -26,7 +27,7 @@ export type CombinedSystemsLayer = (typeof COMBINED_SYSTEMS_LAYERS)[number]
 export const machineNamesInWorld = ({ addresses }: World): string[] =>
   addresses.map((address) => QUORUM_SUBPROTOCOL.toLocal(address)).filter(isMachineName) as string[]
 export const isMachineUp = (world: World, machine: string): boolean =>
-  world.status(MAPREDUCE_SUBPROTOCOL.toGlobal(machine)) === 'up'
+  isNodeUp(world, MAPREDUCE_SUBPROTOCOL.toGlobal(machine))
 export const getMapReduceClusterInStack = (world: World): MapReduceCluster =>
   mapReduceClusterOf(worldOfSubprotocol<MapReduceState>(MAPREDUCE_SUBPROTOCOL, world))
 export const getStoreReplicaOnMachine = (world: World, machine: string): KeyValueStoreReplicaState =>

@@ -1,4 +1,5 @@
 import type { World } from '../../engine/kernel/world.ts'
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import { ConfiguredThreadProgram } from './code.ts'
 import { findObjectThatBlocksThread, isInDeadlockCycle } from './memory.ts'
 import { decodeNonNumericThreadsOutcome, type ThreadsOutcome, type ThreadViolation } from './releasedCodes.ts'
@@ -30,7 +31,7 @@ export class ThreadsSnapshot {
     this.code = ConfiguredThreadProgram.of(memory.setup)
     this.threads = this.code.threads.map((name) => {
       const state = world.state(name) as ThreadState
-      const phase = world.status(name) === 'up' ? state.phase : 'killed'
+      const phase = isNodeUp(world, name) ? state.phase : 'killed'
       const isIdle = phase === 'waiting' && this.code.lineAt(state)?.isIdle === true
       return {
         name,

@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
@@ -49,7 +50,7 @@ export function buildFingerTableModel(
   const search = decision && { key: decision.key, results: getFingerCheckResults(rows, decision) }
   const joined = listJoinedChordNodes(frame)
   const isStale = ({ start, after }: FingerRow) =>
-    after !== undefined && frame.status(after) === 'up' && after !== findKeyOwner(start, joined)
+    after !== undefined && isNodeUp(frame, after) && after !== findKeyOwner(start, joined)
   const stale = new Set(rows.filter(isStale).map(({ i }) => i))
   const used =
     (frame.last?.node === owner ? findIndexOfFingerBeingRefreshed(frame.last) : undefined) ??

@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { ChordCommand } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
@@ -29,7 +30,7 @@ export function chooseNodeWhoseFingersToShow(
   // Before the first step, show the table of the node that acts first. If that node has yet to join, its table is
   // empty.
   const firstActor = last === undefined && frame.next?.kind === 'command' ? (frame.next.node as DhtId) : undefined
-  return firstActor ?? candidates.find((id) => id !== undefined && frame.status(id) === 'up')
+  return firstActor ?? candidates.find((id) => id !== undefined && isNodeUp(frame, id))
 }
 
 /**

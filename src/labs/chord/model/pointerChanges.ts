@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { StateFieldChange } from '../../../engine/record/step.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
@@ -27,7 +28,7 @@ export function findPointerChangesSinceCrashOrStart(frame: ChordFrame): PointerC
   let baseline = frame.cursor
   while (baseline > 0 && recording.step(baseline)?.kind !== 'crash') baseline--
   const changes = (frame.addresses as readonly DhtId[])
-    .filter((node) => frame.status(node) === 'up')
+    .filter((node) => isNodeUp(frame, node))
     .flatMap((node) => {
       const old = recording.stateAt(node, baseline) as ChordState | undefined
       const current = frame.state(node) as ChordState

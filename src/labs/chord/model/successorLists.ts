@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { successorListOf } from '../../../protocols/chord/state.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
@@ -35,11 +36,11 @@ export function getOldAndNewSuccessorList({ id, state, focus }: ChordNodeAtDispl
  * crash, returns the last live node before the crashed node, because its list must bridge the gap.
  */
 export function chooseNodeWhoseSuccessorsToShow(frame: ChordFrame, clicked: DhtId | undefined): DhtId | undefined {
-  if (clicked !== undefined && frame.status(clicked) === 'up') return clicked
+  if (clicked !== undefined && isNodeUp(frame, clicked)) return clicked
   const step = frame.last ?? (frame.revealsFuture ? frame.next : undefined)
   const id = step?.node as DhtId | null | undefined
   if (id == null) return undefined
-  if (step?.kind !== 'crash' && frame.status(id) === 'up') return id
+  if (step?.kind !== 'crash' && isNodeUp(frame, id)) return id
   const live = liveDhtNodes(frame)
   return live.findLast((other) => other < id) ?? live.at(-1)
 }

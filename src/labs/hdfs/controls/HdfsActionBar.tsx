@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { MAX_SIMULATED_FILE_CONTENT_BYTES } from '../../../protocols/hdfs/fileData.ts'
 import { LARGE_FILE_LIMITS } from '../../../protocols/hdfs/largeFileLimits.ts'
 import { allHdfsFileNames } from '../../../protocols/hdfs/namenode/writeLeases.ts'
@@ -16,7 +17,7 @@ import { findNamenodeState } from '../../mapreduce/model/nodeStates.ts'
 /** The buttons under the HDFS figure, for file operations and for crashing or recovering datanodes. */
 export function HdfsActionBar({ world, selected }: HadoopActionBarProps) {
   const datanodes = listWorkerNames(world)
-  const isUp = (name: string) => world.status(name) === 'up'
+  const isUp = (name: string) => isNodeUp(world, name)
   const down = datanodes.filter((name) => !isUp(name))
   const namenode = findNamenodeState(world)
   const files = namenode ? allHdfsFileNames(namenode) : []

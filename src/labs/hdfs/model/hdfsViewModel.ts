@@ -1,5 +1,6 @@
 import { greatest, groups, sum } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type {
   BlockId,
@@ -143,7 +144,7 @@ export function buildHdfsStorageViewModel(frame: Frame<MapReduceState>, config: 
     lacking: namenode.lacking ?? [],
     racks,
     datanodes: racks.flatMap((rack) => rack.datanodes),
-    up: new Set(frame.addresses.filter((address) => frame.status(address) === 'up')),
+    up: new Set(frame.addresses.filter((address) => isNodeUp(frame, address))),
     lastRequest: findLastHdfsRequest(cluster, frame.operations),
   }
 }

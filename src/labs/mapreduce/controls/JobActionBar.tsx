@@ -2,6 +2,7 @@ import { ChartBarDecreasing, Play } from 'lucide-react'
 import { use, useState } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { mapReducePreconditionErrors } from '../../../protocols/mapreduce/preconditions.ts'
 import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
@@ -34,7 +35,7 @@ export interface HadoopActionBarProps {
 
 /** The buttons under the job figure. They inject faults at the current step, run the job, or edit the scenario. */
 export function JobActionBar({ world, selected }: HadoopActionBarProps) {
-  const live = listWorkerNames(world).filter((name) => world.status(name) === 'up')
+  const live = listWorkerNames(world).filter((name) => isNodeUp(world, name))
   const files = Object.keys(hdfsBlocksByFile(world))
   const client = findClientState(world)
   const hasJob = client !== undefined && client.input.length > 0

@@ -1,4 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { workerHasTasksOfJob } from '../../../protocols/mapreduce/chain/progress.ts'
 import type {
   MapAttempt,
@@ -80,7 +81,7 @@ export function summarizeAttempts(
     slow: state?.role === 'worker' ? state.slow : 1,
     backup: running.find((attempt) => attempt.backup && attempt !== main),
     worker: main?.worker,
-    down: main !== undefined && world.status(main.worker) !== 'up',
+    down: main !== undefined && !isNodeUp(world, main.worker),
     byBackup: main?.backup === true,
     lost,
     killed: attempts.findLast(({ state }) => state === 'killed')?.worker,

@@ -3,6 +3,7 @@ import { splitTextIntoLines } from '../../../engine/input/lineEndings.ts'
 import { byteRangeOfLinesInSplit, findLineStart, firstRecordOffset } from '../../../engine/input/recordReader.ts'
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { World } from '../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
@@ -58,7 +59,7 @@ export function buildSplitViewModels(
   return ranges.map(({ file, offset, length }, index) => {
     const data = withText ? (dataOf.get(file) ?? '') : ''
     const workers = [...(workersByBlock.get(fileBlockKey(file, Math.floor(offset / config.block_bytes))) ?? [])]
-    const isUp = (worker: string) => world.status(worker) === 'up'
+    const isUp = (worker: string) => isNodeUp(world, worker)
     return {
       index,
       file,

@@ -1,5 +1,6 @@
 import { sum } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { workerHasTasksOfJob } from '../../../protocols/mapreduce/chain/progress.ts'
 import {
@@ -30,7 +31,7 @@ const PHASE_LABELS: Readonly<Record<string, string>> = {
 /** Returns a text such as "reducer 1 fetching", "map task 0 done", "idle", "crashed" or "marked dead". */
 export function describeWorkerActivity(world: World<MapReduceState>, worker: string): WorkerActivitySummary {
   const master = world.state(MAPREDUCE_MASTER) as MapReduceMasterState | undefined
-  if (world.status(worker) !== 'up') {
+  if (!isNodeUp(world, worker)) {
     const known = master?.workers[worker]?.alive === false
     return { text: known ? 'marked dead' : 'crashed', status: 'failed' }
   }

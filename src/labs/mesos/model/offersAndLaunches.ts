@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
 import type { ResourcesOnAgent } from '../../../protocols/mesos/resources.ts'
@@ -37,7 +38,7 @@ export interface OfferedPart extends ResourcesOnAgent {
 export function getOfferedPartsByAgent(frame: MesosFrame): ReadonlyMap<string, OfferedPart> {
   const { last, inFlight } = frame
   const leader = mesosLeaderOf(frame)
-  if (frame.status(leader) !== 'up') return new Map()
+  if (!isNodeUp(frame, leader)) return new Map()
   const { offers } = frame.state(leader) as MesosMasterState
   const step = last?.node === leader ? last : undefined
   const earlier = (step?.before as MesosMasterState | undefined)?.offers ?? offers

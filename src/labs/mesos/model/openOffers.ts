@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { type Resources, sumOfferedResourcesByAgent } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkTask, ReceivedOffer } from '../../../protocols/mesos/state.ts'
 import { type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
@@ -18,7 +19,7 @@ export interface OfferAwaitingUser {
 /** Returns a framework's unanswered offers. A framework that is down has none, regardless of its saved state. */
 export function getUnansweredOffers(world: MesosWorld, framework: string): readonly ReceivedOffer[] {
   const state = world.state(framework)
-  return state?.role === 'framework' && world.status(framework) === 'up' ? state.offers : []
+  return state?.role === 'framework' && isNodeUp(world, framework) ? state.offers : []
 }
 
 /** Returns one entry for each framework that has offers for the user to answer. */

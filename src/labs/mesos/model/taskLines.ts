@@ -1,4 +1,5 @@
 import { groups } from 'd3-array'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { FrameworkTask } from '../../../protocols/mesos/state.ts'
 import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
 import { formatFrameworkTaskCounts, formatResourcesInWords } from '../text.ts'
@@ -50,5 +51,5 @@ export function listFrameworkTaskLines(
 function statusOf(world: MesosWorld, { state, agent }: FrameworkTask): string {
   if (state === 'staging') return 'launching'
   // The framework believes that a task on a crashed agent is running, until the master marks the agent dead.
-  return state === 'running' && world.status(agent ?? '') !== 'up' ? 'lost' : state
+  return state === 'running' && !isNodeUp(world, agent ?? '') ? 'lost' : state
 }

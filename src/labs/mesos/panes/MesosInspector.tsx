@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { EmptyInspector, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
@@ -19,7 +20,7 @@ export function MesosInspector() {
   return (
     <NodeInspector address={name} actions={getMesosNodeButtons(String(name), world)}>
       {state.role === 'agent' && (
-        <MesosAgentFields name={name} state={state} focus={focus} isUp={world.status(name) === 'up'} />
+        <MesosAgentFields name={name} state={state} focus={focus} isUp={isNodeUp(world, name)} />
       )}
       {state.role === 'framework' && <MesosFrameworkFields name={name} state={state} focus={focus} />}
       {state.role === 'master' && <MesosMasterFields state={state} identities={getActiveFrameworkStyles(world)} />}

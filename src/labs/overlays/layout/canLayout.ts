@@ -1,4 +1,5 @@
 import { range, sort } from 'd3-array'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { CanNodeState } from '../../../protocols/overlays/can/state.ts'
@@ -72,7 +73,7 @@ export function layOutCanFigure(picture: OverlayViewModel, square: PixelRect, ma
     ids.flatMap((id) =>
       getCanZones(frame.state(id))
         .filter((zone) => isZoneInDrawnPlane(zone, slice))
-        .map((zone) => ({ id, zone, box: canZoneToPixelRect(square, zone), isDead: frame.status(id) !== 'up' })),
+        .map((zone) => ({ id, zone, box: canZoneToPixelRect(square, zone), isDead: !isNodeUp(frame, id) })),
     ),
     ({ isDead }) => !isDead,
   )

@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { countIdsInRange, isInIdRange } from '../../../protocols/overlays/idRanges.ts'
@@ -59,7 +60,7 @@ export function layOutKademlia(
       { ...createOverlayNodeShape(id, at, Math.min(30, tree.pitch - 2)), isUnknown: !known.has(id) },
     ]),
   )
-  const isLive = (id: DhtId) => frame.status(id) === 'up'
+  const isLive = (id: DhtId) => isNodeUp(frame, id)
   const live = ids.filter(isLive)
   const bands = buckets.flatMap((contacts, bucket) => {
     const range = getBucketRange(focusedNode, bucket)

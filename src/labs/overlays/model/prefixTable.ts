@@ -1,4 +1,5 @@
 import { range, sort } from 'd3-array'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { PastryNodeState } from '../../../protocols/overlays/pastry/routing.ts'
 import {
@@ -51,7 +52,7 @@ export function buildPrefixRoutingTableModel(model: OverlayViewModel): {
     return {
       labels: id === undefined ? [''] : [...labelsOf(id), '•'],
       look: isUsed ? 'used' : now.join() === old.join() ? 'plain' : 'changed',
-      isDead: id !== undefined && frame.status(id) !== 'up',
+      isDead: id !== undefined && !isNodeUp(frame, id),
     }
   }
   const { table } = after as PrefixRoutingNodeState

@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
@@ -79,7 +80,7 @@ function involvesOtherNodes(
     actions.some(
       (action) => action.do === 'partition' || others.includes(action.node) || others.includes(action.with),
     ) ||
-    others.some((name) => frame.status(name as QuorumNodeName) === 'crashed')
+    others.some((name) => isNodeCrashed(frame, name as QuorumNodeName))
   )
 }
 

@@ -1,5 +1,6 @@
 import { least } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
@@ -36,7 +37,7 @@ export function RaftNodes({
         config.clients.map((name) => {
           const { x, y, width, radius } = layout.nodes.get(name) as RaftNodePositionAndSize
           const last = requests.findLast(({ client }) => client === name)
-          const isUp = frame.status(name) === 'up'
+          const isUp = isNodeUp(frame, name)
           const availableWidth = width - 18 - estimateTextWidth(name, 13)
           const alternatives = isUp ? (last ? [`${last.asked} ${last.answer}`, last.answer] : ['client']) : ['crashed']
           return (

@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { hasLiveRaftNodeWithFrozenTimers } from '../../../protocols/raft/cluster.ts'
 import type { RaftNodeState } from '../../../protocols/raft/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
@@ -16,7 +17,7 @@ export const suggestValueToWrite = ({ frame, longestLogLength }: RaftViewModel):
  */
 export function getRaftRecoverMenuItem(node: Address, { frame }: RaftViewModel): ActionMenuItem {
   const s = frame.state(node) as RaftNodeState
-  if (frame.status(node) === 'up')
+  if (isNodeUp(frame, node))
     return {
       label: 'Restart',
       hint: 'Crash the node and recover it immediately',
@@ -35,7 +36,7 @@ export const getRaftPauseMenuItem = (node: Address): ActionMenuItem =>
 /** Returns the actions currently available for a node, the most common first. */
 export function getRaftNodeMenuItems(node: Address, model: RaftViewModel): MenuItem[] {
   const s = model.frame.state(node) as RaftNodeState
-  if (model.frame.status(node) !== 'up') return [getRaftRecoverMenuItem(node, model)]
+  if (!isNodeUp(model.frame, node)) return [getRaftRecoverMenuItem(node, model)]
   const crash = createActionMenuItem('Crash', 'Stop the node; a server loses all state that is not saved on disk', {
     do: 'crash',
     node,

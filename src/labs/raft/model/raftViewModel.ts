@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { raftServersOf } from '../../../protocols/raft/cluster.ts'
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
@@ -26,7 +27,7 @@ export function buildRaftViewModel(frame: Frame<RaftNodeState>, config: RaftConf
     const differs = old.findIndex((entry, i) => !isSameLogEntry(entry, log[i]))
     const unchangedCount = differs < 0 ? old.length : differs
     const configuration = latestClusterConfiguration(s, config.servers)
-    const isUp = frame.status(name) === 'up'
+    const isUp = isNodeUp(frame, name)
     const due = timers.findLast(({ node, timer }) => isUp && node === name && (timer as RaftTimer).kind === 'election')
     const ms = ((due?.dueAt_us ?? 0) - now_us) / 1000
     return {

@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { SparkNodeState } from '../../../protocols/spark/state.ts'
@@ -37,7 +38,7 @@ export function SparkNodeRow({ frame, nodes, chosen }: SparkNodeRowProps) {
         <g
           className={styles.node}
           data-node={node}
-          data-down={frame.status(node) !== 'up' || undefined}
+          data-down={!isNodeUp(frame, node) || undefined}
           data-active={frame.last?.node === node || undefined}
         >
           <title>{`${node}: ${activity}`}</title>

@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { sparkExecutorNames } from '../../../protocols/spark/config.ts'
 import { SPARK_DRIVER_ADDRESS, sparkDriverOf } from '../../../protocols/spark/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
@@ -40,7 +41,7 @@ export function SparkActionBar() {
           initialSide={executors.slice(0, 1)}
         />
         <Button
-          disabled={status === 'running' || frame.status(SPARK_DRIVER_ADDRESS) !== 'up'}
+          disabled={status === 'running' || !isNodeUp(frame, SPARK_DRIVER_ADDRESS)}
           onClick={() => performAction({ do: 'submit' })}
         >
           {status === 'idle' ? 'Run the program' : 'Run the program again'}

@@ -1,6 +1,7 @@
 import { range } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import {
   rddBlockId,
   type SparkExecutorState,
@@ -10,7 +11,7 @@ import {
 
 export function describeSparkNodeActivity(world: World<SparkNodeState>, node: Address): string {
   const state = world.state(node)
-  if (world.status(node) !== 'up') return 'crashed'
+  if (!isNodeUp(world, node)) return 'crashed'
   if (state?.role === 'driver') return state.activeJob ? `runs job ${state.activeJob.id}` : 'idle'
   const task = state?.running?.task
   return task ? `runs stage ${task.stage}, task ${task.partition}` : 'idle'

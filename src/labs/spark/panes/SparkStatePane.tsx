@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import {
@@ -116,8 +117,7 @@ function ExecutorFields({
   const before = frame.last?.node === node ? frame.last.before : undefined
   // The executor drops a task's inputs when the task ends. In that step, show them from the previous state, because
   // they explain the task's output.
-  const running =
-    executor.running ?? (before?.role === 'executor' && frame.status(node) === 'up' ? before.running : null)
+  const running = executor.running ?? (before?.role === 'executor' && isNodeUp(frame, node) ? before.running : null)
   // A partition in the executor's own cache needs no fetch.
   const fetched =
     running?.task.inputs.flatMap((input, i) =>

@@ -1,4 +1,5 @@
 import { group } from 'd3-array'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { type MultiTierLoadTestStats, slowRequestProbability } from '../../../experiments/tiers/loadTest.ts'
 import { SLOW_REPLY_THRESHOLD_ms } from '../../../protocols/tiers/latencies.ts'
@@ -33,7 +34,7 @@ export function LoadTestLatencyDistribution({
   const height = (axisY - plan.border) / Math.max(1, tallies.length)
   const isTruncated = tallies.some(({ percentiles_ms }) => (percentiles_ms.at(-2) ?? 0) > span_ms)
   const { isTiny } = plan
-  const down = frame.addresses.filter((name) => frame.status(name) !== 'up').length
+  const down = frame.addresses.filter((name) => !isNodeUp(frame, name)).length
   const note =
     down > 0
       ? `${formatCount(down, 'node')} down`

@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { CacheReplicaState } from '../../../protocols/tiers/messages.ts'
 import { getShardReplicas } from '../../../protocols/tiers/names.ts'
 import { CACHE_RESULT_LABELS } from '../model/text.ts'
@@ -28,7 +29,7 @@ export function ShardCacheIndicators({ picture: { frame, config, waits, load }, 
         data-found={found}
       >
         {getShardReplicas(i + 1, config).map((name, replicaIndex) => {
-          const cachedCount = frame.status(name) === 'up' ? (frame.state(name) as CacheReplicaState).cache.length : 0
+          const cachedCount = isNodeUp(frame, name) ? (frame.state(name) as CacheReplicaState).cache.length : 0
           const bar = { y: (replicaIndex - config.replicas / 2) * height, height: height * 0.85 }
           return (
             <g key={name}>

@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { WEB_TIERS_USERS } from '../../../protocols/tiers/config.ts'
 import type { WebTiersNodeState } from '../../../protocols/tiers/messages.ts'
 import {
@@ -46,7 +47,7 @@ export function WebTiersNodeShapes({
       {[...plan.nodeBoxes].map(([name, box]) => {
         const { width, height, depth } = box
         const rx = depth === 1 || depth === 4 ? 8 : height / 2
-        const isDown = frame.status(name) !== 'up'
+        const isDown = !isNodeUp(frame, name)
         const activity = plan.isNarrow ? undefined : describeActivity(frame.state(name))
         const isThin = depth === 3 && !plan.hasRowLabels
         return (

@@ -1,4 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { DATA_CENTER_NETWORK, type MultiTierLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
 import { createWebTiersConfig, WEB_TIERS_USERS } from '../../../protocols/tiers/config.ts'
 import type { WebTiersScenario } from '../typedRun.ts'
@@ -15,7 +16,7 @@ export function createLoadTestConfigs(
   world: World,
 ): MultiTierLoadTestConfig[] {
   const down = world.addresses.filter(
-    (name) => world.status(name) !== 'up' && !WEB_TIERS_USERS.some((user) => user === name),
+    (name) => !isNodeUp(world, name) && !WEB_TIERS_USERS.some((user) => user === name),
   )
   const requests = Math.min(10_000, Math.round(MAX_SHARD_READS / config.fanOut))
   const hedges = config.hedge_ms > 0 && config.replicas > 1 ? [0, config.hedge_ms] : [0]

@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { ChordRingAnalysis } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordMessage } from '../../../protocols/chord/messages.ts'
 import { keysTransferredByMessage } from '../../../protocols/chord/state.ts'
@@ -35,9 +36,7 @@ export function explainFailedChordTransfer(
     return createBadFinding('keysLost', outcome, cause)
   }
   const misplaced = [...holders]
-    .filter(
-      ([key, ids]) => ids.some((id) => run.end.status(id) === 'up') && !ids.includes(findKeyOwner(key, live) as DhtId),
-    )
+    .filter(([key, ids]) => ids.some((id) => isNodeUp(run.end, id)) && !ids.includes(findKeyOwner(key, live) as DhtId))
     .map(([key]) => key)
   const [first] = misplaced
   if (first === undefined || !hasCorrectPointers) return undefined
@@ -93,7 +92,7 @@ export function explainChordFingerTable(run: FinishedChordRun, rules: DhtStoryRu
   const id = start.node as DhtId
   const count = run.end.state(id)?.fingers.length ?? 0
   const { bits } = run.scenario.config
-  if (run.end.status(id) !== 'up') return undefined
+  if (!isNodeUp(run.end, id)) return undefined
   if (count === bits) {
     const cause = say`it looked up the first node at or after ${id} + 2^i for each power of two`
     const loss = findLossesCausedBy(run, start).length > 0

@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { type DhtId, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
@@ -27,7 +28,7 @@ export function mapDhtKeysToHolders(frame: Frame<DhtNodeWithKeys>): Map<DhtId, D
 
 function findUnavailableKeys({ end }: FinishedDhtRun): { keys: DhtId[]; holders: DhtId[]; stored: DhtId[] } {
   const all = mapDhtKeysToHolders(end)
-  const unavailable = [...all].filter(([, ids]) => ids.every((id) => end.status(id) !== 'up'))
+  const unavailable = [...all].filter(([, ids]) => ids.every((id) => !isNodeUp(end, id)))
   const holders = sortIdsAscending(new Set(unavailable.flatMap(([, ids]) => ids)))
   return { keys: unavailable.map(([key]) => key), holders, stored: [...all.keys()] }
 }

@@ -1,4 +1,5 @@
 import type { UserOperation } from '../../../engine/kernel/world.ts'
+import { isNodeCrashed, isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
@@ -78,8 +79,8 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
     ? describeDhtLoss(run, rules, loss)
     : timeout && say`${node(timeout.from)} got no reply from ${node(timeout.to)} in time`
   const holders = mapDhtKeysToHolders(frame).get(key) ?? []
-  const crashedHolders = holders.filter((id) => frame.status(id) !== 'up')
-  const liveHolders = holders.filter((id) => frame.status(id) === 'up')
+  const crashedHolders = holders.filter((id) => !isNodeUp(frame, id))
+  const liveHolders = holders.filter((id) => isNodeUp(frame, id))
   const membershipChanges = listMembershipChanges(run).filter(({ index }) => index <= endStep)
   const report = (kind: string, outcome: string, cause: Sentence, isBad = true): DhtRequestFinding => ({
     kind,
@@ -126,8 +127,8 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
   const distance = `${formatHopCount(hops)}${typeof earlier === 'number' && earlier !== hops ? ` instead of ${earlier}` : ''}`
   const outcome = verb === 'get' ? `returns ${value}` : `reaches node ${owner}`
   const isReplica = verb === 'get' && crashedHolders.length > 0 && holders.includes(owner)
-  const down = distinctItems(membershipChanges.map((step) => step.node as DhtId)).filter(
-    (id) => frame.status(id) === 'crashed',
+  const down = distinctItems(membershipChanges.map((step) => step.node as DhtId)).filter((id) =>
+    isNodeCrashed(frame, id),
   )
 
   const cause = isReplica

@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
@@ -15,7 +16,7 @@ function explainNodeFault(run: FinishedHdfsRun, node: Address): Sentence {
   if (node === NAMENODE) return say`${name} recovered with its metadata, and the blocks stayed on the datanodes`
   if (state?.role !== 'worker') return say`${name} stores no blocks and no metadata`
   if (!isHdfsNodeLive(end, node)) {
-    const status = end.status(node) === 'up' ? 'unreachable' : 'down'
+    const status = isNodeUp(end, node) ? 'unreachable' : 'down'
     return listBlocksByLiveReplicas(end).some(({ id }) => id in state.blocks)
       ? say`although ${name} is ${status}, other datanodes have replicas of its blocks`
       : say`${name} is ${status}, but it stores no block of any file`

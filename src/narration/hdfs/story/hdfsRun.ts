@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
@@ -16,7 +17,7 @@ export type HdfsFrame = Frame<MapReduceState>
 
 /** Whether a node is up and can reach the namenode. The namenode itself may not know this yet. */
 export const isHdfsNodeLive = (frame: HdfsFrame, node: Address): boolean =>
-  frame.status(node) === 'up' && !areSeparatedByPartition(frame.networkPartition, node, NAMENODE)
+  isNodeUp(frame, node) && !areSeparatedByPartition(frame.networkPartition, node, NAMENODE)
 
 export interface BlockWithLiveReplicas extends BlockInfo {
   readonly file: string
@@ -41,7 +42,7 @@ export const datanodesInSentence = (names: readonly string[]): Sentence =>
 export function explainMissingReplicas(frame: HdfsFrame, { id, replicas }: BlockInfo, isPast: boolean): Sentence {
   if (replicas.length === 0) return say`no datanode has reported a replica of ${id}`
   const [is, are] = isPast ? ['was', 'were'] : ['is', 'are']
-  const status = replicas.some((name) => frame.status(name) === 'up') ? 'unreachable' : 'down'
+  const status = replicas.some((name) => isNodeUp(frame, name)) ? 'unreachable' : 'down'
   return replicas.length === 1
     ? say`the only replica of ${id} ${is} on ${datanodesInSentence(replicas)}, which ${is} ${status}`
     : say`all replicas of ${id} ${are} on ${datanodesInSentence(replicas)}, which ${are} ${status}`

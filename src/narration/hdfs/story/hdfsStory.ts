@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { hasRepairableFileOrBlock } from '../../../protocols/hdfs/namenode/onDemandMaintenance.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
@@ -23,7 +24,7 @@ function measure(run: FinishedHdfsRun): RunMeasure[] {
       label: 'Failed requests',
       value: `${failed.length} of ${requests.length}`,
       isBad: failed.length > 0,
-      evidence: end.status(NAMENODE) === 'up' ? [] : [NAMENODE],
+      evidence: isNodeUp(end, NAMENODE) ? [] : [NAMENODE],
     },
     {
       label: 'Fewest live replicas',
@@ -43,7 +44,7 @@ function suggest({ end }: FinishedHdfsRun): SuggestedChange<MapReduceConfig> {
       label: 'Heal the partition',
       actions: [{ do: 'heal' }],
     }
-  const needed = [NAMENODE, MAPREDUCE_CLIENT, ...(weakest?.replicas ?? [])].find((name) => end.status(name) !== 'up')
+  const needed = [NAMENODE, MAPREDUCE_CLIENT, ...(weakest?.replicas ?? [])].find((name) => !isNodeUp(end, name))
   if (needed !== undefined)
     return {
       question: `What changes when ${needed === NAMENODE || needed === MAPREDUCE_CLIENT ? 'the ' : ''}${needed} recovers?`,
@@ -65,7 +66,7 @@ function suggest({ end }: FinishedHdfsRun): SuggestedChange<MapReduceConfig> {
 
 /** The simulation waits for the detection of a crash, but not for that of a partition, a healing or a recovery. */
 function secondsUntilConsequence({ end, scenario }: FinishedHdfsRun): number | undefined {
-  if (end.status(NAMENODE) !== 'up' || scenario.actions.at(-1)?.do === 'advance') return undefined
+  if (!isNodeUp(end, NAMENODE) || scenario.actions.at(-1)?.do === 'advance') return undefined
   const cluster = mapReduceClusterOf(end)
   const isMistaken = cluster.workers.some(
     ({ name }) => isHdfsNodeLive(end, name) !== cluster.namenode.datanodes[name]?.alive,

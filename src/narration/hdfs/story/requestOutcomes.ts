@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
@@ -92,7 +93,7 @@ function explainFailure(run: FinishedHdfsRun, request: HdfsFileRequest): Sentenc
   const why = ((frame.last?.facts ?? []) as MapReduceFact[]).find((fact) => fact.kind === 'operationFailed')?.why
   const text: string | undefined = Object(operation?.result).why
   if (operation === undefined) return say`${nodeAsSentenceObject(node)} was down and could not start it`
-  if (frame.status(node) !== 'up' || text === `${node} crashed`)
+  if (!isNodeUp(frame, node) || text === `${node} crashed`)
     return say`${nodeAsSentenceObject(node)} crashed in the middle of it`
   if (text === undefined) return say`the run ended before it was finished`
   if (why?.kind === 'noSuchFile' || why?.kind === 'fileExists' || why?.kind === 'fileLeased') return [text]

@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
@@ -18,8 +19,8 @@ import {
 
 /** Describes the data that the client cannot read at the end of the run. */
 export function describeUnavailableHdfsData({ end }: FinishedHdfsRun): Conclusion | undefined {
-  const isDown = end.status(NAMENODE) !== 'up'
-  if (isDown || (end.status(MAPREDUCE_CLIENT) === 'up' && !isHdfsNodeLive(end, MAPREDUCE_CLIENT)))
+  const isDown = !isNodeUp(end, NAMENODE)
+  if (isDown || (isNodeUp(end, MAPREDUCE_CLIENT) && !isHdfsNodeLive(end, MAPREDUCE_CLIENT)))
     return {
       kind: 'namenodeUnavailable',
       says: say`${wrongValueInSentence('The client cannot read or write any file')}, because only the ${nodeInSentence(NAMENODE)} knows where the blocks are, and ${isDown ? 'it is down' : 'a partition separates the two'}.`,
@@ -42,7 +43,7 @@ export function describeEndedBlockOutage({ recording }: FinishedHdfsRun, since: 
     if (kind !== 'recover' || index < since) continue
     const frame = recording.frame(index - 1)
     const block = listBlocksByLiveReplicas(frame).find(
-      ({ replicas }) => replicas.includes(node as string) && replicas.every((name) => frame.status(name) !== 'up'),
+      ({ replicas }) => replicas.includes(node as string) && replicas.every((name) => !isNodeUp(frame, name)),
     )
     const crash = steps.findLast((step) => step.index < index && block?.replicas.includes(step.node as string))
     if (block === undefined || crash === undefined) continue

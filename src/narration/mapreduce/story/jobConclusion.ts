@@ -1,3 +1,4 @@
+import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { blocksOfOutputFile } from '../../../protocols/mapreduce/cluster.ts'
 import { mapReduceProperties } from '../../../protocols/mapreduce/properties.ts'
@@ -72,7 +73,7 @@ function findFlawOfFinishedJob(run: FinishedJobRun): Conclusion | undefined {
     }
   }
   if (client.phase === 'done') return undefined
-  const silent = run.end.status(MAPREDUCE_MASTER) === 'crashed' ? MAPREDUCE_MASTER : MAPREDUCE_CLIENT
+  const silent = isNodeCrashed(run.end, MAPREDUCE_MASTER) ? MAPREDUCE_MASTER : MAPREDUCE_CLIENT
   return {
     kind: 'clientNotNotified',
     says: say`The job writes the correct output, but ${wrongValueInSentence('the client never learns that it is done')}, because ${explainSilenceOfNode(run, silent)}. The output files are in HDFS all the same.`,

@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { isJobRunning } from '../../../protocols/mapreduce/cluster.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
@@ -32,8 +33,7 @@ export function concludeUnfinishedJob(run: FinishedJobRun): Conclusion {
   })
   const isRunning = isJobRunning({ master })
   const needed = isRunning ? MAPREDUCE_MASTER : MAPREDUCE_CLIENT
-  if (run.end.status(needed) === 'crashed')
-    return blocked(say`${explainSilenceOfNode(run, needed)}. ${ROLES[needed] ?? ''}`)
+  if (isNodeCrashed(run.end, needed)) return blocked(say`${explainSilenceOfNode(run, needed)}. ${ROLES[needed] ?? ''}`)
   const lost = wasted.find(({ state }) => state === 'lost')
   if (lost && run.scenario.without?.includes('tick.rerun'))
     return blocked(
@@ -66,7 +66,7 @@ function explainFailure(run: FinishedJobRun, failure: JobFailure): Sentence {
   const task = taskFailure.kind === 'taskFailed' ? taskFailure : undefined
   const abort = task ? `master gives up after ${formatMapReduceTask(task.task)} has failed ${task.times} times` : ''
   const names = workers.map(({ name }) => name)
-  const isDown = (name: string) => frame.status(name) === 'crashed'
+  const isDown = (name: string) => isNodeCrashed(frame, name)
   switch (cause.kind) {
     case 'crashed':
       return cause.node === MAPREDUCE_MASTER

@@ -1,3 +1,4 @@
+import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { isPartitionedFromMesosLeader, leadingMasterState } from '../../../protocols/mesos/leader.ts'
@@ -59,7 +60,7 @@ export function concludeStuckMesosTasks(run: FinishedMesosRun, tasks: Tasks): Co
 export function concludeLostMesosTasks(run: FinishedMesosRun, tasks: Tasks): Conclusion | undefined {
   const { recording, end } = run
   const unnoticed = tasks.filter(
-    (task) => isTaskActive(task) && !task.hasFinished && end.status(task.agent ?? '') === 'crashed',
+    (task) => isTaskActive(task) && !task.hasFinished && isNodeCrashed(end, task.agent ?? ''),
   )
   const down = unnoticed[0]?.agent
   if (down && leadingMasterState(end).agents[down]?.state !== 'lost')
@@ -101,7 +102,7 @@ function explainDetection({ recording }: FinishedMesosRun, agent: string, step: 
     return `The new leader waited ${formatMesosSeconds(AGENT_REREGISTRATION_TIMEOUT_us)} for ${agent} to register again`
   const reports = `${MAX_MISSED_AGENT_REPORTS} missed reports`
   const marked = recording.milestones.findLast((found) => found.kind === 'markDead' && found.step < step)
-  if (crash && marked && frame.status(agent) === 'crashed' && !isPartitionedFromMesosLeader(frame, agent))
+  if (crash && marked && isNodeCrashed(frame, agent) && !isPartitionedFromMesosLeader(frame, agent))
     return `The master needed ${formatMesosSeconds(recording.frame(marked.step).now_us - crash.time_us)} (${reports}) to notice the crash`
   return `The master marked ${agent} dead after ${reports}${isPartitionedFromMesosLeader(frame, agent) ? ' during the partition' : ''}`
 }

@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { isMesosLeaderUp, isPartitionedFromMesosLeader } from '../../../protocols/mesos/leader.ts'
@@ -84,7 +85,7 @@ function explainPartition(run: FinishedMesosRun, { index }: Step): Sentence {
 function explainCrash(run: FinishedMesosRun, { node, index }: Step<MesosNodeState>): Sentence {
   const name = nodeInSentence(node as string)
   const state = run.recording.stateAt(node as string, index)
-  const isBack = run.end.status(node as string) === 'up'
+  const isBack = isNodeUp(run.end, node as string)
   if (state?.role === 'agent') {
     if (state.tasks.length > 0)
       return say`The crash of agent ${name} ended its running tasks, and their framework has not been told`

@@ -1,5 +1,6 @@
 // Explains what the replicas store at the end of a run, and which quorums the clients can still reach.
 
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import {
@@ -85,10 +86,10 @@ export function describeRemainingQuorums(run: FinishedQuorumRun): Sentence | und
   const { n, w, r, ackAfter, votes, scheme, sloppy, unreachable, nodes } = scenario.config
   const { replicas = [] } = inspectFinalReplicas(run) ?? {}
   const [worst] = end.addresses
-    .filter((name) => end.state(name)?.role === 'client' && end.status(name) === 'up')
+    .filter((name) => end.state(name)?.role === 'client' && isNodeUp(end, name))
     .map((client) => {
       const reachable = (sloppy ? nodes : replicas).filter(
-        (name) => end.status(name) === 'up' && !areSeparatedByPartition(end.networkPartition, client, name),
+        (name) => isNodeUp(end, name) && !areSeparatedByPartition(end.networkPartition, client, name),
       )
       return { client, reachable, count: countVotes(reachable, votes) }
     })

@@ -1,4 +1,5 @@
 import type { UserOperation } from '../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import {
   didOperationSucceed,
@@ -28,7 +29,7 @@ function measure(run: FinishedQuorumRun): RunMeasure[] {
   const reads = operations.filter((one) => !isPutRequest(one))
   const lastRead = reads.findLast(didOperationSucceed)
   const { replicas = [], outdated = [], newest } = inspectFinalReplicas(run) ?? {}
-  const holders = newest ? replicas.filter((name) => !outdated.includes(name) && run.end.status(name) === 'up') : []
+  const holders = newest ? replicas.filter((name) => !outdated.includes(name) && isNodeUp(run.end, name)) : []
   const countSuccesses = (label: string, all: readonly UserOperation[]): RunMeasure[] => {
     const count = all.filter(didOperationSucceed).length
     return all.length === 0 ? [] : [{ label, value: `${count} of ${all.length}`, isBad: count < all.length }]
@@ -57,10 +58,10 @@ function suggest(run: FinishedQuorumRun): SuggestedChange<QuorumConfig> | undefi
   if (scheme === 'quorum' && !votes && w + r <= n && end.operations.some(isStale))
     return { question: 'Is a read still stale if W + R > N?', label: `Set R = ${n - w + 1}`, config: { r: n - w + 1 } }
   const { key, replicas = [] } = inspectFinalReplicas(run) ?? {}
-  const client = end.operations.findLast(({ node }) => end.status(node) === 'up')?.node
+  const client = end.operations.findLast(({ node }) => isNodeUp(end, node))?.node
   if (client === undefined) return undefined
   const read = { do: 'get', client, key }
-  const live = replicas.filter((name) => end.status(name) === 'up')
+  const live = replicas.filter((name) => isNodeUp(end, name))
   const [node] = live
   // The last change has not been tested by any request yet.
   if (

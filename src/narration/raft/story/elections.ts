@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import {
@@ -25,7 +26,7 @@ export function explainElectionTimeout(run: FinishedRaftRun, { index, node, acti
     findRaftEvents(run, 'election').findLast((step) => step.index < index)?.node ?? run.scenario.config.leader
   if (previous === undefined || previous === node) return say`the cluster had no leader`
   const leader = say`leader ${nodeInSentence(previous)}`
-  if (frame.status(previous) !== 'up')
+  if (!isNodeUp(frame, previous))
     return say`${leader} ${(frame.state(previous) as NamedRaftServer[1]).isPaused ? 'was paused' : 'crashed'}`
   if (areSeparatedByPartition(frame.networkPartition, previous, node))
     return say`the partition separated it from ${leader}`
@@ -45,7 +46,7 @@ export function explainRaftElection(run: FinishedRaftRun, election: RaftServerSt
   const candidacy = findRaftEvents(run, 'candidacy').findLast((step) => step.node === node && step.index < index)
   const frame = run.recording.frame(index)
   const configuration = latestMembershipKnownToServer(frame, after)
-  const live = configuration.members.filter((name) => frame.status(name) === 'up').length
+  const live = configuration.members.filter((name) => isNodeUp(frame, name)).length
   const majority =
     live < configuration.members.length && !frame.networkPartition && !configuration.old
       ? `the ${live} remaining servers are still a majority of ${configuration.members.length}`
@@ -89,7 +90,7 @@ export function explainTermWithoutLeader(run: FinishedRaftRun, term: number): Se
 /** Concludes a run that ends without a leader that can reach a majority. */
 export function concludeWithoutRaftLeader(run: FinishedRaftRun): Conclusion {
   const { end, scenario } = run
-  const live = raftServersOf(end).filter(([name]) => end.status(name) === 'up')
+  const live = raftServersOf(end).filter(([name]) => isNodeUp(end, name))
   const [first] = live.toSorted(([, a], [, b]) => Number(b.role === 'leader') - Number(a.role === 'leader'))
   if (first === undefined)
     return {
@@ -100,7 +101,7 @@ export function concludeWithoutRaftLeader(run: FinishedRaftRun): Conclusion {
   if (serversConnectedToMajority(end).length === 0) {
     const configuration = latestMembershipKnownToServer(end, server)
     const { members, old } = configuration
-    const up = votersInConfiguration(configuration).filter((voter) => end.status(voter) === 'up')
+    const up = votersInConfiguration(configuration).filter((voter) => isNodeUp(end, voter))
     const needed = old
       ? 'joint consensus needs a majority of both the old and the new members'
       : `a majority needs ${Math.floor(members.length / 2) + 1} of ${members.length} servers`
@@ -118,8 +119,7 @@ export function concludeWithoutRaftLeader(run: FinishedRaftRun): Conclusion {
   }
   const term = Math.max(...live.map(([, s]) => s.currentTerm))
   const outcome = wrongValueInSentence('The cluster has no leader that can commit')
-  const [downLeader] =
-    raftServersOf(end).findLast(([other, s]) => s.role === 'leader' && end.status(other) !== 'up') ?? []
+  const [downLeader] = raftServersOf(end).findLast(([other, s]) => s.role === 'leader' && !isNodeUp(end, other)) ?? []
   if (hasLiveRaftNodeWithFrozenTimers(end))
     return {
       kind: 'timersFrozen',
@@ -138,6 +138,6 @@ export function concludeWithoutRaftLeader(run: FinishedRaftRun): Conclusion {
 export function formatServersReachedByLeader({ end }: FinishedRaftRun, [leader, state]: NamedRaftServer): string {
   const servers = raftServersOf(end)
     .map(([name]) => name)
-    .filter((name) => end.status(name) === 'up' && !areSeparatedByPartition(end.networkPartition, leader, name))
+    .filter((name) => isNodeUp(end, name) && !areSeparatedByPartition(end.networkPartition, leader, name))
   return formatServerTallyWithNoun({ configuration: latestMembershipKnownToServer(end, state), servers })
 }

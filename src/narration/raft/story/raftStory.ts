@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { findRaftLeader, hasLiveRaftNodeWithFrozenTimers, raftServersOf } from '../../../protocols/raft/cluster.ts'
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
@@ -20,7 +21,7 @@ function measure(run: FinishedRaftRun): RunMeasure[] {
   const { end, recording } = run
   const leader = findRaftLeader(end)
   const servers = raftServersOf(end).map(([name]) => name)
-  const down = servers.filter((name) => end.status(name) !== 'up')
+  const down = servers.filter((name) => !isNodeUp(end, name))
   const requests = recording.operationRecords
   const open = requests.filter((request) => !isRaftRequestAnswered(request)).map(({ operation }) => operation.node)
   const isUnsafe = findRaftViolation(run) !== undefined
@@ -54,7 +55,7 @@ function measure(run: FinishedRaftRun): RunMeasure[] {
 
 function suggest({ end, scenario }: FinishedRaftRun): SuggestedChange<RaftConfig> {
   const leader = findRaftLeader(end)
-  const down = scenario.config.servers.find((name) => end.status(name) !== 'up')
+  const down = scenario.config.servers.find((name) => !isNodeUp(end, name))
   if (hasLiveRaftNodeWithFrozenTimers(end))
     return {
       question: 'Which log do the servers agree on once their timers run?',
@@ -91,7 +92,7 @@ function secondsUntilConsequence({ end, recording, scenario, changes }: Finished
   if (hasLiveRaftNodeWithFrozenTimers(end) || scenario.actions.at(-1)?.do === 'advance') return undefined
   const canCauseTimeout = changes.some(({ action }) => ['partition', 'drop', 'delay'].includes(action.do))
   if (findRaftLeader(end) && !canCauseTimeout) return undefined
-  if (raftServersOf(end).every(([name]) => end.status(name) !== 'up')) return undefined
+  if (raftServersOf(end).every(([name]) => !isNodeUp(end, name))) return undefined
   const longestTimeout_ms = scenario.config.timeout_ms + scenario.config.spread_ms
   const lastAction = recording.steps.findLast(({ action }) => action !== undefined)
   const waited_ms = (end.now_us - (lastAction?.time_us ?? 0)) / 1000

@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
@@ -77,13 +78,13 @@ export function explainUnansweredRaftRequest(
   const missing =
     asked.do === 'change'
       ? asked.members.find(
-          (member) => end.status(member) !== 'up' || areSeparatedByPartition(end.networkPartition, name, member),
+          (member) => !isNodeUp(end, member) || areSeparatedByPartition(end.networkPartition, name, member),
         )
       : undefined
   const isHeld = end.state(node)?.isHeld
   let cause: Sentence
   if (isOverwritten && isHeld) cause = say`a later leader overwrote its entry before it was committed`
-  else if (end.status(node) !== 'up') cause = say`the client has crashed`
+  else if (!isNodeUp(end, node)) cause = say`the client has crashed`
   else if (areSeparatedByPartition(end.networkPartition, node, name))
     cause = say`the partition separates it from leader ${nodeInSentence(name)}`
   else if (missing && !latestMembershipKnownToServer(end, state).members.includes(missing))

@@ -1,4 +1,5 @@
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
@@ -38,7 +39,7 @@ export function explainEffectOfRaftChange(
     return state.snapshot.lastIncludedIndex === 0
       ? say`${name} took no snapshot, because it had not applied any entry.`
       : say`The snapshot of ${name} replaces ${formatLogEntryRange(1, state.snapshot.lastIncludedIndex)} without changing any value.`
-  if (run.end.status(node) !== 'up') return state.role === 'leader' ? undefined : explainCrashedServers(run, leader)
+  if (!isNodeUp(run.end, node)) return state.role === 'leader' ? undefined : explainCrashedServers(run, leader)
   if (action.do === 'recover' && state.role === 'follower')
     return state.leaderId === leader[0] && lastLogIndex(state) === lastLogIndex(leader[1])
       ? say`${name} is back as a follower, and the leader has brought it up to date.`
@@ -92,7 +93,7 @@ function explainMessageFault(run: FinishedRaftRun, { action, step }: UserChange<
 
 export function explainIsolatedServers({ end }: FinishedRaftRun, [leader]: NamedRaftServer): Sentence | undefined {
   const isolated = raftServersOf(end).filter(
-    ([name]) => end.status(name) === 'up' && areSeparatedByPartition(end.networkPartition, leader, name),
+    ([name]) => isNodeUp(end, name) && areSeparatedByPartition(end.networkPartition, leader, name),
   )
   const stale = isolated.find(([, { role }]) => role === 'leader')
   if (stale)
@@ -102,7 +103,7 @@ export function explainIsolatedServers({ end }: FinishedRaftRun, [leader]: Named
 }
 
 export function explainCrashedServers(run: FinishedRaftRun, leader: NamedRaftServer): Sentence | undefined {
-  const down = run.scenario.config.servers.filter((name) => run.end.status(name) !== 'up')
+  const down = run.scenario.config.servers.filter((name) => !isNodeUp(run.end, name))
   if (down.length === 0) return undefined
   return say`${serversAre(down)} down, but ${formatServersReachedByLeader(run, leader)} are enough to commit.`
 }

@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { SparkConfig } from '../../../protocols/spark/config.ts'
@@ -54,7 +55,7 @@ export function concludeSparkRun(run: FinishedSparkRun): Conclusion {
   }
   if (isWaitingForExecutors(run.end)) {
     const names = Object.keys(executors)
-    const live = names.find((name) => run.end.status(name) === 'up')
+    const live = names.find((name) => isNodeUp(run.end, name))
     return {
       kind: 'noExecutors',
       says: say`${wrongValueInSentence('The job cannot continue')}, because ${live ? say`${explainSilenceOfNode(run, live)}, and the driver has no other executor left` : 'every executor has crashed'}. The lineage is safe, so the job can resume when an executor returns.`,

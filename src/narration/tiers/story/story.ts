@@ -1,4 +1,5 @@
 import type { UserOperation } from '../../../engine/kernel/world.ts'
+import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
@@ -57,7 +58,7 @@ function explainSideEffect(run: FinishedWebTiersRun): Sentence {
   const lostJob = recording.messages.find(({ lost, message }) => lost && !('op' in (message as WebTiersMessage)))
   if (lostJob) return say` The index was not rebuilt, because ${explainWebTiersMessageLoss(lostJob)}.`
   const jobs = end.state(BACKGROUND_JOBS_NODE)
-  if (jobs?.role === 'jobs' && jobs.input !== null && end.status(BACKGROUND_JOBS_NODE) === 'crashed')
+  if (jobs?.role === 'jobs' && jobs.input !== null && isNodeCrashed(end, BACKGROUND_JOBS_NODE))
     return say` The crash stopped the index rebuild, but no user waits for that job.`
   if (!end.operations.every((operation) => endsAsBefore(run, operation))) return []
   const { action, step } = changes.findLast(({ step }) => step.kind !== 'recover' && step.kind !== 'heal') ?? {}
@@ -129,7 +130,7 @@ export const webTiersStory: LabStory<FinishedWebTiersRun> = {
   },
 
   suggest({ end, scenario: { config } }) {
-    const down = end.addresses.find((node) => end.status(node) === 'crashed')
+    const down = end.addresses.find((node) => isNodeCrashed(end, node))
     const request = { do: 'request', user: 'u2', key: 1, ...(end.operations.at(-1)?.description as object) }
     if (down !== undefined)
       return {

@@ -1,4 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
 import type { ChordState } from '../messages.ts'
 import { nodesWithWrongFingers } from './fingerSweep.ts'
@@ -41,7 +42,7 @@ export class FingerCorrectnessTracker {
     let affected: Set<DhtId> | undefined
     for (const id of touched) {
       const before = this.#tables.get(id)
-      const table = this.#world.status(id) === 'up' ? this.#world.state(id)?.fingers : undefined
+      const table = isNodeUp(this.#world, id) ? this.#world.state(id)?.fingers : undefined
       if (table === before) continue
       if (table === undefined) this.#tables.delete(id)
       else this.#tables.set(id, table)

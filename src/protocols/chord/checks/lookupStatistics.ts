@@ -1,4 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { type DhtId, findKeyOwner, findKeyOwnerIndex, sortIdsAscending } from '../../dht/identifiers.ts'
 import { type OverlayRouter, simulateDhtLookup } from '../../dht/simulateLookup.ts'
 import type { ChordState } from '../messages.ts'
@@ -70,7 +71,7 @@ export function measureChordLookups(world: World<ChordState>, rules: Rules): Cho
 
 /** Returns the state of a node if it is running and has joined a ring. */
 export function stateIfLiveRingMember(world: World<ChordState>, id: DhtId): ChordState | undefined {
-  const state = world.status(id) === 'up' ? world.state(id) : undefined
+  const state = isNodeUp(world, id) ? world.state(id) : undefined
   return state?.successor == null ? undefined : state
 }
 

@@ -1,4 +1,5 @@
 import type { RunningWorld } from '../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
 import type { ChordConfig } from '../config.ts'
 import type { ChordKeyValueStore, ChordMessage, ChordState } from '../messages.ts'
@@ -92,7 +93,7 @@ export class RingPropertyTracker {
   #hasRelevantChange(id: DhtId): boolean {
     const before = this.#seen.get(id)
     const state = this.#world.state(id) as ChordState
-    const isLive = this.#world.status(id) === 'up'
+    const isLive = isNodeUp(this.#world, id)
     if (before === undefined || isLive !== before.isLive || state.keys !== before.state.keys) return true
     return !hasSamePointers({ state, isLive }, before)
   }
@@ -123,7 +124,7 @@ export class RingPropertyTracker {
     const changedLists: DhtId[] = []
     for (const id of touched) {
       const before = this.#seen.get(id) ?? UNSEEN
-      const now = { state: this.#world.state(id) as ChordState, isLive: this.#world.status(id) === 'up' }
+      const now = { state: this.#world.state(id) as ChordState, isLive: isNodeUp(this.#world, id) }
       if (now.state === before.state && now.isLive === before.isLive) continue
       this.#seen.set(id, now)
       if (now.state.keys !== before.state.keys) stores.push([before.state.keys, now.state.keys])

@@ -1,4 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { countIdsBelow, type DhtId, inOpenInterval, sortIdsAscending } from '../../dht/identifiers.ts'
 import type { ChordConfig } from '../config.ts'
 import type { ChordMessage, ChordState } from '../messages.ts'
@@ -40,7 +41,7 @@ export function analyzeChordRing(world: World<ChordState>): ChordRingAnalysis {
   for (const address of world.addresses) {
     const state = world.state(address) as ChordState
     if (state.successor !== null) joined++
-    if (world.status(address) === 'up') states.set(address as DhtId, state)
+    if (isNodeUp(world, address)) states.set(address as DhtId, state)
     else for (const key in state.keys) leftBehind.add(Number(key))
   }
   const live = sortIdsAscending(states.keys())

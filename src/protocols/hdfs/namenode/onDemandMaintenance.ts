@@ -4,6 +4,7 @@
 
 import type { KernelInstruction } from '../../../engine/kernel/instruction.ts'
 import type { World } from '../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import { pseudocodeMutationsOf } from '../../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
@@ -42,7 +43,7 @@ function reachableDatanodes(world: World<MapReduceState>, { workers }: MapReduce
 export function hasRepairableFileOrBlock(world: World<MapReduceState>, cluster: MapReduceCluster): boolean {
   const { namenode: n } = cluster
   const reachable = reachableDatanodes(world, cluster)
-  if (world.status(NAMENODE) !== 'up' || reachable.length === 0) return false
+  if (!isNodeUp(world, NAMENODE) || reachable.length === 0) return false
   return (
     hasLeasedFile(n) ||
     Object.values(n.files).some((blocks) => hasMatchingBlock(blocks, (block) => canAddReplica(n, block, reachable)))
@@ -52,7 +53,7 @@ export function hasRepairableFileOrBlock(world: World<MapReduceState>, cluster: 
 function shouldStart(world: World<MapReduceState>, cluster: MapReduceCluster, scenario: Scenario): boolean {
   const { namenode: n, workers } = cluster
   if (hasLeasedFile(n)) return hasRepairableFileOrBlock(world, cluster)
-  if (world.status(MAPREDUCE_MASTER) === 'up' && isJobRunning(cluster)) {
+  if (isNodeUp(world, MAPREDUCE_MASTER) && isJobRunning(cluster)) {
     const { heartbeat_s } = scenario.config as MapReduceConfig
     const hasStaleDatanode = Object.values(n.datanodes).some(
       ({ alive, heard }) => !alive && (n.tick - heard) * heartbeat_s >= STALE_s,
@@ -88,7 +89,7 @@ export function nextBlockMaintenanceStartCommand(
  * MapReduce job (`isOnDemand`), only repairs count as work. Deleting unused blocks does not.
  */
 export function shouldWaitForBlockMaintenance(world: World<MapReduceState>, cluster: MapReduceCluster): boolean {
-  if (world.status(NAMENODE) !== 'up' || !hasPendingBlockWork(cluster)) return false
+  if (!isNodeUp(world, NAMENODE) || !hasPendingBlockWork(cluster)) return false
   return !cluster.namenode.isOnDemand || hasRepairableFileOrBlock(world, cluster)
 }
 

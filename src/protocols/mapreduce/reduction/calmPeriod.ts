@@ -4,6 +4,7 @@
 // the other causes of an interruption.
 
 import type { AmpleSetContext } from '../../../engine/checker/modelCheckSpec.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { pseudocodeMutationsOf } from '../../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { cacheByIdentity } from '../../collections.ts'
@@ -147,7 +148,7 @@ export function willFailureDetectorsStayQuiet(
 ): boolean {
   // A future crash gives the detectors something new to notice, and could also cancel the pending timeout.
   if (faultsLeft.crashes > 0 || actions.some((action) => action.do === 'crash')) return false
-  if (speculative || world.status(MAPREDUCE_MASTER) !== 'up' || world.status(NAMENODE) !== 'up') return false
+  if (speculative || !isNodeUp(world, MAPREDUCE_MASTER) || !isNodeUp(world, NAMENODE)) return false
   if (otherTimers.some(({ timer }) => timer.kind === 'noWrite' || timer.kind === 'noPiece')) return true
   return workers.every(({ name, isUp }) => {
     const { alive, heard } = master.workers[name] as TrackedWorker

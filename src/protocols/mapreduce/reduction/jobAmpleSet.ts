@@ -7,6 +7,7 @@
 
 import type { PendingMessage, PendingTimer } from '../../../engine/checker/modelCheckSpec.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { cacheByIdentity } from '../../collections.ts'
 import { isFileDataSentViaNamenode } from '../../hdfs/checks/invariants.ts'
 import { type MapReduceCluster, mapReduceClusterOf } from '../cluster.ts'
@@ -235,7 +236,7 @@ function isReducerEventIndependent(
     // The first attempt that closes the output file wins, so no other attempt may be about to close the same file.
     case 'complete':
       return (
-        task.attempts.every(({ state, worker }) => state === 'running' || context.world.status(worker) !== 'up') &&
+        task.attempts.every(({ state, worker }) => state === 'running' || !isNodeUp(context.world, worker)) &&
         context.messages.every(
           ({ message: other }) => other.kind !== 'complete' || other === message || other.file !== message.file,
         )

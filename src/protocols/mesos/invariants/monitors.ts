@@ -1,4 +1,5 @@
 import type { RunningWorld } from '../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { InvariantMonitors } from '../../../engine/run/invariantMonitor.ts'
 import { leadingMasterState } from '../leader.ts'
 import { NO_RESOURCES, type Resources } from '../resources.ts'
@@ -68,7 +69,7 @@ export function createMesosInvariantMonitors(world: RunningWorld<MesosNodeState>
       afterStep(node) {
         const state = world.state(node)
         update(state)
-        return isUnbalanced || (state?.role === 'agent' && world.status(node) === 'up' && isAgentOverloaded(state))
+        return isUnbalanced || (state?.role === 'agent' && isNodeUp(world, node) && isAgentOverloaded(state))
       },
     },
     OneOfferAtATime: {

@@ -1,4 +1,5 @@
 import type { RunningWorld } from '../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { findChangedRecordKeys } from '../../../engine/record/sharedTable.ts'
 import { leadingMasterState } from '../leader.ts'
 import type { Resources } from '../resources.ts'
@@ -45,7 +46,7 @@ export class MesosViolationTracker {
     for (const address of touched) {
       const name = String(address)
       const state = this.#world.state(address)
-      const isLive = this.#world.status(address) === 'up'
+      const isLive = isNodeUp(this.#world, address)
       if (state?.role === 'agent') {
         agents.add(name)
         addOrRemoveViolator(this.found.overloaded, name, isLive && isAgentOverloaded(state))

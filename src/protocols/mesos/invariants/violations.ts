@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { leadingMasterState } from '../leader.ts'
 import { doOffersLockResources } from '../master/allocationState.ts'
 import {
@@ -65,7 +66,7 @@ const attemptsKey = (tasks: readonly MesosTaskAttempt[]) =>
  */
 function agentStateIfLive(world: MesosWorld, name: string, { session }: AgentTrackedByMaster) {
   const state = world.state(name)
-  const isSameSession = world.status(name) === 'up' && state?.role === 'agent' && state.session === session
+  const isSameSession = isNodeUp(world, name) && state?.role === 'agent' && state.session === session
   return isSameSession ? state : undefined
 }
 
@@ -117,7 +118,7 @@ export function findMesosViolations(world: MesosWorld) {
   for (const address of world.addresses) {
     const state = world.state(address)
     if (state?.role === 'framework' && isNonEmptyRecord(state.tasks)) found.hasTasks = true
-    if (world.status(address) !== 'up') continue
+    if (!isNodeUp(world, address)) continue
     if (state?.role === 'agent' && isAgentOverloaded(state)) found.overloaded.add(String(address))
     if (state?.role === 'framework' && Object.values(state.tasks).some((task) => isTaskUnstartedOrFailed(task.state)))
       found.waiting.add(String(address))

@@ -1,4 +1,5 @@
 import type { AmpleSetContext } from '../../../engine/checker/modelCheckSpec.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { initialLeadingMasterState } from '../leader.ts'
 import { openOffersTo } from '../master/allocationState.ts'
@@ -52,7 +53,7 @@ export function doAllNodesAgreeWithMaster({ world, messages }: MesosModelCheckCo
   const master = initialLeadingMasterState(world)
   return world.addresses.every((address) => {
     const node = world.state(address) as MesosNodeState
-    if (world.status(address) !== 'up') return false
+    if (!isNodeUp(world, address)) return false
     if (node.role === 'master') return (node.registrationWait?.timeout ?? null) === null
     return node.role === 'agent'
       ? doesAgentAgree(String(address), node, master)

@@ -4,6 +4,7 @@ import {
   upsertInInvocationOrder,
 } from '../../../engine/kernel/operationChanges.ts'
 import type { UserOperation, World } from '../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { QuorumNodeName, QuorumNodeState } from '../messages.ts'
 import { valueStoredOnReplica } from '../messages.ts'
 import { hasVersionOrNewer, haveSameVersions, mergeNewestVersions } from '../versions.ts'
@@ -85,7 +86,7 @@ const summarizeOperations = createOperationSummarizer(emptySummary, addToSummary
 
 function readReplica(world: World<QuorumNodeState>, name: QuorumNodeName) {
   const state = world.state(name)
-  return { up: world.status(name) === 'up', copies: state?.role === 'replica' ? state.copies : undefined }
+  return { up: isNodeUp(world, name), copies: state?.role === 'replica' ? state.copies : undefined }
 }
 
 function reportOnKey({ key, replicas, latest }: KeySummary, world: World<QuorumNodeState>): KeyReport {
@@ -94,7 +95,7 @@ function reportOnKey({ key, replicas, latest }: KeySummary, world: World<QuorumN
     hasSuccessfulPut: latest.length > 0,
     isOnWriteQuorum: areLatestPutsOnWriteQuorum(latest, world),
     isStored: replicas.some((name) => valueStoredOnReplica(world, name, key) !== undefined),
-    hasLiveReplica: replicas.some((name) => world.status(name) === 'up'),
+    hasLiveReplica: replicas.some((name) => isNodeUp(world, name)),
     outdatedReplicas: summarizeLiveReplicaFreshness(key, replicas, world).outdated,
   }
 }
@@ -186,7 +187,7 @@ export function summarizeLiveReplicaFreshness(
   replicas: readonly QuorumNodeName[],
   world: World<QuorumNodeState>,
 ) {
-  const live = replicas.filter((name) => world.status(name) === 'up')
+  const live = replicas.filter((name) => isNodeUp(world, name))
   const newest = mergeNewestVersions(live.map((name) => valueStoredOnReplica(world, name, key)))
   const outdated = live.filter((name) => !haveSameVersions(valueStoredOnReplica(world, name, key), newest))
   return { live, newest, outdated }

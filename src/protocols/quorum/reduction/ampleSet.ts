@@ -2,6 +2,7 @@ import type { AmpleSetContext, PendingMessage } from '../../../engine/checker/mo
 import { isModelCheckerOperationId } from '../../../engine/checker/nodeTransitions.ts'
 import type { Address, OperationId } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition, type NetworkPartition } from '../../../engine/network/partition.ts'
 import { isPutRequest, quorumRequestOf } from '../invariants/checkOperation.ts'
 import type { QuorumMessage, QuorumMessageOf, QuorumNodeState, QuorumTimer } from '../messages.ts'
@@ -144,7 +145,7 @@ export function createQuorumAmpleSetFinder(
     return quorum.replicasOf(key).some((name) => {
       const other = world.state(name)
       const isOutdated = other?.role === 'replica' && hasNewerVersion(copy, other.copies[key])
-      return name !== to && isOutdated && world.status(name) === 'up'
+      return name !== to && isOutdated && isNodeUp(world, name)
     })
   }
 

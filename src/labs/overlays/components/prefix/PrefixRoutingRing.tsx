@@ -1,4 +1,5 @@
 import { range } from 'd3-array'
+import { isNodeUp } from '../../../../engine/kernel/world.ts'
 import { getLeafSetRange, type PastryNodeState } from '../../../../protocols/overlays/pastry/routing.ts'
 import { formatIdDigits, getRadixOfIdDigits } from '../../../../protocols/overlays/prefix/digits.ts'
 import { distance, formatSvgPoint } from '../../../../scene/graphics/geometry.ts'
@@ -25,7 +26,7 @@ export function PrefixRoutingRing({
   const leafRange = leaves && rules.overlay === 'pastry' ? getLeafSetRange(after as PastryNodeState) : undefined
   const ticks = (isUp: boolean) =>
     crowd
-      .filter((id) => (frame.status(id) === 'up') === isUp)
+      .filter((id) => isNodeUp(frame, id) === isUp)
       .map((id) => `M${formatSvgPoint(spotOf(id, isUp ? -6 : -13))}L${formatSvgPoint(spotOf(id, isUp ? 6 : -6))}`)
       .join('')
   const target = request && spotOf(request.task.key, 25)

@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../../engine/kernel/world.ts'
 import { findRaftLeader, type NamedRaftServer, raftServersOf } from '../../../../protocols/raft/cluster.ts'
 import { lastLogTerm, logTermAt } from '../../../../protocols/raft/log.ts'
 import type { RaftMessage, RaftServerState } from '../../../../protocols/raft/state.ts'
@@ -31,7 +32,7 @@ export function buildRaftFigure8Panel(runs: RaftFigure8RunsByEnding, part: RaftF
       ([name, s]) =>
         ({
           name,
-          role: name === leader ? 'leads' : frame.status(name) === 'up' ? 'follows' : 'down',
+          role: name === leader ? 'leads' : isNodeUp(frame, name) ? 'follows' : 'down',
           log: s.log,
           /** The terms of the entries that the server has deleted since the previous panel. */
           deleted: getTermsOfLogEntries(before.state(name) as RaftServerState).filter(
@@ -70,7 +71,7 @@ export function findLastElection({ recording }: RaftFigure8Run) {
         ({
           name,
           lastTerm: lastLogTerm(s),
-          says: frame.status(name) !== 'up' ? 'down' : [voteRequest.from, ...supporters].includes(name) ? 'yes' : 'no',
+          says: !isNodeUp(frame, name) ? 'down' : [voteRequest.from, ...supporters].includes(name) ? 'yes' : 'no',
         }) as const,
     ),
   }
