@@ -1,3 +1,4 @@
+import { findById } from '../engine/text/collections.ts'
 import type { Lab, LabContents, LabContentsDefinition } from './lab.ts'
 
 const EXPERIMENTS_PAGE = {
@@ -101,4 +102,4 @@ export const LABS: readonly Lab[] = [
   },
 ]
 
-export const findLabById = (id: string | undefined): Lab | undefined => LABS.find((lab) => lab.id === id)
+export const findLabById = (id: string | undefined): Lab | undefined => findById(LABS, id)

@@ -1,4 +1,5 @@
 import type { Scenario } from '../engine/scenario/scenario.ts'
+import { findById } from '../engine/text/collections.ts'
 
 /**
  * An entry of the Topics menu and the home page. Most labs are one topic. HDFS shares the MapReduce lab, and the lab
@@ -59,10 +60,7 @@ const HDFS_NAMES = /^mapreduce-(hdfs-|challenge-lost-block)|^(scan|blocks|hdfs-e
 export function findCourseTopic(lab: string, scenarioName = ''): CourseTopic | undefined {
   const id = lab === 'mapreduce' && HDFS_NAMES.test(scenarioName) ? 'hdfs' : lab
   const topics = COURSE_TOPICS.filter((candidate) => candidate.lab === lab)
-  return (
-    topics.find((candidate) => scenarioName.startsWith(`custom-${candidate.id}`)) ??
-    topics.find((candidate) => candidate.id === id)
-  )
+  return topics.find((candidate) => scenarioName.startsWith(`custom-${candidate.id}`)) ?? findById(topics, id)
 }
 
 /** Returns the topic of a run. A user's own scenario in the MapReduce lab teaches HDFS if it has no job. */
@@ -74,7 +72,7 @@ export function findCourseTopicOfScenario(
   // A practice problem about logical clocks has no built-in name. Recognize it by its key steps, which all show the
   // logical time diagram.
   if (lab === 'custom' && builtInName === undefined && beats?.length && beats.every((keyStep) => keyStep.logical_time))
-    return COURSE_TOPICS.find(({ id }) => id === 'logical-clocks')
+    return findById(COURSE_TOPICS, 'logical-clocks')
   const isOwnHdfsRun = lab === 'mapreduce' && builtInName === undefined && !config.input
-  return isOwnHdfsRun ? COURSE_TOPICS.find(({ id }) => id === 'hdfs') : findCourseTopic(lab, builtInName)
+  return isOwnHdfsRun ? findById(COURSE_TOPICS, 'hdfs') : findCourseTopic(lab, builtInName)
 }

@@ -4,6 +4,7 @@ import { brokenLinks, hasOverlappingGroups, type NetworkPartition } from '../eng
 import type { MessageRecord, Step } from '../engine/record/step.ts'
 import { type Sentence, type StepNote, sentenceToText } from '../engine/record/stepNote.ts'
 import type { ProtocolNarration, PseudocodeProcedure } from '../engine/run/protocol.ts'
+import { findById } from '../engine/text/collections.ts'
 import { messageInSentence, nodeInSentence, say } from './sentence.ts'
 
 /** The parts of a protocol that the narration needs to describe messages and events. */
@@ -141,7 +142,7 @@ export function describeMessageLoss(record: MessageRecord): string | undefined {
 /** Finds a pseudocode line by its id, and returns it with its procedure. */
 export function findPseudocodeLine(listing: readonly PseudocodeProcedure[], id: string) {
   for (const procedure of listing) {
-    const line = procedure.lines.find((candidate) => candidate.id === id)
+    const line = findById(procedure.lines, id)
     if (line !== undefined) return { procedure, line }
   }
   return undefined

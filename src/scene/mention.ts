@@ -1,6 +1,7 @@
 import type { Frame } from '../engine/record/frame.ts'
 import type { MessageRecord } from '../engine/record/step.ts'
 import type { Sentence, SentenceSegment } from '../engine/record/stepNote.ts'
+import { findById } from '../engine/text/collections.ts'
 import type { NarratableProtocol } from '../narration/stepSentence.ts'
 import { visibleStateChanges } from './frameFocus.ts'
 
@@ -44,7 +45,7 @@ export function findNarrationHighlightTargets(
     return { nodes: [text], messages: [], steps, lines, fields: [] }
   }
   // In Predict mode, the narration asks about the next step, so it can mention the message that is about to arrive.
-  const arriving = frame.revealsFuture ? undefined : frame.inFlight.find(({ id }) => id === frame.next?.messageId)
+  const arriving = frame.revealsFuture ? undefined : findById(frame.inFlight, frame.next?.messageId)
   if (kind === 'call' && arriving && names.label(arriving.message) === text) {
     const { from, to, sentStep } = arriving
     return {

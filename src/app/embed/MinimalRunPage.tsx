@@ -1,5 +1,6 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { type CSSProperties, type ReactNode, useEffect } from 'react'
+import { findById } from '../../engine/text/collections.ts'
 import { LogicalTimeDiagramOrChildren } from '../../features/logical-time/logicalTimeFeature.tsx'
 import { useHeadlineIfSelectionChanged } from '../../features/logical-time/settings.ts'
 import type { LabViews } from '../../labs/lab.ts'
@@ -50,7 +51,7 @@ function handleHostMessage({ source, data }: MessageEvent<unknown>): void {
   if (source !== parent || typeof data !== 'object' || data === null) return
   const { type, go } = data as { readonly type?: unknown; readonly go?: unknown }
   if (type !== 'clusterscope' || (go !== 'forward' && go !== 'back')) return
-  const command = commandsWithShortcuts.find(({ id }) => id === go)
+  const command = findById(commandsWithShortcuts, go)
   if (command) stepOrNotifyHost(command)
 }
 

@@ -1,5 +1,6 @@
 import { ChevronDown } from 'lucide-react'
 import { type ComponentType, useState } from 'react'
+import { findById } from '../../engine/text/collections.ts'
 import type { LabWithContents } from '../../labs/lab.ts'
 import { findCourseTopic, findCourseTopicOfScenario } from '../../labs/topics.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
@@ -15,7 +16,7 @@ export function ScenarioPicker({ lab, page }: { lab: LabWithContents; page: Page
   const scenarioTitle = useSession((session) => session.opened?.scenario.title)
   const openedFrom = useSession((session) => session.opened?.source.builtIn)
   const basedOn = useSession((session) => session.opened?.scenario.basedOn)
-  const entry = page?.kind === 'lab' ? lab.pages.find(({ id }) => id === page.id) : undefined
+  const entry = page?.kind === 'lab' ? findById(lab.pages, page.id) : undefined
   const topicOfRun = useSession(
     ({ opened }) => opened && findCourseTopicOfScenario(opened.scenario, openedFrom ?? basedOn),
   )

@@ -1,6 +1,7 @@
 import pictures from 'virtual:home-pictures'
 import lectures from 'virtual:lecture-outlines'
 import { Play } from 'lucide-react'
+import { findById } from '../../engine/text/collections.ts'
 import { EXERCISE_PAGES } from '../../labs/exercisePages.ts'
 import { COURSE_TOPICS } from '../../labs/topics.ts'
 import { userManualUrl } from '../../ui/manualUrl.ts'
@@ -54,7 +55,7 @@ export function HomePage() {
         </p>
         <ul>
           {Object.entries(TOPIC_CARDS).map(([id, text]) => {
-            const topic = COURSE_TOPICS.find((candidate) => candidate.id === id)
+            const topic = findById(COURSE_TOPICS, id)
             return topic && <TopicCard key={id} topic={topic} text={text} cover={pictures.covers[id] ?? ''} />
           })}
         </ul>

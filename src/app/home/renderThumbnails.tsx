@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import type { LectureFile } from '../../engine/lecture/lectureSchema.ts'
 import { Recorder } from '../../engine/record/recorder.ts'
-import { distinctItems } from '../../engine/text/collections.ts'
+import { distinctItems, findById } from '../../engine/text/collections.ts'
 import type { LabThumbnail, LabWithContents } from '../../labs/lab.ts'
 import { LABS } from '../../labs/registry.ts'
 import { COURSE_TOPICS } from '../../labs/topics.ts'
@@ -75,7 +75,7 @@ function listStopPaths(labs: readonly LabWithContents[]): string[] {
 /** Returns the entries that the scenario picker shows with a thumbnail. */
 function listFirstLessonPaths(labs: readonly LabWithContents[]): string[] {
   return COURSE_TOPICS.flatMap((topic) => {
-    const lab = labs.find(({ id }) => id === topic.lab)
+    const lab = findById(labs, topic.lab)
     const entries = (lab && buildScenarioPickerSections(lab, topic)[0]?.entries) ?? []
     return entries.slice(0, MAX_PICKER_THUMBNAILS).map(({ name }) => `/${topic.lab}/${name}`)
   })
@@ -83,7 +83,7 @@ function listFirstLessonPaths(labs: readonly LabWithContents[]): string[] {
 
 async function renderThumbnail(path: string, labs: readonly LabWithContents[]): Promise<string | undefined> {
   const [, lab, name = '', ...urlState] = path.split('/')
-  const page = labs.find(({ id }) => id === lab)?.pages.find(({ id }) => id === name)
+  const page = findById(labs.find(({ id }) => id === lab)?.pages, name)
   // A comparison of two runs uses the thumbnail of the first run.
   if (page?.runs !== undefined) return renderThumbnail(page.runs[0], labs)
   if (page !== undefined) {

@@ -1,5 +1,6 @@
 import type { LectureScreen, LectureStop } from '../../engine/lecture/lecture.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+import { findById } from '../../engine/text/collections.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { findLabById } from '../../labs/registry.ts'
 import { setVisibleStackLayer } from '../../store/activeLayer.ts'
@@ -70,7 +71,7 @@ async function showLabPage(path: string, rest: string, isCurrent: () => boolean)
   const [lab = '', id = ''] = path.split('/')
   const { pages } = await loadLabWithContents(findLab(lab))
   // Load the page first, so that the audience does not see an empty screen.
-  await pages.find((page) => page.id === id)?.load?.()
+  await findById(pages, id)?.load?.()
   if (isCurrent()) mainView.getState().showPage({ kind: 'lab', lab, id, rest })
 }
 

@@ -1,5 +1,6 @@
 import { X } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
+import { findById } from '../../engine/text/collections.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import type { PracticeProblem, ProblemType } from '../../problems/problem.ts'
 import { PROBLEM_TYPES } from '../../problems/problemTypes.ts'
@@ -65,7 +66,7 @@ export function PracticePage({ rest }: { rest: string }) {
 /** Completes a URL without a seed: opens the problem that was open last, or else a new problem. */
 function continuePractice(named: ProblemType | undefined): void {
   const progress = usePracticeProgress.getState()
-  const type = named ?? PROBLEM_TYPES.find(({ id }) => id === progress.types.at(-1)?.type) ?? PROBLEM_TYPES[0]
+  const type = named ?? findById(PROBLEM_TYPES, progress.types.at(-1)?.type) ?? PROBLEM_TYPES[0]
   if (type === undefined) return
   const seed = findProblemTypeProgress(progress, type.id)?.seed ?? chooseNewProblemSeed(type.id)
   // The incomplete URL must not stay in the history, or the Back button would lead here again.

@@ -1,3 +1,4 @@
+import { findById } from '../../engine/text/collections.ts'
 import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNames.ts'
 import type { ProblemType } from '../../problems/problem.ts'
 
@@ -16,7 +17,7 @@ const quote = (text: string) => `â€œ${text.length > 40 ? `${text.slice(0, 40)}â€
 export function parsePracticeRoute(rest: string, types: readonly ProblemType[]): PracticeRoute {
   const [name, ...seedParts] = rest.split('/').filter((part) => part !== '')
   if (name === undefined) return { ok: true }
-  const type = types.find(({ id }) => id === (TYPE_ALIASES.get(name) ?? name))
+  const type = findById(types, TYPE_ALIASES.get(name) ?? name)
   if (type === undefined) {
     const similar = findSimilarNames(
       name.slice(0, 40),

@@ -1,3 +1,4 @@
+import { findById } from '../../engine/text/collections.ts'
 import type { Lab } from '../../labs/lab.ts'
 import { showErrorNotice } from '../../store/notices.ts'
 import { stopPlayback } from '../../store/player/player.ts'
@@ -169,7 +170,7 @@ export class UrlPathOpener {
   async #findLabPage(path: string): Promise<PageRoute | undefined> {
     if (path.length > MAX_LINK_LENGTH) return undefined
     const [, lab = '', id = '', ...rest] = path.split('/')
-    const named = this.#labs.find((candidate) => candidate.id === lab)
+    const named = findById(this.#labs, lab)
     // Request the code that shows a run in parallel with the lab's contents.
     if (named !== undefined) Promise.all([loadLabRunPage(), loadLinkDisplay()]).catch(() => undefined)
     // Ignore a load error here. The code that loads the rest of the lab reports it.

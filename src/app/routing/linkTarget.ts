@@ -1,4 +1,5 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { findById, findByName } from '../../engine/text/collections.ts'
 import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNames.ts'
 import type { Lab, LabWithContents } from '../../labs/lab.ts'
 import { loadProtocol } from '../../narration/registry.ts'
@@ -48,10 +49,10 @@ export async function loadLinkTarget(path: string, labs: readonly Lab[]): Promis
   const target = await loadRun(path, labs)
   if ('title' in target || target.link.layer === undefined) return target
   const { lab, layer } = target.link
-  const named = (wanted: string | undefined) => labs.find(({ id }) => id === wanted) as Lab
+  const named = (wanted: string | undefined) => findById(labs, wanted) as Lab
   try {
     const lenses = (await named(lab).loadLenses?.()) ?? []
-    const lens = lenses.find(({ id }) => id === layer)
+    const lens = findById(lenses, layer)
     const known = lenses.map(({ id }) => id).join(', ') || 'none'
     if (lens === undefined)
       return { title: `There is no layer named “${layer}”`, lines: [`Layers in this run: ${known}.`] }
@@ -63,7 +64,7 @@ export async function loadLinkTarget(path: string, labs: readonly Lab[]): Promis
 }
 
 async function loadRun(path: string, labs: readonly Lab[]): Promise<LinkTarget | LinkOpeningError> {
-  const named = labs.find(({ id }) => id === path.split('/')[1])
+  const named = findById(labs, path.split('/')[1])
   let lab: LabWithContents | undefined
   try {
     if (named !== undefined)
@@ -95,7 +96,7 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<LinkTarget |
     if (!served.ok) return { title: 'Could not load the recorded job', lines: [RECORDED_JOB_HINT] }
     return { link, hasStep, scenario: served.scenario, source: { builtIn: undefined } }
   }
-  const file = lab.scenarios.find((scenario) => scenario.name === name)
+  const file = findByName(lab.scenarios, name)
   if (file === undefined && name !== lab.blankScenario) return unknownScenarioError(lab, name)
   const loaded = await loadBuiltInScenario(name)
   if (!loaded.ok) return { title: `Could not load “${file?.title ?? name}”`, lines: loaded.lines, canRetry: true }

@@ -2,6 +2,7 @@ import { type ComponentType, useEffect, useMemo, useState } from 'react'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { doAllResultChecksPass } from '../../engine/run/resultSnapshot.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+import { findById } from '../../engine/text/collections.ts'
 import type { LabPageProps, LabWithContents } from '../../labs/lab.ts'
 import { findCourseTopic } from '../../labs/topics.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
@@ -23,7 +24,7 @@ const loadComparePage = async (): Promise<ComponentType<LabPageProps>> =>
 
 /** A lab page that is not a run, such as an experiment. It is loaded on demand and fills the space below the header. */
 export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPageRoute }) {
-  const entry = lab.pages.find(({ id }) => id === page.id)
+  const entry = findById(lab.pages, page.id)
   const [Content, setContent] = useState<ComponentType<LabPageProps>>()
   useEffect(() => {
     let isCurrent = true

@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { findById } from '../../engine/text/collections.ts'
 import { LOGICAL_TIME_EVENTS_PANE } from '../../features/logical-time/logicalTimeFeature.tsx'
 import { useLogicalTimeSettings } from '../../features/logical-time/settings.ts'
 import type { LabViews } from '../../labs/lab.ts'
@@ -31,7 +32,7 @@ export function useSidePanes(views: LabViews, scenario: Scenario): SidePanes {
   const hasChosenEvents = Boolean(useLogicalTimeSettings()?.events?.length)
   const panes = useMemo(() => views.panes.filter(({ appliesTo }) => appliesTo?.(scenario) ?? true), [views, scenario])
   const find = (wanted: string | undefined) =>
-    panes.find(({ id }) => id === wanted) ?? panes.find(({ id }) => toggleOfPane(id) === wanted)
+    findById(panes, wanted) ?? panes.find(({ id }) => toggleOfPane(id) === wanted)
   if (presenting) return { panes, open: panes.find((pane) => pane.id === paneOfKeyStep && pane.showsInPresenterMode) }
   if (isPrinting) return { panes, open: find('State') }
   if (hasChosenEvents && (chosen ?? 'Events') === 'Events') return { panes, open: LOGICAL_TIME_EVENTS_PANE }

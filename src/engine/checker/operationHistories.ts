@@ -1,5 +1,6 @@
 import type { Address, OperationId } from '../kernel/role.ts'
 import type { UserOperation } from '../kernel/world.ts'
+import { findByName } from '../text/collections.ts'
 import type { MemoryBudget } from './memoryBudget.ts'
 import type { OperationStartOrReply } from './nodeTransitions.ts'
 import { ValueInterningTable } from './storage/internTable.ts'
@@ -105,7 +106,7 @@ export class OperationHistoryTable {
 
   numberOf(entries: readonly Entry[]): number {
     const isRelevant = (earlier: OperationId, later: UserOperation): boolean =>
-      this.#isOrderRelevant?.((entries.find(({ name }) => name === earlier) as Entry).operation, later) !== false
+      this.#isOrderRelevant?.((findByName(entries, earlier) as Entry).operation, later) !== false
     const snapshot = createSnapshot(entries)
     const key = entries
       .map(({ name, after, operation }) => [

@@ -2,6 +2,7 @@ import type { Milestone } from '../kernel/milestone.ts'
 import type { StepEvent } from '../kernel/observer.ts'
 import type { Address } from '../kernel/role.ts'
 import type { RunningWorld, World } from '../kernel/world.ts'
+import { findByName } from '../text/collections.ts'
 
 /** The result of checking a property in one state. */
 export interface PropertyVerdict {
@@ -158,7 +159,7 @@ export function createPropertySuite<S, V>(
       return properties.map((property) => property.check(view))
     },
     checkProperty(world, name) {
-      const property = properties.find((property) => property.name === name)
+      const property = findByName(properties, name)
       if (property === undefined) throw new Error(`Unknown invariant: ${name}`)
       return property.check(survey(world))
     },

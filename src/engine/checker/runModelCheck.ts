@@ -2,6 +2,7 @@ import { propertySuiteOf } from '../run/protocol.ts'
 import { ScenarioRun } from '../run/run.ts'
 import { type Scenario, toScenarioDocument } from '../scenario/scenario.ts'
 import { UserCodeError } from '../scenario/userCodeError.ts'
+import { findByName } from '../text/collections.ts'
 import { formatCountWithSeparators } from '../text/plural.ts'
 import { describeModelCheckAssumptions } from './assumptions.ts'
 import { UserCodeErrorDuringModelCheck, UserCodeErrorWithCounterexample } from './codeError.ts'
@@ -103,7 +104,7 @@ function buildCounterexample<S, M, T, C>(
   const endsWithViolation =
     !resolveModelCheckSpec(query).isFullyAsynchronous ||
     isViolatedAtEnd(query, scenario, replay.steps, property as string)
-  const found = propertySuiteOf(query.protocol, query.scenario).properties.find(({ name }) => name === property)
+  const found = findByName(propertySuiteOf(query.protocol, query.scenario).properties, property)
   const method = query.settles
     ? 'ran the operations one at a time, in every possible order'
     : 'tried every order of events'

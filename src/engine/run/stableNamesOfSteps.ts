@@ -1,6 +1,7 @@
 import type { MessageId } from '../kernel/instruction.ts'
 import type { StepEvent } from '../kernel/observer.ts'
 import type { Address } from '../kernel/role.ts'
+import { findById } from '../text/collections.ts'
 
 /**
  * The steps and messages of a run, from which event names are derived. Both a recording and `runAndTraceEvents` provide
@@ -39,7 +40,7 @@ export function stableNameOfStep(run: EventTraceOfRun, step: number): string | u
 
 /** Returns a message's name, such as `notify 50>58`. The step in which the message arrives has the same name. */
 export function stableNameOfMessage({ messages }: EventTraceOfRun, id: MessageId): string | undefined {
-  const target = messages.find((message) => message.id === id)
+  const target = findById(messages, id)
   if (target === undefined) return undefined
   const baseName = baseMessageName(target)
   const hasSameName = (other: TracedMessage) =>

@@ -3,6 +3,7 @@ import { useEffect, useRef } from 'react'
 import { defaultModelCheckSettings } from '../../engine/checker/createQuery.ts'
 import type { Property } from '../../engine/checker/property.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
+import { findByName } from '../../engine/text/collections.ts'
 import { jumpToStep } from '../../store/player/player.ts'
 import { useLoadedRun, useSession } from '../../store/session/session.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -61,8 +62,7 @@ export function ModelCheckPanel() {
   const numberOf = useStepNumberFormatter()
   const { target, report, faultBudget, setFaultBudget, startCheck, stop, continueSearch } = useModelCheckStore()
   const opened = useLoadedRun()
-  const property =
-    opened && propertySuiteOf(opened.protocol, opened.scenario).properties.find(({ name }) => name === target?.property)
+  const property = opened && findByName(propertySuiteOf(opened.protocol, opened.scenario).properties, target?.property)
   if (opened === undefined || target === undefined || property === undefined) return null
   const found = report?.kind === 'failed' ? undefined : report?.found
   const counterexample = getCounterexampleFromReport(report)

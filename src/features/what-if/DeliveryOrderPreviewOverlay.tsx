@@ -1,3 +1,4 @@
+import { findById } from '../../engine/text/collections.ts'
 import { pointOnMessageArrow } from '../../scene/timeline/spaceTimeLayout.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
 import type { FeaturePropsBySlotName } from '../../ui/slots.tsx'
@@ -27,7 +28,7 @@ export function DeliveryOrderPreviewOverlay({
   const arrivals = order.map((id, i) => {
     const record = opened.recording.message(id)
     const y = laneYOf(record?.to, record?.message)
-    const flight = messages.find((message) => message.id === id)
+    const flight = findById(messages, id)
     return { id, x: first + i * spacing, y, from: flight && pointOnMessageArrow(flight, now) }
   })
   return (

@@ -1,5 +1,6 @@
 import { Play } from 'lucide-react'
 import { type KeyboardEvent, useState } from 'react'
+import { findById } from '../../engine/text/collections.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { closePanel } from '../../store/panel.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -66,7 +67,7 @@ export function WhatIfOutcomeCard({ outcome, all, messages, onWatch }: Props) {
         <summary>Messages in this order</summary>
         <ol data-order={result.order.join()}>
           {result.order.map((id, i) => {
-            const { label, from, to } = messages.find((message) => message.id === id) as ReorderableMessage
+            const { label, from, to } = findById(messages, id) as ReorderableMessage
             return (
               <li key={id}>
                 The message <code dir="auto">{label}</code> from {formatNodeName(from)} arrives at {formatNodeName(to)}.

@@ -1,5 +1,6 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { formatBinarySize } from '../../engine/text/binarySize.ts'
+import { findByName } from '../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import { MAX_SIMULATED_FILE_CONTENT_BYTES } from '../../protocols/hdfs/fileData.ts'
 import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
@@ -15,7 +16,7 @@ function formatDiskSpace(used: number, disk: number | undefined): string {
 
 /** Returns a one-line summary of a node for the HDFS view. */
 export function describeHdfsNode(node: string, world: World<MapReduceState>, { datanodes }: HdfsViewModel): string {
-  const datanode = datanodes.find(({ name }) => name === node)
+  const datanode = findByName(datanodes, node)
   if (datanode === undefined) return describeMapReduceNode(world, node)
   const { blocks, used, disk, silent_s } = datanode
   const stored = formatCountWithSeparators(blocks.filter(({ status }) => status !== 'coming').length, 'block')

@@ -1,4 +1,5 @@
 import type { Address } from '../../engine/kernel/role.ts'
+import { findByName } from '../../engine/text/collections.ts'
 import { getMapReduceClusterInStack, isMachineUp, wordCountsWrittenToStore } from '../../protocols/stack/layers.ts'
 import { nodeAddressesOnMachine } from '../../protocols/stack/parts.ts'
 import { performAction } from '../../store/session/performAction.ts'
@@ -39,7 +40,7 @@ export function buildStackNodeMenu(node: Address, model: CombinedSystemsViewMode
   else if (layer === 'mapreduce' && canSubmitJob(model))
     items.push(createActionMenuItem('Submit', 'The client submits its MapReduce job', { do: 'submit' }))
   if (layer === 'quorum') {
-    const words = machines.find((machine) => machine.name === name)?.words ?? wordCountsWrittenToStore(frame)
+    const words = findByName(machines, name)?.words ?? wordCountsWrittenToStore(frame)
     for (const key of [...words.keys()].slice(0, MAX_READ_ITEMS))
       items.push(createActionMenuItem(`Read “${key}”`, '', { do: 'get', key }))
   }

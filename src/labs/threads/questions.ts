@@ -1,4 +1,5 @@
 import { lastPseudocodeLineId } from '../../engine/record/step.ts'
+import { findById } from '../../engine/text/collections.ts'
 import { findProcedureWhereStepBegins, type QuizQuestionGenerator } from '../../features/predict/question.ts'
 import { generateQuestionAboutComputedValue } from '../../features/predict/questionGenerators.ts'
 import { messageInSentence, nodeInSentence, say } from '../../narration/sentence.ts'
@@ -8,7 +9,7 @@ import { messageInSentence, nodeInSentence, say } from '../../narration/sentence
 
 const askResult: QuizQuestionGenerator = (step, trace) => {
   const draft = generateQuestionAboutComputedValue(step, trace)
-  const line = findProcedureWhereStepBegins(step, trace)?.lines.find(({ id }) => id === lastPseudocodeLineId(step))
+  const line = findById(findProcedureWhereStepBegins(step, trace)?.lines, lastPseudocodeLineId(step))
   return (
     draft &&
     line && {

@@ -1,5 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { findByName } from '../../engine/text/collections.ts'
 import { ConfiguredThreadProgram, threadProgramSetupOf } from '../../protocols/threads/code.ts'
 import type { ThreadsSnapshot } from '../../protocols/threads/snapshot.ts'
 import { usePlayer } from '../../store/player/player.ts'
@@ -49,7 +50,7 @@ export function rerunWithInterleaving(order: readonly Address[]): void {
 }
 
 export function buildThreadMenu({ threads }: ThreadsSnapshot, name: string): MenuItem[] {
-  const phase = threads.find((thread) => thread.name === name)?.phase
+  const phase = findByName(threads, name)?.phase
   return [
     {
       label: `Run thread ${name}`,

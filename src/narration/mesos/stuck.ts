@@ -2,6 +2,7 @@ import { isNodeCrashed, isNodeUp } from '../../engine/kernel/world.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { findById } from '../../engine/text/collections.ts'
 import { resourcesLeftUnderQuotaLimit, resourcesMissingForGuarantee } from '../../protocols/mesos/allocator/quota.ts'
 import { planTaskLaunches } from '../../protocols/mesos/framework/placement.ts'
 import {
@@ -194,7 +195,7 @@ function diagnoseOpenOffer(framework: string, id: number, world: MesosWorld): Bl
       remedy: unreachable.remedy,
     }
   const f = frameworkStateOf(world, framework)
-  const held = f.offers.find((offer) => offer.id === id)
+  const held = findById(f.offers, id)
   if (held === undefined) {
     const says = say`An offer to ${nodeInSentence(framework)}, or the reply to it, was lost`
     return withRemedy(says, 'Request offers again', { do: 'revive', framework })

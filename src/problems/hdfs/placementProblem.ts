@@ -1,4 +1,5 @@
 import { BYTES_PER_MB } from '../../engine/text/binarySize.ts'
+import { findByName } from '../../engine/text/collections.ts'
 import { createDatanodesInRacks } from '../../page-models/hdfs/write-exercise/fileWrite.ts'
 import {
   createFileWriteScenario,
@@ -111,7 +112,7 @@ export function generateHdfsPlacementProblem(seed: number): PracticeProblem {
   const racks: Record<string, string[]> = {}
   for (const { name, rack } of datanodes) racks[rack] = [...(racks[rack] ?? []), name]
   const given = { file_mb, block_mb, replication, racks, writer, placements }
-  const remoteRack = datanodes.find(({ name }) => name === replicas[1])?.rack
+  const remoteRack = findByName(datanodes, replicas[1])?.rack
   const placementPart: ProblemPart = {
     label: 'Possible datanodes for the first block',
     input: { kind: 'choice', options: placements },

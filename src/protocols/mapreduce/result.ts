@@ -1,5 +1,6 @@
 import { decodeUtf8 } from '../../engine/input/utf8.ts'
 import { findOperationById, type UserOperation, type World } from '../../engine/kernel/world.ts'
+import { findByName } from '../../engine/text/collections.ts'
 import { hdfsWriteResultOf } from '../hdfs/checks/writeOutcomes.ts'
 import { hdfsBytesReadAndWrittenByJob, inputFileNames, outputFileNames } from './chain/files.ts'
 import { chainProgressOf } from './chain/progress.ts'
@@ -121,7 +122,7 @@ export function readJobOutput(
 function grouped({ reduces }: MapReduceJob, { workers }: MapReduceCluster): Record<string, readonly ValueOfPair[]> {
   const groups = reduces.flatMap(({ winner }, task) => {
     if (winner === null) return []
-    const { state } = workers.find(({ name }) => name === winner.worker) ?? {}
+    const { state } = findByName(workers, winner.worker) ?? {}
     const data = state?.reduces[formatAttemptId('reduce', task, winner.attempt)]?.grouped ?? ''
     return parseKeysWithValues(data)
   })

@@ -1,6 +1,7 @@
 import type { ModelCheckBounds, ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
 import type { OperationId } from '../../engine/kernel/role.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { findById } from '../../engine/text/collections.ts'
 import type { QuorumConfig } from './config.ts'
 import type {
   QuorumClientState,
@@ -113,6 +114,6 @@ function isRelevant(
 
 /** Whether a client is still waiting for responses to a get. */
 function needsMoreResponses(client: QuorumNodeState, operation: OperationId): boolean {
-  const op = client.role === 'client' ? client.operations.find(({ id }) => id === operation) : undefined
+  const op = client.role === 'client' ? findById(client.operations, operation) : undefined
   return op?.do === 'get' && op.status === 'pending' && op.repair === null
 }

@@ -8,6 +8,7 @@ import {
 import { worldOfSubprotocol } from '../../engine/compose/protocolPart.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
+import { findByName } from '../../engine/text/collections.ts'
 import type { ChordState } from '../chord/messages.ts'
 import { successorListOf } from '../chord/state.ts'
 import { sequentialJobResult } from '../mapreduce/properties.ts'
@@ -27,9 +28,7 @@ import { PROTOCOLS_BY_LAYER, ringIdOfMachineOrWord } from './parts.ts'
 /** Returns an invariant from one system's own lab, adapted so that it checks only that system's nodes. */
 function propertyOfPart(part: SubprotocolName, name: string): Property & { check(world: World): PropertyVerdict } {
   const suite = propertySuiteOf(PROTOCOLS_BY_LAYER[part], {})
-  const { label, meaning, kind, isViolationPermanent } = suite.properties.find(
-    (property) => property.name === name,
-  ) as Property
+  const { label, meaning, kind, isViolationPermanent } = findByName(suite.properties, name) as Property
   return {
     name,
     label,

@@ -1,3 +1,4 @@
+import { findByName } from '../../engine/text/collections.ts'
 import { DataTable } from '../stage/TableView.tsx'
 import styles from './ChartPanel.module.css'
 import { type ChartModel, formatAxisValue, formatChartNumber, isVerticalLine } from './chartModel.ts'
@@ -21,7 +22,7 @@ export function ChartTable({ chart }: { chart: ChartModel }) {
         rows={readings.slice(0, MAX_ROWS).map(({ x, values }) => [
           formatAxisValue(chart.x, x),
           ...curves.map(({ name }) => {
-            const value = values.find((value) => value.name === name)
+            const value = findByName(values, name)
             return value && formatAxisValue(chart.y, value.y)
           }),
         ])}

@@ -11,6 +11,7 @@ import {
 import { createPortal } from 'react-dom'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { Address } from '../../engine/kernel/role.ts'
+import { findById } from '../../engine/text/collections.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
 import type { MessageDrawingModel } from '../../scene/graphics/messagePlacement.ts'
 import type { MessageTravelPath } from '../../scene/graphics/travelPath.ts'
@@ -220,11 +221,7 @@ export function StageFigure({
         />
       )}
       {menu && 'message' in menu && (
-        <MessageMenu
-          {...menu}
-          followableWords={messages.find(({ id }) => id === menu.message)?.words}
-          onClose={closeMenu}
-        />
+        <MessageMenu {...menu} followableWords={findById(messages, menu.message)?.words} onClose={closeMenu} />
       )}
     </div>
   )

@@ -1,4 +1,5 @@
 import type { Frame } from '../../../engine/record/frame.ts'
+import { findByName } from '../../../engine/text/collections.ts'
 import { buildHdfsViewModel } from '../../../labs/hdfs/model/hdfsViewModel.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
@@ -16,7 +17,7 @@ function Drawing({ frame }: { frame: Frame }) {
     datanodes.map(({ name, blocks }, row) => ({ name, blocks, x: 6 + RACK_PITCH * column, y: 53 + 36 * row })),
   )
   const transfers = frame.inFlight.flatMap((message) => {
-    const [from, to] = [message.from, message.to].map((end) => datanodes.find(({ name }) => name === end))
+    const [from, to] = [message.from, message.to].map((end) => findByName(datanodes, end))
     return from && to ? [{ id: message.id, from, to, middle: (from.x + to.x) / 2 + 38 }] : []
   })
   return (

@@ -1,4 +1,5 @@
 import { lectureToJsonValue } from '../../../engine/lecture/lecture.ts'
+import { findById } from '../../../engine/text/collections.ts'
 import { lectureDraftListStore, lectureDraftStore, listLectureDrafts } from './draftList.ts'
 import { draftToLecture, type LectureDraft, listOriginalHeadlines } from './model/lectureDraft.ts'
 import { truncateOverlongFields } from './model/longTexts.ts'
@@ -10,7 +11,7 @@ const otherEntries = (id: string) => listLectureDrafts().filter((entry) => entry
 
 /** Stores a draft in the browser. Returns false if the storage is full or blocked. */
 export function storeDraft(id: string, draft: LectureDraft, isEdited: boolean): boolean {
-  const stored = listLectureDrafts().find((other) => other.id === id)
+  const stored = findById(listLectureDrafts(), id)
   const entry = {
     id,
     title: draft.title,

@@ -1,4 +1,5 @@
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
+import { findById } from '../../../engine/text/collections.ts'
 import { parseKeyStepHeadline } from '../../../narration/story/keyStepClaims.ts'
 import { getVisibleRun } from '../../../store/activeLayer.ts'
 import {
@@ -77,7 +78,7 @@ function runForwardedCommand(id: string): void {
   // If the command would open the dialog that was just closed, do nothing more. This way, pressing R again hides the QR
   // code.
   if (id === open) return
-  const command = commandsWithShortcuts.find((command) => command.id === id)
+  const command = findById(commandsWithShortcuts, id)
   // One key can have several commands. For example, the B key answers a quiz question or switches the stepping mode.
   // Only this window knows which command is enabled, so it makes the choice instead of the speaker view.
   const sameKeyCommands = commandsWithShortcuts.filter(

@@ -1,4 +1,5 @@
 import { type ReactElement, useId, useState } from 'react'
+import { findById } from '../../../engine/text/collections.ts'
 import { parsePastedInteger } from '../../../engine/text/pastedList.ts'
 import {
   formatProblemExportTitle,
@@ -20,7 +21,7 @@ export function ProblemExportDialog(): ReactElement {
   const [scope, setScope] = useState<'one' | 'all'>('one')
   const [countText, setCountText] = useState('10')
   const [seedText, setSeedText] = useState('1')
-  const openType = PROBLEM_TYPES.find(({ id }) => id === typeId)
+  const openType = findById(PROBLEM_TYPES, typeId)
   const types = openType && scope === 'one' ? [openType] : PROBLEM_TYPES
   const count = parseInteger(countText, 1, maxVariantsPerProblemType(types.length))
   const firstSeed = parseInteger(seedText, 0, MAX_PROBLEM_EXPORT_SEED)

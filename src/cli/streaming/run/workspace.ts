@@ -13,7 +13,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, isAbsolute, join, normalize, resolve, sep } from 'node:path'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, findByName } from '../../../engine/text/collections.ts'
 import { InputError } from '../../portable/inputError.ts'
 import type { FileShippedToTasks, StreamingCommand, StreamingJob } from '../streamingJob.ts'
 import { runAndWrapWriteErrors } from './byteBuffer.ts'
@@ -114,7 +114,7 @@ export function findShippedFileByCommandPath(
 ): FileShippedToTasks | undefined {
   const locate = (path: string) => (existsSync(path) ? realpathSync(path) : path)
   return (
-    files.find(({ name }) => name === normalize(word)) ??
+    findByName(files, normalize(word)) ??
     files.find(({ path }) => locate(resolve(folder, path)) === locate(resolve(folder, word)))
   )
 }

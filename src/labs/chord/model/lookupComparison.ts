@@ -2,6 +2,7 @@ import { greatest } from 'd3-array'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
+import { findById } from '../../../engine/text/collections.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordCommand, ChordOperation, ChordQuery, ChordRoutingMethod } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
@@ -50,7 +51,7 @@ export function findSameKeyLookupPair(frame: ChordFrame, config: ChordConfig): S
   // Use the operation that the last step belongs to, or else the operation of the next step.
   const current = findCausingOperation(frame) ?? queryOf(frame.next)?.operation
   const operations = frame.operations.filter((operation) => requestOf(operation).do === 'lookup')
-  const lookup = operations.find(({ id }) => id === current)
+  const lookup = findById(operations, current)
   if (lookup === undefined) return undefined
   const { key, from, routing } = requestOf(lookup)
   const routingOf = (operation: UserOperation) => requestOf(operation).routing ?? config.routing
@@ -102,7 +103,7 @@ const MAX_CAUSE_DEPTH = 64
  */
 export function findCurrentWrongLookupResult(frame: ChordFrame): WrongLookupResult | undefined {
   const id = findCausingOperation(frame)
-  const operation = frame.operations.find((operation) => operation.id === id)
+  const operation = findById(frame.operations, id)
   return operation && findWrongLookupResult(frame, operation)
 }
 

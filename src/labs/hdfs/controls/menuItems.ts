@@ -1,5 +1,6 @@
 import { sum } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
+import { findById } from '../../../engine/text/collections.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
 import { createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
@@ -13,7 +14,7 @@ export function buildHdfsNodeOrBlockMenu(
   { blocks }: HdfsViewModel,
 ): MenuItem[] {
   if (world.status(id) !== undefined) return buildMapReduceNodeMenu(id, world, { hasJob: false })
-  const block = blocks.find((other) => other.id === id)
+  const block = findById(blocks, id)
   if (block?.bytes === undefined) return []
   const { file, index, bytes: length } = block
   const position = blocks.indexOf(block)

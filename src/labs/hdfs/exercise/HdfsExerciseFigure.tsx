@@ -1,4 +1,5 @@
 import { formatExactBinarySize } from '../../../engine/text/binarySize.ts'
+import { findByName } from '../../../engine/text/collections.ts'
 import { DiagramText } from '../../mapreduce/diagrams/diagramParts.tsx'
 import { nthEqualPartOfRange } from '../../mapreduce/layout/evenDivision.ts'
 import {
@@ -76,7 +77,7 @@ export function HdfsExerciseFigure({ write: settings, placement }: HdfsExerciseA
             <StoredReplicaTiles datanode={datanode} blocks={blocks} space={space} />
           ) : (
             <DiagramText x={space.x + space.width} y={space.y + space.height / 2} size={28} anchor="end" tone="strong">
-              {formatReplicaCount(datanodes.find(({ name }) => name === datanode)?.replicaCount ?? 0)}
+              {formatReplicaCount(findByName(datanodes, datanode)?.replicaCount ?? 0)}
             </DiagramText>
           )
         }

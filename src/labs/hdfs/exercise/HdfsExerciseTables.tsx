@@ -1,4 +1,5 @@
 import { formatExactBinarySize } from '../../../engine/text/binarySize.ts'
+import { findByName } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import type { HdfsFilePlacement, HdfsFileWriteParameters } from '../../../page-models/hdfs/write-exercise/fileWrite.ts'
 import type { HdfsExerciseSettings } from '../../../page-models/hdfs/write-exercise/settings.ts'
@@ -36,7 +37,7 @@ function describePlacementPolicy({
 
 export function HdfsExerciseBlocksSection(props: HdfsExerciseAnswerProps) {
   const { blockCount, blockAt, datanodes } = props.placement
-  const rackNumberOf = (datanode: string) => datanodes.find(({ name }) => name === datanode)?.rack.replace(/\D/g, '')
+  const rackNumberOf = (datanode: string) => findByName(datanodes, datanode)?.rack.replace(/\D/g, '')
   return (
     <ExerciseSection
       title="Blocks and placement"

@@ -1,4 +1,5 @@
 import { BYTES_PER_MB, formatBinarySize } from '../../../engine/text/binarySize.ts'
+import { findById } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { blockLeaseHolder } from '../../../protocols/hdfs/namenode/blockMetadata.ts'
 import type { NamenodeState } from '../../../protocols/hdfs/state.ts'
@@ -39,7 +40,7 @@ export function HdfsBlockPane() {
   const id = [chosen, viewModel.currentBlocks[0], viewModel.lacking[0]?.block].find(
     (item) => blocks.some((block) => block.id === item) || datanodesStoring(item).length > 0,
   )
-  const block = blocks.find((block) => block.id === id)
+  const block = findById(blocks, id)
   if (chosen !== undefined && world.status(chosen) !== undefined) {
     return (
       <NodeInspector

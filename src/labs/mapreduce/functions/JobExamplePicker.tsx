@@ -1,3 +1,4 @@
+import { findById } from '../../../engine/text/collections.ts'
 import type { ArchivedCodeDraft } from '../../../store/drafts/CodeDraftStore.ts'
 import { ArchivedDraftDropdownItems } from '../../../ui/code-editor/ArchivedDraftDropdownItems.tsx'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
@@ -15,7 +16,7 @@ interface ExamplePickerProps {
 export function JobExamplePicker({ examples, earlierDrafts, draft, onChoose }: ExamplePickerProps) {
   const current = findExampleMatchingDraft(examples, draft)
   const choose = (id: string) => {
-    const example = examples.find((example) => example.id === id)
+    const example = findById(examples, id)
     if (example === undefined) return onChoose(earlierDrafts[Number(id)]?.draft ?? draft)
     // If the chosen example has no input files, keep the draft's files, unless they came from the previous example.
     const ownFiles = current?.draft.files === undefined ? draft.files : undefined

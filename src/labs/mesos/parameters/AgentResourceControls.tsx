@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { findByName } from '../../../engine/text/collections.ts'
 import { parsePastedNumber } from '../../../engine/text/pastedNumber.ts'
 import { ACCEPTED_UNITS_BY_RESOURCE } from '../../../page-models/mesos/drf-exercise/drfInput.ts'
 import { type ResourceKind, resourceAmount, resourceKindsOf, sumResources } from '../../../protocols/mesos/resources.ts'
@@ -25,7 +26,7 @@ export function AgentResourceControls({ config }: { config: MesosConfig }) {
   const [chosen, choose] = useState(ALL_AGENTS)
   const agents = toAgentSpecs(config.agents)
   if (agents.length === 0) return null
-  const agent = agents.find(({ name }) => name === chosen)
+  const agent = findByName(agents, chosen)
   const edited = agent === undefined ? agents : [agent]
   return (
     <>

@@ -1,4 +1,4 @@
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, findByName } from '../../../engine/text/collections.ts'
 import type { Resources } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkConfig } from '../../../protocols/mesos/scenario/config.ts'
 import type { MesosScenario } from '../typedRun.ts'
@@ -8,7 +8,7 @@ import { editMesosScenario } from '../typedRun.ts'
  * Returns a framework's settings from the scenario's configuration, or from the action that adds the framework later.
  */
 export function findFrameworkSettings(scenario: MesosScenario, name: string): FrameworkConfig | undefined {
-  return allSettings(scenario).find((item) => item.name === name)
+  return findByName(allSettings(scenario), name)
 }
 
 /** Whether the user answers the offers of at least one framework. */

@@ -1,4 +1,4 @@
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, findById } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { OverlayNodeState } from '../../../protocols/overlays/peer.ts'
 import { useView } from '../../../store/view.ts'
@@ -37,8 +37,7 @@ export function OverlayInspector() {
   const { frame, focusedNode, before, after, focus } = getOverlayInspectorModel(model)
   const [was, is] = [describeNodeZoneOrIdDigits(focusedNode, before), describeNodeZoneOrIdDigits(focusedNode, after)]
   const [old, now] = [listOverlayRoutingEntries(before), listOverlayRoutingEntries(after)]
-  const nodesOf = (entries: readonly OverlayRoutingEntry[], id: string) =>
-    entries.find((entry) => entry.id === id)?.nodes ?? []
+  const nodesOf = (entries: readonly OverlayRoutingEntry[], id: string) => findById(entries, id)?.nodes ?? []
   const rows = [...new Map([...now, ...old].map(({ id, label }) => [id, label]))].filter(
     ([id]) => isSelected || nodesOf(old, id).join() !== nodesOf(now, id).join(),
   )

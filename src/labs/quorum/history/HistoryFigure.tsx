@@ -1,5 +1,6 @@
 import { type KeyboardEvent, useCallback, useEffect, useRef } from 'react'
 import type { OperationId } from '../../../engine/kernel/role.ts'
+import { findById } from '../../../engine/text/collections.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { measureTextWidth } from '../../../ui/dom/measureText.ts'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
@@ -49,7 +50,7 @@ export function OperationHistoryFigure({ marks, available, label, ...selection }
   useEffect(() => {
     if (scroll.current !== null && available > 0 && hasNoViolation) scrollRowIntoView(scroll.current, row)
   }, [row, available, hasNoViolation])
-  const tabStop = operations.find(({ id }) => id === selection.selected) ?? operations[0]
+  const tabStop = findById(operations, selection.selected) ?? operations[0]
   return (
     <div className={styles.figure}>
       <svg className={styles.names} width={CLIENT_COLUMN_WIDTH} height={height} aria-hidden="true">

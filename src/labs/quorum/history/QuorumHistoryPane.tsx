@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { OperationId } from '../../../engine/kernel/role.ts'
+import { findById } from '../../../engine/text/collections.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { useView } from '../../../store/view.ts'
 import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
@@ -87,7 +88,7 @@ function KeyHistoryView({ opened, historyKey: key }: { opened: QuorumRun; histor
   const shapes = buildOperationHistoryShapes(drawn, layout, verdict, cursor, (one, status) =>
     describeOperationInHistory(one, status, recording),
   )
-  const one = all.find(({ id }) => id === selected)
+  const one = findById(all, selected)
   return (
     <>
       <div className={styles.verdict} data-linearizable={String(verdict.linearizable)}>

@@ -2,6 +2,7 @@ import type { OperationId } from '../../../engine/kernel/role.ts'
 import { findOperationById, type UserOperation } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
+import { findById } from '../../../engine/text/collections.ts'
 import { findPutsNotSuperseded, versionWrittenByPut } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import type {
   QuorumGetResult,
@@ -90,7 +91,7 @@ function operationIdOfStep(step: Step): OperationId | undefined {
 
 function clientStateOf(frame: Frame, { id, node }: UserOperation): QuorumOperationState | undefined {
   const state = frame.state(node) as QuorumNodeState | undefined
-  return state?.role === 'client' ? state.operations.find((operation) => operation.id === id) : undefined
+  return state?.role === 'client' ? findById(state.operations, id) : undefined
 }
 
 function toDisplayedPut(frame: Frame, operation: QuorumPutOperation) {

@@ -1,3 +1,4 @@
+import { findByName } from '../../../engine/text/collections.ts'
 import { findRaftLeader } from '../../../protocols/raft/cluster.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
@@ -23,7 +24,7 @@ const MEMBERS_HINT =
 export function RaftActionBar({ model }: { model: RaftViewModel }) {
   const { frame, config, servers } = model
   const leader =
-    servers.find(({ name }) => name === findRaftLeader(frame)?.[0]) ??
+    findByName(servers, findRaftLeader(frame)?.[0]) ??
     servers.find(({ isUp }) => isUp) ??
     (servers[0] as RaftServerViewModel)
   const down = servers.find(({ isUp }) => !isUp) ?? leader

@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { findByName } from '../../../engine/text/collections.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import type { RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
@@ -26,10 +27,7 @@ interface RaftLogsProps extends RaftViewModelAndLayoutProps {
 export function RaftLogs({ model, layout, focusedServer, majorities: [majority], toggles: { logs } }: RaftLogsProps) {
   const { servers } = model
   const { x, cell, top, rowHeight, cardHeight } = layout
-  const indices = getVisibleLogIndices(
-    layout,
-    servers.find(({ name }) => name === focusedServer)?.log.length ?? model.longestLogLength,
-  )
+  const indices = getVisibleLogIndices(layout, findByName(servers, focusedServer)?.log.length ?? model.longestLogLength)
   const every = Math.ceil((9 * String(indices.at(-1)).length + 3) / cell.width)
   return (
     <>

@@ -1,3 +1,4 @@
+import { findById } from '../../../engine/text/collections.ts'
 import { setPseudocodeLineVariant } from '../../../features/model-check/codeMutations.ts'
 import { useModelCheckStore } from '../../../features/model-check/modelCheckStore.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
@@ -21,7 +22,7 @@ export function RaftSafetyRulesPane() {
   if (opened === undefined) return null
   const lines = opened.listing.flatMap((procedure) => procedure.lines)
   const rules = RULES.map((rule) => {
-    const text = lines.find(({ id }) => id === rule.line)?.text ?? rule.label
+    const text = findById(lines, rule.line)?.text ?? rule.label
     const isEnabled = getPseudocodeLineVariant(scenarioOfCurrentBranch(opened), rule.line) === 'own'
     return {
       ...rule,

@@ -1,3 +1,4 @@
+import { findByName } from '../../../engine/text/collections.ts'
 import { latestClusterConfiguration } from '../../../protocols/raft/log.ts'
 import type { RaftClientState, RaftServerState } from '../../../protocols/raft/state.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
@@ -22,7 +23,7 @@ export function RaftStatePane() {
   if (model === undefined) return null
   const { frame, servers, config } = model
   const name = selected ?? (config.servers[0] as string)
-  const server = servers.find((server) => server.name === name)
+  const server = findByName(servers, name)
   const step = frame.last
   const now = frame.state(name)
   const [before, after] = (step?.node === name ? [step.before ?? now, step.after ?? now] : [now, now]) as [

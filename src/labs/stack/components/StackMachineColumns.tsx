@@ -1,3 +1,4 @@
+import { findByName } from '../../../engine/text/collections.ts'
 import { COMBINED_SYSTEMS_LAYERS, type CombinedSystemsLayer } from '../../../protocols/stack/layers.ts'
 import { type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { type CombinedSystemsLayout, machineCellRect } from '../layout/stackLayout.ts'
@@ -111,7 +112,7 @@ export function StackMachineColumns(props: StackFigureProps) {
 function BlockReadArrow(props: StackFigureProps) {
   const { plan } = props
   const { currentTask, machines } = props.picture
-  const machine = machines.find(({ name }) => name === currentTask?.machine)
+  const machine = findByName(machines, currentTask?.machine)
   if (!machine?.isUp || currentTask?.block === undefined || plan.masterPlacement !== 'beside') return null
   const inRow = (layer: CombinedSystemsLayer) => ({
     ...props,

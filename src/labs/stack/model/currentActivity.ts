@@ -1,5 +1,6 @@
 import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { findById } from '../../../engine/text/collections.ts'
 import type { MapReduceWorkerState } from '../../../protocols/mapreduce/state.ts'
 import {
   formatReplicaValue,
@@ -93,7 +94,7 @@ export function currentKeyValueStoreRequest(
   if (operation === undefined) return undefined
   const description = operation.description as QuorumRequest
   const result = operation.result as QuorumPutResult | QuorumGetResult | undefined
-  const soFar = result ?? operations.find(({ id }) => id === operation.id) ?? { acks: [] }
+  const soFar = result ?? findById(operations, operation.id) ?? { acks: [] }
   return {
     ...describeRequest(description.do, description.key),
     responders: 'acks' in soFar ? soFar.acks : soFar.answers.map(({ from }) => from),

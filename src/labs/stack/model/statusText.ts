@@ -1,4 +1,5 @@
 import { sum } from 'd3-array'
+import { findByName } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import {
@@ -97,7 +98,7 @@ function describeCurrentTask({
 }: CombinedSystemsViewModel): Partial<Record<CombinedSystemsLayer, Lines>> {
   if (currentTask === undefined) return {}
   const { task, machine, block } = currentTask
-  const own = machines.find(({ name }) => name === machine) as LayerDataOnMachine
+  const own = findByName(machines, machine) as LayerDataOnMachine
   const hosts = machines.filter(({ isUp, blocks }) => isUp && blocks.includes(block ?? '')).map(({ name }) => name)
   const isLocal = hosts.includes(machine)
   return {

@@ -1,3 +1,4 @@
+import { findByName } from '../../../engine/text/collections.ts'
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
 import {
   COMBINED_SYSTEMS_LAYERS,
@@ -36,7 +37,7 @@ export function StackStatePane() {
   const node = useSelectedNode() ?? MAPREDUCE_CLIENT
   if (model === undefined) return null
   const { frame, config, machines } = model
-  const machine = machines.find(({ name }) => name === findMachineOfNode(node, config))
+  const machine = findByName(machines, findMachineOfNode(node, config))
   const layer = layerOfNode(node)
   return (
     <NodeInspector

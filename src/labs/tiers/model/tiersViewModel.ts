@@ -3,6 +3,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
+import { findById } from '../../../engine/text/collections.ts'
 import type { WebTiersConfig } from '../../../protocols/tiers/config.ts'
 import type { WebTiersDatabaseState, WebTiersMessage, WebTiersNodeState } from '../../../protocols/tiers/messages.ts'
 import { getWebTiersCacheStats } from '../../../protocols/tiers/result.ts'
@@ -43,7 +44,7 @@ const operationIdOf = (input: unknown): unknown => Object(input).op
 
 export function buildWebTiersViewModel(frame: Frame<WebTiersNodeState>, config: WebTiersConfig): WebTiersViewModel {
   const { operations, recording, cursor, last } = frame
-  const operation = operations.find(({ id }) => id === operationIdOf(last?.input)) ?? operations.at(-1)
+  const operation = findById(operations, operationIdOf(last?.input)) ?? operations.at(-1)
   const sent = recording.messages.filter(
     ({ sentStep, message, copyOf }) =>
       operation && sentStep <= cursor && copyOf === undefined && operationIdOf(message) === operation.id,

@@ -1,4 +1,5 @@
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
+import { findById } from '../../../engine/text/collections.ts'
 import { say } from '../../sentence.ts'
 import type { Conclusion } from '../../story/labStory.ts'
 import { createFinding, outcomeInSentence, type RunFinding, stepOfFirstChange } from '../../story/storyParts.ts'
@@ -57,7 +58,7 @@ function explainAbsorbedFault(
   const blocked = messages.find(({ lost }) => lost === 'partition')
   if (step.kind === 'partition' && blocked === undefined)
     return harmless('partition', say`no message has had to cross it`)
-  const record = step.kind === 'partition' ? blocked : messages.find(({ id }) => id === step.messageId)
+  const record = step.kind === 'partition' ? blocked : findById(messages, step.messageId)
   const original = run.original?.end.verdicts
   // A problem that the original run has too was not caused by the fault.
   const isAsBefore = run.end.verdicts.every(({ holds }, i) => holds || original?.[i]?.holds === false)

@@ -3,7 +3,7 @@ import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, findById } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { hdfsWriteResultOf } from '../../../protocols/hdfs/checks/writeOutcomes.ts'
 import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
@@ -100,7 +100,7 @@ function explainFailure(run: FinishedHdfsRun, request: HdfsFileRequest): Sentenc
   const fault = listHdfsRequestTimeouts(run, request).at(-1)?.fault
   const isNamenodeFault = fault !== undefined && [fault.from, fault.to].includes(NAMENODE)
   const needed = mapReduceClusterOf(frame).namenode.files[command.file]?.at(Object(why).index ?? -1)
-  const block = listBlocksByLiveReplicas(frame).find(({ id }) => id === needed?.id)
+  const block = findById(listBlocksByLiveReplicas(frame), needed?.id)
   if (isNamenodeFault && why?.kind !== 'noDatanode' && why?.kind !== 'leaseExpired' && why?.kind !== 'blockUnavailable')
     return say`${describeMessageFault(fault)}, and only the namenode can place and locate blocks`
   if (block?.live.length === 0) return explainMissingReplicas(frame, block, true)

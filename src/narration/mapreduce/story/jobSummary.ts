@@ -1,3 +1,4 @@
+import { findByName } from '../../../engine/text/collections.ts'
 import { cacheByIdentity, sumOverItems } from '../../../protocols/collections.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
@@ -47,7 +48,7 @@ export const summarizeJobRun = cacheByIdentity(({ end, scenario: { config } }: F
   const { job, finishedJobs = [] } = cluster.master
   const isSum = config.job === 'wordcount'
   const keys = (job?.reduces ?? []).flatMap(({ winner }, task): ReducedKey[] => {
-    const worker = cluster.workers.find(({ name }) => name === winner?.worker)
+    const worker = findByName(cluster.workers, winner?.worker)
     const reducer = worker?.state.reduces[formatAttemptId('reduce', task, winner?.attempt ?? 0)]
     if (!reducer?.grouped) return []
     return parseKeysWithValues(reducer.grouped).map(([key, values]) => ({

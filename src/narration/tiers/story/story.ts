@@ -3,6 +3,7 @@ import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { findById } from '../../../engine/text/collections.ts'
 import type { WebTiersMessage } from '../../../protocols/tiers/messages.ts'
 import { BACKGROUND_JOBS_NODE } from '../../../protocols/tiers/names.ts'
 import { getWebTiersResponse, wasStaleRead } from '../../../protocols/tiers/properties.ts'
@@ -35,7 +36,7 @@ const MILESTONE_LABELS: Readonly<Record<string, string>> = {
 }
 
 function endsAsBefore({ original }: FinishedWebTiersRun, operation: UserOperation): boolean {
-  const before = original?.end.operations.find(({ id }) => id === operation.id)
+  const before = findById(original?.end.operations, operation.id)
   return (
     before !== undefined &&
     getRequestLatency_ms(before) === getRequestLatency_ms(operation) &&

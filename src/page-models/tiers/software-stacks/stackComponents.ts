@@ -1,3 +1,5 @@
+import { findById } from '../../../engine/text/collections.ts'
+
 export const BIG_DATA_LAYERS = ['processing', 'resources', 'storage'] as const
 export type BigDataLayer = (typeof BIG_DATA_LAYERS)[number]
 
@@ -231,5 +233,4 @@ export const BIG_DATA_COMPONENTS: readonly BigDataComponent[] = [
   ),
 ]
 
-export const findBigDataComponent = (id: string): BigDataComponent | undefined =>
-  BIG_DATA_COMPONENTS.find((part) => part.id === id)
+export const findBigDataComponent = (id: string): BigDataComponent | undefined => findById(BIG_DATA_COMPONENTS, id)

@@ -8,6 +8,7 @@
 import type { PendingMessage, PendingTimer } from '../../../engine/checker/modelCheckSpec.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { findByName } from '../../../engine/text/collections.ts'
 import { cacheByIdentity } from '../../collections.ts'
 import { isFileDataSentViaNamenode } from '../../hdfs/checks/invariants.ts'
 import { type MapReduceCluster, mapReduceClusterOf } from '../cluster.ts'
@@ -225,7 +226,7 @@ function isReducerEventIndependent(
     case 'piece': {
       if (job.mapsDone === job.maps.length) return true
       const worker = task.attempts.find(({ state }) => state === 'running')?.worker
-      const reducer = cluster.workers.find(({ name }) => name === worker)?.state.reduces[owner]
+      const reducer = findByName(cluster.workers, worker)?.state.reduces[owner]
       if (reducer === undefined || settings.lines.skipsBarrier) return false
       return [message.map, ...reducer.queue].every((map) => job.maps[map]?.state === 'done')
     }

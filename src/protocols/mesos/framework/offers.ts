@@ -1,3 +1,4 @@
+import { findById } from '../../../engine/text/collections.ts'
 import type { MesosHandlerContext } from '../facts.ts'
 import type { OfferPayload } from '../messages.ts'
 import {
@@ -33,7 +34,7 @@ export function onResourceOffer(f: FrameworkState, offered: OfferPayload, ctx: M
 
 /** Answers the oldest offer after its decision time has elapsed, then starts deciding on the next offer. */
 export function onOfferDecisionTimeElapsed(f: FrameworkState, offer: number, ctx: MesosHandlerContext): void {
-  const held = f.offers.find(({ id }) => id === offer) as ReceivedOffer
+  const held = findById(f.offers, offer) as ReceivedOffer
   const parts = shallowCopyEach(held.parts)
   f.offers = f.offers.filter(({ id }) => id !== offer)
   exemptJobsFromDecisionTime(f, parts)

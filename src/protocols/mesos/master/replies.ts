@@ -1,3 +1,4 @@
+import { findById } from '../../../engine/text/collections.ts'
 import { type MesosHandlerContext, reportIgnoredMessage } from '../facts.ts'
 import type { MesosMessageOf } from '../messages.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
@@ -170,7 +171,7 @@ export function onOfferDeclined(
 
 /** Rescinds an offer that the framework has not answered in time (NSDI 2011, section 3.2.3). */
 export function onOfferTimeout(m: MesosMasterState, id: number, ctx: MesosHandlerContext): void {
-  const offer = m.offers.find((offer) => offer.id === id)
+  const offer = findById(m.offers, id)
   if (offer === undefined) return
   const { framework } = offer
   const parts = shallowCopyEach(offer.parts)

@@ -1,4 +1,4 @@
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, findById } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { OverlayContext, ZoneUpdateCause } from '../facts.ts'
 import type { OverlayMessage, OverlayMessageOf } from '../messages.ts'
@@ -64,7 +64,7 @@ export function applyZoneAdvertisement(
   view: ZoneAdvertisement,
   ctx: OverlayContext,
 ): boolean {
-  const known = n.neighbours.find(({ id }) => id === from)
+  const known = findById(n.neighbours, from)
   const latest = known !== undefined && known.version > view.version ? known : { id: from, ...view }
   setNeighborsFromTouchingZones(n, [...n.neighbours.filter((neighbour) => neighbour !== known), latest])
   const kept = resolveZoneConflict({ id: ctx.self, zones: n.zones }, latest)
@@ -116,7 +116,7 @@ export function handleNeighborZoneUpdate(
   const { version } = n
   removeNeighborsAfterZoneTakeover(n, dead, view.zones)
   applyZoneAdvertisement(n, from, view, ctx)
-  const believed = view.neighbours.find(({ id }) => id === ctx.self)
+  const believed = findById(view.neighbours, ctx.self)
   const isMistaken =
     believed === undefined ? anyZonesTouch(view.zones, n.zones) : !areZonesEqual(believed.zones, n.zones)
   if (isMistaken && n.version === version) sendZoneUpdate(n, [from], 'correction', ctx, { corrects: true })

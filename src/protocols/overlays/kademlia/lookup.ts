@@ -1,3 +1,4 @@
+import { findById } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { type DhtLookupResult, FAILED_DHT_LOOKUP } from '../../dht/lookupResults.ts'
 import type { OverlayContext } from '../facts.ts'
@@ -213,6 +214,6 @@ function finishLookup(
 /** Returns the chain of referrals from the searching node to a candidate. Each hop in it is one round trip. */
 function getReferralPath(id: DhtId, lookup: KademliaLookup, self: DhtId): DhtId[] {
   if (id === self) return [self]
-  const { via } = lookup.candidates.find((candidate) => candidate.id === id) as KademliaCandidate
+  const { via } = findById(lookup.candidates, id) as KademliaCandidate
   return [...getReferralPath(via, lookup, self), id]
 }

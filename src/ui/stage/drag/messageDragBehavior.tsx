@@ -1,5 +1,6 @@
 import { least, range } from 'd3-array'
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
+import { findById } from '../../../engine/text/collections.ts'
 import { distance, type Point, pointBeforeEndOfLine } from '../../../scene/graphics/geometry.ts'
 import type { MessageDrawingModel } from '../../../scene/graphics/messagePlacement.ts'
 import { type MessageTravelPath, pointOnTravelPath } from '../../../scene/graphics/travelPath.ts'
@@ -36,7 +37,7 @@ export function createMessageDragBehavior(
   messages: readonly Drawn[],
   zoom: number,
 ): DragBehavior<MessageDragDestination> | undefined {
-  const record = opened.frame.inFlight.find((item) => item.id === id)
+  const record = findById(opened.frame.inFlight, id)
   if (record === undefined) return undefined
   const drawn = messages.findLast((message) => message.id === id)
   const others = messages.filter((message) => message.id !== id && message.tone !== 'lost')
@@ -49,7 +50,7 @@ export function createMessageDragBehavior(
       return targets[targets.indexOf(target) + side] ?? target
     },
     preview(target, pointer) {
-      const passed = others.find((other) => other.id === target)
+      const passed = findById(others, target)
       const there = passed && getRestPosition(passed)
       const above = there && { x: there.x, y: there.y - 36 * zoom }
       const ghost = drawn && (

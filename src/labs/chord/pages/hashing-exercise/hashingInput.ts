@@ -1,4 +1,5 @@
 import { range } from 'd3-array'
+import { findByName } from '../../../../engine/text/collections.ts'
 import {
   invalidInputResult,
   type ParsedInput,
@@ -101,9 +102,7 @@ export function parseAddedServer(
 
 export function parseRemovedServer(text: string, servers: readonly HashRingServer[]): ParsedInput<string> {
   const wanted = text.trim()
-  const server =
-    servers.find(({ name }) => name === wanted) ??
-    servers.find(({ name }) => name.toLowerCase() === wanted.toLowerCase())
+  const server = findByName(servers, wanted) ?? servers.find(({ name }) => name.toLowerCase() === wanted.toLowerCase())
   if (server === undefined)
     return invalidInputResult(wanted ? `There is no server ${quoteUserInput(wanted)}.` : 'Enter a name.')
   return servers.length === 1

@@ -1,4 +1,5 @@
 import { useMemo, useRef, useState } from 'react'
+import { findByName } from '../../../../engine/text/collections.ts'
 import type { AgentUsageInOneSecond, ClusterSharingSnapshot } from '../../../../page-models/mesos/sharing/history.ts'
 import { AGENT_USAGE_CATEGORIES } from '../../../../page-models/mesos/sharing/history.ts'
 import {
@@ -129,7 +130,7 @@ function SharingAgentMap({ snapshot, now_s }: { snapshot: ClusterSharingSnapshot
   const size = useElementSize(box)
   const [selected, setSelected] = useState<string>()
   const cells = useMemo(() => snapshot.agents.map(toAgentMapCell), [snapshot])
-  const cell = cells.find(({ name }) => name === selected)
+  const cell = findByName(cells, selected)
   return (
     <section className={styles.agents} aria-labelledby="agents">
       <h2 id="agents">

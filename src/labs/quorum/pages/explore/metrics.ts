@@ -1,3 +1,4 @@
+import { findById } from '../../../../engine/text/collections.ts'
 import { meanTimeOfKthReply } from '../../../../experiments/quorum/orderStatistics.ts'
 import { probabilityOfAtLeastKSuccesses } from '../../../../experiments/quorum/probability.ts'
 import type { ReplicaCountAndQuorumSizes } from '../../../../experiments/quorum/wars.ts'
@@ -105,7 +106,7 @@ export const QUORUM_METRICS = [
 export type QuorumMetricId = (typeof QUORUM_METRICS)[number]['id']
 
 export function quorumMetricById(id: QuorumMetricId): QuorumMetric {
-  return QUORUM_METRICS.find((metric) => metric.id === id) ?? QUORUM_METRICS[0]
+  return findById(QUORUM_METRICS, id) ?? QUORUM_METRICS[0]
 }
 
 /**
