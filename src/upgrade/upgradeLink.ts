@@ -1,4 +1,5 @@
 import type { Scenario, ScenarioAction } from '../engine/scenario/scenario.ts'
+import { maxOverItems } from '../engine/text/collections.ts'
 import { deriveFirstReleaseNameLookup, loadFirstReleaseNameLookup } from './firstReleaseNames.ts'
 
 /** The run is simulated for at most this many old steps, which takes a few seconds. */
@@ -26,7 +27,7 @@ export async function findEventNamesForOldLink<Branch extends Fork>(
   scenario: Scenario,
 ): Promise<{ branches: Branch[]; event: string | undefined } | undefined> {
   if (cursor === 0 && branches.length === 0) return undefined
-  const last = Math.max(cursor, ...branches.map(({ action }) => action.at_step as number))
+  const last = maxOverItems(branches, ({ action }) => action.at_step as number, cursor)
   const names =
     builtIn === undefined
       ? deriveFirstReleaseNameLookup(scenario, Math.min(last, MAX_STEPS))

@@ -17,3 +17,17 @@ export const findByName = <Item extends { readonly name: unknown }>(
   items: readonly Item[] | undefined,
   name: Item['name'] | null | undefined,
 ) => items?.find((item) => item.name === name)
+
+/** Returns the largest quantity of all items, but at least `atLeast`. */
+export const maxOverItems = <Item>(
+  items: readonly Item[],
+  quantityOf: (item: Item, index: number) => number,
+  atLeast = -Infinity,
+): number => items.reduce((max, item, index) => Math.max(max, quantityOf(item, index)), atLeast)
+
+/** Returns the smallest quantity of all items, but at most `atMost`. */
+export const minOverItems = <Item>(
+  items: readonly Item[],
+  quantityOf: (item: Item, index: number) => number,
+  atMost = Infinity,
+): number => items.reduce((min, item, index) => Math.min(min, quantityOf(item, index)), atMost)

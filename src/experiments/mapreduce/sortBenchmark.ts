@@ -1,6 +1,7 @@
 import { range } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { maxOverItems } from '../../engine/text/collections.ts'
 import { reducerForKey } from '../../protocols/mapreduce/data/partitioners.ts'
 import { chartAxisFromZero, defineLineChart, defineMetricCurve, fractionChartAxis } from '../chartSpecs.ts'
 import { type ComputedExperimentResult, defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
@@ -63,7 +64,7 @@ const PAPER_RESULTS = [
     when: { speculative: true, slow: 1, killed: SORT_JOB_CRASHED_WORKER_COUNT },
   },
 ] as const
-const LATEST_s = Math.max(...PAPER_RESULTS.map(({ value }) => value))
+const LATEST_s = maxOverItems(PAPER_RESULTS, ({ value }) => value)
 
 /**
  * Creates an experiment that runs a scaled-down version of the paper's sort job. `defaults` overrides the default

@@ -1,6 +1,7 @@
 import { group, range } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { SCENARIO_LIMITS } from '../../engine/scenario/schema.ts'
+import { maxOverItems } from '../../engine/text/collections.ts'
 import { chartAxisFromZero, defineMetricCurve, fractionChartAxis } from '../chartSpecs.ts'
 import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
 import { validateParameterAtMost } from '../parameterErrors.ts'
@@ -105,7 +106,7 @@ export default defineExperiment({
     const attemptByTask = new Map(attempts.map((attempt) => [attempt.task, attempt]))
     const runOf = ({ task }: (typeof tasks)[number]) => attemptByTask.get(task.name) as TimedTaskAttempt
     const jobs_s = [...group(tasks, ({ task }) => task.job).values()].map(
-      (all) => Math.max(...all.map((item) => runOf(item).ended_s)) - (all[0]?.at_ms ?? 0) / 1000,
+      (all) => maxOverItems(all, (item) => runOf(item).ended_s) - (all[0]?.at_ms ?? 0) / 1000,
     )
     return {
       summary: {

@@ -1,4 +1,5 @@
 import { group, sum } from 'd3-array'
+import { maxOverItems, minOverItems } from '../../engine/text/collections.ts'
 import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
 import { chartAxisFromZero, defineMetricCurve, log10ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
@@ -103,8 +104,8 @@ export default defineExperiment({
     const byJob = group(attempts, ({ task }) => task.slice(0, task.indexOf('.')))
     const timesOf = (jobs: readonly JobInGranularityExperiment[], at: (all: readonly TimedTaskAttempt[]) => number) =>
       jobs.map(({ name, at_s }) => at(byJob.get(name) ?? []) - at_s)
-    const firstStart = (all: readonly TimedTaskAttempt[]) => Math.min(...all.map(({ started_s }) => started_s))
-    const lastEnd = (all: readonly TimedTaskAttempt[]) => Math.max(...all.map(({ ended_s }) => ended_s))
+    const firstStart = (all: readonly TimedTaskAttempt[]) => minOverItems(all, ({ started_s }) => started_s)
+    const lastEnd = (all: readonly TimedTaskAttempt[]) => maxOverItems(all, ({ ended_s }) => ended_s)
     const small_s = timesOf(small, lastEnd)
     return {
       summary: {

@@ -2,6 +2,7 @@ import { sum } from 'd3-array'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import type { UserOperation } from '../../engine/kernel/world.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
+import { maxOverItems } from '../../engine/text/collections.ts'
 import { narratedMesosProtocol } from '../../narration/mesos/protocol.ts'
 import { jobOfTask } from '../../protocols/mesos/framework/placement.ts'
 import { getMesosOperationsAbout } from '../../protocols/mesos/result.ts'
@@ -122,7 +123,7 @@ export function runSchedulerWorkload(
 }
 
 function measure(tasks: readonly TaskExecutionInterval[], awaited: readonly TaskExecutionInterval[], machines: number) {
-  const makespan_us = Math.max(...tasks.map(({ to_us }) => to_us))
+  const makespan_us = maxOverItems(tasks, ({ to_us }) => to_us)
   return {
     utilization: sum(tasks, ({ from_us, to_us }) => to_us - from_us) / (machines * makespan_us),
     meanWait_s: sum(awaited, ({ arrived_us, from_us }) => from_us - arrived_us) / awaited.length / 1e6,

@@ -1,5 +1,6 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
+import { maxOverItems } from '../../engine/text/collections.ts'
 import { MAX_RAFT_SERVERS } from '../../protocols/raft/config.ts'
 import type { RaftServerState } from '../../protocols/raft/state.ts'
 import {
@@ -58,7 +59,7 @@ function createLeaderCrashTrial(values: Values): () => LeaderCrashResult {
     return {
       isElected,
       time_ms: (cluster.now_us - crash_us) / 1000,
-      terms: Math.max(...servers.map(({ currentTerm }) => currentTerm)) - 1,
+      terms: maxOverItems(servers, ({ currentTerm }) => currentTerm) - 1,
     }
   }
 }

@@ -5,6 +5,7 @@ import {
   type LogicalEvent,
   type MessageBetweenEvents,
 } from '../../engine/logical-time/eventHistory.ts'
+import { maxOverItems } from '../../engine/text/collections.ts'
 import { clamp, type Point, pointBeforeEndOfLine } from '../../scene/graphics/geometry.ts'
 import { type MessageArrowPaths, messageArrowPaths } from '../../scene/timeline/spaceTimeLayout.ts'
 import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
@@ -155,7 +156,7 @@ export function computeCutPositionsOnLanes(
     }
   })
   // By default, all lanes prefer the same x, so that the cut is a straight line wherever the events allow it.
-  const straightX = Math.max(...ranges.map(({ min }) => min))
+  const straightX = maxOverItems(ranges, ({ min }) => min)
   return ranges.map(({ min, max }, lane) => clamp(preferredXs?.[lane] ?? straightX, min, max))
 }
 

@@ -1,3 +1,4 @@
+import { maxOverItems } from '../../engine/text/collections.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../scene/frameFocus.ts'
 import pane from '../../ui/panes/NodeInspector.module.css'
@@ -30,7 +31,7 @@ export function StoredKeyList<K extends object>({
   const shown =
     all.length <= MIN_SHOWN_KEYS
       ? all
-      : all.slice(0, Math.floor(MAX_TOTAL_DIGITS / Math.max(2, ...all.map((key) => key.length))))
+      : all.slice(0, Math.floor(MAX_TOTAL_DIGITS / maxOverItems(all, (key) => key.length, 2)))
   return (
     <span className={pane.keys} title={formatTooltip(after)}>
       {shown.map((key) => {

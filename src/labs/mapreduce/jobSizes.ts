@@ -3,6 +3,7 @@ import { countInputSplits, inputSplitRanges } from '../../engine/input/inputSpli
 import { splitTextIntoLines } from '../../engine/input/lineEndings.ts'
 import { byteRangeOfLinesInSplit } from '../../engine/input/recordReader.ts'
 import type { ByteString } from '../../engine/input/utf8.ts'
+import { maxOverItems } from '../../engine/text/collections.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../protocols/mapreduce/data/inputFiles.ts'
 import type { MapReduceScenario } from './typedRun.ts'
@@ -48,7 +49,7 @@ export function findSplitSizeForMapCount(
 
 /** Returns the smallest split size that gives at most `count` splits. */
 function smallestSplitSize(files: readonly ByteString[], count: number): number {
-  let [low, high] = [0, Math.max(1, ...files.map(({ length }) => length))]
+  let [low, high] = [0, maxOverItems(files, ({ length }) => length, 1)]
   while (high - low > 1) {
     const middle = (low + high) >> 1
     if (countSplitsOfFiles(files, middle) > count) low = middle
@@ -87,5 +88,5 @@ export function withWorkerCount(config: MapReduceConfig, count: number): MapRedu
 /** Returns the smallest number of workers that still includes every worker named in the scenario's actions. */
 export function minWorkerCountForActions({ config, actions }: MapReduceScenario): number {
   const names = workerConfigsOf(config).map(({ name }) => name)
-  return actions.reduce((count, { node }) => Math.max(count, names.indexOf(String(node)) + 1), 1)
+  return maxOverItems(actions, ({ node }) => names.indexOf(String(node)) + 1, 1)
 }

@@ -1,3 +1,4 @@
+import { maxOverItems } from '../../engine/text/collections.ts'
 import { isMachineName } from '../../protocols/stack/addresses.ts'
 import type { CombinedSystemsConfig } from '../../protocols/stack/config.ts'
 import type { CombinedSystemsScenario } from './typedRun.ts'
@@ -43,4 +44,4 @@ export function withSubprotocolConfig<P extends keyof Parts>(
  * that an action refers to. For example, an action that crashes w6 requires 6 machines.
  */
 export const minMachineCount = ({ actions }: CombinedSystemsScenario): number =>
-  Math.max(4, ...actions.map(({ node }) => (isMachineName(node) ? Number(String(node).slice(1)) : 0)))
+  maxOverItems(actions, ({ node }) => (isMachineName(node) ? Number(String(node).slice(1)) : 0), 4)

@@ -1,3 +1,4 @@
+import { maxOverItems } from '../../engine/text/collections.ts'
 import type { WebTiersConfig } from '../../protocols/tiers/config.ts'
 import { editScenario } from '../../store/session/editScenario.ts'
 import type { WebTiersScenario } from './typedRun.ts'
@@ -27,7 +28,7 @@ export function minAllowedShardsAndReplicas({ actions }: WebTiersScenario): Part
     .map(String)
     .filter((name) => /^\d+[abc]$/.test(name))
   return {
-    shards: Math.max(1, ...named.map((name) => Number.parseInt(name, 10))),
-    replicas: Math.max(1, ...named.map((name) => 'abc'.indexOf(name.slice(-1)) + 1)),
+    shards: maxOverItems(named, (name) => Number.parseInt(name, 10), 1),
+    replicas: maxOverItems(named, (name) => 'abc'.indexOf(name.slice(-1)) + 1, 1),
   }
 }

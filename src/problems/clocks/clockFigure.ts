@@ -1,3 +1,4 @@
+import { maxOverItems } from '../../engine/text/collections.ts'
 import type { FigurePoint } from '../figure.ts'
 import { createFigureTextDrawer, drawFigureText, type FigureShape, type ProblemFigure } from '../figure.ts'
 import { CLOCK_PROBLEM_NODE_NAMES, formatVectorInBrackets, type TimestampedEvent } from './clockRun.ts'
@@ -53,7 +54,7 @@ export function drawClockFigure(
   )
   return {
     width: WIDTH,
-    height: rowY(Math.max(...columns.map(({ length }) => length)) + 1),
+    height: rowY(maxOverItems(columns, ({ length }) => length) + 1),
     description: `${description} The timestamps are ${columns.flat().map(formatTimestamps).join('; ')}.`,
     shapes: [...shapes, label(2, rowY(0), 'Lamport and vector timestamps', { isBold: true }), ...table],
   }

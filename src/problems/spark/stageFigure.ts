@@ -1,3 +1,4 @@
+import { maxOverItems } from '../../engine/text/collections.ts'
 import type { Rdd } from '../../protocols/spark/program/types.ts'
 import type { FigurePoint } from '../figure.ts'
 import { createFigureTextDrawer, type FigureShape, type ProblemFigure } from '../figure.ts'
@@ -58,7 +59,7 @@ export function drawSparkStagesFigure(rdds: readonly Rdd[], stages?: readonly (r
 /** Returns the top left corner of each RDD. The two inputs of a join are side by side above it. */
 function placeRdds(rdds: readonly Rdd[]): Map<number, FigurePoint> {
   const parentsOf = (id: number) => rdds[id]?.dependencies.map(({ parent }) => parent) ?? []
-  const depthOf = (id: number): number => Math.max(-1, ...parentsOf(id).map(depthOf)) + 1
+  const depthOf = (id: number): number => maxOverItems(parentsOf(id), depthOf, -1) + 1
   const corners = new Map<number, FigurePoint>()
   const place = (id: number, x: number, row: number): void => {
     corners.set(id, { x, y: MARGIN + row * ROW_HEIGHT })

@@ -1,6 +1,7 @@
 import type { HandlerContext, TimerId } from '../../engine/kernel/role.ts'
 import { type Microseconds, millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { LatencyDistribution } from '../../engine/network/latency.ts'
+import { maxOverItems } from '../../engine/text/collections.ts'
 import type { DhtId } from './identifiers.ts'
 
 /** A request that has not been answered or timed out yet. */
@@ -86,6 +87,6 @@ function longest_ms(latency: LatencyDistribution): number {
     case 'pareto':
       return Math.min(latency.xm * 1000 ** (1 / latency.alpha), 1e6)
     case 'mixture':
-      return Math.max(...latency.parts.map(longest_ms))
+      return maxOverItems(latency.parts, longest_ms)
   }
 }

@@ -11,6 +11,7 @@ import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { latencySchema, scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import { maxOverItems, minOverItems } from '../../engine/text/collections.ts'
 import { sumOfField, sumOverItems } from '../collections.ts'
 import {
   actionsAcceptedBySchema,
@@ -174,7 +175,7 @@ const ASSUMED_TIMEOUTS = 8
 function estimateHeartbeats(config: MapReduceConfig, bytes: number, maps: number, document: Fields): number {
   const workers = workerConfigsOf(config)
   const factors = actionsOf(document).map((action) => (typeof action?.factor === 'number' ? action.factor : 1))
-  const slowest = Math.max(1, ...factors) / Math.min(...workers.map(({ speed }) => speed))
+  const slowest = Math.max(1, ...factors) / minOverItems(workers, ({ speed }) => speed)
   const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = config.costs
   // The key-value pairs are at most five times as large as the input text. The worst case is a word of one letter,
   // which gets a 4-byte count.
@@ -205,7 +206,7 @@ function typicalLatency(latency: LatencyDistribution): number {
     case 'pareto':
       return latency.xm
     case 'mixture':
-      return Math.max(...latency.parts.map(typicalLatency))
+      return maxOverItems(latency.parts, typicalLatency)
   }
 }
 

@@ -1,5 +1,6 @@
 import type { ModelCheckBounds, ModelCheckSpec, TimerCategory } from '../../engine/checker/modelCheckSpec.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { minOverItems } from '../../engine/text/collections.ts'
 import { mapRecordValues } from '../collections.ts'
 import { mesosProperties } from './invariants/properties.ts'
 import { MESOS_HEARTBEAT_KINDS, type MesosMessage, type MesosTimer } from './messages.ts'
@@ -145,7 +146,7 @@ function canonicalMaster(m: MesosMasterState, isReliable: boolean, frameworkCoun
   // has not registered yet has the count 0.
   const isOneRole = new Set(entries.map(({ group }) => group)).size === 1
   const least =
-    isOneRole && entries.length >= frameworkCount ? Math.min(...entries.map(({ allocations }) => allocations)) : 0
+    isOneRole && entries.length >= frameworkCount ? minOverItems(entries, ({ allocations }) => allocations) : 0
   const frameworks = mapRecordValues(m.frameworks, (entry) => ({
     ...entry,
     allocations: entry.allocations - least,

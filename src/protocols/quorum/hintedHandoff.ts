@@ -2,6 +2,7 @@ import { copyData } from '../../engine/checker/storage/plainData.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { isNodeUp } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
+import { minOverItems } from '../../engine/text/collections.ts'
 import type { QuorumContext } from './facts.ts'
 import type { HandoffHint, QuorumNodeName, QuorumNodeState, QuorumReplicaState } from './messages.ts'
 import type { QuorumSettings } from './settings.ts'
@@ -56,7 +57,7 @@ function scheduleHandoff(n: QuorumReplicaState, { handoff_us }: QuorumSettings, 
   const pending = n.hints.filter(hasAttemptsLeft)
   n.handoffTimer = null
   if (handoff_us === undefined || pending.length === 0) return
-  const tries = Math.min(...pending.map((hint) => hint.tries))
+  const tries = minOverItems(pending, (hint) => hint.tries)
   n.handoffTimer = ctx.setTimer({ do: 'handoff' }, handoff_us * 2 ** tries, 'background')
 }
 

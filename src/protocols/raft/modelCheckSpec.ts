@@ -1,5 +1,6 @@
 import type { ModelCheckBounds, ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { maxOverItems } from '../../engine/text/collections.ts'
 import { raftServersOf } from './cluster.ts'
 import type { RaftConfig } from './config.ts'
 import type { RaftMessage, RaftNodeState, RaftTimer } from './state.ts'
@@ -65,7 +66,7 @@ export function createRaftModelCheckSpec(
     allows({ do: verb, node }, world) {
       // Computes the highest allowed term once, in the first call. At that point, `world` is still the initial state of
       // the search.
-      lastTerm ??= Math.max(...raftServersOf(world).map(([, s]) => s.currentTerm)) + terms
+      lastTerm ??= maxOverItems(raftServersOf(world), ([, s]) => s.currentTerm) + terms
       const s = world.state(node as string)
       if (s === undefined || s.role === 'client') return verb !== 'crash'
       return verb === 'timeout'

@@ -1,6 +1,7 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep } from '../../engine/record/step.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { maxOverItems } from '../../engine/text/collections.ts'
 import { binarySearchFirstIndex } from './stepAxis.ts'
 
 /**
@@ -65,9 +66,9 @@ export interface SharedTimelineOfRuns {
  * the same number of actions.
  */
 export function alignRunsOnSharedTimeline(runs: readonly StepsGroupedByAction[]): SharedTimelineOfRuns {
-  const parts = Math.max(0, ...runs.map((run) => run.length))
+  const parts = maxOverItems(runs, (run) => run.length, 0)
   const stopsIn = (run: number, part: number) => runs[run]?.[part]?.length ?? 0
-  const widths = Array.from({ length: parts }, (_, part) => Math.max(...runs.map((_, run) => stopsIn(run, part))))
+  const widths = Array.from({ length: parts }, (_, part) => maxOverItems(runs, (_, run) => stopsIn(run, part)))
   const starts: number[] = []
   let length = 0
   for (const width of widths) {

@@ -1,4 +1,5 @@
 import { least } from 'd3-array'
+import { maxOverItems } from '../../engine/text/collections.ts'
 import { clamp } from '../../scene/graphics/geometry.ts'
 import { type ChartCurve, isVerticalLine } from './chartModel.ts'
 import type { ChartCurveInPixels, ChartLabel, ChartLayoutOptions, PlotArea } from './layoutTypes.ts'
@@ -51,13 +52,13 @@ export function placeChartLabels(
       ],
     }
   }
-  const widestLabel = Math.max(0, ...lines.map(({ name }) => measure(name)))
+  const widestLabel = maxOverItems(lines, ({ name }) => measure(name), 0)
   const maxShare = width < NARROW_px ? MAX_LABEL_SHARE_NARROW : MAX_LABEL_SHARE
   const fits =
     bars.length === 0 && widestLabel + MARKER_WIDTH + 16 <= width * maxShare && lines.length * row <= height * 0.6
   const legendCurves = [...(bars.length > 1 || lines.length > 0 ? bars : []), ...(fits ? [] : lines)]
   const legend = layOutLegend(legendCurves, width - left, measure)
-  const rows = 1 + Math.max(-1, ...legend.map((entry) => entry.row))
+  const rows = 1 + maxOverItems(legend, (entry) => entry.row, -1)
   return {
     margins: { right: fits && lines.length > 0 ? widestLabel + MARKER_WIDTH + 16 : 14, top: over + rows * row, over },
     place: (placed, area) => [

@@ -4,6 +4,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import { lastPseudocodeLineId, type Step } from '../../engine/record/step.ts'
 import type { StepNote } from '../../engine/record/stepNote.ts'
 import type { PseudocodeLine, PseudocodeProcedure } from '../../engine/run/protocol.ts'
+import { maxOverItems } from '../../engine/text/collections.ts'
 import { findPseudocodeLine } from '../../narration/stepSentence.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { jumpToStep } from '../../store/player/player.ts'
@@ -66,7 +67,7 @@ export function PseudocodeListing({
   if (caller) shown.unshift({ procedure: caller.procedure, step: undefined })
   const others = listing.filter((other) => !shown.some(({ procedure }) => procedure === other))
   const shownRows = shown.reduce((rows, { procedure }) => rows + 1 + procedure.lines.length, 0)
-  const rowsOfPanel = Math.min(PANEL_ROWS, listing.length + Math.max(0, ...listing.map(({ lines }) => lines.length)))
+  const rowsOfPanel = Math.min(PANEL_ROWS, listing.length + maxOverItems(listing, ({ lines }) => lines.length, 0))
   const box = useRef<HTMLElement>(null)
   const height = useElementSize(box)?.height
   // Scroll the running line into view if the pane is too short for the whole listing.

@@ -1,5 +1,6 @@
 import { range } from 'd3-array'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { minOverItems } from '../../../engine/text/collections.ts'
 import { getActiveFrameworkStyles, getFrameworkColors } from '../../../labs/mesos/model/frameworkStyle.ts'
 import type { AgentState, MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { ThumbnailLabel } from './coverShapes.tsx'
@@ -35,7 +36,7 @@ function Drawing({ frame }: { frame: Frame }) {
       stroke={fill === 'var(--msg-tint)' ? 'var(--msg)' : fill}
     />
   )
-  const freeX = 76 + PITCH * Math.min(...fills.map(({ length }) => length))
+  const freeX = 76 + PITCH * minOverItems(fills, ({ length }) => length)
   return (
     <>
       <rect x={5} y={6} width={200} height={62} rx={9} fill="var(--paper)" stroke="var(--ink-2)" strokeWidth={1.5} />

@@ -13,7 +13,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, isAbsolute, join, normalize, resolve, sep } from 'node:path'
-import { distinctItems, findByName } from '../../../engine/text/collections.ts'
+import { distinctItems, findByName, maxOverItems } from '../../../engine/text/collections.ts'
 import { InputError } from '../../portable/inputError.ts'
 import type { FileShippedToTasks, StreamingCommand, StreamingJob } from '../streamingJob.ts'
 import { runAndWrapWriteErrors } from './byteBuffer.ts'
@@ -41,7 +41,7 @@ export class StreamingWorkspace {
 
   /** Copies the files, so that they can be made executable without changing the originals. */
   ship(files: readonly FileShippedToTasks[], folder: string): void {
-    this.#maxParentSteps = Math.max(0, ...files.map(({ name }) => name.split(sep).lastIndexOf('..') + 1))
+    this.#maxParentSteps = maxOverItems(files, ({ name }) => name.split(sep).lastIndexOf('..') + 1, 0)
     for (const { path, name } of files) {
       if (this.#names.includes(name)) continue
       const source = resolve(folder, path)

@@ -2,6 +2,7 @@ import { isUtf8 } from 'node:buffer'
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../../engine/scenario/scenario.ts'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import type { KeyFieldOptions } from '../../../protocols/mapreduce/hadoop/keyFields.ts'
 import {
   checksumOfMapInput,
@@ -35,8 +36,8 @@ export function createPrerecordedJobScenario(
   const recorded = createRecordedJob(job, recording)
   const splitBytes = splitSizeOf(recording)
   const outputBytes = sizeOfPairs((job.reducers === 0 ? recording.maps : recording.reduces).flatMap((t) => t.output))
-  const mapBytes = Math.max(1, ...recording.maps.map(({ length }) => length))
-  const reduceBytes = Math.max(1, ...recording.reduces.map(({ input }) => sizeOfPairs(input)))
+  const mapBytes = maxOverItems(recording.maps, ({ length }) => length, 1)
+  const reduceBytes = maxOverItems(recording.reduces, ({ input }) => sizeOfPairs(input), 1)
   const commands = [recorded.mapper, recorded.reducer].filter((command) => command !== undefined)
   return {
     schema: SCENARIO_SCHEMA_VERSION,
@@ -103,7 +104,7 @@ function createRecordedJob(job: StreamingJob, { maps, reduces }: CapturedStreami
  * Hadoop's split size, because Hadoop never splits a gzip file.
  */
 function splitSizeOf({ files, maps, splitBytes }: CapturedStreamingJobData): number {
-  const largestFile = Math.max(1, ...files.map(({ content }) => content.length))
+  const largestFile = maxOverItems(files, ({ content }) => content.length, 1)
   const lengthsWith = (size: number) =>
     files.flatMap(({ content }) => inputSplitRanges(content.length, size).map(({ length }) => length)).join()
   const lengths = maps.map(({ length }) => length).join()

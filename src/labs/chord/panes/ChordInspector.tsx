@@ -1,6 +1,7 @@
 import { sum } from 'd3-array'
 import { useMemo } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { type ChordState, formatKeysForMessageLabel } from '../../../protocols/chord/messages.ts'
 import { mapVirtualNodesToMachines } from '../../../protocols/chord/virtualNodes.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
@@ -41,7 +42,7 @@ function KeysPerMachineChart({ world, scenario }: { world: World<ChordState>; sc
   const all = useMemo(() => listPhysicalMachinesOnRing(world, machineByNode), [world, machineByNode])
   if (all.length === 0) return null
   const keys = sum(all, (machine) => machine.keys)
-  const maxKeys = Math.max(...all.map((machine) => machine.keys), 1)
+  const maxKeys = maxOverItems(all, (machine) => machine.keys, 1)
   const mean = keys / all.length
   return (
     <section className={pane.pane} aria-label="Keys per machine">

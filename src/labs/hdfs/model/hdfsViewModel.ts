@@ -2,6 +2,7 @@ import { greatest, groups, sum } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import type {
   BlockId,
   NamenodeState,
@@ -204,7 +205,7 @@ function filesOf({ namenode, workers }: MapReduceCluster, incoming: IncomingRepl
         file: name,
         index,
         // An append makes a block longer without notifying the namenode, so check the disks too.
-        bytes: Math.max(bytes, ...replicas.map((name) => disks.get(name)?.[id]?.data.length ?? 0)),
+        bytes: maxOverItems(replicas, (name) => disks.get(name)?.[id]?.data.length ?? 0, bytes),
         parts: greatest(
           replicas.flatMap((name) => disks.get(name)?.[id] ?? []),
           ({ data }) => data.length,

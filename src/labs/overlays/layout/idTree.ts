@@ -1,3 +1,4 @@
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { sharedPrefixLength } from '../../../protocols/overlays/prefix/digits.ts'
 import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
@@ -41,7 +42,7 @@ export function layOutIdTree(
   gutter = 0,
 ): IdTreeLayout {
   const shared = (a: DhtId, b: DhtId) => sharedPrefixLength(a, b, { bits, digitBits: 1 })
-  const levels = ids.slice(1).reduce((most, id, i) => Math.max(most, shared(id, ids[i] as DhtId) + 1), 1)
+  const levels = maxOverItems(ids.slice(1), (id, i) => shared(id, ids[i] as DhtId) + 1, 1)
   const pitch = box.height / ids.length
   const level = (box.width - gutter) / (levels + 1)
   const xOf = (depth: number) => box.x + Math.min(depth, levels) * level

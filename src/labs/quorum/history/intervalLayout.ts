@@ -1,4 +1,4 @@
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, maxOverItems } from '../../../engine/text/collections.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import { assignRowsToOverlappingBars } from '../../../scene/timeline/gantt.ts'
 
@@ -72,7 +72,7 @@ export function layOutOperationIntervals(
   const fits = (beside.at(-1) ?? 0) + MARGIN <= available
   const narrow = intervals.map((interval) => ({ ...interval, labelWidth: 0 }))
   const xs = fits ? beside : positionEndpoints(narrow, ends, available)
-  const widest = Math.max(0, ...intervals.map(({ labelWidth }) => labelWidth))
+  const widest = maxOverItems(intervals, ({ labelWidth }) => labelWidth, 0)
   const width = Math.max(available, (xs.at(-1) ?? 0) + MARGIN, widest + 2 * MARGIN)
   const marks = new Map<number, OperationBarPosition>()
   const lanes: IntervalLane[] = []
@@ -87,7 +87,7 @@ export function layOutOperationIntervals(
       })
     const rows = assignRowsToOverlappingBars(own)
     for (const [i, { mark }] of own.entries()) marks.set(mark.id, { ...mark, y: y + (rows[i]?.row ?? 0) * rowHeight })
-    const count = Math.max(1, ...rows.map(({ row }) => row + 1))
+    const count = maxOverItems(rows, ({ row }) => row + 1, 1)
     lanes.push({ name, y, rows: count })
     y += count * rowHeight
   }

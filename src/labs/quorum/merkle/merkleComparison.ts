@@ -1,7 +1,7 @@
 import { group } from 'd3-array'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, maxOverItems } from '../../../engine/text/collections.ts'
 import {
   buildMerkleTree,
   getMerkleLeafPathForKey,
@@ -82,7 +82,7 @@ function buildComparisonView(
      * The number of values that a full exchange would send. The replicas record this number when the comparison is
      * done. Until then, it is the number of keys that they currently store.
      */
-    keys: Math.max(...sides.map(({ keys }) => keys), done ? 0 : keys.length),
+    keys: maxOverItems(sides, ({ keys }) => keys, done ? 0 : keys.length),
     outcome(path: string): MerkleNodeComparisonStatus {
       return (
         mine.compared[path] ??

@@ -1,4 +1,5 @@
 import { group, mean } from 'd3-array'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { getMerkleChildren, getMerkleLevel, MERKLE_ROOT_PATH } from '../../../protocols/quorum/anti-entropy/merkle.ts'
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
@@ -23,7 +24,7 @@ export function layOutMerkleTrees(shown: MerkleComparisonViewModel, width: numbe
   const pitch = height / Math.max(1, rows.length)
   const middle = Math.max(MIDDLE.least, width * MIDDLE.part)
   const treeWidth = (width - middle) / 2
-  const deepest = Math.max(1, ...rows.map(getMerkleLevel))
+  const deepest = maxOverItems(rows, getMerkleLevel, 1)
   const showsHashes = pitch >= 2 * HASH_LABEL.height && treeWidth >= HASH_LABEL.width * (1 + 0.56 * deepest)
   const diameter = clamp(pitch * 0.76, 6, HASH_LABEL.height)
   const nodeSize = { width: showsHashes ? HASH_LABEL.width : diameter, height: diameter }

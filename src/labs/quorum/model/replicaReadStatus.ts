@@ -1,4 +1,5 @@
 import type { Frame } from '../../../engine/record/frame.ts'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { compareVersions, type ReplicaValue } from '../../../protocols/quorum/versions.ts'
 import type { DisplayedQuorumGet } from './displayedOperations.ts'
@@ -36,7 +37,7 @@ export function findWhyReplicaWasNotRead(
   const usedAnswers = records.filter(
     ({ from, message }) => message.kind === 'answer' && get.answers.some((answer) => answer.from === from),
   )
-  const returnStep = Math.max(...usedAnswers.map(({ endStep }) => endStep))
+  const returnStep = maxOverItems(usedAnswers, ({ endStep }) => endStep)
   const hadWriteInTime = messagesOfQuorumOperation(frame, missed.id).some(
     ({ to, message, endStep, lost }) =>
       to === name && message.kind === 'write' && endStep <= returnStep && lost === undefined,

@@ -1,5 +1,6 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { raftServersOf } from '../../../protocols/raft/cluster.ts'
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
 import { latestClusterConfiguration, logIncludingSnapshot, votersInConfiguration } from '../../../protocols/raft/log.ts'
@@ -54,5 +55,5 @@ export function buildRaftViewModel(frame: Frame<RaftNodeState>, config: RaftConf
       timeLeft: due && { ms: Math.ceil(ms), part: ms / (config.timeout_ms + config.spread_ms) },
     }
   })
-  return { frame, config, servers, longestLogLength: Math.max(...servers.map(({ log }) => log.length)) }
+  return { frame, config, servers, longestLogLength: maxOverItems(servers, ({ log }) => log.length) }
 }

@@ -1,3 +1,4 @@
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import type { RddPartitionStatus } from '../../../protocols/spark/partitionStatus.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
@@ -43,7 +44,7 @@ export function RddPartitionBox({ rect, partition, isFile, name, showsRecords, n
       : { records: [], rest: status === 'pending' ? name : STATUS_WORDS[status] }
   const center = rectCenter(rect)
   const lines = records.map((text) => truncateTextToWidth(text, rect.width - 10, 13, 'code'))
-  const left = center.x - Math.max(...lines.map((line) => estimateTextWidth(line, 13, 'code'))) / 2
+  const left = center.x - maxOverItems(lines, (line) => estimateTextWidth(line, 13, 'code')) / 2
   const lineCount = lines.length + (rest ? 1 : 0)
   const lineHeight = Math.min(MAX_LINE_HEIGHT, (rect.height - 3) / lineCount)
   const baseline = (line: number) => center.y + 4.5 + lineHeight * (line - (lineCount - 1) / 2)

@@ -1,5 +1,6 @@
 import { range, sum } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { rddBlockId, type SparkStage } from '../../../protocols/spark/state.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
@@ -90,8 +91,12 @@ export function layOutLineage(
   const gutter = width < 1000 ? 20 : 76
   const chosen = chooseVisibleLineageColumns(outline, model, { width: width - gutter, focusRdd, showsEveryRdd })
 
-  const partitionsOf = ({ columns }: RddColumnOrPlaceholder) => Math.max(...columns.map(({ rdd }) => rdd.partitions))
-  const rowCount = Math.max(1, ...chosen.filter(({ isFold }) => !isFold).map(partitionsOf))
+  const partitionsOf = ({ columns }: RddColumnOrPlaceholder) => maxOverItems(columns, ({ rdd }) => rdd.partitions)
+  const rowCount = maxOverItems(
+    chosen.filter(({ isFold }) => !isFold),
+    partitionsOf,
+    1,
+  )
   const clusterHeight = height >= 440 && width >= 560 ? CLUSTER_HEIGHT.full : CLUSTER_HEIGHT.compact
   const available = height - HEADER_HEIGHT - FOOTER_HEIGHT - clusterHeight
   const hasNotes = available / rowCount >= NOTE_HEIGHT.min + MIN_BOX_HEIGHT + BYPASS_HEIGHT

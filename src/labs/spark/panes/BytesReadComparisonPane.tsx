@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { useSparkScenario } from '../typedRun.ts'
 import { findBytesReadBenchmarkForScenario } from './comparedRuns.ts'
@@ -29,7 +30,7 @@ export function BytesReadComparisonPane() {
     )
   }
   const { title, runs, conclusion } = comparison
-  const maxBytes = Math.max(...runs.map((run) => run.inputBytes + run.shuffleBytes))
+  const maxBytes = maxOverItems(runs, (run) => run.inputBytes + run.shuffleBytes)
   const widthOf = (bytes: number) => ({ width: `${(100 * bytes) / maxBytes}%` })
   return (
     <section className={styles.section} data-byte-comparison>

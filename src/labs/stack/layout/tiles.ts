@@ -1,5 +1,5 @@
 import type { Step } from '../../../engine/record/step.ts'
-import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
+import { inclusiveIntegerRange, maxOverItems } from '../../../engine/text/collections.ts'
 import type { MapReduceWorkerState } from '../../../protocols/mapreduce/state.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
@@ -16,7 +16,7 @@ export interface MaxTasksAndBlocksPerMachine {
 export function findMaxTasksAndBlocksPerMachine(steps: readonly Step[]): MaxTasksAndBlocksPerMachine {
   const workers = steps.flatMap(({ after }) => (Object(after).role === 'worker' ? (after as MapReduceWorkerState) : []))
   const maxCount = (itemsOf: (worker: MapReduceWorkerState) => object) =>
-    workers.reduce((count, worker) => Math.max(count, Object.keys(itemsOf(worker)).length), 2)
+    maxOverItems(workers, (worker) => Object.keys(itemsOf(worker)).length, 2)
   return { tasks: maxCount(({ maps, reduces }) => ({ ...maps, ...reduces })), blocks: maxCount(({ blocks }) => blocks) }
 }
 

@@ -1,3 +1,4 @@
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { COMBINED_SYSTEMS_LAYERS } from '../../../protocols/stack/layers.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useView } from '../../../store/view.ts'
@@ -22,7 +23,7 @@ export function StackLayersPane() {
   const { failure, frame, config, active } = model
   const effects = getCrashEffectsOnLayers(model)
   const back = stepIfAtOrBeforeCursor(failure?.recoveryStep, frame.cursor)
-  const span_s = Math.max(config.parts.mapreduce.datanode_timeout_s, ...effects.map(({ undetected_s }) => undetected_s))
+  const span_s = maxOverItems(effects, ({ undetected_s }) => undetected_s, config.parts.mapreduce.datanode_timeout_s)
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll a pane that overflows the sidebar
     <section className={styles.layers} aria-label="Status of each layer" tabIndex={0}>

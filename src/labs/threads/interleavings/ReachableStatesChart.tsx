@@ -1,6 +1,7 @@
 import { range, sum } from 'd3-array'
 import { memo } from 'react'
 import type { InterleavingSummary } from '../../../engine/checker/interleavings.ts'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { createCrossMarkSvgPath } from '../../../scene/graphics/geometry.ts'
 import styles from './InterleavingList.module.css'
 
@@ -9,7 +10,7 @@ const MAX_DOTS_PER_COLUMN = 27
 
 /** Draws all reachable states as dots. Column k holds the states that can first be reached after k executed lines. */
 export const ReachableStatesChart = memo(function StateDots({ all: { levels, states } }: { all: InterleavingSummary }) {
-  const statesPerDot = Math.ceil(Math.max(...levels.map((level) => level.states)) / MAX_DOTS_PER_COLUMN)
+  const statesPerDot = Math.ceil(maxOverItems(levels, (level) => level.states) / MAX_DOTS_PER_COLUMN)
   const xOf = (level: number) => MARGIN + (level * (WIDTH - 2 * MARGIN)) / Math.max(1, levels.length - 1)
   const dots = levels.flatMap((level, i) => {
     const count = Math.ceil(level.states / statesPerDot)

@@ -1,5 +1,6 @@
 import { group } from 'd3-array'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { minOverItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { type MultiTierLoadTestStats, slowRequestProbability } from '../../../experiments/tiers/loadTest.ts'
 import { SLOW_REPLY_THRESHOLD_ms } from '../../../protocols/tiers/latencies.ts'
@@ -108,7 +109,7 @@ function Dots({ tally, height, below, isHedged, xOf, span_ms }: DotsProps) {
     ...group(tally.percentiles_ms.slice(0, -1), (ms) => Math.min(BINS - 1, Math.floor((ms / span_ms) * BINS))),
   ]
   const heightAbove = (bin: number) => height - 4 - ((BINS - 1 - bin) * width < 115 ? below : 0)
-  const rise = Math.min(DOT, ...bins.map(([bin, dots]) => heightAbove(bin) / Math.ceil(dots.length / across)))
+  const rise = minOverItems(bins, ([bin, dots]) => heightAbove(bin) / Math.ceil(dots.length / across), DOT)
   return bins.flatMap(([bin, dots]) =>
     dots.map((ms, i) => (
       <circle

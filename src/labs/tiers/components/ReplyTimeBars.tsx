@@ -1,4 +1,5 @@
 import { group } from 'd3-array'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { WEB_TIERS_HEADER_HEIGHT } from '../layout/tiersLayout.ts'
 import styles from './figure.module.css'
 import type { WebTiersFigureProps } from './WebTiersNodeShapes.tsx'
@@ -15,7 +16,7 @@ interface ReplyTimeBarsProps extends WebTiersFigureProps {
 
 /** Draws the time that the web server has waited for each reply, in the row of the reply's shard. */
 export function ReplyTimeBars({ picture: { waits, operation, elapsed_ms }, plan, xOf }: ReplyTimeBarsProps) {
-  const latest_ms = Math.max(...waits.map(({ to_ms }) => to_ms))
+  const latest_ms = maxOverItems(waits, ({ to_ms }) => to_ms)
   // The total time that the user waited. It is longer than the longest bar, because the response must still travel from
   // the web server through the load balancer to the user.
   const total = operation?.returned_us === undefined ? undefined : `${Math.round(elapsed_ms)} ms`
@@ -37,7 +38,7 @@ export function ReplyTimeBars({ picture: { waits, operation, elapsed_ms }, plan,
       )}
       {[...group(waits, ({ shard }) => shard)].map(([shard, row]) => {
         const height = Math.min(14, (plan.pitch * 0.8) / row.length)
-        const end_ms = Math.max(...row.map(({ to_ms }) => to_ms))
+        const end_ms = maxOverItems(row, ({ to_ms }) => to_ms)
         const isOver =
           row.every(({ outcome }) => outcome !== 'waiting') && row.some(({ outcome }) => outcome === 'answered')
         return (

@@ -1,5 +1,6 @@
 import { useEffect, useMemo } from 'react'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { LOAD_BALANCER_NODE, WEB_SERVER_NODES } from '../../../protocols/tiers/names.ts'
 import { getRequestLatency_ms } from '../../../protocols/tiers/result.ts'
 import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
@@ -47,7 +48,7 @@ const BAR_LABEL_WIDTH = 32
 
 /** Returns the end of the time axis for the whole run, rounded up to a multiple of 120 ms. */
 function getTimeAxisEnd(operations: readonly UserOperation[]): number {
-  return 120 * Math.ceil(Math.max(1, ...operations.map((item) => getRequestLatency_ms(item) ?? 0)) / 120)
+  return 120 * Math.ceil(maxOverItems(operations, (item) => getRequestLatency_ms(item) ?? 0, 1) / 120)
 }
 
 function Stage({ scenario, frame, recording, length }: WebTiersRun) {

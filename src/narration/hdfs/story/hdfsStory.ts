@@ -1,4 +1,5 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { hasRepairableFileOrBlock } from '../../../protocols/hdfs/namenode/onDemandMaintenance.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
@@ -14,9 +15,9 @@ function measure(run: FinishedHdfsRun): RunMeasure[] {
   const requests = listHdfsFileRequests(run)
   const failed = requests.filter(({ hasSucceeded }) => !hasSucceeded)
   const { live, replicas } = listBlocksByLiveReplicas(end)[0] ?? {}
-  const longest_us = requests.reduce(
-    (longest, { operation }) =>
-      Math.max(longest, operation?.returned_us ? operation.returned_us - operation.invoked_us : 0),
+  const longest_us = maxOverItems(
+    requests,
+    ({ operation }) => (operation?.returned_us ? operation.returned_us - operation.invoked_us : 0),
     0,
   )
   return [

@@ -1,4 +1,5 @@
 import type { OperationRecord } from '../../../engine/record/recording.ts'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { MesosFact } from '../../../protocols/mesos/facts.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
@@ -60,7 +61,7 @@ export const isMesosTaskRemote = ({ prefers, agent, execution }: MesosTaskHistor
 export function formatMesosFinishTime(run: FinishedMesosRun): string | undefined {
   const tasks = listMesosTaskHistories(run)
   if (tasks.length === 0 || !tasks.every(({ hasFinished }) => hasFinished)) return undefined
-  return formatMesosSeconds(tasks.reduce((last, task) => Math.max(last, task.execution?.operation.returned_us ?? 0), 0))
+  return formatMesosSeconds(maxOverItems(tasks, (task) => task.execution?.operation.returned_us ?? 0, 0))
 }
 
 /** Whether the tasks have come exactly as far as in the original run. */

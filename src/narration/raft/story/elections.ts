@@ -1,6 +1,7 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import {
   hasLiveRaftNodeWithFrozenTimers,
   latestMembershipKnownToServer,
@@ -117,7 +118,7 @@ export function concludeWithoutRaftLeader(run: FinishedRaftRun): Conclusion {
         : say`${wrongValueInSentence('No leader can be elected')} and nothing can be committed`
     return { kind: 'noMajority', says: say`${outcome}, because ${cause}, and ${needed}.` }
   }
-  const term = Math.max(...live.map(([, s]) => s.currentTerm))
+  const term = maxOverItems(live, ([, s]) => s.currentTerm)
   const outcome = wrongValueInSentence('The cluster has no leader that can commit')
   const [downLeader] = raftServersOf(end).findLast(([other, s]) => s.role === 'leader' && !isNodeUp(end, other)) ?? []
   if (hasLiveRaftNodeWithFrozenTimers(end))

@@ -3,7 +3,7 @@ import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { findById } from '../../../engine/text/collections.ts'
+import { findById, maxOverItems } from '../../../engine/text/collections.ts'
 import type { WebTiersMessage } from '../../../protocols/tiers/messages.ts'
 import { BACKGROUND_JOBS_NODE } from '../../../protocols/tiers/names.ts'
 import { getWebTiersResponse, wasStaleRead } from '../../../protocols/tiers/properties.ts'
@@ -115,7 +115,7 @@ export const webTiersStory: LabStory<FinishedWebTiersRun> = {
     const failed = operations.filter(
       (operation) => getWebTiersResponse(operation)?.missing !== 0 || wasStaleRead(operation),
     )
-    const slowest = operations.reduce((most, operation) => Math.max(most, getRequestLatency_ms(operation) ?? 0), 0)
+    const slowest = maxOverItems(operations, (operation) => getRequestLatency_ms(operation) ?? 0, 0)
     const { hits, misses, databaseReads } = getWebTiersCacheStats(end)
     return [
       {

@@ -1,4 +1,5 @@
 import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../engine/text/urlCodec.ts'
 import { createDatanodesInRacks } from '../../hdfs/write-exercise/fileWrite.ts'
 import { simulateSmallHadoopRun } from '../simulateSmallRun.ts'
@@ -43,7 +44,7 @@ export function simulateHdfsFileWrite({ size_mb, records }: StoredFileSettings):
   return {
     // The namenode is not told when an append makes a block longer, so the sizes come from the disks.
     blocks: (cluster.namenode.files[FILE] ?? []).map(({ id, replicas }) => ({
-      size_mb: Math.max(...cluster.workers.map(({ state }) => state.blocks[id]?.data.length ?? 0)),
+      size_mb: maxOverItems(cluster.workers, ({ state }) => state.blocks[id]?.data.length ?? 0),
       replicas,
     })),
     recordOffsets_mb: operations.slice(1).map(({ result }) => (result as { offset: number }).offset),

@@ -1,3 +1,4 @@
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { createUrlCodec } from '../../../engine/text/urlCodec.ts'
 import {
   type AppliedStarvationRemedy,
@@ -19,8 +20,7 @@ export interface ClusterSharingUrlState {
 /** The page opens at a time when Hadoop is starving and no remedy has been applied. */
 const DEFAULT_SHARING_URL_STATE: ClusterSharingUrlState = { now_s: 180, tried: 'refuse', applied: [] }
 /** A remedy can be applied only after all frameworks have joined. */
-export const EARLIEST_STARVATION_REMEDY_TIME_s =
-  Math.max(...SHARED_CLUSTER_FRAMEWORK_ARRIVALS.map(({ at_s }) => at_s)) + 1
+export const EARLIEST_STARVATION_REMEDY_TIME_s = maxOverItems(SHARED_CLUSTER_FRAMEWORK_ARRIVALS, ({ at_s }) => at_s) + 1
 
 const remedyOf = (word: string) => STARVATION_REMEDIES.find((remedy) => remedy === word)
 const isTime = (text: string) => /^\d{1,3}$/.test(text) && Number(text) <= CLUSTER_SHARING_DURATION_s

@@ -1,3 +1,4 @@
+import { minOverItems } from '../../../engine/text/collections.ts'
 import type { ComparedDhtName } from '../../../experiments/overlays/dhtAdapters.ts'
 import type { DhtComparisonSettings } from '../../../experiments/overlays/workload.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
@@ -73,6 +74,6 @@ export const DHT_DESCRIPTIONS: Readonly<Record<ComparedDhtName, DhtDescription>>
     measure: 'XOR distance',
     rule: ({ k, alpha }) => `Query ${alpha} nodes at a time until the ${k} closest have replied.`,
     keyText: (key, { bits }) => formatIdDigits(key, { bits, digitBits: 1 }),
-    distance: (run, step) => Math.min(...getNodesReachedUpToStep(run, step).map((id) => xorDistance(id, run.key))),
+    distance: (run, step) => minOverItems(getNodesReachedUpToStep(run, step), (id) => xorDistance(id, run.key)),
   },
 }

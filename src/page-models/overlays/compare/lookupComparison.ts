@@ -1,3 +1,4 @@
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import type { DhtLookupOutcome, DhtSentMessage, DhtTestbed } from '../../../experiments/overlays/DhtTestbed.ts'
 import type { ComparedDhtName } from '../../../experiments/overlays/dhtAdapters.ts'
 import type { DhtComparisonSettings, DhtLookupRequest } from '../../../experiments/overlays/workload.ts'
@@ -46,10 +47,10 @@ export function runSameLookupInAllDhts(
   const runs = testbeds.map((testbed): DhtLookupRun => {
     const outcome = testbed.lookup(lookup)
     const legs = extractHops(outcome.sent, testbed.failed)
-    const end = 1 + Math.max(0, ...legs.map(({ step }) => step))
+    const end = 1 + maxOverItems(legs, ({ step }) => step, 0)
     return { ...lookup, ...outcome, name: testbed.adapter.name, workload, testbed, queries: legs, end }
   })
-  return { ...lookup, networks, runs, end: Math.max(...runs.map(({ end }) => end)) }
+  return { ...lookup, networks, runs, end: maxOverItems(runs, ({ end }) => end) }
 }
 
 /**

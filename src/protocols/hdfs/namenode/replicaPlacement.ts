@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { minOverItems } from '../../../engine/text/collections.ts'
 import type { NamenodeState, ReplicaDeletionReason, ReplicaPlacementReason } from '../state.ts'
 import { getBlockListLookupTables } from './blockIndex.ts'
 
@@ -96,7 +97,7 @@ function chooseNextTarget(
     return pick({ kind: 'sameRack', node: near }, (name) => rack(name) === rack(near))
   }
   const replicasInRack = (name: string) => chosen.filter((other) => rack(other) === rack(name)).length
-  const fewest = Math.min(...free.map(replicasInRack))
+  const fewest = minOverItems(free, replicasInRack)
   return pick({ kind: 'fewestReplicas' }, (name) => replicasInRack(name) === fewest)
 }
 

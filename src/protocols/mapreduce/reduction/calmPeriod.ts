@@ -7,6 +7,7 @@ import type { AmpleSetContext } from '../../../engine/checker/modelCheckSpec.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { pseudocodeMutationsOf } from '../../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { cacheByIdentity } from '../../collections.ts'
 import { isBlockMaintenanceActive } from '../../hdfs/namenode/reReplication.ts'
 import type { NamenodeState } from '../../hdfs/state.ts'
@@ -107,7 +108,7 @@ const countWritableDatanodes = cacheByIdentity(({ datanodes }: NamenodeState): n
 })
 
 const countExcludedDatanodes = cacheByIdentity(({ reduces }: MapReduceWorkerState): number =>
-  Math.max(0, ...Object.values(reduces).map(({ write }) => write?.excluded.length ?? 0)),
+  maxOverItems(Object.values(reduces), ({ write }) => write?.excluded.length ?? 0, 0),
 )
 
 /**

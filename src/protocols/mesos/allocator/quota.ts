@@ -1,3 +1,4 @@
+import { minOverItems } from '../../../engine/text/collections.ts'
 import {
   RESOURCE_KINDS,
   type ResourceKind,
@@ -43,7 +44,7 @@ export function resourcesLeftUnderQuotaLimit({ limit }: RoleQuota, consumed: Res
 
 /** Returns the smallest amount among the arguments, for each resource kind that `first` has. */
 export function minResources(first: Resources, ...others: readonly Resources[]): Resources {
-  const smallest = (kind: ResourceKind) => Math.min(...[first, ...others].map((item) => resourceAmount(item, kind)))
+  const smallest = (kind: ResourceKind) => minOverItems([first, ...others], (item) => resourceAmount(item, kind))
   return Object.fromEntries(resourceKindsOf(first).map((kind) => [kind, smallest(kind)])) as unknown as Resources
 }
 

@@ -1,3 +1,4 @@
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { shuffledCopy } from '../../shuffledCopy.ts'
 import { ALLOCATION_MODULES, type FrameworkShare } from '../allocator/modules.ts'
 import { type ResourcesGrantedInRound, runAllocationRound } from '../allocator/round.ts'
@@ -122,7 +123,7 @@ function weightOf(m: MesosMasterState, role: string): number {
   const given = m.registry.weights[role]
   if (given !== undefined) return given
   const members = Object.values(m.frameworks).filter(({ group }) => group === role)
-  return members.length === 0 ? 1 : Math.max(...members.map(({ weight }) => weight))
+  return members.length === 0 ? 1 : maxOverItems(members, ({ weight }) => weight)
 }
 
 /** Returns the shares of all active frameworks in allocation order, counting tasks but not open offers. */

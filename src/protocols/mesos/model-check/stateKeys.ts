@@ -1,4 +1,5 @@
 import { toCanonicalJson } from '../../../engine/text/canonical.ts'
+import { minOverItems } from '../../../engine/text/collections.ts'
 import { initialLeadingMasterState } from '../leader.ts'
 import { RESOURCE_KINDS, type Resources } from '../resources.ts'
 import type { FrameworkState, FrameworkTrackedByMaster, MesosMasterState, MesosNodeState } from '../state.ts'
@@ -51,7 +52,7 @@ function masterWithoutCounters(master: MesosMasterState): unknown {
   ])
   const offers = master.offers.map((offer) => ({ ...withoutHandles(offer), id: 0 }))
   // A framework that registers later starts with 0 allocations, so the lowest number of allocations matters too.
-  const lowestCount = Math.min(MAX_ALLOCATION_LEAD_IN_STATE_KEY, ...entries.map(({ allocations }) => allocations))
+  const lowestCount = minOverItems(entries, ({ allocations }) => allocations, MAX_ALLOCATION_LEAD_IN_STATE_KEY)
   return { ...master, frameworks, lowestCount, offers, nextId: 0, calls: 0 }
 }
 

@@ -3,6 +3,7 @@ import {
   type IsValidAtPath,
   type ValidationError,
 } from '../../../engine/scenario/createExpectedGotError.ts'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { RESOURCE_KINDS, type Resources, resourceAmount, sumResources } from '../resources.ts'
 import { DEFAULT_AGENT_REPORT_INTERVAL_s, type MesosConfig, type MesosTaskConfig } from './config.ts'
 import { type RawScenarioObject, readObjectListField } from './roster.ts'
@@ -72,5 +73,5 @@ function estimateWorkSeconds(tasks: readonly TaskInFile[], total: Resources): nu
     })
     return (task.duration_s ?? 0) * (task.count ?? 1) * Math.max(...shares)
   })
-  return Math.max(0, ...tasks.map(({ duration_s }) => duration_s ?? 0)) + packed.reduce((all, one) => all + one, 0)
+  return maxOverItems(tasks, ({ duration_s }) => duration_s ?? 0, 0) + packed.reduce((all, one) => all + one, 0)
 }

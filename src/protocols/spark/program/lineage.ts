@@ -1,5 +1,6 @@
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { sumOverItems } from '../../collections.ts'
 import { matchInputFiles } from './inputPaths.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
@@ -138,7 +139,7 @@ function shapeOf(
 
 /** Spark's `Partitioner.defaultPartitioner`, without the setting `spark.default.parallelism`. */
 function defaultPartitioning(parents: readonly Rdd[]): Partitioning {
-  const largest = Math.max(...parents.map(({ partitions }) => partitions))
+  const largest = maxOverItems(parents, ({ partitions }) => partitions)
   const [reusable] = parents
     .filter(({ partitioner }) => partitioner !== null)
     .sort((a, b) => b.partitions - a.partitions)

@@ -1,4 +1,5 @@
 import { range } from 'd3-array'
+import { maxOverItems } from '../../../../engine/text/collections.ts'
 import { type DhtId, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import {
@@ -70,7 +71,7 @@ export function layOutExerciseRing(solution: ChordExerciseSolution) {
     curve: curveInsideRing(pointOf(arrow.from), pointOf(arrow.to), radius, nodeRadius),
   }))
   const reach = (axis: keyof Point, margin: number) =>
-    Math.max(radius + nodeRadius + 16, ...keys.map(({ labelAt }) => Math.abs(labelAt[axis]) + margin))
+    maxOverItems(keys, ({ labelAt }) => Math.abs(labelAt[axis]) + margin, radius + nodeRadius + 16)
   return {
     halfWidth: Math.max(radius + 56, reach('x', keyWidth(size) / 2)),
     halfHeight: reach('y', 12),

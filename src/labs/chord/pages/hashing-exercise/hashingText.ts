@@ -1,4 +1,5 @@
 import type { Sentence } from '../../../../engine/record/stepNote.ts'
+import { maxOverItems } from '../../../../engine/text/collections.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { changedValueInSentence, say } from '../../../../narration/sentence.ts'
 import { formatKeyListOrKeyCount } from '../../model/nodeText.ts'
@@ -25,7 +26,7 @@ export function describeHashingExerciseAnswer({
   const ofAll = (count: number) => `${count} of ${formatCount(rows.length, 'key')}`
   if (change === undefined) {
     const largestLoad = (scheme: RingOrModuloServerFieldName) =>
-      Math.max(...serversAfter.map(({ name }) => rows.filter(({ after }) => after[scheme] === name).length))
+      maxOverItems(serversAfter, ({ name }) => rows.filter(({ after }) => after[scheme] === name).length)
     return say`Each key belongs to ${changedValueInSentence('the next server clockwise')}. The busiest server stores ${ofAll(largestLoad('ringServer'))}. With mod ${serversAfter.length}, the busiest server stores ${formatCount(largestLoad('moduloServer'), 'key')}.`
   }
   const verb = change.kind === 'add' ? 'added' : 'removed'

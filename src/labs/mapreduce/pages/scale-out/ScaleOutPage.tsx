@@ -1,5 +1,6 @@
 import { range } from 'd3-array'
 import { useMemo } from 'react'
+import { maxOverItems } from '../../../../engine/text/collections.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import {
   SCALE_OUT_TASK_COUNTS,
@@ -77,7 +78,7 @@ function JobTimeBars({
   const isNarrow = width < 1000
   const [iconsX, iconPitch] = isNarrow ? [60, 22] : [240, 44]
   const barX = iconsX + MACHINES_PER_ROW * iconPitch + 30
-  const minuteWidth = (width - barX - TIME_LABEL_WIDTH) / Math.max(...times.map(({ minutes }) => minutes))
+  const minuteWidth = (width - barX - TIME_LABEL_WIDTH) / maxOverItems(times, ({ minutes }) => minutes)
   return (
     <>
       <DiagramText x={0} y={20}>

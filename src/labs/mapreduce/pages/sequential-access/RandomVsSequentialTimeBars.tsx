@@ -1,3 +1,4 @@
+import { maxOverItems } from '../../../../engine/text/collections.ts'
 import {
   countUpdatedRecords,
   type DatabaseUpdateWorkload,
@@ -19,7 +20,7 @@ export function RandomVsSequentialTimeBars({ update }: { update: DatabaseUpdateW
       seconds: sequentialScanSeconds(update),
     },
   ]
-  const longest = Math.max(...methods.map(({ seconds }) => seconds))
+  const longest = maxOverItems(methods, ({ seconds }) => seconds)
   return (
     <dl className={styles.bars}>
       {methods.map(({ title, seconds }) => (

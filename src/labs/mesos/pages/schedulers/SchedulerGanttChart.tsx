@@ -1,4 +1,5 @@
 import { memo, useMemo } from 'react'
+import { maxOverItems } from '../../../../engine/text/collections.ts'
 import type { SchedulerRunResult, TaskExecutionInterval } from '../../../../experiments/mesos/runScheduler.ts'
 import { WORKLOAD_FRAMEWORK_NAMES } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import type { ComparedSchedulerResults } from '../../../../page-models/mesos/schedulers/runs.ts'
@@ -19,7 +20,7 @@ const TOP = 8
 const GAP = 1.5
 
 export const getLongestMakespan_us = (outcomes: ComparedSchedulerResults): number =>
-  Math.max(...outcomes.map(({ figures }) => figures.makespan_s * 1e6))
+  maxOverItems(outcomes, ({ figures }) => figures.makespan_s * 1e6)
 
 /** Returns one scale for all runs, so that their durations and queue lengths can be compared visually. */
 export function getSchedulerGanttScale(outcomes: ComparedSchedulerResults, { width, height }: ElementSize) {

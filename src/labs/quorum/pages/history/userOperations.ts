@@ -5,6 +5,7 @@ import {
   type ParsedHistoryOperation,
   parseHistoryValue,
 } from '../../../../engine/linearizability/historyOperation.ts'
+import { maxOverItems } from '../../../../engine/text/collections.ts'
 import type { HighPrecisionNumber } from '../../../../engine/text/longNumber.ts'
 import { truncateLabel } from '../../../../scene/graphics/fitText.ts'
 import type { OperationOnKey } from '../../history/historyOperations.ts'
@@ -64,7 +65,7 @@ function checkKey(
     // The violation becomes visible when the last of these operations returns. Puts are left out, because a put may
     // return long after its value was read.
     const answers = witness.filter(({ given }) => given.do !== 'put')
-    const since = Math.max(...answers.map((answer) => answer.return ?? answer.call))
+    const since = maxOverItems(answers, (answer) => answer.return ?? answer.call)
     return { linearizable: false, violation: found, since }
   }
   // A history in which no operation had an effect is trivially linearizable.

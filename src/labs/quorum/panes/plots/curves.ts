@@ -1,3 +1,4 @@
+import { maxOverItems } from '../../../../engine/text/collections.ts'
 import type { EmpiricalDistribution } from '../../../../experiments/EmpiricalDistribution.ts'
 import type { QuorumMessageLatencies } from '../../../../experiments/quorum/latencyFits.ts'
 import { type ReplicaCountAndQuorumSizes, simulateQuorumStaleness } from '../../../../experiments/quorum/wars.ts'
@@ -73,7 +74,7 @@ const ROUND_MANTISSAS = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10] as const
  * constant delay, the curve jumps to 1 at that percentile, and the margin keeps this jump visible.
  */
 function axisEnd(samples: readonly EmpiricalDistribution[], fraction: number): number {
-  const least = 1.1 * Math.max(...samples.map((sample) => sample.percentile(fraction)))
+  const least = 1.1 * maxOverItems(samples, (sample) => sample.percentile(fraction))
   if (!(least > 0)) return 0
   const power = 10 ** Math.floor(Math.log10(least))
   return (ROUND_MANTISSAS.find((mantissa) => mantissa * power >= least) ?? 10) * power

@@ -1,3 +1,4 @@
+import { maxOverItems } from '../../../../engine/text/collections.ts'
 import type { CapacityPlan, CapacityPlanCosts } from '../../../../page-models/tiers/own-or-rent/costs.ts'
 import { totalCostInCents } from '../../../../page-models/tiers/own-or-rent/costs.ts'
 import { LOAD_CHART_MAX_MACHINES, periodOfLoadProfile } from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
@@ -70,7 +71,7 @@ function CostComparisonBars({ costs: { owned, owning, renting, cheapest, turnedA
     { option: 'rent', name: 'Rent all', bill: renting },
     { option: 'both', name: `Own ${cheapest.owned}, rent the rest`, bill: cheapest },
   ]
-  const max_ct = Math.max(1, ...rows.map(({ bill }) => totalCostInCents(bill)))
+  const max_ct = maxOverItems(rows, ({ bill }) => totalCostInCents(bill), 1)
   return rows.map(({ option, name, bill }) => (
     <div key={option} className={styles.bill}>
       {name}

@@ -1,4 +1,5 @@
 import { group, max, range, sort } from 'd3-array'
+import { maxOverItems } from '../../../../../engine/text/collections.ts'
 import { nodeByModuloHashing } from '../../../../../protocols/chord/keyAssignment.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import type { PixelRect, Point } from '../../../../../scene/graphics/geometry.ts'
@@ -39,7 +40,7 @@ export function layOutModuloHashingBoxes(
   counts: readonly number[],
 ) {
   const slots = countSlots(Math.max(nodes, ...counts))
-  const maxKeys = Math.max(1, ...[nodes, ...counts].map((count) => maxKeysPerNode(keys, count)))
+  const maxKeys = maxOverItems([nodes, ...counts], (count) => maxKeysPerNode(keys, count), 1)
   const grids = range(slots).map((i) => gridOf(size, slots, i + 1))
   const { grid, cell } = chooseGridAndCell(maxKeys, grids)
   const boxes = range(slots).map((i) => boxAt(grid, i))
