@@ -11,6 +11,7 @@ import {
   withScenarioFiles,
 } from '../engine/scenario/scenario.ts'
 import { toCanonicalJson } from '../engine/text/canonical.ts'
+import { createArray } from '../engine/text/collections.ts'
 import { getLoadedProtocol, scenarioFormats } from '../narration/registry.ts'
 import {
   deriveFirstReleaseNameLookup,
@@ -195,7 +196,7 @@ function translate(
 }
 
 function translateByNames(action: ScenarioAction, names: Names, run: EventTraceOfRun): ScenarioAction | undefined {
-  const oldEvents = Array.from({ length: Math.min(stepOf(action), MAX_STEPS) }, (_, i) => names.event(i + 1))
+  const oldEvents = createArray(Math.min(stepOf(action), MAX_STEPS), (i) => names.event(i + 1))
   if (oldEvents.includes(undefined)) return undefined
 
   const name = names.message(Number(action.message))

@@ -1,5 +1,6 @@
 import outlines from 'virtual:lecture-outlines'
 import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
+import { createArray } from '../../engine/text/collections.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { type AppCommand, defineCommand } from '../commands/appCommand.ts'
 import { openLectureExport } from '../export/openLectureExport.ts'
@@ -44,5 +45,5 @@ function formatSlideKeywords(slides = ''): string {
   // Numbers after a colon or in a formula are not slide numbers.
   const numbers = (slides.replace(/[:=].*/, '').match(/\d+/g) ?? []).map(Number)
   const [first, last] = [Math.min(...numbers), Math.max(...numbers)]
-  return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => `slide ${first + i}`).join(' ')
+  return createArray(Math.max(0, last - first + 1), (i) => `slide ${first + i}`).join(' ')
 }

@@ -1,4 +1,5 @@
 import { Check, X } from 'lucide-react'
+import { createArray } from '../../engine/text/collections.ts'
 import type { PracticeProblem } from '../../problems/problem.ts'
 import styles from './ProblemSetScore.module.css'
 import {
@@ -24,7 +25,7 @@ export function ProblemSetScore({ problem }: { problem: PracticeProblem }) {
         Problem {current + 1} of {PROBLEMS_PER_SET}
       </b>
       <ol>
-        {Array.from({ length: PROBLEMS_PER_SET }, (_, index) => {
+        {createArray(PROBLEMS_PER_SET, (index) => {
           const result = results[index]
           const status = result === undefined ? 'unanswered' : result.isCorrect ? 'correct' : 'incorrect'
           const Icon = result?.isCorrect ? Check : X

@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os'
 import { basename, relative, resolve } from 'node:path'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { countInputSplits } from '../../engine/input/inputSplits.ts'
+import { createArray } from '../../engine/text/collections.ts'
 import { getUserWorkingDirectory } from '../installation.ts'
 import { InputError } from '../portable/inputError.ts'
 import { findInputEncodingWarnings, findScriptWarnings } from './run/fileWarnings.ts'
@@ -93,7 +94,7 @@ export async function runStreamingJob(
     }
     const recordedFiles = await recordInputFiles(context, files)
     const tasks = await runTasks(context, splits, resources, controller, options.onProgress)
-    const partFiles = Array.from({ length: job.reducers || splits.length }, (_, task) => formatOutputPartFileName(task))
+    const partFiles = createArray(job.reducers || splits.length, (task) => formatOutputPartFileName(task))
     context.output.commit(partFiles)
     uncommittedOutput = undefined
     const recording = context.recorder.isActive ? { files: recordedFiles, splitBytes, ...tasks } : 'tooLarge'

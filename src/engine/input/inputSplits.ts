@@ -1,3 +1,5 @@
+import { createArray } from '../text/collections.ts'
+
 /** The part of a file that one map task reads. */
 export interface InputSplitByteRange {
   readonly offset: number
@@ -17,7 +19,7 @@ export function countInputSplits(bytes: number, splitBytes: number): number {
 /** Returns the splits for a file of this size, like Hadoop's `FileInputFormat.getSplits`. */
 export function inputSplitRanges(bytes: number, splitBytes: number): InputSplitByteRange[] {
   const count = countInputSplits(bytes, splitBytes)
-  return Array.from({ length: count }, (_, i) => {
+  return createArray(count, (i) => {
     const offset = i * splitBytes
     return { offset, length: i === count - 1 ? bytes - offset : splitBytes }
   })

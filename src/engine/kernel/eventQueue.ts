@@ -1,3 +1,4 @@
+import { createArray } from '../text/collections.ts'
 import { EventQueueBucket } from './eventBucket.ts'
 import { type EventHandle, EventKind, PendingEventStorage } from './eventSlots.ts'
 import type { Microseconds } from './time.ts'
@@ -42,7 +43,7 @@ const UNKNOWN = Number.NaN
  */
 export class EventQueue {
   readonly #slots = new PendingEventStorage()
-  readonly #buckets = Array.from({ length: TIME_BITS + 1 }, () => new EventQueueBucket())
+  readonly #buckets = createArray(TIME_BITS + 1, () => new EventQueueBucket())
   /** Bucket 0: the events that are due at `#base`. The first `#taken` of them have been removed. */
   readonly #ready = this.#buckets[0] as EventQueueBucket
   #taken = 0

@@ -1,3 +1,4 @@
+import { createArray } from '../text/collections.ts'
 import type { RegisterOperation } from './registerOperation.ts'
 import { RemainingReadsAndWritesByValue } from './valueUsage.ts'
 
@@ -79,8 +80,8 @@ export class LinearizationSearch {
       .sort((a, b) => (operations[a] as RegisterOperation).call - (operations[b] as RegisterOperation).call)
     const count = this.#byCall.length
     this.#head = count
-    this.#next = Array.from({ length: count + 1 }, (_, i) => (i === count ? 0 : i + 1))
-    this.#previous = Array.from({ length: count + 1 }, (_, i) => (i === 0 ? count : i - 1))
+    this.#next = createArray(count + 1, (i) => (i === count ? 0 : i + 1))
+    this.#previous = createArray(count + 1, (i) => (i === 0 ? count : i - 1))
     this.#remainingCompleted = this.#byCall.filter((_, position) => this.#at(position).return !== null).length
   }
 

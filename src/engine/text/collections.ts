@@ -31,3 +31,6 @@ export const minOverItems = <Item>(
   quantityOf: (item: Item, index: number) => number,
   atMost = Infinity,
 ): number => items.reduce((min, item, index) => Math.min(min, quantityOf(item, index)), atMost)
+
+export const createArray = <Item>(length: number, itemAt: (index: number) => Item): Item[] =>
+  Array.from({ length }, (_, index) => itemAt(index))

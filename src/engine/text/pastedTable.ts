@@ -1,4 +1,4 @@
-import { maxOverItems } from './collections.ts'
+import { createArray, maxOverItems } from './collections.ts'
 import { invalidInputResult, type ParsedInput, quoteUserInput } from './parsedInput.ts'
 import { MAX_PASTED_CHARACTERS, removeListMarkers, splitPastedList } from './pastedList.ts'
 import { normalizePastedText, parsePastedNumber } from './pastedNumber.ts'
@@ -110,7 +110,7 @@ export function parsePastedTable(
   const start = all.findIndex((cells) => filled(cells).length > 1 || cells.some(isNumeric))
   const table = all.slice(all[start]?.some(isNumeric) ? 0 : Math.max(0, start))
   const width = maxOverItems(table, ({ length }) => length, 0)
-  const used = Array.from({ length: width }, (_, i) => i).filter((i) => table.some((cells) => cells[i]))
+  const used = createArray(width, (i) => i).filter((i) => table.some((cells) => cells[i]))
   const hasHeader = !table[0]?.some(isNumeric) && table.some((cells) => cells.some(isNumeric))
   const body = table.slice(hasHeader ? 1 : 0)
   const isTransposed =

@@ -1,3 +1,5 @@
+import { createArray } from './collections.ts'
+
 /** A longer list of suggestions is not helpful. */
 const MAX_SUGGESTIONS = 3
 /** Names that contain the typed text are suggested only if it is at least this long. Shorter text matches too many. */
@@ -34,7 +36,7 @@ export const formatSuggestions = (names: readonly string[]): string => `Did you 
 
 /** Returns the Levenshtein distance: the number of characters to insert, delete or replace. */
 function editDistance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, i) => i)
+  let row = createArray(b.length + 1, (i) => i)
   for (let i = 1; i <= a.length; i++) {
     const above = row
     row = [i]

@@ -1,5 +1,6 @@
 import { least } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
+import { createArray } from '../../engine/text/collections.ts'
 import {
   chartAxisFromZero,
   defineLineChart,
@@ -78,7 +79,7 @@ export default defineExperiment({
     const sendFreeAt = new Float64Array(nodes)
     const receiveFreeAt = new Float64Array(nodes)
     const slotFreeAt = new Float64Array(concurrent)
-    const someNodes = () => Array.from({ length: REPLICAS - 1 }, () => random.below(nodes))
+    const someNodes = () => createArray(REPLICAS - 1, () => random.below(nodes))
     const ends: number[] = []
     for (let block = 0; block < blocks; block++) {
       const slot = earliest(slotFreeAt.keys(), slotFreeAt)

@@ -1,5 +1,6 @@
 import { range, sum } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
+import { createArray } from '../../engine/text/collections.ts'
 import type { MesosActionInput, TimedTaskAttempt } from './runCluster.ts'
 
 export const TASK_SLOTS_PER_AGENT = 4
@@ -42,7 +43,7 @@ function largeJobs(values: WorkloadValues): JobInGranularityExperiment[] {
 
 function smallJobs(end_s: number): JobInGranularityExperiment[] {
   const { every_s, tasks, task_s } = SMALL_JOB
-  return Array.from({ length: Math.floor(end_s / every_s) }, (_, i) => ({
+  return createArray(Math.floor(end_s / every_s), (i) => ({
     name: `small ${i + 1}`,
     framework: FRAMEWORK_WITH_SMALL_JOBS,
     at_s: 3 + i * every_s,

@@ -1,4 +1,5 @@
 import { max } from 'd3-array'
+import { createArray } from '../../engine/text/collections.ts'
 import { chartAxisFromZero, fractionChartAxis, linearChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { defineDecimalParameter, defineIntegerParameter } from '../parameters.ts'
@@ -97,7 +98,7 @@ export default defineExperiment({
       const { right, hops, timeouts, messages, rightPaths } = await collectLookupStats(testbed, lookups, yieldControl)
       return {
         figures: { Right: right, Hops: hops, Timeouts: timeouts, Messages: messages },
-        points: Array.from({ length: 1 + Math.max(max(rightPaths) ?? 0, MIN_SHOWN_HOPS) }, (_, maxHops) => [
+        points: createArray(1 + Math.max(max(rightPaths) ?? 0, MIN_SHOWN_HOPS), (maxHops) => [
           maxHops,
           rightPaths.filter((path) => path <= maxHops).length / lookups.length,
         ]),

@@ -1,3 +1,4 @@
+import { createArray } from '../../engine/text/collections.ts'
 import type { CurvePoints } from '../experiment.ts'
 
 /** The number of points per curve, enough for a wide screen. */
@@ -5,12 +6,12 @@ const POINTS = 240
 
 /** Returns x values from 0 to `end`. They are denser near 0, where the staleness curves are steep. */
 export function quadraticallySpacedValues(end: number): number[] {
-  return Array.from({ length: POINTS + 1 }, (_, i) => end * (i / POINTS) ** 2)
+  return createArray(POINTS + 1, (i) => end * (i / POINTS) ** 2)
 }
 
 /** Returns x values from `from` to `to` with a constant ratio, for a logarithmic axis. Both bounds must be positive. */
 export function logarithmicallySpacedValues(from: number, to: number): number[] {
-  return Array.from({ length: POINTS + 1 }, (_, i) => from * (to / from) ** (i / POINTS))
+  return createArray(POINTS + 1, (i) => from * (to / from) ** (i / POINTS))
 }
 
 /** Returns the points (x, f(x)) for the given x values. */

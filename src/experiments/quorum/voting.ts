@@ -1,5 +1,5 @@
 import { sum } from 'd3-array'
-import { inclusiveIntegerRange } from '../../engine/text/collections.ts'
+import { createArray, inclusiveIntegerRange } from '../../engine/text/collections.ts'
 
 /**
  * `readWrite` requires R + W > N, so that every read overlaps every write. `both` also requires W > N/2, so that any
@@ -33,10 +33,7 @@ export function listLegalQuorumSizes(total: number, rule: RequiredQuorumOverlaps
 export function distributionOfLiveVotes(votes: readonly number[], p: number): number[] {
   return votes.reduce(
     (before, count) =>
-      Array.from(
-        { length: before.length + count },
-        (_, k) => (before[k] ?? 0) * p + (before[k - count] ?? 0) * (1 - p),
-      ),
+      createArray(before.length + count, (k) => (before[k] ?? 0) * p + (before[k - count] ?? 0) * (1 - p)),
     [1],
   )
 }
@@ -45,7 +42,7 @@ export function distributionOfLiveVotes(votes: readonly number[], p: number): nu
 export function countReplicaSetsByVotesAndSize(votes: readonly number[]): number[][] {
   return votes.reduce(
     (before, count, i) =>
-      Array.from({ length: before.length + count }, (_, k) =>
+      createArray(before.length + count, (k) =>
         Array.from({ length: i + 2 }, (_, u) => (before[k]?.[u] ?? 0) + (before[k - count]?.[u - 1] ?? 0)),
       ),
     [[1]],

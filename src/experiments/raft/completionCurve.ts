@@ -1,3 +1,4 @@
+import { createArray } from '../../engine/text/collections.ts'
 import type { CurvePoints } from '../experiment.ts'
 
 const INTERVALS = 200
@@ -7,7 +8,7 @@ const INTERVALS = 200
  * `times`, so the curve may stay below 1.
  */
 export const fractionFinishedOverTime = (times: readonly number[], trials: number, end: number): CurvePoints =>
-  Array.from({ length: INTERVALS + 1 }, (_, i) => {
+  createArray(INTERVALS + 1, (i) => {
     const by = end * (i / INTERVALS)
     return [by, times.filter((time) => time <= by).length / trials]
   })

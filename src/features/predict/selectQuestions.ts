@@ -1,3 +1,4 @@
+import { createArray } from '../../engine/text/collections.ts'
 import {
   limitQuizChoices,
   type QuizContext,
@@ -102,5 +103,5 @@ export function selectStepsToAskAbout(context: QuizContext, labGenerators: reado
 
 function sampleEvenly(steps: readonly number[], max: number): readonly number[] {
   if (steps.length <= max) return steps
-  return Array.from({ length: max }, (_, i) => steps[Math.floor((i * steps.length) / max)] as number)
+  return createArray(max, (i) => steps[Math.floor((i * steps.length) / max)] as number)
 }

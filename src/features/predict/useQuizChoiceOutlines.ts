@@ -1,5 +1,6 @@
 import { useLayoutEffect, useState } from 'react'
 import { areEqualAsJson } from '../../engine/record/difference.ts'
+import { createArray } from '../../engine/text/collections.ts'
 import type { PixelRect, Point } from '../../scene/graphics/geometry.ts'
 import type { QuizChoice } from './question.ts'
 
@@ -18,7 +19,7 @@ function measureOutline(element: Element, origin: DOMRect): Omit<QuizChoiceOutli
   if (width + height === 0) return undefined
   if (element instanceof SVGPathElement) {
     const [length, matrix] = [element.getTotalLength(), element.getScreenCTM() ?? undefined]
-    const points = Array.from({ length: PATH_SAMPLES + 1 }, (_, i) => {
+    const points = createArray(PATH_SAMPLES + 1, (i) => {
       const { x, y } = element.getPointAtLength((length * i) / PATH_SAMPLES).matrixTransform(matrix)
       return { x: x - origin.left, y: y - origin.top }
     })

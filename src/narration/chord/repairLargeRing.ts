@@ -1,5 +1,6 @@
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { createArray } from '../../engine/text/collections.ts'
 import { nodesWithWrongPointers } from '../../protocols/chord/checks/properties.ts'
 import type { ChordRingAnalysis } from '../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
@@ -79,5 +80,5 @@ function maintenanceActions(
       part.filter((verb) => verb !== 'fixFingers').map((verb): ScenarioAction => ({ do: verb, node })),
     ),
   )
-  return Array.from({ length: rounds }, () => round).flat()
+  return createArray(rounds, () => round).flat()
 }

@@ -1,5 +1,5 @@
 import { BYTES_PER_MB } from '../../engine/text/binarySize.ts'
-import { findByName } from '../../engine/text/collections.ts'
+import { createArray, findByName } from '../../engine/text/collections.ts'
 import { createDatanodesInRacks } from '../../page-models/hdfs/write-exercise/fileWrite.ts'
 import {
   createFileWriteScenario,
@@ -83,7 +83,7 @@ export function generateHdfsPlacementProblem(seed: number): PracticeProblem {
   const fullBlocks = random.integer(2, 6)
   // Avoid a last block that is exactly half full. Its used and unused parts would be equal, so a student who confuses
   // the two would still get the right answer.
-  const sizes = Array.from({ length: block_mb - 9 }, (_, i) => fullBlocks * block_mb + 5 + i)
+  const sizes = createArray(block_mb - 9, (i) => fullBlocks * block_mb + 5 + i)
   const file_mb = random.pick(sizes.filter((size) => size % 10 === 0 && size % block_mb !== block_mb / 2))
   const replication = random.pick([2, 3, 3, 3])
   // The names are shuffled, so that the student must look up the rack of each datanode.

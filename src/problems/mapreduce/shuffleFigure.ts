@@ -1,4 +1,4 @@
-import { distinctItems } from '../../engine/text/collections.ts'
+import { createArray, distinctItems } from '../../engine/text/collections.ts'
 import type { FigureColorName, FigureShape, ProblemFigure } from '../figure.ts'
 import { drawFigureText } from '../figure.ts'
 import { formatShufflePair, type ShufflePair, type ShuffleQuestion } from './shuffleTask.ts'
@@ -32,7 +32,7 @@ export function drawShuffleFigure(task: ShuffleQuestion, fetched?: FetchedShuffl
       ...(combiner ? drawCard(column, 2 + MAP_HEIGHT, COMBINER_HEIGHT, 'Combiner', []) : []),
     ]
   })
-  const reducerCards = Array.from({ length: reducers }, (_, i) => {
+  const reducerCards = createArray(reducers, (i) => {
     const groups = fetched && groupByKey(fetched[i]?.flat() ?? [])
     const lines = groups?.map(([other, values]) => ({ text: `${other}: ${values.join(', ')}`, tone: toneOf(other) }))
     return drawCard(
@@ -44,7 +44,7 @@ export function drawShuffleFigure(task: ShuffleQuestion, fetched?: FetchedShuffl
     )
   })
   const transfers = mapOutputs.flatMap((_, map) =>
-    Array.from({ length: reducers }, (_, reducer): FigureShape[] => {
+    createArray(reducers, (reducer): FigureShape[] => {
       const pairs = fetched?.[reducer]?.[map]
       if (pairs?.length === 0) return []
       const d = `M${columnOf(map, mapOutputs.length).center} ${mapBottom}L${columnOf(reducer, reducers).center} ${reducerTop}`

@@ -1,4 +1,4 @@
-import { distinctItems } from '../../engine/text/collections.ts'
+import { createArray, distinctItems } from '../../engine/text/collections.ts'
 import { reducerForKey } from '../../protocols/mapreduce/data/partitioners.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
 
@@ -56,7 +56,7 @@ export function chooseShuffleQuestion(random: ProblemRandomGenerator): ShuffleQu
   const combiner = random.pick([false, true])
   for (;;) {
     const keys = random.shuffle('abcdef'.split('')).slice(0, 4)
-    const mapOutputs = Array.from({ length: MAP_TASK_COUNT }, () =>
+    const mapOutputs = createArray(MAP_TASK_COUNT, () =>
       Array.from({ length: PAIRS_PER_MAP_TASK }, (): ShufflePair => [random.pick(keys), random.integer(1, 9)]),
     )
     const task = { mapOutputs, reducers, combiner, key: random.pick(keys) }

@@ -1,4 +1,5 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
+import { createArray } from '../../engine/text/collections.ts'
 import {
   ITEMS_BETWEEN_GENERATOR_YIELDS,
   pickDistinctIntegersPausably,
@@ -67,7 +68,7 @@ function* identifiersInSlices(
   const { count, placement } = nodes
   const size = 2 ** bits
   const wanted = count * virtualNodes
-  if (placement === 'even') return Array.from({ length: wanted }, (_, i) => Math.floor((i * size) / wanted))
+  if (placement === 'even') return createArray(wanted, (i) => Math.floor((i * size) / wanted))
   if (placement === 'hash') return hashed(count, virtualNodes, bits)
   return sortIdsAscending(yield* pickDistinctIntegersPausably(wanted, size, workload))
 }

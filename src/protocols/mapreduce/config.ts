@@ -6,6 +6,7 @@ import {
   unionSchemaWithOptionSelector,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
+import { createArray } from '../../engine/text/collections.ts'
 import { countOrListSchema, createUnionOptionSelector, nodeNameSchema, nonEmptyListSchema } from '../configSchemas.ts'
 import { MAX_SIMULATED_FILE_CONTENT_BYTES } from '../hdfs/fileData.ts'
 import { LARGE_FILE_LIMITS } from '../hdfs/largeFileLimits.ts'
@@ -246,5 +247,5 @@ export type MapReduceWorkerConfig = Readonly<v.InferOutput<typeof worker>>
 /** Returns the workers of a scenario. A plain number gives `w1`, `w2`, … in one rack, each with two slots. */
 export function workerConfigsOf({ workers }: Pick<MapReduceConfig, 'workers'>): readonly MapReduceWorkerConfig[] {
   if (typeof workers !== 'number') return workers
-  return Array.from({ length: workers }, (_, i) => ({ name: `w${i + 1}`, rack: 'rack1', slots: 2, speed: 1 }))
+  return createArray(workers, (i) => ({ name: `w${i + 1}`, rack: 'rack1', slots: 2, speed: 1 }))
 }

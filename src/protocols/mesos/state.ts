@@ -1,5 +1,6 @@
 import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
+import { createArray } from '../../engine/text/collections.ts'
 import type { FrameworkShare } from './allocator/modules.ts'
 import type { RoleQuota } from './allocator/quota.ts'
 import type { SkippedFramework } from './allocator/round.ts'
@@ -12,7 +13,7 @@ import type { NonMesosSchedulerState, SchedulerDecisionTime } from './schedulers
 export const FIRST_MESOS_MASTER_NAME = 'master'
 /** Returns "master", "master 2", "master 3" and so on. */
 export const mesosMasterNames = (count: number): string[] =>
-  Array.from({ length: count }, (_, i) => (i === 0 ? FIRST_MESOS_MASTER_NAME : `${FIRST_MESOS_MASTER_NAME} ${i + 1}`))
+  createArray(count, (i) => (i === 0 ? FIRST_MESOS_MASTER_NAME : `${FIRST_MESOS_MASTER_NAME} ${i + 1}`))
 
 /** One attempt of a framework to run a task. A lost task is retried with the next attempt number. */
 export interface MesosTaskAttempt {

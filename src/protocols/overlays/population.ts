@@ -2,6 +2,7 @@ import { Kernel } from '../../engine/kernel/kernel.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { DEFAULT_NETWORK } from '../../engine/network/network.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { createArray } from '../../engine/text/collections.ts'
 import { pickDistinctRandomIntegers, runGeneratorToCompletion } from '../dht/distinctIntegers.ts'
 import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
 import { buildInitialDhtKeysPausably } from '../dht/initialKeys.ts'
@@ -29,9 +30,7 @@ export function initialOverlayIdsInJoinOrder(
   if (placement !== 'even') return [...pickDistinctRandomIntegers(count, 2 ** bits, workload)]
   // Generate IDs at 0, 1/2, 1/4, 3/4, … of the ID space by reversing the bits of `i`. Each new ID splits one of the
   // largest gaps, so a CAN with 4, 8 or 16 nodes has zones of equal size.
-  return Array.from({ length: count }, (_, i) =>
-    Number.parseInt(i.toString(2).padStart(bits, '0').split('').reverse().join(''), 2),
-  )
+  return createArray(count, (i) => Number.parseInt(i.toString(2).padStart(bits, '0').split('').reverse().join(''), 2))
 }
 
 /** Yields members with correct routing tables, without simulating any messages. `ids` is in join order. */

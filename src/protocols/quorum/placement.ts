@@ -1,5 +1,6 @@
 import { sha1 } from '@noble/hashes/legacy.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import { createArray } from '../../engine/text/collections.ts'
 import type { QuorumConfig } from './config.ts'
 import type { QuorumNodeName } from './messages.ts'
 
@@ -51,5 +52,5 @@ function successors(ring: readonly RingPosition[], from: string, count: number):
     ring.findIndex(({ at }) => at >= from),
     0,
   )
-  return Array.from({ length: count }, (_, i) => (ring[(first + i) % ring.length] as RingPosition).name)
+  return createArray(count, (i) => (ring[(first + i) % ring.length] as RingPosition).name)
 }

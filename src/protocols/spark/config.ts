@@ -1,3 +1,4 @@
+import { createArray } from '../../engine/text/collections.ts'
 import type { TextInput } from '../textInput.ts'
 
 /** The `config` of a Spark scenario. format.ts has its schema. */
@@ -9,7 +10,7 @@ export interface SparkConfig {
 
 /** Returns the names of the executors. A plain number gives `E1`, `E2`, … */
 export function sparkExecutorNames({ executors }: Pick<SparkConfig, 'executors'>): readonly string[] {
-  return typeof executors === 'number' ? Array.from({ length: executors }, (_, i) => `E${i + 1}`) : executors
+  return typeof executors === 'number' ? createArray(executors, (i) => `E${i + 1}`) : executors
 }
 
 /** Removes every call of `cache()` from a program. If a call is on a line of its own, that line disappears too. */

@@ -6,6 +6,7 @@ import {
 } from '../../engine/checker/property.ts'
 import { isEqualData } from '../../engine/checker/storage/plainData.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { createArray } from '../../engine/text/collections.ts'
 import { cacheByIdentity, getOrCompute } from '../collections.ts'
 import { blocksCachedByTask } from './driver/taskPlan.ts'
 import { runSparkProgram } from './program/programSandbox.ts'
@@ -51,7 +52,7 @@ function evaluateNextAction(program: SparkProgram, { results, cache, shuffleFile
           getOrCompute(shuffleFiles, shuffleFileId(dependency.shuffle, map), () =>
             paused.writeShuffle(dependency.shuffle, recordsOf(id, map)),
           )
-        return Array.from({ length }, (_, map) => fileOf(map)[partition] as SparkRecords).flat()
+        return createArray(length, (map) => fileOf(map)[partition] as SparkRecords).flat()
       })
       return paused.computePartition(rdd, partition, inputs)
     })

@@ -3,6 +3,7 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import { type Microseconds, millisecondsToMicroseconds, secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import { createLatencySampler } from '../../engine/network/latency.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { createArray } from '../../engine/text/collections.ts'
 import type { SandboxWorkBudget } from '../../sandbox/failures.ts'
 import { textInputFiles } from '../textInput.ts'
 import { type SparkConfig, sparkExecutorNames } from './config.ts'
@@ -28,7 +29,7 @@ const DELAY_SAMPLES = 100
  */
 export function sparkSettingsOf({ network }: Scenario): SparkSettings {
   const [sample, random] = [createLatencySampler(network.latency_ms), new RandomStream(1, 'workload')]
-  const longestDelay_us = Math.max(...Array.from({ length: DELAY_SAMPLES }, () => sample(random)))
+  const longestDelay_us = Math.max(...createArray(DELAY_SAMPLES, () => sample(random)))
   return {
     timeout_us: Math.max(secondsToMicroseconds(1), 3 * longestDelay_us),
     maxRequests: network.loss > 0 ? 8 : 2,

@@ -2,6 +2,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { type ScenarioParseResult, validateScenario } from '../../engine/scenario/parse.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
+import { createArray } from '../../engine/text/collections.ts'
 import { chordProtocol } from '../chord/protocol.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { hashNameToId } from '../dht/nameHashing.ts'
@@ -40,7 +41,7 @@ export function ringIdOfMachineOrWord(name: string): DhtId {
 }
 
 export const machineNamesInConfig = ({ machines }: CombinedSystemsConfig): string[] =>
-  Array.from({ length: machines.count }, (_, i) => `w${i + 1}`)
+  createArray(machines.count, (i) => `w${i + 1}`)
 
 /** Returns the addresses of the nodes on a machine, from the bottom layer to the top. */
 export const nodeAddressesOnMachine = (machine: string): Address[] => [

@@ -1,4 +1,5 @@
 import type { Property } from '../../engine/checker/property.ts'
+import { createArray } from '../../engine/text/collections.ts'
 import type { ProgramSpecificThreadFact } from './facts.ts'
 import type { NonNumericThreadsOutcome, ThreadsOutcome, ThreadViolation } from './releasedCodes.ts'
 import type { MemoryAccess, SharedMemoryState, ThreadProgramSetup } from './state.ts'
@@ -131,4 +132,4 @@ export const createAtomicAddAccessGetter = (on: string, value: number) => (): Me
 
 export const alphabeticThreadNames = (count: number): string[] => 'ABCDEFG'.split('').slice(0, count)
 export const numberedThreadNames = (letter: string, count: number): string[] =>
-  Array.from({ length: count }, (_, i) => `${letter}${i + 1}`)
+  createArray(count, (i) => `${letter}${i + 1}`)

@@ -1,7 +1,7 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep } from '../../engine/record/step.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { maxOverItems } from '../../engine/text/collections.ts'
+import { createArray, maxOverItems } from '../../engine/text/collections.ts'
 import { binarySearchFirstIndex } from './stepAxis.ts'
 
 /**
@@ -23,7 +23,7 @@ export function groupStepsByScenarioAction(
   actions.forEach((action, index) => {
     if (action.at_step === undefined) partOf.set(index, partOf.size + 1)
   })
-  const parts = Array.from({ length: partOf.size + 1 }, (): number[] => [])
+  const parts = createArray(partOf.size + 1, (): number[] => [])
   let part = 0
   for (const step of recording.steps) {
     // Never return to an earlier action's list. An action with a start time can begin before the previous action ends,
@@ -68,7 +68,7 @@ export interface SharedTimelineOfRuns {
 export function alignRunsOnSharedTimeline(runs: readonly StepsGroupedByAction[]): SharedTimelineOfRuns {
   const parts = maxOverItems(runs, (run) => run.length, 0)
   const stopsIn = (run: number, part: number) => runs[run]?.[part]?.length ?? 0
-  const widths = Array.from({ length: parts }, (_, part) => maxOverItems(runs, (_, run) => stopsIn(run, part)))
+  const widths = createArray(parts, (part) => maxOverItems(runs, (_, run) => stopsIn(run, part)))
   const starts: number[] = []
   let length = 0
   for (const width of widths) {

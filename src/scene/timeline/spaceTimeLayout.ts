@@ -4,6 +4,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep, type MessageRecord, type Step } from '../../engine/record/step.ts'
+import { createArray } from '../../engine/text/collections.ts'
 import { visibleStateChanges } from '../frameFocus.ts'
 import {
   clamp,
@@ -200,7 +201,7 @@ const LOSS_POSITION = 0.7
 export function laneYPositions(count: number, { top, bottom }: VerticalRangeOfLanes): number[] {
   const spacing = count > 1 ? Math.min(MAX_LANE_SPACING, (bottom - top) / (count - 1)) : 0
   const first = (top + bottom - spacing * (count - 1)) / 2
-  return Array.from({ length: count }, (_, i) => Math.floor(first + i * spacing) + 0.5)
+  return createArray(count, (i) => Math.floor(first + i * spacing) + 0.5)
 }
 
 /** Returns the distance between two neighboring lanes, or `fallback` if there are fewer than two lanes. */

@@ -1,4 +1,5 @@
 import { create } from 'zustand'
+import { createArray } from '../../engine/text/collections.ts'
 import { visibleStateChanges } from '../../scene/frameFocus.ts'
 import { nextArrivingMessage } from '../../scene/visibleMessages.ts'
 import { getVisibleRun } from '../activeLayer.ts'
@@ -92,9 +93,7 @@ function stopMotion(): void {
 function stopsUpToKeyStep({ recording, cursor }: LoadedRun, keyStep: number): number[] {
   const [from, to] = [recording.timelinePositionOf(cursor), recording.timelinePositionOf(keyStep)]
   const count = Math.max(1, Math.min(MAX_MOVES_BETWEEN_KEY_STEPS, Math.floor(to - from)))
-  const stops = Array.from({ length: count - 1 }, (_, i) =>
-    recording.stopAt(Math.floor(from + ((i + 1) * (to - from)) / count)),
-  )
+  const stops = createArray(count - 1, (i) => recording.stopAt(Math.floor(from + ((i + 1) * (to - from)) / count)))
   return [...stops, keyStep]
 }
 

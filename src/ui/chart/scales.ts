@@ -1,5 +1,6 @@
 import { extent } from 'd3-array'
 import { scaleLinear, scaleLog } from 'd3-scale'
+import { createArray } from '../../engine/text/collections.ts'
 import { type ChartAxis, formatTickLabel } from './chartModel.ts'
 
 /** Maps the values of an axis to pixels and lists the axis's ticks. */
@@ -113,7 +114,7 @@ function getLogTicks(base: number, low: number, high: number, count: number): re
   if (last <= first) return [low, high]
   const stride = Math.max(1, Math.ceil((last - first + 1) / Math.max(1, count)))
   const length = Math.floor((last - first) / stride) + 1
-  return Array.from({ length }, (_, i) => base ** (first + i * stride))
+  return createArray(length, (i) => base ** (first + i * stride))
 }
 
 function getOneTwoFiveTicks(low: number, high: number): readonly number[] {

@@ -1,4 +1,5 @@
 import type { CSSProperties } from 'react'
+import { createArray } from '../../engine/text/collections.ts'
 import styles from './ParameterSlider.module.css'
 
 /** A slider with more values than this has no tick marks. */
@@ -31,7 +32,7 @@ export function ParameterSlider({
       <span className={styles.control}>
         {max - min < MAX_TICKS && (
           <span className={styles.ticks} aria-hidden="true">
-            {Array.from({ length: max - min + 1 }, (_, i) => (
+            {createArray(max - min + 1, (i) => (
               <i key={i} />
             ))}
           </span>

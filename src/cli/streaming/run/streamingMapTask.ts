@@ -1,5 +1,6 @@
 import { rmSync } from 'node:fs'
 import type { ByteString } from '../../../engine/input/utf8.ts'
+import { createArray } from '../../../engine/text/collections.ts'
 import { bytesIncludingHadoopLengthPrefix } from '../../../protocols/hadoopSizes.ts'
 import type { CapturedMapTaskData, StreamingKeyValuePair } from '../streamingResult.ts'
 import { runCombinerOnMapOutput } from './combiner.ts'
@@ -99,7 +100,7 @@ function recordPartitions(
   // Count one byte for each partition toward the recorder's size limit. Otherwise a job with many tasks and reducers
   // could fill the memory with empty partitions.
   if (!recorder.reserve(job.reducers)) return []
-  return Array.from({ length: job.reducers }, (_, reducer) => {
+  return createArray(job.reducers, (reducer) => {
     const pairs: StreamingKeyValuePair[] = []
     const onPair = recorder.recordPairsIn(pairs)
     const merger = new SortedRunMerger(runs.get(reducer) ?? [])

@@ -1,3 +1,5 @@
+import { createArray } from '../../../engine/text/collections.ts'
+
 /**
  * Runs `count` tasks, at most `slots` at a time, and returns their results in order. Each task receives the index of
  * the slot that it runs in. If a task fails, this function aborts `controller`, waits for the other running tasks, and
@@ -21,7 +23,7 @@ export async function runTasksWithConcurrencyLimit<T>(
       controller.abort(error)
     }
   }
-  await Promise.all(Array.from({ length: slots }, (_, slot) => fillSlot(slot)))
+  await Promise.all(createArray(slots, (slot) => fillSlot(slot)))
   controller.signal.throwIfAborted()
   return results
 }

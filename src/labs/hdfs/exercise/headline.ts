@@ -1,4 +1,5 @@
 import { formatExactBinarySize } from '../../../engine/text/binarySize.ts'
+import { createArray } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import type { HdfsFilePlacement, HdfsFileWriteParameters } from '../../../page-models/hdfs/write-exercise/fileWrite.ts'
 
@@ -7,8 +8,7 @@ const MAX_LISTED_SIZES = 4
 function formatBlockSizes(blockBytes: number, { blockCount, lastBlockBytes }: HdfsFilePlacement): string {
   const [full, last] = [blockBytes, lastBlockBytes].map(formatExactBinarySize)
   if (blockCount === 1 || lastBlockBytes === blockBytes) return ` of ${last}`
-  if (blockCount <= MAX_LISTED_SIZES)
-    return `: ${Array.from({ length: blockCount - 1 }, () => full).join(', ')} and ${last}`
+  if (blockCount <= MAX_LISTED_SIZES) return `: ${createArray(blockCount - 1, () => full).join(', ')} and ${last}`
   return `: ${formatCountWithSeparators(blockCount - 1, 'block')} of ${full} and a last block of ${last}`
 }
 

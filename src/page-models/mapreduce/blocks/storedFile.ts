@@ -1,5 +1,5 @@
 import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
-import { maxOverItems } from '../../../engine/text/collections.ts'
+import { createArray, maxOverItems } from '../../../engine/text/collections.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../engine/text/urlCodec.ts'
 import { createDatanodesInRacks } from '../../hdfs/write-exercise/fileWrite.ts'
 import { simulateSmallHadoopRun } from '../simulateSmallRun.ts'
@@ -36,7 +36,7 @@ export interface SimulatedHdfsFile {
  * cannot append a real record of 16 MB.
  */
 export function simulateHdfsFileWrite({ size_mb, records }: StoredFileSettings): SimulatedHdfsFile {
-  const appends = Array.from({ length: records }, () => ({ do: 'append', file: FILE, bytes: APPENDED_RECORD_MB }))
+  const appends = createArray(records, () => ({ do: 'append', file: FILE, bytes: APPENDED_RECORD_MB }))
   const { cluster, operations } = simulateSmallHadoopRun({ block_bytes: HDFS_BLOCK_MB, workers: DATANODES }, [
     { do: 'write', file: FILE, bytes: size_mb },
     ...appends,

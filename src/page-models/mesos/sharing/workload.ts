@@ -1,6 +1,7 @@
 import { sum } from 'd3-array'
 import { RandomStream } from '../../../engine/kernel/random.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { createArray } from '../../../engine/text/collections.ts'
 import { createMesosExperimentScenario, type MesosActionInput } from '../../../experiments/mesos/runCluster.ts'
 
 /** The length of the run that the page shows. */
@@ -20,7 +21,7 @@ export const SHARED_CLUSTER_FRAMEWORK_ARRIVALS = [
 const [MPI, FIRST, MORE] = SHARED_CLUSTER_FRAMEWORK_ARRIVALS
 
 /** Enough work to keep all agents busy until the end: batches of 40 tasks that each take 12 to 28 s. */
-const HADOOP_TASKS = Array.from({ length: 38 }, (_, i) => ({ ...wholeAgentTask(12 + ((i * 7) % 17)), count: 40 }))
+const HADOOP_TASKS = createArray(38, (i) => ({ ...wholeAgentTask(12 + ((i * 7) % 17)), count: 40 }))
 export const HADOOP_TASK_COUNT = sum(HADOOP_TASKS, ({ count }) => count)
 
 /** Returns a task that needs a whole agent. */
@@ -82,7 +83,7 @@ export function createClusterSharingScenario(applied: readonly AppliedStarvation
 function createNotebookTasks(): MesosActionInput[] {
   const random = new RandomStream(1, 'workload')
   const every_s = 5
-  return Array.from({ length: (CLUSTER_SHARING_DURATION_s - FIRST.at_s) / every_s - 1 }, (_, i) => {
+  return createArray((CLUSTER_SHARING_DURATION_s - FIRST.at_s) / every_s - 1, (i) => {
     const at_s = FIRST.at_s + (i + 1) * every_s
     const open = at_s <= MORE.at_s ? FIRST_NOTEBOOKS : SPARK_NOTEBOOK_NAMES.length
     return {

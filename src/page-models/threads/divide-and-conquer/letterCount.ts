@@ -1,3 +1,5 @@
+import { createArray } from '../../../engine/text/collections.ts'
+
 /** The work to divide: the opening of Charles Dickens's "A Tale of Two Cities" (1859), one clause per line. */
 export const SAMPLE_TEXT_FOR_LETTER_COUNT: readonly string[] = [
   'It was the best of times,',
@@ -29,7 +31,7 @@ export function countLetterInParts(
   workers: number,
 ): PartialAndTotalLetterCounts {
   const firstLineOf = (worker: number) => Math.ceil((worker * lines.length) / workers)
-  const parts = Array.from({ length: workers }, (_, worker) => {
+  const parts = createArray(workers, (worker) => {
     const part = lines.slice(firstLineOf(worker), firstLineOf(worker + 1))
     return {
       lines: part,

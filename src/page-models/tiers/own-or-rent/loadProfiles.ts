@@ -1,4 +1,4 @@
-import { typedObjectKeys } from '../../../engine/text/collections.ts'
+import { createArray, typedObjectKeys } from '../../../engine/text/collections.ts'
 
 /** The number of machines needed in each hour of a day, or in each month of a year. */
 export type LoadProfile = readonly number[]
@@ -34,7 +34,7 @@ const DAY: LoadProfilePeriod = {
   slot: 'hour',
   slot_h: 1,
   when: 'At',
-  slots: Array.from({ length: 24 }, (_, hour) => `${hour}:00`),
+  slots: createArray(24, (hour) => `${hour}:00`),
 }
 const YEAR: LoadProfilePeriod = {
   name: 'year',

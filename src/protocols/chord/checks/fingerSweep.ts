@@ -1,3 +1,4 @@
+import { createArray } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 
 /**
@@ -17,7 +18,7 @@ export class IdealFingerTableCalculator {
   constructor(ids: readonly DhtId[], bits: number) {
     this.#ids = ids
     this.#size = 2 ** bits
-    this.#at = Array.from({ length: bits }, () => 0)
+    this.#at = createArray(bits, () => 0)
   }
 
   /** Returns the correct finger table of node `id`. Nodes must be passed in ascending order. */

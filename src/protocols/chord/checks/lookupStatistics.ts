@@ -1,5 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { createArray } from '../../../engine/text/collections.ts'
 import { type DhtId, findKeyOwner, findKeyOwnerIndex, sortIdsAscending } from '../../dht/identifiers.ts'
 import { type OverlayRouter, simulateDhtLookup } from '../../dht/simulateLookup.ts'
 import type { ChordState } from '../messages.ts'
@@ -91,5 +92,5 @@ export function createChordRouter(rules: Rules): OverlayRouter<ChordState> {
 /** Returns at most `limit` evenly spaced items of a list. */
 export function sampleIdsEvenly(ids: readonly DhtId[], limit: number): readonly DhtId[] {
   if (ids.length <= limit) return ids
-  return Array.from({ length: limit }, (_, i) => ids[Math.floor((i * ids.length) / limit)] as DhtId)
+  return createArray(limit, (i) => ids[Math.floor((i * ids.length) / limit)] as DhtId)
 }

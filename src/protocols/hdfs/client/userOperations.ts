@@ -1,4 +1,5 @@
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
+import { createArray } from '../../../engine/text/collections.ts'
 import type { HdfsUserCommand, MapReduceMessage, MapReduceOperation, MapReduceTimer } from '../../mapreduce/messages.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
@@ -28,9 +29,9 @@ const SAMPLE_LINE_BYTES = 16
 /** Generates the contents of a user's file, as lines such as "log.txt 0000016". */
 export function generateSampleFileText(file: string, bytes: number): string {
   const name = file.slice(0, 7).padEnd(7)
-  const lines = Array.from(
-    { length: Math.ceil(bytes / SAMPLE_LINE_BYTES) },
-    (_, i) => `${name} ${String(i * SAMPLE_LINE_BYTES).padStart(7, '0')}\n`,
+  const lines = createArray(
+    Math.ceil(bytes / SAMPLE_LINE_BYTES),
+    (i) => `${name} ${String(i * SAMPLE_LINE_BYTES).padStart(7, '0')}\n`,
   )
   return lines.join('').slice(0, bytes)
 }

@@ -1,4 +1,5 @@
 import { readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
+import { createArray } from '../../../engine/text/collections.ts'
 import { formatOutputFile } from '../data/outputFile.ts'
 import { executeMapTask, executeReduceTask, type JobProcessingOptions } from '../data/taskExecution.ts'
 import type { MapOutputPartition } from '../state.ts'
@@ -32,7 +33,7 @@ function computeOutputFiles(
   position: JobPositionInChain,
 ): JobInputFile[] {
   const mapOutputs = runMapOnUnsplitFiles(input, shape)
-  return Array.from({ length: shape.reducers }, (_, reducer) => {
+  return createArray(shape.reducers, (reducer) => {
     const pieces = mapOutputs.flatMap((output) => output[reducer] ?? [])
     const { output } = enforceReduceOutputSizeLimit(executeReduceTask(pieces, pieces.length, shape.own), { shape })
     return { name: nameOfOutputFile(reducer, position), data: formatOutputFile(output) }

@@ -1,9 +1,10 @@
+import { createArray } from '../../../engine/text/collections.ts'
 import { sumOverItems } from '../../collections.ts'
 import { type JobPositionInChain, type MapReduceClientState, type MapReduceJob, nameOfOutputFile } from '../state.ts'
 
 /** Returns the names of the output files of a job. `position` is undefined for a job that is not part of a chain. */
 export function outputFileNames(reducers: number, position: JobPositionInChain | undefined): string[] {
-  return Array.from({ length: reducers }, (_, reducer) => nameOfOutputFile(reducer, position))
+  return createArray(reducers, (reducer) => nameOfOutputFile(reducer, position))
 }
 
 /** Returns the input files of a job: the client's files for job 1, and otherwise the previous job's output files. */

@@ -1,3 +1,4 @@
+import { createArray } from '../../../engine/text/collections.ts'
 import { withoutUndefinedFields } from '../../collections.ts'
 import type { MapReduceConfig } from '../config.ts'
 import type { UserJob } from '../jobSchema.ts'
@@ -21,9 +22,9 @@ export function plannedJobsOf(
   if (recorded !== undefined) return [{ reducers: recorded.reduces.length }]
   const [first = { reducers: config.reducers }, ...later] = userDefinedJobsOf(config).flatMap(
     ({ name, reducers = config.reducers, repeat = 1, skipCombiner, ...functions }) =>
-      Array.from(
-        { length: repeat },
-        (_, i): PlannedJob =>
+      createArray(
+        repeat,
+        (i): PlannedJob =>
           withoutUndefinedFields({
             name,
             round: repeat === 1 ? undefined : i + 1,

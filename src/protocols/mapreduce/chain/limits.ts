@@ -1,5 +1,6 @@
 import { countInputSplits } from '../../../engine/input/inputSplits.ts'
 import { createExpectedGotError, type ValidationError } from '../../../engine/scenario/createExpectedGotError.ts'
+import { createArray } from '../../../engine/text/collections.ts'
 import { sumOverItems } from '../../collections.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../config.ts'
 import { JOB_LIMITS } from '../jobSchema.ts'
@@ -51,7 +52,7 @@ export function validateJobChainLimits(config: MapReduceConfig, inputSizes: read
   }
   const { block_bytes: blockBytes, split_bytes: splitBytes = blockBytes } = config
   for (const [i, { reducers }] of jobs.entries()) {
-    const sizes = i === 0 ? inputSizes : Array.from({ length: jobs[i - 1]?.reducers ?? 0 }, () => 0)
+    const sizes = i === 0 ? inputSizes : createArray(jobs[i - 1]?.reducers ?? 0, () => 0)
     const exceeded = findExceededChainLimit(sizes, { jobCount, reducers, blockBytes, splitBytes })
     if (exceeded === undefined) continue
     const expected = `at most ${formatChainLimit(exceeded)} for each job in a chain of ${jobCount} jobs`

@@ -5,6 +5,7 @@ import {
   indexAfterLineEnding,
   LINE_FEED,
 } from '../../../engine/input/lineEndings.ts'
+import { createArray } from '../../../engine/text/collections.ts'
 import type { MapReduceConfig } from '../config.ts'
 import {
   type InputSplitSizeAndCount,
@@ -154,7 +155,7 @@ export async function processTextInChunks<R>(
       task = shouldContinue ? await next(answer.piece.bytes.buffer) : undefined
     }
   }
-  await Promise.all(processors.flatMap((processor) => Array.from({ length: CHUNKS_PER_WORKER }, () => work(processor))))
+  await Promise.all(processors.flatMap((processor) => createArray(CHUNKS_PER_WORKER, () => work(processor))))
   return shouldContinue
 }
 

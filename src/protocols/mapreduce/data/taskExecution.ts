@@ -1,5 +1,6 @@
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
+import { createArray } from '../../../engine/text/collections.ts'
 import { sumOfField, sumOverItems } from '../../collections.ts'
 import { PARTITION_FILE_OVERHEAD_BYTES } from '../../hadoopSizes.ts'
 import type { Partitioner } from '../config.ts'
@@ -143,7 +144,7 @@ function partitionAndCombine(
   const { combiner, averages, own } = shape
   const keyGroups = sortKeysIntoGroups(valuesOf.keys(), own)
   const reducerOfEachKey = reducersForKeys(keyGroups.flat(), shape)
-  const partitions = Array.from({ length: shape.reducers }, (): KeyValuePair[] => [])
+  const partitions = createArray(shape.reducers, (): KeyValuePair[] => [])
   const groups: [ByteString, ValueOfPair[]][] = []
   const groupReducers: number[] = []
   let next = 0

@@ -1,3 +1,4 @@
+import { createArray } from '../../../engine/text/collections.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { type ExportedJob, toShellSafeName } from './exportedJobs.ts'
 import { PARTITION_KEY_PREFIX_LENGTH } from './partitionSource.ts'
@@ -21,7 +22,7 @@ function formatJobCalls(jobs: readonly ExportedJob[], lastArgumentOf: (job: Expo
   return jobs
     .map((job) => {
       const call = `run_job ${job.folder} ${job.reducers} ${lastArgumentOf(job)}`
-      const rounds = Array.from({ length: job.rounds }, (_, i) => i + 1)
+      const rounds = createArray(job.rounds, (i) => i + 1)
       return job.rounds === 1 ? call : `for round in ${rounds.join(' ')}; do\n  ${call}\ndone`
     })
     .join('\n')

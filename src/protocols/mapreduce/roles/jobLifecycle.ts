@@ -1,4 +1,5 @@
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
+import { createArray } from '../../../engine/text/collections.ts'
 import { sumOfField, sumOverItems } from '../../collections.ts'
 import { hdfsBytesReadAndWrittenByJob } from '../chain/files.ts'
 import { findExceededChainLimit } from '../chain/limits.ts'
@@ -82,10 +83,7 @@ export function createJobTasks(
     const task = newTask(`m${i}`, job.maps[i])
     return { ...task, split, output: null, report: null, fetchFailures: 0 }
   })
-  job.reduces = Array.from(
-    { length: reducers },
-    (_, i): ReduceTask => ({ ...newTask(`r${i}`, job.reduces[i]), winner: null }),
-  )
+  job.reduces = createArray(reducers, (i): ReduceTask => ({ ...newTask(`r${i}`, job.reduces[i]), winner: null }))
   job.waitingMaps = job.maps.map((_, i) => i)
   job.waitingReduces = job.reduces.map((_, i) => i)
   for (const w of Object.values(m.workers)) {

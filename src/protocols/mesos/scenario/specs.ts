@@ -1,4 +1,5 @@
 import { type Microseconds, secondsToMicroseconds } from '../../../engine/kernel/time.ts'
+import { createArray } from '../../../engine/text/collections.ts'
 import type { RoleQuota } from '../allocator/quota.ts'
 import { copyResources, copySpecifiedResourceAmounts, type Resources } from '../resources.ts'
 import type { SchedulerDecisionTime } from '../schedulers/state.ts'
@@ -34,7 +35,7 @@ export const namesOf = (items: readonly { readonly name: string }[]): string[] =
 export function toAgentSpecs(agents: MesosConfig['agents']): AgentSpec[] {
   if (Array.isArray(agents)) return (agents as readonly MesosAgentConfig[]).map(toAgentSpec)
   const { count, ...each } = agents as { count: number } & Resources
-  return Array.from({ length: count }, (_, i) => ({ name: `S${i + 1}`, ...copyResources(each), rack: null }))
+  return createArray(count, (i) => ({ name: `S${i + 1}`, ...copyResources(each), rack: null }))
 }
 
 export function toAgentSpec({ name, rack, ...total }: MesosAgentConfig): AgentSpec {
@@ -104,7 +105,7 @@ export function generateTaskNames(name: string | undefined, count: number, befor
   if (name !== undefined && count === 1) return [name]
   const [, stem, first] = /^(.*?)(\d{1,6})?$/.exec(name ?? `task ${before + 1}`) as RegExpExecArray
   const spaced = first === undefined ? `${stem} ` : (stem as string)
-  return Array.from({ length: count }, (_, i) => `${spaced}${Number(first ?? 1) + i}`)
+  return createArray(count, (i) => `${spaced}${Number(first ?? 1) + i}`)
 }
 
 /** Returns the state of an agent that has not registered yet. */

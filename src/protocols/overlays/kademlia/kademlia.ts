@@ -1,4 +1,4 @@
-import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
+import { createArray, inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
 import { countIdsInRange, type IdRange, isInIdRange, listIdsInRange, sampleIdsInRange } from '../idRanges.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
@@ -28,7 +28,7 @@ export const kademliaOverlayAlgorithm: OverlayAlgorithm<KademliaNodeState> = {
   parameters: ({ k, alpha }) => ({ k: `k = ${k}`, alpha: `α = ${alpha}` }),
   initialState: (rules) => ({
     ...createEmptyOverlayNodeState(rules),
-    buckets: Object.freeze(Array.from({ length: rules.bits }, () => EMPTY_LIST)),
+    buckets: Object.freeze(createArray(rules.bits, () => EMPTY_LIST)),
     spares: Object.freeze({}),
   }),
   computeTables(ids, rules, random) {
@@ -98,5 +98,5 @@ export function hasContactInWrongBucket(n: KademliaNodeState, self: DhtId): bool
  */
 function nearestSubtreeOf(self: DhtId, sorted: readonly DhtId[], rules: OverlaySettings): DhtId[][] {
   const height = heightOfSmallestSubtreeWithKNodes(rules, (i) => countIdsInRange(sorted, getBucketRange(self, i)))
-  return Array.from({ length: height }, (_, i) => listIdsInRange(sorted, getBucketRange(self, i)))
+  return createArray(height, (i) => listIdsInRange(sorted, getBucketRange(self, i)))
 }

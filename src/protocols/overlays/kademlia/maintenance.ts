@@ -1,4 +1,4 @@
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { createArray, distinctItems } from '../../../engine/text/collections.ts'
 import { createContextWithoutNarration } from '../../dht/forwardingContext.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { OverlayContext } from '../facts.ts'
@@ -109,7 +109,7 @@ function getFollowUpTasks(n: KademliaNodeState, lookup: KademliaLookup, self: Dh
   const { chore } = lookup
   if (chore?.do === 'findSelf' && isOverlayCodeLineEnabled(n.rules, 'join.refresh')) {
     const first = n.buckets.findIndex((bucket) => bucket.length > 0)
-    return Array.from({ length: first < 0 ? 0 : bits - first }, (_, i) => ({
+    return createArray(first < 0 ? 0 : bits - first, (i) => ({
       do: 'refresh',
       range: getBucketRange(self, first + i),
     }))

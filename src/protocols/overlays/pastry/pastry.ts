@@ -1,3 +1,4 @@
+import { createArray } from '../../../engine/text/collections.ts'
 import { type DhtId, findKeyOwnerIndex, sortIdsAscending } from '../../dht/identifiers.ts'
 import { sendOverlayJoinQuery } from '../forwarding.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
@@ -55,7 +56,7 @@ export const pastryOverlayAlgorithm: OverlayAlgorithm<PastryNodeState> = {
 function getNodesAround(id: DhtId, sorted: readonly DhtId[], reach: number): readonly DhtId[] {
   if (sorted.length <= 2 * reach) return sorted
   const first = findKeyOwnerIndex(id, sorted) - reach
-  return Array.from({ length: 2 * reach + 1 }, (_, i) => sorted.at((first + i) % sorted.length) as DhtId)
+  return createArray(2 * reach + 1, (i) => sorted.at((first + i) % sorted.length) as DhtId)
 }
 
 function computeLeafSet(self: DhtId, sorted: readonly DhtId[], rules: OverlaySettings): readonly DhtId[] {

@@ -1,4 +1,5 @@
 import type { RandomStream } from '../../../engine/kernel/random.ts'
+import { createArray } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { countIdsInRange, type IdRange, sampleIdsInRange } from '../idRanges.ts'
 import { EMPTY_LIST } from '../peer.ts'
@@ -46,7 +47,7 @@ export function routingTableWithNode(
   const entry = getRoutingTableEntry(table, row, digit)
   if (entry.length >= capacity || entry.includes(other)) return table
   const rows = [...table]
-  while (rows.length <= row) rows.push(Array.from({ length: getRadixOfIdDigits(digits) }, () => EMPTY_LIST))
+  while (rows.length <= row) rows.push(createArray(getRadixOfIdDigits(digits), () => EMPTY_LIST))
   return Object.freeze(rows.map((entries, i) => (i === row ? entries.with(digit, [...entry, other]) : entries)))
 }
 
@@ -66,7 +67,7 @@ export function getIdRangesOfTableEntries(
   for (let row = 0, nodesWithPrefix = sorted.length; nodesWithPrefix > 1; row++) {
     const own = getIdDigit(self, row, digits)
     rows.push(
-      Array.from({ length: getRadixOfIdDigits(digits) }, (_, digit) =>
+      createArray(getRadixOfIdDigits(digits), (digit) =>
         digit === own ? undefined : getIdRangeWithPrefix(self, row, digit, digits),
       ),
     )

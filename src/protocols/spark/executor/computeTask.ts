@@ -1,3 +1,4 @@
+import { createArray } from '../../../engine/text/collections.ts'
 import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
 import { PARTITION_FILE_OVERHEAD_BYTES } from '../../hadoopSizes.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
@@ -84,9 +85,9 @@ function computeOutputs(
         return partitions.get(rddBlockId(dependency.parent, partition - dependency.offset)) ?? []
       // The blocks are in map task order, not in arrival order, so a floating-point sum does not depend on timing.
       const length = (paused.rdds[dependency.parent] as Rdd).partitions
-      return Array.from(
-        { length },
-        (_, map) => shuffleBlocks.get(`${shuffleFileId(dependency.shuffle, map)}_${partition}`) as SparkRecords,
+      return createArray(
+        length,
+        (map) => shuffleBlocks.get(`${shuffleFileId(dependency.shuffle, map)}_${partition}`) as SparkRecords,
       ).flat()
     })
     for (const { length } of inputs) subtractFromSparkWorkBudget(runBudget, perRecord * length, line)

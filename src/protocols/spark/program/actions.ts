@@ -1,4 +1,5 @@
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import { createArray } from '../../../engine/text/collections.ts'
 import { sumOfField, sumOverItems } from '../../collections.ts'
 import type { SparkFunctionRunner } from './transformations.ts'
 import type { RddAction, SparkRecord, SparkRecords } from './types.ts'
@@ -19,7 +20,7 @@ export function choosePartitionsForNextJob(
   taskResults: readonly SparkRecords[],
 ): number[] {
   const scanned = taskResults.length
-  const next = (wanted: number) => Array.from({ length: Math.min(wanted, partitions - scanned) }, (_, i) => scanned + i)
+  const next = (wanted: number) => createArray(Math.min(wanted, partitions - scanned), (i) => scanned + i)
   if (count === undefined) return next(partitions)
   const found = sumOfField(taskResults, 'length')
   if (found >= count) return []

@@ -1,5 +1,6 @@
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { toCanonicalJson } from '../../../engine/text/canonical.ts'
+import { createArray } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
 import { hashPartitionOfKey } from './partitioner.ts'
@@ -61,7 +62,7 @@ export function splitIntoShuffleBuckets(
   runPartitioner: SparkFunctionRunner,
 ): SparkRecords[] {
   const { partitions, partitioner } = child
-  const buckets = Array.from({ length: partitions }, (): SparkRecord[] => [])
+  const buckets = createArray(partitions, (): SparkRecord[] => [])
   const pairs = combineOnMapSide(child, records, run)
   const keys = pairs.map(([key]) => key)
   const indexes =

@@ -1,4 +1,5 @@
 import { Fragment, type ReactNode } from 'react'
+import { createArray } from '../../../../engine/text/collections.ts'
 import { formatEligibleFingerInterval } from '../../../../protocols/chord/node/routing.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
@@ -15,7 +16,7 @@ import type {
 /** The finger tables of all nodes, one node to a row, with the keys that each node owns. */
 export function ExerciseFingerTables({ solution }: { solution: ChordExerciseSolution }) {
   const { exercise, rows, answer } = solution
-  const numbers = Array.from({ length: exercise.bits }, (_, i) => i + exercise.firstFinger)
+  const numbers = createArray(exercise.bits, (i) => i + exercise.firstFinger)
   const hops = answer.kind === 'lookup' ? answer.hops : []
   return (
     <ExerciseSection

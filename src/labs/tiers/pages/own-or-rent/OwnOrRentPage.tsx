@@ -1,3 +1,4 @@
+import { createArray } from '../../../../engine/text/collections.ts'
 import { computeCapacityCosts } from '../../../../page-models/tiers/own-or-rent/costs.ts'
 import {
   findLoadPresetName,
@@ -161,7 +162,7 @@ function CloudServiceModelsFigure() {
           >
             {service.layers.map((layer, depth) => (
               <div key={layer} className={styles.layer} data-yours={depth < service.yours} data-layer={layer}>
-                {Array.from({ length: hasMultipleInstancesPerMachine(layer) ? 3 : 1 }, (_, i) => (
+                {createArray(hasMultipleInstancesPerMachine(layer) ? 3 : 1, (i) => (
                   <span key={i}>{CLOUD_SERVICE_LAYER_LABELS[layer]}</span>
                 ))}
               </div>

@@ -1,3 +1,4 @@
+import { createArray } from '../../../../../engine/text/collections.ts'
 import {
   buffersToTransferWithTask,
   type ChunkWordCounts,
@@ -36,8 +37,8 @@ export class WordCountWorkerPool {
   constructor(text: TextPreparedForCounting) {
     this.#text = text
     const count = Math.min(MAX_WORKERS, navigator.hardwareConcurrency, Math.ceil(text.source.size / 1e6))
-    this.#workers = Array.from(
-      { length: Math.max(1, count) },
+    this.#workers = createArray(
+      Math.max(1, count),
       () => new Worker(new URL('./wordCountWorker.ts', import.meta.url), { type: 'module' }),
     )
     this.#channels = this.#workers.map((worker) => {
