@@ -1,4 +1,5 @@
 import { rollups } from 'd3-array'
+import { compareNumbers } from '../engine/text/collections.ts'
 import type { CurvePoints } from './experiment.ts'
 
 /** Returns the average of the values, or NaN for an empty list. */
@@ -22,7 +23,7 @@ export function percentileOfSorted(sorted: readonly number[], share: number): nu
 }
 
 export function sortNumbersAscending(values: readonly number[]): number[] {
-  return [...values].sort((a, b) => a - b)
+  return [...values].sort(compareNumbers)
 }
 
 /**

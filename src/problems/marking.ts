@@ -1,4 +1,4 @@
-import { distinctItems } from '../engine/text/collections.ts'
+import { compareNumbers, distinctItems } from '../engine/text/collections.ts'
 import { invalidInputResult, type ParsedInput } from '../engine/text/parsedInput.ts'
 import { parsePastedIntegers } from '../engine/text/pastedList.ts'
 import { normalizePastedText, parsePastedNumber } from '../engine/text/pastedNumber.ts'
@@ -62,7 +62,7 @@ function parseListEntry(entry: string, kind: 'list' | 'set'): ParsedPartValue {
   return accept(kind === 'set' ? toSortedSet(values) : values)
 }
 
-const toSortedSet = (values: readonly number[]): number[] => distinctItems(values).sort((a, b) => a - b)
+const toSortedSet = (values: readonly number[]): number[] => distinctItems(values).sort(compareNumbers)
 
 /** Writes a value in a form that `parseStudentAnswer` reads. */
 export function formatStudentAnswer(value: ProblemPartValue): string {

@@ -1,4 +1,5 @@
 import { RandomStream } from '../engine/kernel/random.ts'
+import { compareNumbers } from '../engine/text/collections.ts'
 
 /**
  * Random choices for a problem generator. Do not change these methods: a seed must give the same problem in every
@@ -29,7 +30,7 @@ export function createProblemRandomGenerator(type: string, seed: number): Proble
       if (count > max - min + 1) throw new RangeError(`There are fewer than ${count} integers from ${min} to ${max}.`)
       const chosen = new Set<number>()
       while (chosen.size < count) chosen.add(integer(min, max))
-      return [...chosen].sort((a, b) => a - b)
+      return [...chosen].sort(compareNumbers)
     },
   }
 }

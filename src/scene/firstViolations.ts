@@ -1,5 +1,6 @@
 import type { Property } from '../engine/checker/property.ts'
 import type { Recording } from '../engine/record/recording.ts'
+import { ascendingBy } from '../engine/text/collections.ts'
 import { findPropertyStatusChanges } from './timeline/propertyHistory.ts'
 
 export interface FirstInvariantViolation {
@@ -20,4 +21,4 @@ export const findFirstInvariantViolations = (
       )
       return change ? { property, step: change.step } : []
     })
-    .sort((a, b) => a.step - b.step)
+    .sort(ascendingBy('step'))

@@ -1,4 +1,5 @@
 import { defaultFilter } from 'cmdk'
+import { descendingBy } from '../../engine/text/collections.ts'
 import type { AppCommand } from './appCommand.ts'
 import { COMMAND_GROUP_LABELS } from './commandGroups.ts'
 import { createGoToStepCommand } from './listCommands.ts'
@@ -21,7 +22,7 @@ export function searchCommands(commands: readonly AppCommand[], query: string): 
       command,
       score: defaultFilter(command.title, trimmedQuery, [COMMAND_GROUP_LABELS[command.group], command.keywords ?? '']),
     }))
-    .sort((a, b) => b.score - a.score)
+    .sort(descendingBy('score'))
   return [...step, ...scored.map(({ command }) => command)]
 }
 

@@ -1,4 +1,5 @@
 import { Link } from 'lucide-react'
+import { compareNumbers } from '../../engine/text/collections.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { PlayButton } from '../../ui/controls/PlayButton.tsx'
 import { TimelineNavigationButtons } from '../../ui/controls/TimelineNavigationButtons.tsx'
@@ -29,12 +30,7 @@ export function RunComparisonTimeline({ pairing, position, revealedUntil, onSeek
     setPlaying(!playing)
   }
   const stops = [...pairing.divergences.map(({ from }) => from), ...pairing.actions.map((action) => action.position)]
-  const moves = createPageNavigationHandlers(
-    length,
-    stops.sort((a, b) => a - b),
-    position,
-    seek,
-  )
+  const moves = createPageNavigationHandlers(length, stops.sort(compareNumbers), position, seek)
   useTimelineKeyboardShortcuts({ ...moves, play })
   return (
     <section className={styles.timeline} aria-label="Timeline">

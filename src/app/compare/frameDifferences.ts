@@ -2,7 +2,7 @@ import { isPropertyViolated, VERDICT_NOT_APPLICABLE } from '../../engine/checker
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
-import { distinctItems } from '../../engine/text/collections.ts'
+import { ascendingBy, distinctItems } from '../../engine/text/collections.ts'
 import type { FieldLabels } from '../../scene/fieldNames.ts'
 import { type DifferingValue, diffValues } from './diffValues.ts'
 import { type ComparedRun, mapValuesOfBothRuns, type ValuesOfBothRuns } from './runPairing.ts'
@@ -46,7 +46,7 @@ export function diffFrames(runs: ValuesOfBothRuns<ComparedRun>, frames: ValuesOf
     nodes: distinctItems(found.map(({ node }) => node)),
     // Only a few table rows are visible at once. So list the first difference of each node, then the second difference
     // of each node, and so on.
-    values: found.toSorted((a, b) => a.rank - b.rank).slice(0, MAX_VALUES),
+    values: found.toSorted(ascendingBy('rank')).slice(0, MAX_VALUES),
     isPartial: isPartial || found.length > MAX_VALUES,
   }
 }

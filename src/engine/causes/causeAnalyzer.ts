@@ -7,6 +7,7 @@ import { isRoutineStep, type MessageRecord, type Step, stateChangesOf } from '..
 import type { StepNote } from '../record/stepNote.ts'
 import type { Protocol } from '../run/protocol.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { ascendingBy } from '../text/collections.ts'
 import {
   createReadTrackingCopy,
   revertChange,
@@ -165,7 +166,7 @@ export class CauseAnalyzer {
     const actual = missing.length > 0 ? this.#rerun(step, step.before) : undefined
     if (actual === undefined) return []
     return missing
-      .sort((a, b) => a.id - b.id)
+      .sort(ascendingBy('id'))
       .slice(-MAX_CANDIDATES)
       .flatMap((record) => {
         if (record.endStep > step.index && this.#origin(record.sentStep) === this.#origin(step.index)) return []

@@ -1,5 +1,6 @@
 import type { Address, HandlerContext, OperationId, ProtocolBehavior, Role, TimerId } from '../kernel/role.ts'
 import type { NodeStatus } from '../kernel/world.ts'
+import { compareNumbers } from '../text/collections.ts'
 import { ESTIMATED_HEAP_BYTES_PER_ITEM, type MemoryBudget } from './memoryBudget.ts'
 import type { ModelCheckSpec } from './modelCheckSpec.ts'
 import { ValueInterningTable } from './storage/internTable.ts'
@@ -136,7 +137,7 @@ export class NodeTransitionCache<S, M, T, C> {
   /** Returns the id of a snapshot. `earlier` is the snapshot that it was derived from, if any. */
   numberOf({ status, state, timers, begun }: NodeSnapshot<S>, earlier?: NodeSnapshot<S>): number {
     const canonical = state && this.#spec.canonicalState?.(state, status)
-    const set = timers.filter((timer) => !this.#neverFires(timer)).sort((a, b) => a - b)
+    const set = timers.filter((timer) => !this.#neverFires(timer)).sort(compareNumbers)
     const snapshot = { status, state: canonical ?? state, timers: set, begun }
     return this.snapshots.numberOf(snapshot, snapshot, earlier)
   }

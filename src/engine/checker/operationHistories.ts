@@ -1,6 +1,6 @@
 import type { Address, OperationId } from '../kernel/role.ts'
 import type { UserOperation } from '../kernel/world.ts'
-import { findByName } from '../text/collections.ts'
+import { compareNumbers, findByName } from '../text/collections.ts'
 import type { MemoryBudget } from './memoryBudget.ts'
 import type { OperationStartOrReply } from './nodeTransitions.ts'
 import { ValueInterningTable } from './storage/internTable.ts'
@@ -111,7 +111,7 @@ export class OperationHistoryTable {
     const key = entries
       .map(({ name, after, operation }) => [
         name,
-        after.filter((earlier) => isRelevant(earlier, operation)).sort((a, b) => a - b),
+        after.filter((earlier) => isRelevant(earlier, operation)).sort(compareNumbers),
         operation.description,
         operation.returned_us === undefined ? null : this.#relevantResult(operation, snapshot.operations),
       ])

@@ -5,6 +5,7 @@ import { RandomStream } from '../kernel/random.ts'
 import { type Microseconds, millisecondsToMicroseconds, secondsToMicroseconds } from '../kernel/time.ts'
 import type { World } from '../kernel/world.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
+import { ascendingBy } from '../text/collections.ts'
 import { commonActionToInstruction } from './commonActions.ts'
 import type { Protocol, RunCutoffRule } from './protocol.ts'
 import type { SkippedAction } from './skippedActions.ts'
@@ -164,7 +165,7 @@ export class ScenarioRun<S, M, T, C> {
     return [
       ...started.filter(({ index }) => !inProgress.has(index)),
       ...notDue.map(({ action, index }) => ({ action, index, step: undefined })),
-    ].sort((a, b) => a.index - b.index)
+    ].sort(ascendingBy('index'))
   }
 
   /** Executes one step of the pending user actions. Returns false if none is left. */
@@ -279,7 +280,7 @@ export class ScenarioRun<S, M, T, C> {
     if (instruction.do === 'advance') {
       const { duration_us } = instruction
       this.#waits.push({ until_us: this.kernel.now_us + duration_us, duration_us, label })
-      this.#waits.sort((a, b) => a.until_us - b.until_us)
+      this.#waits.sort(ascendingBy('until_us'))
       this.#noteEffect(label)
       return false
     }

@@ -1,4 +1,5 @@
 import type { Property, PropertyVerdict } from '../checker/property.ts'
+import { ascendingBy } from '../text/collections.ts'
 
 /** The first step after which an invariant is false. Step 0 is the initial state. */
 export interface InvariantViolation {
@@ -38,5 +39,5 @@ export function listViolations(
       const step = property.kind === 'always' ? firstStep(property, index) : undefined
       return step === undefined ? [] : [{ property: property.name, step }]
     })
-    .sort((a, b) => a.step - b.step)
+    .sort(ascendingBy('step'))
 }

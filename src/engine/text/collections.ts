@@ -34,3 +34,16 @@ export const minOverItems = <Item>(
 
 export const createArray = <Item>(length: number, itemAt: (index: number) => Item): Item[] =>
   Array.from({ length }, (_, index) => itemAt(index))
+
+/** Returns a comparator for `sort` that puts the item with the smallest `field` first. */
+export const ascendingBy =
+  <Field extends string>(field: Field) =>
+  (a: Record<Field, number>, b: Record<Field, number>) =>
+    a[field] - b[field]
+
+export const descendingBy =
+  <Field extends string>(field: Field) =>
+  (a: Record<Field, number>, b: Record<Field, number>) =>
+    b[field] - a[field]
+
+export const compareNumbers = (a: number, b: number): number => a - b

@@ -1,6 +1,7 @@
 import { range } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { ascendingBy } from '../../engine/text/collections.ts'
 import {
   chartAxisFromZero,
   defineLineChart,
@@ -93,7 +94,7 @@ export default defineExperiment({
     // Take the first attempt of each map task. Sorting these attempts by `operation` number puts them in the order in
     // which they started.
     const first = job.maps.flatMap(({ attempts }) => attempts.slice(0, 1))
-    const started = first.sort((a, b) => a.operation - b.operation).map((attempt) => attempt.locality)
+    const started = first.sort(ascendingBy('operation')).map((attempt) => attempt.locality)
     const series = NON_LOCAL_LEVELS.map(({ name, label, locality: level }) => {
       let soFar = 0
       const points = started.map((one, i) => [i + 1, one === level ? ++soFar : soFar] as const)

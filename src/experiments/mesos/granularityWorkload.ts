@@ -1,6 +1,6 @@
 import { range, sum } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { createArray } from '../../engine/text/collections.ts'
+import { ascendingBy, createArray } from '../../engine/text/collections.ts'
 import type { MesosActionInput, TimedTaskAttempt } from './runCluster.ts'
 
 export const TASK_SLOTS_PER_AGENT = 4
@@ -90,7 +90,7 @@ export function granularityWorkloadToActions({ large, small, crashes }: Granular
     { do: 'crash' as const, node: agent, at_ms: at_s * 1000 },
     { do: 'recover' as const, node: agent, at_ms: (at_s + DOWNTIME_s) * 1000 },
   ])
-  return [...submissions, ...faults].sort((a, b) => a.at_ms - b.at_ms)
+  return [...submissions, ...faults].sort(ascendingBy('at_ms'))
 }
 
 /** Returns the work that running tasks had done when their agents crashed. */

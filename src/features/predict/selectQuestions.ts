@@ -1,4 +1,4 @@
-import { createArray } from '../../engine/text/collections.ts'
+import { compareNumbers, createArray } from '../../engine/text/collections.ts'
 import {
   limitQuizChoices,
   type QuizContext,
@@ -98,7 +98,7 @@ export function selectStepsToAskAbout(context: QuizContext, labGenerators: reado
   const others = sampleEvenly(stops, 3 * QUESTIONS_PER_QUIZ).filter(
     (stop) => !chosen.includes(stop) && generateQuizQuestionForStep(stop, context, labGenerators),
   )
-  return [...chosen, ...sampleEvenly(others, QUESTIONS_PER_QUIZ - chosen.length)].sort((a, b) => a - b)
+  return [...chosen, ...sampleEvenly(others, QUESTIONS_PER_QUIZ - chosen.length)].sort(compareNumbers)
 }
 
 function sampleEvenly(steps: readonly number[], max: number): readonly number[] {

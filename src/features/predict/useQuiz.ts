@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo, useState } from 'react'
-import { distinctItems } from '../../engine/text/collections.ts'
+import { compareNumbers, distinctItems } from '../../engine/text/collections.ts'
 import { narrateStep } from '../../narration/stepSentence.ts'
 import { currentKeyStepHeadline } from '../../store/player/keySteps.ts'
 import { useSteppingMode } from '../../store/player/player.ts'
@@ -71,7 +71,7 @@ export function useQuiz(opened: LoadedRun, labGenerators: readonly QuizQuestionG
     mainView.setState({ narrationPrompt })
     return () => mainView.setState({ narrationPrompt: undefined })
   }, [narrationPrompt])
-  const steps = distinctItems([...quizSteps, ...answered]).sort((a, b) => a - b)
+  const steps = distinctItems([...quizSteps, ...answered]).sort(compareNumbers)
   return {
     context,
     question,

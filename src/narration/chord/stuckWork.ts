@@ -3,6 +3,7 @@ import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { descendingBy } from '../../engine/text/collections.ts'
 import { nodesWithWrongPointers } from '../../protocols/chord/checks/properties.ts'
 import { analyzeChordRing, type ChordRingAnalysis } from '../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
@@ -243,7 +244,7 @@ function recovery(
  * a new ring.
  */
 function rejoinActions({ live, cycles }: ChordRingAnalysis): ScenarioAction[] {
-  const [largest = []] = cycles.toSorted((a, b) => b.length - a.length)
+  const [largest = []] = cycles.toSorted(descendingBy('length'))
   const others = live.filter((id) => !largest.includes(id))
   const via = largest[0] ?? (others.shift() as DhtId)
   const starts: readonly ScenarioAction[] =

@@ -4,6 +4,7 @@ import type { Recording } from '../../engine/record/recording.ts'
 import type { Sentence, SentenceSegment } from '../../engine/record/stepNote.ts'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+import { ascendingBy } from '../../engine/text/collections.ts'
 import { changedValueInSentence, nodeInSentence } from '../sentence.ts'
 
 /** A key step together with its step number in a recorded run. */
@@ -29,7 +30,7 @@ export function locateKeySteps(
   const steps = findStepNumbersOfKeySteps(recording, keySteps, byEvent)
   return keySteps
     .flatMap((definition, i) => (steps[i] === undefined ? [] : { step: steps[i], definition }))
-    .sort((a, b) => a.step - b.step)
+    .sort(ascendingBy('step'))
 }
 
 /**

@@ -1,3 +1,4 @@
+import { compareNumbers } from '../../engine/text/collections.ts'
 import { type DhtId, inHalfOpenInterval } from '../../protocols/dht/identifiers.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
 import {
@@ -28,7 +29,7 @@ const BITS = 5
 const KEY_COUNT = 8
 
 export function ringAfterJoin({ bits, nodes, joining }: ChordJoinQuestion): PracticeRing {
-  return { bits, nodes: [...nodes, joining].sort((a, b) => a - b) }
+  return { bits, nodes: [...nodes, joining].sort(compareNumbers) }
 }
 
 /** Returns the index of the first finger of `node` that points to the new node after the join. */

@@ -1,3 +1,4 @@
+import { ascendingBy } from '../../engine/text/collections.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { createProblemScenarioHeader, runScenarioAndObserveSteps } from '../observedRun.ts'
 
@@ -116,7 +117,7 @@ function planEvents(
       const arrivals = to === undefined ? [] : [{ node: to, time_ms: time_ms + LATENCY_MS, sentAt_ms: time_ms }]
       return [{ node, time_ms }, ...arrivals]
     })
-    .sort((a, b) => a.time_ms - b.time_ms)
+    .sort(ascendingBy('time_ms'))
 }
 
 const toKeyStep = ({ at, name, node, lamport, vector }: TimestampedEvent) => ({

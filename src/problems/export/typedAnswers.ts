@@ -1,3 +1,4 @@
+import { compareNumbers } from '../../engine/text/collections.ts'
 import { formatStudentAnswer } from '../marking.ts'
 import type { ProblemPart } from '../problem.ts'
 
@@ -14,7 +15,7 @@ export const expectsListOfNumbers = ({ input }: ProblemPart): boolean => input.k
 /** Writes the right value of a part as a student types it. A set is in increasing order. */
 export function formatCorrectAnswerAsInputText({ input, expected }: ProblemPart, separator: string = ', '): string {
   if (typeof expected !== 'object') return String(expected)
-  const values = input.kind === 'set' ? expected.toSorted((a, b) => a - b) : expected
+  const values = input.kind === 'set' ? expected.toSorted(compareNumbers) : expected
   return values.length === 0 ? EMPTY_LIST : values.join(separator)
 }
 

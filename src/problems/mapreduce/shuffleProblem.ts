@@ -1,4 +1,5 @@
 import type { World } from '../../engine/kernel/world.ts'
+import { ascendingBy } from '../../engine/text/collections.ts'
 import { narratedMapReduceProtocol } from '../../narration/mapreduce/protocol.ts'
 import { parseKeysWithValues, parsePairs } from '../../protocols/mapreduce/data/pairs.ts'
 import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
@@ -179,11 +180,11 @@ function observeReducers(world: World<MapReduceState>) {
     .map(({ task, worker, pieces, grouped, output }) => ({
       reducer: task,
       worker,
-      pieces: pieces.toSorted((a, b) => a.map - b.map),
+      pieces: pieces.toSorted(ascendingBy('map')),
       grouped,
       output,
     }))
-    .sort((a, b) => a.reducer - b.reducer)
+    .sort(ascendingBy('reducer'))
 }
 
 function fetchedPairs({ pieces }: ObservedReducer, map: number): ShufflePair[] {

@@ -3,6 +3,7 @@ import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { isNodeCrashed } from '../../engine/kernel/world.ts'
+import { compareNumbers } from '../../engine/text/collections.ts'
 import { pickDistinctRandomIntegers } from './distinctIntegers.ts'
 import type { DhtFact } from './facts.ts'
 import type { DhtId } from './identifiers.ts'
@@ -32,7 +33,7 @@ export function nodesTargetedByAction(node: DhtId | 'all', world: World): DhtId[
 }
 
 export function liveDhtNodes(world: World): DhtId[] {
-  return dhtNodesWithStatus(world, 'up').sort((a, b) => a - b)
+  return dhtNodesWithStatus(world, 'up').sort(compareNumbers)
 }
 
 /** Returns the nodes that have this status, in the order of their creation. */

@@ -1,5 +1,6 @@
 import type { ModelCheckBounds, ModelCheckSpec, TimerCategory } from '../../engine/checker/modelCheckSpec.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { ascendingBy, compareNumbers } from '../../engine/text/collections.ts'
 import { mapRecordValues } from '../collections.ts'
 import { createHdfsStateSpaceReduction } from '../hdfs/model-check/reduction.ts'
 import type { NamenodeState } from '../hdfs/state.ts'
@@ -132,9 +133,9 @@ function canonicalMapAttempt(a: MapAttempt): MapAttempt {
 }
 
 function canonicalReduceAttempt(a: ReduceAttempt): ReduceAttempt {
-  const copied = a.copied.toSorted((x, y) => x - y)
+  const copied = a.copied.toSorted(compareNumbers)
   // The order and origin of the fetched partitions do not affect the result.
-  const pieces = a.pieces.map((piece) => ({ ...piece, attempt: 0, worker: '' })).sort((x, y) => x.map - y.map)
+  const pieces = a.pieces.map((piece) => ({ ...piece, attempt: 0, worker: '' })).sort(ascendingBy('map'))
   if (a.phase === 'copying') return { ...a, copied, pieces }
   const past = { copied, sources: a.sources.map(() => null), version: 0, queue: [], stalled: [], fetching: null }
   if (a.phase === 'sorting') return { ...a, ...past, pieces }

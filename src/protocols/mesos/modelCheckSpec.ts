@@ -1,6 +1,6 @@
 import type { ModelCheckBounds, ModelCheckSpec, TimerCategory } from '../../engine/checker/modelCheckSpec.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { minOverItems } from '../../engine/text/collections.ts'
+import { compareNumbers, minOverItems } from '../../engine/text/collections.ts'
 import { mapRecordValues } from '../collections.ts'
 import { mesosProperties } from './invariants/properties.ts'
 import { MESOS_HEARTBEAT_KINDS, type MesosMessage, type MesosTimer } from './messages.ts'
@@ -158,7 +158,7 @@ function canonicalMaster(m: MesosMasterState, isReliable: boolean, frameworkCoun
     frameworks,
     ledger: [],
     fruitless: 0,
-    accepted: isReliable ? [] : m.accepted.toSorted((a, b) => a - b),
+    accepted: isReliable ? [] : m.accepted.toSorted(compareNumbers),
   }
 }
 
@@ -173,6 +173,6 @@ function canonicalFramework(f: FrameworkState, isReliable: boolean): FrameworkSt
     ...f,
     tries: 0,
     tasks: mapRecordValues(f.tasks, (task) => (isTaskActive(task) ? task : { ...task, agent: null, offer: null })),
-    ...(isReliable && f.offers.length === 0 ? { seen: [], answers: [] } : { seen: f.seen.toSorted((a, b) => a - b) }),
+    ...(isReliable && f.offers.length === 0 ? { seen: [], answers: [] } : { seen: f.seen.toSorted(compareNumbers) }),
   }
 }

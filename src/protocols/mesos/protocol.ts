@@ -4,7 +4,7 @@ import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { distinctItems } from '../../engine/text/collections.ts'
+import { descendingBy, distinctItems } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { mesosAgentRole } from './agentRole.ts'
 import { ALLOCATION_MODULES } from './allocator/modules.ts'
@@ -194,7 +194,7 @@ function finishTask(framework: string, task: string, world: MesosWorld): MesosIn
     const run = findTaskRunningOnAgent(state, { framework, task })
     return run && isNodeUp(world, agent) ? [{ agent, attempt: run.attempt }] : []
   })
-  const [last] = runs.sort((a, b) => b.attempt - a.attempt)
+  const [last] = runs.sort(descendingBy('attempt'))
   return last === undefined ? [] : [createCommandInstruction(last.agent, { do: 'finish', framework, task })]
 }
 

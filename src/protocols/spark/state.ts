@@ -1,4 +1,5 @@
 import type { World } from '../../engine/kernel/world.ts'
+import { ascendingBy } from '../../engine/text/collections.ts'
 import type { Rdd, RddAction, SparkProgram, SparkRecords, SparkWarning } from './program/types.ts'
 import type { SparkProgramFailure } from './programFailure.ts'
 
@@ -218,7 +219,7 @@ export function addSparkWarnings(driver: SparkDriverState, found: readonly Spark
     const { warnings = [] } = driver
     const isKnown = warnings.some(({ code, line }) => code === warning.code && line === warning.line)
     if (!isKnown && warnings.length < MAX_WARNINGS)
-      driver.warnings = Object.freeze([...warnings, warning].sort((a, b) => a.line - b.line))
+      driver.warnings = Object.freeze([...warnings, warning].sort(ascendingBy('line')))
   }
 }
 

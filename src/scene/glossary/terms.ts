@@ -1,3 +1,5 @@
+import { descendingBy } from '../../engine/text/collections.ts'
+
 /**
  * Maps a lab's terms to their definitions. A key may list alternative spellings separated by `|`. Plurals that end in s
  * match automatically.
@@ -21,7 +23,7 @@ function indexOf(glossary: Glossary): GlossaryIndex {
   const terms = new Map(
     Object.keys(glossary).flatMap((term) => term.split('|').map((form) => [form.toLowerCase(), term] as const)),
   )
-  const forms = [...terms.keys()].sort((a, b) => b.length - a.length)
+  const forms = [...terms.keys()].sort(descendingBy('length'))
   const index = { terms, pattern: new RegExp(`\\b((?:${forms.join('|')})s?)\\b`, 'i') }
   indexes.set(glossary, index)
   return index

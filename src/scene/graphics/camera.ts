@@ -1,3 +1,4 @@
+import { compareNumbers } from '../../engine/text/collections.ts'
 import type { BezierCurve, Point } from './geometry.ts'
 import { curveSection, pointOnCurve } from './geometry.ts'
 
@@ -37,7 +38,7 @@ export function clipCurve(curve: BezierCurve, box: PixelBounds): BezierCurve | u
     ...crossings(curve, 'x', box.right),
     ...crossings(curve, 'y', box.top),
     ...crossings(curve, 'y', box.bottom),
-  ].sort((a, b) => a - b)
+  ].sort(compareNumbers)
   const ts = [0, ...edgeCrossings, 1]
   const inside = ts.flatMap((t, i) => {
     const next = ts[i + 1]

@@ -1,4 +1,4 @@
-import { distinctItems } from '../../engine/text/collections.ts'
+import { compareNumbers, distinctItems } from '../../engine/text/collections.ts'
 import { type BranchIdAndParent, listBranchesDepthFirst } from './forks.ts'
 
 /**
@@ -28,7 +28,7 @@ export function layOutBranchTree(branches: readonly BranchIdAndParent[]): Branch
     while (parent?.origin && stepOf(parent) >= stepOf(branch)) parent = branches[parent.origin.parent]
     return { id: branch.id, origin: branch.origin && parent && { ...branch.origin, parent: parent.id } }
   })
-  const steps = distinctItems(reparented.map(stepOf)).sort((a, b) => a - b)
+  const steps = distinctItems(reparented.map(stepOf)).sort(compareNumbers)
   const rows = listBranchesDepthFirst(reparented.toSorted((a, b) => stepOf(b) - stepOf(a))).map(({ id }, _, all) => {
     const branch = reparented[id] as BranchIdAndParent
     const parentRow = all.findIndex((row) => row.id === branch.origin?.parent)

@@ -1,4 +1,5 @@
 import { groupItemsBy } from '../../engine/groupItemsBy.ts'
+import { ascendingBy } from '../../engine/text/collections.ts'
 
 /** The data needed to lay out a branch: its id, and the step at which it forks from its parent. */
 export interface BranchIdAndParent {
@@ -31,7 +32,7 @@ export function findForkPoints(branches: readonly BranchIdAndParent[], current: 
   )
   return [...groupItemsBy(forking, forkStep)]
     .map(([step, group]) => ({ step, branches: group.map(({ id }) => id) }))
-    .sort((a, b) => a.step - b.step)
+    .sort(ascendingBy('step'))
 }
 
 /** A branch as one row of a tree view. */

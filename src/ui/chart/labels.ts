@@ -1,5 +1,5 @@
 import { least } from 'd3-array'
-import { maxOverItems } from '../../engine/text/collections.ts'
+import { ascendingBy, maxOverItems } from '../../engine/text/collections.ts'
 import { clamp } from '../../scene/graphics/geometry.ts'
 import { type ChartCurve, isVerticalLine } from './chartModel.ts'
 import type { ChartCurveInPixels, ChartLabel, ChartLayoutOptions, PlotArea } from './layoutTypes.ts'
@@ -97,7 +97,7 @@ function placeLabelsAtEnds(placed: readonly ChartCurveInPixels[], area: PlotArea
       const last = points.at(-1)
       return last === undefined ? [] : [{ curve, x: last.x + 10, y: last.y }]
     })
-    .sort((a, b) => a.y - b.y)
+    .sort(ascendingBy('y'))
   const ys = spreadPositionsApart(
     ends.map(({ y }) => y),
     row,

@@ -1,4 +1,5 @@
 import { bisectLeft, bisector, least } from 'd3-array'
+import { compareNumbers } from '../../../engine/text/collections.ts'
 import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { type Camera, isPointInBounds, type PixelBounds } from '../../../scene/graphics/camera.ts'
 import { distance, type Point } from '../../../scene/graphics/geometry.ts'
@@ -87,7 +88,7 @@ export function visibleRingArcs(layout: RingLayout, box: PixelBounds): RingArc[]
     Math.abs(away) > radius ? [] : [1, -1].map((sign) => sign * Math.sqrt(radius * radius - away * away))
   for (const x of [box.left - centre.x, box.right - centre.x]) for (const y of crossings(x)) cut(x, y)
   for (const y of [box.top - centre.y, box.bottom - centre.y]) for (const x of crossings(y)) cut(x, y)
-  cuts.sort((a, b) => a - b)
+  cuts.sort(compareNumbers)
   if (cuts.length === 0) return isPointInBounds(box, ringPointAtId(layout, 0)) ? [{ from: 0, to: size }] : []
   const arcs: RingArc[] = []
   cuts.forEach((from, i) => {

@@ -1,3 +1,4 @@
+import { ascendingBy } from '../../../engine/text/collections.ts'
 import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
 import { COORDINATE_SPACE_WIDTH } from '../../../protocols/overlays/can/zones.ts'
 import {
@@ -54,7 +55,7 @@ export function shortestCurveOnTorus(
       const edge = box[axis] + Math.max(0, shift[axis])
       return { axis, t: bisectUnitInterval((t) => (pointOnCurve(curve, t)[axis] - edge) * shift[axis] > 0) }
     })
-    .sort((a, b) => a.t - b.t)
+    .sort(ascendingBy('t'))
   const pieces = [{ curve, start: 0, end: crossings[0]?.t ?? 1 }]
   for (const [i, { axis, t }] of crossings.entries()) {
     curve = transformCurve(curve, (point) => ({ ...point, [axis]: point[axis] - shift[axis] }))

@@ -1,4 +1,4 @@
-import { distinctItems, maxOverItems } from '../../../engine/text/collections.ts'
+import { compareNumbers, distinctItems, maxOverItems } from '../../../engine/text/collections.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import { assignRowsToOverlappingBars } from '../../../scene/timeline/gantt.ts'
 
@@ -66,7 +66,7 @@ export function layOutOperationIntervals(
   names: readonly string[],
   { available, rowHeight }: { readonly available: number; readonly rowHeight: number },
 ): OperationIntervalLayout {
-  const ends = distinctItems(intervals.flatMap(({ from, to }) => [from, to])).sort((a, b) => a - b)
+  const ends = distinctItems(intervals.flatMap(({ from, to }) => [from, to])).sort(compareNumbers)
 
   const beside = positionEndpoints(intervals, ends, available)
   const fits = (beside.at(-1) ?? 0) + MARGIN <= available

@@ -1,6 +1,7 @@
 import { bisector } from 'd3-array'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
+import { compareNumbers } from '../../../engine/text/collections.ts'
 import {
   checkQuorumLinearizability,
   MAX_LINEARIZABILITY_STATES_PER_KEY,
@@ -47,7 +48,7 @@ export function linearizabilityVerdictAt(recording: Recording, key: string, curs
   const returns = operationRecordsOfKey(recording, key)
     .map(({ returnedStep }) => returnedStep)
     .filter((step) => step <= cursor)
-    .sort((a, b) => a - b)
+    .sort(compareNumbers)
   const last = returns.at(-1)
   if (last === undefined) return EMPTY_HISTORY_VERDICT
   const now = verdictAt(last)

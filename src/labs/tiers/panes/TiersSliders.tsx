@@ -1,4 +1,4 @@
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { compareNumbers, distinctItems } from '../../../engine/text/collections.ts'
 import { formatProbabilityAsOneInN } from '../../../protocols/tiers/parameters.ts'
 import { DiscreteValueSlider } from '../../../ui/controls/DiscreteValueSlider.tsx'
 import { editWebTiersSettings, minAllowedShardsAndReplicas } from '../edits.ts'
@@ -54,7 +54,7 @@ function Sliders({ settings }: { settings: readonly Setting[] }) {
         const value = run.scenario.config[name]
         const values = distinctItems([...stops, value])
           .filter((item) => item >= (minimums[name] ?? 0))
-          .sort((a, b) => a - b)
+          .sort(compareNumbers)
         return (
           <DiscreteValueSlider
             key={name}

@@ -3,7 +3,7 @@ import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { distinctItems, findById } from '../../../engine/text/collections.ts'
+import { ascendingBy, distinctItems, findById } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { hdfsWriteResultOf } from '../../../protocols/hdfs/checks/writeOutcomes.ts'
 import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
@@ -62,7 +62,7 @@ export function listHdfsFileRequests({ recording, scenario }: FinishedHdfsRun): 
         hasSucceeded: operation?.result !== undefined && Object(operation.result).why === undefined,
       }
     })
-    .sort((a, b) => a.firstStep - b.firstStep)
+    .sort(ascendingBy('firstStep'))
 }
 
 /** Whether a message or timer belongs to a request. Leases and pipeline timers do not name their request. */

@@ -1,5 +1,6 @@
 import type { RecordedMilestone } from '../../../engine/record/recording.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { descendingBy } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators as count } from '../../../engine/text/plural.ts'
 import { sumOverItems } from '../../../protocols/collections.ts'
 import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
@@ -94,7 +95,7 @@ function followKeyThroughJob(run: FinishedJobRun): StoryStep[] {
       return { ...piece, size: sumOverItems(pairs, ([, value]) => (isWordCount ? Number(value) : 1)) }
     })
     .filter(({ size }) => size > 0)
-    .sort((a, b) => b.size - a.size)
+    .sort(descendingBy('size'))
   const [source] = sources
   const report = source && job?.maps[source.map]?.report
   if (!source || !report) return []

@@ -3,6 +3,7 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { ascendingBy } from '../../../engine/text/collections.ts'
 import {
   didOperationSucceed,
   isPutRequest,
@@ -94,7 +95,7 @@ export function describeRemainingQuorums(run: FinishedQuorumRun): Sentence | und
       return { client, reachable, count: countVotes(reachable, votes) }
     })
     .reverse()
-    .sort((a, b) => a.count - b.count)
+    .sort(ascendingBy('count'))
   if (worst === undefined || replicas.every((name) => worst.reachable.includes(name))) return undefined
   const { client, reachable, count } = worst
   const subject = say`Now ${clientInSentence(client)} can reach`

@@ -1,5 +1,7 @@
 // Lists the outcomes of a run's reads, writes and anti-entropy comparisons.
+
 import type { Step } from '../../../engine/record/step.ts'
+import { ascendingBy } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { AntiEntropyMessage } from '../../../protocols/quorum/anti-entropy/messages.ts'
 import { isPutRequest, quorumRequestOf } from '../../../protocols/quorum/invariants/checkOperation.ts'
@@ -32,7 +34,7 @@ const findingsByRun = new WeakMap<FinishedQuorumRun, QuorumFinding[]>()
 
 export function listQuorumFindings(run: FinishedQuorumRun): readonly QuorumFinding[] {
   const findings =
-    findingsByRun.get(run) ?? [...explainOperations(run), ...explainComparisons(run)].sort((a, b) => a.step - b.step)
+    findingsByRun.get(run) ?? [...explainOperations(run), ...explainComparisons(run)].sort(ascendingBy('step'))
   findingsByRun.set(run, findings)
   return findings
 }

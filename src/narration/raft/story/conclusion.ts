@@ -1,4 +1,5 @@
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
+import { ascendingBy } from '../../../engine/text/collections.ts'
 import { findRaftLeader } from '../../../protocols/raft/cluster.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../../sentence.ts'
 import type { Conclusion } from '../../story/labStory.ts'
@@ -54,10 +55,7 @@ export function concludeRaftRun(run: FinishedRaftRun): Conclusion {
     ])
   }
 
-  const request = requests
-    .filter(isRaftRequestAnswered)
-    .toSorted((a, b) => a.returnedStep - b.returnedStep)
-    .at(-1)
+  const request = requests.filter(isRaftRequestAnswered).toSorted(ascendingBy('returnedStep')).at(-1)
   const answered = request && explainAnsweredRaftRequest(run, request, leader)
   const failedTerm = explainTermWithoutLeader(run, currentTerm - 1)
   const mechanisms = describeRaftMechanisms(run, leader)

@@ -3,7 +3,7 @@ import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { findById, maxOverItems } from '../../../engine/text/collections.ts'
+import { ascendingBy, findById, maxOverItems } from '../../../engine/text/collections.ts'
 import type { WebTiersMessage } from '../../../protocols/tiers/messages.ts'
 import { BACKGROUND_JOBS_NODE } from '../../../protocols/tiers/names.ts'
 import { getWebTiersResponse, wasStaleRead } from '../../../protocols/tiers/properties.ts'
@@ -50,7 +50,7 @@ function findMainRequest(run: FinishedWebTiersRun): OperationRecord | undefined 
     const rank = WEB_REQUEST_ENDINGS.indexOf(explainWebRequest(run, record).kind)
     return { record, rank: endsAsBefore(run, record.operation) ? rank - WEB_REQUEST_ENDINGS.length : rank }
   })
-  return candidates.sort((a, b) => a.rank - b.rank).at(-1)?.record
+  return candidates.sort(ascendingBy('rank')).at(-1)?.record
 }
 
 /** Returns a sentence about an effect that no request shows: a failed rebuild, or a change that did no harm. */

@@ -1,4 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
+import { ascendingBy } from '../../../engine/text/collections.ts'
 import { type DhtId, inHalfOpenInterval, sortIdsAscending } from '../../dht/identifiers.ts'
 import { liveDhtNodes } from '../../dht/liveNodes.ts'
 import type { ChordState } from '../messages.ts'
@@ -174,7 +175,7 @@ export class ChordRingTopology {
     return cycles
       .flat()
       .map((id) => ({ first: this.bestSuccessor(id) as DhtId, last: next.get(id) as DhtId }))
-      .sort((a, b) => a.last - b.last)
+      .sort(ascendingBy('last'))
   }
 }
 

@@ -1,4 +1,5 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
+import { ascendingBy } from '../../../engine/text/collections.ts'
 import { concatFileData, createSizeOnlyFileData, type FileData, hasFileContents, sliceFileData } from '../fileData.ts'
 import type { RecordOrPaddingInBlock, StoredBlock } from '../state.ts'
 
@@ -34,7 +35,7 @@ export function resizeBlockAndPlaceRecord(block: StoredBlock, bytes: number, add
       ? data.padEnd(to, BLOCK_PADDING_BYTE)
       : createSizeOnlyFileData(Math.max(to, data.length))
   }
-  for (const { from, record, data: text } of records.sort((a, b) => a.from - b.from)) {
+  for (const { from, record, data: text } of records.sort(ascendingBy('from'))) {
     padTo(from)
     parts.push({ from, bytes: text.length, record })
     data = concatFileData(data, text)

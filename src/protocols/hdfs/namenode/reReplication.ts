@@ -1,3 +1,4 @@
+import { ascendingBy } from '../../../engine/text/collections.ts'
 import { withoutUndefinedFields } from '../../collections.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import { MAPREDUCE_LIMITS } from '../../mapreduce/config.ts'
@@ -99,7 +100,7 @@ export function updateUnderReplicatedBlocks(n: NamenodeState, settings: MapReduc
       found.push({ block: info.id, file, index, live: live.length, wanted, queue, copy: isInProgress ? copy : null })
     }
   }
-  if (n.lacking.length + found.length > 0) n.lacking = found.sort((a, b) => a.queue - b.queue)
+  if (n.lacking.length + found.length > 0) n.lacking = found.sort(ascendingBy('queue'))
 }
 
 /** Updates the entry of a block that has a new replica. The next tick rebuilds and sorts the whole list. */

@@ -1,5 +1,5 @@
 import { toCanonicalJson } from '../../../engine/text/canonical.ts'
-import { minOverItems } from '../../../engine/text/collections.ts'
+import { compareNumbers, minOverItems } from '../../../engine/text/collections.ts'
 import { initialLeadingMasterState } from '../leader.ts'
 import { RESOURCE_KINDS, type Resources } from '../resources.ts'
 import type { FrameworkState, FrameworkTrackedByMaster, MesosMasterState, MesosNodeState } from '../state.ts'
@@ -134,6 +134,6 @@ function describeFilters({ filters }: FrameworkTrackedByMaster): string[] {
 function rankOfCount(own: FrameworkTrackedByMaster, all: readonly FrameworkTrackedByMaster[], maxLead: number): number {
   if (all.some(({ group }) => group !== own.group)) return own.allocations
   const counts = all.map(({ allocations }) => allocations).filter((count) => count <= own.allocations)
-  counts.sort((a, b) => a - b)
+  counts.sort(compareNumbers)
   return counts.reduce((sum, count, i) => sum + Math.min(count - (counts[i - 1] ?? count), maxLead), 0)
 }

@@ -1,6 +1,7 @@
 import { RandomStream } from '../../../engine/kernel/random.ts'
 import { type Microseconds, millisecondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { descendingBy } from '../../../engine/text/collections.ts'
 import { addResources, copyResources, type Resources, resourcesFit, subtractResources } from '../resources.ts'
 import type { FrameworkConfig, MesosConfig, MesosTaskConfig } from '../scenario/config.ts'
 import { toAgentSpecs, toMesosTaskSpecs } from '../scenario/specs.ts'
@@ -67,7 +68,7 @@ function collectPlannedTasks({ config, actions }: Scenario): TaskKnownInAdvance[
  * not be optimal.
  */
 export function optimizeTaskOrder(tasks: readonly TaskKnownInAdvance[], agents: readonly Resources[]): string[] {
-  let best = [...tasks].sort((a, b) => b.duration_us - a.duration_us)
+  let best = [...tasks].sort(descendingBy('duration_us'))
   const keys = (order: readonly TaskKnownInAdvance[]) => order.map(({ key }) => key)
   const tries = Math.min(
     MAX_SEARCH_ITERATIONS,

@@ -1,4 +1,4 @@
-import { distinctItems, findById } from '../../../engine/text/collections.ts'
+import { ascendingBy, distinctItems, findById } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { OverlayContext, ZoneUpdateCause } from '../facts.ts'
 import type { OverlayMessage, OverlayMessageOf } from '../messages.ts'
@@ -16,9 +16,7 @@ export const createZoneAdvertisement = ({ zones, version = 0, neighbours }: CanN
 
 /** Sets the node's neighbors to the candidates whose zones touch its own. */
 export function setNeighborsFromTouchingZones(n: CanNodeState, candidates: readonly ZoneNeighbor[]): void {
-  n.neighbours = Object.freeze(
-    candidates.filter(({ zones }) => anyZonesTouch(zones, n.zones)).sort((a, b) => a.id - b.id),
-  )
+  n.neighbours = Object.freeze(candidates.filter(({ zones }) => anyZonesTouch(zones, n.zones)).sort(ascendingBy('id')))
 }
 
 export function setOwnedZones(n: CanNodeState, zones: readonly CanZone[], candidates = n.neighbours): void {

@@ -5,6 +5,7 @@ import {
 } from '../../../engine/kernel/operationChanges.ts'
 import type { UserOperation, World } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { ascendingBy } from '../../../engine/text/collections.ts'
 import type { QuorumNodeName, QuorumNodeState } from '../messages.ts'
 import { valueStoredOnReplica } from '../messages.ts'
 import { hasVersionOrNewer, haveSameVersions, mergeNewestVersions } from '../versions.ts'
@@ -165,7 +166,7 @@ export function trackDataForQuorumInvariants(world: World<QuorumNodeState>): () 
  * least the same W, because every replica with the newer put counts for the older put too.
  */
 export function selectPutsForReplicaCountCheck(earlier: readonly UserOperation[], put: UserOperation): UserOperation[] {
-  const puts = [...earlier, put].sort((a, b) => a.id - b.id)
+  const puts = [...earlier, put].sort(ascendingBy('id'))
   return findPutsNotSuperseded(puts, (newer, older) => quorumRequestOf(newer).need >= quorumRequestOf(older).need)
 }
 

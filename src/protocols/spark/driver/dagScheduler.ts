@@ -1,5 +1,6 @@
 // The names of the functions follow DAGScheduler.scala in Spark.
 
+import { compareNumbers } from '../../../engine/text/collections.ts'
 import type { SparkHandlerContext } from '../messages.ts'
 import type { SparkProgramFailure } from '../programFailure.ts'
 import { type SparkSettings, sparkTaskDuration } from '../settings.ts'
@@ -108,7 +109,7 @@ export function submitStages(
 /** Returns the stages that may launch a task after a task of `stage` has succeeded. */
 export function findRunnableStages({ stages, queuedStages }: SparkDriverState, stage: SparkStage): number[] {
   const waitingChildren = stage.status === 'done' ? stage.children.filter((id) => stages[id]?.status === 'waiting') : []
-  return [...queuedStages, ...waitingChildren].sort((a, b) => a - b)
+  return [...queuedStages, ...waitingChildren].sort(compareNumbers)
 }
 
 export function handleTaskCompletion(state: SparkDriverState, outcome: TaskOutcome, ctx: SparkHandlerContext): void {

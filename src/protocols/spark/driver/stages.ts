@@ -1,4 +1,4 @@
-import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
+import { ascendingBy, inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import type { Rdd, RddAction, RddDependency } from '../program/types.ts'
 import { rddBlockId, type SparkDriverState, type SparkJob, type SparkStage, shuffleFileId } from '../state.ts'
 
@@ -69,7 +69,7 @@ export function getMissingParentStages(state: SparkDriverState, stage: SparkStag
   return getShuffleDependencies(state.rdds, stage.rdd, isFullyCached)
     .map(({ shuffle }) => findParentStage(state, stage, shuffle))
     .filter((parent) => findMissingPartitions(state, parent).length > 0)
-    .sort((a, b) => a.id - b.id)
+    .sort(ascendingBy('id'))
 }
 
 /** Counts the final stage and the stages whose missing output it needs, directly or indirectly. */

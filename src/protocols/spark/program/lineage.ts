@@ -1,6 +1,6 @@
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
-import { maxOverItems } from '../../../engine/text/collections.ts'
+import { descendingBy, maxOverItems } from '../../../engine/text/collections.ts'
 import { sumOverItems } from '../../collections.ts'
 import { matchInputFiles } from './inputPaths.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
@@ -140,9 +140,7 @@ function shapeOf(
 /** Spark's `Partitioner.defaultPartitioner`, without the setting `spark.default.parallelism`. */
 function defaultPartitioning(parents: readonly Rdd[]): Partitioning {
   const largest = maxOverItems(parents, ({ partitions }) => partitions)
-  const [reusable] = parents
-    .filter(({ partitioner }) => partitioner !== null)
-    .sort((a, b) => b.partitions - a.partitions)
+  const [reusable] = parents.filter(({ partitioner }) => partitioner !== null).sort(descendingBy('partitions'))
   return reusable !== undefined && largest < reusable.partitions * MAX_PARTITIONER_RATIO
     ? reusable
     : { partitions: largest, partitioner: 'hash' }

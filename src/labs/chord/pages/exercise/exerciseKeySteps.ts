@@ -1,6 +1,7 @@
 import type { Recording } from '../../../../engine/record/recording.ts'
 import { stableNamesOfSteps } from '../../../../engine/run/stableNamesOfSteps.ts'
 import type { ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
+import { ascendingBy } from '../../../../engine/text/collections.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { formatHopCount } from '../../../../protocols/dht/lookupResults.ts'
@@ -36,7 +37,7 @@ export function createChordExerciseKeySteps(
   const names = stableNamesOfSteps(recording)
   return keySteps
     .filter(({ step }, i) => keySteps.findLastIndex((other) => other.step === step) === i)
-    .sort((a, b) => a.step - b.step)
+    .sort(ascendingBy('step'))
     .map(({ step, ...keyStep }) => ({ at: names[step - 1] ?? 'start', ...keyStep }))
 }
 

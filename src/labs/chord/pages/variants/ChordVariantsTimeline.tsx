@@ -1,4 +1,5 @@
 import { useMemo, useRef } from 'react'
+import { ascendingBy } from '../../../../engine/text/collections.ts'
 import { placeMilestones } from '../../../../scene/timeline/milestoneLayout.ts'
 import { createStepAxis } from '../../../../scene/timeline/stepAxis.ts'
 import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
@@ -130,5 +131,5 @@ function findMilestones({ alignment, scenario, columns }: ChordVariantComparison
     if (at_step === undefined) marks.push({ step: (alignment.starts[part] ?? 0) + 1, label: mark })
     else if (step !== undefined) marks.push({ step: alignment.positionOf(own, step), label: mark })
   })
-  return marks.sort((a, b) => a.step - b.step)
+  return marks.sort(ascendingBy('step'))
 }

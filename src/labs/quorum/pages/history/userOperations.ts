@@ -5,7 +5,7 @@ import {
   type ParsedHistoryOperation,
   parseHistoryValue,
 } from '../../../../engine/linearizability/historyOperation.ts'
-import { maxOverItems } from '../../../../engine/text/collections.ts'
+import { ascendingBy, maxOverItems } from '../../../../engine/text/collections.ts'
 import type { HighPrecisionNumber } from '../../../../engine/text/longNumber.ts'
 import { truncateLabel } from '../../../../scene/graphics/fitText.ts'
 import type { OperationOnKey } from '../../history/historyOperations.ts'
@@ -46,7 +46,7 @@ export function checkHistoriesByKey(
   const byKey = group(all, ({ source }) => serializeHistoryValue(source.given.key))
   let checkedCount = 0
   const histories = [...byKey.values()].map((keyOperations): KeyHistoryWithVerdict => {
-    const sorted = keyOperations.sort((a, b) => a.call - b.call)
+    const sorted = keyOperations.sort(ascendingBy('call'))
     progress?.(checkedCount / operations.length)
     checkedCount += keyOperations.length
     return { key: (sorted[0] as UserHistoryOperation).key, operations: sorted, verdict: checkKey(sorted, initial) }

@@ -1,5 +1,6 @@
 import { type AnyNode, getLineInfo, parse, type Token } from 'acorn'
 import { UserCodeError } from '../../../../engine/scenario/userCodeError.ts'
+import { ascendingBy } from '../../../../engine/text/collections.ts'
 import type { SparkWarning } from '../types.ts'
 import { findSyntaxMistake } from './syntaxMistakes.ts'
 import {
@@ -82,7 +83,7 @@ export function lintAndInstrumentSparkSource(source: string): InstrumentedSparkP
     }
   }
 
-  const sorted = [...closings, ...edits].sort((a, b) => a.offset - b.offset)
+  const sorted = [...closings, ...edits].sort(ascendingBy('offset'))
   let [code, copied] = ['', 0]
   for (const { offset, text, removed = 0 } of sorted) {
     code += source.slice(copied, offset) + text
