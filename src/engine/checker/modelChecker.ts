@@ -1,6 +1,7 @@
 import type { World } from '../kernel/world.ts'
 import { propertySuiteOf } from '../run/protocol.ts'
 import { UserCodeError } from '../scenario/userCodeError.ts'
+import { isNotUndefined } from '../text/collections.ts'
 import type { ModelCheckerActions } from './checkerScript.ts'
 import { UserCodeErrorDuringModelCheck } from './codeError.ts'
 import { EnabledTransitionFinder, type TakenTransition, type TransitionList } from './enabledTransitions.ts'
@@ -271,7 +272,7 @@ export class ModelChecker<S, M, T, C> {
       return undefined
     }
     const undecided = this.#liveness.findTrapped(['true'])
-    const limit = undecided.map((state) => this.#livenessLimits.get(state)).find((kind) => kind !== undefined)
+    const limit = undecided.map((state) => this.#livenessLimits.get(state)).find(isNotUndefined)
     if (limit !== undefined) return this.#result('bounded', limit)
     this.#isLimitedByTimers ||= undecided.length > 0
     return this.#isLimitedByTimers ? this.#result('bounded', 'timers') : this.#result('holds')

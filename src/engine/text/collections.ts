@@ -47,3 +47,5 @@ export const descendingBy =
     b[field] - a[field]
 
 export const compareNumbers = (a: number, b: number): number => a - b
+
+export const isNotUndefined = <Value>(value: Value | undefined): value is Value => value !== undefined

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { isNotUndefined } from '../../engine/text/collections.ts'
 import type { Experiment } from '../../experiments/experiment.ts'
 import { experimentNames, loadExperiment } from '../../experiments/registry.ts'
 import type { LabPageProps } from '../lab.ts'
@@ -34,7 +35,7 @@ function useExperiments(lab: string): readonly Experiment[] | 'failed' | undefin
   useEffect(() => {
     return runCancelable(async (isCanceled) => {
       const experiments = await Promise.all(experimentNamesOfLab(lab).map(loadExperiment)).then(
-        (found) => found.filter((item) => item !== undefined),
+        (found) => found.filter(isNotUndefined),
         () => 'failed' as const,
       )
       if (!isCanceled()) setLoaded({ lab, experiments })

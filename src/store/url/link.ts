@@ -3,6 +3,7 @@ import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.t
 import { MAX_SCENARIO_CHARACTERS, validateScenario } from '../../engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenario.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import { isNotUndefined } from '../../engine/text/collections.ts'
 import { scenarioFormats } from '../../narration/registry.ts'
 import { hasSameKeyStepsAsBuiltIn } from '../loading/builtInScenarios.ts'
 import type { SteppingMode } from '../player/stops.ts'
@@ -112,7 +113,7 @@ export function formatLink(
     pace && STEPPING_MODE_SEGMENTS[pace],
     logicalTime,
   ]
-  const path = `/${parts.filter((part) => part !== undefined).join('/')}`
+  const path = `/${parts.filter(isNotUndefined).join('/')}`
   return path.length <= MAX_LINK_LENGTH ? path : undefined
 }
 

@@ -1,5 +1,6 @@
 import { relative, resolve } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
+import { isNotUndefined } from '../../../engine/text/collections.ts'
 import type { StreamingCommand } from '../streamingJob.ts'
 import { StreamingTaskError } from '../streamingResult.ts'
 import { type ChildProcessOptions, type ProcessOutcome, runCommandProcess } from './commandProcess.ts'
@@ -43,7 +44,7 @@ export async function runTaskCommand(
   const failure = (event: string, ...hints: (string | undefined)[]) => {
     const subject = command === undefined ? `the ${role}` : `the ${role} "${command.text}"`
     const lines = [`The job failed in ${taskName}: ${subject} ${event}.`, ...formatErrorOutput(errorLines)]
-    return new StreamingTaskError([...lines, ...hints.filter((hint) => hint !== undefined)].join('\n'))
+    return new StreamingTaskError([...lines, ...hints.filter(isNotUndefined)].join('\n'))
   }
   try {
     if (command === undefined) {
@@ -140,7 +141,7 @@ function explainPython2(command: StreamingCommand, folder: string, errorOutput?:
     .map((name) =>
       describeChangesNeededForPython3(name, readStartOfFile(resolve(folder, name)).toString(), errorOutput),
     )
-    .find((explanation) => explanation !== undefined)
+    .find(isNotUndefined)
 }
 
 function explainCommand(args: readonly string[], errorLines: readonly string[]): string | undefined {

@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer'
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../../engine/scenario/scenario.ts'
-import { maxOverItems } from '../../../engine/text/collections.ts'
+import { isNotUndefined, maxOverItems } from '../../../engine/text/collections.ts'
 import type { KeyFieldOptions } from '../../../protocols/mapreduce/hadoop/keyFields.ts'
 import {
   checksumOfMapInput,
@@ -38,7 +38,7 @@ export function createPrerecordedJobScenario(
   const outputBytes = sizeOfPairs((job.reducers === 0 ? recording.maps : recording.reduces).flatMap((t) => t.output))
   const mapBytes = maxOverItems(recording.maps, ({ length }) => length, 1)
   const reduceBytes = maxOverItems(recording.reduces, ({ input }) => sizeOfPairs(input), 1)
-  const commands = [recorded.mapper, recorded.reducer].filter((command) => command !== undefined)
+  const commands = [recorded.mapper, recorded.reducer].filter(isNotUndefined)
   return {
     schema: SCENARIO_SCHEMA_VERSION,
     lab: 'mapreduce',

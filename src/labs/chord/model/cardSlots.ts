@@ -1,5 +1,5 @@
 import type { Recording } from '../../../engine/record/recording.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, isNotUndefined } from '../../../engine/text/collections.ts'
 import type { ChordCommand, ChordMessage, ChordState } from '../../../protocols/chord/messages.ts'
 import { countIdsBelow, type DhtId } from '../../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
@@ -58,7 +58,7 @@ function updateNodesAroundJoin(before: readonly DhtId[], frame: ChordFrame): rea
   }
   const others = liveDhtNodes(frame).filter((id) => id !== joiner)
   const index = countIdsBelow(joiner, others)
-  return [others[index] ?? others[0], joiner, others.at(index - 1)].filter((id) => id !== undefined)
+  return [others[index] ?? others[0], joiner, others.at(index - 1)].filter(isNotUndefined)
 }
 
 function listNodesWithCards(

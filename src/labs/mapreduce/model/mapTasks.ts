@@ -1,5 +1,6 @@
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { isNotUndefined } from '../../../engine/text/collections.ts'
 import { cacheByIdentity } from '../../../protocols/collections.ts'
 import { parsePair } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
@@ -79,7 +80,7 @@ function buildMapTask(
   const hasOutput = attempt?.phase === 'done' && isUp
   const startedStatus = hasOutput || task?.output !== null ? 'done' : 'running'
   const status = task === undefined ? 'planned' : main === undefined ? 'waiting' : startedStatus
-  const running = functions && status === 'running' && isUp ? [main, backup].filter((one) => one !== undefined) : []
+  const running = functions && status === 'running' && isUp ? [main, backup].filter(isNotUndefined) : []
   const pairs = hasOutput ? attempt.report?.outputRecords : emission?.count
   return {
     ...workerStatus,

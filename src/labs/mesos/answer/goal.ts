@@ -1,3 +1,4 @@
+import { isNotUndefined } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import { formatResources, resourcesFit, subtractResources } from '../../../protocols/mesos/resources.ts'
@@ -50,7 +51,7 @@ export function checkPlacementConditions(
   }))
   if (tasks.length === 0) return []
   return [checkLaunches(tasks), checkLocality(tasks), checkSpaceForOthers(world, framework, tasks)].filter(
-    (part) => part !== undefined,
+    isNotUndefined,
   )
 }
 

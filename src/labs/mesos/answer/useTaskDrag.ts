@@ -1,4 +1,5 @@
 import { type PointerEvent, type RefObject, useRef, useState } from 'react'
+import { isNotUndefined } from '../../../engine/text/collections.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { deselectWaitingTask, editUnsentOfferAnswer } from './draft.ts'
 
@@ -67,5 +68,5 @@ export function useTaskDrag(
 
 function agentAt({ clientX, clientY }: PointerEvent): string | undefined {
   const under = document.elementsFromPoint(clientX, clientY)
-  return under.map((item) => (item as HTMLElement).dataset.agent).find((agent) => agent !== undefined)
+  return under.map((item) => (item as HTMLElement).dataset.agent).find(isNotUndefined)
 }

@@ -1,4 +1,5 @@
 import { index } from 'd3-array'
+import { isNotUndefined } from '../../../engine/text/collections.ts'
 import type { FrameworkShare } from '../../../protocols/mesos/allocator/modules.ts'
 import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
 import type { MesosMasterState } from '../../../protocols/mesos/state.ts'
@@ -10,7 +11,7 @@ export function getSharesBeforeAndAfterStep(
   focus: DisplayedStepDetails,
 ): Record<'now' | 'before', ReadonlyMap<string, FrameworkShare>> {
   const changes = (field: string) =>
-    master.masters.map((name) => findFieldChangeInCurrentStep(focus, name, field)).find((found) => found !== undefined)
+    master.masters.map((name) => findFieldChangeInCurrentStep(focus, name, field)).find(isNotUndefined)
   const before = <K extends 'agents' | 'frameworks'>(field: K) =>
     (changes(field)?.before ?? master[field]) as MesosMasterState[K]
   const sharesOf = (state: MesosMasterState) => index(rankFrameworks(state), ({ framework }) => framework)

@@ -1,3 +1,4 @@
+import { isNotUndefined } from '../../../engine/text/collections.ts'
 import { nodesWithWrongPointers } from '../../../protocols/chord/checks/properties.ts'
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import { type ChordMessage, formatChordMessageLabel } from '../../../protocols/chord/messages.ts'
@@ -64,7 +65,7 @@ function explainRing(run: FinishedChordRun, rules: DhtStoryRules): RunFinding[] 
     ...(wrong ? [wrong] : fingers?.isBad ? [fingers] : [explainCorrectChordRing(run, view), fingers]),
     explainUnavailableDhtKeys(run),
     explainMovedChordKeys(run, view),
-  ].filter((finding) => finding !== undefined)
+  ].filter(isNotUndefined)
 }
 
 function measureRing(run: FinishedChordRun): RunMeasure[] {

@@ -1,5 +1,5 @@
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
-import { findById } from '../../../engine/text/collections.ts'
+import { findById, isNotUndefined } from '../../../engine/text/collections.ts'
 import { say } from '../../sentence.ts'
 import type { Conclusion } from '../../story/labStory.ts'
 import { createFinding, outcomeInSentence, type RunFinding, stepOfFirstChange } from '../../story/storyParts.ts'
@@ -30,7 +30,7 @@ export function concludeDhtRun(
   // Intact pointers are no news after a request, unless nodes have come or gone.
   const isMembershipNews = lastMembershipChange >= stepOfFirstChange(run)
   const others = structure.filter(({ isBad }) => isBad || request === undefined || isMembershipNews)
-  const findings = [request, ...others].filter((finding) => finding !== undefined)
+  const findings = [request, ...others].filter(isNotUndefined)
   const absorbed = explainAbsorbedFault(run, rules, findings)
   const [lead, ...rest] = (absorbed ? findings.toSpliced(1, 0, absorbed) : findings) as [RunFinding, ...RunFinding[]]
   const first = say`${outcomeInSentence(lead.outcome, lead.isBad)}, because ${lead.cause}.`

@@ -1,5 +1,6 @@
 import type { Step } from '../../../engine/record/step.ts'
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
+import { isNotUndefined } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { say } from '../../sentence.ts'
@@ -95,9 +96,7 @@ function describeMembershipChange(step: Step): StoryStep[] {
 
 /** Returns as much of a step's narration as fits in a headline. Its first sentence has the reason. */
 function summarizeNotes({ notes, node }: Step): Sentence {
-  const sentences = notes
-    .flatMap(({ says, sends }) => [says, sends && say`It ${sends}`])
-    .filter((part) => part !== undefined)
+  const sentences = notes.flatMap(({ says, sends }) => [says, sends && say`It ${sends}`]).filter(isNotUndefined)
   const opening = notes.find(({ says, sends }) => says ?? sends)
   let headline = say`${opening?.says ?? say`${subject(node as DhtId)} ${opening?.sends ?? 'handles the message'}`}.`
   for (const sentence of sentences.slice(1)) {

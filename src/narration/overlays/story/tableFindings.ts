@@ -1,4 +1,5 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { isNotUndefined } from '../../../engine/text/collections.ts'
 import { type DhtId, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { dhtNodesWithStatus, liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
 import type { OverlayConfig } from '../../../protocols/overlays/config.ts'
@@ -126,7 +127,7 @@ export function explainOverlayTables(run: FinishedOverlayRun, rules: DhtStoryRul
     explainUnavailableDhtKeys(run),
     explainKeys(),
     explainTables(),
-  ].filter((finding) => finding !== undefined)
+  ].filter(isNotUndefined)
   const hasJoined = change?.kind === 'command' && view.members.has(change.node as DhtId)
   return problems.length === 0 || hasJoined ? [...problems, explainChange()] : problems
 }

@@ -4,6 +4,7 @@ import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { isNotUndefined } from '../../../engine/text/collections.ts'
 import type { QuorumMessage, QuorumNodeState, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import {
@@ -122,7 +123,7 @@ export function findObstacleToVersion(
 /** Joins obstacles as "N3 refused the write and N4 and N5 were down". Only the first obstacle of a node counts. */
 export function describeReplicaObstacles(obstacles: readonly (ReplicaObstacle | undefined)[]): Sentence {
   const firstOfEachNode = obstacles
-    .filter((obstacle) => obstacle !== undefined)
+    .filter(isNotUndefined)
     .filter(({ node }, i, all) => all.findIndex((other) => other.node === node) === i)
   return joinSentences(
     Array.from(groupItemsBy(firstOfEachNode, ({ before, after }) => `${before} ${after}`).values(), (group) => {

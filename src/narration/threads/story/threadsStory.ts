@@ -1,3 +1,4 @@
+import { isNotUndefined } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { ThreadsConfig } from '../../../protocols/threads/config.ts'
 import { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
@@ -42,16 +43,14 @@ function keySteps(run: FinishedThreadsRun): StoryStep[] {
     ),
     ...(violation ? [{ step: violationStep, label: 'Error', headline: violation }] : []),
     ...scheduled,
-    ...chosen
-      .filter((access) => access !== undefined)
-      .map(({ fact, step }) => {
-        const thread = step.node as string
-        return {
-          step: step.index,
-          label: fact.answer.waits ? `${thread} blocks` : `${thread}: ${fact.access.op}`,
-          headline: say`Thread ${nodeInSentence(thread)} ${describeMemoryAccess(fact, thread)}.`,
-        }
-      }),
+    ...chosen.filter(isNotUndefined).map(({ fact, step }) => {
+      const thread = step.node as string
+      return {
+        step: step.index,
+        label: fact.answer.waits ? `${thread} blocks` : `${thread}: ${fact.access.op}`,
+        headline: say`Thread ${nodeInSentence(thread)} ${describeMemoryAccess(fact, thread)}.`,
+      }
+    }),
   ]
 }
 

@@ -1,5 +1,6 @@
 import { copyData } from '../../../engine/checker/storage/plainData.ts'
 import type { OperationId } from '../../../engine/kernel/role.ts'
+import { isNotUndefined } from '../../../engine/text/collections.ts'
 import type { QuorumContext } from '../facts.ts'
 import type {
   QuorumClientState,
@@ -154,8 +155,7 @@ export function finishQuorumGet(
   ctx: QuorumContext,
 ): void {
   const clocks = listVersions(copy).map(({ version }) => version.clock)
-  if (clocks.some((clock) => clock !== undefined))
-    client.contexts[op.key] = mergeVectorClocks([client.contexts[op.key], ...clocks])
+  if (clocks.some(isNotUndefined)) client.contexts[op.key] = mergeVectorClocks([client.contexts[op.key], ...clocks])
   // Responses that arrived during the repair do not contribute to the result.
   finishClientOperation(client, op, { status, answers: firstRepliesFormingQuorum(op.answers, op), copy }, ctx)
 }

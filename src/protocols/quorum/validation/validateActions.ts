@@ -5,6 +5,7 @@ import {
   type ValidationError,
 } from '../../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { isNotUndefined } from '../../../engine/text/collections.ts'
 import { DownNodeTracker } from '../../downNodes.ts'
 import { validateAtMost } from '../../formatChecks.ts'
 import { validatePartitionGroups } from '../../validatePartitionGroups.ts'
@@ -24,7 +25,7 @@ export function validateQuorumActions(
   isValidAt: IsValidAtPath,
 ): ValidationError[] {
   const parsed = actions.map((action, i) => (isValidAt(['actions', i]) ? action : undefined))
-  const validActions = parsed.filter((action) => action !== undefined)
+  const validActions = parsed.filter(isNotUndefined)
   // Include the clients that appear only in user actions (those with `at_step`), because a partition action may name
   // them too.
   const clients = new Set(validActions.flatMap(clientNamesInAction))

@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { isNotUndefined } from '../../../engine/text/collections.ts'
 import type { FetchFailureCause } from '../facts.ts'
 import type { SparkHandlerContext, SparkRole } from '../messages.ts'
 import { getLineageAndNextAction } from '../program/resultCache.ts'
@@ -127,7 +128,7 @@ function readBlock(state: SparkExecutorState, { id, block, incarnation }: TaskIn
 function serveBlocks(state: SparkExecutorState, task: SparkTask, ctx: SparkHandlerContext): void {
   const inputs = task.inputs.filter(({ executor }) => executor === ctx.self)
   const found = inputs.map((input) => readBlock(state, input))
-  const blocks = found.every((records) => records !== undefined) ? found : null
+  const blocks = found.every(isNotUndefined) ? found : null
   ctx.send(task.executor, { kind: 'blocks', task, blocks })
   const { block } = inputs[0] as TaskInput
   ctx.noteDetail?.({ kind: 'blocksServed', reader: task.executor, block, records: blocks?.flat().length })

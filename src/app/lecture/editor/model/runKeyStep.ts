@@ -4,6 +4,7 @@ import type { Recording } from '../../../../engine/record/recording.ts'
 import { type RunResultSnapshot, resultSnapshotOfFrame } from '../../../../engine/run/resultSnapshot.ts'
 import { stableNameOfStep } from '../../../../engine/run/stableNamesOfSteps.ts'
 import type { RunResultCheck, Scenario, ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
+import { isNotUndefined } from '../../../../engine/text/collections.ts'
 import type { AnyProtocol } from '../../../../narration/registry.ts'
 import { narrationBeforeFirstStep, narrationForFrame } from '../../../../scene/caption.ts'
 import { narrationToHeadline } from './headlineMarkup.ts'
@@ -34,7 +35,7 @@ export function createKeyStepOfRun(run: RecordedScenarioRun, step: number): Scen
     narrationForFrame(recording.frame(step), protocol, narrationBeforeFirstStep(scenario)),
   )
   const milestone = addNumbersToRepeatedMilestones(recording.milestones).find((found) => found.step === step)
-  const names = ['start', milestone?.id, stableNameOfStep(recording, step), 'end'].filter((name) => name !== undefined)
+  const names = ['start', milestone?.id, stableNameOfStep(recording, step), 'end'].filter(isNotUndefined)
   const check = proposeChecksAtStep(run, step)
   const candidates = names.map((at) => ({ at, claim, check }))
   return candidates[findStepNumbersOfKeySteps(recording, candidates, true).indexOf(step)]
