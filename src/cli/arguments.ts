@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util'
 import type { ValidationError } from '../engine/scenario/createExpectedGotError.ts'
+import { createRecord } from '../engine/text/collections.ts'
 import { findSimilarNames, formatSuggestions } from '../engine/text/similarNames.ts'
 
 /** The command-line arguments after the verb (the subcommand, such as `run`). */
@@ -28,7 +29,7 @@ export function parseCliArguments(args: readonly string[], switches: readonly st
     args: [...args],
     strict: false,
     tokens: true,
-    options: Object.fromEntries(named.map((name) => [name, { type: switches.includes(name) ? 'boolean' : 'string' }])),
+    options: createRecord(named, (name) => ({ type: switches.includes(name) ? 'boolean' : 'string' })),
   })
   const operands: string[] = []
   const options: Record<string, string | undefined> = Object.create(null)

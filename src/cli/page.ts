@@ -7,6 +7,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net'
 import { basename, extname, join, relative, sep } from 'node:path'
 import { createExpectedGotError } from '../engine/scenario/createExpectedGotError.ts'
+import { indexItemsBy } from '../engine/text/collections.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
 import { builtWebAppFolder } from './installation.ts'
 import { writeStdout } from './output.ts'
@@ -102,7 +103,7 @@ async function listen(server: Server, port: number): Promise<void> {
 
 /** Returns a request handler that serves only the files that are in `folder` at the time of this call. */
 export function createStaticFileHandler(folder: string): RequestHandler {
-  const files = new Map(filesIn(folder).map((file) => [urlPathOf(folder, file), file]))
+  const files = indexItemsBy(filesIn(folder), (file) => urlPathOf(folder, file))
   return async (request, response) => {
     response.setHeader('X-Content-Type-Options', 'nosniff')
     // A sandboxed iframe has an opaque origin, so its script requests are cross-origin. All served files are public.

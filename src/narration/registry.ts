@@ -1,5 +1,6 @@
 import type { LabProtocol } from '../engine/run/protocol.ts'
 import type { ScenarioParsingRules } from '../engine/scenario/parse.ts'
+import { createRecord } from '../engine/text/collections.ts'
 import type { LabStory } from './story/labStory.ts'
 
 /** A protocol for callers that do not need to know its state and message types. */
@@ -46,7 +47,5 @@ export function getLoadedProtocol(lab: string): AnyProtocol {
  */
 export const scenarioFormats: Readonly<Record<string, ScenarioParsingRules>> = Object.create(
   null,
-  Object.fromEntries(
-    Object.keys(loaders).map((lab) => [lab, { enumerable: true, get: () => getLoadedProtocol(lab).format }]),
-  ),
+  createRecord(Object.keys(loaders), (lab) => ({ enumerable: true, get: () => getLoadedProtocol(lab).format })),
 )

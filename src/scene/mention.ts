@@ -1,7 +1,7 @@
 import type { Frame } from '../engine/record/frame.ts'
 import type { MessageRecord } from '../engine/record/step.ts'
 import type { Sentence, SentenceSegment } from '../engine/record/stepNote.ts'
-import { findById } from '../engine/text/collections.ts'
+import { findById, indexItemsBy } from '../engine/text/collections.ts'
 import type { NarratableProtocol } from '../narration/stepSentence.ts'
 import { visibleStateChanges } from './frameFocus.ts'
 
@@ -93,5 +93,5 @@ export function listItemsMentionedInSentence(sentence: Sentence): ItemMentionedI
   const all = sentence.flatMap((segment) =>
     typeof segment === 'string' || 'condition' in segment ? [] : sentenceSegmentToMentionedItem(segment),
   )
-  return [...new Map(all.map((item) => [`${item.kind} ${item.text}`, item])).values()]
+  return [...indexItemsBy(all, (item) => `${item.kind} ${item.text}`).values()]
 }

@@ -10,6 +10,7 @@ import type { ValidationError } from '../../engine/scenario/createExpectedGotErr
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNames.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
+import { mapRecordValues } from '../../protocols/collections.ts'
 import { availableHeapMegabytes, createHeapGuard } from './heapLimit.ts'
 import { InputError } from './inputError.ts'
 
@@ -47,7 +48,7 @@ export function modelCheckScenario(
   if (settle && defaultModelCheckSettings(protocol, scenario, property).isFullyAsynchronous)
     errors.push({ path: `${limitPrefix}settle`, text: 'this option is not available for your own protocol' })
   if (errors.length > 0) throw new InputError(errors)
-  const bounds = Object.fromEntries(Object.entries(limits).map(([name, value]) => [name, Number(value)]))
+  const bounds = mapRecordValues(limits, (value) => Number(value))
   const question = createModelCheckQuery(protocol, scenario, 0, {
     bounds,
     ...(settle && { settles: true }),

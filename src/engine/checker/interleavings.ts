@@ -1,6 +1,6 @@
 import type { Address } from '../kernel/role.ts'
 import type { World } from '../kernel/world.ts'
-import { distinctItems } from '../text/collections.ts'
+import { createMap, distinctItems } from '../text/collections.ts'
 import { createStateSpace, type ModelCheckQuery, type StateSpace } from './stateSpace.ts'
 import type { StateVector } from './stateVector.ts'
 import { VisitedStateSet } from './storage/visitedStates.ts'
@@ -152,7 +152,7 @@ function countPaths(states: readonly State[]): Map<State, PathTotals> | undefine
   const inDegrees = new Map<State, number>()
   for (const { turns } of states) for (const { to } of turns) inDegrees.set(to, (inDegrees.get(to) ?? 0) + 1)
   const sorted = states.filter((state) => !inDegrees.has(state))
-  const totals = new Map(sorted.map((start): [State, PathTotals] => [start, { count: 1n, chance: 1 }]))
+  const totals = createMap(sorted, () => ({ count: 1n, chance: 1 }))
   for (const state of sorted) {
     const { count, chance } = totals.get(state) as PathTotals
     for (const { to } of state.turns) {

@@ -1,5 +1,6 @@
 import type { Address } from '../kernel/role.ts'
 import type { NetworkPartition } from '../network/partition.ts'
+import { createMap } from '../text/collections.ts'
 import type { HandlerInput, NodeTransitionCache } from './nodeTransitions.ts'
 import type { OperationHistoryTable } from './operationHistories.ts'
 
@@ -107,7 +108,7 @@ function remember(known: (number | undefined)[], number: number, permuted: numbe
  * would be more than `MAX_PERMUTATIONS`, the remaining nodes keep their addresses.
  */
 export function addressPermutations(classes: readonly (readonly Address[])[]): ReadonlyMap<Address, Address>[] {
-  let mappings = [new Map(classes.flat().map((name) => [name, name]))]
+  let mappings = [createMap(classes.flat(), (name) => name)]
   for (const nodes of classes) {
     let size = 1
     for (let count = mappings.length; size < nodes.length && count * (size + 1) <= MAX_PERMUTATIONS; count *= size)

@@ -1,6 +1,6 @@
 import type { Address, HandlerContext, OperationId, ProtocolBehavior, Role, TimerId } from '../kernel/role.ts'
 import type { NodeStatus } from '../kernel/world.ts'
-import { compareNumbers } from '../text/collections.ts'
+import { compareNumbers, createMap } from '../text/collections.ts'
 import { ESTIMATED_HEAP_BYTES_PER_ITEM, type MemoryBudget } from './memoryBudget.ts'
 import type { ModelCheckSpec } from './modelCheckSpec.ts'
 import { ValueInterningTable } from './storage/internTable.ts'
@@ -124,7 +124,7 @@ export class NodeTransitionCache<S, M, T, C> {
     this.memory = memory
     this.#behavior = behavior
     this.addresses = addresses
-    this.#nodeIndices = new Map(addresses.map((address, index) => [address, index]))
+    this.#nodeIndices = createMap(addresses, (_, index) => index)
     this.#spec = spec
     this.snapshotsByNode = spec.findWarnings === undefined ? [] : addresses.map(() => new Set())
   }

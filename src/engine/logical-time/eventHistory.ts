@@ -2,7 +2,7 @@ import type { MessageId } from '../kernel/instruction.ts'
 import type { Address } from '../kernel/role.ts'
 import type { Recording } from '../record/recording.ts'
 import type { MessageRecord, Step } from '../record/step.ts'
-import { distinctItems } from '../text/collections.ts'
+import { createMap, distinctItems } from '../text/collections.ts'
 
 /**
  * A local, send or receive event, as in Lamport's model of a distributed system. A simulation step that receives a
@@ -57,7 +57,7 @@ type PendingMessage = Omit<MessageBetweenEvents, 'receive'> & { receive: Logical
 export function buildEventHistory(recording: RecordedRun, lastStep: number = recording.steps.length): EventHistory {
   const steps = recording.steps.slice(0, lastStep)
   const nodes = participatingNodes(recording, steps)
-  const nodeIndices = new Map(nodes.map((node, index) => [node, index]))
+  const nodeIndices = createMap(nodes, (_, index) => index)
   const events: LogicalEvent[] = []
   const eventsByNode = nodes.map((): LogicalEvent[] => [])
   const messages = new Map<MessageId, PendingMessage>()

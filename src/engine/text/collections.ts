@@ -49,3 +49,17 @@ export const descendingBy =
 export const compareNumbers = (a: number, b: number): number => a - b
 
 export const isNotUndefined = <Value>(value: Value | undefined): value is Value => value !== undefined
+
+/** Returns a record that has `getValue(key)` for each key. */
+export const createRecord = <Key extends PropertyKey, Value>(
+  keys: readonly Key[],
+  getValue: (key: Key, index: number) => Value,
+) => Object.fromEntries(keys.map((key, index) => [key, getValue(key, index)])) as Record<Key, Value>
+
+/** Returns a map that has `getValue(key)` for each key. */
+export const createMap = <Key, Value>(keys: readonly Key[], getValue: (key: Key, index: number) => Value) =>
+  new Map(keys.map((key, index) => [key, getValue(key, index)]))
+
+/** Returns a map from each item's key to the item. Of items with the same key, the last item is kept. */
+export const indexItemsBy = <Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key) =>
+  new Map(items.map((item) => [keyOf(item), item]))

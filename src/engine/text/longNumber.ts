@@ -1,4 +1,4 @@
-import { distinctItems } from './collections.ts'
+import { createMap, distinctItems } from './collections.ts'
 
 /**
  * A number with more digits than a JavaScript number can hold, such as a time in nanoseconds. It is stored as its
@@ -34,7 +34,7 @@ export function timestampsToRanks(times: readonly (number | HighPrecisionNumber)
   const digits = Math.max(0, ...new Set(texts.map(([, fraction = '']) => fraction.length)))
   const values = texts.map(([whole, fraction = '']) => BigInt(`${whole}${fraction.padEnd(digits, '0')}`))
   const sorted = distinctItems(values).sort((a, b) => (a < b ? -1 : 1))
-  const ranks = new Map(sorted.map((value, rank) => [value, rank]))
+  const ranks = createMap(sorted, (_, rank) => rank)
   return values.map((value) => ranks.get(value) as number)
 }
 

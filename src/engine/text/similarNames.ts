@@ -1,4 +1,4 @@
-import { createArray } from './collections.ts'
+import { createArray, createMap } from './collections.ts'
 
 /** A longer list of suggestions is not helpful. */
 const MAX_SUGGESTIONS = 3
@@ -10,7 +10,7 @@ const MAX_NAME_LENGTH = 100
 /** Returns the few names that are closest to a misspelled name. If none is close, returns names that contain it. */
 export function findSimilarNames(given: string, names: readonly string[]): string[] {
   const query = given.toLowerCase()
-  const edits = new Map(names.map((name) => [name, editDistance(query, name.toLowerCase())]))
+  const edits = createMap(names, (name) => editDistance(query, name.toLowerCase()))
   const minDistance = Math.min(...edits.values())
   const nearest = names.filter((name) => edits.get(name) === minDistance && minDistance <= Math.max(2, name.length / 4))
   const isPart = (name: string) => query.length >= MIN_SUBSTRING_LENGTH && name.toLowerCase().includes(query)

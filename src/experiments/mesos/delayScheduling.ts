@@ -1,7 +1,7 @@
 import { group, range } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { SCENARIO_LIMITS } from '../../engine/scenario/schema.ts'
-import { maxOverItems } from '../../engine/text/collections.ts'
+import { indexItemsBy, maxOverItems } from '../../engine/text/collections.ts'
 import { chartAxisFromZero, defineMetricCurve, fractionChartAxis } from '../chartSpecs.ts'
 import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
 import { validateParameterAtMost } from '../parameterErrors.ts'
@@ -103,7 +103,7 @@ export default defineExperiment({
     const tasks = workload(values)
     const scenario = createMesosExperimentScenario(clusterOf(values), tasks, values.seed)
     const attempts = await runAndCollectTaskAttempts(scenario, tasks.length, yieldControl)
-    const attemptByTask = new Map(attempts.map((attempt) => [attempt.task, attempt]))
+    const attemptByTask = indexItemsBy(attempts, (attempt) => attempt.task)
     const runOf = ({ task }: (typeof tasks)[number]) => attemptByTask.get(task.name) as TimedTaskAttempt
     const jobs_s = [...group(tasks, ({ task }) => task.job).values()].map(
       (all) => maxOverItems(all, (item) => runOf(item).ended_s) - (all[0]?.at_ms ?? 0) / 1000,

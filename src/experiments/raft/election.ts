@@ -1,6 +1,6 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
-import { maxOverItems } from '../../engine/text/collections.ts'
+import { createRecord, maxOverItems } from '../../engine/text/collections.ts'
 import { MAX_RAFT_SERVERS } from '../../protocols/raft/config.ts'
 import type { RaftServerState } from '../../protocols/raft/state.ts'
 import {
@@ -39,9 +39,7 @@ interface LeaderCrashResult {
 function createLeaderCrashTrial(values: Values): () => LeaderCrashResult {
   const names = raftExperimentServerNames(values)
   const [leader, ...followers] = names as [string, ...string[]]
-  const logs = Object.fromEntries(
-    names.map((name, i) => [name, Array<number>(values.logs === 'equal' ? 1 : names.length - i).fill(1)]),
-  )
+  const logs = createRecord(names, (_, i) => Array<number>(values.logs === 'equal' ? 1 : names.length - i).fill(1))
   const clusterOf = createRaftClusterFactory(values, { leader, logs, term: 1 })
   const random = new RandomStream(values.seed, 'workload')
   return () => {

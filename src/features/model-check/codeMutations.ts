@@ -1,6 +1,7 @@
 import { runAndTraceEvents } from '../../engine/run/runTrace.ts'
 import { stableNamesOfSteps } from '../../engine/run/stableNamesOfSteps.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { createMap } from '../../engine/text/collections.ts'
 import { editScenario } from '../../store/session/editScenario.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
@@ -44,8 +45,9 @@ const MAX_EXTRA_STEPS = 1000
 function stepOfSameEvent({ protocol, recording, cursor }: LoadedRun, changed: Scenario): number {
   const { steps, messages } = recording
   const before = stableNamesOfSteps({ steps: steps.slice(0, cursor), messages })
-  const after = new Map(
-    stableNamesOfSteps(runAndTraceEvents(protocol, changed, cursor + MAX_EXTRA_STEPS)).map((name, i) => [name, i + 1]),
+  const after = createMap(
+    stableNamesOfSteps(runAndTraceEvents(protocol, changed, cursor + MAX_EXTRA_STEPS)),
+    (_, i) => i + 1,
   )
   return after.get(before.findLast((name) => after.has(name)) ?? '') ?? 0
 }

@@ -1,6 +1,7 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { indexItemsBy } from '../../engine/text/collections.ts'
 import { type DhtId, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../protocols/dht/liveNodes.ts'
 import { toCheckedDhtLookup } from '../../protocols/dht/lookupResults.ts'
@@ -89,7 +90,7 @@ function suggestRepair(
 
 /** Returns the requests that got no answer, except those that were repeated later. */
 function findUnansweredRequests({ world, members }: GlobalViewOfOverlay, member: DhtId): BlockedWorkExplanation[] {
-  const latest = new Map(world.operations.map(toCheckedDhtLookup).map((item) => [`${item.do}(${item.key})`, item]))
+  const latest = indexItemsBy(world.operations.map(toCheckedDhtLookup), (item) => `${item.do}(${item.key})`)
   return [...latest].flatMap(([requestText, { do: verb, key: asked, from, owner }]) => {
     if (owner !== null) return []
     const says = say`${messageInSentence(requestText)} from ${node(from)} got no reply`

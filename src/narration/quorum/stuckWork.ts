@@ -5,6 +5,7 @@ import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { indexItemsBy } from '../../engine/text/collections.ts'
 import { findClientOperation } from '../../protocols/quorum/client/operations.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { didOperationSucceed, quorumRequestOf } from '../../protocols/quorum/invariants/checkOperation.ts'
@@ -233,9 +234,7 @@ function createRemedy(
   finalLabel: string,
   last: readonly ScenarioAction[],
 ): BlockedWorkExplanation['remedy'] {
-  const uniqueObstacles = [
-    ...new Map(obstacles.map((obstacle) => [JSON.stringify(obstacle.action), obstacle])).values(),
-  ]
+  const uniqueObstacles = [...indexItemsBy(obstacles, (obstacle) => JSON.stringify(obstacle.action)).values()]
   const labels = [...uniqueObstacles.map(({ label }) => label), finalLabel].filter(Boolean)
   const shown = labels.length > MAX_LABEL_STEPS + 1 ? [...labels.slice(0, MAX_LABEL_STEPS), '…', finalLabel] : labels
   const text = shown.filter(Boolean).join(', ')

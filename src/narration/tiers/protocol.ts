@@ -1,6 +1,7 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { isNodeCrashed } from '../../engine/kernel/world.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
+import { indexItemsBy } from '../../engine/text/collections.ts'
 import type { WebTiersNodeState } from '../../protocols/tiers/messages.ts'
 import { getWebTiersRequest, wasStaleRead } from '../../protocols/tiers/properties.ts'
 import { webTiersProtocol } from '../../protocols/tiers/protocol.ts'
@@ -25,9 +26,7 @@ function findTiersStuckWork(world: World<WebTiersNodeState>): BlockedWorkExplana
     ...(world.networkPartition === undefined ? [] : [{ do: 'heal' }]),
     ...world.addresses.filter((name) => isNodeCrashed(world, name)).map((name) => ({ do: 'recover', node: name })),
   ]
-  const latest = new Map(
-    world.operations.map((operation) => [JSON.stringify([operation.node, operation.description]), operation]),
-  )
+  const latest = indexItemsBy(world.operations, (operation) => JSON.stringify([operation.node, operation.description]))
   return [...latest.values()]
     .filter((item) => item.returned_us === undefined)
     .map((item) => ({

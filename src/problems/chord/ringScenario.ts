@@ -1,3 +1,4 @@
+import { createRecord } from '../../engine/text/collections.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { createProblemScenarioHeader } from '../observedRun.ts'
 import type { PracticeRing } from './ring.ts'
@@ -16,7 +17,7 @@ export function createRingScenario(
     config: {
       bits: ring.bits,
       nodes: ring.nodes,
-      keys: Object.fromEntries(keys.map((key) => [key, `V${key}`])),
+      keys: createRecord(keys, (key) => `V${key}`),
       routing: 'finger',
     },
     actions,

@@ -1,3 +1,4 @@
+import { createRecord } from '../../engine/text/collections.ts'
 import { gradeProblemAnswers } from '../marking.ts'
 import type { PracticeProblem } from '../problem.ts'
 import { createProblemRandomGenerator, type ProblemRandomGenerator } from '../problemRandom.ts'
@@ -86,7 +87,7 @@ function createProblem(
 ): PracticeProblem {
   const namesAt = (node: string) => events.filter((event) => event.node === node).map(({ name }) => name)
   const given = {
-    events: Object.fromEntries(CLOCK_PROBLEM_NODE_NAMES.map((node) => [node, namesAt(node)])),
+    events: createRecord(CLOCK_PROBLEM_NODE_NAMES, (node) => namesAt(node)),
     messages: events.flatMap(({ name, send }) => (send === undefined ? [] : [{ from: send.name, to: name }])),
     lamportOf: lamportEvent.name,
     vectorOf: vectorEvent.name,

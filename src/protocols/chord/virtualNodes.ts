@@ -1,5 +1,6 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { createMap } from '../../engine/text/collections.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { generateHashedMachineIds } from '../dht/nameHashing.ts'
 import type { ChordConfig } from './config.ts'
@@ -21,5 +22,5 @@ export function mapVirtualNodesToMachines({
       Array.from(generateHashedMachineIds(nodes.count, virtualNodes, bits), ([machine, id]) => [id, machine]),
     )
   const ids = initialRingIdentifiers({ nodes, virtualNodes, bits }, new RandomStream(seed, 'workload'))
-  return new Map(ids.map((id, i) => [id, i % nodes.count]))
+  return createMap(ids, (_, i) => i % nodes.count)
 }

@@ -1,3 +1,5 @@
+import { createRecord } from '../../engine/text/collections.ts'
+
 /**
  * The resources that an agent has or a task needs. All amounts and sums are rounded to three decimal places, so they
  * can be compared exactly. For example, 0.1 + 0.2 equals 0.3 here.
@@ -47,16 +49,14 @@ export const nonzeroResourceKinds = (resources: Resources): ResourceKind[] =>
 
 /** Returns a new object with only those resource amounts that the argument specifies. */
 export const copySpecifiedResourceAmounts = (some: Partial<Resources>): Partial<Resources> =>
-  Object.fromEntries(resourceKindsOf(some).map((kind) => [kind, some[kind]]))
+  createRecord(resourceKindsOf(some), (kind) => some[kind])
 
 const hasOptionalKinds = ({ gpus, net_mbps }: Resources) => gpus !== undefined || net_mbps !== undefined
 
 /** Adds or subtracts the amounts of each optional kind that `a` or `b` has. */
 function combineOptionalKinds(a: Resources, b: Resources, sign: 1 | -1): Partial<Resources> {
   const kinds = OPTIONAL_KINDS.filter((kind) => a[kind] !== undefined || b[kind] !== undefined)
-  return Object.fromEntries(
-    kinds.map((kind) => [kind, roundToThousandths(resourceAmount(a, kind) + sign * resourceAmount(b, kind))]),
-  )
+  return createRecord(kinds, (kind) => roundToThousandths(resourceAmount(a, kind) + sign * resourceAmount(b, kind)))
 }
 
 /** Returns a new object with only the resource amounts of the argument. */

@@ -1,6 +1,7 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import type { UserOperation } from '../../engine/kernel/world.ts'
 import { isNodeUp } from '../../engine/kernel/world.ts'
+import { createRecord, indexItemsBy } from '../../engine/text/collections.ts'
 import { mapRecordValues } from '../collections.ts'
 import { dominantShare } from './allocator/modules.ts'
 import { leadingMasterState } from './leader.ts'
@@ -64,9 +65,7 @@ export function buildMesosResult(world: MesosWorld): Record<string, unknown> {
 
 function taskRows(world: MesosWorld) {
   const key = ({ framework, task, attempt }: MesosTaskAttempt) => JSON.stringify([framework, task, attempt])
-  const runs = new Map(
-    getMesosOperationsAbout(world, 'task').map((operation) => [key(operation.description), operation]),
-  )
+  const runs = indexItemsBy(getMesosOperationsAbout(world, 'task'), (operation) => key(operation.description))
   return mesosNodesWithRole(world, 'framework').flatMap(([framework, { tasks }]) => {
     return Object.entries(tasks).map(([task, { job, agent, prefers, attempt, ...one }]) => {
       const run = runs.get(key({ framework, task, attempt }))
@@ -128,5 +127,5 @@ function utilization(world: MesosWorld): Partial<Record<ResourceKind, number>> {
   const share = (kind: ResourceKind) =>
     capacity[kind] === 0 ? 0 : Math.round((used[kind] / capacity[kind]) * 1e6) / 1e6
   const kinds = resourceKindsOf(sumResources(memberships.map(({ description }) => description.total)))
-  return Object.fromEntries(kinds.map((kind) => [kind, share(kind)]))
+  return createRecord(kinds, (kind) => share(kind))
 }

@@ -5,6 +5,7 @@ import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import type { LabProtocol, PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
+import { mapRecordValues } from '../collections.ts'
 import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
 import { SEQUENCE_NUMBER_FIELDS, withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
 import { namedIdentifiersAsResultField } from '../dht/hashedNames.ts'
@@ -108,7 +109,7 @@ function* instructions(
 
 function describeNode(n: OverlayNodeState): object {
   const overlay = OVERLAYS_BY_NAME[n.rules.overlay]
-  const keys = Object.fromEntries(Object.entries(n.keys).map(([key, { value }]) => [key, value]))
+  const keys = mapRecordValues(n.keys, ({ value }) => value)
   return { member: n.isMember, entries: overlay.contacts(n).length, ...overlay.tables(n), keys }
 }
 

@@ -1,4 +1,5 @@
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
+import { createRecord } from '../../engine/text/collections.ts'
 import {
   didOperationSucceed,
   isPutRequest,
@@ -29,7 +30,7 @@ function replicasByKey(world: World<QuorumNodeState>): Record<string, unknown> {
   return Object.fromEntries(
     Array.from(replicasByAccessedKey(world), ([key, replicas]) => [
       key,
-      Object.fromEntries(replicas.map((name) => [name, valueStoredOnReplica(world, name, key) ?? null])),
+      createRecord(replicas, (name) => valueStoredOnReplica(world, name, key) ?? null),
     ]),
   )
 }

@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
 import { optionalField, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
+import { createRecord } from '../../engine/text/collections.ts'
 import { mapReduceConfigSchema } from '../mapreduce/config.ts'
 import { mesosConfigSchema } from '../mesos/scenario/config.ts'
 import { unweightedQuorumSizeSchemas } from '../quorum/config.ts'
@@ -9,7 +10,7 @@ function pickFields<E extends v.ObjectEntries, K extends keyof E>(
   { entries }: { readonly entries: E },
   names: readonly K[],
 ): Pick<E, K> {
-  return Object.fromEntries(names.map((name) => [name, entries[name]])) as Pick<E, K>
+  return createRecord(names, (name) => entries[name]) as Pick<E, K>
 }
 
 /**

@@ -2,7 +2,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { type ScenarioParseResult, validateScenario } from '../../engine/scenario/parse.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
-import { createArray } from '../../engine/text/collections.ts'
+import { createArray, createRecord } from '../../engine/text/collections.ts'
 import { chordProtocol } from '../chord/protocol.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { hashNameToId } from '../dht/nameHashing.ts'
@@ -95,11 +95,9 @@ export function scenarioForSubprotocol({ config, network, seed, title }: Scenari
   const stackConfig = config as CombinedSystemsConfig
   const all =
     partScenarioCache.get(stackConfig) ??
-    (Object.fromEntries(
-      SUBPROTOCOL_NAMES.map((name) => [
-        name,
-        (parseSubprotocolScenario(stackConfig, name) as { scenario: Scenario }).scenario,
-      ]),
+    (createRecord(
+      SUBPROTOCOL_NAMES,
+      (name) => (parseSubprotocolScenario(stackConfig, name) as { scenario: Scenario }).scenario,
     ) as Record<SubprotocolName, Scenario>)
   partScenarioCache.set(stackConfig, all)
   return { ...all[part], network, seed, title }

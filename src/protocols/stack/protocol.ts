@@ -8,6 +8,7 @@ import { createCommandInstruction, type KernelInstruction } from '../../engine/k
 import type { RunningWorld, UserOperation, World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { createRecord } from '../../engine/text/collections.ts'
 import { findKeyOwner } from '../dht/identifiers.ts'
 import type { DhtLookupResult, DhtOperation } from '../dht/lookupResults.ts'
 import { MAPREDUCE_CLIENT } from '../mapreduce/state.ts'
@@ -167,11 +168,8 @@ function result(world: World): Record<string, unknown> {
         ? { key: request.key, count: copy ? Number(copy.value) : null, replicas: request.replicas }
         : []
     }),
-    parts: Object.fromEntries(
-      SUBPROTOCOL_NAMES.map((part) => [
-        part,
-        PROTOCOLS_BY_LAYER[part].result(worldOfSubprotocol(SUBPROTOCOLS_BY_NAME[part], world)),
-      ]),
+    parts: createRecord(SUBPROTOCOL_NAMES, (part) =>
+      PROTOCOLS_BY_LAYER[part].result(worldOfSubprotocol(SUBPROTOCOLS_BY_NAME[part], world)),
     ),
   }
 }

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { createRecord } from '../../engine/text/collections.ts'
 
 /** The media queries that can change the values of the page's color tokens. */
 const THEME_QUERIES = ['(prefers-color-scheme: dark)', '(prefers-contrast: more)', '(forced-colors: active)'] as const
@@ -35,9 +36,10 @@ export function useCanvasRepaintKey(): number {
 export function readThemeColors<N extends string>(names: readonly N[]): Readonly<Record<N, string>> {
   const style = getComputedStyle(document.documentElement)
   const forced = matchMedia('(forced-colors: active)').matches
-  return Object.fromEntries(
-    names.map((name) => [name, forced ? getSystemColor(name) : style.getPropertyValue(name).trim()]),
-  ) as Record<N, string>
+  return createRecord(names, (name) => (forced ? getSystemColor(name) : style.getPropertyValue(name).trim())) as Record<
+    N,
+    string
+  >
 }
 
 /** Maps a token to the system color for backgrounds, grid lines or foreground shapes. */

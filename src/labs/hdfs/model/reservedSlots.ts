@@ -1,6 +1,6 @@
 import { groups, max } from 'd3-array'
 import type { Recording } from '../../../engine/record/recording.ts'
-import { distinctItems, inclusiveIntegerRange } from '../../../engine/text/collections.ts'
+import { createMap, distinctItems, inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
@@ -53,7 +53,7 @@ export function reserveBlockPositions(snapshots: readonly HdfsStorageViewModel[]
   const blocks = snapshots.flatMap((snapshot) => snapshot.blocks)
   const datanodes = snapshots.flatMap((snapshot) => snapshot.datanodes)
   const onDisks = distinctItems(datanodes.flatMap((datanode) => datanode.blocks.map(({ id }) => id)))
-  const aligned = onDisks.length <= MAX_ALIGNED_BLOCKS ? new Map(onDisks.map((id, slot) => [id, slot])) : undefined
+  const aligned = onDisks.length <= MAX_ALIGNED_BLOCKS ? createMap(onDisks, (_, slot) => slot) : undefined
   return {
     files: distinctItems(strips.map(({ name }) => name)),
     blocks: distinctItems(groups(blocks, ({ file }) => file).flatMap(([, ofFile]) => ofFile.map(({ id }) => id))),

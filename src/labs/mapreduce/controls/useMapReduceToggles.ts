@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { indexItemsBy } from '../../../engine/text/collections.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
@@ -68,7 +69,7 @@ export function useMapReduceToggles(): ShownToggles {
  */
 export function listMapReduceToggles(scenario: MapReduceScenario): readonly StageToggle[] {
   const all = [false, true].flatMap((machines) => selectToggles(scenario, undefined, true, machines).toggles)
-  return [...new Map(all.map((toggle) => [toggle.name, toggle])).values()]
+  return [...indexItemsBy(all, (toggle) => toggle.name).values()]
 }
 
 /** @param chosen the state of the "Machines and racks" toggle, or undefined if the user has not changed it. */

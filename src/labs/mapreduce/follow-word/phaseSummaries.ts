@@ -1,4 +1,5 @@
 import { sort, sum } from 'd3-array'
+import { indexItemsBy } from '../../../engine/text/collections.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
 import type { FollowedWordEvent, FollowedWordEventKind } from './wordEvents.ts'
@@ -91,7 +92,12 @@ function latestEventsOfKind(
   kind: FollowedWordEventKind,
   task: 'map' | 'reducer',
 ) {
-  return [...new Map(events.filter((event) => event.kind === kind).map((event) => [event[task], event])).values()]
+  return [
+    ...indexItemsBy(
+      events.filter((event) => event.kind === kind),
+      (event) => event[task],
+    ).values(),
+  ]
 }
 
 /** Formats a list such as "3 and 1" or "1, 2 and 4 more". */

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
-import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
+import { inclusiveIntegerRange, indexItemsBy } from '../../../engine/text/collections.ts'
 import { mapRecordValues } from '../../../protocols/collections.ts'
 import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.ts'
 import {
@@ -33,7 +33,7 @@ function QuotaParameters() {
   if (scenario === undefined || quota === undefined) return null
   const total = sumResources(toAgentSpecs(scenario.config.agents))
   const eighths = inclusiveIntegerRange(1, 8).map((count) => scaleResources(total, count / 8))
-  const choices = new Map([undefined, quota.kept, ...eighths].map((kept) => [optionValue(kept), kept]))
+  const choices = indexItemsBy([undefined, quota.kept, ...eighths], (kept) => optionValue(kept))
   return (
     <>
       <LabeledSelect

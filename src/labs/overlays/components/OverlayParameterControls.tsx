@@ -1,3 +1,4 @@
+import { createRecord } from '../../../engine/text/collections.ts'
 import type { OverlayConfig, OverlayName } from '../../../protocols/overlays/config.ts'
 import { OVERLAY_NAMES } from '../../../protocols/overlays/config.ts'
 import { OVERLAYS_BY_NAME } from '../../../protocols/overlays/overlaysByName.ts'
@@ -26,10 +27,7 @@ const PARAMETERS_BY_OVERLAY: Readonly<Record<OverlayName, readonly (keyof typeof
   kademlia: ['k', 'alpha'],
 }
 
-const TITLES = Object.fromEntries(OVERLAY_NAMES.map((name) => [name, OVERLAYS_BY_NAME[name].title])) as Record<
-  OverlayName,
-  string
->
+const TITLES = createRecord(OVERLAY_NAMES, (name) => OVERLAYS_BY_NAME[name].title) as Record<OverlayName, string>
 const NODE_COUNTS = [4, 8, 16, 32, 64, 256, 1024]
 
 const editConfig = (description: string, values: Partial<OverlayConfig>) =>
@@ -51,7 +49,7 @@ export function OverlayParameterControls() {
       <LabeledSelect label="DHT" options={TITLES} {...bind('overlay', 'the DHT')} />
       <LabeledSelect
         label="Nodes"
-        options={Object.fromEntries([...NODE_COUNTS, count].map((item) => [item, item.toLocaleString('en')]))}
+        options={createRecord([...NODE_COUNTS, count], (item) => item.toLocaleString('en'))}
         value={String(count)}
         onChange={(chosen) => editOverlayScenario('nodes', (old) => withOverlayNodeCount(old, Number(chosen)))}
       />

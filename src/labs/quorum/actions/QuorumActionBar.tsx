@@ -2,6 +2,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { formatErrorSentences } from '../../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
+import { mapRecordValues } from '../../../protocols/collections.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import { validateQuorumRequest } from '../../../protocols/quorum/validation/validateRequest.ts'
@@ -133,5 +134,5 @@ function PartitionAction({ frame, scenario: { config } }: QuorumRun) {
 }
 
 function trimValues(values: Readonly<Record<string, string>>): Record<string, string> {
-  return Object.fromEntries(Object.entries(values).map(([name, text]) => [name, text.trim()]))
+  return mapRecordValues(values, (text) => text.trim())
 }

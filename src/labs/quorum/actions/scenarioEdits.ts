@@ -1,6 +1,7 @@
 import { range } from 'd3-array'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
+import { mapRecordValues } from '../../../protocols/collections.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
@@ -75,9 +76,7 @@ export function withReplicaCount(scenario: QuorumScenario, n: number): QuorumSce
   const old = scenario.config
   const clients = scenario.actions.map(({ client }) => client)
   const nodes = withMinimumNodeCount(old.nodes, n, clients)
-  const placement = Object.fromEntries(
-    Object.entries(old.placement).map(([key, replicas]) => [key, distinctItems([...replicas, ...nodes]).slice(0, n)]),
-  )
+  const placement = mapRecordValues(old.placement, (replicas) => distinctItems([...replicas, ...nodes]).slice(0, n))
   const config: QuorumConfig = { ...old, nodes, n, w: Math.min(old.w, n), r: Math.min(old.r, n), placement }
   const replicasOf = createReplicaPlacement(config)
   const actions = scenario.actions.map((action) => withPossibleLevel(withinPlacement(action, replicasOf), config))

@@ -1,6 +1,6 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { linearizationPoints } from '../../../engine/linearizability/linearizationPoints.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, indexItemsBy } from '../../../engine/text/collections.ts'
 import { type HistoryOperationStatus, type OperationOnKey, operationStatusAt } from './historyOperations.ts'
 import { layOutOperationIntervals, type OperationIntervalLayout } from './intervalLayout.ts'
 import type { KeyLinearizabilityVerdict } from './keyVerdict.ts'
@@ -115,7 +115,7 @@ function layOutLinearizationPoints(
   verdict: KeyLinearizabilityVerdict,
 ): Map<OperationId, { x: number; number: number }> {
   if (verdict.linearizable !== true) return new Map()
-  const byId = new Map(operations.map((operation) => [operation.id, operation]))
+  const byId = indexItemsBy(operations, (operation) => operation.id)
   const order = verdict.order.flatMap((id, i) => {
     const one = byId.get(id)
     return one ? { one, number: i + 1 } : []

@@ -1,5 +1,5 @@
 import { group, mean } from 'd3-array'
-import { maxOverItems } from '../../../engine/text/collections.ts'
+import { createMap, maxOverItems } from '../../../engine/text/collections.ts'
 import { getMerkleChildren, getMerkleLevel, MERKLE_ROOT_PATH } from '../../../protocols/quorum/anti-entropy/merkle.ts'
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
@@ -28,7 +28,10 @@ export function layOutMerkleTrees(shown: MerkleComparisonViewModel, width: numbe
   const showsHashes = pitch >= 2 * HASH_LABEL.height && treeWidth >= HASH_LABEL.width * (1 + 0.56 * deepest)
   const diameter = clamp(pitch * 0.76, 6, HASH_LABEL.height)
   const nodeSize = { width: showsHashes ? HASH_LABEL.width : diameter, height: diameter }
-  const ys = nodeYPositions(new Map(rows.map((path, i) => [path, (i + 0.5) * pitch])), deepest)
+  const ys = nodeYPositions(
+    createMap(rows, (_, i) => (i + 0.5) * pitch),
+    deepest,
+  )
   const fontSize = middle > 250 ? 15 : 13
   const leaves = rows.filter((path) => getMerkleLevel(path) === shown.depth)
   const isDifferent = (leaf: string) =>

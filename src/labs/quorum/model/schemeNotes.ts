@@ -1,5 +1,6 @@
 import { greatest } from 'd3-array'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { createMap } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
@@ -55,7 +56,7 @@ export function buildReplicaCaptions(
     const role = leads ? `leader, term ${leader.term}` : 'follower'
     return { text: [role, formatReplicaValueHistory(values)].filter(Boolean).join(': '), leads }
   }
-  return new Map(replicas.map((name) => [name, captionOf(name)]))
+  return createMap(replicas, (name) => captionOf(name))
 }
 
 /** A caption lists at most this many of a replica's updates, the newest ones. */

@@ -1,4 +1,5 @@
 import { range } from 'd3-array'
+import { createRecord } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
@@ -88,5 +89,5 @@ export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
 
 /** Returns an option such as "After 1 follower ack" for each possible number of followers. */
 function afterFollowers(n: number): Record<string, string> {
-  return Object.fromEntries(range(1, n).map((count) => [count, `After ${formatCount(count, 'follower ack')}`]))
+  return createRecord(range(1, n), (count) => `After ${formatCount(count, 'follower ack')}`)
 }

@@ -1,3 +1,4 @@
+import { createRecord } from '../../../engine/text/collections.ts'
 import { MAX_RAFT_SERVERS } from '../../../protocols/raft/config.ts'
 import { createConfigInputPropsFactory, editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
@@ -47,7 +48,7 @@ export function RaftParameterControls() {
         <LabeledSelect
           key={field}
           label={label}
-          options={Object.fromEntries([...presets, config[field]].map((value) => [value, format(value)]))}
+          options={createRecord([...presets, config[field]], (value) => format(value))}
           value={String(config[field])}
           onChange={(value) => editScenarioConfig(`“${label}”`, { [field]: Number(value) })}
         />

@@ -1,5 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { createMap } from '../../../engine/text/collections.ts'
 import { formatSparkMessageLabel, type SparkMessage } from '../../../protocols/spark/messages.ts'
 import { SPARK_DRIVER_ADDRESS, type SparkNodeState } from '../../../protocols/spark/state.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
@@ -17,7 +18,7 @@ export function layOutSparkNodes(nodes: readonly Address[], area: PixelRect): Ma
   const width = (area.width + gap) / nodes.length - gap
   const height = area.height > 100 ? 46 : 26
   const y = area.y + area.height - height
-  return new Map(nodes.map((node, index) => [node, { x: area.x + index * (width + gap), y, width, height }]))
+  return createMap(nodes, (_, index) => ({ x: area.x + index * (width + gap), y, width, height }))
 }
 
 /**

@@ -1,4 +1,5 @@
 import { sort, sum } from 'd3-array'
+import { createMap } from '../../../engine/text/collections.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import { buildLineageColumns, formatRddTitle, type LineageColumn } from '../model/lineageColumns.ts'
@@ -60,7 +61,7 @@ export function chooseVisibleLineageColumns(
   { width, focusRdd, showsEveryRdd }: { width: number; focusRdd: number; showsEveryRdd: boolean },
 ): RddColumnOrPlaceholder[] {
   const withWidths = (columns: readonly LineageColumn[]) =>
-    new Map(columns.map((column) => [column, measureColumn(column, outline)]))
+    createMap(columns, (column) => measureColumn(column, outline))
   const fits = (slots: readonly RddColumnOrPlaceholder[]) => totalWidthOfLineageColumns(slots) <= width
   const unmerged = buildLineageColumns(outline.rdds, () => false)
   const merged = showsEveryRdd ? unmerged : buildLineageColumns(outline.rdds, ({ id }) => !outline.actionRdds.has(id))

@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { createMap } from '../../../engine/text/collections.ts'
 import type { CombinedSystemsConfig } from '../../../protocols/stack/config.ts'
 import { COMBINED_SYSTEMS_LAYERS, type CombinedSystemsLayer } from '../../../protocols/stack/layers.ts'
 import { machineNamesInConfig } from '../../../protocols/stack/parts.ts'
@@ -80,7 +81,7 @@ export function layOutCombinedSystems(
     width,
     left,
     right,
-    columns: new Map(names.map((name, i) => [name, { x: left + i * pitch, y: 0, width: pitch - gap, height }])),
+    columns: createMap(names, (_, i) => ({ x: left + i * pitch, y: 0, width: pitch - gap, height })),
     rows: Object.fromEntries(rows) as Record<CombinedSystemsLayer, LayerRowLayout>,
   }
 }

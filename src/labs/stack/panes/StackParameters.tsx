@@ -1,3 +1,4 @@
+import { createRecord } from '../../../engine/text/collections.ts'
 import type { SubprotocolName } from '../../../protocols/stack/addresses.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
@@ -59,7 +60,7 @@ export function StackParameters() {
         <LabeledSelect
           key={field}
           label={label}
-          options={Object.fromEntries([...presets, value].map((s) => [s, `${s} s`]))}
+          options={createRecord([...presets, value], (s) => `${s} s`)}
           value={String(value)}
           onChange={setting(label, part, field)}
         />

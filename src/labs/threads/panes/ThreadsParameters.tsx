@@ -1,3 +1,4 @@
+import { createRecord } from '../../../engine/text/collections.ts'
 import { ConfiguredThreadProgram, THREAD_PROGRAMS, threadProgramSetupOf } from '../../../protocols/threads/code.ts'
 import {
   MAX_THREAD_ROUNDS,
@@ -12,7 +13,7 @@ import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
 import { editThreadsScenario, useThreadsScenario } from '../typedRun.ts'
 
-const TITLES = Object.fromEntries(THREAD_PROGRAM_NAMES.map((name) => [name, THREAD_PROGRAMS[name].title])) as Record<
+const TITLES = createRecord(THREAD_PROGRAM_NAMES, (name) => THREAD_PROGRAMS[name].title) as Record<
   ThreadProgramName,
   string
 >

@@ -1,5 +1,6 @@
 import { max, sum } from 'd3-array'
 import { ScenarioRun } from '../../../engine/run/run.ts'
+import { createRecord } from '../../../engine/text/collections.ts'
 import { createMesosExperimentScenario } from '../../../experiments/mesos/runCluster.ts'
 import { narratedMesosProtocol } from '../../../narration/mesos/protocol.ts'
 import { jobOfTask } from '../../../protocols/mesos/framework/placement.ts'
@@ -94,7 +95,7 @@ export function getTwoFrameworkStatusAt({ frameworks, tasks }: TwoFrameworkRun, 
   const running = tasks.filter(({ from_s, to_s }) => from_s <= now_s && now_s < to_s)
   const waiting = tasks.filter(({ arrived_s, from_s }) => arrived_s <= now_s && now_s < from_s)
   const count = (list: readonly PartitionTask[]): Record<string, number> =>
-    Object.fromEntries(frameworks.map((name) => [name, list.filter(({ framework }) => framework === name).length]))
+    createRecord(frameworks, (name) => list.filter(({ framework }) => framework === name).length)
   return {
     running: count(running),
     waiting: count(waiting),

@@ -1,4 +1,5 @@
 import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
+import { createRecord } from '../../../engine/text/collections.ts'
 import type { SchedulerRunResult } from '../../../experiments/mesos/runScheduler.ts'
 import { WORKLOAD_FRAMEWORK_NAMES } from '../../../experiments/mesos/schedulerWorkloads.ts'
 import {
@@ -27,11 +28,9 @@ function factsOf(outcomes: ComparedSchedulerResults, now_us: number, nameOf: (ou
   return Object.fromEntries(
     outcomes.map((outcome) => {
       const { utilization, meanWait_s, makespan_s } = outcome.figures
-      const tasks = Object.fromEntries(
-        WORKLOAD_FRAMEWORK_NAMES.map((name) => [
-          name,
-          outcome.tasks.filter(({ framework }) => framework === name).length,
-        ]),
+      const tasks = createRecord(
+        WORKLOAD_FRAMEWORK_NAMES,
+        (name) => outcome.tasks.filter(({ framework }) => framework === name).length,
       )
       return [nameOf(outcome), { ...getClusterStatusAt(outcome, now_us), utilization, meanWait_s, makespan_s, tasks }]
     }),

@@ -1,6 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import { createArray } from '../../../engine/text/collections.ts'
+import { createArray, createMap } from '../../../engine/text/collections.ts'
 import { type DhtId, findKeyOwner, findKeyOwnerIndex, sortIdsAscending } from '../../dht/identifiers.ts'
 import { type OverlayRouter, simulateDhtLookup } from '../../dht/simulateLookup.ts'
 import type { ChordState } from '../messages.ts'
@@ -38,7 +38,7 @@ const MAX_TOTAL_HOPS = 200_000
  */
 export function measureChordLookups(world: World<ChordState>, rules: Rules): ChordLookupStatistics | undefined {
   const all = sortIdsAscending(world.addresses as readonly DhtId[])
-  const ring = new Map(all.map((id) => [id, stateIfLiveRingMember(world, id)]))
+  const ring = createMap(all, (id) => stateIfLiveRingMember(world, id))
   const live = all.filter((id) => ring.get(id) !== undefined)
   if (live.length === 0) return undefined
   const expected = rules.routing === 'finger' ? Math.log2(live.length) : live.length / 2

@@ -1,5 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { createMap } from '../../../engine/text/collections.ts'
 import { countIdsBelow, type DhtId, inOpenInterval, sortIdsAscending } from '../../dht/identifiers.ts'
 import type { ChordConfig } from '../config.ts'
 import type { ChordMessage, ChordState } from '../messages.ts'
@@ -117,7 +118,7 @@ function extendedSuccessorList(id: DhtId, states: LiveNodes): DhtId[] {
  */
 export function findPrincipalNodes({ members, states }: { members: readonly DhtId[]; states: LiveNodes }): DhtId[] {
   const count = members.length
-  const indexOf = new Map(members.map((id, i) => [id, i]))
+  const indexOf = createMap(members, (_, i) => i)
   /** A difference array: the sum of its entries up to index i is the number of lists that skip member i. */
   const skips = new Int32Array(count + 1)
   const skip = (first: number, end: number) => {

@@ -9,7 +9,7 @@ import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { createOperationSummarizer, upsertInInvocationOrder } from '../../../engine/kernel/operationChanges.ts'
 import { operationIdKnownToNodes, type UserOperation, type World } from '../../../engine/kernel/world.ts'
 import { findChangedRecordKeys } from '../../../engine/record/sharedTable.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { createRecord, distinctItems } from '../../../engine/text/collections.ts'
 import { cacheByIdentity, getOrCompute } from '../../collections.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import type { MapReduceMessage, MapReduceOperation } from '../../mapreduce/messages.ts'
@@ -76,7 +76,7 @@ export function createCachedUnderReplicationFinder(): UnderReplicatedBlockFinder
     if (last?.files === files && last.down === down) return last.found
     const changed = last?.down === down && last.found?.length === 0 ? findChangedRecordKeys(last.files, files) : []
     const remaining = changed.filter((file) => Object.hasOwn(files, file))
-    const changedFiles = Object.fromEntries(remaining.map((file) => [file, files[file] as readonly BlockInfo[]]))
+    const changedFiles = createRecord(remaining, (file) => files[file] as readonly BlockInfo[])
     const inChangedFiles = findUnderReplicatedBlocks({
       ...cluster,
       namenode: { ...cluster.namenode, files: changedFiles },

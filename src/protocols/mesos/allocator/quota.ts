@@ -1,4 +1,4 @@
-import { minOverItems } from '../../../engine/text/collections.ts'
+import { createRecord, minOverItems } from '../../../engine/text/collections.ts'
 import {
   RESOURCE_KINDS,
   type ResourceKind,
@@ -45,7 +45,7 @@ export function resourcesLeftUnderQuotaLimit({ limit }: RoleQuota, consumed: Res
 /** Returns the smallest amount among the arguments, for each resource kind that `first` has. */
 export function minResources(first: Resources, ...others: readonly Resources[]): Resources {
   const smallest = (kind: ResourceKind) => minOverItems([first, ...others], (item) => resourceAmount(item, kind))
-  return Object.fromEntries(resourceKindsOf(first).map((kind) => [kind, smallest(kind)])) as unknown as Resources
+  return createRecord(resourceKindsOf(first), (kind) => smallest(kind)) as unknown as Resources
 }
 
 export function computeForEachResourceKind(amount: (kind: ResourceKind) => number): Record<ResourceKind, number> {

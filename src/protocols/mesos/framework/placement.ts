@@ -1,4 +1,5 @@
 import { unwrapDraftForReading } from '../../../engine/record/draft.ts'
+import { indexItemsBy } from '../../../engine/text/collections.ts'
 import { type OfferedResourceList, type Resources, resourcesFit, subtractResources } from '../resources.ts'
 import type { FrameworkState, FrameworkTask } from '../state.ts'
 
@@ -87,7 +88,7 @@ class RemainingOffer {
 
   constructor(parts: OfferedResourceList) {
     this.#agents = parts.map(({ agent }) => agent)
-    this.#left = new Map(parts.map((part) => [part.agent, part]))
+    this.#left = indexItemsBy(parts, (part) => part.agent)
   }
 
   get isUsedUp(): boolean {

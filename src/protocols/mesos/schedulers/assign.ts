@@ -1,3 +1,4 @@
+import { createMap } from '../../../engine/text/collections.ts'
 import type { MesosHandlerContext } from '../facts.ts'
 import { activeAgents, frameworksWantingOffers } from '../master/allocationState.ts'
 import { sendResourceOffer } from '../master/offers.ts'
@@ -21,7 +22,7 @@ export const qualifiedTaskId = (framework: string, task: string) => `${framework
  * come last, longest first.
  */
 function tasksInPlanOrder({ order, waiting }: GlobalSchedulerState): TaskInGlobalQueue[] {
-  const positions = new Map(order.map((key, i) => [key, i]))
+  const positions = createMap(order, (_, i) => i)
   const positionOf = ({ framework, name }: TaskInGlobalQueue) =>
     positions.get(qualifiedTaskId(framework, name)) ?? order.length
   const length = ({ duration_us }: TaskInGlobalQueue) => duration_us ?? Number.MAX_SAFE_INTEGER

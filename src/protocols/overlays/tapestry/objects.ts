@@ -1,4 +1,4 @@
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { createRecord, distinctItems } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import type { OverlayContext } from '../facts.ts'
@@ -58,7 +58,7 @@ export function sendObjectPointers(n: TapestryNodeState, newcomer: DhtId, ctx: O
   const serversOf = (object: DhtId) => [...(n.pointers[object] ?? EMPTY_LIST), ...(object in n.keys ? [self] : [])]
   ctx.send(newcomer, {
     kind: 'pointers',
-    pointers: Object.fromEntries(objects.map((object) => [object, serversOf(object)])),
+    pointers: createRecord(objects, (object) => serversOf(object)),
   })
   ctx.note?.({ kind: 'pointersSent', keys: objects })
 }

@@ -1,4 +1,5 @@
 import { copyData } from '../../../engine/checker/storage/plainData.ts'
+import { createRecord } from '../../../engine/text/collections.ts'
 import type { WriteArrivingAtReplica } from '../facts.ts'
 import type { QuorumMessageOf } from '../messages.ts'
 import type { KeyWithReplicaValue } from '../versions.ts'
@@ -135,7 +136,7 @@ function sendHashes(
   paths: readonly string[],
 ): void {
   comparison.asked = [...paths]
-  const hashes = Object.fromEntries(paths.map((path) => [path, comparison.tree[path] as string]))
+  const hashes = createRecord(paths, (path) => comparison.tree[path] as string)
   const level = getMerkleLevel(paths[0] as string)
   const spent = addMessageToTrafficCounts(comparison, paths.length, 0)
   ctx.send(comparison.with, { kind: 'tree', by, round, periodic, level, hashes, spent })

@@ -7,7 +7,7 @@ import {
 } from '../../../engine/linearizability/checkLinearizability.ts'
 import { IncrementalLinearizabilityChecker } from '../../../engine/linearizability/growingHistory.ts'
 import { linearizationPoints } from '../../../engine/linearizability/linearizationPoints.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, indexItemsBy } from '../../../engine/text/collections.ts'
 import type { QuorumGetResult, QuorumRequest } from '../messages.ts'
 import {
   didOperationSucceed,
@@ -61,7 +61,7 @@ export function checkQuorumLinearizability(
 ): QuorumLinearizabilityVerdict {
   const entries = operations.flatMap((operation) => toHistoryEntry(operation, operations) ?? [])
   const { verdict, witness } = checkLinearizability(entries, bound)
-  const byId = new Map(operations.map((operation) => [operation.id, operation]))
+  const byId = indexItemsBy(operations, (operation) => operation.id)
   const found = witness.map((index) => byId.get(entries[index]?.call as number) as UserOperation)
   if (verdict !== true) return { verdict, witness: found.map((operation) => ({ operation })) }
   const points = new Map<number, number>()

@@ -1,3 +1,4 @@
+import { createRecord } from '../../../engine/text/collections.ts'
 import type {
   CandidateAndVoterLogComparison,
   RaftElectionCause,
@@ -173,6 +174,9 @@ export function initialNextAndMatchIndexes(
   servers: readonly string[],
 ): Pick<RaftServerState, 'nextIndex' | 'matchIndex'> {
   const forEveryPeer = (index: number) =>
-    Object.fromEntries(servers.filter((name) => name !== self).map((name) => [name, index]))
+    createRecord(
+      servers.filter((name) => name !== self),
+      () => index,
+    )
   return { nextIndex: forEveryPeer(lastLogIndex(s) + 1), matchIndex: forEveryPeer(0) }
 }

@@ -1,4 +1,5 @@
 import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
+import { createRecord } from '../../../engine/text/collections.ts'
 import type { SparkHandlerContext, SparkRole } from '../messages.ts'
 import type { SparkProgram } from '../program/types.ts'
 import type { SparkSettings } from '../settings.ts'
@@ -32,7 +33,7 @@ export function createSparkDriverState(program: SparkProgram, executors: readonl
     application: 0,
     status: 'idle',
     ...createApplicationState(),
-    executors: Object.fromEntries(executors.map((name) => [name, track()])),
+    executors: createRecord(executors, () => track()),
     isProbingLostExecutors: false,
   }
 }

@@ -1,6 +1,6 @@
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { toCanonicalJson } from '../../../engine/text/canonical.ts'
-import { createArray } from '../../../engine/text/collections.ts'
+import { createArray, indexItemsBy } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
 import { hashPartitionOfKey } from './partitioner.ts'
@@ -95,7 +95,7 @@ function combineOnMapSide(child: Rdd, records: SparkRecords, run: SparkFunctionR
 }
 
 function withoutDuplicates(records: SparkRecords): SparkRecords {
-  return [...new Map(records.map((record) => [identityOf(record), record])).values()]
+  return [...indexItemsBy(records, (record) => identityOf(record)).values()]
 }
 
 function asPairs({ operation, line, column }: Rdd, records: SparkRecords): readonly Pair[] {

@@ -1,3 +1,4 @@
+import { createRecord } from '../../../engine/text/collections.ts'
 import { createSynchronizationCallLine, numberedThreadNames, type ThreadProgram } from '../program.ts'
 
 /** A computation in phases: each thread needs the value that its neighbor wrote in the same round. */
@@ -12,7 +13,7 @@ export const barrierProgram: ThreadProgram = {
     meaning: 'Every thread reads the value that its neighbor wrote in the same round.',
   },
   shared: ({ variant, threads }) => ({
-    ...Object.fromEntries(numberedThreadNames('part ', threads).map((name) => [name, { kind: 'variable' }])),
+    ...createRecord(numberedThreadNames('part ', threads), () => ({ kind: 'variable' })),
     ...(variant === 'barrier' && { all: { kind: 'barrier', value: threads, signaledBy: 'phase' } }),
   }),
   routines({ variant, threads, rounds }) {

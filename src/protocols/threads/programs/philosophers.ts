@@ -1,3 +1,4 @@
+import { createRecord } from '../../../engine/text/collections.ts'
 import { numberedThreadNames, type ThreadLocalContext, type ThreadProgram, type ThreadRoutine } from '../program.ts'
 
 /** Dijkstra's dining philosophers. Fork i is to the left of philosopher i. */
@@ -6,8 +7,7 @@ export const philosophersProgram: ThreadProgram = {
   variants: { left: 'Left fork first', oneRight: 'Lock ordering', polite: 'Release and retry' },
   threads: { noun: 'philosophers', min: 2, defaultCount: 5, max: 7 },
   lockNoun: 'fork',
-  shared: ({ threads }) =>
-    Object.fromEntries(numberedThreadNames('fork ', threads).map((name) => [name, { kind: 'lock' }])),
+  shared: ({ threads }) => createRecord(numberedThreadNames('fork ', threads), () => ({ kind: 'lock' })),
   routines({ variant, threads, rounds }) {
     const left = { text: 'fork[i]', of: ({ i }: ThreadLocalContext) => `fork ${i}` }
     const right = { text: 'fork[i+1]', of: ({ i }: ThreadLocalContext) => `fork ${(i % threads) + 1}` }

@@ -1,3 +1,4 @@
+import { createRecord } from '../../../engine/text/collections.ts'
 import {
   createMemoryAccessGetter,
   createSynchronizationCallLine,
@@ -98,7 +99,7 @@ export const cigaretteSmokersProgram: ThreadProgram = {
           table: { kind: 'variable' },
           laid: { kind: 'condition', lock: 'm', signaledBy: 'agent' },
         }
-      : Object.fromEntries(INGREDIENTS.map((thing) => [thing, { kind: 'semaphore', signaledBy: 'agent' }]))),
+      : createRecord(INGREDIENTS, () => ({ kind: 'semaphore', signaledBy: 'agent' }))),
     smoked: { kind: 'semaphore', signaledBy: 'smoker' },
   }),
   routines({ variant, rounds }) {

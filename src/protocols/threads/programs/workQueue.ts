@@ -1,3 +1,4 @@
+import { createRecord } from '../../../engine/text/collections.ts'
 import {
   createMemoryAccessGetter,
   LOCK_MUTEX_LINE,
@@ -22,7 +23,7 @@ export const workQueueProgram: ThreadProgram = {
   shared: ({ variant }) => ({
     ...(variant === 'lock' && { m: { kind: 'lock' } }),
     next: { kind: 'variable', value: 1 },
-    ...Object.fromEntries(numberedThreadNames('job ', JOBS).map((name) => [name, { kind: 'tally' }])),
+    ...createRecord(numberedThreadNames('job ', JOBS), () => ({ kind: 'tally' })),
   }),
   routines: ({ variant, threads }) => [
     {

@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import type { RunResultCheck } from '../../../../engine/scenario/scenario.ts'
+import { indexItemsBy } from '../../../../engine/text/collections.ts'
 import { editDraft } from '../editorStore.ts'
 import { describeRunResultCheck, formatValueOfKeyStepCheck } from '../model/describeRunResultCheck.ts'
 import { updateDraftKeyStep } from '../model/draftEdits.ts'
@@ -23,7 +24,7 @@ export function KeyStepAssertionList({
   // An unticked check stays in the list, so that the user can tick it again.
   const [initialChecks] = useState(keyStep.check)
   const { result, proposedChecks = [] } = analysis?.keySteps.get(keyStep.at) ?? {}
-  const listed = new Map([...initialChecks, ...proposedChecks, ...keyStep.check].map((check) => [keyOf(check), check]))
+  const listed = indexItemsBy([...initialChecks, ...proposedChecks, ...keyStep.check], (check) => keyOf(check))
   const ticked = new Set(keyStep.check.map(keyOf))
   const isFailing = (check: RunResultCheck) => result !== undefined && !doesRunResultPassCheck(check, result)
   const toggle = (key: string, toggled: RunResultCheck) => {

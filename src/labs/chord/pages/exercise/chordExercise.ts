@@ -1,3 +1,4 @@
+import { createRecord } from '../../../../engine/text/collections.ts'
 import type { ChordConfig } from '../../../../protocols/chord/config.ts'
 import type { ChordFingerEligibilityRule } from '../../../../protocols/chord/settings.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
@@ -31,7 +32,7 @@ export function chordConfigOfExercise({ bits, nodes, keys, firstFinger, question
   return {
     bits,
     nodes: [...nodes],
-    keys: Object.fromEntries(keys.map((key) => [key, `V${key}`])),
+    keys: createRecord(keys, (key) => `V${key}`),
     successors: redundancy,
     replicas: redundancy,
     virtualNodes: 1,

@@ -1,4 +1,5 @@
 import { useId, useState } from 'react'
+import { createRecord } from '../../../../engine/text/collections.ts'
 import { getDhtDisplayName } from '../../../../experiments/overlays/dhtAdapters.ts'
 import { DHT_DESCRIPTIONS } from '../../../../page-models/overlays/compare/dhtDescriptions.ts'
 import { SAMPLE_LOOKUP_COUNT } from '../../../../page-models/overlays/compare/dhtNetworks.ts'
@@ -55,7 +56,7 @@ function DhtMetricDefinitions({ lookups }: { lookups: readonly DhtLookupRun[] })
   )
 }
 
-const SIZE_LABELS = Object.fromEntries(DHT_COMPARISON_NODE_COUNTS.map((nodes) => [nodes, nodes.toLocaleString('en')]))
+const SIZE_LABELS = createRecord(DHT_COMPARISON_NODE_COUNTS, (nodes) => nodes.toLocaleString('en'))
 
 interface DhtComparisonControlsProps {
   state: DhtComparisonUrlState

@@ -1,3 +1,4 @@
+import { createRecord } from '../../../../engine/text/collections.ts'
 import {
   invalidInputResult,
   type ParsedInput,
@@ -49,7 +50,7 @@ export function quorumSystemOfExercise(state: QuorumExerciseState): QuorumExerci
   const totalVotes = sumOfVotes(voteCounts)
   const limit = (size: number) => Math.min(totalVotes, resolveQuorumLevel(size || 'QUORUM', totalVotes))
   const isWeighted = voteCounts.some((count) => count !== 1)
-  const votes = isWeighted ? Object.fromEntries(nodes.map((name, i) => [name, voteCounts[i] as number])) : undefined
+  const votes = isWeighted ? createRecord(nodes, (_, i) => voteCounts[i] as number) : undefined
   return { nodes, votes, voteCounts, totalVotes, w: limit(state.w), r: limit(state.r) }
 }
 

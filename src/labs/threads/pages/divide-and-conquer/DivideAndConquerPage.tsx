@@ -1,3 +1,4 @@
+import { createRecord } from '../../../../engine/text/collections.ts'
 import {
   countLetterInParts,
   type PartialAndTotalLetterCounts,
@@ -17,8 +18,8 @@ import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import { DivideAndConquerFigure } from './DivideAndConquerFigure.tsx'
 
-const WORKER_OPTIONS = Object.fromEntries(DIVIDE_AND_CONQUER_WORKER_COUNTS.map((count) => [count, `${count} workers`]))
-const LETTER_OPTIONS = Object.fromEntries(LETTER_CHOICES_FOR_COUNTING.map((letter) => [letter, `Count “${letter}”`]))
+const WORKER_OPTIONS = createRecord(DIVIDE_AND_CONQUER_WORKER_COUNTS, (count) => `${count} workers`)
+const LETTER_OPTIONS = createRecord(LETTER_CHOICES_FOR_COUNTING, (letter) => `Count “${letter}”`)
 
 function describePhase(
   { phase, workers, letter }: DivideAndConquerSettings,

@@ -1,4 +1,4 @@
-import { createArray } from '../../../../engine/text/collections.ts'
+import { createArray, createRecord } from '../../../../engine/text/collections.ts'
 
 /** The global object whose functions replace the program's operators: see checkedSource.ts. */
 export const TYPE_COERCION_CHECKS_GLOBAL_NAME = '$valueChecks'
@@ -10,7 +10,7 @@ export const OPERATORS_WITH_OPERAND_CHECKS = ['+', 'in', ...ORDER_OPERATORS, ...
 /** Fields from Scala and Python that JavaScript would read as undefined, with the code to write instead. */
 const MISSING_FIELDS = {
   ...Object.fromEntries(createArray(9, (i) => [`_${i + 1}`, `x[${i}]`])),
-  ...Object.fromEntries([-1, -2, -3].map((index) => [index, `x.at(${index})`])),
+  ...createRecord([-1, -2, -3], (index) => `x.at(${index})`),
   key: 'x[0]',
   value: 'x[1]',
   head: 'x[0]',
