@@ -1,10 +1,11 @@
 import { rollups } from 'd3-array'
 import { compareNumbers } from '../engine/text/collections.ts'
+import { sumOverItems } from '../protocols/collections.ts'
 import type { CurvePoints } from './experiment.ts'
 
 /** Returns the average of the values, or NaN for an empty list. */
 export function arithmeticMean(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0) / values.length
+  return sumOverItems(values, (value) => value) / values.length
 }
 
 /**
@@ -13,7 +14,7 @@ export function arithmeticMean(values: readonly number[]): number {
  */
 export function sampleVariance(values: readonly number[]): number {
   const center = arithmeticMean(values)
-  const squares = values.reduce((sum, value) => sum + (value - center) ** 2, 0)
+  const squares = sumOverItems(values, (value) => (value - center) ** 2)
   return squares / Math.max(1, values.length - 1)
 }
 

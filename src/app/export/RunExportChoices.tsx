@@ -1,5 +1,6 @@
 import { type ReactElement, useState } from 'react'
 import { createShivizLog, MAX_SHIVIZ_STEPS } from '../../narration/shivizLog.ts'
+import { clamp } from '../../scene/graphics/geometry.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -84,7 +85,7 @@ export function RunExportChoices({ opened }: { opened: LoadedRun }): ReactElemen
         min={0}
         max={opened.length}
         value={value}
-        onChange={({ target }) => set(Math.max(0, Math.min(opened.length, Math.floor(target.valueAsNumber) || 0)))}
+        onChange={({ target }) => set(clamp(Math.floor(target.valueAsNumber) || 0, 0, opened.length))}
       />
     </label>
   )

@@ -1,3 +1,4 @@
+import { clamp } from '../../scene/graphics/geometry.ts'
 import type { ExportedScreen } from '../export/exportedScreen.ts'
 
 /**
@@ -48,7 +49,7 @@ export function startExportedLectureViewer(): void {
 
   /** Goes to a screen. If the display is blanked, shows the current screen again instead of moving. */
   function goTo(target: number): void {
-    if (!isBlank) index = Math.max(0, Math.min(screens.length - 1, target))
+    if (!isBlank) index = clamp(target, 0, screens.length - 1)
     isBlank = false
     renderAll()
     location.replace(`#${index + 1}`)

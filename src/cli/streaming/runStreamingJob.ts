@@ -3,6 +3,7 @@ import { basename, relative, resolve } from 'node:path'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { countInputSplits } from '../../engine/input/inputSplits.ts'
 import { createArray } from '../../engine/text/collections.ts'
+import { sumOverItems } from '../../protocols/collections.ts'
 import { getUserWorkingDirectory } from '../installation.ts'
 import { InputError } from '../portable/inputError.ts'
 import { findInputEncodingWarnings, findScriptWarnings } from './run/fileWarnings.ts'
@@ -116,12 +117,12 @@ export async function runStreamingJob(
   }
 }
 
-const totalSize = (files: readonly StreamingInputFile[]): number => files.reduce((sum, { size }) => sum + size, 0)
+const totalSize = (files: readonly StreamingInputFile[]): number => sumOverItems(files, ({ size }) => size)
 
 function chooseSplitBytes(job: StreamingJob, files: readonly StreamingInputFile[]): number {
   const { maps, minBytes, blockBytes } = job.splits
   const splitBytes = Math.max(1, minBytes, Math.min(Math.floor(totalSize(files) / Math.max(1, maps)), blockBytes))
-  const count = files.reduce((sum, { size }) => sum + countInputSplits(size, splitBytes), 0)
+  const count = sumOverItems(files, ({ size }) => countInputSplits(size, splitBytes))
   if (count <= MAX_MAP_TASKS) return splitBytes
   const text = `the job would have ${count} map tasks, and the limit is ${MAX_MAP_TASKS}. Use larger splits or fewer files.`
   throw new InputError([{ path: '-input', text }])
@@ -153,7 +154,7 @@ async function runTasks(
 ): Promise<Pick<CapturedStreamingJobData, 'maps' | 'reduces'>> {
   const { job } = context
   const { counters } = context.report
-  const inputBytes = splits.reduce((sum, { length }) => sum + length, 0)
+  const inputBytes = sumOverItems(splits, ({ length }) => length)
   let bytesRead = 0
   const reportProgress = () => {
     const shuffled = job.combiner === undefined ? counters.MAP_OUTPUT_RECORDS : counters.COMBINE_OUTPUT_RECORDS

@@ -1,6 +1,7 @@
 import { Play } from 'lucide-react'
 import { type KeyboardEvent, useState } from 'react'
 import { findById } from '../../engine/text/collections.ts'
+import { sumOverItems } from '../../protocols/collections.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { closePanel } from '../../store/panel.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -22,7 +23,7 @@ export function WhatIfOutcomeCard({ outcome, all, messages, onWatch }: Props) {
   const { results, violated } = outcome
   const [index, setIndex] = useState(0)
   const result = results[index] as DeliveryOrderOutcome
-  const total = all.reduce((sum, other) => sum + other.results.length, 0)
+  const total = sumOverItems(all, (other) => other.results.length)
   const preview = () => previewDeliveryOrder(result.order)
   const chooseOrder = (value: string) => {
     setIndex(Number(value))

@@ -1,3 +1,4 @@
+import { sumOverItems } from '../../protocols/collections.ts'
 import type { FigureColorName, FigureShape } from '../figure.ts'
 import { drawFigureText } from '../figure.ts'
 import {
@@ -28,9 +29,8 @@ const POSITIONS = [1, -1].flatMap((side) =>
 
 /** Estimates the width of a label. Spaces and the letters i, r and t are narrow. */
 function labelWidth(text: string): number {
-  return Array.from(text).reduce(
-    (width, character) => width + (' i'.includes(character) ? 5 : 'rt'.includes(character) ? 6 : 10),
-    0,
+  return sumOverItems(Array.from(text), (character) =>
+    ' i'.includes(character) ? 5 : 'rt'.includes(character) ? 6 : 10,
   )
 }
 

@@ -6,6 +6,7 @@ import {
   stepSelectorsByHdfsAnswerPart,
 } from '../../page-models/hdfs/write-exercise/scenario.ts'
 import { simulateSmallHadoopRun } from '../../page-models/mapreduce/simulateSmallRun.ts'
+import { sumOverItems } from '../../protocols/collections.ts'
 import type { BlockInfo } from '../../protocols/hdfs/state.ts'
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
 import { createKnownMistakeExplainer, NUMERIC_ANSWER_INPUT } from '../problem.ts'
@@ -103,7 +104,7 @@ export function generateHdfsPlacementProblem(seed: number): PracticeProblem {
   const answer = {
     blocks: blocks.length,
     last_block_mb: blockSizes_mb.at(-1) ?? 0,
-    storage_mb: onDisks.reduce((sum, { data }) => sum + data.length, 0) / BYTES_PER_MB,
+    storage_mb: sumOverItems(onDisks, ({ data }) => data.length) / BYTES_PER_MB,
     placement: formatReplicaDatanodeList(replicas),
   }
 

@@ -1,4 +1,5 @@
 import { createArray, distinctItems } from '../../engine/text/collections.ts'
+import { sumOverItems } from '../../protocols/collections.ts'
 import { reducerForKey } from '../../protocols/mapreduce/data/partitioners.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
 
@@ -26,7 +27,7 @@ const MAP_TASK_COUNT = 3
 const PAIRS_PER_MAP_TASK = 4
 const MAX_VALUES_PER_KEY = 4
 
-export const sumShuffleValues = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0)
+export const sumShuffleValues = (values: readonly number[]): number => sumOverItems(values, (value) => value)
 
 export const formatShufflePair = ([key, value]: ShufflePair): string => `(${key}, ${value})`
 

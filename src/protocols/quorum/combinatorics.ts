@@ -1,4 +1,5 @@
 import { inclusiveIntegerRange } from '../../engine/text/collections.ts'
+import { sumOverItems } from '../collections.ts'
 
 /**
  * Returns C(n, k). The result is exact for n ≤ 50, where every intermediate value stays below 2^53. Above that, it is
@@ -68,7 +69,7 @@ export function computeQuorumOverlapMatrix(n: number, w: number, r: number, lost
   const writeQuorums = listSubsetsAsBitMasks(n, w)
   const readQuorums = listSubsetsAsBitMasks(n, r)
   const held = writeQuorums.map((bits) => clearHighestBits(bits, lost))
-  const stale = held.reduce((sum, copies) => sum + readQuorums.filter((read) => (copies & read) === 0).length, 0)
+  const stale = sumOverItems(held, (copies) => readQuorums.filter((read) => (copies & read) === 0).length)
   return { writeSets: writeQuorums, held, readSets: readQuorums, stale }
 }
 

@@ -1,3 +1,5 @@
+import { sumOverItems } from '../collections.ts'
+
 /**
  * The number of votes of each replica in weighted voting (Gifford 1979). A replica that is not listed has one vote, so
  * without this record, counting votes is the same as counting replicas.
@@ -13,7 +15,7 @@ export const QUORUM_LEVEL_NAMES = ['ONE', 'QUORUM', 'ALL'] as const
 export type QuorumLevel = number | (typeof QUORUM_LEVEL_NAMES)[number]
 
 export function countVotes(replicas: readonly string[], votes: ReplicaVotes | undefined): number {
-  return votes === undefined ? replicas.length : replicas.reduce((sum, name) => sum + (votes[name] ?? 1), 0)
+  return votes === undefined ? replicas.length : sumOverItems(replicas, (name) => votes[name] ?? 1)
 }
 
 /** The size of a quorum: `need` replicas or, with weighted voting, `need` votes. */

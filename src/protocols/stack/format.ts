@@ -10,6 +10,7 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
+import { sumOverItems } from '../collections.ts'
 import { dhtRequestTimeoutFor } from '../dht/pendingRequests.ts'
 import { actionsAcceptedBySchema, validateAtMost } from '../formatChecks.ts'
 import { HADOOP_FRAMEWORK_NAME, isAllowedMesosFrameworkName, SUBPROTOCOL_NAMES } from './addresses.ts'
@@ -81,7 +82,7 @@ function validateJob({ parts }: CombinedSystemsConfig): ValidationError[] {
   const long = atMost(path, 'characters', texts.join('').length)
   if (long.length > 0) return long
   const words = distinctItems(texts.join(' ').match(/[^ \t\n\r\f\ufeff]+/g))
-  const blocks = texts.reduce((sum, { length }) => sum + Math.max(1, Math.ceil(length / block_bytes)), 0)
+  const blocks = sumOverItems(texts, ({ length }) => Math.max(1, Math.ceil(length / block_bytes)))
   return [
     ...atMost(path, 'words', words.length),
     ...atMost(path, 'blocks', blocks),
@@ -93,7 +94,10 @@ function validateJob({ parts }: CombinedSystemsConfig): ValidationError[] {
 function validateFrameworks({ parts }: CombinedSystemsConfig): ValidationError[] {
   const { frameworks } = parts.mesos
   const path = 'config.parts.mesos.frameworks'
-  const taskCount = frameworks.flatMap(({ tasks }) => tasks).reduce((sum, { count }) => sum + count, 0)
+  const taskCount = sumOverItems(
+    frameworks.flatMap(({ tasks }) => tasks),
+    ({ count }) => count,
+  )
   return [
     ...atMost(path, 'tasks', taskCount),
     ...frameworks.flatMap(({ name, policy }, i) => [

@@ -12,6 +12,7 @@ import {
   rgb,
   StandardFonts,
 } from 'pdf-lib'
+import { sumOverItems } from '../../../protocols/collections.ts'
 import { stripControlCharacters } from '../../../ui/dom/xml.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { EXPORT_AUTHOR_NAME } from '../exportedScreen.ts'
@@ -74,7 +75,7 @@ export class PdfWriter {
     // Add up the widths of single letters. pdf-lib applies kerning when it measures a string but not when it draws one,
     // so its width for a whole string would be too small.
     const measureInFont = (part: string) =>
-      Array.from(part).reduce((sum, letter) => sum + font.widthOfTextAtSize(letter, size), 0)
+      sumOverItems(Array.from(part), (letter) => font.widthOfTextAtSize(letter, size))
     const { lines, image, measure } = Array.from(text).every(hasGlyph)
       ? { lines: wrapTextToWidth(text, width, measureInFont), image: undefined, measure: measureInFont }
       : this.#rasterizeText(text, style, width)

@@ -1,6 +1,7 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { linearizationPoints } from '../../../engine/linearizability/linearizationPoints.ts'
 import { distinctItems, indexItemsBy } from '../../../engine/text/collections.ts'
+import { clamp } from '../../../scene/graphics/geometry.ts'
 import { type HistoryOperationStatus, type OperationOnKey, operationStatusAt } from './historyOperations.ts'
 import { layOutOperationIntervals, type OperationIntervalLayout } from './intervalLayout.ts'
 import type { KeyLinearizabilityVerdict } from './keyVerdict.ts'
@@ -87,7 +88,7 @@ export function buildOperationHistoryShapes(
       /** The description for screen readers, including the step numbers. */
       title: describe(operation, status),
       status,
-      x2: status === 'pending' ? Math.max(mark.x1 + MIN_PENDING_WIDTH, Math.min(now, mark.x2)) : mark.x2,
+      x2: status === 'pending' ? clamp(mark.x2, mark.x1 + MIN_PENDING_WIDTH, now) : mark.x2,
 
       /**
        * A put with an unknown outcome may still take effect later. A line after its bar shows this, and `tailTo` is the

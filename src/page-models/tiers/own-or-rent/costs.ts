@@ -1,3 +1,4 @@
+import { sumOverItems } from '../../../protocols/collections.ts'
 import { type LoadProfile, periodOfLoadProfile } from './loadProfiles.ts'
 
 /**
@@ -29,7 +30,7 @@ export const totalCostInCents = ({ own_ct, rent_ct }: OwnedAndRentedCosts): numb
 export function computeCapacityCosts({ load, owned: wanted, own_ct, rent_ct }: CapacityPlan) {
   const { slot_h } = periodOfLoadProfile(load)
   const span_h = slot_h * load.length
-  const above_h = (line: number) => slot_h * load.reduce((sum, need) => sum + Math.max(0, need - line), 0)
+  const above_h = (line: number) => slot_h * sumOverItems(load, (need) => Math.max(0, need - line))
   const mixed = (own: number): OwnedAndRentedCosts => ({
     own_ct: own * span_h * own_ct,
     rent_ct: above_h(own) * rent_ct,

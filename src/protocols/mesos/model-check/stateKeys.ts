@@ -1,5 +1,6 @@
 import { toCanonicalJson } from '../../../engine/text/canonical.ts'
 import { compareNumbers, minOverItems } from '../../../engine/text/collections.ts'
+import { sumOverItems } from '../../collections.ts'
 import { initialLeadingMasterState } from '../leader.ts'
 import { RESOURCE_KINDS, type Resources } from '../resources.ts'
 import type { FrameworkState, FrameworkTrackedByMaster, MesosMasterState, MesosNodeState } from '../state.ts'
@@ -135,5 +136,5 @@ function rankOfCount(own: FrameworkTrackedByMaster, all: readonly FrameworkTrack
   if (all.some(({ group }) => group !== own.group)) return own.allocations
   const counts = all.map(({ allocations }) => allocations).filter((count) => count <= own.allocations)
   counts.sort(compareNumbers)
-  return counts.reduce((sum, count, i) => sum + Math.min(count - (counts[i - 1] ?? count), maxLead), 0)
+  return sumOverItems(counts, (count, i) => Math.min(count - (counts[i - 1] ?? count), maxLead))
 }

@@ -4,6 +4,7 @@ import {
   type ValidationError,
 } from '../../../engine/scenario/createExpectedGotError.ts'
 import { maxOverItems } from '../../../engine/text/collections.ts'
+import { sumOverItems } from '../../collections.ts'
 import { RESOURCE_KINDS, type Resources, resourceAmount, sumResources } from '../resources.ts'
 import { DEFAULT_AGENT_REPORT_INTERVAL_s, type MesosConfig, type MesosTaskConfig } from './config.ts'
 import { type RawScenarioObject, readObjectListField } from './roster.ts'
@@ -46,7 +47,7 @@ function scriptedSeconds(document: RawScenarioObject): number {
     Number(until_ms ?? at_ms ?? 0),
   )
   const waits_s = readObjectListField(document, 'actions').map(({ seconds }) => Number(seconds ?? 0))
-  return Math.max(...ends_ms) / 1000 + waits_s.reduce((all, one) => all + one, 0)
+  return Math.max(...ends_ms) / 1000 + sumOverItems(waits_s, (one) => one)
 }
 
 /** Returns a framework's tasks as written in the file, before defaults are applied. */
@@ -73,5 +74,5 @@ function estimateWorkSeconds(tasks: readonly TaskInFile[], total: Resources): nu
     })
     return (task.duration_s ?? 0) * (task.count ?? 1) * Math.max(...shares)
   })
-  return maxOverItems(tasks, ({ duration_s }) => duration_s ?? 0, 0) + packed.reduce((all, one) => all + one, 0)
+  return maxOverItems(tasks, ({ duration_s }) => duration_s ?? 0, 0) + sumOverItems(packed, (one) => one)
 }

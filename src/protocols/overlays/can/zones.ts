@@ -1,3 +1,4 @@
+import { sumOverItems } from '../../collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { OverlaySettings } from '../settings.ts'
 
@@ -62,7 +63,7 @@ export const anyZoneContains = (zones: readonly CanZone[], point: CanPoint): boo
 
 /** Returns the total volume of the zones as a fraction of the whole space. */
 export const totalVolumeOfZones = (zones: readonly CanZone[]): number =>
-  zones.reduce((sum, { code }) => sum + 2 ** -code.length, 0)
+  sumOverItems(zones, ({ code }) => 2 ** -code.length)
 
 /** Two zones overlap only if one contains the other, so comparing their codes is enough. */
 const zonesOverlap = (a: CanZone, b: CanZone): boolean => a.code.startsWith(b.code) || b.code.startsWith(a.code)
