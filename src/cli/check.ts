@@ -1,4 +1,5 @@
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from '../engine/checker/modelCheckSpec.ts'
+import { formatWithSeparators } from '../engine/text/plural.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
 import { writeJsonLine } from './output.ts'
 import { loadScenarioFromText } from './portable/loadScenario.ts'
@@ -38,7 +39,7 @@ export async function runModelCheckCommand(source: string, options: CliOptionVal
   const { property, settle: _settle, plain: _plain, ...limits } = options
   const request = { property, limits, settle: 'settle' in options, plain: 'plain' in options, limitPrefix: '--' }
   const found = modelCheckScenario(scenario, request, ({ states, depth }) =>
-    progress.report(() => `${states.toLocaleString('en')} states checked, search depth ${depth}`),
+    progress.report(() => `${formatWithSeparators(states)} states checked, search depth ${depth}`),
   )
   progress.end()
   for (const warning of found.warnings ?? []) console.error(`Warning: ${warning}`)

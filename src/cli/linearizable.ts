@@ -1,5 +1,6 @@
 import { parseHistoryValue } from '../engine/linearizability/historyOperation.ts'
 import { HISTORY_LIMITS } from '../engine/linearizability/readHistory.ts'
+import { formatWithSeparators } from '../engine/text/plural.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
 import { readInputText } from './input.ts'
 import { writeRawJsonLine } from './output.ts'
@@ -22,7 +23,7 @@ export async function runLinearizabilityCommand(file: string, options: CliOption
     ({ done, keys, configurations }) =>
       progress.report(
         () =>
-          `${done} of ${keys} keys checked; ${configurations.toLocaleString('en')} operation orders tried for the current key`,
+          `${done} of ${keys} keys checked; ${formatWithSeparators(configurations)} operation orders tried for the current key`,
       ),
   )
   progress.end()

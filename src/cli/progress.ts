@@ -1,3 +1,4 @@
+import { formatWithSeparators } from '../engine/text/plural.ts'
 import type { AnyProtocol } from '../narration/registry.ts'
 import { resetProgressWatchdog } from './progressWatchdog.ts'
 
@@ -57,7 +58,7 @@ export class CliProgressReporter {
 
 /** Describes progress in steps and simulated time, because the total length of a run is unknown. */
 export function formatRunProgress(steps: number, now_us: number): string {
-  return `${steps.toLocaleString('en')} steps, ${(now_us / 1e6).toLocaleString('en')} s of simulated time`
+  return `${formatWithSeparators(steps)} steps, ${formatWithSeparators(now_us / 1e6)} s of simulated time`
 }
 
 const NODES_PER_REPORT = 4096
@@ -72,7 +73,7 @@ export function withNodeCreationProgress(protocol: AnyProtocol, progress: CliPro
       let count = 0
       for (const node of protocol.initialNodes(scenario, workload)) {
         yield node
-        if (++count % NODES_PER_REPORT === 0) progress.report(() => `${count.toLocaleString('en')} nodes created`)
+        if (++count % NODES_PER_REPORT === 0) progress.report(() => `${formatWithSeparators(count)} nodes created`)
       }
     },
   }

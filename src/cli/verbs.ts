@@ -1,4 +1,5 @@
 import { MAX_NODES_FOR_PER_STEP_CHECKS, type ViolationTrackingOptions } from '../engine/run/violations.ts'
+import { formatWithSeparators } from '../engine/text/plural.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
 import { runSubcommandOnScenarioFile } from './scenarioInput.ts'
 
@@ -28,7 +29,7 @@ interface CliSubcommandWithOwnSyntax extends Pick<CliSubcommand, 'operand' | 'ne
 const FILE_OPERAND = { operand: 'FILE', needsOperand: true } as const
 
 const violations: CliOptionSpec = {
-  description: `report the first violation of each invariant, even in runs with more than ${MAX_NODES_FOR_PER_STEP_CHECKS.toLocaleString('en')} nodes`,
+  description: `report the first violation of each invariant, even in runs with more than ${formatWithSeparators(MAX_NODES_FOR_PER_STEP_CHECKS)} nodes`,
 }
 
 const violationOptions = (options: CliOptionValues): ViolationTrackingOptions =>

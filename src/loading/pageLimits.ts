@@ -1,4 +1,5 @@
 import type { Scenario } from '../engine/scenario/scenario.ts'
+import { formatWithSeparators } from '../engine/text/plural.ts'
 import type { AnyProtocol } from '../narration/registry.ts'
 
 /** The maximum number of initial nodes. Creating more would block the page for seconds. */
@@ -8,7 +9,7 @@ const MAX_NODES = 100_000
 export function explainWhyScenarioIsTooLarge(protocol: AnyProtocol, scenario: Scenario): string | undefined {
   const count = protocol.format.nodeCount?.(scenario) ?? 0
   if (count <= MAX_NODES) return protocol.describeTooLargeForPage?.(scenario)
-  const [found, limit] = [count, MAX_NODES].map((number) => number.toLocaleString('en'))
+  const [found, limit] = [count, MAX_NODES].map((number) => formatWithSeparators(number))
   return `The scenario has ${found} nodes, but the page can show at most ${limit}. Run it with the command-line tool instead.`
 }
 

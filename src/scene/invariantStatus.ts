@@ -1,5 +1,6 @@
 import { isPropertyViolated, type Property, type PropertyVerdict } from '../engine/checker/property.ts'
 import type { Address } from '../engine/kernel/role.ts'
+import { capitalize } from '../engine/text/plural.ts'
 
 /** `pending` covers an invariant that is temporarily false and one that cannot be checked yet. */
 export type InvariantStatus = 'holds' | 'violated' | 'pending'
@@ -38,7 +39,7 @@ export function countInvariantsWithWorstStatus(
 /** The status in words, such as "Temporarily false at nodes 44 and 50". */
 export function formatInvariantStatus(property: Property, verdict: PropertyVerdict, status: InvariantStatus): string {
   if (status === 'holds') return 'Holds at this step'
-  if (verdict.outside !== undefined) return verdict.outside.charAt(0).toUpperCase() + verdict.outside.slice(1)
+  if (verdict.outside !== undefined) return capitalize(verdict.outside)
   const where = formatOffenders(verdict.where ?? [], property.offenderNoun)
   return `${status === 'violated' ? 'Violated' : 'Temporarily false'}${where}`
 }

@@ -1,3 +1,4 @@
+import { formatWithSeparators } from '../engine/text/plural.ts'
 import type { StepToTimelinePositionMapping } from './timeline/stepAxis.ts'
 
 /**
@@ -8,6 +9,6 @@ export function formatStepNumber(positions: StepToTimelinePositionMapping, step:
   const position = positions.timelinePositionOf(step)
   const whole = Math.floor(position)
   // Each step formats many numbers, and `toLocaleString` is slow.
-  const number = whole < 1000 ? String(whole) : whole.toLocaleString('en')
+  const number = whole < 1000 ? String(whole) : formatWithSeparators(whole)
   return position === whole ? number : `${number}.${step - positions.stopAt(whole)}`
 }

@@ -3,7 +3,7 @@
 // order.
 import type { Address } from '../engine/kernel/role.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import { formatCount } from '../engine/text/plural.ts'
+import { formatCount, formatWithSeparators } from '../engine/text/plural.ts'
 
 const CHORD = {
   createRing: '{node} starts a ring',
@@ -23,7 +23,7 @@ const CHORD = {
 }
 
 const DHT = {
-  failNodes: (count: number) => `${count.toLocaleString('en')} nodes fail`,
+  failNodes: (count: number) => `${formatWithSeparators(count)} nodes fail`,
   findOwner: (owner: number, hops: number) => `${owner} found, ${formatCount(hops, 'hop')}`,
 }
 

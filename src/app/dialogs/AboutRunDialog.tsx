@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import { formatWithSeparators } from '../../engine/text/plural.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
 import styles from './AboutRunDialog.module.css'
 import { Dialog } from './Dialog.tsx'
@@ -26,7 +27,7 @@ export function AboutRunDialog() {
         <dt>Seed</dt>
         <dd>{opened.scenario.seed}</dd>
         <dt>Steps</dt>
-        <dd>{opened.length.toLocaleString('en')}</dd>
+        <dd>{formatWithSeparators(opened.length)}</dd>
         <dt>Simulated time</dt>
         <dd>{result === undefined ? 'Available when the run has ended' : `${result.time_us / 1000} ms`}</dd>
         <dt>Fingerprint</dt>

@@ -1,4 +1,5 @@
 import { type ReactElement, useState } from 'react'
+import { formatWithSeparators } from '../../engine/text/plural.ts'
 import { createShivizLog, MAX_SHIVIZ_STEPS } from '../../narration/shivizLog.ts'
 import { clamp } from '../../scene/graphics/geometry.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
@@ -116,7 +117,7 @@ export function RunExportChoices({ opened }: { opened: LoadedRun }): ReactElemen
     },
     {
       name: 'Events with vector timestamps',
-      hint: `For the tool ShiViz, up to ${MAX_SHIVIZ_STEPS.toLocaleString('en')} steps`,
+      hint: `For the tool ShiViz, up to ${formatWithSeparators(MAX_SHIVIZ_STEPS)} steps`,
       formats: [shivizFormat(opened)],
     },
   ]

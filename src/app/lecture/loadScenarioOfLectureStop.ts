@@ -1,4 +1,5 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { formatWithSeparators } from '../../engine/text/plural.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { prepareScenarioInBrowser } from '../../store/loading/scenarioFiles.ts'
@@ -18,7 +19,7 @@ export async function loadScenarioOfLectureStop(
   const { scenario } = loaded
   const count = getLoadedProtocol(scenario.lab).format.nodeCount?.(scenario) ?? 0
   if (!isPreview || count <= MAX_PREVIEW_NODES) return scenario
-  const [found, limit] = [count, MAX_PREVIEW_NODES].map((number) => number.toLocaleString('en'))
+  const [found, limit] = [count, MAX_PREVIEW_NODES].map((number) => formatWithSeparators(number))
   throw new RangeError(
     `The scenario has ${found} nodes, but a preview can show at most ${limit}. Present the lecture to see this stop.`,
   )

@@ -1,6 +1,7 @@
 import { Recorder } from '../../engine/record/recorder.ts'
 import { recordingStepLimit } from '../../engine/record/recordingStepLimit.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { formatWithSeparators } from '../../engine/text/plural.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { type ExplanationOfRun, explainRecordedRun } from '../../narration/story/explainRun.ts'
 import { warnOfSkippedActions } from '../skippedActionWarnings.ts'
@@ -15,7 +16,7 @@ export async function explainScenario(scenario: Scenario): Promise<ExplanationOf
   const recorder = new Recorder(protocol, scenario)
   const limit = recordingStepLimit(protocol)
   if (!recorder.advance(limit + 1)) {
-    const text = `The run has more than ${limit.toLocaleString('en')} steps, which is too long to explain.`
+    const text = `The run has more than ${formatWithSeparators(limit)} steps, which is too long to explain.`
     throw new InputError([{ path: '', text }])
   }
   warnOfSkippedActions(recorder.skippedActions())

@@ -1,6 +1,7 @@
 import type { ByteString } from '../../engine/input/utf8.ts'
 import { encodeUtf8 } from '../../engine/input/utf8.ts'
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
+import { formatWithSeparators } from '../../engine/text/plural.ts'
 import { findInvalidKeyFieldOptions, type KeyFieldOptions } from '../../protocols/mapreduce/hadoop/keyFields.ts'
 import {
   describeUnsupportedHadoopProperty,
@@ -101,7 +102,7 @@ function readInteger({ given, errors }: Settings, id: HadoopPropertyId, min: num
   const [, digits, unit] = (id === 'blockBytes' ? /^(\d+)([kmg])?$/i : /^(\d+)$/).exec(setting.value.trim()) ?? []
   const number = Number(digits) * 1024 ** (unit === undefined ? 0 : 1 + 'kmg'.indexOf(unit.toLowerCase()))
   if (number >= min && number <= (max ?? Number.MAX_SAFE_INTEGER)) return number
-  const range = max === undefined ? `of at least ${min}` : `from ${min} to ${max.toLocaleString('en')}`
+  const range = max === undefined ? `of at least ${min}` : `from ${min} to ${formatWithSeparators(max)}`
   errors.push({ path: setting.path, text: `expected a whole number ${range}, but found "${setting.value}"` })
   return undefined
 }

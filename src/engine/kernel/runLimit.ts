@@ -1,3 +1,5 @@
+import { formatWithSeparators } from '../text/plural.ts'
+
 /**
  * The fixed part of the limit on pending messages and timers; the rest grows with the number of nodes. It is far more
  * than a correct run needs, and still fits in the memory of a browser tab.
@@ -18,7 +20,7 @@ export function maxPendingEvents(nodeCount: number): number {
 export class PendingEventLimitError extends Error {
   constructor(step: number, limit: number) {
     super(
-      `The run was stopped at step ${step}, because more than ${limit.toLocaleString('en-US')} messages and timers ` +
+      `The run was stopped at step ${step}, because more than ${formatWithSeparators(limit)} messages and timers ` +
         'were pending. Lower network.duplication, or start fewer operations at the same time.',
     )
   }

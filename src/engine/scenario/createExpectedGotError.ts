@@ -1,4 +1,5 @@
 import { type BaseIssue, type GenericSchema, safeParse } from 'valibot'
+import { capitalize } from '../text/plural.ts'
 import { findSpellingCorrections, formatSuggestions } from '../text/similarNames.ts'
 
 /** An error in an input document, with its location: `actions[3].node: expected an identifier 0..63, got 99`. */
@@ -75,7 +76,7 @@ export function formatErrorSentences(errors: readonly ValidationError[]): string
   return errors.map(({ path, text, mismatch, suggestions }) => {
     const field = /([A-Za-z_]+)(?:\[\d+\])*$/.exec(path)?.[1]
     if (field === undefined) return text
-    const name = `${field.charAt(0).toUpperCase()}${field.slice(1)}`
+    const name = capitalize(field)
     if (mismatch === undefined) return `${name} ${text}`
     const { expected, got } = mismatch
     const sentence =

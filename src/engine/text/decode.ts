@@ -1,3 +1,5 @@
+import { formatWithSeparators } from './plural.ts'
+
 /**
  * The text of a file, or the reason why it cannot be decoded. `note` and `why` are written to follow the file name:
  * `notes.txt is a PDF`.
@@ -143,7 +145,7 @@ function detectUtf16WithoutBom(bytes: Uint8Array): Encoding | undefined {
 function guessNonUtf8Encoding(bytes: Uint8Array, start: number): DetectedEncoding | string {
   const { foreign, damaged } = countNonAsciiCharacters(bytes)
   if (damaged * 4 <= foreign) {
-    const what = damaged === 1 ? 'one character is' : `${damaged.toLocaleString('en')} characters are`
+    const what = damaged === 1 ? 'one character is' : `${formatWithSeparators(damaged)} characters are`
     return { encoding: 'utf-8', start, note: `is damaged: ${what} not valid UTF-8 and will be shown as �` }
   }
   return areHighBytesIsolated(bytes)

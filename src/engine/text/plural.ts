@@ -7,3 +7,8 @@ export function formatCount(count: number, singular: string, plural = `${singula
 export function formatCountWithSeparators(count: number, singular: string, plural?: string): string {
   return formatCount(count, singular, plural).replace(String(count), count.toLocaleString('en'))
 }
+
+export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
+
+/** Formats a number with thousands separators: "12,000". */
+export const formatWithSeparators = (value: number): string => value.toLocaleString('en')

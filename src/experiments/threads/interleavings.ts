@@ -1,6 +1,7 @@
 import { sum } from 'd3-array'
 import { type ScenarioParseResult, validateScenario } from '../../engine/scenario/parse.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
+import { formatWithSeparators } from '../../engine/text/plural.ts'
 import { describeThreadsOutcomeFromCode } from '../../narration/threads/outcomeText.ts'
 import { THREAD_PROGRAMS } from '../../protocols/threads/code.ts'
 import { MAX_THREAD_ROUNDS, THREAD_PROGRAM_NAMES, type ThreadProgramName } from '../../protocols/threads/config.ts'
@@ -78,7 +79,7 @@ export default defineExperiment({
         return {
           summary: {},
           series: [],
-          note: `The program has more than ${MAX_STATES.toLocaleString('en')} states. Use fewer threads or rounds.`,
+          note: `The program has more than ${formatWithSeparators(MAX_STATES)} states. Use fewer threads or rounds.`,
         }
       await yieldControl(search.states / MAX_STATES)
     }

@@ -2,6 +2,7 @@ import type { Property } from '../../engine/checker/property.ts'
 import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
+import { capitalize } from '../../engine/text/plural.ts'
 import { wrongValueInSentence } from '../../narration/sentence.ts'
 import type { DeliveryOrderOutcome } from './deliveryOrders.ts'
 
@@ -122,4 +123,3 @@ export function summarizeOutcomes(
 
 const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
 const spellNumber = (count: number) => NUMBER_WORDS[count] ?? String(count)
-const capitalize = (word: string) => word.charAt(0).toUpperCase() + word.slice(1)

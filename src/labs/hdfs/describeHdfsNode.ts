@@ -1,7 +1,7 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { formatBinarySize } from '../../engine/text/binarySize.ts'
 import { findByName } from '../../engine/text/collections.ts'
-import { formatCountWithSeparators } from '../../engine/text/plural.ts'
+import { formatCountWithSeparators, formatWithSeparators } from '../../engine/text/plural.ts'
 import { MAX_SIMULATED_FILE_CONTENT_BYTES } from '../../protocols/hdfs/fileData.ts'
 import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
 import { describeMapReduceNode } from '../mapreduce/text/statusText.ts'
@@ -11,7 +11,7 @@ function formatDiskSpace(used: number, disk: number | undefined): string {
   if (used > MAX_SIMULATED_FILE_CONTENT_BYTES) {
     return `, ${formatBinarySize(used)}${disk === undefined ? '' : ` of ${formatBinarySize(disk)}`} used`
   }
-  return disk === undefined ? '' : `, ${used.toLocaleString('en')} of ${disk.toLocaleString('en')} bytes used`
+  return disk === undefined ? '' : `, ${formatWithSeparators(used)} of ${formatWithSeparators(disk)} bytes used`
 }
 
 /** Returns a one-line summary of a node for the HDFS view. */

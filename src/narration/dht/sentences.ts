@@ -1,6 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
+import { formatWithSeparators } from '../../engine/text/plural.ts'
 import type { DhtFact } from '../../protocols/dht/facts.ts'
 import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { joinSentences, nodeInSentence, say } from '../sentence.ts'
@@ -38,7 +39,7 @@ export const dhtSentences = {
   crashedWithOthers: ({ count, liveBefore, isLast }) =>
     isLast
       ? {
-          says: say`${count.toLocaleString('en')} of the ${liveBefore.toLocaleString('en')} nodes crash at the same time`,
+          says: say`${formatWithSeparators(count)} of the ${formatWithSeparators(liveBefore)} nodes crash at the same time`,
         }
       : [],
 } satisfies SentencesByFactKind<DhtFact>

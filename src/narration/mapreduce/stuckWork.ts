@@ -4,6 +4,7 @@ import { isNodeCrashed } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { capitalize } from '../../engine/text/plural.ts'
 import { isBlockMaintenanceActive } from '../../protocols/hdfs/namenode/reReplication.ts'
 import { isJobRunning, mapReduceClusterOf } from '../../protocols/mapreduce/cluster.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState } from '../../protocols/mapreduce/state.ts'
@@ -99,7 +100,7 @@ function failedJob(why: string, world: World<MapReduceState>): BlockedWorkExplan
   return {
     says: say`The job has failed: ${why}`,
     remedy: {
-      label: `${steps.charAt(0).toUpperCase()}${steps.slice(1)}`,
+      label: capitalize(steps),
       actions: [...heal, ...recover, { do: 'resubmit' }],
     },
   }

@@ -6,6 +6,7 @@ import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { indexItemsBy } from '../../engine/text/collections.ts'
+import { capitalize } from '../../engine/text/plural.ts'
 import { findClientOperation } from '../../protocols/quorum/client/operations.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { didOperationSucceed, quorumRequestOf } from '../../protocols/quorum/invariants/checkOperation.ts'
@@ -239,7 +240,7 @@ function createRemedy(
   const shown = labels.length > MAX_LABEL_STEPS + 1 ? [...labels.slice(0, MAX_LABEL_STEPS), '…', finalLabel] : labels
   const text = shown.filter(Boolean).join(', ')
   return {
-    label: text.charAt(0).toUpperCase() + text.slice(1),
+    label: capitalize(text),
     actions: [...uniqueObstacles.map(({ action }) => action), ...last],
   }
 }

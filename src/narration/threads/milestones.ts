@@ -1,4 +1,5 @@
 import type { Address } from '../../engine/kernel/role.ts'
+import { capitalize } from '../../engine/text/plural.ts'
 import type { ThreadLabFact } from '../../protocols/threads/facts.ts'
 import type { ThreadViolation } from '../../protocols/threads/releasedCodes.ts'
 import type { TimelineMarksByFactKind } from '../createFactNarration.ts'
@@ -7,8 +8,7 @@ import { THREADS_OUTCOME_TEXTS } from './outcomeText.ts'
 
 const threadsMilestones = defineMilestones({
   block: (thread: Address) => `${thread} blocks`,
-  violation: (violation: ThreadViolation) =>
-    THREADS_OUTCOME_TEXTS[violation].replace(/^./, (first) => first.toUpperCase()),
+  violation: (violation: ThreadViolation) => capitalize(THREADS_OUTCOME_TEXTS[violation]),
 })
 
 const routine = () => 'routine' as const

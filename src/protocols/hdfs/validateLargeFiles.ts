@@ -1,5 +1,6 @@
 import { createExpectedGotError, type ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import { formatBinarySize } from '../../engine/text/binarySize.ts'
+import { formatWithSeparators } from '../../engine/text/plural.ts'
 import { sumOfField, sumOverItems } from '../collections.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../mapreduce/config.ts'
 import { jobInputFiles } from '../mapreduce/data/inputFiles.ts'
@@ -55,6 +56,6 @@ export function errorIfTooManyBlocksForBrowser(actions: readonly Action[], block
   const sizes = actions.filter(isLargeFileWrite).map((action) => numberOrZero(action?.bytes))
   const blocks = sumOverItems(sizes, (bytes) => Math.ceil(bytes / blockBytes))
   if (blocks <= LARGE_FILE_LIMITS.blocksOnPage) return undefined
-  const [found, limit] = [blocks, LARGE_FILE_LIMITS.blocksOnPage].map((count) => count.toLocaleString('en'))
+  const [found, limit] = [blocks, LARGE_FILE_LIMITS.blocksOnPage].map((count) => formatWithSeparators(count))
   return `The run would write ${found} blocks, but the page can show at most ${limit}. Use larger blocks, the HDFS page “Enter your own exercise”, or the command-line tool.`
 }

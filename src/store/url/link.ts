@@ -4,6 +4,7 @@ import { MAX_SCENARIO_CHARACTERS, validateScenario } from '../../engine/scenario
 import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenario.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { isNotUndefined } from '../../engine/text/collections.ts'
+import { formatWithSeparators } from '../../engine/text/plural.ts'
 import { scenarioFormats } from '../../narration/registry.ts'
 import { hasSameKeyStepsAsBuiltIn } from '../loading/builtInScenarios.ts'
 import type { SteppingMode } from '../player/stops.ts'
@@ -135,8 +136,8 @@ export const formatLinkToScenarioStart = (
 export function parseLink(path: string): LinkParseResult {
   try {
     if (path.length > MAX_LINK_LENGTH) {
-      const found = path.length.toLocaleString('en')
-      reject('tooLarge', `The link has ${found} characters, but the limit is ${MAX_LINK_LENGTH.toLocaleString('en')}.`)
+      const found = formatWithSeparators(path.length)
+      reject('tooLarge', `The link has ${found} characters, but the limit is ${formatWithSeparators(MAX_LINK_LENGTH)}.`)
     }
     const [, view = path, logicalTime] = /^((?:\/[^/]*){3,6})\/(clocks-[a-z\d-]{1,999})$/.exec(path) ?? []
     const [, place = view, mode] = /^((?:\/[^/]*){3,5})\/(key-steps|all-messages)$/.exec(view) ?? []

@@ -1,9 +1,10 @@
+import { formatWithSeparators } from '../../engine/text/plural.ts'
 import styles from './TextTooLongWarning.module.css'
 
 /** Returns an error message if the text has more than `maxLength` characters, and otherwise undefined. */
 export function describeTooLongText({ length }: string, maxLength: number): string | undefined {
   if (length <= maxLength) return undefined
-  return `Too long: ${length.toLocaleString('en')} characters, but the limit is ${maxLength.toLocaleString('en')}.`
+  return `Too long: ${formatWithSeparators(length)} characters, but the limit is ${formatWithSeparators(maxLength)}.`
 }
 
 /** Marks a field's text as too long. Use it instead of the attribute `maxLength`, which cuts pasted text silently. */

@@ -2,6 +2,7 @@ import { accessSync, constants, readFileSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { MAX_SCENARIO_CHARACTERS, validateScenario } from '../../../engine/scenario/parse.ts'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { mapReduceScenarioFormat } from '../../../protocols/mapreduce/format.ts'
 import { PRERECORDED_JOB_LIMITS, prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { writeOutputFile } from '../../output.ts'
@@ -13,7 +14,7 @@ import { createPrerecordedJobScenario, UnsavableJobError } from './recordedScena
 
 export const JOB_CAPTURE_LIMITS_FOR_SCENARIO: StreamingJobCaptureLimits = { maxBytes: PRERECORDED_JOB_LIMITS.bytes }
 
-const TOO_LARGE = `the job is too large to step through. A scenario holds at most ${PRERECORDED_JOB_LIMITS.bytes / 1e6} MB and ${PRERECORDED_JOB_LIMITS.records.toLocaleString('en')} lines of task data. Run the job on a sample of the input, such as its first 100 lines`
+const TOO_LARGE = `the job is too large to step through. A scenario holds at most ${PRERECORDED_JOB_LIMITS.bytes / 1e6} MB and ${formatWithSeparators(PRERECORDED_JOB_LIMITS.records)} lines of task data. Run the job on a sample of the input, such as its first 100 lines`
 
 /**
  * Throws an InputError if the scenario cannot be saved at `path`. Call it before the job runs. An existing file may be

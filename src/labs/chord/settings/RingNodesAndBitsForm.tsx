@@ -1,4 +1,5 @@
 import { useId, useState } from 'react'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
 import { builtInScenarioNameOf } from '../../../store/session/openRun.ts'
 import { handlePasteIntoListField } from '../../../ui/controls/pasteHandlers.ts'
@@ -60,7 +61,7 @@ function Fields({ opened: { scenario, frame } }: { opened: ChordRun }) {
         id={id}
         type="text"
         value={draft?.text ?? current}
-        placeholder={isListed ? 'For example 1, 4, 7' : `${live.length.toLocaleString('en')} nodes`}
+        placeholder={isListed ? 'For example 1, 4, 7' : `${formatWithSeparators(live.length)} nodes`}
         title="Type node identifiers and press Enter to replace this run with a stable ring of those nodes"
         autoComplete="off"
         spellCheck={false}

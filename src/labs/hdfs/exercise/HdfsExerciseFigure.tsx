@@ -1,5 +1,6 @@
 import { formatExactBinarySize } from '../../../engine/text/binarySize.ts'
 import { findByName } from '../../../engine/text/collections.ts'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { DiagramText } from '../../mapreduce/diagrams/diagramParts.tsx'
 import { nthEqualPartOfRange } from '../../mapreduce/layout/evenDivision.ts'
 import {
@@ -52,7 +53,7 @@ export function HdfsExerciseFigure({ write: settings, placement }: HdfsExerciseA
           <g key={index}>
             <DiagramText x={from} y={62} size={26} tone="faint">
               {blockCount < 100_000 || index < blockCount - 1
-                ? `Block ${(index + 1).toLocaleString('en')}`
+                ? `Block ${formatWithSeparators(index + 1)}`
                 : 'Last block'}
             </DiagramText>
             <PartlyFilledBlock

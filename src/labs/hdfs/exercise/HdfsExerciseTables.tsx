@@ -1,6 +1,6 @@
 import { formatExactBinarySize } from '../../../engine/text/binarySize.ts'
 import { findByName } from '../../../engine/text/collections.ts'
-import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
+import { formatCountWithSeparators, formatWithSeparators } from '../../../engine/text/plural.ts'
 import type { HdfsFilePlacement, HdfsFileWriteParameters } from '../../../page-models/hdfs/write-exercise/fileWrite.ts'
 import type { HdfsExerciseSettings } from '../../../page-models/hdfs/write-exercise/settings.ts'
 import { ExerciseSection } from '../../../ui/exercise/ExercisePage.tsx'
@@ -62,7 +62,7 @@ export function HdfsExerciseBlocksSection(props: HdfsExerciseAnswerProps) {
               </tr>
             ) : (
               <tr key={index}>
-                <th scope="row">{(index + 1).toLocaleString('en')}</th>
+                <th scope="row">{formatWithSeparators(index + 1)}</th>
                 <td>{formatExactBinarySize(blockAt(index).bytes)}</td>
                 <td>{blockAt(index).replicas.join(', ')}</td>
                 <td>{blockAt(index).replicas.map(rackNumberOf).join(', ')}</td>
@@ -90,7 +90,7 @@ export function HdfsExerciseStorageSection({ write, placement }: HdfsExerciseAns
           {[...datanodes, total].map(({ name, replicaCount, bytes }) => (
             <tr key={name}>
               <th scope="row">{name}</th>
-              <td>{replicaCount.toLocaleString('en')}</td>
+              <td>{formatWithSeparators(replicaCount)}</td>
               <td>{formatExactBinarySize(bytes)}</td>
             </tr>
           ))}

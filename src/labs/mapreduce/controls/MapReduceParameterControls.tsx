@@ -1,3 +1,4 @@
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { userDefinedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_LIMITS, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
@@ -93,7 +94,7 @@ function MappersStepper({ scenario }: { scenario: MapReduceScenario }) {
       title={
         fixed
           ? 'The number of map tasks: one for each list of pairs'
-          : `The number of map tasks. Each task reads one input split of up to ${bytes.toLocaleString('en')} bytes. There cannot be more tasks than lines of text.`
+          : `The number of map tasks. Each task reads one input split of up to ${formatWithSeparators(bytes)} bytes. There cannot be more tasks than lines of text.`
       }
       value={mappers}
       min={fewer === undefined ? mappers : 1}

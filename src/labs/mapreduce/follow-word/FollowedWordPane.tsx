@@ -1,6 +1,7 @@
 import type { LucideIcon } from 'lucide-react'
 import { ChevronLeft, ChevronRight, X } from 'lucide-react'
 import { type FormEvent, useMemo, useState } from 'react'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { openQuestionInWhyPanel } from '../../../features/why/whyStore.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useView } from '../../../store/view.ts'
@@ -162,10 +163,10 @@ function SuggestedWords() {
         ))}
         {more > 0 &&
           (all ? (
-            <span className={styles.more}>{more.toLocaleString('en')} more: type to search</span>
+            <span className={styles.more}>{formatWithSeparators(more)} more: type to search</span>
           ) : (
             <button type="button" className={styles.more} onClick={() => setAll(true)}>
-              {more.toLocaleString('en')} more
+              {formatWithSeparators(more)} more
             </button>
           ))}
       </div>

@@ -1,5 +1,6 @@
 import { sort, sum } from 'd3-array'
 import { indexItemsBy } from '../../../engine/text/collections.ts'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
 import type { FollowedWordEvent, FollowedWordEventKind } from './wordEvents.ts'
@@ -108,4 +109,4 @@ function formatShortList(names: readonly string[], and = ' and '): string {
 
 const NUMBERS = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
 
-export const spellOutCount = (count: number) => NUMBERS[count] ?? count.toLocaleString('en')
+export const spellOutCount = (count: number) => NUMBERS[count] ?? formatWithSeparators(count)

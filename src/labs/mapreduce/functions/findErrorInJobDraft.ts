@@ -3,6 +3,7 @@ import { validateScenario } from '../../../engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument, withScenarioFiles } from '../../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { scenarioFormats } from '../../../narration/registry.ts'
 import { JOB_LIMITS } from '../../../protocols/mapreduce/jobSchema.ts'
 import type { JobFunctionName } from '../../../protocols/mapreduce/text/failures.ts'
@@ -79,7 +80,7 @@ function findEmptyOrLongFunction({ jobs }: JobEditorDraft): JobFunctionError | u
       if (code.length > JOB_LIMITS.source)
         return {
           ...place,
-          message: `A function can have at most ${JOB_LIMITS.source.toLocaleString('en')} characters.`,
+          message: `A function can have at most ${formatWithSeparators(JOB_LIMITS.source)} characters.`,
         }
     }
   }

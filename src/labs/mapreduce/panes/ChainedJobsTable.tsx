@@ -1,11 +1,12 @@
 import { sum } from 'd3-array'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { hdfsBytesReadAndWrittenByJob } from '../../../protocols/mapreduce/chain/files.ts'
 import type { ChainedJobProgress } from '../../../protocols/mapreduce/chain/progress.ts'
 import { formatChainedJobName } from '../text/chainText.ts'
 import styles from './ChainedJobsTable.module.css'
 
 const formatBytes = (bytes: number | undefined): string =>
-  bytes === undefined ? '–' : `${bytes.toLocaleString('en')} B`
+  bytes === undefined ? '–' : `${formatWithSeparators(bytes)} B`
 
 /** Lists the jobs of a chain with the bytes that each job has read from HDFS and written to HDFS so far. */
 export function ChainedJobsTable({ jobs }: { jobs: readonly ChainedJobProgress[] }) {

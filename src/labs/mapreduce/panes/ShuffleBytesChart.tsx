@@ -1,4 +1,5 @@
 import { use } from 'react'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
@@ -30,7 +31,7 @@ export function ShuffleBytesChart({ opened }: { opened: MapReduceRun }) {
         <span>
           {recorded.reduces.length === 0
             ? 'This job has no reducers, so it has no shuffle.'
-            : `The reducers have fetched ${bytes.fetched.toLocaleString('en')} B. The job was recorded without a combiner.`}
+            : `The reducers have fetched ${formatWithSeparators(bytes.fetched)} B. The job was recorded without a combiner.`}
         </span>
         <JobCountersPopup job={job} />
       </p>
@@ -94,7 +95,7 @@ function Bar({ name, bytes }: { name: 'with' | 'without'; bytes: ShuffleSizeWith
           <span className={styles.fetched} style={{ width: share(Math.min(bytes.fetched, amount.bytes)) }} />
         )}
       </span>
-      <b data-bytes={name}>{amount.bytes.toLocaleString('en')} B</b>
+      <b data-bytes={name}>{formatWithSeparators(amount.bytes)} B</b>
     </>
   )
 }

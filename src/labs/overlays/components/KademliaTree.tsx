@@ -1,3 +1,4 @@
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import type { IdTreeLayout } from '../layout/idTree.ts'
 import type { KademliaBucketArea } from '../layout/kademliaLayout.ts'
@@ -44,7 +45,7 @@ interface KademliaBucketAreasProps {
 export function KademliaBucketAreas({ bands, bits, labelWidth }: KademliaBucketAreasProps) {
   return bands.map(({ bucket, box, known, live, isChanged }) => {
     const name = `bucket ${bucket}`
-    const count = `${known} of ${live.toLocaleString('en')}`
+    const count = `${known} of ${formatWithSeparators(live)}`
     const isHigh = box.height >= 34
     const at = { x: box.x + 7, y: box.y + Math.min(13, box.height / (isHigh ? 4 : 2)) }
     return (

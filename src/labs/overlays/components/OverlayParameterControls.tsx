@@ -1,4 +1,5 @@
 import { createRecord } from '../../../engine/text/collections.ts'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import type { OverlayConfig, OverlayName } from '../../../protocols/overlays/config.ts'
 import { OVERLAY_NAMES } from '../../../protocols/overlays/config.ts'
 import { OVERLAYS_BY_NAME } from '../../../protocols/overlays/overlaysByName.ts'
@@ -49,7 +50,7 @@ export function OverlayParameterControls() {
       <LabeledSelect label="DHT" options={TITLES} {...bind('overlay', 'the DHT')} />
       <LabeledSelect
         label="Nodes"
-        options={createRecord([...NODE_COUNTS, count], (item) => item.toLocaleString('en'))}
+        options={createRecord([...NODE_COUNTS, count], (item) => formatWithSeparators(item))}
         value={String(count)}
         onChange={(chosen) => editOverlayScenario('nodes', (old) => withOverlayNodeCount(old, Number(chosen)))}
       />

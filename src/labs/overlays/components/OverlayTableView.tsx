@@ -1,3 +1,4 @@
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { type DhtId, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { formatOverlayKeyOperation } from '../../../protocols/overlays/messages.ts'
 import { OVERLAYS_BY_NAME } from '../../../protocols/overlays/overlaysByName.ts'
@@ -40,7 +41,7 @@ export function OverlayTableView({ model }: { model: OverlayViewModel }) {
         caption={
           shown.length === ids.length
             ? 'All nodes'
-            : `${shown.length} of the ${ids.length.toLocaleString('en')} nodes: the nodes involved in this step, and the nodes with the next higher IDs`
+            : `${shown.length} of the ${formatWithSeparators(ids.length)} nodes: the nodes involved in this step, and the nodes with the next higher IDs`
         }
         titles={['Node', 'Status', describeNodeZoneOrIdDigits(focusedNode, own).label, 'Known nodes', 'Stored keys']}
         rows={shown.map((id) => {

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import type { OverlayName } from '../../../protocols/overlays/config.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { getCanFigureAreas, layOutCanFigure } from '../layout/canLayout.ts'
@@ -64,7 +65,7 @@ const composeKademliaFigure: FigureComposer = (picture, bounds, toggles) => {
   )
   const y = bounds.y + HEADER_HEIGHT / 2 - 2
   const name = `k-buckets of node ${focusedNode}`
-  const part = `${plan.marks.size} of ${allIds.length.toLocaleString('en')} nodes shown`
+  const part = `${plan.marks.size} of ${formatWithSeparators(allIds.length)} nodes shown`
   const alternatives =
     plan.marks.size < allIds.length ? [`${name}; ${part}`, part] : [`${name} (dotted: not a contact)`, name]
   return {

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { findById } from '../../../engine/text/collections.ts'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { useView } from '../../../store/view.ts'
 import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
@@ -137,6 +138,6 @@ function verdictText(verdict: KeyLinearizabilityVerdict, operations: readonly Op
     case false:
       return explainHistoryViolation(verdict.violation, operations)
     case null:
-      return `The linearizability check stopped without a result after ${verdict.bound.toLocaleString('en')} search states.`
+      return `The linearizability check stopped without a result after ${formatWithSeparators(verdict.bound)} search states.`
   }
 }

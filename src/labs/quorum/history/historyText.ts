@@ -1,5 +1,6 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
+import { capitalize } from '../../../engine/text/plural.ts'
 import { clientInSentence } from '../../../narration/quorum/phrases.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
@@ -33,8 +34,6 @@ function describeOperation(one: ConflictingOperation, ...earlier: readonly Confl
 /** Returns a clause such as "the write of 1 by client alice completed" or "the read by client bob returned 1". */
 const describeCompletion = (one: ConflictingOperation) =>
   `${describeOperation(one)} ${one.verb === 'put' ? 'completed' : `returned ${textOf(one)}`}`
-
-const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 
 /** Explains why the operations with the ids in `violation` are not linearizable. */
 export function explainHistoryViolation(

@@ -1,4 +1,4 @@
-import { formatCount } from '../../../engine/text/plural.ts'
+import { formatCount, formatWithSeparators } from '../../../engine/text/plural.ts'
 import { countQuorumPairs, probabilityOfDisjointQuorums } from '../../../protocols/quorum/combinatorics.ts'
 import { ENGLISH_LIST_FORMAT } from '../text.ts'
 import type { QuorumScenario } from '../typedRun.ts'
@@ -36,7 +36,7 @@ export function explainStaleReadChance(n: number, w: number, r: number): string 
   const chance = formatWholePercent(probabilityOfDisjointQuorums(n, w, r))
   if (n > MAX_ENUMERATED_N) return `C(N − W, R) / C(N, R) = C(${n - w}, ${r}) / C(${n}, ${r}) = ${chance}`
   const { pairs, apart } = countQuorumPairs(n, w, r)
-  return `No overlap in ${apart.toLocaleString('en')} of ${pairs.toLocaleString('en')} quorum pairs: C(${n - w}, ${r}) / C(${n}, ${r}) = ${chance}`
+  return `No overlap in ${formatWithSeparators(apart)} of ${formatWithSeparators(pairs)} quorum pairs: C(${n - w}, ${r}) / C(${n}, ${r}) = ${chance}`
 }
 
 /** Formats a probability as a whole percentage. A small nonzero value becomes "<1%". */

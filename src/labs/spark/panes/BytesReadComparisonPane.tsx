@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { maxOverItems } from '../../../engine/text/collections.ts'
-import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
+import { formatCountWithSeparators, formatWithSeparators } from '../../../engine/text/plural.ts'
 import { useSparkScenario } from '../typedRun.ts'
 import { findBytesReadBenchmarkForScenario } from './comparedRuns.ts'
 import type { BytesReadBenchmarkResult } from './measureBytes.ts'
@@ -44,7 +44,7 @@ export function BytesReadComparisonPane() {
           <p className={styles.heading}>
             <span className={program === scenario.config.program ? styles.current : undefined}>{label}</span>
             <span>
-              {inputBytes.toLocaleString('en')} + {shuffleBytes.toLocaleString('en')} ={' '}
+              {formatWithSeparators(inputBytes)} + {formatWithSeparators(shuffleBytes)} ={' '}
               <b>{formatCountWithSeparators(inputBytes + shuffleBytes, 'byte')}</b>
             </span>
           </p>

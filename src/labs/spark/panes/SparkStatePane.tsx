@@ -1,7 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
+import { formatCountWithSeparators, formatWithSeparators } from '../../../engine/text/plural.ts'
 import {
   formatSparkWarning,
   SPARK_DRIVER_ADDRESS,
@@ -86,7 +86,7 @@ function ListField({ items, total = items.length, ...field }: ListFieldProps) {
       ))}
       {total === 0 && <span className={styles.muted}>none</span>}
       {total > shown.length && (
-        <span className={styles.muted}>and {(total - shown.length).toLocaleString('en')} more</span>
+        <span className={styles.muted}>and {formatWithSeparators(total - shown.length)} more</span>
       )}
     </InspectorField>
   )

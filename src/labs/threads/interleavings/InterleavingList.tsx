@@ -2,6 +2,7 @@ import { useMemo } from 'react'
 import type { InterleavingSummary, OutcomeWithInterleavings } from '../../../engine/checker/interleavings.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { Recorder } from '../../../engine/record/recorder.ts'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { describeThreadsOutcomeFromCode } from '../../../narration/threads/outcomeText.ts'
 import { narratedThreadsProtocol } from '../../../narration/threads/protocol.ts'
 import { ConfiguredThreadProgram, threadProgramSetupOf } from '../../../protocols/threads/code.ts'
@@ -18,7 +19,7 @@ import { MAX_THREAD_STATES_TO_EXPLORE, useInterleavingSummary } from './useInter
 const PERCENT = new Intl.NumberFormat('en', { style: 'percent', maximumSignificantDigits: 3 })
 
 function formatLargeCount(count: bigint): string {
-  return count < 1e18 ? count.toLocaleString('en') : `about ${Number(count).toExponential(1).replace('e+', ' × 10^')}`
+  return count < 1e18 ? formatWithSeparators(count) : `about ${Number(count).toExponential(1).replace('e+', ' × 10^')}`
 }
 
 /** Lists all interleavings of the threads, grouped by result. */
@@ -37,12 +38,12 @@ function InterleavingCounts({ opened }: { opened: ThreadsRun }) {
         <Results all={all} opened={opened} />
       ) : isTooLarge ? (
         <p>
-          This program has more than {MAX_THREAD_STATES_TO_EXPLORE.toLocaleString('en')} states. Use fewer threads or
+          This program has more than {formatWithSeparators(MAX_THREAD_STATES_TO_EXPLORE)} states. Use fewer threads or
           rounds, or open “Experiments”, which has a higher limit.
         </p>
       ) : (
         <p className={styles.head}>
-          Counting interleavings: {states.toLocaleString('en')} states
+          Counting interleavings: {formatWithSeparators(states)} states
           <Button onClick={() => setToggle('orders', false)}>Stop</Button>
         </p>
       )}

@@ -2,6 +2,7 @@ import { range, sum } from 'd3-array'
 import { memo } from 'react'
 import type { InterleavingSummary } from '../../../engine/checker/interleavings.ts'
 import { maxOverItems } from '../../../engine/text/collections.ts'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { createCrossMarkSvgPath } from '../../../scene/graphics/geometry.ts'
 import styles from './InterleavingList.module.css'
 
@@ -32,8 +33,8 @@ export const ReachableStatesChart = memo(function StateDots({ all: { levels, sta
         )}
       </svg>
       <figcaption>
-        {states.toLocaleString('en')} reachable states{statesPerDot > 1 && ` (${statesPerDot} per dot)`}, from the start
-        (left) to {levels.length - 1} executed lines (right).{' '}
+        {formatWithSeparators(states)} reachable states{statesPerDot > 1 && ` (${statesPerDot} per dot)`}, from the
+        start (left) to {levels.length - 1} executed lines (right).{' '}
         {wrong === 0
           ? 'No final state is incorrect.'
           : wrong === 1

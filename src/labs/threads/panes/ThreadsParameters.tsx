@@ -1,4 +1,5 @@
 import { createRecord } from '../../../engine/text/collections.ts'
+import { capitalize } from '../../../engine/text/plural.ts'
 import { ConfiguredThreadProgram, THREAD_PROGRAMS, threadProgramSetupOf } from '../../../protocols/threads/code.ts'
 import {
   MAX_THREAD_ROUNDS,
@@ -72,7 +73,7 @@ export function ThreadsParameters() {
       />
       {min < max && (
         <NumberStepper
-          label={noun.replace(/^./, (first) => first.toUpperCase())}
+          label={capitalize(noun)}
           title={`Number of ${noun}`}
           value={setup.threads}
           min={min}

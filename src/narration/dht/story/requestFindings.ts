@@ -2,6 +2,7 @@ import type { UserOperation } from '../../../engine/kernel/world.ts'
 import { isNodeCrashed, isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
+import { capitalize } from '../../../engine/text/plural.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type DhtOperation, formatHopCount, toCheckedDhtLookup } from '../../../protocols/dht/lookupResults.ts'
 import { say } from '../../sentence.ts'
@@ -166,7 +167,7 @@ export function measureLatestDhtRequest({ end }: FinishedDhtRun): RunMeasure[] {
     const isEmpty = request.do === 'get' && value === null
     const isWrong = !ok && request.do !== 'get'
     return {
-      label: nameDhtRequest(request).replace(/^./, (letter) => letter.toUpperCase()),
+      label: capitalize(nameDhtRequest(request)),
       value: hops === null ? 'No answer' : isEmpty ? 'No value' : isWrong ? 'Wrong node' : formatHopCount(hops),
       isBad: isEmpty || isWrong,
       evidence: [owner ?? from],

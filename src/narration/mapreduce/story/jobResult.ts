@@ -1,5 +1,5 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { formatCountWithSeparators as count } from '../../../engine/text/plural.ts'
+import { formatCountWithSeparators as count, formatWithSeparators } from '../../../engine/text/plural.ts'
 import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import { mapReduceProtocol } from '../../../protocols/mapreduce/protocol.ts'
 import { formatEmittedPairs } from '../../../protocols/mapreduce/text/phrases.ts'
@@ -73,7 +73,7 @@ export function describeEffectOfJobSetting(run: FinishedJobRun): Sentence | unde
       const [list, oldList] = [key, old.keys.find((other) => other.key === key.key) ?? key].map(formatReducedValues)
       return list === oldList ? [] : `, so ${formatReducedKey(key)} gets ${list} instead of ${oldList}`
     })
-    return say`${changedValueInSentence(`The output is correct, and the reducers receive ${count(pairs, 'pair')} instead of ${oldPairs.toLocaleString('en-US')}`)}. ${combiner ? 'The combiner merges the pairs of a key within each map task' : 'Without the combiner, each pair is sent separately'}${lists}.`
+    return say`${changedValueInSentence(`The output is correct, and the reducers receive ${count(pairs, 'pair')} instead of ${formatWithSeparators(oldPairs)}`)}. ${combiner ? 'The combiner merges the pairs of a key within each map task' : 'Without the combiner, each pair is sent separately'}${lists}.`
   }
   if (changed.includes('reducers') && summary.jobs.length === 1)
     return say`${changedValueInSentence(`The job writes its output to ${count(scenario.config.reducers, 'file')}`)}, because each reducer writes one file. The output is still correct, because all values of a key go to the same reducer.`

@@ -1,4 +1,5 @@
 import { distinctItems } from '../../../engine/text/collections.ts'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { findJobEnd, formatJobSeconds, suggestRemedyForJob } from '../../story/jobFaults.ts'
 import type { LabStory, RunMeasure } from '../../story/labStory.ts'
 import { findStuckMapReduceWork } from '../stuckWork.ts'
@@ -16,7 +17,7 @@ const STATUS_BY_CONCLUSION: Readonly<Record<string, string>> = {
 function measureJob(run: FinishedJobRun): RunMeasure[] {
   const { isDone, wasted, counters } = summarizeJobRun(run)
   const output = STATUS_BY_CONCLUSION[concludeJob(run).kind] ?? 'Incomplete'
-  const counter = (label: string, name: string) => ({ label, value: (counters[name] ?? 0).toLocaleString('en-US') })
+  const counter = (label: string, name: string) => ({ label, value: formatWithSeparators(counters[name] ?? 0) })
   return [
     { label: 'Output', value: output, isBad: output !== 'Correct' },
     {

@@ -1,4 +1,5 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { capitalize } from '../../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { formatReplicaValue, type QuorumNodeState, truncateQuorumLabel } from '../../../protocols/quorum/messages.ts'
 import type { ReplicaValueOrNil } from '../../../protocols/quorum/versions.ts'
@@ -20,7 +21,7 @@ export interface QuorumFinding extends RunFinding {
 }
 
 export function stateQuorumOutcome({ outcome, cause, isBad }: RunFinding, isHighlighted = true): Sentence {
-  const text = outcome.charAt(0).toUpperCase() + outcome.slice(1)
+  const text = capitalize(outcome)
   return say`${isHighlighted ? outcomeInSentence(text, isBad) : text}, because ${cause}.`
 }
 

@@ -1,5 +1,6 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
+import { capitalize } from '../../../engine/text/plural.ts'
 import { ConfiguredThreadProgram } from '../../../protocols/threads/code.ts'
 import type { ThreadProgramName, ThreadsConfig } from '../../../protocols/threads/config.ts'
 import type { ThreadLabFact } from '../../../protocols/threads/facts.ts'
@@ -84,8 +85,6 @@ const VIOLATION_PREDICATES: Readonly<Record<ThreadViolation, string>> = {
 }
 
 const MAX_NAMED_WAITS = 2
-
-const capitalize = (text: string): string => text.replace(/^./, (first) => first.toUpperCase())
 
 export function concludeThreadsRun(run: FinishedThreadsRun): Conclusion {
   const snapshot = new ThreadsSnapshot(run.end)

@@ -9,6 +9,7 @@ import {
   parsePastedNumber,
   type UnitConversionTable,
 } from '../../../engine/text/pastedNumber.ts'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { createUrlCodecFromFields, type UrlField } from '../../../engine/text/urlCodec.ts'
 import { type DrfExercise, MAX_DRF_FRAMEWORKS } from './drfRounds.ts'
 
@@ -63,7 +64,7 @@ export function parseDrfNumber(field: DrfNumberField, text: string): ParsedInput
     return invalidInputResult(`In Mesos, every task needs some CPU and some memory, so the smallest amount is ${min}.`)
   if (!(value >= min && value <= max))
     return invalidInputResult(
-      `${quoteUserInput(text.trim())} is not a number from ${min} to ${max.toLocaleString('en-US')}.`,
+      `${quoteUserInput(text.trim())} is not a number from ${min} to ${formatWithSeparators(max)}.`,
     )
   return Number(value.toFixed(3)) === value
     ? parsed

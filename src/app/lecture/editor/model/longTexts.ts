@@ -1,6 +1,7 @@
 import type { LectureDocument } from '../../../../engine/lecture/lecture.ts'
 import { LECTURE_LIMITS } from '../../../../engine/lecture/lectureSchema.ts'
 import { SCENARIO_LIMITS } from '../../../../engine/scenario/schema.ts'
+import { formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { MAX_HEADLINE_LENGTH } from './headlineMarkup.ts'
 
 const { title } = LECTURE_LIMITS
@@ -61,7 +62,7 @@ export function truncateOverlongFields(whole: LectureDocument): {
     if (text.length <= maxLength) return text
     longTexts[index] = text
     errors.push(
-      `${label}: ${text.length.toLocaleString('en')} characters, but the limit is ${maxLength.toLocaleString('en')}.`,
+      `${label}: ${formatWithSeparators(text.length)} characters, but the limit is ${formatWithSeparators(maxLength)}.`,
     )
     return text.slice(0, maxLength)
   })

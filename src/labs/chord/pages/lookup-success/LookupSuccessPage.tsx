@@ -1,5 +1,5 @@
 import type { ComponentType } from 'react'
-import { formatCount } from '../../../../engine/text/plural.ts'
+import { formatCount, formatWithSeparators } from '../../../../engine/text/plural.ts'
 import {
   CRASHED_NODE_PERCENTAGES,
   getLookupSuccessPercent,
@@ -62,8 +62,8 @@ function LookupSuccessPage({ curves, ...props }: LabPageProps & { curves: readon
           </CalculatorSection>
           <CalculatorSection title="How this is measured">
             <p>
-              Each curve comes from a simulated ring of {LOOKUP_SUCCESS_PAGE_NODE_COUNT.toLocaleString('en')} nodes with
-              finger tables. Random nodes crash, and no stabilization runs. Each point is the result of{' '}
+              Each curve comes from a simulated ring of {formatWithSeparators(LOOKUP_SUCCESS_PAGE_NODE_COUNT)} nodes
+              with finger tables. Random nodes crash, and no stabilization runs. Each point is the result of{' '}
               {LOOKUPS_PER_CURVE_POINT} lookups of random keys. A lookup is correct if it finds the first live node at
               or after the key. <a href="#/chord/experiments/failures">Measure other rings</a>
             </p>

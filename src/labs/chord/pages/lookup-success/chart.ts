@@ -1,3 +1,4 @@
+import { formatWithSeparators } from '../../../../engine/text/plural.ts'
 import {
   CRASHED_NODE_PERCENTAGES,
   LOOKUP_SUCCESS_PAGE_NODE_COUNT,
@@ -9,7 +10,7 @@ const formatPercent = (value: number): string => `${Math.floor(value)}%`
 
 /** Returns the chart of correct lookups against crashed nodes. The longest successor list gets the accent color. */
 export function buildLookupSuccessChart(curves: readonly LookupSuccessCurve[]): ChartModel {
-  const crashedLabel = `Crashed nodes (of ${LOOKUP_SUCCESS_PAGE_NODE_COUNT.toLocaleString('en')})`
+  const crashedLabel = `Crashed nodes (of ${formatWithSeparators(LOOKUP_SUCCESS_PAGE_NODE_COUNT)})`
   return {
     title: 'Correct lookups before any repair',
     x: {

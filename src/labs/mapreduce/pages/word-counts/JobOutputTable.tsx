@@ -1,6 +1,6 @@
 import { Download } from 'lucide-react'
 import { useMemo, useRef } from 'react'
-import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
+import { formatCountWithSeparators, formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { downloadFile } from '../../../../ui/dom/download.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
@@ -64,7 +64,7 @@ function Rows({ pairs }: { pairs: readonly ReducerOutputPair[] }) {
           <li key={`${reducer} ${key} ${first + i}`} {...rowAttributes(i)}>
             <span>r{reducer}</span>
             <b title={key}>{key}</b>
-            <span title={String(value)}>{typeof value === 'number' ? value.toLocaleString('en') : value}</span>
+            <span title={String(value)}>{typeof value === 'number' ? formatWithSeparators(value) : value}</span>
           </li>
         ))}
       </ol>

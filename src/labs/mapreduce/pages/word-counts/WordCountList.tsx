@@ -1,5 +1,6 @@
 import { max } from 'd3-array'
 import { type KeyboardEvent, useRef } from 'react'
+import { formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { barChartAxisMaximum, type RankedWord } from './counting/wordTables.ts'
@@ -65,7 +66,7 @@ export function WordCountList({ words, all, chosen, onChoose }: WordCountListPro
             <i className={styles.others} /> Other spellings
           </span>
         )}
-        <span className={styles.scale}>{scale.toLocaleString('en')}</span>
+        <span className={styles.scale}>{formatWithSeparators(scale)}</span>
       </p>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the arrow keys move among its buttons. */}
       <div
@@ -91,7 +92,7 @@ export function WordCountList({ words, all, chosen, onChoose }: WordCountListPro
           <p>
             {chosenIndex < first
               ? 'Selected word (higher in the list)'
-              : `${(chosenIndex - Math.round((top + height - PINNED_HEIGHT_PX) / LIST_ROW_HEIGHT_PX)).toLocaleString('en')} more`}
+              : `${formatWithSeparators(chosenIndex - Math.round((top + height - PINNED_HEIGHT_PX) / LIST_ROW_HEIGHT_PX))} more`}
           </p>
           <Row word={chosen} scale={scale} isChosen onChoose={() => goTo(chosenIndex)} />
         </div>
@@ -129,13 +130,13 @@ function Row({ word: { word, count, exactCount, rank }, scale, isChosen, onChoos
       data-word={word}
       onClick={() => onChoose(word)}
     >
-      <span className={styles.rank}>{rank.toLocaleString('en')}</span>
+      <span className={styles.rank}>{formatWithSeparators(rank)}</span>
       <span className={styles.word}>{word}</span>
       <span className={styles.bar} data-longer={count > scale || undefined}>
         {exactCount > 0 && <i className={styles.exactMatches} style={{ width: share(exactCount) }} />}
         {count > exactCount && <i className={styles.others} style={{ width: share(count - exactCount) }} />}
       </span>
-      <b>{count.toLocaleString('en')}</b>
+      <b>{formatWithSeparators(count)}</b>
     </button>
   )
 }

@@ -2,6 +2,7 @@ import { maxIndex, sum } from 'd3-array'
 import { Download } from 'lucide-react'
 import { type ReactNode, useMemo, useState } from 'react'
 import { encodeUtf8 } from '../../../../engine/input/utf8.ts'
+import { formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { reducerForKey } from '../../../../protocols/mapreduce/data/partitioners.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
@@ -41,7 +42,7 @@ export function WordCountResults({ counted, mode, word, picker, onShow }: WordCo
   const total = useMemo(() => sum(words, ({ count }) => count), [words])
   const { search, order, controls } = useSearchAndSortControls(
     'words',
-    `Search ${words.length.toLocaleString('en')} words`,
+    `Search ${formatWithSeparators(words.length)} words`,
     ORDERS,
   )
   const ordered = useMemo(() => sortRankedWords(words, order), [words, order])
@@ -115,7 +116,7 @@ export function WordCountResults({ counted, mode, word, picker, onShow }: WordCo
       <section className={styles.main}>
         <div className={styles.about} data-aside>
           <p>
-            <b>{text.name}</b>, {total.toLocaleString('en')} words, {formatSize(text.source.size)}, read as{' '}
+            <b>{text.name}</b>, {formatWithSeparators(total)} words, {formatSize(text.source.size)}, read as{' '}
             {text.encoding}
             {text.note && <span> The file {text.note}.</span>}
           </p>
@@ -144,7 +145,7 @@ export function WordCountResults({ counted, mode, word, picker, onShow }: WordCo
 }
 
 const formatTimes = (count: number) =>
-  count === 1 ? 'once' : count === 2 ? 'twice' : `${count.toLocaleString('en')} times`
+  count === 1 ? 'once' : count === 2 ? 'twice' : `${formatWithSeparators(count)} times`
 const formatMapTaskCount = (count: number) => (count === 1 ? 'one map task' : `${count} map tasks`)
 
 function formatSize(bytes: number): string {

@@ -2,7 +2,7 @@ import { sum } from 'd3-array'
 import { CircleCheck, CircleDashed, CircleX } from 'lucide-react'
 import { useMemo } from 'react'
 import { distinctItems } from '../../../../engine/text/collections.ts'
-import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
+import { formatCountWithSeparators, formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { splitIntoNormalizedWords } from '../../../../protocols/mapreduce/data/normalizeWords.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import type { WordOccurrence, WordSearchResult } from './counting/wordSearch.ts'
@@ -52,10 +52,10 @@ export function WordDetailsPane({ selection, mode, words, total, share }: WordDe
     <>
       <header className={styles.head}>
         <h2>
-          <i /> <span>{word.word}</span> {word.count.toLocaleString('en')}
+          <i /> <span>{word.word}</span> {formatWithSeparators(word.count)}
         </h2>
         <p>
-          Rank {word.rank.toLocaleString('en')} of {words[mode].length.toLocaleString('en')}
+          Rank {formatWithSeparators(word.rank)} of {formatWithSeparators(words[mode].length)}
         </p>
       </header>
       <Spellings selection={selection} mode={mode} words={words} />
@@ -91,7 +91,7 @@ export function WordDetailsPane({ selection, mode, words, total, share }: WordDe
       </section>
       <section className={styles.checks} aria-label="Invariants">
         <Check holds={found && found.count === word.count} label="Matches a sequential count" />
-        <Check holds={found && found.words === total} label={`All counts add up to ${total.toLocaleString('en')}`} />
+        <Check holds={found && found.words === total} label={`All counts add up to ${formatWithSeparators(total)}`} />
       </section>
     </>
   )
@@ -120,18 +120,18 @@ function Spellings({ selection, mode, words }: Pick<WordDetailsPaneProps, 'selec
         {named.map(([form, times]) => (
           <div key={form}>
             <dt>{form}</dt>
-            <dd>{times.toLocaleString('en')}</dd>
+            <dd>{formatWithSeparators(times)}</dd>
           </div>
         ))}
         {others > 0 && (
           <div className={styles.others}>
             <dt>Other spellings</dt>
-            <dd>{others.toLocaleString('en')}</dd>
+            <dd>{formatWithSeparators(others)}</dd>
           </div>
         )}
       </dl>
       {forms.length === 0 && (
-        <p>All occurrences of this word ({count.toLocaleString('en')}) are spelled the same way.</p>
+        <p>All occurrences of this word ({formatWithSeparators(count)}) are spelled the same way.</p>
       )}
     </section>
   )
@@ -143,7 +143,7 @@ function OccurrenceLine({ line, text, at, length }: WordOccurrence) {
   const before = text.slice(0, at).match(new RegExp(`(?:^|(?<=\\s)).{0,${MAX_CHARS_BEFORE}}$`))?.[0] ?? ''
   return (
     <>
-      <span className={styles.number}>{line.toLocaleString('en')}</span>
+      <span className={styles.number}>{formatWithSeparators(line)}</span>
       <span className={styles.before}>{before}</span>
       <mark>{text.slice(at, at + length)}</mark>
       <span className={styles.after}>{text.slice(at + length, at + length + 60)}</span>

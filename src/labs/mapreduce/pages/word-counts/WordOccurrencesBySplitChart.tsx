@@ -1,6 +1,6 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useRef } from 'react'
-import { formatCount } from '../../../../engine/text/plural.ts'
+import { formatCount, formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
@@ -13,7 +13,7 @@ const [HEIGHT, CORNER, GAP, MIN_WIDTH] = [48, 10, 4, 40]
 
 /** At most five digits fit, so larger counts are abbreviated. */
 const COMPACT = new Intl.NumberFormat('en', { notation: 'compact' })
-const formatShortCount = (count: number) => (count < 100_000 ? count.toLocaleString('en') : COMPACT.format(count))
+const formatShortCount = (count: number) => (count < 100_000 ? formatWithSeparators(count) : COMPACT.format(count))
 
 interface SplitChartProps {
   selection: SelectedWordOccurrence
@@ -58,7 +58,7 @@ export function WordOccurrencesBySplitChart({ selection, reducer, text: { splits
           >
             <ChevronRight size={18} aria-hidden="true" />
           </Button>
-          {line !== undefined && <span>line {line.toLocaleString('en')}</span>}
+          {line !== undefined && <span>line {formatWithSeparators(line)}</span>}
         </div>
       </div>
       <div className={styles.splits} ref={row}>
@@ -95,7 +95,7 @@ export function WordOccurrencesBySplitChart({ selection, reducer, text: { splits
           <span>
             Sum at reducer {reducer}:{' '}
             <b className={styles.word}>
-              {word} {count.toLocaleString('en')}
+              {word} {formatWithSeparators(count)}
             </b>
           </span>
         </p>

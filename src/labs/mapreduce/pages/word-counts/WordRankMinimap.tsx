@@ -1,5 +1,6 @@
 import { useRef } from 'react'
 import { inclusiveIntegerRange } from '../../../../engine/text/collections.ts'
+import { formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import type { RankedWord } from './counting/wordTables.ts'
@@ -58,7 +59,7 @@ export function WordRankMinimap({ words, from, to, chosen, onGo }: WordRankMinim
           />
           {[...ticks, words.length].map((rank) => (
             <text key={rank} x={10} y={Math.min(height - 6, yOfRank(rank) + 15)}>
-              {rank.toLocaleString('en')}
+              {formatWithSeparators(rank)}
             </text>
           ))}
           {chosen !== undefined && <path className={styles.chosen} d={`M0,${yOfRank(chosen)}l7,-7l7,7l-7,7z`} />}

@@ -1,4 +1,5 @@
 import { max, ticks } from 'd3-array'
+import { formatWithSeparators } from '../../../../engine/text/plural.ts'
 import {
   countFrameworkComparisonsPerRound,
   type FrameworkComparisonsPerRound,
@@ -8,7 +9,7 @@ import styles from './MesosDesignPage.module.css'
 import { type MesosDesignFigure, PanelAxis, PanelGridLine, PanelHeading, PanelText } from './panel.tsx'
 
 const [RIGHT, TOP, BOTTOM] = [556, 92, 384]
-const formatNumber = (value: number) => value.toLocaleString('en')
+const formatNumber = (value: number) => formatWithSeparators(value)
 
 /** Shows how the work of one allocation round grows with the cluster (CS162 slide 53). */
 export function buildAllocationCostFigure(): MesosDesignFigure {

@@ -1,3 +1,4 @@
+import { formatWithSeparators } from '../../../../engine/text/plural.ts'
 import type { AgentUsageCategory, ClusterSharingSnapshot } from '../../../../page-models/mesos/sharing/history.ts'
 import {
   type AppliedStarvationRemedy,
@@ -44,7 +45,7 @@ export function narrateClusterSharing(
   const { Hadoop, MPI, Spark, offered } = counts
   const starves = offered >= MIN_DECLINED_FOR_STARVATION && waiting > 0
   const shares = starves
-    ? `Hadoop has ${Hadoop} agents and ${waiting.toLocaleString('en')} waiting tasks.`
+    ? `Hadoop has ${Hadoop} agents and ${formatWithSeparators(waiting)} waiting tasks.`
     : `Hadoop has ${Hadoop} agents, MPI has ${MPI}, and the Spark notebooks have ${Spark}.`
   const done = applied.findLast(({ at_s }) => at_s <= now_s)
   if (done !== undefined) {

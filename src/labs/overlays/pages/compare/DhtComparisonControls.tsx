@@ -1,5 +1,6 @@
 import { useId, useState } from 'react'
 import { createRecord } from '../../../../engine/text/collections.ts'
+import { formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { getDhtDisplayName } from '../../../../experiments/overlays/dhtAdapters.ts'
 import { DHT_DESCRIPTIONS } from '../../../../page-models/overlays/compare/dhtDescriptions.ts'
 import { SAMPLE_LOOKUP_COUNT } from '../../../../page-models/overlays/compare/dhtNetworks.ts'
@@ -56,7 +57,7 @@ function DhtMetricDefinitions({ lookups }: { lookups: readonly DhtLookupRun[] })
   )
 }
 
-const SIZE_LABELS = createRecord(DHT_COMPARISON_NODE_COUNTS, (nodes) => nodes.toLocaleString('en'))
+const SIZE_LABELS = createRecord(DHT_COMPARISON_NODE_COUNTS, (nodes) => formatWithSeparators(nodes))
 
 interface DhtComparisonControlsProps {
   state: DhtComparisonUrlState

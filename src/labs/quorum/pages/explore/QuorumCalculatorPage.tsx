@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react'
+import { formatWithSeparators } from '../../../../engine/text/plural.ts'
 import type { QuorumOverlapMatrix } from '../../../../protocols/quorum/combinatorics.ts'
 import { computeQuorumOverlapMatrix } from '../../../../protocols/quorum/combinatorics.ts'
 import { LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
@@ -117,7 +118,7 @@ function QuorumPairs({ settings, sets }: QuorumPairsProps) {
         {sets && (
           <span>
             <b className={`${styles.key} ${matrixStyles.stale}`} data-stale="true" /> Stale:{' '}
-            {sets.stale.toLocaleString('en')} of {(sets.writeSets.length * sets.readSets.length).toLocaleString('en')}
+            {formatWithSeparators(sets.stale)} of {formatWithSeparators(sets.writeSets.length * sets.readSets.length)}
           </span>
         )}
       </header>

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { useEffect, useRef, useState } from 'react'
+import { formatWithSeparators } from '../../../../engine/text/plural.ts'
 import type { ExperimentResult } from '../../../../experiments/experiment.ts'
 import {
   averageStaleReadProbability,
@@ -51,7 +52,7 @@ function useStalenessSimulation({
   return [latest.key === key ? latest.status : NONE, start]
 }
 
-const PAIRS = SIMULATED_QUORUM_PAIRS.toLocaleString('en')
+const PAIRS = formatWithSeparators(SIMULATED_QUORUM_PAIRS)
 
 interface StalenessEstimatesProps {
   system: QuorumSystemParameters
@@ -73,7 +74,7 @@ export function StaleReadChanceEstimates({ system, sets }: StalenessEstimatesPro
         <tbody>
           {sets && (
             <EstimateRow method="counted" title="Exact count" chance={sets.stale / pairs}>
-              {sets.stale.toLocaleString('en')} of {pairs.toLocaleString('en')} quorum pairs are stale
+              {formatWithSeparators(sets.stale)} of {formatWithSeparators(pairs)} quorum pairs are stale
             </EstimateRow>
           )}
           <EstimateRow method="formula" title="Formula" chance={worstCaseStaleReadProbability(n, w, r, lost)}>

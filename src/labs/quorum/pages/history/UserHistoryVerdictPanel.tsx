@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
+import { formatCountWithSeparators, formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { truncateLabel } from '../../../../scene/graphics/fitText.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { OperationHistoryFigure, useHistoryFigureWidths } from '../../history/HistoryFigure.tsx'
@@ -84,14 +84,14 @@ function VerdictSummary({ name, count, histories }: LinearizabilityCheckResult &
   // The keys are sorted by verdict, the worst first.
   const { verdict: worst } = histories[0] as KeyHistoryWithVerdict
   const broken = histories.filter(({ verdict }) => verdict.linearizable === false).length
-  const keys = histories.length === 1 ? '' : ` on ${histories.length.toLocaleString('en')} keys`
+  const keys = histories.length === 1 ? '' : ` on ${formatWithSeparators(histories.length)} keys`
   return (
     <section className={styles.verdict} data-linearizable={String(worst.linearizable)} aria-live="polite">
       <LinearizabilityHeading verdict={worst} />
       <p>
         {name}: {formatCountWithSeparators(count, 'operation')}
         {keys}
-        {broken > 0 && histories.length > 1 && `. Keys that are not linearizable: ${broken.toLocaleString('en')}`}
+        {broken > 0 && histories.length > 1 && `. Keys that are not linearizable: ${formatWithSeparators(broken)}`}
       </p>
     </section>
   )
@@ -125,7 +125,7 @@ function KeyHistoryView({ history }: { history: KeyHistoryWithVerdict }) {
           ? explainWhyKeyNotLinearizable(history)
           : verdict.linearizable
             ? 'If the operations take effect in the numbered order, every read returns the latest write.'
-            : `The check stopped without a result after ${verdict.bound.toLocaleString('en')} search states. The command-line tool has a higher limit.`}
+            : `The check stopped without a result after ${formatWithSeparators(verdict.bound)} search states. The command-line tool has a higher limit.`}
       </p>
       <div ref={box} className={styles.figure}>
         <OperationHistoryFigure
@@ -139,7 +139,7 @@ function KeyHistoryView({ history }: { history: KeyHistoryWithVerdict }) {
       {shapes.operations.length < operations.length && (
         <div className={styles.buttons}>
           <span>
-            Showing {shapes.operations.length} of {operations.length.toLocaleString('en')} operations.
+            Showing {shapes.operations.length} of {formatWithSeparators(operations.length)} operations.
           </span>
           <Button disabled={at === 0} onClick={() => goTo(Math.max(0, at - PAGE_SIZE))}>
             Earlier

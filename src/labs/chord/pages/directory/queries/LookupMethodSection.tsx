@@ -1,3 +1,4 @@
+import { formatWithSeparators } from '../../../../../engine/text/plural.ts'
 import { say } from '../../../../../narration/sentence.ts'
 import {
   type InjectedLookupFault,
@@ -63,7 +64,7 @@ export function LookupMethodSection({
               aria-valuetext={`${2 ** power} nodes`}
               onChange={({ target }) => edit({ power: Number(target.value) })}
             />
-            <output className={styles.nodes}>{(2 ** power).toLocaleString('en')}</output>
+            <output className={styles.nodes}>{formatWithSeparators(2 ** power)}</output>
           </label>
           <progress
             className={styles.progress}

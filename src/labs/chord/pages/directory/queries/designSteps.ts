@@ -1,4 +1,5 @@
 import type { Sentence } from '../../../../../engine/record/stepNote.ts'
+import { formatWithSeparators } from '../../../../../engine/text/plural.ts'
 import { changedValueInSentence, say } from '../../../../../narration/sentence.ts'
 import type { LookupMethodSectionState } from '../../../../../page-models/chord/directory/directoryState.ts'
 import type { LookupMeasurement } from '../../../../../page-models/chord/directory/measureLookupSystem.ts'
@@ -40,7 +41,7 @@ export const formatQueryPercentage = (share: number) => {
 
 /** Formats 3.84 as "3.8" and 526.7 as "527". */
 export const formatHopOrEntryCount = (value: number) =>
-  value >= 100 || Number.isInteger(value) ? Math.round(value).toLocaleString('en') : value.toFixed(1)
+  value >= 100 || Number.isInteger(value) ? formatWithSeparators(Math.round(value)) : value.toFixed(1)
 
 /**
  * Returns the narration for a state, using the measured values.

@@ -1,4 +1,5 @@
 import type { Sentence } from '../../../../../engine/record/stepNote.ts'
+import { formatWithSeparators } from '../../../../../engine/text/plural.ts'
 import { getDhtDisplayName } from '../../../../../experiments/overlays/dhtAdapters.ts'
 import { keyInSentence, nodeInSentence, say, wrongValueInSentence } from '../../../../../narration/sentence.ts'
 import {
@@ -44,10 +45,10 @@ export function narrateDhtComparison(comparison: LookupComparedAcrossDhts, step:
 
 function narrateFirstStep({ from, key: sought, networks: { workload, live } }: LookupComparedAcrossDhts): Sentence {
   const failed = workload.nodes - live.length
-  const asks = say`Node ${nodeInSentence(from)} looks up ${keyInSentence(sought)} in five DHTs with the same ${workload.nodes.toLocaleString('en')} nodes.`
+  const asks = say`Node ${nodeInSentence(from)} looks up ${keyInSentence(sought)} in five DHTs with the same ${formatWithSeparators(workload.nodes)} nodes.`
   return failed === 0
     ? say`A distributed hash table (DHT) finds the node that stores a key. ${asks}`
-    : say`${asks} ${wrongValueInSentence(`${failed.toLocaleString('en')} nodes have crashed`)}, and no routing table has been repaired.`
+    : say`${asks} ${wrongValueInSentence(`${formatWithSeparators(failed)} nodes have crashed`)}, and no routing table has been repaired.`
 }
 
 function narrateLastStep({ runs, key: sought }: LookupComparedAcrossDhts): Sentence {
