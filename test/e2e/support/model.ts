@@ -4,11 +4,15 @@ import type { Recording } from '../../../src/engine/record/recording.ts'
 import type { Step } from '../../../src/engine/record/step.ts'
 import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
-import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
+import { actionsBeforeStep, markScenarioChangedAtStep, type Scenario } from '../../../src/engine/scenario/scenario.ts'
 import { type AnyProtocol, getLoadedProtocol, loadProtocol } from '../../../src/narration/registry.ts'
+import { findFirstOutdatedStep } from '../../../src/narration/story/editDescription.ts'
+import { explainRecordedRun } from '../../../src/narration/story/explainRun.ts'
+import { createFinishedRun } from '../../../src/narration/story/finishedRun.ts'
 import { locateKeySteps, stripHeadlineMarkup } from '../../../src/narration/story/keyStepClaims.ts'
 import { narrationBeforeFirstStep, narrationForFrame } from '../../../src/scene/caption.ts'
 import { milestonesInStepRange } from '../../../src/scene/timeline/milestoneLayout.ts'
+import { KEY_STEPS_MODE_THRESHOLD_STEPS } from '../../../src/store/player/keySteps.ts'
 import { publicScenario, read, recorded } from '../../support/scenarios.ts'
 import { expect } from './fixtures.ts'
 
@@ -16,9 +20,12 @@ export class RunModel {
   readonly scenario: Scenario
   readonly protocol: AnyProtocol
   readonly recording: Recording<unknown>
+  /** The built-in scenario that the run is based on, if any. */
+  readonly builtIn: Scenario | undefined
 
-  constructor(scenario: Scenario) {
+  constructor(scenario: Scenario, builtIn = scenario.basedOn ? publicScenario(scenario.basedOn) : undefined) {
     this.scenario = scenario
+    this.builtIn = builtIn
     this.protocol = getLoadedProtocol(scenario.lab)
     this.recording = recorded(this.protocol, scenario)
   }
@@ -27,8 +34,30 @@ export class RunModel {
     return this.recording.length
   }
 
-  /** Returns the narration at a step, as plain text. During prediction, the narration must not reveal the next step. */
+  /** The run as its lab's story reads it. */
+  get finishedRun() {
+    return createFinishedRun(this.protocol, this.scenario, this.recording, this.builtIn)
+  }
+
+  /** The key steps and the conclusion, as `clusterscope explain` prints them. */
+  get explanation() {
+    return explainRecordedRun(this.protocol, this.scenario, this.recording, this.builtIn)
+  }
+
+  /** Whether the conclusion replaces the narration of the last step. It does in a run that no author has described. */
+  private get endsWithConclusion(): boolean {
+    const { scenario, builtIn, lastStep } = this
+    if (scenario.goal !== undefined || lastStep === 0) return false
+    if (scenario.beats?.length) return findFirstOutdatedStep(scenario, builtIn) <= lastStep
+    return scenario !== builtIn || lastStep > KEY_STEPS_MODE_THRESHOLD_STEPS
+  }
+
+  /**
+   * Returns the narration at a step in All messages mode, as plain text. During prediction, the narration must not
+   * reveal the next step.
+   */
   narrationAt(step: number, revealsFuture = true): string {
+    if (step === this.lastStep && revealsFuture && this.endsWithConclusion) return this.explanation.conclusion
     return sentenceToText(
       narrationForFrame(
         this.recording.frame(step, revealsFuture),
@@ -66,13 +95,26 @@ export class RunModel {
     }))
   }
 
-  /** Returns the branch that results from manual actions, such as `{ do: 'crash', node: 15, at_step: 16 }`. */
+  /**
+   * Returns the branch that results from manual actions, such as `{ do: 'crash', node: 15, at_step: 16 }`. As on the
+   * page, an action discards the manual actions after its step, and the run goes on until the consequence shows.
+   */
   withActions(...actions: Scenario['actions']): RunModel {
-    return new RunModel({ ...this.scenario, actions: [...this.scenario.actions, ...actions] })
+    const changed = this.appendActions(actions)
+    const { scenario, protocol, lastStep } = changed
+    if (scenario.goal !== undefined || scenario.until_ms !== undefined) return changed
+    const seconds = protocol.story?.secondsUntilConsequence?.(changed.finishedRun)
+    return seconds === undefined ? changed : changed.appendActions([{ do: 'advance', seconds, at_step: lastStep }])
+  }
+
+  private appendActions(actions: Scenario['actions']): RunModel {
+    const step = actions[0]?.at_step ?? this.lastStep
+    const scenario = { ...this.scenario, actions: [...actionsBeforeStep(this.scenario, step), ...actions] }
+    return new RunModel(markScenarioChangedAtStep(scenario, step + 1), this.builtIn)
   }
 }
 
-const builtIn = new Map<string, RunModel>()
+const modelsByName = new Map<string, RunModel>()
 
 /**
  * Returns the model of a built-in scenario, such as `chord-join-50`. Call it inside a test, because it records the
@@ -80,8 +122,9 @@ const builtIn = new Map<string, RunModel>()
  */
 export async function modelOf(name: string): Promise<RunModel> {
   await loadProtocol(name.split('-')[0])
-  const model = builtIn.get(name) ?? new RunModel(publicScenario(name))
-  builtIn.set(name, model)
+  const scenario = publicScenario(name)
+  const model = modelsByName.get(name) ?? new RunModel(scenario, scenario)
+  modelsByName.set(name, model)
   return model
 }
 

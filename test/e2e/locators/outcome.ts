@@ -1,0 +1,13 @@
+// The parts of the page that explain a changed run.
+import { button, type Scope } from './common.ts'
+
+export const outcome = {
+  whatIfStrip: (scope: Scope) => scope.locator('[data-what-if-strip]'),
+  backToLesson: button('Back to the lesson'),
+  backToLecture: button('Back to the lecture'),
+  keyStepLabel: (scope: Scope, step: number) => scope.locator(`[data-milestone="${step}"][data-tense]`),
+  comparedFacts: (scope: Scope) => scope.locator('[data-comparison] tbody tr'),
+  evidenceMarks: (scope: Scope) => scope.locator('[data-evidence]'),
+  suggestion: (scope: Scope) => scope.locator('[data-suggestion]'),
+  continueRun: button('Continue'),
+}

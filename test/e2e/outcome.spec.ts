@@ -1,0 +1,231 @@
+import type { Page } from '@playwright/test'
+import { publicText } from '../support/scenarios.ts'
+import { common } from './locators/common.ts'
+import { job } from './locators/mapreduce.ts'
+import { outcome } from './locators/outcome.ts'
+import { lecture } from './locators/presenting.ts'
+import { expectNoViolations } from './support/accessibility.ts'
+import { expect, open, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
+import { expectScreen, openLectureFile } from './support/lectures.ts'
+import { modelOf, modelOfDocument, plainNarration, type RunModel } from './support/model.ts'
+import { expectStep, lastStep, pressTo } from './support/stepping.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+const figureNode = (page: Page, node: number | string) => page.locator(`[data-stage] [data-node="${node}"]`).first()
+
+async function crash(page: Page, node: number | string) {
+  await figureNode(page, node).click({ button: 'right' })
+  await common.crashItem(page).click()
+  await expect(outcome.whatIfStrip(page)).toContainText(String(node))
+}
+
+/** Crashes node 58 at the second key step of join(50). Returns the models of the lesson and of the changed run. */
+async function crashNode58DuringJoin(page: Page) {
+  const lesson = await modelOf('chord-join-50')
+  const { step } = lesson.keySteps[1]
+  await openAsUser(page, `#/chord/chord-join-50/${step}/x/key-steps`)
+  await expect(outcome.whatIfStrip(page)).toHaveCount(0)
+  await crash(page, 58)
+  await expectStep(page, step + 1)
+  return { lesson, step, changed: lesson.withActions({ do: 'crash', node: 58, at_step: step }) }
+}
+
+/** Presses → through the key steps from `firstStep` on, and expects the label and headline that `explain` gives. */
+async function followKeySteps(page: Page, model: RunModel, firstStep: number) {
+  const { keySteps, conclusion } = model.explanation
+  for (const { step, label, headline } of keySteps.filter(({ step }) => step >= firstStep)) {
+    if (step > firstStep) await page.keyboard.press('ArrowRight')
+    await expectStep(page, step)
+    await expect(plainNarration(page)).toHaveText(headline)
+    await expect(outcome.keyStepLabel(page, step)).toHaveText(label)
+  }
+  await expect(plainNarration(page)).toHaveText(conclusion)
+}
+
+async function openScenarioFile(page: Page, scenario: { title: string }) {
+  await open(page, '#/')
+  const file = { name: 'stored.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(scenario)) }
+  await page.locator('input[type=file]').first().setInputFiles(file)
+  await expect(common.figure(page)).toBeVisible()
+  await waitUntilReady(page)
+}
+
+test('a crash in join(50) gets key steps and a conclusion, and one click leads back', { tag: '@quick' }, async ({
+  page,
+}) => {
+  const { lesson, step, changed } = await crashNode58DuringJoin(page)
+  await followKeySteps(page, changed, step + 1)
+
+  await outcome.backToLesson(page).click()
+  await expectStep(page, step)
+  await expect(plainNarration(page)).toHaveText(lesson.keySteps[1].claim)
+  await expect(outcome.whatIfStrip(page)).toHaveCount(0)
+})
+
+test('the outcome compares facts with the original run, marks their evidence, and is accessible', async ({ page }) => {
+  const { lesson, changed } = await crashNode58DuringJoin(page)
+  await pressTo(page, 'End', changed.lastStep)
+  const { story } = changed.protocol
+  const before = story.measure(lesson.finishedRun)
+  const facts = story.measure(changed.finishedRun)
+  await expect(outcome.comparedFacts(page)).toHaveCount(facts.length)
+  for (const { label, value } of facts) {
+    const row = outcome.comparedFacts(page).filter({ has: page.getByRole('rowheader', { name: label, exact: true }) })
+    await expect(row.getByRole('cell')).toHaveText([before.find((fact) => fact.label === label).value, value])
+  }
+
+  await test.step('the number of the first fact is next to the crashed node', async () => {
+    expect(facts[0].evidence).toEqual([58])
+    const mark = outcome.evidenceMarks(page).first()
+    await expect(mark).toContainText('1')
+    const [markBox, nodeBox] = [await mark.boundingBox(), await figureNode(page, 58).boundingBox()]
+    expect(Math.hypot(markBox.x - nodeBox.x, markBox.y - nodeBox.y)).toBeLessThan(nodeBox.width)
+  })
+
+  await expectNoViolations(page, 'the outcome of a changed run')
+  await page.keyboard.press('ArrowLeft')
+  await expect(outcome.evidenceMarks(page)).toHaveCount(0)
+})
+
+test('the thing to try next keeps its question on screen and leads to another outcome', async ({ page }) => {
+  const { changed } = await crashNode58DuringJoin(page)
+  await pressTo(page, 'End', changed.lastStep)
+  const question = await common.summary(page).locator('h3 + p').textContent()
+  await outcome.suggestion(page).click()
+  await expect(outcome.whatIfStrip(page)).toContainText(question)
+  await pressTo(page, 'End', await lastStep(page))
+  await expect(outcome.comparedFacts(page).first()).toBeVisible()
+  await expect(plainNarration(page)).not.toHaveText(changed.explanation.conclusion)
+  await expect(outcome.whatIfStrip(page)).toContainText(question)
+})
+
+test('a suggestion that opens another run keeps its question on screen and answers it', async ({ page }) => {
+  const { question, answer } = JSON.parse(publicText('chord-join-50')).lesson.suggestion
+  await openAsUser(page, '#/chord/chord-join-50')
+  await page.keyboard.press('End')
+  await outcome.suggestion(page).click()
+  await expect(page).toHaveURL(/chord-lost-notify/)
+  await expect(outcome.whatIfStrip(page)).toContainText(question)
+  await expect(page.getByText(answer)).toHaveCount(0)
+  await pressTo(page, 'End', await lastStep(page))
+  await expect(outcome.whatIfStrip(page)).toContainText(question)
+  await expect(common.summary(page)).toContainText(answer)
+
+  await outcome.backToLesson(page).click()
+  await expect(page).toHaveURL(/chord-join-50/)
+  await expect(outcome.whatIfStrip(page)).toHaveCount(0)
+})
+
+test('a suggestion that changes the run keeps its question on screen, and the conclusion answers it', async ({
+  page,
+}) => {
+  const { question } = JSON.parse(publicText('chord-lookup-54')).lesson.suggestion
+  const lesson = await modelOf('chord-lookup-54')
+  const lookup = { do: 'lookup', from: 8, key: 54, routing: 'successor', at_step: lesson.lastStep }
+  const changed = lesson.withActions(lookup)
+  await openAsUser(page, '#/chord/chord-lookup-54')
+  await page.keyboard.press('End')
+  await outcome.suggestion(page).click()
+  await expect(outcome.whatIfStrip(page)).toContainText(question)
+  await pressTo(page, 'End', changed.lastStep)
+  await expect(outcome.whatIfStrip(page)).toContainText(question)
+  await expect(plainNarration(page)).toHaveText(changed.explanation.conclusion)
+})
+
+const WAYS_BACK_TO_THE_LECTURE = {
+  'the → key': (page: Page) => page.keyboard.press('ArrowRight'),
+  'one click': (page: Page) => outcome.backToLecture(page).click(),
+}
+
+for (const [name, goBack] of Object.entries(WAYS_BACK_TO_THE_LECTURE)) {
+  test(`after an outcome in a lecture, ${name} returns to the screen that the lecturer left`, async ({ page }) => {
+    const lesson = await modelOf('chord-join-50')
+    const beats = ['start', 'adopt(58, 50)', 'adopt(44, 50)'].map((at, i) => ({ at, claim: `Screen ${i}` }))
+    const sections = [{ title: 'Section', stops: [{ title: 'Stop', scenario: 'chord-join-50', beats }] }]
+    await openLectureFile(page, { schema: 'clusterscope-lecture/1', title: 'What if', sections })
+    await lecture.start(page).click()
+    for (const screen of ['Section', beats[0].claim]) {
+      await expectScreen(page, screen)
+      await page.keyboard.press('ArrowRight')
+    }
+    await expectScreen(page, beats[1].claim)
+
+    await crash(page, 58)
+    const step = lesson.stepOf(beats[1].at)
+    const { keySteps, conclusion } = lesson.withActions({ do: 'crash', node: 58, at_step: step }).explanation
+    for (const next of keySteps.filter((keyStep) => keyStep.step > step + 1))
+      await pressTo(page, 'ArrowRight', next.step)
+    await expectScreen(page, conclusion)
+
+    await goBack(page)
+    await expectScreen(page, beats[1].claim)
+    await expect(outcome.whatIfStrip(page)).toHaveCount(0)
+    await page.keyboard.press('ArrowRight')
+    await expectScreen(page, beats[2].claim)
+  })
+}
+
+test('a changed run goes on until the consequence shows, and one Undo removes both', async ({ page }) => {
+  const lesson = await modelOf('raft-election')
+  const changed = lesson.withActions({ do: 'crash', node: 'S5', at_step: lesson.lastStep })
+  await open(page, `#/raft/raft-election/${lesson.lastStep}`)
+  await crash(page, 'S5')
+  await expect(page.locator('main')).toHaveAttribute('data-steps', String(changed.lastStep))
+  await crash(page, 'S4')
+  const stalled = changed.withActions({ do: 'crash', node: 'S4', at_step: lesson.lastStep + 1 })
+  await expect(page.locator('main')).toHaveAttribute('data-steps', String(stalled.lastStep))
+  await crash(page, 'S3')
+  const continued = stalled.withActions({ do: 'crash', node: 'S3', at_step: lesson.lastStep + 2 })
+  expect(continued.scenario.actions.at(-1).do).toBe('advance')
+  await expect(page.locator('main')).toHaveAttribute('data-steps', String(continued.lastStep))
+  await pressTo(page, 'End', continued.lastStep)
+  await expect(plainNarration(page)).toHaveText(continued.explanation.conclusion)
+  await expect(outcome.continueRun(page)).toHaveCount(0)
+
+  await page.keyboard.press('Control+z')
+  await expect(page.locator('main')).toHaveAttribute('data-steps', String(stalled.lastStep))
+  await expect(outcome.whatIfStrip(page)).not.toContainText('S3')
+})
+
+test('a stored file without a continuation ends where it did, and offers to continue', async ({ page }) => {
+  const { expect: _expectations, lesson: _lesson, ...election } = JSON.parse(publicText('raft-election'))
+  const crashes = [
+    { do: 'crash', node: 'S2', at_step: 6 },
+    { do: 'crash', node: 'S3', at_step: 7 },
+  ]
+  const file = { ...election, basedOn: 'raft-election', actions: [...election.actions, ...crashes] }
+  const stored = await modelOfDocument(file)
+  await openScenarioFile(page, file)
+  expect(await lastStep(page)).toBe(stored.lastStep)
+  await pressTo(page, 'End', stored.lastStep)
+  await expect(plainNarration(page)).toHaveText(stored.explanation.conclusion)
+
+  await outcome.continueRun(page).click()
+  await expect.poll(() => lastStep(page)).toBeGreaterThan(stored.lastStep)
+  await pressTo(page, 'End', await lastStep(page))
+  await expect(plainNarration(page)).toHaveText(stored.withActions().explanation.conclusion)
+  await expect(common.summary(page)).toBeVisible()
+  await expect(outcome.continueRun(page)).toHaveCount(0)
+})
+
+test('word count on the user’s own text keeps the key steps of the lesson', async ({ page }) => {
+  const lesson = await modelOf('mapreduce-word-count')
+  await openAsUser(page, '#/mapreduce/mapreduce-word-count')
+  await job.textMenu(page).click()
+  await job.textField(page).fill('tick tock tick\ntock tick boom\ntick tick')
+  await job.runText(page).click()
+  await expect(job.split(page, 0)).toContainText('tick')
+  const end = await lastStep(page)
+  const labels: string[] = []
+  for (let step = 0; step < end; ) {
+    await page.keyboard.press('ArrowRight')
+    await expect(page.locator('main')).not.toHaveAttribute('data-step', String(step))
+    step = Number(await page.locator('main').getAttribute('data-step'))
+    labels.push(await outcome.keyStepLabel(page, step).textContent())
+  }
+  // The lesson's first and last key steps are the input and the output, which become the start and the outcome.
+  const phases = lesson.keySteps.slice(1, -1).map(({ definition }) => definition.label)
+  expect(labels.filter((label) => phases.includes(label))).toEqual(phases)
+  await expect(plainNarration(page)).toContainText('tick')
+})
