@@ -2,6 +2,7 @@ import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep } from '../../engine/record/step.ts'
 import { type Sentence, sentenceToText } from '../../engine/record/stepNote.ts'
 import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../engine/run/resultSnapshot.ts'
+import { capitalize } from '../../engine/text/plural.ts'
 import type { AnyProtocol } from '../registry.ts'
 import { narrateStep, nodeNounPhrase } from '../stepSentence.ts'
 import { type KeyStepWithStepNumber, parseKeyStepHeadline } from './keyStepClaims.ts'
@@ -55,12 +56,12 @@ const CHANGE_LABELS: Readonly<Record<string, string>> = {
   deliver: 'Early delivery',
 }
 
-function labelUserChange({ step: { kind, node, milestone } }: UserChange): string {
+function labelUserChange({ action, step: { kind, node, milestone } }: UserChange): string {
   if (node !== null && (kind === 'crash' || kind === 'recover')) {
     const name = typeof node === 'number' ? sentenceToText(nodeNounPhrase(node, true)) : node
     return `${name} ${kind === 'crash' ? 'crashes' : 'recovers'}`
   }
-  return CHANGE_LABELS[kind] ?? milestone?.label ?? 'Your action'
+  return CHANGE_LABELS[kind] ?? milestone?.label ?? capitalize(action.do.replaceAll('_', ' '))
 }
 
 const conclusions = new WeakMap<FinishedRun, Conclusion | undefined>()

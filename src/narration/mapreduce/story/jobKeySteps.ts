@@ -50,7 +50,7 @@ function describeMilestone(
   switch (kind) {
     case 'workerFailed':
       return at(
-        say`The master ${mark('marks a worker dead')}, because ${explainSilenceOfNode(run, name, step)}. Any work that the job still needs from ${nodeInSentence(name)} is lost.`,
+        say`The master no longer hears from ${nodeInSentence(name)}, because ${explainSilenceOfNode(run, name, step)}. It ${mark('marks the worker dead')}, so any work that the job still needs from ${nodeInSentence(name)} is lost.`,
       )
     case 'backupTask':
       return at(

@@ -46,7 +46,7 @@ function introduceRun({ scenario, recording }: FinishedQuorumRun): StoryStep[] {
   const target = isLeaderBased
     ? say`the leader ${replicasInSentence(request.replicas.slice(0, 1))}, because the leader orders all writes`
     : say`${replicasInSentence(request.replicas)}, because every replica of the key should store it`
-  const headline = say`${clientAtSentenceStart(first.operation.node)} sends ${formatShortReplicaValue(request)} to ${target}.`
+  const headline = say`${clientAtSentenceStart(first.operation.node)} sends the value ${formatShortReplicaValue(request)} to ${target}.`
   return [start, { step: first.invokedStep, label: 'Write begins', headline }]
 }
 

@@ -32,7 +32,7 @@ function describeMilestone(run: FinishedSparkRun, { kind, args, step, label }: R
   // The narration of the other milestones already gives their reason.
   const headline =
     kind === 'executorLost'
-      ? say`The driver marks an executor lost, because ${explainSilenceOfNode(run, String(args[0]), step)}. Its cached partitions and shuffle files now count as missing.`
+      ? say`The driver no longer hears from ${String(args[0])}, because ${explainSilenceOfNode(run, String(args[0]), step)}. It marks the executor’s cached partitions and shuffle files as missing.`
       : say`${event.notes.find(({ says }) => says)?.says ?? label}.`
   return [{ step, label: SHORT_LABELS[kind] ?? label, headline }]
 }
