@@ -9,7 +9,7 @@ export const SharedSvgDefs = memo(function SharedSvgDefs() {
         {drawArrowHeads(1)}
         {['cat-1', 'cat-2', 'cat-3', 'cat-4', 'cat-5'].map((color) => (
           <Fragment key={color}>
-            <StripePattern id={`stripes-${color}`} color={color} stripeWidth={3} />
+            <StripePattern id={`stripes-${color}`} color={color} stripeWidth={4.8} />
             <FillPattern id={`dots-${color}`} color={color}>
               <circle cx="3" cy="3" r="1.9" fill={`var(--${color})`} />
             </FillPattern>
@@ -42,6 +42,7 @@ const ARROW_HEADS = {
   wrong: { color: 'fail' },
   recomputed: { color: 'join', size: 10 },
   changed: { color: 'chg-line', size: 14 },
+  jump: { color: 'key', size: 14 },
   new: { color: 'chg-line', isOpen: true },
 } as const
 

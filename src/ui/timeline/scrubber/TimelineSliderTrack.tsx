@@ -83,7 +83,7 @@ const Violations = memo(function Violations({ axis, y, violations }: ViolationsP
           x={axis.x(from)}
           y={y}
           width={Math.max(4, Math.min(axis.width, axis.x(to + 1)) - axis.x(from))}
-          height={6}
+          height={4}
           fill={`url(#${hatch})`}
         />
       ))}
