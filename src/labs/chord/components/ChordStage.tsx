@@ -85,13 +85,14 @@ function Stage({ opened }: { opened: ChordRun }) {
     [size, stage.zoom, config, hasDots, asideContent, isAtEnd],
   )
   const { ring: layout, aside, summaryWidth } = stageLayout ?? {}
+  const isBelowRing = aside?.isBelowRing === true
   const hasPageControls =
     !presenting && use(ComparedRunLetterContext) === undefined && use(NodeMenusInStackLayerContext) === undefined
 
   const stepFocus = useMemo(() => getDisplayedStepDetails(frame), [frame])
   const cards = useMemo(
-    () => (hasSidePanel ? undefined : chooseNodeCards(frame, stepFocus, clicked, isAtEnd)),
-    [frame, stepFocus, clicked, isAtEnd, hasSidePanel],
+    () => (hasSidePanel ? undefined : chooseNodeCards(frame, stepFocus, clicked, isAtEnd, isBelowRing)),
+    [frame, stepFocus, clicked, isAtEnd, hasSidePanel, isBelowRing],
   )
   const { focus = stepFocus, runChanges, slots = [] } = cards ?? {}
 
@@ -134,7 +135,8 @@ function Stage({ opened }: { opened: ChordRun }) {
   const visibleShapes = toggles.table ? undefined : shapes
   const newcomer = shapes?.newcomer?.id
   const zoom = layout?.zoom ?? 1
-  const isBelowRing = aside?.isBelowRing === true
+  const isJump = shapes?.interval?.tone === 'changed'
+  const isAboutDistance = isJump || shapes?.measurements?.arcs.some(({ tone }) => tone === 'key')
   const isAsideFull =
     isBelowRing || (aside !== undefined && !hasSidePanel && aside.height < MIN_HEIGHT_FOR_NOTICE * aside.scale)
 
@@ -176,7 +178,7 @@ function Stage({ opened }: { opened: ChordRun }) {
   return (
     <StageFigure
       stage={{ ...stage, selected: frame.status(selected as DhtId) === undefined ? undefined : selected }}
-      figureClass={`${movable ? styles.movable : ''} ${scene?.box ? styles.zoomed : ''}`}
+      figureClass={`${movable ? styles.movable : ''} ${scene?.box ? styles.zoomed : ''} ${isJump ? styles.jump : ''} ${isAboutDistance ? 'about-key' : ''}`}
       label={`Ring of ${ids.length.toLocaleString('en')} nodes${newcomer === undefined ? '' : `; node ${newcomer} has not joined yet`}`}
       ids={ids}
       menuOf={(id) => [
@@ -259,11 +261,17 @@ function Stage({ opened }: { opened: ChordRun }) {
  * Chooses the nodes that get a card. The returned `focus` includes them, so that they also stand out on the ring. At
  * the end of a run, it holds the changes of the whole run.
  */
-function chooseNodeCards(frame: ChordFrame, step: DisplayedStepDetails, clicked: DhtId | undefined, isAtEnd: boolean) {
+function chooseNodeCards(
+  frame: ChordFrame,
+  step: DisplayedStepDetails,
+  clicked: DhtId | undefined,
+  isAtEnd: boolean,
+  isInRow: boolean,
+) {
   const runChanges = isAtEnd ? findPointerChangesSinceCrashOrStart(frame) : undefined
   const changes = runChanges?.changes ?? step.changes
   const nodes = runChanges ? changes.map(({ node }) => node) : step.nodes
-  const slots = assignNodeCardSlots(frame, clicked, { ...step, changes, nodes })
+  const slots = assignNodeCardSlots(frame, clicked, { ...step, changes, nodes }, isInRow)
   const withCards = [...new Set([...nodes, ...slots])].filter((id) => id !== undefined)
   return { slots, runChanges, focus: { ...step, changes, nodes: withCards } }
 }

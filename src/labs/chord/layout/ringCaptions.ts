@@ -93,7 +93,11 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     const nearTarget = isInward ? [line[Math.round(0.7 * (line.length - 1))] as Point] : []
     const onLine = { text, tone, anchors: [...nearTarget, ...anchors], line }
     // The background of a caption on a line would be a hole in the sector of a finger's jump.
-    if (interval?.tone === 'changed') return [beside, { ...beside, gap: 2 * gap }]
+    if (interval?.tone === 'changed')
+      return [
+        { ...beside, anchors: [...(tone === 'changed' ? nearTarget : []), ...beside.anchors] },
+        { ...beside, gap: 2 * gap },
+      ]
     return isLong && tone !== 'changed' ? [onLine, beside] : [beside, onLine]
   }
 
@@ -229,7 +233,7 @@ export function listNodeObstacles(
 function createCaptionBesideKey({ key, at }: RingKeyShape, { centre, zoom }: RingLayout): CaptionRequest {
   const text = `key ${key}`
   const x = at.x + Math.sign(centre.x - at.x) * (13 + estimateTextWidth(text, 13) / 2) * Math.max(1, zoom)
-  const anchors = [0, 3, 6].map((shift) => ({ x, y: at.y + Math.sign(centre.y - at.y) * shift }))
+  const anchors = [-3, 0, 3, 6].map((shift) => ({ x, y: at.y + Math.sign(centre.y - at.y) * shift }))
   return { text, tone: 'key', size: 13, anchors }
 }
 
@@ -252,10 +256,23 @@ function createIntervalCaption(
   const beyondTip = [0.3, 0.4].map((share) =>
     ringPointAtAngle(layout, start + span / 2 + Math.PI, (share - 1) * layout.radius),
   )
+  const awayFromRing = [0.52, 0.56].flatMap((share) =>
+    [0.5, 0.62, 0.66, 0.38, 0.34].map((t) => ringPointAtAngle(layout, start + t * span, (share - 1) * layout.radius)),
+  )
+  const nearTip = [0.3, 0.33, 0.27, 0.36].map((share) =>
+    ringPointAtAngle(layout, start + span / 2, (share - 1) * layout.radius),
+  )
+  // The arrows of the fingers fill most of a jump's narrow sector, so its caption stands just inside or outside the
+  // tip.
+  const atTip = [
+    ...[caption.size, 20, 16].map((size) => ({ ...short, size, anchors: nearTip })),
+    { ...caption, anchors: beyondTip },
+  ]
   return firstThatFits([
-    // The arrows of the fingers fill the narrow sector of a jump, so its caption stands at the tip.
-    ...(tone === 'changed' && span < 0.6 * Math.PI ? [{ ...caption, anchors: beyondTip }] : []),
+    ...(tone === 'changed' && span < 0.6 * Math.PI ? atTip : []),
     { ...caption, anchors },
+    // In a small sector, the notation alone fits closer to the tip, away from the nodes and their arrows.
+    ...(span > Math.PI / 3 ? [{ ...short, anchors: awayFromRing }] : []),
     // Beside a wide sector, a caption would be too far from the arc that it names.
     ...(span > Math.PI / 3 ? [{ ...short, anchors }] : []),
     { ...caption, anchors: onEdges, gap: 9 },

@@ -39,22 +39,26 @@ export interface RingMeasurements {
 /** The distances of the arcs from the ring, in pixels before zoom. Only the latest three hops get an arc. */
 const ARC_OFFSETS = [29, 36.5, 44] as const
 
+/** A large ring has a wider margin, so its arcs keep more distance from the nodes. */
+const getArcOffset = (index: number, { radius, zoom }: RingLayout): number =>
+  ((ARC_OFFSETS[index] as number) + (radius > 200 * zoom ? 6 : 0)) * zoom
+
 /** Lays out one arc from each of the latest nodes of a lookup to its key. The shortest arc is the outermost. */
-export function layOutDistanceArcs({ key, nodes }: LookupDistances, { zoom }: RingLayout): RingMeasurements {
+export function layOutDistanceArcs({ key, nodes }: LookupDistances, layout: RingLayout): RingMeasurements {
   const shown = nodes.filter(({ distance }) => distance > 0).slice(-ARC_OFFSETS.length)
   const arcs = shown.map(({ id, distance }, i): MeasuringArc => {
     const hopsAgo = shown.length - 1 - i
     return {
       from: id,
       to: key,
-      offset: (ARC_OFFSETS[i] as number) * zoom,
+      offset: getArcOffset(i, layout),
       tone: 'key',
       opacity: getDistanceOpacity(hopsAgo),
       text: `distance ${distance}`,
       previousFrom: hopsAgo === 0 ? shown[i - 1]?.id : undefined,
     }
   })
-  const offset = arcs.at(-1)?.offset ?? ARC_OFFSETS[0] * zoom
+  const offset = arcs.at(-1)?.offset ?? getArcOffset(0, layout)
   return { arcs, markers: [{ id: key, offset, tone: 'key', text: `key ${key}`, isPinned: true }] }
 }
 
@@ -70,9 +74,10 @@ const MIN_LABELED_START_GAP = 36
 export function layOutFingerStarts(
   { owner, rows }: FingerTableModel,
   highlight: FingerHighlight | undefined,
-  { zoom, radius, size }: RingLayout,
+  layout: RingLayout,
 ): RingMeasurements {
-  const offset = (ARC_OFFSETS[0] + 3) * zoom
+  const { zoom, radius, size } = layout
+  const offset = getArcOffset(0, layout) + 3 * zoom
   const final = rows.at(-1) as FingerRow
   const pinned = (highlight && rows[highlight.last]) ?? final
   const tone = highlight ? FINGER_HIGHLIGHT_TONES[highlight.tone] : 'muted'
@@ -81,10 +86,10 @@ export function layOutFingerStarts(
     if (i === pinned.i)
       return { id, offset, tone, isPinned: true, heading: `${owner} + ${2 ** i}`, text: `start ${id}` }
     const hasSpace = 2 ** i * pixelsPerId >= MIN_LABELED_START_GAP * zoom
-    return { id, offset, tone: 'muted', isPinned: false, text: hasSpace ? `+${2 ** i}` : '' }
+    return { id, offset, tone: i < pinned.i ? tone : 'muted', isPinned: false, text: hasSpace ? `+${2 ** i}` : '' }
   })
-  const ruler = { from: owner, to: pinned.start, offset, tone, opacity: highlight ? 0.7 : 0.22, text: '' } as const
-  const rest = { ...ruler, from: pinned.start, to: final.start, tone: 'muted', opacity: 0.16 } as const
+  const ruler = { from: owner, to: pinned.start, offset, tone, opacity: highlight ? 0.45 : 0.22, text: '' } as const
+  const rest = { ...ruler, from: pinned.start, to: final.start, tone: 'muted', opacity: 0.12 } as const
   return {
     arcs: pinned === final ? [ruler] : [rest, ruler],
     markers: markers.toReversed(),

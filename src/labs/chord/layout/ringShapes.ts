@@ -133,11 +133,15 @@ export function layOutChordRing(
     interval && clockwiseAngle(scene.layout, interval.from, interval.to) > Math.PI / 3
       ? [interval.from, interval.to]
       : []
-  const messages = layOutChordMessages(ring, [
-    ...edges.map((id) => samplePointsOnSegment(scene.layout.centre, ringPointAtId(scene.layout, id))),
-    ...[...otherFingers, ...hops].map(({ curve }) => samplePointsOnCurve(curve)),
-    ...pointers.filter(({ tone }) => tone === 'new').map(({ points }) => points),
-  ])
+  const messages = layOutChordMessages(
+    ring,
+    [
+      ...edges.map((id) => samplePointsOnSegment(scene.layout.centre, ringPointAtId(scene.layout, id))),
+      ...[...otherFingers, ...hops].map(({ curve }) => samplePointsOnCurve(curve)),
+      ...pointers.filter(({ tone }) => tone === 'new').map(({ points }) => points),
+    ],
+    edges.length > 0,
+  )
   return {
     scene,
     nodes,

@@ -49,6 +49,8 @@ const PANEL_WIDTH = { min: 280, max: 488, share: 0.42 } as const
 const HEIGHT_BELOW_RING = { oneLine: 88, wrapped: 140, maxBitsInOneLine: 10 } as const
 /** The space around the ring: for pointers only, for arcs, for node labels, and for replicas or machine letters. */
 const OUTSIDE_RING = { pointers: 34, arcs: 46, labels: 54, stacks: 62, beside: 76, besideOnPhone: 60 } as const
+/** In a tall box, the arcs get this share of the height, so that they stay clear of the sentence. */
+const ARC_MARGIN_SHARE = 0.108
 /** In a very short box, the ring matters more than the arrows around it. Node labels always keep their space. */
 const MAX_MARGIN_SHARE = 0.18
 /** A narrow box has space for something below the ring or beside it only if it is at least this high or this wide. */
@@ -75,7 +77,8 @@ export function layOutChordStage(box: ElementSize, textScale: number, content: C
   const lettered = virtualNodes > 1
   const hasLabels = content.hasDots || content.aside === 'panel'
   const marks = content.hasDots ? 'labels' : hasLabels ? 'arcs' : 'pointers'
-  const needed = OUTSIDE_RING[lettered || replicas > 1 ? 'stacks' : marks] * zoom
+  const forArcs = marks === 'arcs' ? ARC_MARGIN_SHARE * height : 0
+  const needed = Math.max(forArcs, OUTSIDE_RING[lettered || replicas > 1 ? 'stacks' : marks] * zoom)
   const above = content.hasDots || lettered ? needed : Math.min(needed, MAX_MARGIN_SHARE * height)
   // With replication, a node has its keys beside it, and each key has a diamond before its label.
   const label = (replicas > 1 ? 54 : lettered ? 48 : 20) + estimateTextWidth(String(2 ** bits), 15)

@@ -28,6 +28,7 @@ export function assignNodeCardSlots(
   frame: ChordFrame,
   chosen: DhtId | undefined,
   focus = getDisplayedStepDetails(frame),
+  isInRow = false,
 ): NodeCardSlots {
   const recording = frame.recording as Recording<ChordState>
   const number = Math.floor(recording.timelinePositionOf(frame.cursor))
@@ -40,7 +41,8 @@ export function assignNodeCardSlots(
     joinNodes = updateNodesAroundJoin(joinNodes, current)
     ids = listNodesWithCards(current, chosen, joinNodes, stop === number ? focus : undefined)
     // The nodes of a join choose first, so that their cards are in the same order as they are on the ring.
-    const inOrder = [...joinNodes.filter((id) => ids.includes(id)), ...ids]
+    // A row is read from the left, so it starts with the predecessor.
+    const inOrder = [...(isInRow ? joinNodes.toReversed() : joinNodes).filter((id) => ids.includes(id)), ...ids]
     owners = assignSlots(owners, inOrder, lastSlot)
     for (const [slot, id] of owners.entries()) lastSlot.set(id, slot)
   }

@@ -66,7 +66,7 @@ export const RingFigure = memo(function RingFigure({
       {interval && <RingSector interval={interval} layout={layout} phase={sectorPhase} />}
       {beneath}
       {measurements && <RingMeasurementArcs measurements={measurements} layout={layout} />}
-      <Fingers fingers={fingers} zoom={zoom} onPoint={onPointAtFingers} />
+      <Fingers fingers={fingers} zoom={zoom} isJump={interval?.tone === 'changed'} onPoint={onPointAtFingers} />
       <Pointers pointers={pointers} zoom={zoom} />
       <Route route={marks.route} zoom={zoom} />
       <ComparedLookupPaths paths={marks.paths ?? []} zoom={zoom} />
@@ -181,8 +181,9 @@ const Pointers = memo(function Pointers({ pointers, zoom }: ShapeListProps<'poin
 function Fingers({
   fingers,
   zoom,
+  isJump,
   onPoint,
-}: ShapeListProps<'fingers'> & { onPoint: RingFigureProps['onPointAtFingers'] }) {
+}: ShapeListProps<'fingers'> & { isJump: boolean; onPoint: RingFigureProps['onPointAtFingers'] }) {
   return fingers.map(({ from, to, label, range, curve, tone }) => {
     const d = curveToSvgPath(curve)
     const grow = tone === 'new' ? (t: number) => curveToSvgPath(curveSection(curve, 0, t)) : undefined
@@ -193,7 +194,7 @@ function Fingers({
           d={d}
           draw={grow}
           strokeWidth={ARROW_WIDTH[tone] * zoom}
-          markerEnd={getArrowHeadUrl(ARROWHEADS[tone], zoom)}
+          markerEnd={getArrowHeadUrl(isJump && tone === 'new' ? 'jump' : ARROWHEADS[tone], zoom)}
           data-finger={`${from} ${to}`}
           data-tone={tone}
         />
