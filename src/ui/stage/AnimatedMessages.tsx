@@ -75,6 +75,7 @@ function MessagePath({ message, zoom }: { message: MessageDrawingModel<MessageTr
     <g
       className={`${styles[tone]} ${small ? styles.small : ''}`}
       data-sent-now={message.sentNow}
+      data-path-tone={tone}
       data-variant={message.variant}
     >
       {message.hasCasing && (

@@ -71,20 +71,26 @@ export const QuorumFigure = memo(function QuorumFigure({
 
 function RowCaption({ title, size, rule, at }: NonNullable<QuorumShapes['rowCaption']>) {
   return (
-    <g className={styles.rowCaption} transform={`translate(${at.x} ${at.y - (rule ? 38 : 6)})`}>
-      <text>{title}</text>
-      <text y={22}>{size}</text>
-      {rule?.inequalities.map((line, i) => (
-        <text key={line} className={styles.inequality} y={60 + 22 * i}>
-          {line}
-        </text>
-      ))}
-      {rule?.consequence.map((line, i) => (
-        <text key={line} y={104 + 19 * i}>
-          {line}
-        </text>
-      ))}
-    </g>
+    <>
+      <g className={styles.rowCaption} transform={`translate(${at.x} ${at.y})`}>
+        <text>{title}</text>
+        <text y={22}>{size}</text>
+      </g>
+      {rule && (
+        <g transform={`translate(${rule.at.x} ${rule.at.y})`} textAnchor={rule.anchor}>
+          {rule.inequalities.map((line, i) => (
+            <text key={line} className={styles.inequality} y={1.2 * rule.fontSize * (i - 1)} fontSize={rule.fontSize}>
+              {line}
+            </text>
+          ))}
+          {rule.consequence.map((line, i) => (
+            <text key={line} y={26 + 19 * i}>
+              {line}
+            </text>
+          ))}
+        </g>
+      )}
+    </>
   )
 }
 
@@ -95,8 +101,10 @@ function QuorumRegion({ region, fontSize }: { region: QuorumRegionShape; fontSiz
   useStateChangeAnimation((progress) => growing.current?.setAttribute('d', pathAt(progress)))
   return (
     <g className={styles[kind]} data-quorum={kind} data-members={members.join(' ')}>
-      <path d={earlierPath} />
-      {isGrowing && <path ref={growing} d={pathAt(1)} />}
+      <g className={styles.tint}>
+        <path d={earlierPath} />
+        {isGrowing && <path ref={growing} d={pathAt(1)} />}
+      </g>
       <text dy="0.35em" {...rectCenter(labelBounds)} fontSize={fontSize}>
         <tspan className={styles.bold}>{title}</tspan>
         {label.slice(title.length)}

@@ -7,7 +7,7 @@ import { findViolationRanges } from '../../../scene/timeline/violationRanges.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
 
 import { keyStepsOfRun } from '../../../store/player/keySteps.ts'
-import { usePlayer } from '../../../store/player/player.ts'
+import { usePlayer, useSteppingMode } from '../../../store/player/player.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
@@ -25,6 +25,7 @@ import { QUORUM_TOGGLES } from '../toggles.ts'
 import type { QuorumRun } from '../typedRun.ts'
 import { useQuorumRun } from '../typedRun.ts'
 import { PartitionDrawingOverlay } from './PartitionGesture.tsx'
+import figureStyles from './QuorumFigure.module.css'
 import { QuorumFigure } from './QuorumFigure.tsx'
 import styles from './QuorumStage.module.css'
 import { QuorumTableView } from './QuorumTableView.tsx'
@@ -98,6 +99,9 @@ function Stage({ opened }: { opened: QuorumRun }) {
     }
     return layOutQuorumShapes({ ...config, frame, shown, participants, layout, toggles: visible, selected: chosen })
   }, [frame, shown, participants, figure, chosen, toggles, isComparing, config])
+  // The sentence of a single event highlights a changed value, which the figure also draws in amber.
+  const isKeyStep = useSteppingMode() === 'keySteps'
+  const isAboutOverlap = isKeyStep && shapes !== undefined && shapes.overlaps.length > 0
   const messages = useMemo(() => shapes && convertMessagesToScreenPixels(shapes.messages, zoom), [shapes, zoom])
 
   const ids = frame.addresses
@@ -112,6 +116,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
     <StageFigure
       stage={stage}
       zoom={zoom}
+      figureClass={`${isKeyStep ? figureStyles.keyStep : ''} ${isAboutOverlap ? 'about-key' : ''}`}
       label={`Quorum system. Storage nodes: ${config.nodes.length}. Clients: ${ids.length - config.nodes.length}.`}
       ids={ids}
       menuTitle={String}

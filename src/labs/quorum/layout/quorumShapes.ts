@@ -3,7 +3,7 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { countVotes } from '../../../protocols/quorum/votes.ts'
 import { estimateTextWidth, truncateLabel } from '../../../scene/graphics/fitText.ts'
-import { type PixelRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { type PixelRect, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { getMessageRectBetweenSteps } from '../../../scene/graphics/messagePlacement.ts'
 import {
   type DisplayedPutAndGet,
@@ -20,7 +20,7 @@ import { layOutPartitionLines } from './partitionLines.ts'
 import { layOutPastMessages } from './pastMessages.ts'
 import { layOutQuorumOverlaps, layOutQuorumRegion } from './quorumRegions.ts'
 import { layOutQuorumReplicas, type QuorumDrawingContext } from './replicaShapes.ts'
-import { findClientCard, type QuorumKind, type QuorumStageLayout } from './stageLayout.ts'
+import { findClientCard, type QuorumKind, type QuorumStageLayout, replicaCellOf } from './stageLayout.ts'
 
 export type QuorumShapes = ReturnType<typeof layOutQuorumShapes>
 
@@ -121,7 +121,31 @@ function describeOverlapRule({ shown, participants, scheme, votes, sloppy, ...si
   return { inequalities: [`W + R ${sign} N`, `${w} + ${r} ${sign} ${n}`], consequence }
 }
 
-/** Names the key, N and the overlap rule in the left margin, if it is wide enough. The cards also show the key. */
+/** The space that the overlap rule needs beside the read quorum. */
+const RULE_CORNER = { width: 240, height: 130 } as const
+
+/** Returns the middle of the corner below the replicas that a lone reader does not ask, if the rule fits there. */
+function findCornerBesideReadQuorum({ participants, layout }: QuorumDrawingContext): Point | undefined {
+  const reader = layout.cards.find(({ centeredBelow }) => centeredBelow)
+  if (reader === undefined || participants.sides.length > 0) return undefined
+  const cells = layout.row.map((name) => replicaCellOf(name, layout))
+  const asked = cells.filter((_, i) => participants.asked?.includes(layout.row[i] as QuorumNodeName))
+  const taken = [...asked, rectCenteredAt(reader.at, reader.width)]
+  const [first, last] = [cells[0], cells.at(-1)] as [PixelRect, PixelRect]
+  const [top, bottom] = [first.y + first.height, layout.lanes.read.outerY]
+  if (bottom - top < RULE_CORNER.height) return undefined
+  const spans: [number, number][] = [
+    [Math.max(...taken.map(({ x, width }) => x + width)), last.x + last.width],
+    [first.x, Math.min(...taken.map(({ x }) => x))],
+  ]
+  const span = spans.find(([left, right]) => right - left >= RULE_CORNER.width)
+  return span && { x: (span[0] + span[1]) / 2, y: (top + bottom) / 2 + 26 }
+}
+
+/**
+ * Names the key and N in the left margin, if it is wide enough. The cards also show the key. The overlap rule stands
+ * beside the read quorum, or else in the margin too.
+ */
 function layOutRowCaption(scene: QuorumDrawingContext) {
   const { shown, participants, layout } = scene
   const { key } = shown
@@ -132,10 +156,14 @@ function layOutRowCaption(scene: QuorumDrawingContext) {
   const fits = (text: string) => estimateTextWidth(text, layout.captionSize) <= maxWidth
   if (!fits(title)) return undefined
   const rule = layout.height >= ROW_CAPTION.minHeightForRule ? describeOverlapRule(scene) : undefined
-  return {
-    title,
-    size: `N = ${participants.replicas.length}`,
-    rule: rule?.consequence.every(fits) ? rule : undefined,
-    at: { x: ROW_CAPTION.left, y: first.y },
+  const size = `N = ${participants.replicas.length}`
+  const at = { x: ROW_CAPTION.left, y: first.y - 6 }
+  const corner = findCornerBesideReadQuorum(scene)
+  if (rule && corner) {
+    const consequence = [rule.consequence.join(' ')]
+    return { title, size, at, rule: { ...rule, consequence, at: corner, fontSize: 32, anchor: 'middle' as const } }
   }
+  const fontSize = Math.min(24, maxWidth / 6)
+  const inMargin = rule && { ...rule, at: { ...at, y: at.y + 104 }, fontSize, anchor: 'start' as const }
+  return { title, size, at, rule: rule?.consequence.every(fits) ? inMargin : undefined }
 }
