@@ -19,6 +19,8 @@ interface MesosLabelProps extends Point {
   weight?: number
   fill?: string
   anchor?: 'start' | 'middle' | 'end'
+  /** Whether the text before the first colon is bold. */
+  hasBoldPrefix?: boolean
 }
 
 /** A line of text. `y` is its vertical center. */
@@ -31,9 +33,11 @@ export function MesosLabel({
   weight = 450,
   fill = 'var(--ink-2)',
   anchor,
+  hasBoldPrefix,
 }: MesosLabelProps) {
   const shown = typeof text === 'string' ? truncateTextToWidth(text, width, size) : pickTextThatFits(text, width, size)
   if (shown === '') return null
+  const prefixLength = hasBoldPrefix ? shown.indexOf(':') + 1 : 0
   return (
     <text
       className={styles.label}
@@ -44,7 +48,8 @@ export function MesosLabel({
       fill={fill}
       textAnchor={anchor}
     >
-      {shown}
+      {prefixLength > 0 && <tspan fontWeight={650}>{shown.slice(0, prefixLength)}</tspan>}
+      {shown.slice(prefixLength)}
     </text>
   )
 }

@@ -24,14 +24,19 @@ export const DominantShareDiagram = memo(function DominantShareDiagram({
   master,
 }: DominantShareDiagramProps) {
   const { bars, queues, brackets, captions, isEqual } = diagram
-  const masterTitles = [formatMesosMasterTitle(master.name), 'Master']
-  const isComparing = diagram.ranksByShare && brackets.length > 0
-  const masterNotes =
-    master.status === 'down' ? ['crashed'] : isComparing ? ['compares', 'shares'] : ['makes', 'offers']
+  const title = formatMesosMasterTitle(master.name)
+  // The master's caption is the heading of the brackets, in the style of the bars' headings.
+  const isComparing = diagram.ranksByShare && brackets.length > 0 && master.status !== 'down'
+  const masterTitles = isComparing ? ['Shares'] : [title, 'Master']
+  const masterNotes = isComparing
+    ? [title === 'Master' ? 'at the master' : `at ${master.name}`, 'at master']
+    : master.status === 'down'
+      ? ['crashed']
+      : ['makes offers', 'offers']
   return (
     <g data-dominant-shares="" data-equal={isEqual}>
       {agent && <NodeCaption node={agent} box={captions.agent} />}
-      <NodeCaption node={master} box={captions.master} titles={masterTitles} lines={masterNotes} />
+      <NodeCaption node={master} box={captions.master} titles={masterTitles} notes={masterNotes} />
       {brackets.map((row) => (
         <ShareBracket key={row.framework.name} row={row} diagram={diagram} />
       ))}
@@ -49,13 +54,14 @@ interface NodeCaptionProps {
   node: MesosNodeAppearance
   box: PixelRect
   titles?: readonly string[]
-  lines?: readonly string[]
+  notes?: readonly string[]
 }
 
 /** A selectable node without a card, because the diagram is about the frameworks. */
-function NodeCaption({ node: { name, status, selected }, box, titles = [], lines = [] }: NodeCaptionProps) {
+function NodeCaption({ node: { name, status, selected }, box, titles = [], notes = [] }: NodeCaptionProps) {
   const isDown = status === 'down'
-  const shared = { x: box.x + 4, width: box.width - 4, size: 13, fill: isDown ? 'var(--fail-ink)' : 'var(--ink-3)' }
+  const isWide = box.width > 100
+  const shared = { x: box.x + 4, width: box.width - 4, fill: isDown ? 'var(--fail-ink)' : 'var(--ink-3)' }
   return (
     <g className={styles.clickable} data-node={name} data-standing={status}>
       <title>{name}</title>
@@ -64,15 +70,13 @@ function NodeCaption({ node: { name, status, selected }, box, titles = [], lines
       <g className={styles.caption}>
         <MesosTitle
           {...shared}
-          y={box.y + 9}
+          y={box.y + (isWide ? 15 : 18)}
           text={titles}
-          size={box.width > 100 ? 16 : 14}
-          fill={isDown ? shared.fill : 'var(--ink-2)'}
+          size={isWide ? 19 : 14}
+          fill={isDown ? shared.fill : 'var(--ink)'}
         />
       </g>
-      {lines.map((line, i) => (
-        <MesosLabel key={line} {...shared} y={box.y + 27 + 16 * i} text={[line]} />
-      ))}
+      <MesosLabel {...shared} y={box.y + (isWide ? 39 : 35)} text={notes} size={isWide ? 14.5 : 13} />
     </g>
   )
 }

@@ -21,6 +21,7 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
   const { y } = rectCenter(box)
 
   const size = clamp(box.height / 4, 14, box.width > 600 ? 19 : 14)
+  const noteSize = size > 17 ? 14.5 : 13.5
   const inset = (x: number, width: number) => {
     const gap = Math.min(4, width / 5)
     return { ...box, x: x + gap / 2, width: width - gap, rx: Math.min(7, width / 4) }
@@ -30,12 +31,19 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
   )
   /** A name, and an amount below it if the amount fits. */
   const caption = (x: number, name: string, notes: string[], width: number, fill: string, anchor?: 'middle') => {
-    const note = box.height >= 42 ? pickTextThatFits(notes, width, 13.5) : ''
+    const note = box.height >= 42 ? pickTextThatFits(notes, width, noteSize) : ''
     const shared = { x, fill, anchor }
     return (
       <>
         <MesosTitle {...shared} y={note ? y - size * 0.55 : y} text={[name]} width={width} size={size} />
-        <MesosLabel {...shared} y={y + size * 0.68} text={note} size={13.5} fill={anchor ? fill : 'var(--ink-3)'} />
+        <MesosLabel
+          {...shared}
+          y={y + size * 0.68}
+          text={note}
+          size={noteSize}
+          weight={anchor ? 520 : 450}
+          fill={anchor ? fill : 'var(--ink-3)'}
+        />
       </>
     )
   }
@@ -87,7 +95,7 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
               during={state === 'new' && 'changing'}
               offset={{ x: origin.x - center.x, y: origin.y - center.y }}
             >
-              {state !== 'next' && <rect {...shape} fill={`color-mix(in oklab, ${base} 55%, var(--paper))`} />}
+              {state !== 'next' && <rect {...shape} fill={`color-mix(in oklab, ${base} 64%, var(--paper))`} />}
               {caption(
                 center.x,
                 label,

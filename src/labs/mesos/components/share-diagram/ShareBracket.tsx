@@ -70,7 +70,7 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
           y={(-side * (depth + 2)) / 2}
           text={label}
           size={labelSize}
-          weight={560}
+          hasBoldPrefix
           fill={ink}
         />
         {isInside ? (

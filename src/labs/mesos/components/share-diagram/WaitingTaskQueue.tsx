@@ -9,7 +9,7 @@ import { findSlotOfQueue, getQueueHead, getQueueLine } from './queueGeometry.ts'
 /** Draws a framework's name, the demand of its tasks, and its waiting tasks. */
 export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagram: DominantShareDiagramLayout }) {
   const { name, identity, waiting, demand, status, selected, tasks } = row.framework
-  const { line, isWide, title, titleSize, titleEnd, labelWidth } = getQueueLine(row, diagram)
+  const { line, isWide, title, titleSize, titleX, titleEnd, labelWidth } = getQueueLine(row, diagram)
   const head = getQueueHead(row, diagram, 'next')
   const slot = findSlotOfQueue(row, diagram, 'next')
   const [y, right] = [rectCenter(line).y, line.x + line.width]
@@ -31,7 +31,7 @@ export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagr
     <>
       <g className={styles.clickable} data-node={name} data-standing={status}>
         <rect {...line} rx={8} fill="transparent" className={selected ? styles.halo : undefined} />
-        <MesosTitle x={line.x} y={y} text={title} size={titleSize} fill={getFrameworkColors(identity).ink} />
+        <MesosTitle x={titleX} y={y} text={title} size={titleSize} fill={getFrameworkColors(identity).ink} />
         <MesosLabel {...note} y={y} size={size} fill={status === 'down' ? 'var(--fail-ink)' : 'var(--ink-3)'} />
         {isWide && chips.length > 0 && (
           <MesosLabel x={head.x - 14} y={y} text="Waiting" size={size} fill="var(--ink-3)" anchor="end" />

@@ -17,12 +17,14 @@ export function getQueueLine({ box, side, framework }: ShareDiagramRow, { area }
   const titleSize = isWide ? 17 : 14
   const titles = isWide ? [`Framework ${framework.name}`, framework.name] : [framework.name]
   const title = pickTextThatFits(titles, box.width / 5, titleSize) || framework.identity.letters
+  const titleX = isWide ? box.x + 2 : area.x
   return {
     line: { x: area.x, y, width: area.width, height },
     isWide,
     title,
     titleSize,
-    titleEnd: Math.max(box.x, area.x + estimateTextWidth(title, titleSize) + 10),
+    titleX,
+    titleEnd: Math.max(box.x, titleX + estimateTextWidth(title, titleSize) + 10),
     labelWidth: isWide ? WAITING_LABEL_WIDTH : 4,
   }
 }
@@ -36,13 +38,21 @@ export function findSlotOfQueue(
   return bars.at(side < 0 ? 0 : -1)?.slots.find((slot) => slot.framework === framework && slot.state === state)?.box
 }
 
-/** Returns the box of the first waiting task. It lines up with the slot in this state, so the task moves vertically. */
+/**
+ * Returns the box of the first waiting task. All queues start at the same x: in the middle, or as close to it as lets
+ * the task move vertically into its slot in this state.
+ */
 export function getQueueHead(row: ShareDiagramRow, diagram: DominantShareDiagramLayout, state: SlotState): PixelRect {
-  const { line, isWide, titleEnd, labelWidth } = getQueueLine(row, diagram)
-  const { waiting } = row.framework
+  const { line, isWide, labelWidth } = getQueueLine(row, diagram)
+  const { queues } = diagram
+  const waiting = queues.flatMap(({ framework }) => framework.waiting)
   const width = Math.max(34, ...waiting.map(widthOfMesosTaskChip)) + (line.height > 30 && isWide ? 22 : 0)
-  const { x } = rectCenter(findSlotOfQueue(row, diagram, state) ?? row.box)
+  const slot = queues.map((queue) => findSlotOfQueue(queue, diagram, state)).find(Boolean) ?? row.box
+  const inset = Math.min(width, slot.width) / 2
+  const x = clamp(rectCenter(row.box).x, slot.x + inset, slot.x + slot.width - inset)
+  const minX = Math.max(...queues.map((queue) => getQueueLine(queue, diagram).titleEnd)) + labelWidth
   // The other waiting tasks need at least one place, for their count.
-  const maxX = line.x + line.width - (waiting.length > 1 ? 2 * width + 8 : width)
-  return { ...line, x: clamp(x - width / 2, titleEnd + labelWidth, maxX), width }
+  const maxX =
+    line.x + line.width - (queues.some(({ framework }) => framework.waiting.length > 1) ? 2 * width + 8 : width)
+  return { ...line, x: clamp(x - width / 2, minX, maxX), width }
 }
