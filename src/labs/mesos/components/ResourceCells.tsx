@@ -14,7 +14,7 @@ interface ResourceCellsProps extends Point {
 
 /** Draws resources as rows of cells, in which the groups follow each other from the left. */
 export function ResourceCells({ x, y, groups, scale: { rows, pitch }, capacity }: ResourceCellsProps) {
-  const gap = pitch > 20 ? 4 : pitch > 10 ? 3 : 2
+  const gap = pitch > 18 ? 4 : pitch > 10 ? 3 : 2
   return rows.map(({ kind, unit }, row) => {
     const limit = capacity ? resourceAmount(capacity, kind) : Infinity
     let end = 0
@@ -31,7 +31,7 @@ export function ResourceCells({ x, y, groups, scale: { rows, pitch }, capacity }
                   x={roundToTenth(from * unit)}
                   width={roundToTenth(Math.max(1, (to - from) * unit - gap))}
                   height={roundToTenth(pitch - gap)}
-                  rx={pitch > 20 ? 4 : 2}
+                  rx={pitch > 18 ? 4 : 2}
                 />
               ))}
             </g>

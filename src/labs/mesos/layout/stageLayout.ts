@@ -4,12 +4,7 @@ import { namesOf } from '../../../protocols/mesos/scenario/specs.ts'
 import { clamp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { type AgentGridGeometry, layOutAgentGrid } from '../components/agent-map/grid.ts'
-import {
-  fitResourceCells,
-  heightOfResourceCells,
-  type ResourceCellScale,
-  widthOfResourceCells,
-} from './resourceCells.ts'
+import { fitResourceCells, heightOfResourceCells, type ResourceCellScale } from './resourceCells.ts'
 
 type Agents = readonly { readonly name: string; readonly total: Resources }[]
 
@@ -103,7 +98,7 @@ export function layOutMesosStage(
 
   const frameworkWidth = clamp(0.16 * width, 164, 220)
   const right = x + width - (isWide ? frameworkWidth + clamp(0.115 * width, 116, 180) : 0)
-  const masterWidth = isWide ? clamp(0.32 * width - 117, 168, 310) : clamp(0.3 * width, 132, 254)
+  const masterWidth = isWide ? clamp(0.44 * width - 229, 168, 350) : clamp(0.3 * width, 132, 254)
 
   const taskLane = width < 560 ? 26 : clamp(0.125 * width, 120, 190)
 
@@ -126,8 +121,11 @@ export function layOutMesosStage(
     : divideIntoGrid({ ...area, height: frameworkRows * frameworkPitch }, frameworks.length, perRow)
   const slotHeight = frameworkBoxes[0]?.height ?? 0
   const frameworkLineHeight = Math.min(slotHeight, slotHeight < 110 ? 24 : slotHeight < 150 ? 32 : 36)
-  const fitToTasks = (box: PixelRect, taskCount = 0): PixelRect =>
-    isWide ? { ...box, height: Math.min(box.height, (Math.max(1, taskCount) + 1.5) * frameworkLineHeight) } : box
+  const taskCount = Math.max(1, ...tasks.map(({ length }) => length))
+  const listHeight = (taskCount + 1.5) * frameworkLineHeight
+  // A card that nearly fills its slot keeps the slot's height, so that it lines up with the agent beside it.
+  const fitToTasks = (box: PixelRect): PixelRect =>
+    isWide && listHeight < 0.8 * box.height ? { ...box, height: listHeight } : box
   // A framework is drawn near the agents that its tasks prefer, so that its replies travel in a straight line.
   const preferredRow = (i: number) =>
     mean(tasks[i]?.flatMap(({ prefers }) => prefers) ?? [], (agent) => agents.findIndex(({ name }) => name === agent))
@@ -137,9 +135,7 @@ export function layOutMesosStage(
     zoom,
     area,
     isWide,
-    frameworks: new Map(
-      frameworks.map((name, i) => [name, fitToTasks(frameworkBoxes[order.indexOf(i)] as PixelRect, tasks[i]?.length)]),
-    ),
+    frameworks: new Map(frameworks.map((name, i) => [name, fitToTasks(frameworkBoxes[order.indexOf(i)] as PixelRect)])),
     frameworkLineHeight,
     master,
     agentArea,
@@ -162,7 +158,7 @@ function divideIntoGrid(area: PixelRect, count: number, columns: number): PixelR
   }))
 }
 
-/** Lays out the agents' cards in a grid. All cards have the same cell size, so a larger agent has a wider card. */
+/** Lays out the agents' cards in a grid. All cards have the same size and the same cell size. */
 export function layOutAgentCards(agents: Agents, area: PixelRect, columns: number): AgentLayout[] {
   const slots = divideIntoGrid(area, agents.length, columns)
   const totals = agents.map(({ total }) => total)
@@ -184,11 +180,11 @@ export function layOutAgentCards(agents: Agents, area: PixelRect, columns: numbe
     const slot = slots[i] as PixelRect
     const y = slot.y + (slotHeight - height) / 2
     const cellsY = y + title + 2 * gap
-    const ownWidth = Math.min(width, Math.max(330, 0.74 * width, indent + widthOfResourceCells(scale, total) + padding))
+
     return {
       name,
       total,
-      box: { x: slot.x, y, width: ownWidth > 0.9 * width ? width : ownWidth, height },
+      box: { x: slot.x, y, width, height },
       padding,
       titleY: y + gap + title / 2,
       cellsAt: { x: slot.x + indent, y: cellsY },
