@@ -131,8 +131,8 @@ describe('M7 (CS162 slide 60) on the stage', () => {
 
   test('MPI is beside the agent that its task prefers, so its reply is in line with that agent’s cells', () => {
     const { layout, marks } = layOutMesosFrame(lecture, at('accept(MPI)'))
-    const { path } = marks.messages.find((message) => messageOf(message).kind === 'accept')
-    expect([path.from.y, path.to.y]).toEqual([layout.agents[0].middle, layout.agents[0].middle])
+    const { curve } = marks.messages.find((message) => messageOf(message).kind === 'accept')
+    expect([curve.from.y, curve.to.y]).toEqual([layout.agents[0].middle, layout.agents[0].middle])
   })
 
   test('between key steps, only the offer, the reply and the task move', () => {
