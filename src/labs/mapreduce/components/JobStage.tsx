@@ -89,7 +89,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   return (
     <StageFigure
       stage={stage}
-      figureClass={`${styles.figure} ${target ? styles.moving : ''} ${isFolding ? styles.folding : ''}`}
+      figureClass={`${styles.figure} ${target ? styles.moving : ''} ${isFolding ? styles.folding : ''} ${marked && (marked.isNarrated || subjects?.key) ? 'about-key' : ''}`}
       label={`${isChain ? `${formatChainedJobTitle(jobs, chainPositionOfDisplayedJob(frame))}. ` : ''}MapReduce job with ${formatCount(maps, 'map task')} and ${formatCount(reducers, 'reducer')}`}
       ids={[...listNonWorkerNodes(frame), ...listWorkerNames(frame)]}
       menuTitle={String}

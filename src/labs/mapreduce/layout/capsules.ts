@@ -43,7 +43,7 @@ const MAX_AVOIDED_LANES = 16
 /** A pair keeps this extra distance from a lane on which other pairs travel. */
 const BUSY_LANE_MARGIN = 24
 /** The style sheet enlarges a pair with the marked key to about this size, if the lanes are long enough. */
-const LARGE_PAIR = { widthFactor: 1.9, height: 64, minLaneWidth: 400 } as const
+const LARGE_PAIR = { widthFactor: 1.8, height: 52, minLaneWidth: 400 } as const
 
 /** The key that the figure marks in every phase, because the user follows it or the headline quotes it. */
 export interface MarkedJobKey {

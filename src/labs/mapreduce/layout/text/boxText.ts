@@ -35,7 +35,9 @@ export const jobBoxPadding = (box: PixelRect, { zoom }: JobLayout): number => (b
 
 export function bodyOfJobBox(box: PixelRect, layout: JobLayout, fontSize = layout.fontSizes.mono): JobBoxBody {
   const padding = jobBoxPadding(box, layout)
-  const [width, height] = [box.width - 2 * padding, box.height - layout.titleHeight * 1.12]
+  // Only a box with a tall title has space to spare below its last line.
+  const bottomPadding = Math.max(0.12 * layout.titleHeight, layout.titleHeight - 22 * layout.zoom)
+  const [width, height] = [box.width - 2 * padding, box.height - layout.titleHeight - bottomPadding]
   return {
     x: box.x + padding,
     y: box.y + layout.titleHeight,
