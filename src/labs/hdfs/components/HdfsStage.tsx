@@ -50,6 +50,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   return (
     <StageFigure
       stage={{ ...stage, selected: chosen }}
+      figureClass={frameLayout?.shadedBlocks.size && !diagram ? 'about-key' : ''}
       label={`HDFS with ${datanodes.length} datanodes and ${blocks.length} blocks`}
       ids={[MAPREDUCE_CLIENT, NAMENODE, ...datanodes, ...blocks]}
       menuTitle={String}

@@ -24,7 +24,7 @@ export interface ClientCardLayout {
 }
 
 const CAPTION_HEIGHT = 21
-const STRIP_HEIGHT = { min: 20, max: 64 } as const
+const STRIP_HEIGHT = { min: 20, max: 76 } as const
 const MIN_WIDTH_FOR_SUBTITLE = 250
 const MAX_BLOCK_WIDTH = 190
 

@@ -45,9 +45,9 @@ export function layOutHdfsFigure(stage: ElementSize, textScale: number, racks: r
   const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
   const isWide = size.width >= STAGE_WIDE_BREAKPOINT_px
   const x = isNarrow ? 8 : 32 / zoom
-  const [y, bottomMargin] = size.height > 500 ? [28, 18] : [10, 12]
+  const [y, bottomMargin] = size.height > 500 ? [20, 14] : [10, 12]
   const [width, height] = [size.width - 2 * x, Math.max(190, size.height - y - bottomMargin)]
-  const head = { y, height: clamp(0.33 * height, 84, 176) }
+  const head = { y, height: clamp(0.33 * height, 84, 176) + (size.height > 540 ? 14 : 0) }
   const corridor = clamp(0.23 * (size.height - 22), 40, 116)
   // On a wide stage, the messages between the client and the namenode have their own gap.
   const gap = isWide ? clamp(0.24 * width, 244, 310) : 8

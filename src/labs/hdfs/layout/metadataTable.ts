@@ -31,7 +31,7 @@ export interface MetadataTableLayout {
   readonly hiddenCount: number
 }
 
-const ROW_HEIGHT = { min: 19, max: 37 } as const
+const ROW_HEIGHT = { min: 19, max: 40 } as const
 const HEADING_HEIGHT = 20
 const MIN_ROWS = 3
 /** If the table is too narrow, it leaves out its columns in this order. */
