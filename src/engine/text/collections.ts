@@ -8,14 +8,12 @@ export const typedObjectKeys = <N extends string>(record: Readonly<Record<N, unk
 /** Returns the items without duplicates, in the order of their first occurrence. */
 export const distinctItems = <Item>(items: Iterable<Item>): Item[] => [...new Set(items)]
 
-export const findById = <Item extends { readonly id: unknown }>(
-  items: readonly Item[] | undefined,
-  id: Item['id'] | null | undefined,
-) => items?.find((item) => item.id === id)
+export const findById = <Item extends { readonly id: unknown }>(items: readonly Item[] | undefined, id: unknown) =>
+  items?.find((item) => item.id === id)
 
 export const findByName = <Item extends { readonly name: unknown }>(
   items: readonly Item[] | undefined,
-  name: Item['name'] | null | undefined,
+  name: unknown,
 ) => items?.find((item) => item.name === name)
 
 /** Returns the largest quantity of all items, but at least `atLeast`. */
