@@ -9,7 +9,7 @@ const MAX_NODES = 100_000
 export function explainWhyScenarioIsTooLarge(protocol: AnyProtocol, scenario: Scenario): string | undefined {
   const count = protocol.format.nodeCount?.(scenario) ?? 0
   if (count <= MAX_NODES) return protocol.describeTooLargeForPage?.(scenario)
-  const [found, limit] = [count, MAX_NODES].map((number) => formatWithSeparators(number))
+  const [found, limit] = [count, MAX_NODES].map(formatWithSeparators)
   return `The scenario has ${found} nodes, but the page can show at most ${limit}. Run it with the command-line tool instead.`
 }
 

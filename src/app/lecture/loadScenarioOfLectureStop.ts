@@ -19,7 +19,7 @@ export async function loadScenarioOfLectureStop(
   const { scenario } = loaded
   const count = getLoadedProtocol(scenario.lab).format.nodeCount?.(scenario) ?? 0
   if (!isPreview || count <= MAX_PREVIEW_NODES) return scenario
-  const [found, limit] = [count, MAX_PREVIEW_NODES].map((number) => formatWithSeparators(number))
+  const [found, limit] = [count, MAX_PREVIEW_NODES].map(formatWithSeparators)
   throw new RangeError(
     `The scenario has ${found} nodes, but a preview can show at most ${limit}. Present the lecture to see this stop.`,
   )

@@ -11,4 +11,4 @@ export function formatCountWithSeparators(count: number, singular: string, plura
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
 /** Formats a number with thousands separators: "12,000". */
-export const formatWithSeparators = (value: number): string => value.toLocaleString('en')
+export const formatWithSeparators = (value: number | bigint): string => value.toLocaleString('en')

@@ -37,7 +37,7 @@ export function buildEventHistoryWithSelection(
   settings: LogicalTimeSettings,
 ): EventHistoryWithSelection {
   const { history, limit } = limitedHistoryOf(recording, frame.revealsFuture ? length : cursor)
-  const chosen = distinctItems(settings.events).flatMap(
+  const chosen = distinctItems(settings.events ?? []).flatMap(
     (letters) => history.events.find((event) => letterLabelOfEvent(event) === letters) ?? [],
   )
   const counts = settings.cut

@@ -56,6 +56,6 @@ export function errorIfTooManyBlocksForBrowser(actions: readonly Action[], block
   const sizes = actions.filter(isLargeFileWrite).map((action) => numberOrZero(action?.bytes))
   const blocks = sumOverItems(sizes, (bytes) => Math.ceil(bytes / blockBytes))
   if (blocks <= LARGE_FILE_LIMITS.blocksOnPage) return undefined
-  const [found, limit] = [blocks, LARGE_FILE_LIMITS.blocksOnPage].map((count) => formatWithSeparators(count))
+  const [found, limit] = [blocks, LARGE_FILE_LIMITS.blocksOnPage].map(formatWithSeparators)
   return `The run would write ${found} blocks, but the page can show at most ${limit}. Use larger blocks, the HDFS page “Enter your own exercise”, or the command-line tool.`
 }

@@ -81,7 +81,7 @@ function validateJob({ parts }: CombinedSystemsConfig): ValidationError[] {
   if (!texts) return [createExpectedGotError(path, '{"text"} or {"files"}', input)]
   const long = atMost(path, 'characters', texts.join('').length)
   if (long.length > 0) return long
-  const words = distinctItems(texts.join(' ').match(/[^ \t\n\r\f\ufeff]+/g))
+  const words = distinctItems(texts.join(' ').match(/[^ \t\n\r\f\ufeff]+/g) ?? [])
   const blocks = sumOverItems(texts, ({ length }) => Math.max(1, Math.ceil(length / block_bytes)))
   return [
     ...atMost(path, 'words', words.length),

@@ -36,10 +36,7 @@ export function useCanvasRepaintKey(): number {
 export function readThemeColors<N extends string>(names: readonly N[]): Readonly<Record<N, string>> {
   const style = getComputedStyle(document.documentElement)
   const forced = matchMedia('(forced-colors: active)').matches
-  return createRecord(names, (name) => (forced ? getSystemColor(name) : style.getPropertyValue(name).trim())) as Record<
-    N,
-    string
-  >
+  return createRecord(names, (name) => (forced ? getSystemColor(name) : style.getPropertyValue(name).trim()))
 }
 
 /** Maps a token to the system color for backgrounds, grid lines or foreground shapes. */

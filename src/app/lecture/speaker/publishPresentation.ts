@@ -1,5 +1,5 @@
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
-import { createRecord, findById } from '../../../engine/text/collections.ts'
+import { findById } from '../../../engine/text/collections.ts'
 import { parseKeyStepHeadline } from '../../../narration/story/keyStepClaims.ts'
 import { getVisibleRun } from '../../../store/activeLayer.ts'
 import {
@@ -50,7 +50,7 @@ export function createPresentationPublisher(channel: SpeakerViewChannel): Presen
       kind: 'shown',
       from: BROWSER_WINDOW_ID,
       shown: getPresentationState(),
-      look: createRecord(FIELDS_SYNCED_TO_SPEAKER_VIEW, (field) => mainView.getState()[field]),
+      look: Object.fromEntries(FIELDS_SYNCED_TO_SPEAKER_VIEW.map((field) => [field, mainView.getState()[field]])),
     })
   }
   const onRequest = (request: SpeakerViewRequest) => {

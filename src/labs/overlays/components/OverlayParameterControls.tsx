@@ -28,7 +28,7 @@ const PARAMETERS_BY_OVERLAY: Readonly<Record<OverlayName, readonly (keyof typeof
   kademlia: ['k', 'alpha'],
 }
 
-const TITLES = createRecord(OVERLAY_NAMES, (name) => OVERLAYS_BY_NAME[name].title) as Record<OverlayName, string>
+const TITLES = createRecord(OVERLAY_NAMES, (name) => OVERLAYS_BY_NAME[name].title)
 const NODE_COUNTS = [4, 8, 16, 32, 64, 256, 1024]
 
 const editConfig = (description: string, values: Partial<OverlayConfig>) =>
@@ -50,7 +50,7 @@ export function OverlayParameterControls() {
       <LabeledSelect label="DHT" options={TITLES} {...bind('overlay', 'the DHT')} />
       <LabeledSelect
         label="Nodes"
-        options={createRecord([...NODE_COUNTS, count], (item) => formatWithSeparators(item))}
+        options={createRecord([...NODE_COUNTS, count], formatWithSeparators)}
         value={String(count)}
         onChange={(chosen) => editOverlayScenario('nodes', (old) => withOverlayNodeCount(old, Number(chosen)))}
       />

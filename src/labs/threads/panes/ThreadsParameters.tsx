@@ -1,12 +1,7 @@
 import { createRecord } from '../../../engine/text/collections.ts'
 import { capitalize } from '../../../engine/text/plural.ts'
 import { ConfiguredThreadProgram, THREAD_PROGRAMS, threadProgramSetupOf } from '../../../protocols/threads/code.ts'
-import {
-  MAX_THREAD_ROUNDS,
-  THREAD_PROGRAM_NAMES,
-  type ThreadProgramName,
-  type ThreadsConfig,
-} from '../../../protocols/threads/config.ts'
+import { MAX_THREAD_ROUNDS, THREAD_PROGRAM_NAMES, type ThreadsConfig } from '../../../protocols/threads/config.ts'
 import { SHARED_MEMORY_ADDRESS, type SharedMemoryState } from '../../../protocols/threads/state.ts'
 import { getRunBeingEdited } from '../../../store/session/editScenario.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
@@ -14,10 +9,7 @@ import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
 import { editThreadsScenario, useThreadsScenario } from '../typedRun.ts'
 
-const TITLES = createRecord(THREAD_PROGRAM_NAMES, (name) => THREAD_PROGRAMS[name].title) as Record<
-  ThreadProgramName,
-  string
->
+const TITLES = createRecord(THREAD_PROGRAM_NAMES, (name) => THREAD_PROGRAMS[name].title)
 
 /**
  * Changes the configuration and keeps the order in which the user scheduled the threads. The user's choices are tied to

@@ -9,14 +9,13 @@ import styles from './MesosDesignPage.module.css'
 import { type MesosDesignFigure, PanelAxis, PanelGridLine, PanelHeading, PanelText } from './panel.tsx'
 
 const [RIGHT, TOP, BOTTOM] = [556, 92, 384]
-const formatNumber = (value: number) => formatWithSeparators(value)
 
 /** Shows how the work of one allocation round grows with the cluster (CS162 slide 53). */
 export function buildAllocationCostFigure(): MesosDesignFigure {
   const costs = countFrameworkComparisonsPerRound()
   const largest = costs.at(-1) as FrameworkComparisonsPerRound
   return {
-    sentence: `To allocate a node, Mesos compares the shares of two frameworks about *${Math.round(largest.perNode)} times*, even in a cluster of ${formatNumber(largest.nodes)} nodes.`,
+    sentence: `To allocate a node, Mesos compares the shares of two frameworks about *${Math.round(largest.perNode)} times*, even in a cluster of ${formatWithSeparators(largest.nodes)} nodes.`,
     panels: [
       <CostPanel key="total" title="Work to allocate every node" costs={costs} field="comparisons" left={96} />,
       <CostPanel key="each" title="Work per node" costs={costs} field="perNode" left={36} />,
@@ -24,8 +23,8 @@ export function buildAllocationCostFigure(): MesosDesignFigure {
     table: {
       titles: ['Nodes', 'Comparisons', 'Comparisons per node'],
       rows: costs.map(({ nodes, comparisons, perNode }) => [
-        formatNumber(nodes),
-        formatNumber(comparisons),
+        formatWithSeparators(nodes),
+        formatWithSeparators(comparisons),
         perNode.toFixed(2),
       ]),
     },
@@ -49,7 +48,7 @@ function CostPanel({ title, costs, field, left }: CostPanelProps) {
     <>
       <PanelHeading title={title} subtitle={`Comparisons among ${SCALABILITY_FIGURE_FRAMEWORK_COUNT} frameworks`} />
       {ticks(0, maxCost, 5).map((tick) => (
-        <PanelGridLine key={tick} from={left} to={RIGHT} y={yOf(tick)} label={formatNumber(tick)} />
+        <PanelGridLine key={tick} from={left} to={RIGHT} y={yOf(tick)} label={formatWithSeparators(tick)} />
       ))}
       <path
         className={styles.curve}
@@ -58,7 +57,7 @@ function CostPanel({ title, costs, field, left }: CostPanelProps) {
       {costs.map((cost) => (
         <circle key={cost.nodes} className={styles.dot} cx={xOf(cost.nodes)} cy={yOf(cost[field])} r={7} />
       ))}
-      <PanelAxis ticks={ticks(0, maxNodes, 5)} xOf={xOf} y={BOTTOM} format={formatNumber} />
+      <PanelAxis ticks={ticks(0, maxNodes, 5)} xOf={xOf} y={BOTTOM} format={formatWithSeparators} />
       <PanelText x={(left + RIGHT) / 2} y={BOTTOM + 52} anchor="middle">
         Nodes in the cluster
       </PanelText>

@@ -57,7 +57,7 @@ function DhtMetricDefinitions({ lookups }: { lookups: readonly DhtLookupRun[] })
   )
 }
 
-const SIZE_LABELS = createRecord(DHT_COMPARISON_NODE_COUNTS, (nodes) => formatWithSeparators(nodes))
+const SIZE_LABELS = createRecord(DHT_COMPARISON_NODE_COUNTS, formatWithSeparators)
 
 interface DhtComparisonControlsProps {
   state: DhtComparisonUrlState
