@@ -17,25 +17,6 @@ export function invariantStatus(property: Property, verdict: PropertyVerdict, co
 export const formatViolatedProperty = ({ label, violationLabel }: Property): string =>
   violationLabel ?? `“${label}” is violated`
 
-/** A status, and how many invariants have that status. Invariants that cannot be checked yet are never counted. */
-export interface InvariantStatusCount {
-  readonly status: InvariantStatus
-  readonly count: number
-}
-
-/**
- * Counts the invariants with the worst status, ignoring those that cannot be checked. Returns undefined if none can be
- * checked.
- */
-export function countInvariantsWithWorstStatus(
-  invariants: readonly { readonly status: InvariantStatus; readonly verdict: PropertyVerdict }[],
-): InvariantStatusCount | undefined {
-  const checked = invariants.filter(({ verdict }) => verdict.holds || verdict.outside === undefined)
-  return (['violated', 'pending', 'holds'] as const)
-    .map((status) => ({ status, count: checked.filter((item) => item.status === status).length }))
-    .find(({ count }) => count > 0)
-}
-
 /** The status in words, such as "Temporarily false at nodes 44 and 50". */
 export function formatInvariantStatus(property: Property, verdict: PropertyVerdict, status: InvariantStatus): string {
   if (status === 'holds') return 'Holds at this step'
