@@ -1,4 +1,5 @@
 import { createExpectedGotError, type ValidationError } from '../engine/scenario/createExpectedGotError.ts'
+import { idsOfItems } from '../engine/text/collections.ts'
 import { QUIZ_FORMATS, type QuizFormatName } from '../problems/export/quizFormats.ts'
 import {
   generateProblemVariants,
@@ -82,7 +83,7 @@ export function parseProblemRequest(typeId: string, options: CliOptionValues, is
     if (!isValid) errors.push(createExpectedGotError(`--${name}`, `an integer from ${min} to ${max}`, text))
     return value
   }
-  checkName('TYPE', typeId, [...PROBLEM_TYPES.map(({ id }) => id), ALL_TYPES])
+  checkName('TYPE', typeId, [...idsOfItems(PROBLEM_TYPES), ALL_TYPES])
   const types = PROBLEM_TYPES.filter(({ id }) => typeId === ALL_TYPES || id === typeId)
   const firstSeed = parseInteger('seed', 0, MAX_PROBLEM_EXPORT_SEED)
   const count = parseInteger('count', 1, maxVariantsPerProblemType(Math.max(1, types.length)))

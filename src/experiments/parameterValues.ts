@@ -1,4 +1,5 @@
 import { createExpectedGotError, type ValidationError } from '../engine/scenario/createExpectedGotError.ts'
+import { namesOfItems } from '../engine/text/collections.ts'
 import { parsePastedNumber } from '../engine/text/pastedNumber.ts'
 import type {
   Experiment,
@@ -17,7 +18,7 @@ export function validateParameters(
   given: Readonly<Record<string, ParameterValue>>,
   parseNumber: (text: string) => number | undefined = parseTypedNumber,
 ): { readonly values: ParameterValues } | { readonly errors: readonly ParameterValidationError[] } {
-  const known = experiment.parameters.map(({ name }) => name)
+  const known = namesOfItems(experiment.parameters)
   const errors = Object.keys(given)
     .filter((name) => !known.includes(name))
     .map(

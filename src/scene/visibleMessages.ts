@@ -2,6 +2,7 @@ import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import { isRoutineStep, type MessageRecord } from '../engine/record/step.ts'
 import { kindOfHandlerInput } from '../engine/run/stableNamesOfSteps.ts'
+import { idsOfItems } from '../engine/text/collections.ts'
 
 /**
  * The emphasis of a drawn message. `told`: the narration mentions it (full color). `next`: it arrives next (outlined).
@@ -33,7 +34,7 @@ export interface VisibleMessage {
 
 /** Returns the messages that a frame shows: those in flight, in sending order, followed by those just lost. */
 export function visibleMessages(frame: Frame): VisibleMessage[] {
-  const narrated = new Set(messagesMentionedInNarration(frame).map(({ id }) => id))
+  const narrated = new Set(idsOfItems(messagesMentionedInNarration(frame)))
   const arriving = nextArrivingMessage(frame)
   const show = (record: MessageRecord, lost: boolean): VisibleMessage => ({
     record,

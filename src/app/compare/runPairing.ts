@@ -1,6 +1,7 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep, type Step } from '../../engine/record/step.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { namesOfItems } from '../../engine/text/collections.ts'
 import type { AnyProtocol } from '../../narration/registry.ts'
 import { alignRunsOnSharedTimeline, type SharedTimelineOfRuns } from '../../scene/timeline/runAlignment.ts'
 import { longestCommonSubsequence, type MatchedIndexes } from './longestCommonSubsequence.ts'
@@ -49,7 +50,7 @@ export function alignRunPair(runs: ValuesOfBothRuns<ComparedRun>): AlignedRunPai
     findActionStarts(stops[side], scenario.actions),
   )
   const shared = longestCommonSubsequence(
-    ...mapValuesOfBothRuns(actionStarts, (all) => all.map(({ name }) => name)),
+    ...mapValuesOfBothRuns(actionStarts, (all) => namesOfItems(all)),
     MAX_LCS_CELLS,
   ).map((match) => mapValuesOfBothRuns(match, (i, side) => actionStarts[side][i] as ActionStart))
   const syncPoints = findSyncPoints(

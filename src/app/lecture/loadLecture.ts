@@ -4,6 +4,7 @@ import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.t
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { keyStepSchema } from '../../engine/scenario/schema.ts'
 import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
+import { namesOfItems } from '../../engine/text/collections.ts'
 import { LABS } from '../../labs/registry.ts'
 import { type LectureReadResult, readLecture } from '../../loading/readLecture.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../page-models/resultCalculators.ts'
@@ -16,7 +17,7 @@ import { loadScenarioOfLectureStop } from './loadScenarioOfLectureStop.ts'
 export async function parseLectureFileText(text: string, { isBuiltIn = false } = {}): Promise<LectureReadResult> {
   const labs = await Promise.all(LABS.map(({ loadContents }) => loadContents()))
   return readLecture(text, {
-    scenarios: labs.flatMap(({ scenarios, blankScenario }) => [...scenarios.map(({ name }) => name), blankScenario]),
+    scenarios: labs.flatMap(({ scenarios, blankScenario }) => [...namesOfItems(scenarios), blankScenario]),
     pages: Object.keys(PAGE_RESULTS_CALCULATOR_LOADERS),
     loadKeySteps,
     ...(!isBuiltIn && { loadScenario: loadScenarioOfLectureStop }),

@@ -1,4 +1,4 @@
-import { findById } from '../../engine/text/collections.ts'
+import { findById, idsOfItems } from '../../engine/text/collections.ts'
 import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNames.ts'
 import type { ProblemType } from '../../problems/problem.ts'
 
@@ -19,10 +19,7 @@ export function parsePracticeRoute(rest: string, types: readonly ProblemType[]):
   if (name === undefined) return { ok: true }
   const type = findById(types, TYPE_ALIASES.get(name) ?? name)
   if (type === undefined) {
-    const similar = findSimilarNames(
-      name.slice(0, 40),
-      types.map(({ id }) => id),
-    )
+    const similar = findSimilarNames(name.slice(0, 40), idsOfItems(types))
     const suggestion = similar.length > 0 ? `${formatSuggestions(similar.map(quote))} ` : ''
     return {
       ok: false,

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { findById, findByName } from '../../engine/text/collections.ts'
+import { findById, findByName, idsOfItems, namesOfItems } from '../../engine/text/collections.ts'
 import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNames.ts'
 import type { Lab, LabWithContents } from '../../labs/lab.ts'
 import { loadProtocol } from '../../narration/registry.ts'
@@ -53,7 +53,7 @@ export async function loadLinkTarget(path: string, labs: readonly Lab[]): Promis
   try {
     const lenses = (await named(lab).loadLenses?.()) ?? []
     const lens = findById(lenses, layer)
-    const known = lenses.map(({ id }) => id).join(', ') || 'none'
+    const known = idsOfItems(lenses).join(', ') || 'none'
     if (lens === undefined)
       return { title: `There is no layer named “${layer}”`, lines: [`Layers in this run: ${known}.`] }
     await loadLabViews(named(lens.lab))
@@ -117,10 +117,7 @@ async function withOriginalKeySteps(scenario: Scenario): Promise<Scenario> {
 }
 
 function unknownScenarioError(lab: LabWithContents, name: string): LinkOpeningError {
-  const names = findSimilarNames(
-    name,
-    lab.scenarios.map((scenario) => scenario.name),
-  )
+  const names = findSimilarNames(name, namesOfItems(lab.scenarios))
   const titles = lab.scenarios.flatMap((scenario) => (names.includes(scenario.name) ? [`“${scenario.title}”`] : []))
   return {
     title: `There is no scenario named “${name}”`,

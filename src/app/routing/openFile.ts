@@ -7,6 +7,7 @@ import {
   validateScenario,
 } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { namesOfItems } from '../../engine/text/collections.ts'
 import type { LabPageEntry } from '../../labs/lab.ts'
 import { LABS } from '../../labs/registry.ts'
 import { readScenario } from '../../loading/readScenario.ts'
@@ -81,7 +82,7 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
     await showScenarioWarnings(isScenarioFile(file, text) ? text : undefined)
   }
   if (others.length === 0) return
-  const skipped = others.map(({ name }) => name).join(', ')
+  const skipped = namesOfItems(others).join(', ')
   showInfoNotice(`Opened ${file.name}`, [`You can open only one file at a time. These files were ignored: ${skipped}.`])
 }
 

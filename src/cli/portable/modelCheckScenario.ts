@@ -8,6 +8,7 @@ import {
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { namesOfItems } from '../../engine/text/collections.ts'
 import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNames.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { mapRecordValues } from '../../protocols/collections.ts'
@@ -43,7 +44,7 @@ export function modelCheckScenario(
   onProgress?: ModelCheckProgressListener,
 ): ModelCheckReport {
   const protocol = getLoadedProtocol(scenario.lab)
-  const names = propertySuiteOf(protocol, scenario).properties.map(({ name }) => name)
+  const names = namesOfItems(propertySuiteOf(protocol, scenario).properties)
   const errors = [...validatePropertyName(property, names), ...validateLimits(limits, limitPrefix)]
   if (settle && defaultModelCheckSettings(protocol, scenario, property).isFullyAsynchronous)
     errors.push({ path: `${limitPrefix}settle`, text: 'this option is not available for your own protocol' })

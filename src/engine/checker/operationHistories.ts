@@ -1,6 +1,6 @@
 import type { Address, OperationId } from '../kernel/role.ts'
 import type { UserOperation } from '../kernel/world.ts'
-import { compareNumbers, findByName } from '../text/collections.ts'
+import { compareNumbers, findByName, namesOfItems } from '../text/collections.ts'
 import type { MemoryBudget } from './memoryBudget.ts'
 import type { OperationStartOrReply } from './nodeTransitions.ts'
 import { ValueInterningTable } from './storage/internTable.ts'
@@ -90,7 +90,7 @@ export class OperationHistoryTable {
           result: undefined,
           judgement: undefined,
         }
-        entries = [...entries, { name: effect.operation, after: returned.map(({ name }) => name), operation }]
+        entries = [...entries, { name: effect.operation, after: namesOfItems(returned), operation }]
         continue
       }
       const index = entries.findIndex(({ name }) => name === effect.operation)
@@ -122,7 +122,7 @@ export class OperationHistoryTable {
 
 function createSnapshot(entries: readonly Entry[]): OperationHistorySnapshot {
   const operations = entries.map(({ operation }) => operation)
-  const doneNames = entries.filter(({ operation }) => operation.returned_us !== undefined).map(({ name }) => name)
+  const doneNames = namesOfItems(entries.filter(({ operation }) => operation.returned_us !== undefined))
   return {
     entries,
     operations,

@@ -12,6 +12,7 @@ import { TraceHash } from '../run/traceHash.ts'
 import type { ViolationTrackingOptions } from '../run/violations.ts'
 import { createViolationTracker, type ViolationTracker } from '../run/violationTracker.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { idsOfItems } from '../text/collections.ts'
 import { produceNextState } from './draft.ts'
 import { appendRemarkToNotes } from './rerunExplainer.ts'
 import type { MessageRecord, Step } from './step.ts'
@@ -187,7 +188,7 @@ export class StepStream<S, M, T, C> {
       statusBefore: this.#statusBefore,
       statusAfter: this.#statusAfter,
       lost: this.#lost,
-      sent: this.#sent.map(({ id }) => id),
+      sent: idsOfItems(this.#sent),
       causedBy: this.#causedBy,
       milestone:
         mark ??

@@ -61,3 +61,7 @@ export const createMap = <Key, Value>(keys: readonly Key[], getValue: (key: Key,
 /** Returns a map from each item's key to the item. Of items with the same key, the last item is kept. */
 export const indexItemsBy = <Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key) =>
   new Map(items.map((item) => [keyOf(item), item]))
+
+export const namesOfItems = <Name>(items: readonly { readonly name: Name }[]): Name[] => items.map(({ name }) => name)
+
+export const idsOfItems = <Id>(items: readonly { readonly id: Id }[]): Id[] => items.map(({ id }) => id)

@@ -1,7 +1,7 @@
 import { range } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { ascendingBy } from '../../engine/text/collections.ts'
+import { ascendingBy, namesOfItems } from '../../engine/text/collections.ts'
 import {
   chartAxisFromZero,
   defineLineChart,
@@ -65,7 +65,7 @@ export default defineExperiment({
       'Map tasks that read their block over the network',
       chartAxisFromZero('Map tasks started'),
       chartAxisFromZero('Non-local map tasks'),
-      NON_LOCAL_LEVELS.map(({ name }) => name),
+      namesOfItems(NON_LOCAL_LEVELS),
     ),
   ],
   sweeps: [

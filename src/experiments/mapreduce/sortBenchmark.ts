@@ -1,7 +1,7 @@
 import { range } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { maxOverItems } from '../../engine/text/collections.ts'
+import { maxOverItems, namesOfItems } from '../../engine/text/collections.ts'
 import { reducerForKey } from '../../protocols/mapreduce/data/partitioners.ts'
 import { chartAxisFromZero, defineLineChart, defineMetricCurve, fractionChartAxis } from '../chartSpecs.ts'
 import { type ComputedExperimentResult, defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
@@ -96,7 +96,7 @@ export function createSortBenchmarkExperiment(
         'Reducers finished over time',
         chartAxisFromZero('Time since submission (s)'),
         fractionChartAxis('Fraction of reducers finished'),
-        [DONE.name, ...PAPER_RESULTS.map(({ name }) => name)],
+        [DONE.name, ...namesOfItems(PAPER_RESULTS)],
       ),
     ],
     validate(values) {

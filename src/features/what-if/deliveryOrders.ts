@@ -10,6 +10,7 @@ import { type Protocol, propertySuiteOf } from '../../engine/run/protocol.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import { kindOfHandlerInput } from '../../engine/run/stableNamesOfSteps.ts'
 import { actionsBeforeStep, type Scenario } from '../../engine/scenario/scenario.ts'
+import { idsOfItems, namesOfItems } from '../../engine/text/collections.ts'
 
 /** A message in flight whose position in the delivery order is varied. */
 export interface ReorderableMessage {
@@ -95,7 +96,7 @@ export class DeliveryOrderEnumerator<S, M, T, C> {
   /** Runs the next order and returns its outcome, or undefined after the last order. */
   next(): DeliveryOrderOutcome | undefined {
     const { done, value } = this.#orders.next()
-    return done ? undefined : this.#follow(value.map(({ id }) => id))
+    return done ? undefined : this.#follow(idsOfItems(value))
   }
 
   #runToStep(): ScenarioRun<S, M, T, C> {
@@ -138,6 +139,6 @@ export class DeliveryOrderEnumerator<S, M, T, C> {
         verdict !== undefined && isPropertyViolated({ ...property, kind: 'always' }, verdict, this.#scenario.config)
       )
     })
-    return { order, finds, milestones, broken: broken.map(({ name }) => name) }
+    return { order, finds, milestones, broken: namesOfItems(broken) }
   }
 }

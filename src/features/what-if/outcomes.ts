@@ -1,7 +1,7 @@
 import type { Property } from '../../engine/checker/property.ts'
 import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
-import { distinctItems } from '../../engine/text/collections.ts'
+import { distinctItems, idsOfItems, namesOfItems } from '../../engine/text/collections.ts'
 import { capitalize } from '../../engine/text/plural.ts'
 import { wrongValueInSentence } from '../../narration/sentence.ts'
 import type { DeliveryOrderOutcome } from './deliveryOrders.ts'
@@ -28,14 +28,16 @@ export function groupDeliveryOrdersByOutcome(
 ): readonly WhatIfOutcome[] {
   const labels = new Map(properties.map(({ name, label }) => [name, label]))
   // An `eventually` property that is false after every order does not distinguish the outcomes, so it is ignored.
-  const neverSatisfied = properties
-    .filter(({ name, kind }) => kind === 'eventually' && results.every(({ broken }) => broken.includes(name)))
-    .map(({ name }) => name)
+  const neverSatisfied = namesOfItems(
+    properties.filter(
+      ({ name, kind }) => kind === 'eventually' && results.every(({ broken }) => broken.includes(name)),
+    ),
+  )
   const milestoneLabels = new Map(results.flatMap(({ milestones }) => milestones.map(({ id, label }) => [id, label])))
   const summaries = results.map((result) => ({
     result,
     // Only the set of milestones matters, not their order or how often they occur.
-    milestones: distinctItems(result.milestones.map(({ id }) => id)).sort(),
+    milestones: distinctItems(idsOfItems(result.milestones)).sort(),
     violated: result.broken.filter((name) => !hidden.includes(name) && !neverSatisfied.includes(name)),
   }))
   const all = [

@@ -3,7 +3,7 @@ import { countInputSplits, inputSplitRanges } from '../../engine/input/inputSpli
 import { splitTextIntoLines } from '../../engine/input/lineEndings.ts'
 import { byteRangeOfLinesInSplit } from '../../engine/input/recordReader.ts'
 import type { ByteString } from '../../engine/input/utf8.ts'
-import { maxOverItems } from '../../engine/text/collections.ts'
+import { maxOverItems, namesOfItems } from '../../engine/text/collections.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../protocols/mapreduce/data/inputFiles.ts'
 import type { MapReduceScenario } from './typedRun.ts'
@@ -76,7 +76,7 @@ export function configuredSplitBytes(config: MapReduceConfig): number {
 export function withWorkerCount(config: MapReduceConfig, count: number): MapReduceConfig {
   if (typeof config.workers === 'number') return { ...config, workers: count }
   const workers = workerConfigsOf(config).slice(0, count)
-  const names = new Set(workers.map(({ name }) => name))
+  const names = new Set(namesOfItems(workers))
   const model = workers.at(-1) ?? { rack: 'rack1', slots: 2, speed: 1 }
   for (let i = 1; workers.length < count; i++) {
     const name = `w${i}`
@@ -87,6 +87,6 @@ export function withWorkerCount(config: MapReduceConfig, count: number): MapRedu
 
 /** Returns the smallest number of workers that still includes every worker named in the scenario's actions. */
 export function minWorkerCountForActions({ config, actions }: MapReduceScenario): number {
-  const names = workerConfigsOf(config).map(({ name }) => name)
+  const names = namesOfItems(workerConfigsOf(config))
   return maxOverItems(actions, ({ node }) => names.indexOf(String(node)) + 1, 1)
 }

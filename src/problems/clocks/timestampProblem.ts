@@ -1,4 +1,4 @@
-import { createRecord } from '../../engine/text/collections.ts'
+import { createRecord, namesOfItems } from '../../engine/text/collections.ts'
 import { gradeProblemAnswers } from '../marking.ts'
 import type { PracticeProblem } from '../problem.ts'
 import { createProblemRandomGenerator, type ProblemRandomGenerator } from '../problemRandom.ts'
@@ -85,13 +85,13 @@ function createProblem(
   { events, scenario }: ReturnType<typeof simulateLogicalClocks>,
   { lamportEvent, vectorEvent, pairs }: NonNullable<ReturnType<typeof chooseQuestions>>,
 ): PracticeProblem {
-  const namesAt = (node: string) => events.filter((event) => event.node === node).map(({ name }) => name)
+  const namesAt = (node: string) => namesOfItems(events.filter((event) => event.node === node))
   const given = {
     events: createRecord(CLOCK_PROBLEM_NODE_NAMES, (node) => namesAt(node)),
     messages: events.flatMap(({ name, send }) => (send === undefined ? [] : [{ from: send.name, to: name }])),
     lamportOf: lamportEvent.name,
     vectorOf: vectorEvent.name,
-    pairs: pairs.map((pair) => pair.map(({ name }) => name)),
+    pairs: pairs.map((pair) => namesOfItems(pair)),
   }
   const description = [
     ...CLOCK_PROBLEM_NODE_NAMES.map(

@@ -1,5 +1,5 @@
 import { BYTES_PER_MB } from '../../engine/text/binarySize.ts'
-import { createArray, findByName } from '../../engine/text/collections.ts'
+import { createArray, findByName, namesOfItems } from '../../engine/text/collections.ts'
 import { createDatanodesInRacks } from '../../page-models/hdfs/write-exercise/fileWrite.ts'
 import {
   createFileWriteScenario,
@@ -89,7 +89,7 @@ export function generateHdfsPlacementProblem(seed: number): PracticeProblem {
   const replication = random.pick([2, 3, 3, 3])
   // The names are shuffled, so that the student must look up the rack of each datanode.
   const ordered = createDatanodesInRacks(3, 3)
-  const names = random.shuffle(ordered.map(({ name }) => name))
+  const names = random.shuffle(namesOfItems(ordered))
   const datanodes = ordered.map(({ rack }, i) => ({ name: String(names[i]), rack }))
   const writerDatanode = random.pick(datanodes)
   const writer = writerDatanode.name

@@ -1,4 +1,5 @@
 import type { World } from '../../engine/kernel/world.ts'
+import { idsOfItems } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { type SparkNodeState, sparkDriverOf } from '../../protocols/spark/state.ts'
@@ -33,7 +34,7 @@ export function generateSparkStagesProblem(seed: number): PracticeProblem {
   const rddsOfStages = stages.map(
     (_, id) => tasks.find(({ stage }) => stage === id)?.computes.map(({ rdd }) => rdd) ?? [],
   )
-  const wideIds = rdds.filter((rdd) => listWideDependencyParentIds(rdd).length > 0).map(({ id }) => id)
+  const wideIds = idsOfItems(rdds.filter((rdd) => listWideDependencyParentIds(rdd).length > 0))
   const answer = { wideRdds: wideIds.map((id) => id + 1), stages: stages.length, tasks: tasks.length }
   const shuffles = formatCount(rdds.flatMap(listWideDependencyParentIds).length, 'shuffle')
   const wideRdds = `${formatRddList(rdds, wideIds)} ${wideIds.length > 1 ? 'have' : 'has'} a wide dependency`

@@ -8,6 +8,7 @@ import {
 import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import { SCENARIO_LIMITS, scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import { namesOfItems } from '../../engine/text/collections.ts'
 import type { UnvalidatedScenarioObject } from '../dht/nameValidation.ts'
 import { warnAboutNamesResemblingIds } from '../dht/nameWarnings.ts'
 import { convertIdentifiersToNumbers } from '../dht/resolveIdentifiers.ts'
@@ -40,7 +41,7 @@ export const chordScenarioFormat: ScenarioParsingRules = {
   resolve: convertIdentifiersToNumbers,
   warnings: warnAboutNamesResemblingIds,
   mutations: chordMutations,
-  properties: chordProperties.properties.map((property) => property.name),
+  properties: namesOfItems(chordProperties.properties),
   nodeCount({ config }) {
     const { nodes, virtualNodes } = config as ChordConfig
     return Array.isArray(nodes) ? nodes.length : nodes.count * virtualNodes

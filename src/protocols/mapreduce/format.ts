@@ -11,7 +11,7 @@ import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { latencySchema, scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
-import { maxOverItems, minOverItems } from '../../engine/text/collections.ts'
+import { maxOverItems, minOverItems, namesOfItems } from '../../engine/text/collections.ts'
 import { sumOfField, sumOverItems } from '../collections.ts'
 import {
   actionsAcceptedBySchema,
@@ -62,7 +62,7 @@ type Sizes = Pick<MapReduceConfig, 'workers'> & Partial<Pick<MapReduceConfig, 'b
 /** The format of MapReduce scenarios: the schema, and the constraints between fields. */
 export const mapReduceScenarioFormat: ScenarioParsingRules = {
   schema: scenarioSchema('mapreduce', mapReduceConfigSchema, mapReduceActionSchema),
-  properties: mapReduceProperties.properties.map((property) => property.name),
+  properties: namesOfItems(mapReduceProperties.properties),
   mutations: mapReduceMutations,
   files: builtInTextPathsOf,
   async prepare(scenario: Scenario, now) {
@@ -103,7 +103,7 @@ function validateNames({ workers, input }: MapReduceConfig): ValidationError[] {
   ]
 }
 
-const names = (list: readonly { readonly name: string }[]) => list.map(({ name }) => name)
+const names = (list: readonly { readonly name: string }[]) => namesOfItems(list)
 
 /** Returns the size of each input file in bytes. A built-in text is not loaded yet, so the maximum size is assumed. */
 function fileSizes(config: MapReduceConfig): number[] {

@@ -1,6 +1,7 @@
 import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { namesOfItems } from '../../engine/text/collections.ts'
 import { isMesosLeaderUp } from './leader.ts'
 import {
   addResources,
@@ -87,7 +88,7 @@ function checkFrameworkAction(action: MesosFrameworkAction, world: MesosWorld): 
     return preconditionError(`No framework named ${action.framework} is running at this step.`)
   }
   if (action.do === 'submit') {
-    const names = toMesosTaskSpecs([action.task], Object.keys(state.tasks).length).map(({ name }) => name)
+    const names = namesOfItems(toMesosTaskSpecs([action.task], Object.keys(state.tasks).length))
     const duplicate = names.find((name) => state.tasks[name] !== undefined)
     return errorUnless(
       duplicate === undefined,

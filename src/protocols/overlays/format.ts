@@ -3,6 +3,7 @@ import { createExpectedGotError, type ValidationError } from '../../engine/scena
 import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import { namesOfItems } from '../../engine/text/collections.ts'
 import { warnAboutNamesResemblingIds } from '../dht/nameWarnings.ts'
 import { convertIdentifiersToNumbers } from '../dht/resolveIdentifiers.ts'
 import { validateDhtActions, validateDhtKeys, validateDhtNodes } from '../dht/validation.ts'
@@ -30,7 +31,7 @@ export const overlayScenarioFormat: ScenarioParsingRules = {
   resolve: convertIdentifiersToNumbers,
   warnings: warnAboutNamesResemblingIds,
   mutations: OVERLAY_LINES_USER_CAN_DISABLE.map((line) => ({ line, canDisable: true })),
-  properties: overlayProperties.properties.map(({ name }) => name),
+  properties: namesOfItems(overlayProperties.properties),
   check(document, isValidAt) {
     if (!isObject(document.config) || !isValidAt(['config', 'bits'])) return []
     const config = document.config as OverlayConfig

@@ -9,6 +9,7 @@ import {
 import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
+import { namesOfItems } from '../../engine/text/collections.ts'
 import { validateAtMost, validateUnique } from '../formatChecks.ts'
 import { QUORUM_LIMITS, type QuorumConfig, quorumActionSchema, quorumConfigSchema } from './config.ts'
 import { quorumProperties } from './invariants/properties.ts'
@@ -34,7 +35,7 @@ const DEFAULTS = { placement: {}, scheme: 'quorum', ackAfter: 0, merkleDepth: 3,
 /** The scenario format of the quorum lab: the schema and the checks that involve several fields. */
 export const quorumScenarioFormat: ScenarioParsingRules = {
   schema: scenarioSchema('quorum', quorumConfigSchema, quorumActionSchema),
-  properties: quorumProperties.properties.map((property) => property.name),
+  properties: namesOfItems(quorumProperties.properties),
   mutations: quorumMutations,
   check(document, isValidAt) {
     const given = document.config as Partial<QuorumConfig> | undefined

@@ -8,6 +8,7 @@ import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
+import { namesOfItems } from '../../engine/text/collections.ts'
 import { actionsAcceptedBySchema, validateAtMost } from '../formatChecks.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import { type RaftConfig, raftActionSchema, raftConfigSchema } from './config.ts'
@@ -86,7 +87,7 @@ export const raftScenarioFormat: ScenarioParsingRules = {
   mutations: RAFT_LINES_USER_CAN_DISABLE,
   // Warns about initial states that Raft cannot reach. A violation after such a start would say nothing about Raft.
   warnings: ({ config }) => [electionWarnings, logWarnings].flatMap((find) => find(config as RaftConfig)),
-  properties: raftProperties.properties.map(({ name }) => name),
+  properties: namesOfItems(raftProperties.properties),
   check(document, isValid) {
     const { success, output: config } = v.safeParse(raftConfigSchema, document.config)
     if (!success) return []

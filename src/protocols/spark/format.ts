@@ -15,6 +15,7 @@ import {
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
+import { namesOfItems } from '../../engine/text/collections.ts'
 import { catchUserCodeError } from '../../sandbox/failures.ts'
 import { countOrListSchema, createUnionOptionSelector, nodeNameSchema, nonEmptyListSchema } from '../configSchemas.ts'
 import { actionsAcceptedBySchema, validateNodesInActionExist, validateUnique } from '../formatChecks.ts'
@@ -77,14 +78,14 @@ const actionSchema = v.variant('do', [
 
 export const sparkScenarioFormat: ScenarioParsingRules = {
   schema: scenarioSchema('spark', configSchema, actionSchema),
-  properties: sparkProperties.properties.map(({ name }) => name),
+  properties: namesOfItems(sparkProperties.properties),
   files: builtInTextPathsOf,
   check(document, isValidAt) {
     const parsed = v.safeParse(configSchema, document.config)
     if (!parsed.success) return []
     const nodes = [SPARK_DRIVER_ADDRESS, ...sparkExecutorNames(parsed.output)]
     const { input } = parsed.output
-    const fileNames = input !== undefined && 'files' in input ? input.files.map(({ name }) => name) : []
+    const fileNames = input !== undefined && 'files' in input ? namesOfItems(input.files) : []
 
     const actions = actionsAcceptedBySchema(document, isValidAt, ['actions', 'may', 'solution'])
     return [

@@ -9,7 +9,7 @@ import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
-import { distinctItems } from '../../engine/text/collections.ts'
+import { distinctItems, namesOfItems } from '../../engine/text/collections.ts'
 import { sumOverItems } from '../collections.ts'
 import { dhtRequestTimeoutFor } from '../dht/pendingRequests.ts'
 import { actionsAcceptedBySchema, validateAtMost } from '../formatChecks.ts'
@@ -31,7 +31,7 @@ const JOB_PATH = 'config.parts.mapreduce'
  */
 export const combinedSystemsScenarioFormat: ScenarioParsingRules = {
   schema: scenarioSchema('stack', combinedSystemsConfigSchema, combinedSystemsActionSchema),
-  properties: combinedSystemsProperties.properties.map(({ name }) => name),
+  properties: namesOfItems(combinedSystemsProperties.properties),
   check({ config: given, actions, network }, isValidAt) {
     const { success, output: config } = v.safeParse(combinedSystemsConfigSchema, given)
     if (!success) return []

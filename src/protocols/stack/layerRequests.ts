@@ -1,5 +1,6 @@
 import type { Subprotocol, SubprotocolContext } from '../../engine/compose/protocolPart.ts'
 import type { Address, Role } from '../../engine/kernel/role.ts'
+import { namesOfItems } from '../../engine/text/collections.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { formatTruncatedNameList } from '../mesos/messages.ts'
 import type { MesosTaskSpec } from '../mesos/scenario/specs.ts'
@@ -42,7 +43,7 @@ export type RequestBetweenLayers =
 export function formatRequestBetweenLayers(request: RequestBetweenLayers): string {
   switch (request.do) {
     case 'submit':
-      return `request resources for ${formatTruncatedNameList(request.tasks.map(({ name }) => name))}`
+      return `request resources for ${formatTruncatedNameList(namesOfItems(request.tasks))}`
     case 'finish':
       return `release ${request.task}`
     case 'launched':

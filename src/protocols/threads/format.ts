@@ -2,7 +2,7 @@ import { createExpectedGotError, type ValidationError } from '../../engine/scena
 import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
-import { distinctItems } from '../../engine/text/collections.ts'
+import { distinctItems, namesOfItems } from '../../engine/text/collections.ts'
 import { actionsAcceptedBySchema, validateNameIsKnown } from '../formatChecks.ts'
 import { ConfiguredThreadProgram, THREAD_PROGRAMS, threadProgramSetupOf } from './code.ts'
 import {
@@ -28,7 +28,7 @@ const OPTIONAL_LINES = THREAD_PROGRAM_NAMES.flatMap((program) =>
 export const threadsScenarioFormat: ScenarioParsingRules = {
   schema: scenarioSchema('threads', threadsConfigSchema, threadsActionSchema),
   mutations: distinctItems(OPTIONAL_LINES).map((line) => ({ line, canDisable: true })),
-  properties: threadsProperties.properties.map(({ name }) => name),
+  properties: namesOfItems(threadsProperties.properties),
   check({ config, actions, network }, isValidAt) {
     if (!isObject(config) || !isValidAt(['config'])) return []
     const configErrors = validateConfig(config as unknown as ThreadsConfig)

@@ -1,5 +1,6 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { isNodeUp } from '../../engine/kernel/world.ts'
+import { namesOfItems } from '../../engine/text/collections.ts'
 import { ConfiguredThreadProgram } from './code.ts'
 import { findObjectThatBlocksThread, isInDeadlockCycle } from './memory.ts'
 import { decodeNonNumericThreadsOutcome, type ThreadsOutcome, type ThreadViolation } from './releasedCodes.ts'
@@ -45,7 +46,7 @@ export class ThreadsSnapshot {
   }
 
   #names(matches: (thread: ThreadStatus) => boolean): string[] {
-    return this.threads.filter(matches).map(({ name }) => name)
+    return namesOfItems(this.threads.filter(matches))
   }
 
   get ready(): string[] {
@@ -88,7 +89,7 @@ export class ThreadsSnapshot {
    */
   get deadlockCycle(): string[] {
     const cycle = this.threads.filter(({ name }) => isInDeadlockCycle(this.memory, name))
-    return cycle.some(({ phase }) => phase === 'running') ? [] : cycle.map(({ name }) => name)
+    return cycle.some(({ phase }) => phase === 'running') ? [] : namesOfItems(cycle)
   }
 
   /** The threads that can never continue, either because they wait in a cycle or because no thread can run. */
@@ -137,7 +138,7 @@ export class ThreadsSnapshot {
       return access && this.code.shared[access.on]?.kind === 'variable' ? { name, ...access } : []
     })
     const write = uses.find((use) => use.op !== 'read' && uses.some((other) => other !== use && other.on === use.on))
-    return write && { on: write.on, threads: uses.filter(({ on }) => on === write.on).map(({ name }) => name) }
+    return write && { on: write.on, threads: namesOfItems(uses.filter(({ on }) => on === write.on)) }
   }
 
   /** The outcome of the run. Undefined while the run is still in progress. */

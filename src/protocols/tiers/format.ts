@@ -3,6 +3,7 @@ import { createExpectedGotError } from '../../engine/scenario/createExpectedGotE
 import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import { namesOfItems } from '../../engine/text/collections.ts'
 import { actionsAcceptedBySchema, validateNodesInActionExist } from '../formatChecks.ts'
 import { createWebTiersConfig, type WebTiersConfig, webTiersActionSchema, webTiersConfigSchema } from './config.ts'
 import { getAllCacheReplicas, getAllWebTiersNodes } from './names.ts'
@@ -16,7 +17,7 @@ const tiersMutations: readonly MutablePseudocodeLine[] = LINES.map((line) => ({ 
 export const webTiersScenarioFormat: ScenarioParsingRules = {
   schema: scenarioSchema('tiers', webTiersConfigSchema, webTiersActionSchema),
   mutations: tiersMutations,
-  properties: webTiersProperties.properties.map(({ name }) => name),
+  properties: namesOfItems(webTiersProperties.properties),
   check(document, isValidAt) {
     if (
       !isObject(document.config) ||

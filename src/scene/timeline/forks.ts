@@ -1,5 +1,5 @@
 import { groupItemsBy } from '../../engine/groupItemsBy.ts'
-import { ascendingBy } from '../../engine/text/collections.ts'
+import { ascendingBy, idsOfItems } from '../../engine/text/collections.ts'
 
 /** The data needed to lay out a branch: its id, and the step at which it forks from its parent. */
 export interface BranchIdAndParent {
@@ -31,7 +31,7 @@ export function findForkPoints(branches: readonly BranchIdAndParent[], current: 
     (branch) => branch.origin && forkStep(branch) <= (sharedUntil.get(branch.origin.parent) ?? -1),
   )
   return [...groupItemsBy(forking, forkStep)]
-    .map(([step, group]) => ({ step, branches: group.map(({ id }) => id) }))
+    .map(([step, group]) => ({ step, branches: idsOfItems(group) }))
     .sort(ascendingBy('step'))
 }
 

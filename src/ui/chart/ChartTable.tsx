@@ -1,4 +1,4 @@
-import { findByName } from '../../engine/text/collections.ts'
+import { findByName, namesOfItems } from '../../engine/text/collections.ts'
 import { DataTable } from '../stage/TableView.tsx'
 import styles from './ChartPanel.module.css'
 import { type ChartModel, formatAxisValue, formatChartNumber, isVerticalLine } from './chartModel.ts'
@@ -18,7 +18,7 @@ export function ChartTable({ chart }: { chart: ChartModel }) {
     <section className={styles.rows} tabIndex={0} aria-label={`${chart.title} (table view)`}>
       <DataTable
         caption={chart.y.label}
-        titles={[chart.x.label, ...curves.map(({ name }) => name)]}
+        titles={[chart.x.label, ...namesOfItems(curves)]}
         rows={readings.slice(0, MAX_ROWS).map(({ x, values }) => [
           formatAxisValue(chart.x, x),
           ...curves.map(({ name }) => {

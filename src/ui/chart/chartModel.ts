@@ -1,4 +1,5 @@
 import { groupItemsBy } from '../../engine/groupItemsBy.ts'
+import { namesOfItems } from '../../engine/text/collections.ts'
 
 /** The definition of one axis of a chart. */
 export interface ChartAxis {
@@ -121,8 +122,6 @@ export function describeChart({ title, x, y, curves }: ChartModel): string {
 export function formatChartCitations({ curves }: ChartModel): readonly string[] {
   const cited = curves.filter(({ source }) => source !== undefined)
   return [...groupItemsBy(cited, ({ source }) => source)].map(([source, group], _, all) =>
-    all.length === 1
-      ? `Source of dashed lines: ${source}.`
-      : `${group.map(({ name }) => name).join(' and ')}: ${source}.`,
+    all.length === 1 ? `Source of dashed lines: ${source}.` : `${namesOfItems(group).join(' and ')}: ${source}.`,
   )
 }

@@ -1,5 +1,5 @@
 import { lectureToJsonValue } from '../../../engine/lecture/lecture.ts'
-import { findById } from '../../../engine/text/collections.ts'
+import { findById, idsOfItems } from '../../../engine/text/collections.ts'
 import { lectureDraftListStore, lectureDraftStore, listLectureDrafts } from './draftList.ts'
 import { draftToLecture, type LectureDraft, listOriginalHeadlines } from './model/lectureDraft.ts'
 import { truncateOverlongFields } from './model/longTexts.ts'
@@ -49,7 +49,7 @@ export function rememberOpenDraft(id: string): void {
 
 /** Returns the id of the draft that this tab had open, or else of the most recently changed draft. */
 export function findLastOpenDraft(): string | undefined {
-  const ids = listLectureDrafts().map(({ id }) => id)
+  const ids = idsOfItems(listLectureDrafts())
   try {
     return ids.find((id) => id === sessionStorage.getItem(OPEN_DRAFT_KEY)) ?? ids[0]
   } catch {

@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer'
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../../engine/scenario/scenario.ts'
-import { isNotUndefined, maxOverItems } from '../../../engine/text/collections.ts'
+import { isNotUndefined, maxOverItems, namesOfItems } from '../../../engine/text/collections.ts'
 import type { KeyFieldOptions } from '../../../protocols/mapreduce/hadoop/keyFields.ts'
 import {
   checksumOfMapInput,
@@ -28,7 +28,7 @@ export function createPrerecordedJobScenario(
   job: StreamingJob,
   recording: CapturedStreamingJobData,
 ): Record<string, unknown> {
-  const names = toUniqueHdfsFileNames(recording.files.map(({ name }) => name))
+  const names = toUniqueHdfsFileNames(namesOfItems(recording.files))
   const files = recording.files.map(({ name, content }, i) => ({
     name: names[i],
     text: textOf(content, `the input file ${name}`),

@@ -1,4 +1,5 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { namesOfItems } from '../../../engine/text/collections.ts'
 import { parsePastedIntegers } from '../../../engine/text/pastedList.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { listNamedIdentifiers, withIdentifierBits } from '../../../protocols/dht/hashedNames.ts'
@@ -36,9 +37,9 @@ export function parseNodeList(text: string, bits: number): { readonly nodes: Dht
 export function createStableRingScenario(scenario: ChordScenario, nodes: readonly DhtId[]): Scenario {
   const { schema, lab, seed, network, without, instead } = scenario
   const { state: _state, names, ...config } = scenario.config
-  const nodeNames = listNamedIdentifiers(scenario)
-    .filter(({ kind, identifier }) => kind === 'node' && nodes.includes(identifier))
-    .map(({ name }) => name)
+  const nodeNames = namesOfItems(
+    listNamedIdentifiers(scenario).filter(({ kind, identifier }) => kind === 'node' && nodes.includes(identifier)),
+  )
   const list = nodes.join(', ')
   const count = formatCount(nodes.length, 'node')
   const hint = config.routing === 'finger' ? 'its finger table' : 'its pointers'

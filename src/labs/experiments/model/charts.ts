@@ -1,3 +1,4 @@
+import { namesOfItems } from '../../../engine/text/collections.ts'
 import {
   type Experiment,
   type ExperimentChartSpec,
@@ -89,7 +90,7 @@ function assembleChart(
       return { name: seriesLabel(series), points: series.points, shape, tone, mark }
     })
   const measured = curvesOf(shown)
-  const names = new Set(measured.map(({ name }) => name))
+  const names = new Set(namesOfItems(measured))
   const published = references.map((series, mark): ChartCurve => {
     const { points, source } = series
     const label = seriesLabel(series)

@@ -2,6 +2,7 @@ import { bisector, pairs } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
+import { idsOfItems } from '../../../engine/text/collections.ts'
 import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
@@ -70,7 +71,7 @@ export function findBlockTransfers(
   const recent = (messages.slice(Math.max(0, end - MAX_LOOKBACK_MESSAGES), end) as SentMessage[]).filter(
     ({ message }) => !['heartbeat', 'ping', 'pong'].includes(message.kind),
   )
-  const inFlight = new Set(frame.inFlight.map(({ id }) => id))
+  const inFlight = new Set(idsOfItems(frame.inFlight))
   const statusOf = (record: MessageRecord): TransferHop['status'] =>
     inFlight.has(record.id) ? 'moving' : record.lost ? 'failed' : 'done'
   const userAt = (address: Address) => (address === clientHost ? MAPREDUCE_CLIENT : address)

@@ -1,6 +1,12 @@
 import { groups, max } from 'd3-array'
 import type { Recording } from '../../../engine/record/recording.ts'
-import { createMap, distinctItems, inclusiveIntegerRange } from '../../../engine/text/collections.ts'
+import {
+  createMap,
+  distinctItems,
+  idsOfItems,
+  inclusiveIntegerRange,
+  namesOfItems,
+} from '../../../engine/text/collections.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
@@ -52,11 +58,11 @@ export function reserveBlockPositions(snapshots: readonly HdfsStorageViewModel[]
   const strips = snapshots.flatMap(listFileStrips)
   const blocks = snapshots.flatMap((snapshot) => snapshot.blocks)
   const datanodes = snapshots.flatMap((snapshot) => snapshot.datanodes)
-  const onDisks = distinctItems(datanodes.flatMap((datanode) => datanode.blocks.map(({ id }) => id)))
+  const onDisks = distinctItems(datanodes.flatMap((datanode) => idsOfItems(datanode.blocks)))
   const aligned = onDisks.length <= MAX_ALIGNED_BLOCKS ? createMap(onDisks, (_, slot) => slot) : undefined
   return {
-    files: distinctItems(strips.map(({ name }) => name)),
-    blocks: distinctItems(groups(blocks, ({ file }) => file).flatMap(([, ofFile]) => ofFile.map(({ id }) => id))),
+    files: distinctItems(namesOfItems(strips)),
+    blocks: distinctItems(groups(blocks, ({ file }) => file).flatMap(([, ofFile]) => idsOfItems(ofFile))),
     fileOfBlock: new Map(blocks.map(({ id, file }) => [id, file])),
     maxBlocksPerFile: max(strips, ({ pieces }) => pieces.length) ?? 0,
     maxLocationsPerBlock: max(blocks, ({ locations }) => locations.length) ?? 0,
@@ -71,7 +77,7 @@ export function reserveBlockPositions(snapshots: readonly HdfsStorageViewModel[]
  * share a slot only if they are never on the disk at the same time.
  */
 function assignDiskSlots(snapshots: readonly DatanodeViewModel[]): Map<BlockId, number> {
-  const disks = snapshots.map(({ blocks }) => blocks.map(({ id }) => id))
+  const disks = snapshots.map(({ blocks }) => idsOfItems(blocks))
   if (disks.length === 1) return new Map(disks[0]?.map((id, slot) => [id, slot]))
   const slots = new Map<BlockId, number>()
   for (const id of new Set(disks.flat())) {

@@ -1,5 +1,5 @@
 import { BYTES_PER_MB, formatBinarySize } from '../../../engine/text/binarySize.ts'
-import { findById } from '../../../engine/text/collections.ts'
+import { findById, namesOfItems } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { blockLeaseHolder } from '../../../protocols/hdfs/namenode/blockMetadata.ts'
 import type { NamenodeState } from '../../../protocols/hdfs/state.ts'
@@ -36,7 +36,7 @@ export function HdfsBlockPane() {
   const viewModel = buildHdfsViewModel(world, config)
   const { blocks, datanodes } = viewModel
   const datanodesStoring = (id: unknown) =>
-    datanodes.filter((datanode) => datanode.blocks.some((block) => block.id === id)).map(({ name }) => name)
+    namesOfItems(datanodes.filter((datanode) => datanode.blocks.some((block) => block.id === id)))
   const id = [chosen, viewModel.currentBlocks[0], viewModel.lacking[0]?.block].find(
     (item) => blocks.some((block) => block.id === item) || datanodesStoring(item).length > 0,
   )

@@ -1,5 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { namesOfItems } from '../../../engine/text/collections.ts'
 import { type ChainedJobProgress, chainProgressOf } from '../../../protocols/mapreduce/chain/progress.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
@@ -81,7 +82,7 @@ export const listNonWorkerNodes = (world: World<MapReduceState>): string[] =>
 
 /** Returns the workers in the order of the scenario. */
 export function listWorkerNames(world: World<MapReduceState>): string[] {
-  return mapReduceClusterOf(world).workers.map(({ name }) => name)
+  return namesOfItems(mapReduceClusterOf(world).workers)
 }
 
 /** Returns how many map and reduce tasks the job has, or will have once it starts. */

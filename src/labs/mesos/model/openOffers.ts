@@ -1,4 +1,5 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { idsOfItems } from '../../../engine/text/collections.ts'
 import { type Resources, sumOfferedResourcesByAgent } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkTask, ReceivedOffer } from '../../../protocols/mesos/state.ts'
 import { type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
@@ -28,7 +29,7 @@ export function findOffersAwaitingUser(world: MesosWorld): OfferAwaitingUser[] {
     .filter(([framework, { policy }]) => policy === 'manual' && getUnansweredOffers(world, framework).length > 0)
     .map(([framework, { offers, queue, tasks, refuse_us }]) => ({
       framework,
-      offers: offers.map(({ id }) => id).join(' '),
+      offers: idsOfItems(offers).join(' '),
       offered: sumOfferedResourcesByAgent(offers),
       waiting: queue.map((name) => [name, tasks[name] as FrameworkTask]),
       refuse_s: refuse_us / 1e6,

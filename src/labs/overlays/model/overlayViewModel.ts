@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, idsOfItems } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import type { KademliaNodeState } from '../../../protocols/overlays/kademlia/buckets.ts'
@@ -44,7 +44,7 @@ export function buildOverlayViewModel(frame: OverlayFrame, selected?: Address): 
   const focusedNode = [chosen, findActingNode(focus, request, rules), ...focus.nodes, ids[0]].find(exists) as DhtId
   const state = frame.state(focusedNode) as OverlayNodeState
   const own = frame.last?.node === focusedNode ? frame.last : undefined
-  const contacted = [...(request?.hops.toReversed() ?? []), ...(request?.candidates ?? [])].map(({ id }) => id)
+  const contacted = idsOfItems([...(request?.hops.toReversed() ?? []), ...(request?.candidates ?? [])])
   return {
     frame,
     rules,

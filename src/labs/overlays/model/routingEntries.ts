@@ -1,3 +1,4 @@
+import { idsOfItems } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { CanNodeState } from '../../../protocols/overlays/can/state.ts'
 import { formatCanZone } from '../../../protocols/overlays/can/zones.ts'
@@ -17,7 +18,7 @@ type AnyRoutingState = Partial<CanNodeState & KademliaNodeState & PastryNodeStat
 export function listOverlayRoutingEntries(state: OverlayNodeState) {
   const { neighbours = [], buckets = [], leaves = [], table = [], pointers = {} } = state as AnyRoutingState
   return [
-    { id: 'neighbors', label: 'neighbors', nodes: neighbours.map(({ id }) => id) },
+    { id: 'neighbors', label: 'neighbors', nodes: idsOfItems(neighbours) },
     ...buckets.map((nodes, i) => ({ id: `bucket-${i}`, label: `bucket ${i}`, nodes })).reverse(),
     { id: 'leaves', label: 'leaf set', nodes: sortLeafSetClockwise(leaves) },
     ...table.map((row, i) => ({ id: `row-${i}`, label: `row ${i}`, nodes: row.flat() })),

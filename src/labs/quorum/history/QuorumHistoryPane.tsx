@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import { findById } from '../../../engine/text/collections.ts'
+import { findById, idsOfItems } from '../../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { useView } from '../../../store/view.ts'
@@ -110,7 +110,7 @@ function KeyHistoryView({ opened, historyKey: key }: { opened: QuorumRun; histor
           label={`History of key ${key}`}
           selected={selected}
           onSelect={(id) => select(id === selected ? undefined : { of: scenario, id })}
-          onPoint={(id) => markMessages(id === undefined ? [] : messagesOf(id).map((record) => record.id))}
+          onPoint={(id) => markMessages(id === undefined ? [] : idsOfItems(messagesOf(id)))}
         />
       </div>
       {drawn.length < all.length && (

@@ -1,4 +1,5 @@
 import { range } from 'd3-array'
+import { namesOfItems } from '../../../engine/text/collections.ts'
 import { formatRaftCommand } from '../../../protocols/raft/labels.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import type { RaftServerViewModel, RaftViewModel } from '../model/raftViewModel.ts'
@@ -24,7 +25,7 @@ export function RaftTableView({ model: { servers, frame, longestLogLength } }: {
       <DataTable
         caption="Logs"
         omitIfEmpty
-        titles={['Index', ...servers.map(({ name }) => name)]}
+        titles={['Index', ...namesOfItems(servers)]}
         rows={range(longestLogLength).map((i) => [i + 1, ...servers.map((server) => describeEntry(server, i))])}
       />
       <DataTable

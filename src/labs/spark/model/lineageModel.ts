@@ -1,6 +1,7 @@
 import { range, rollup } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { idsOfItems } from '../../../engine/text/collections.ts'
 import type { SparkFact } from '../../../protocols/spark/facts.ts'
 import {
   type PartitionAndShuffleFileStatuses,
@@ -92,7 +93,7 @@ export function buildLineageModel(world: Frame<SparkNodeState>): LineageModel {
     ...partitionAndShuffleFileStatusesOf(world),
     driver,
     stageOfRdd,
-    cacheReads: new Set(inputs.filter(({ block }) => block === null).map(({ id }) => id)),
+    cacheReads: new Set(idsOfItems(inputs.filter(({ block }) => block === null))),
     tasksOfStep: findTasksOfStep(world),
     focus: findFocus(driver),
     results: listResults(driver),

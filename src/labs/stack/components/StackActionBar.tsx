@@ -1,3 +1,4 @@
+import { namesOfItems } from '../../../engine/text/collections.ts'
 import { wordCountsWrittenToStore } from '../../../protocols/stack/layers.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
@@ -12,10 +13,7 @@ import { canSubmitJob, crashOrRecoverMachine } from '../nodeActions.ts'
 export function StackActionBar({ model }: { model: CombinedSystemsViewModel }) {
   const { machines, active, frame } = model
   const machineAction = (label: string, verb: 'crash' | 'recover') => {
-    const options = machines
-      .filter(({ isUp }) => isUp === (verb === 'crash'))
-      .map(({ name }) => name)
-      .sort()
+    const options = namesOfItems(machines.filter(({ isUp }) => isUp === (verb === 'crash'))).sort()
     if (options.length === 0) return <Button disabled>{label}</Button>
     return (
       <ActionForm

@@ -1,6 +1,7 @@
 import { sum } from 'd3-array'
 import { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
+import { idsOfItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { isJobRunning } from '../../../protocols/mapreduce/cluster.ts'
 import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
@@ -154,7 +155,7 @@ function repairs(
     return count > 0 && `${count} re-replicated`
   }
   return {
-    mapreduce: restarted.length > 0 && `restarted ${formatTruncatedNameList(restarted.map(({ id }) => id))}`,
+    mapreduce: restarted.length > 0 && `restarted ${formatTruncatedNameList(idsOfItems(restarted))}`,
     mesos: hasRemovedMachine('mesos') && 'agent removed',
     hdfs: copied('hdfs', 'blocks'),
     chord: hasRemovedMachine('chord') && 'ring repaired',

@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { namesOfItems } from '../../../engine/text/collections.ts'
 import type { HdfsMessage, HdfsTimer } from '../../../protocols/hdfs/messages.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import type { SubprotocolName } from '../../../protocols/stack/addresses.ts'
@@ -29,7 +30,7 @@ export const MASTER_NODE_BY_LAYER: Readonly<Partial<Record<CombinedSystemsLayer,
 }
 
 export function clientsOfLayer(layer: CombinedSystemsLayer, { parts }: CombinedSystemsConfig): string[] {
-  const frameworks = [HADOOP_FRAMEWORK_NAME, ...parts.mesos.frameworks.map(({ name }) => name)]
+  const frameworks = [HADOOP_FRAMEWORK_NAME, ...namesOfItems(parts.mesos.frameworks)]
   return {
     mapreduce: [MAPREDUCE_CLIENT],
     mesos: frameworks,

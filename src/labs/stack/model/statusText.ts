@@ -1,5 +1,5 @@
 import { sum } from 'd3-array'
-import { findByName } from '../../../engine/text/collections.ts'
+import { findByName, namesOfItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import {
@@ -71,7 +71,7 @@ export function describeStatusOfEachLayer(
         ],
     mesos: [
       `${roundedSumBy(mesosTasks, ({ cpus }) => cpus)} of ${live.length * config.machines.cpus} CPUs in use`,
-      `open offers: ${formatTruncatedNameList(live.filter(({ offered }) => offered.cpus > 0).map(({ name }) => name)) || 'none'}`,
+      `open offers: ${formatTruncatedNameList(namesOfItems(live.filter(({ offered }) => offered.cpus > 0))) || 'none'}`,
     ],
     hdfs: [formatCount(new Set(copies).size, 'block'), `${formatCount(copies.length, 'replica')} on live machines`],
     chord: request
@@ -99,7 +99,7 @@ function describeCurrentTask({
   if (currentTask === undefined) return {}
   const { task, machine, block } = currentTask
   const own = findByName(machines, machine) as LayerDataOnMachine
-  const hosts = machines.filter(({ isUp, blocks }) => isUp && blocks.includes(block ?? '')).map(({ name }) => name)
+  const hosts = namesOfItems(machines.filter(({ isUp, blocks }) => isUp && blocks.includes(block ?? '')))
   const isLocal = hosts.includes(machine)
   return {
     mapreduce: [

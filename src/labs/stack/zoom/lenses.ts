@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { namesOfItems } from '../../../engine/text/collections.ts'
 import { SUBPROTOCOLS_BY_NAME } from '../../../protocols/stack/addresses.ts'
 import {
   COMBINED_SYSTEMS_LAYERS,
@@ -36,9 +37,9 @@ export const SINGLE_LAYER_VIEWS: readonly StackLayerView[] = COMBINED_SYSTEMS_LA
     title: STACK_LAYER_TITLES[id],
     lab,
     part: SUBPROTOCOLS_BY_NAME[lab],
-    hidden: combinedSystemsProperties.properties
-      .map(({ name }) => name)
-      .filter((name) => name !== HEALTH_PROPERTY_NAME_BY_LAYER[id] && name !== alsoChecks),
+    hidden: namesOfItems(combinedSystemsProperties.properties).filter(
+      (name) => name !== HEALTH_PROPERTY_NAME_BY_LAYER[id] && name !== alsoChecks,
+    ),
     hasBars: id === 'mapreduce',
     all: () => SINGLE_LAYER_VIEWS,
     project: createLayerRunExtractor(id),

@@ -2,6 +2,7 @@ import { useMemo } from 'react'
 import type { InterleavingSummary, OutcomeWithInterleavings } from '../../../engine/checker/interleavings.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { Recorder } from '../../../engine/record/recorder.ts'
+import { namesOfItems } from '../../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { describeThreadsOutcomeFromCode } from '../../../narration/threads/outcomeText.ts'
 import { narratedThreadsProtocol } from '../../../narration/threads/protocol.ts'
@@ -59,8 +60,8 @@ function Results({
   opened: ThreadsRun
 }) {
   const turns = threadTurnsOf(recording.steps)
-  const taken = turns.filter(({ step }) => step <= cursor).map(({ name }) => name)
-  const currentOrder = frame.revealsFuture ? turns.map(({ name }) => name).join() : undefined
+  const taken = namesOfItems(turns.filter(({ step }) => step <= cursor))
+  const currentOrder = frame.revealsFuture ? namesOfItems(turns).join() : undefined
   return (
     <>
       <h2>

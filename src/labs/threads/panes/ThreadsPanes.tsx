@@ -1,4 +1,5 @@
 import { rollup } from 'd3-array'
+import { namesOfItems } from '../../../engine/text/collections.ts'
 import { inapplicableThreadInvariantNames } from '../../../protocols/threads/properties.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -13,7 +14,7 @@ export function ThreadsCodePane() {
   const unfinished = model?.survey.threads.filter(({ state }) => state.line !== null) ?? []
   const threadsByLine = rollup(
     unfinished,
-    (threads) => threads.map(({ name }) => name),
+    (threads) => namesOfItems(threads),
     ({ state }) => String(state.line),
   )
   return <CodePane nodesAtLine={threadsByLine} />

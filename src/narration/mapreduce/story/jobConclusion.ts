@@ -1,5 +1,6 @@
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { namesOfItems } from '../../../engine/text/collections.ts'
 import { blocksOfOutputFile } from '../../../protocols/mapreduce/cluster.ts'
 import { mapReduceProperties } from '../../../protocols/mapreduce/properties.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
@@ -44,7 +45,7 @@ function findFlawOfFinishedJob(run: FinishedJobRun): Conclusion | undefined {
       .find((all) => all.length > 0 && all.every(({ isUp }) => !isUp))
     if (blocks && !holders) continue
     const cause = holders
-      ? say`it is stored only on ${nodesInSentence(holders.map(({ name }) => name))}, which crashed`
+      ? say`it is stored only on ${nodesInSentence(namesOfItems(holders))}, which crashed`
       : 'it has been deleted from HDFS'
     return {
       kind: 'outputUnavailable',

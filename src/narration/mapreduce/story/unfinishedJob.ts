@@ -1,6 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { namesOfItems } from '../../../engine/text/collections.ts'
 import { isJobRunning } from '../../../protocols/mapreduce/cluster.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { formatJobFailure, type JobFailure, rootCauseOfFailure } from '../../../protocols/mapreduce/text/failures.ts'
@@ -65,7 +66,7 @@ function explainFailure(run: FinishedJobRun, failure: JobFailure): Sentence {
   const taskFailure = failure.kind === 'inChain' ? failure.cause : failure
   const task = taskFailure.kind === 'taskFailed' ? taskFailure : undefined
   const abort = task ? `master gives up after ${formatMapReduceTask(task.task)} has failed ${task.times} times` : ''
-  const names = workers.map(({ name }) => name)
+  const names = namesOfItems(workers)
   const isDown = (name: string) => isNodeCrashed(frame, name)
   switch (cause.kind) {
     case 'crashed':

@@ -1,5 +1,5 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, namesOfItems } from '../../../engine/text/collections.ts'
 import { capitalize } from '../../../engine/text/plural.ts'
 import { ConfiguredThreadProgram } from '../../../protocols/threads/code.ts'
 import type { ThreadProgramName, ThreadsConfig } from '../../../protocols/threads/config.ts'
@@ -132,7 +132,7 @@ export function concludeThreadsRun(run: FinishedThreadsRun): Conclusion {
         'livelock',
         say`${wrongValueInSentence('Livelock')}: ${nodesInSentence(livelocked)} ${livelocked.length === 1 ? 'keeps' : 'keep'} retrying without eating, because ${killed.length > 0 ? describeKilled(snapshot) : (disabled ?? 'each finds the second fork taken and releases the first')}.`,
       )
-    const waiting = snapshot.threads.filter(({ phase }) => phase === 'waiting').map(({ name }) => name)
+    const waiting = namesOfItems(snapshot.threads.filter(({ phase }) => phase === 'waiting'))
     const cause =
       memory.scheduler === 'hand'
         ? 'you choose the next thread'

@@ -1,9 +1,10 @@
 import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
+import { idsOfItems } from '../../../engine/text/collections.ts'
 import { componentDependsOn, componentsBrokenByRemoval, equivalentComponents } from './dependencies.ts'
 import { BIG_DATA_COMPONENTS, type BigDataComponent } from './stackComponents.ts'
 import { softwareStacksUrlCodec } from './urlState.ts'
 
-const ids = (parts: readonly BigDataComponent[]) => parts.map(({ id }) => id)
+const ids = (parts: readonly BigDataComponent[]) => idsOfItems(parts)
 
 /** Computes this page's results, which are used to verify a lecture's headlines about the page. */
 export async function computeSoftwareStacksPageResults(urlState: string): Promise<RunResultSnapshot> {

@@ -1,3 +1,4 @@
+import { idsOfItems } from '../../../engine/text/collections.ts'
 import { createUrlCodecFromFields } from '../../../engine/text/urlCodec.ts'
 import type { SelectedAndRemovedComponents } from './dependencies.ts'
 import { BIG_DATA_COMPONENTS, type BigDataComponent, findBigDataComponent } from './stackComponents.ts'
@@ -14,5 +15,5 @@ export const softwareStacksUrlCodec = createUrlCodecFromFields<SelectedAndRemove
     parse: findBigDataComponent,
     format: ({ id }) => id,
   },
-  without: { default: [], parse: parseComponents, format: (parts) => parts.map(({ id }) => id).join('.') || undefined },
+  without: { default: [], parse: parseComponents, format: (parts) => idsOfItems(parts).join('.') || undefined },
 })

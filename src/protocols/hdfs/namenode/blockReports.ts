@@ -1,3 +1,4 @@
+import { idsOfItems } from '../../../engine/text/collections.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import type { MapReduceContext } from '../../mapreduce/settings.ts'
 import type { HdfsMessageOf } from '../messages.ts'
@@ -100,7 +101,7 @@ function findStaleReplicas(n: NamenodeState, from: string, { blocks, grown }: Bl
     !replicas.includes(from) &&
     ((grown[id]?.stamp ?? 0) < stamp ||
       n.balancing?.moves.some((move) => move.block === id && move.from === from && move.phase === 'done'))
-  return Object.values(n.files).flatMap((infos) => infos.filter(isStale).map(({ id }) => id))
+  return Object.values(n.files).flatMap((infos) => idsOfItems(infos.filter(isStale)))
 }
 
 /**

@@ -1,4 +1,4 @@
-import { createArray } from '../../../engine/text/collections.ts'
+import { createArray, namesOfItems } from '../../../engine/text/collections.ts'
 import { sumOverItems } from '../../collections.ts'
 import { type JobPositionInChain, type MapReduceClientState, type MapReduceJob, nameOfOutputFile } from '../state.ts'
 
@@ -10,7 +10,7 @@ export function outputFileNames(reducers: number, position: JobPositionInChain |
 /** Returns the input files of a job: the client's files for job 1, and otherwise the previous job's output files. */
 export function inputFileNames({ input, chain }: MapReduceClientState, job: number): string[] {
   const previous = chain?.jobs[job - 2]
-  if (chain === undefined || previous === undefined) return input.map(({ name }) => name)
+  if (chain === undefined || previous === undefined) return namesOfItems(input)
   return outputFileNames(previous.reducers, { job: job - 1, jobCount: chain.jobs.length })
 }
 

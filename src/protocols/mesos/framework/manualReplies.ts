@@ -1,3 +1,4 @@
+import { idsOfItems } from '../../../engine/text/collections.ts'
 import type { MesosHandlerContext } from '../facts.ts'
 import type { MesosCommandOf, UserRequestedTaskLaunch } from '../messages.ts'
 import { type ResourcesOnAgent, resourcesNeededForLaunch } from '../resources.ts'
@@ -17,7 +18,7 @@ export function acceptOffersManually(
   const sent = launches.flatMap((launch) =>
     prepareTask(f, launch) ? [markTaskLaunched(f, launch.task, launch.agent, offerOf(f, launch.agent), ctx)] : [],
   )
-  const offers = f.offers.map(({ id }) => id)
+  const offers = idsOfItems(f.offers)
   sendOfferReply(f, { kind: 'accept', offers, launches: sent, refuse_us: refuse_us ?? f.refuse_us }, ctx)
   discardOffers(f, () => true, ctx)
   ctx.note?.(sent.length > 0 ? { kind: 'tasksPlaced', launches: sent } : { kind: 'noTasksChosen' })
@@ -56,7 +57,7 @@ export function declineOffersManually(
   const isDeclined = (part: ResourcesOnAgent) => agents === null || agents.includes(part.agent)
   const affected = f.offers.filter(({ parts }) => parts.some(isDeclined))
   if (affected.length === 0) return ctx.note?.({ kind: 'noOfferToAnswer' })
-  const offers = affected.map(({ id }) => id)
+  const offers = idsOfItems(affected)
   sendOfferReply(f, { kind: 'decline', offers, agents, refuse_us: refuse_us ?? f.refuse_us, again: false }, ctx)
   discardOffers(f, ({ parts }) => parts.every(isDeclined), ctx)
   f.offers = f.offers.map((offer) => ({

@@ -1,4 +1,5 @@
 import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
+import { namesOfItems } from '../../../engine/text/collections.ts'
 import { cancelTimerIfSet, type MesosHandlerContext, type MesosRole } from '../facts.ts'
 import type { MesosCommandOf, MesosMessageOf } from '../messages.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
@@ -152,7 +153,7 @@ function submit(f: FrameworkState, tasks: readonly MesosTaskSpec[], ctx: MesosHa
     f.tasks[task.name] = createFrameworkTask(task)
     f.queue.push(task.name)
   }
-  ctx.note?.({ kind: 'tasksSubmitted', tasks: added.map(({ name }) => name) })
+  ctx.note?.({ kind: 'tasksSubmitted', tasks: namesOfItems(added) })
   if (added.length > 0) reviveOffersIfSuppressed(f, ctx)
 }
 

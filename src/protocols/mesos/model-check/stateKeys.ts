@@ -1,5 +1,5 @@
 import { toCanonicalJson } from '../../../engine/text/canonical.ts'
-import { compareNumbers, minOverItems } from '../../../engine/text/collections.ts'
+import { compareNumbers, idsOfItems, minOverItems } from '../../../engine/text/collections.ts'
 import { sumOverItems } from '../../collections.ts'
 import { initialLeadingMasterState } from '../leader.ts'
 import { RESOURCE_KINDS, type Resources } from '../resources.ts'
@@ -27,7 +27,7 @@ export function stateKeyIgnoringRoundCounters({ world, otherTimers }: MesosModel
   // can fire. So two states with a pending timeout could have the same key and still behave differently.
   if (otherTimers.some(({ category }) => category === 'timeout')) return undefined
   const nodes = world.addresses.map((address) => world.state(address) as MesosNodeState)
-  const openOffers = nodes.flatMap((node) => (node.role === 'master' ? node.offers.map(({ id }) => id) : []))
+  const openOffers = nodes.flatMap((node) => (node.role === 'master' ? idsOfItems(node.offers) : []))
   const described = nodes.map((node) => {
     if (node.role === 'agent') return { ...node, tasks: node.tasks.map(withoutHandles) }
     return node.role === 'master' ? masterWithoutCounters(node) : frameworkWithoutCounters(node, openOffers)

@@ -6,6 +6,7 @@ import {
 } from '../../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioParsingRules } from '../../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../../engine/scenario/schema.ts'
+import { namesOfItems } from '../../../engine/text/collections.ts'
 import { validateAtMost } from '../../formatChecks.ts'
 import { mesosProperties } from '../invariants/properties.ts'
 import { mesosMutations } from '../mutations.ts'
@@ -17,7 +18,7 @@ import { validateMesosActions } from './validateActions.ts'
 /** The format of Mesos scenarios: the schema and the checks that involve several fields. */
 export const mesosScenarioFormat: ScenarioParsingRules = {
   schema: scenarioSchema('mesos', mesosConfigSchema, mesosActionSchema),
-  properties: mesosProperties.properties.map((property) => property.name),
+  properties: namesOfItems(mesosProperties.properties),
   mutations: mesosMutations,
   check(document, isValidAt) {
     if (typeof document.config !== 'object' || document.config === null) return []

@@ -1,5 +1,5 @@
 import { type Microseconds, secondsToMicroseconds } from '../../../engine/kernel/time.ts'
-import { createArray } from '../../../engine/text/collections.ts'
+import { createArray, namesOfItems } from '../../../engine/text/collections.ts'
 import type { RoleQuota } from '../allocator/quota.ts'
 import { copyResources, copySpecifiedResourceAmounts, type Resources } from '../resources.ts'
 import type { SchedulerDecisionTime } from '../schedulers/state.ts'
@@ -29,7 +29,7 @@ export type FrameworkSpec = Readonly<ReturnType<typeof toFrameworkSpec>>
 export const secondsToMicrosecondsOrNull = (seconds: number | undefined): Microseconds | null =>
   seconds === undefined ? null : secondsToMicroseconds(seconds)
 
-export const namesOf = (items: readonly { readonly name: string }[]): string[] => items.map(({ name }) => name)
+export const namesOf = (items: readonly { readonly name: string }[]): string[] => namesOfItems(items)
 
 /** Returns the agents that a scenario starts with. */
 export function toAgentSpecs(agents: MesosConfig['agents']): AgentSpec[] {

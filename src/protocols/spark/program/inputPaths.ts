@@ -1,5 +1,5 @@
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, namesOfItems } from '../../../engine/text/collections.ts'
 import { withoutUndefinedFields } from '../../collections.ts'
 import { DEFAULT_INPUT_FILE_NAME } from '../../textInput.ts'
 import { subtractFromMainThreadWorkBudget } from './workBudget.ts'
@@ -83,7 +83,7 @@ function matchPattern(pattern: string, names: readonly string[]): string[] {
         rest.every((test, i) => test.test(parts[i] as string)) &&
         !/^[_.]/.test(parts.at(-1) as string),
     )
-    if (found.length > 0) return found.map(({ name }) => name)
+    if (found.length > 0) return namesOfItems(found)
   }
   return []
 }

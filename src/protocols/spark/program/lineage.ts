@@ -1,6 +1,6 @@
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
-import { descendingBy, maxOverItems } from '../../../engine/text/collections.ts'
+import { descendingBy, maxOverItems, namesOfItems } from '../../../engine/text/collections.ts'
 import { sumOverItems } from '../../collections.ts'
 import { matchInputFiles } from './inputPaths.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
@@ -35,7 +35,7 @@ export function buildLineage(
   const iterations = new Map<string, number>()
   const rdds: Rdd[] = []
   const warnings: SparkWarning[] = []
-  const fileNames = program.files.map(({ name }) => name)
+  const fileNames = namesOfItems(program.files)
   /**
    * For each file, the first path that matched only this file. It is used to warn if two different paths read the same
    * file.

@@ -1,5 +1,6 @@
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
+import { idsOfItems } from '../../../engine/text/collections.ts'
 import {
   changedValueInSentence,
   messageInSentence,
@@ -24,7 +25,7 @@ export type MessageDragDestination = 'now' | 'lost' | MessageId
  */
 export function listMessageDragDestinations({ frame }: LoadedRun): MessageDragDestination[] {
   const inFlight = frame.revealsFuture ? frame.inFlight.toSorted(compareMessageArrival) : frame.inFlight
-  return ['now', ...inFlight.map(({ id }) => id), 'lost']
+  return ['now', ...idsOfItems(inFlight), 'lost']
 }
 
 export function createMessageDragPreview(

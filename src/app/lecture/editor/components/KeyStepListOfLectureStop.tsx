@@ -1,5 +1,6 @@
 import { TriangleAlert } from 'lucide-react'
 import { doAllResultChecksPass } from '../../../../engine/run/resultSnapshot.ts'
+import { idsOfItems } from '../../../../engine/text/collections.ts'
 import { stripHeadlineMarkup } from '../../../../narration/story/keyStepClaims.ts'
 import type { LectureStopAnalysis } from '../analyzeLectureStop.ts'
 import type { DraftItemId, DraftKeyStep, DraftLectureStop } from '../model/lectureDraft.ts'
@@ -14,7 +15,7 @@ interface Props {
 }
 
 export function KeyStepListOfLectureStop({ stop, selected, analysis }: Props) {
-  const ids = stop.beats.map(({ id }) => id)
+  const ids = idsOfItems(stop.beats)
   return (
     <>
       <div className={styles.heading}>

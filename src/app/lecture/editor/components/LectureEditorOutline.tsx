@@ -2,6 +2,7 @@ import { ChevronDown, Plus } from 'lucide-react'
 import { type ComponentProps, useEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { countNonOptionalLectureStops, listLectureScreens } from '../../../../engine/lecture/lecture.ts'
+import { idsOfItems } from '../../../../engine/text/collections.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { AppMenu, AppMenuItem } from '../../../shell/AppMenu.tsx'
@@ -29,7 +30,7 @@ import styles from './LectureEditorOutline.module.css'
 export function LectureEditorOutline({ draft, selected }: { draft: LectureDraft; selected: DraftItemId | undefined }) {
   const list = useRef<HTMLDivElement>(null)
   const stops = listDraftStops(draft)
-  const ids = listOutlineItems(draft).map(({ id }) => id)
+  const ids = idsOfItems(listOutlineItems(draft))
   useEffect(() => {
     const row = list.current?.querySelector(`[data-select="${selected}"]`)
     row?.scrollIntoView({ block: 'nearest' })

@@ -1,5 +1,5 @@
 import { range } from 'd3-array'
-import { maxOverItems } from '../../../../engine/text/collections.ts'
+import { idsOfItems, maxOverItems } from '../../../../engine/text/collections.ts'
 import { type DhtId, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import {
@@ -49,7 +49,7 @@ export function layOutExerciseRing(solution: ChordExerciseSolution) {
   const { exercise, rows, answer } = solution
   const size = 2 ** exercise.bits
   const isLookup = answer.kind === 'lookup'
-  const nodeIds = sortIdsAscending(new Set([...exercise.nodes, ...rows.map(({ id }) => id)]))
+  const nodeIds = sortIdsAscending(new Set([...exercise.nodes, ...idsOfItems(rows)]))
   const markedKeys = isLookup ? [answer.key] : answer.movedKeys
   const nodeRadius = Math.max(19, estimateTextWidth(String(nodeIds.at(-1)), 17) / 2 + 4)
   const keyWidth = (id: DhtId) => estimateTextWidth(String(id), LABEL_SIZE.fontSize) + 8

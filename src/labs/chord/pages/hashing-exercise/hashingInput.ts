@@ -1,5 +1,5 @@
 import { range } from 'd3-array'
-import { findByName } from '../../../../engine/text/collections.ts'
+import { findByName, namesOfItems } from '../../../../engine/text/collections.ts'
 import {
   invalidInputResult,
   type ParsedInput,
@@ -84,7 +84,7 @@ export function parseAddedServer(
   text: string,
   { size, servers }: Pick<HashingExercise, 'size' | 'servers'>,
 ): ParsedInput<HashRingServer> {
-  const names = servers.map(({ name }) => name)
+  const names = namesOfItems(servers)
   const parsed = parseHashRingServers(text, size, names)
   if (!parsed.ok) return parsed
   const { name } = parsed.value[0] as HashRingServer

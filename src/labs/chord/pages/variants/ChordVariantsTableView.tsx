@@ -1,4 +1,5 @@
 import { propertySuiteOf } from '../../../../engine/run/protocol.ts'
+import { idsOfItems } from '../../../../engine/text/collections.ts'
 import { formatStepNumber } from '../../../../scene/stepNumber.ts'
 import type { StepToTimelinePositionMapping } from '../../../../scene/timeline/stepAxis.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
@@ -34,7 +35,7 @@ export function ChordVariantsTableView({
     <div className={styles.table}>
       <DataTable
         caption="The three versions at this point on the timeline"
-        titles={['', ...CHORD_VARIANTS.map(({ id }) => id)]}
+        titles={['', ...idsOfItems(CHORD_VARIANTS)]}
         rows={[
           ['Step', ...columns.map(({ step }) => step)],
           { 'data-row': 'rings', cells: ['Rings', ...columns.map(({ rings }) => rings)] },

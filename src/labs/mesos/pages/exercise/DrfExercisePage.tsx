@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import { namesOfItems } from '../../../../engine/text/collections.ts'
 import { parseKeyStepHeadline } from '../../../../narration/story/keyStepClaims.ts'
 import { drfExerciseUrlCodec, toDrfExercise } from '../../../../page-models/mesos/drf-exercise/drfInput.ts'
 import {
@@ -26,7 +27,7 @@ export function DrfExercisePage(props: LabPageProps) {
   const [input, set] = usePageState(props, drfExerciseUrlCodec)
   const exercise = useMemo(() => toDrfExercise(input), [input])
   const solution = useMemo(() => solveDrfExercise(exercise), [exercise])
-  const names = exercise.frameworks.map(({ name }) => name)
+  const names = namesOfItems(exercise.frameworks)
   const hasRounds = solution.rounds.length > 0
   return (
     <ExercisePage

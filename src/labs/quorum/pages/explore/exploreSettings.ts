@@ -1,3 +1,4 @@
+import { idsOfItems } from '../../../../engine/text/collections.ts'
 import {
   createUrlCodec,
   createUrlCodecFromFields,
@@ -51,11 +52,10 @@ const query = createUrlCodecFromFields<QuorumCalculatorSettings>({
   r: ({ n }) => numberField('R', 2, 1, n),
   lost: ({ w }) => numberField('The number of lost disks', 0, 0, w),
   p: numberField('The failure chance', 0.01, 0, 1, false),
-  figure: urlChoiceField(
-    QUORUM_METRICS.map(({ id }) => id),
-    'stale',
-    { urlName: 'show', error: (text) => `The table has no metric named “${text}”.` },
-  ),
+  figure: urlChoiceField(idsOfItems(QUORUM_METRICS), 'stale', {
+    urlName: 'show',
+    error: (text) => `The table has no metric named “${text}”.`,
+  }),
 })
 
 const describeUnknownSettings = (text: string) =>

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { namesOfItems } from '../../../../engine/text/collections.ts'
 import { loadBuiltInScenario } from '../../../../store/loading/builtInScenarios.ts'
 import { useNotices } from '../../../../store/notices.ts'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
@@ -43,7 +44,7 @@ export function RaftFigure8Page(props: LabPageProps) {
     <CalculatorPage
       title="Figure 8 of the Raft paper"
       sentence={narrateFigure8Panel(runs, chosen)}
-      nodes={chosen.rows.map(({ name }) => name)}
+      nodes={namesOfItems(chosen.rows)}
       figure={() => (
         <div className={styles.figureArea} data-flows>
           <div className={styles.figure}>

@@ -1,3 +1,4 @@
+import { namesOfItems } from '../../../../engine/text/collections.ts'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import { RaftLogEntryCell } from '../../components/RaftLogEntryCell.tsx'
@@ -62,7 +63,7 @@ export function RaftFigure8LogTable({ panels }: { panels: readonly RaftFigure8Pa
   return (
     <DataTable
       caption="The term of each log entry, by panel and server"
-      titles={['Panel', ...(panels[0]?.rows ?? []).map(({ name }) => name), `Status of ${FIGURE8_TRACKED_ENTRY_LABEL}`]}
+      titles={['Panel', ...namesOfItems(panels[0]?.rows ?? []), `Status of ${FIGURE8_TRACKED_ENTRY_LABEL}`]}
       rows={panels.map((panel) => [panel.part, ...panel.rows.map(formatRow), describeFigure8EntryStatus(panel)])}
     />
   )

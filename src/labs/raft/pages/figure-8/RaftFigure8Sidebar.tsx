@@ -1,4 +1,5 @@
 import { propertySuiteOf } from '../../../../engine/run/protocol.ts'
+import { namesOfItems } from '../../../../engine/text/collections.ts'
 import { narratedRaftProtocol } from '../../../../narration/raft/protocol.ts'
 import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
 import { CalculatorSection, LabeledValueList } from '../../../../ui/page/CalculatorPage.tsx'
@@ -71,7 +72,7 @@ function Votes({ runs }: { runs: RaftFigure8RunsByEnding }) {
         {candidate}.
       </p>
       <table className={styles.votes}>
-        <ColumnHeaderRow titles={['Last term', ...all.map(({ name }) => name), 'Votes']} />
+        <ColumnHeaderRow titles={['Last term', ...namesOfItems(all), 'Votes']} />
         <tbody>
           {RAFT_FIGURE8_ENDINGS.map((ending) => {
             const { wins, voters } = findLastElection(runs[ending])

@@ -1,3 +1,4 @@
+import { namesOfItems } from '../../../../engine/text/collections.ts'
 import {
   componentDependencies,
   componentsBrokenByRemoval,
@@ -19,7 +20,7 @@ export const COMPONENT_RELATION_LABELS: Readonly<Record<RelationToSelectedCompon
 export const formatComponentNames = (
   parts: readonly BigDataComponent[],
   type: Intl.ListFormatType = 'conjunction',
-): string => new Intl.ListFormat('en-GB', { type }).format(new Set(parts.map(({ name }) => name)))
+): string => new Intl.ListFormat('en-GB', { type }).format(new Set(namesOfItems(parts)))
 
 export const formatComponentDependencies = (needs: readonly (readonly BigDataComponent[])[]): string =>
   needs
