@@ -3,6 +3,7 @@ import { UserCodeErrorWithCounterexample } from '../engine/checker/codeError.ts'
 import { PendingEventLimitError } from '../engine/kernel/runLimit.ts'
 import { formatErrorLines } from '../engine/scenario/createExpectedGotError.ts'
 import { UserCodeError } from '../engine/scenario/userCodeError.ts'
+import { withoutItem } from '../engine/text/collections.ts'
 import type { CliOptionSpec } from './arguments.ts'
 import { formatDidYouMean, parseCliArguments, validateCliOptions } from './arguments.ts'
 import { cliCommandPrefix, readPackageVersion } from './installation.ts'
@@ -42,7 +43,7 @@ function formatVerbHelp(
   ]
   const operands = verb.needsOperand || operand === undefined ? verb.operand : operand
   const usage = [cliCommandPrefix, name, operands, ...(lines.length > 0 ? ['[--option value ...]'] : [])]
-  return [`Usage: ${usage.filter((word) => word !== '').join(' ')}`, ...verb.description, ...lines].join('\n')
+  return [`Usage: ${withoutItem(usage, '').join(' ')}`, ...verb.description, ...lines].join('\n')
 }
 
 const formatOptionHelp = (option: string, { description }: CliOptionSpec) => `  ${option.padEnd(24)} ${description}`

@@ -1,5 +1,5 @@
 import { createExpectedGotError, type ValidationError } from '../engine/scenario/createExpectedGotError.ts'
-import { namesOfItems } from '../engine/text/collections.ts'
+import { namesOfItems, withoutItems } from '../engine/text/collections.ts'
 import { parsePastedNumber } from '../engine/text/pastedNumber.ts'
 import type {
   Experiment,
@@ -19,14 +19,12 @@ export function validateParameters(
   parseNumber: (text: string) => number | undefined = parseTypedNumber,
 ): { readonly values: ParameterValues } | { readonly errors: readonly ParameterValidationError[] } {
   const known = namesOfItems(experiment.parameters)
-  const errors = Object.keys(given)
-    .filter((name) => !known.includes(name))
-    .map(
-      (name): ParameterValidationError => ({
-        path: name,
-        text: `is not a parameter of the experiment ${experiment.name}. Use one of these parameters: ${known.join(', ')}`,
-      }),
-    )
+  const errors = withoutItems(Object.keys(given), known).map(
+    (name): ParameterValidationError => ({
+      path: name,
+      text: `is not a parameter of the experiment ${experiment.name}. Use one of these parameters: ${known.join(', ')}`,
+    }),
+  )
   const values: Record<string, ParameterValue> = {}
   for (const parameter of experiment.parameters) {
     const value = Object.hasOwn(given, parameter.name)

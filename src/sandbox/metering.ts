@@ -2,6 +2,8 @@
 // the loops in its own C code, where one regular expression can run for minutes. The added counters cover both kinds of
 // loop. They do not depend on time, so a program stops at the same instruction on every machine.
 
+import { withoutItem } from '../engine/text/collections.ts'
+
 /** The globals that a metered module exports. It traps when `fuel` or `frames` falls below zero. */
 export interface WasmUsageCounters {
   /**
@@ -215,7 +217,7 @@ function meterFunction(body: Uint8Array, resultType: number): Uint8Array {
   }
   code.push(body.subarray(copied))
   // A function that makes no calls cannot recurse, so calling it need not count toward the fuel or the call depth.
-  if (!hasCalls) return concat([locals, ...code.filter((chunk) => chunk !== LEAVE_FRAME)])
+  if (!hasCalls) return concat([locals, ...withoutItem(code, LEAVE_FRAME)])
   // Wrap the body in a block, which the body's final `end` instruction closes. A branch that used to leave the function
   // now leaves only this block, so LEAVE_FRAME still runs.
   return concat([locals, SPEND_ONE, ENTER_FRAME, [OP.block, resultType], ...code, LEAVE_FRAME, [OP.end]])

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { withoutItem } from '../../engine/text/collections.ts'
 
 export const PROBLEMS_PER_SET = 5
 export const MAX_ANSWER_FIELD_LENGTH = 200
@@ -67,7 +68,7 @@ function withTypeProgress(progress: PracticeProgress, changed: TypeProgress): Pr
 
 function withAnswer(progress: PracticeProgress, answer: PracticeAnswer): PracticeProgress {
   const replaced = findPracticeAnswer(progress, answer)
-  const answers = [...progress.answers.filter((other) => other !== replaced), answer]
+  const answers = [...withoutItem(progress.answers, replaced), answer]
   return { ...progress, answers: answers.slice(-MAX_STORED_ANSWERS) }
 }
 

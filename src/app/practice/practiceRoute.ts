@@ -1,4 +1,4 @@
-import { findById, idsOfItems } from '../../engine/text/collections.ts'
+import { findById, idsOfItems, withoutItem } from '../../engine/text/collections.ts'
 import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNames.ts'
 import type { ProblemType } from '../../problems/problem.ts'
 
@@ -15,7 +15,7 @@ const MAX_NEW_SEED = 99_999
 const quote = (text: string) => `“${text.length > 40 ? `${text.slice(0, 40)}…` : text}”`
 
 export function parsePracticeRoute(rest: string, types: readonly ProblemType[]): PracticeRoute {
-  const [name, ...seedParts] = rest.split('/').filter((part) => part !== '')
+  const [name, ...seedParts] = withoutItem(rest.split('/'), '')
   if (name === undefined) return { ok: true }
   const type = findById(types, TYPE_ALIASES.get(name) ?? name)
   if (type === undefined) {

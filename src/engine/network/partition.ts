@@ -1,4 +1,5 @@
 import type { Address } from '../kernel/role.ts'
+import { withoutItems } from '../text/collections.ts'
 
 /**
  * A network partition, as groups of nodes. Two nodes can communicate if some group contains both. Groups may overlap:
@@ -52,7 +53,7 @@ export function connectedComponents(partition: NetworkPartition): NetworkPartiti
     const [first, ...others] = components.filter((component) => group.some((node) => component.has(node)))
     if (first === undefined) components.push(new Set(group))
     else for (const node of [group, ...others].flatMap((nodes) => [...nodes])) first.add(node)
-    components = components.filter((component) => !others.includes(component))
+    components = withoutItems(components, others)
   }
   return components.map((component) => [...component])
 }

@@ -1,5 +1,6 @@
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { actionsBeforeStep } from '../scenario/scenario.ts'
+import { withoutItems } from '../text/collections.ts'
 import type { Protocol } from './protocol.ts'
 import { ScenarioRun } from './run.ts'
 import { runAndTraceEvents } from './runTrace.ts'
@@ -60,9 +61,10 @@ export function remapUserActionsByEventName<S, M, T, C>(
   // a run that already includes the earlier, updated actions.
   const withRealigned = (leftOut: readonly ScenarioAction[] = []) => ({
     ...scenario,
-    actions: scenario.actions
-      .flatMap((action) => (realigned.has(action) ? (realigned.get(action) ?? []) : action))
-      .filter((action) => !leftOut.includes(action)),
+    actions: withoutItems(
+      scenario.actions.flatMap((action) => (realigned.has(action) ? (realigned.get(action) ?? []) : action)),
+      leftOut,
+    ),
   })
   for (const action of namedActions) {
     const run = runAndTraceEvents(

@@ -65,3 +65,9 @@ export const indexItemsBy = <Item, Key>(items: readonly Item[], keyOf: (item: It
 export const namesOfItems = <Name>(items: readonly { readonly name: Name }[]): Name[] => items.map(({ name }) => name)
 
 export const idsOfItems = <Id>(items: readonly { readonly id: Id }[]): Id[] => items.map(({ id }) => id)
+
+export const withoutItem = <Item>(items: readonly Item[], unwanted: unknown): Item[] =>
+  items.filter((item) => item !== unwanted)
+
+export const withoutItems = <Item>(items: readonly Item[], unwanted: readonly unknown[]): Item[] =>
+  items.filter((item) => !unwanted.includes(item))

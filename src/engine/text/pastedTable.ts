@@ -1,4 +1,4 @@
-import { createArray, maxOverItems } from './collections.ts'
+import { createArray, maxOverItems, withoutItem } from './collections.ts'
 import { invalidInputResult, type ParsedInput, quoteUserInput } from './parsedInput.ts'
 import { MAX_PASTED_CHARACTERS, removeListMarkers, splitPastedList } from './pastedList.ts'
 import { normalizePastedText, parsePastedNumber } from './pastedNumber.ts'
@@ -26,7 +26,7 @@ const HEADER_UNIT = /(?<![a-z])(?:[kmgt]i?b|[kmgt]i|[a-z]*bytes|milli[a-z]*)(?![
 const NOT_CSV = /[<⟨〈{:]|[([] *\d|\d +\d|^(?!(?:user|framework|job) )[^,]* \d/iu
 const ANY_UNIT = [[/^\p{L}+$/u, 1]] as const
 const isNumeric = (cell: string) => /^[-+.,]?\d/.test(cell)
-const filled = (cells: readonly string[]) => cells.filter((cell) => cell !== '')
+const filled = (cells: readonly string[]) => withoutItem(cells, '')
 
 /** Splits a line at each delimiter that is outside quotation marks. */
 const splitAt = (line: string, delimiter: string): string[] =>

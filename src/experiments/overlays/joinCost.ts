@@ -1,3 +1,4 @@
+import { withoutItem } from '../../engine/text/collections.ts'
 import { log2ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { defineIntegerParameter } from '../parameters.ts'
@@ -85,7 +86,14 @@ export default defineExperiment({
           while (testbed.tables.has(id)) id = (id + 1) % size
           const sent = testbed.join(id, via)
           messages.push(sent.length)
-          nodes.push(new Set(sent.map(({ to }) => to).filter((to) => to !== id)).size)
+          nodes.push(
+            new Set(
+              withoutItem(
+                sent.map(({ to }) => to),
+                id,
+              ),
+            ).size,
+          )
           await yieldControl(messages.length / newcomers.length)
         }
         // Keep one point per message count, and drop the point at 0, which a logarithmic axis cannot show.

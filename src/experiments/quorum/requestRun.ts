@@ -4,6 +4,7 @@ import { stableNamesOfSteps } from '../../engine/run/stableNamesOfSteps.ts'
 import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import { SCENARIO_SCHEMA_VERSION, type ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+import { withoutItems } from '../../engine/text/collections.ts'
 import { formatQuorumSize } from '../../narration/quorum/phrases.ts'
 import { narratedQuorumProtocol } from '../../narration/quorum/protocol.ts'
 import type { QuorumOperationVerdict } from '../../protocols/quorum/invariants/checkOperation.ts'
@@ -55,7 +56,7 @@ export function createPartialWriteScript(
   all: readonly string[],
   value: string,
 ): QuorumScriptStep[] {
-  const nodes = all.filter((name) => !reached.includes(name))
+  const nodes = withoutItems(all, reached)
   return [
     { do: 'crash', nodes },
     { do: 'put', value },

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { checkCutConsistency, largestConsistentCut } from '../../engine/logical-time/consistentCut.ts'
 import type { LogicalEvent } from '../../engine/logical-time/eventHistory.ts'
+import { withoutItem } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
@@ -46,7 +47,7 @@ export function LogicalTimeDiagramWithControls({ settings }: { settings: Logical
   const update = (change: Partial<LogicalTimeSettings>) => showLogicalTime({ ...settings, ...change })
   // Choosing a third event replaces the second one, so that the user can compare one event with several others.
   const choose = (event: LogicalEvent) => {
-    const next = chosen.includes(event) ? chosen.filter((other) => other !== event) : [...chosen.slice(0, 1), event]
+    const next = chosen.includes(event) ? withoutItem(chosen, event) : [...chosen.slice(0, 1), event]
     update({ events: next.map(letterLabelOfEvent) })
   }
   return (

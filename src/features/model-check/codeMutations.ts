@@ -1,7 +1,7 @@
 import { runAndTraceEvents } from '../../engine/run/runTrace.ts'
 import { stableNamesOfSteps } from '../../engine/run/stableNamesOfSteps.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { createMap } from '../../engine/text/collections.ts'
+import { createMap, withoutItem } from '../../engine/text/collections.ts'
 import { editScenario } from '../../store/session/editScenario.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
@@ -21,7 +21,7 @@ export function withPseudocodeLineVariant(
   line: string,
   variant: PseudocodeLineVariant,
 ): Scenario {
-  const disabled = without.filter((item) => item !== line)
+  const disabled = withoutItem(without, line)
   if (variant === 'out') disabled.push(line)
   const replaced = Object.entries(instead).filter(([one]) => one !== line)
   if (typeof variant === 'object') replaced.push([line, variant.as])

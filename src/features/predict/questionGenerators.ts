@@ -1,6 +1,6 @@
 import { lastPseudocodeLineId, type Step } from '../../engine/record/step.ts'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
-import { distinctItems } from '../../engine/text/collections.ts'
+import { distinctItems, withoutItem } from '../../engine/text/collections.ts'
 import { messageInSentence, say } from '../../narration/sentence.ts'
 import { findPseudocodeLine } from '../../narration/stepSentence.ts'
 import { formatFieldName } from '../../scene/fieldNames.ts'
@@ -29,9 +29,7 @@ export const generateQuestionAboutReceiver: QuizQuestionGenerator = (step, conte
   // Skip the question if the incoming message's label already reveals the receiver.
   const named = step.kind === 'message' ? context.names.label(step.input).split(/\W+/) : []
   if (named.some((word) => receivers.has(word))) return undefined
-  const others = context.recording
-    .addressesAt(step.index - 1)
-    .filter((address) => address !== step.node)
+  const others = withoutItem(context.recording.addressesAt(step.index - 1), step.node)
     .map((address) => createQuizChoiceForNode(address, receivers.has(address)))
     .sort((a, b) => byName.compare(a.label, b.label))
   return {

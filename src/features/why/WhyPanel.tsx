@@ -1,6 +1,7 @@
 import { ArrowLeft } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
+import { withoutItems } from '../../engine/text/collections.ts'
 import { narrationForFrame } from '../../scene/caption.ts'
 import { glossaryTermName, splitAtGlossaryTerms } from '../../scene/glossary/terms.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -79,7 +80,7 @@ function GlossaryTab({ opened }: { opened: LoadedRun }) {
   const all = Object.keys(glossary).sort((a, b) => a.localeCompare(b, 'en'))
   const parts = {
     'Terms in this step': all.filter((term) => mentioned.includes(term)),
-    'Other terms in this lab': all.filter((term) => !mentioned.includes(term)),
+    'Other terms in this lab': withoutItems(all, mentioned),
   }
   return Object.entries(parts).map(
     ([title, terms]) =>

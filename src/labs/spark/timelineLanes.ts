@@ -1,6 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Step } from '../../engine/record/step.ts'
+import { withoutItem } from '../../engine/text/collections.ts'
 import { SPARK_DRIVER_ADDRESS, type SparkNodeState, type SparkTask } from '../../protocols/spark/state.ts'
 import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import type { GanttTaskBar, TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
@@ -44,7 +45,7 @@ function listTaskBars(recording: Recording, length: number): GanttTaskBar[] {
 /** One lane for each executor, with one bar for each task. */
 export const sparkTimelineLanes: TimelineLaneProvider = {
   ...defaultTimelineLaneProvider,
-  lanes: (recording) => recording.addressesAt(0).filter((address) => address !== SPARK_DRIVER_ADDRESS),
+  lanes: (recording) => withoutItem(recording.addressesAt(0), SPARK_DRIVER_ADDRESS),
   formatLane: (address) => `executor ${address}`,
   bars: listTaskBars,
 }

@@ -1,4 +1,5 @@
 import { isNodeUp } from '../../engine/kernel/world.ts'
+import { withoutItem } from '../../engine/text/collections.ts'
 import type { ThreadsConfig } from '../../protocols/threads/config.ts'
 import { inapplicableThreadInvariantNames } from '../../protocols/threads/properties.ts'
 import type { ThreadsNodeState } from '../../protocols/threads/state.ts'
@@ -36,7 +37,7 @@ export const threadsViews = defineLabViews<ThreadsNodeState, ThreadsConfig>({
   tryIt: { crashLabel: 'Kill thread', hasNoNetwork: true, examples: { disable: 'threads-counter-lock' } },
   glossary: threadsGlossary,
   legend: threadsLegend,
-  lanes: (recording, length) => recording.addressesAt(length).filter((name) => name !== SHARED_MEMORY_ADDRESS),
+  lanes: (recording, length) => withoutItem(recording.addressesAt(length), SHARED_MEMORY_ADDRESS),
   laneState: (frame, name) => (isNodeUp(frame, name) ? 'member' : 'down'),
   hiddenProperties: (config) => inapplicableThreadInvariantNames(config.program),
 })

@@ -1,4 +1,4 @@
-import { distinctItems } from '../../engine/text/collections.ts'
+import { distinctItems, withoutItem } from '../../engine/text/collections.ts'
 import type { ChordFingerFact } from '../../protocols/chord/facts.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { SentencesByFactKind } from '../createFactNarration.ts'
@@ -25,7 +25,7 @@ export const chordFingerSentences: SentencesByFactKind<ChordFingerFact, DhtId> =
   }),
   fingersChanged(fact, self) {
     const { first, last, finger, before } = fact
-    const old = distinctItems(before.slice(first, last + 1)).filter((id) => id !== finger)
+    const old = withoutItem(distinctItems(before.slice(first, last + 1)), finger)
     const replaced = old.length === 0 ? '' : ` instead of ${old.length === 1 ? 'node' : 'nodes'} ${old.join(' and ')}`
     return {
       line: 'fix.set',

@@ -1,6 +1,6 @@
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { createArray } from '../../engine/text/collections.ts'
+import { createArray, withoutItem } from '../../engine/text/collections.ts'
 import { nodesWithWrongPointers } from '../../protocols/chord/checks/properties.ts'
 import type { ChordRingAnalysis } from '../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
@@ -76,9 +76,7 @@ function maintenanceActions(
   settings: ChordConfig,
 ): ScenarioAction[] {
   const round = phasesOfMaintenanceRound(settings).flatMap((part) =>
-    nodes.flatMap((node) =>
-      part.filter((verb) => verb !== 'fixFingers').map((verb): ScenarioAction => ({ do: verb, node })),
-    ),
+    nodes.flatMap((node) => withoutItem(part, 'fixFingers').map((verb): ScenarioAction => ({ do: verb, node }))),
   )
   return createArray(rounds, () => round).flat()
 }

@@ -3,7 +3,7 @@ import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { descendingBy } from '../../engine/text/collections.ts'
+import { descendingBy, withoutItem, withoutItems } from '../../engine/text/collections.ts'
 import { nodesWithWrongPointers } from '../../protocols/chord/checks/properties.ts'
 import { analyzeChordRing, type ChordRingAnalysis } from '../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
@@ -210,9 +210,7 @@ function findSmallestRemedy(
   if (isLarge(world)) return repaired('Stabilize all nodes', []) ?? recovery(world, repaired)
   const singles = wrong.length <= MAX_SINGLE_NODE_TRIALS ? wrong.map((id) => [id]) : []
   const pairs =
-    wrong.length <= MAX_NODES_FOR_PAIR_TRIALS
-      ? wrong.flatMap((a) => wrong.filter((b) => b !== a).map((b) => [a, b]))
-      : []
+    wrong.length <= MAX_NODES_FOR_PAIR_TRIALS ? wrong.flatMap((a) => withoutItem(wrong, a).map((b) => [a, b])) : []
   for (const ids of [...singles, ...pairs]) {
     const actions = ids.map((id) => ({ do: 'stabilize', node: id }))
     const after = trial(actions)
@@ -245,7 +243,7 @@ function recovery(
  */
 function rejoinActions({ live, cycles }: ChordRingAnalysis): ScenarioAction[] {
   const [largest = []] = cycles.toSorted(descendingBy('length'))
-  const others = live.filter((id) => !largest.includes(id))
+  const others = withoutItems(live, largest)
   const via = largest[0] ?? (others.shift() as DhtId)
   const starts: readonly ScenarioAction[] =
     largest.length > 0

@@ -2,7 +2,7 @@ import { isNodeCrashed, isNodeUp } from '../../engine/kernel/world.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { findById } from '../../engine/text/collections.ts'
+import { findById, withoutItem } from '../../engine/text/collections.ts'
 import { resourcesLeftUnderQuotaLimit, resourcesMissingForGuarantee } from '../../protocols/mesos/allocator/quota.ts'
 import { planTaskLaunches } from '../../protocols/mesos/framework/placement.ts'
 import {
@@ -170,7 +170,7 @@ export function diagnoseMesosQuota(name: string, task: string, world: MesosWorld
     const { role, quota } = own
     return withRemedy(says, `Remove the limit for ${role}`, { do: 'setQuota', role, ...quota.guarantee })
   }
-  const others = quotas.filter((quota) => quota !== own)
+  const others = withoutItem(quotas, own)
   const spare = subtractResources(sumResources(left), sumResources(others.map(({ missing }) => missing)))
   const short = RESOURCE_KINDS.filter((kind) => resourceAmount(needs, kind) > resourceAmount(spare, kind))
   const reservingRoles = others.filter(({ missing }) => short.some((kind) => missing[kind] > 0))

@@ -1,6 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Sentence, StepExplanation } from '../../engine/record/stepNote.ts'
-import { distinctItems } from '../../engine/text/collections.ts'
+import { distinctItems, withoutItems } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { QuorumClientFact } from '../../protocols/quorum/facts.ts'
 import {
@@ -65,7 +65,7 @@ function checkRefusals(
  * because its ack may have been lost.
  */
 function describePartialWrite({ replicas, standIns, acks, refused, newerAt = [] }: QuorumPutState): Sentence {
-  const stored = acks.filter((name) => !newerAt.includes(name))
+  const stored = withoutItems(acks, newerAt)
   const asked = [...replicas, ...standIns.map(({ node }) => node)]
   const silent = asked.filter((name) => !acks.includes(name) && !refused.includes(name))
   if (stored.length === 0) return silent.length === 0 ? [] : say`. Some replicas may still store the value`

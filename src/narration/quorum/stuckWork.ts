@@ -5,7 +5,7 @@ import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { indexItemsBy } from '../../engine/text/collections.ts'
+import { indexItemsBy, withoutItem, withoutItems } from '../../engine/text/collections.ts'
 import { capitalize } from '../../engine/text/plural.ts'
 import { findClientOperation } from '../../protocols/quorum/client/operations.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
@@ -122,7 +122,7 @@ function explainFailure(
   const counted = repair?.acks ?? [...acks, ...answers.map(({ from }) => from)]
   // The status `failed` means that too many replicas refused. The replies of the other replicas may still have been in
   // flight, so those replicas are not reported as silent.
-  const silent = status === 'failed' ? [] : replicas.filter((name) => ![...counted, ...refused].includes(name))
+  const silent = status === 'failed' ? [] : withoutItems(replicas, [...counted, ...refused])
   const reply = verb === 'put' ? 'acknowledgment' : repair ? 'acknowledgment of the repair' : 'response'
   const refusal = refused.length > 0 && say`${replicasInSentence(refused)} refused the ${repair ? 'repair' : 'write'}`
   const silence = silent.length > 0 && say`no ${reply} arrived in time from ${replicasInSentence(silent)}`
@@ -187,7 +187,7 @@ function findDivergedReplicas(world: QuorumWorld): BlockedWorkExplanation[] {
     // several replicas, none has them all, so the first live replica is used.
     const source = live.find((name) => !outdated.includes(name)) ?? live[0]
     if (outdated.length === 0 || source === undefined) return []
-    const others = outdated.filter((name) => name !== source)
+    const others = withoutItem(outdated, source)
     const lack = outdated.length === 1 ? 'lacks' : 'lack'
     const says = say`${replicasInSentence(outdated)} ${lack} the latest value of ${keyInSentence(key)}, ${replicaValueInSentence(newest)}`
     const obstacles = others.flatMap((name) => obstaclesBetween(source, name, world))

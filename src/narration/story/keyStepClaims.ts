@@ -4,7 +4,7 @@ import type { Recording } from '../../engine/record/recording.ts'
 import type { Sentence, SentenceSegment } from '../../engine/record/stepNote.ts'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
-import { ascendingBy } from '../../engine/text/collections.ts'
+import { ascendingBy, withoutItem } from '../../engine/text/collections.ts'
 import { changedValueInSentence, nodeInSentence } from '../sentence.ts'
 
 /** A key step together with its step number in a recorded run. */
@@ -62,10 +62,12 @@ export function parseKeyStepHeadline(claim: string, addresses?: readonly Address
     return address === undefined ? `[${name}]` : nodeInSentence(address)
   }
   const parseText = (text: string) => text.split(NODE_NAME).map((part, i) => (i % 2 === 1 ? parseNode(part) : part))
-  return claim
-    .split(HEADLINE_HIGHLIGHT_MARKUP_REGEX)
-    .flatMap((part, i) => (i % 2 === 1 ? [changedValueInSentence(part.slice(1, -1))] : parseText(part)))
-    .filter((segment) => segment !== '')
+  return withoutItem(
+    claim
+      .split(HEADLINE_HIGHLIGHT_MARKUP_REGEX)
+      .flatMap((part, i) => (i % 2 === 1 ? [changedValueInSentence(part.slice(1, -1))] : parseText(part))),
+    '',
+  )
 }
 
 /** Removes the asterisks around highlights and the brackets around node names from a claim. */

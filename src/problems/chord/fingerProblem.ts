@@ -1,4 +1,4 @@
-import { distinctItems, inclusiveIntegerRange } from '../../engine/text/collections.ts'
+import { distinctItems, inclusiveIntegerRange, withoutItem } from '../../engine/text/collections.ts'
 import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import { fingerStart } from '../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
@@ -33,7 +33,7 @@ const TYPE = 'chord-fingers'
 export function generateFingerTableProblem(seed: number): PracticeProblem {
   const task = chooseTask(createProblemRandomGenerator(TYPE, seed))
   const { bits, nodes, node } = task
-  const others = nodes.filter((other) => other !== node)
+  const others = withoutItem(nodes, node)
   // The node joins during the run, so that its table starts empty and the student can watch it being filled.
   // The other nodes refresh their tables first, so that the run ends with this table and with all fingers correct.
   const scenario = createRingScenario(

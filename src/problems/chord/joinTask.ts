@@ -1,4 +1,4 @@
-import { compareNumbers } from '../../engine/text/collections.ts'
+import { compareNumbers, withoutItem } from '../../engine/text/collections.ts'
 import { type DhtId, inHalfOpenInterval } from '../../protocols/dht/identifiers.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
 import {
@@ -45,7 +45,7 @@ export function chooseChordJoinQuestion(random: ProblemRandomGenerator): ChordJo
   for (;;) {
     const after = createPracticeRing(random, BITS, random.integer(7, 8))
     const joining = random.pick(after.nodes)
-    const nodes = after.nodes.filter((node) => node !== joining)
+    const nodes = withoutItem(after.nodes, joining)
     const changed = nodes.filter((node) => fingersOnPracticeRing(after, node).includes(joining))
     if (changed.length < 2 || changed.length > nodes.length - 2 || changed.every((node) => node < joining)) continue
     const keys = pickIdsWithMinDistance(random, 2 ** BITS, KEY_COUNT, 2)

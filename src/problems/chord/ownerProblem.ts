@@ -1,4 +1,4 @@
-import { inclusiveIntegerRange } from '../../engine/text/collections.ts'
+import { inclusiveIntegerRange, withoutItems } from '../../engine/text/collections.ts'
 import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { toCheckedDhtLookup } from '../../protocols/dht/lookupResults.ts'
@@ -91,7 +91,7 @@ function chooseTask(random: ProblemRandomGenerator): OwnerTask {
   const size = 2 ** bits
   for (;;) {
     const ring = createPracticeRing(random, bits, random.integer(6, 8))
-    const freeIds = inclusiveIntegerRange(0, size - 1).filter((id) => !ring.nodes.includes(id))
+    const freeIds = withoutItems(inclusiveIntegerRange(0, size - 1), ring.nodes)
     const wrapping = freeIds.filter((id) => firstNodeAtOrAfter(ring, id) < id)
     const misleading = freeIds.filter((id) => isPredecessorCloserThanOwner(ring, id))
     if (wrapping.length === 0 || misleading.length === 0) continue

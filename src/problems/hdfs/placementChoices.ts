@@ -1,4 +1,4 @@
-import { distinctItems } from '../../engine/text/collections.ts'
+import { distinctItems, withoutItem } from '../../engine/text/collections.ts'
 import type { DatanodeInRack } from '../../page-models/hdfs/write-exercise/fileWrite.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
 
@@ -19,9 +19,7 @@ export function createInvalidReplicaPlacements(
     random.shuffle(
       datanodes.flatMap((datanode) => (datanode.rack === rack && datanode !== writer ? [datanode.name] : [])),
     )
-  const remoteRacks = random.shuffle(
-    distinctItems(datanodes.map(({ rack }) => rack)).filter((rack) => rack !== writer.rack),
-  )
+  const remoteRacks = random.shuffle(withoutItem(distinctItems(datanodes.map(({ rack }) => rack)), writer.rack))
   const [near = [], far = [], third = []] = [writer.rack, ...remoteRacks].map(othersIn)
   const notOnWriter = `This placement has no replica on ${writer.name}, but the first replica stays on the writer’s datanode.`
   const inOneRack = 'These datanodes are all in one rack, so a rack failure would make the block unavailable.'

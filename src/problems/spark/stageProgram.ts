@@ -1,3 +1,4 @@
+import { withoutItems } from '../../engine/text/collections.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
 
 type OperationKind = 'narrow' | 'byKey'
@@ -86,7 +87,7 @@ function chooseCalls(kinds: readonly OperationKind[], partitions: number, random
             // partitioner, and the call would then create no new RDD.
             ...(kinds.indexOf('byKey') === index ? [`partitionBy(${partitions})`] : []),
           ]
-    const call = random.pick(candidates.filter((candidate) => !calls.includes(candidate)))
+    const call = random.pick(withoutItems(candidates, calls))
     hasLists = call === 'groupByKey()' || (hasLists && !call.includes(newValue))
     calls.push(call)
   }

@@ -1,4 +1,5 @@
 import type { Role } from '../../engine/kernel/role.ts'
+import { withoutItem } from '../../engine/text/collections.ts'
 import type { DhtFact } from './facts.ts'
 import type { DhtContext } from './forwardingContext.ts'
 import { createDelegatingContext } from './forwardingContext.ts'
@@ -72,7 +73,7 @@ export function hasReceivedSequenceNumber(n: SequenceNumberState, from: DhtId, s
 function acceptSequence(n: SequenceNumberState, from: DhtId, sequence: number): boolean {
   if (hasReceivedSequenceNumber(n, from, sequence)) return false
   const { highest, missing } = n.receivedSequences?.[from] ?? NOTHING_RECEIVED
-  const stillMissing = missing.filter((other) => other !== sequence)
+  const stillMissing = withoutItem(missing, sequence)
   for (let skipped = highest + 1; skipped < sequence; skipped++) stillMissing.push(skipped)
   n.receivedSequences ??= {}
   n.receivedSequences[from] = Object.freeze({

@@ -1,4 +1,5 @@
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import { withoutItem } from '../../engine/text/collections.ts'
 import type { DhtId } from './identifiers.ts'
 
 /** The fields of a configuration that decide how its identifiers are written. */
@@ -41,6 +42,6 @@ export function detectNameResemblingId(name: string, notation: IdentifierNotatio
   const isAsDisplayed = notation.digitBits === 4 && text.length === notation.bits / 4
   if (digits !== undefined && (/\d/.test(text) || isAsDisplayed)) return single(`0x${digits}`)
   if (/^[-+]?0[xb]/i.test(text)) return { isList: false }
-  const items = text.split(/[\s,;()[\]{}]+/).filter((item) => item !== '')
+  const items = withoutItem(text.split(/[\s,;()[\]{}]+/), '')
   return items.length > 0 && items.every((item) => LIST_ITEM.test(item)) ? { isList: items.length > 1 } : undefined
 }

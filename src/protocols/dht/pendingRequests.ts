@@ -1,7 +1,7 @@
 import type { HandlerContext, TimerId } from '../../engine/kernel/role.ts'
 import { type Microseconds, millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { LatencyDistribution } from '../../engine/network/latency.ts'
-import { maxOverItems } from '../../engine/text/collections.ts'
+import { maxOverItems, withoutItem } from '../../engine/text/collections.ts'
 import type { DhtId } from './identifiers.ts'
 
 /** A request that has not been answered or timed out yet. */
@@ -65,7 +65,7 @@ export function endDhtRequest<W extends PendingDhtRequest>(
   const found = findPendingRequest(n, number)
   if (found === undefined) return undefined
   ctx.cancelTimer(found.timer)
-  n.waiting = Object.freeze((n.waiting ?? []).filter((item) => item !== found))
+  n.waiting = Object.freeze(withoutItem(n.waiting ?? [], found))
   return found
 }
 

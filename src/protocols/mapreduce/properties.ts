@@ -11,6 +11,7 @@ import {
 } from '../../engine/checker/property.ts'
 import { decodeUtf8 } from '../../engine/input/utf8.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { withoutItem } from '../../engine/text/collections.ts'
 import { getOrCompute, sumOfField, sumOverItems } from '../collections.ts'
 import {
   checkAppendedAtLeastOnce,
@@ -131,10 +132,10 @@ function countWords({ input, map }: JobWithInput): SequentialResult {
 
 function directPairs(text: string, map: MapInputMode): (readonly [string, number])[] {
   if (map !== 'pairs') {
-    const words = text.split(/[ \t\n\r\f]/).filter((word) => word !== '')
+    const words = withoutItem(text.split(/[ \t\n\r\f]/), '')
     return (map === 'words' ? words : words.flatMap(splitIntoNormalizedWords)).map((word) => [word, 1])
   }
-  const lines = text.split('\n').filter((line) => line !== '')
+  const lines = withoutItem(text.split('\n'), '')
   return lines.map((line) => {
     const [key, value] = line.split('\t')
     return [key as string, Number(value)]

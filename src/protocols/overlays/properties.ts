@@ -7,7 +7,7 @@ import {
   type PropertyVerdict,
   VERDICT_NOT_APPLICABLE,
 } from '../../engine/checker/property.ts'
-import { namesOfItems } from '../../engine/text/collections.ts'
+import { namesOfItems, withoutItems } from '../../engine/text/collections.ts'
 import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
 import type { DhtLookupResult } from '../dht/lookupResults.ts'
 import { hasWrongOverlayLookupResult } from './checkAnswer.ts'
@@ -176,6 +176,6 @@ export const overlayProperties: PropertySuite<OverlayNodeState> = createProperty
 
 /** Returns the names of the properties that apply only to other overlays. */
 export const inapplicableOverlayProperties = (overlay: OverlayName): string[] => [
-  ...namesOfItems(TABLE_PROPERTIES).filter((name) => !OVERLAYS_BY_NAME[overlay].properties.includes(name)),
+  ...withoutItems(namesOfItems(TABLE_PROPERTIES), OVERLAYS_BY_NAME[overlay].properties),
   ...(overlay === 'kademlia' ? [] : ['KeysReplicated']),
 ]

@@ -1,6 +1,6 @@
 import { sha1 } from '@noble/hashes/legacy.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
-import { createArray } from '../../engine/text/collections.ts'
+import { createArray, withoutItems } from '../../engine/text/collections.ts'
 import type { QuorumConfig } from './config.ts'
 import type { QuorumNodeName } from './messages.ts'
 
@@ -32,7 +32,7 @@ export function createFallbackPlacement(config: PlacementConfig): NodesOfKey {
   const preferenceListOf = createReplicaPlacement({ nodes, n: nodes.length, placement: {} })
   return (key) => {
     const homes = homesOf(key)
-    return (placement[key] === undefined ? preferenceListOf(key) : nodes).filter((name) => !homes.includes(name))
+    return withoutItems(placement[key] === undefined ? preferenceListOf(key) : nodes, homes)
   }
 }
 

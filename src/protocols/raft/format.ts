@@ -8,7 +8,7 @@ import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
-import { namesOfItems } from '../../engine/text/collections.ts'
+import { namesOfItems, withoutItem } from '../../engine/text/collections.ts'
 import { actionsAcceptedBySchema, validateAtMost } from '../formatChecks.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import { type RaftConfig, raftActionSchema, raftConfigSchema } from './config.ts'
@@ -180,7 +180,7 @@ function validateAction(
     via: servers,
     members: servers,
     reaches: servers,
-    to: servers.filter((name) => name !== action.node),
+    to: withoutItem(servers, action.node),
   }
   return [
     ...Object.entries(known).flatMap(([field, names]) => validateNames([...path, field], action[field], names)),

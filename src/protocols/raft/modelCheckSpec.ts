@@ -1,6 +1,6 @@
 import type { ModelCheckBounds, ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { maxOverItems } from '../../engine/text/collections.ts'
+import { maxOverItems, withoutItem } from '../../engine/text/collections.ts'
 import { raftServersOf } from './cluster.ts'
 import type { RaftConfig } from './config.ts'
 import type { RaftMessage, RaftNodeState, RaftTimer } from './state.ts'
@@ -50,7 +50,7 @@ export function createRaftModelCheckSpec(
     settles: true,
     move: 'move',
     may: servers.flatMap((node): ScenarioAction[] => {
-      const others = servers.filter((name) => name !== node)
+      const others = withoutItem(servers, node)
       const audiences = hasPartialDelivery
         ? [undefined, ...consecutiveGroups(others, Math.floor(servers.length / 2))]
         : [undefined]

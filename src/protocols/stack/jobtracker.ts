@@ -1,3 +1,4 @@
+import { withoutItem } from '../../engine/text/collections.ts'
 import { assignTask } from '../mapreduce/roles/assignTasks.ts'
 import { mapReduceMasterRole } from '../mapreduce/roles/master.ts'
 import { canStartReducers } from '../mapreduce/roles/scheduler.ts'
@@ -59,10 +60,10 @@ function onSlotLaunched(m: StackJobtrackerState, slot: string, worker: string, c
   const { kind, task } = parseAttemptId(slot)
   const isLocal = kind === 'map' && (job.maps[task] as MapTask).split.hosts.includes(worker)
   if (kind === 'map') {
-    job.waitingMaps = job.waitingMaps.filter((map) => map !== task)
+    job.waitingMaps = withoutItem(job.waitingMaps, task)
     assignTask(m, job, { kind: 'map', task, worker, locality: isLocal ? 'node' : 'rack', backup: false }, ctx)
   } else {
-    job.waitingReduces = job.waitingReduces.filter((reduce) => reduce !== task)
+    job.waitingReduces = withoutItem(job.waitingReduces, task)
     assignTask(m, job, { kind: 'reduce', task, worker, locality: null, backup: false }, ctx)
   }
   ctx.note?.({ kind: 'slotUsed', task: id, machine: worker, isInputLocal: kind === 'map' ? isLocal : undefined })

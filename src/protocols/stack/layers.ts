@@ -2,6 +2,7 @@ import { worldOfSubprotocol } from '../../engine/compose/protocolPart.ts'
 import { createOperationSummarizer, upsertInInvocationOrder } from '../../engine/kernel/operationChanges.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { isNodeUp } from '../../engine/kernel/world.ts'
+import { withoutItem } from '../../engine/text/collections.ts'
 import type { ChordState } from '../chord/messages.ts'
 import { successorListOf } from '../chord/state.ts'
 import { findKeyOwnerIndex } from '../dht/identifiers.ts'
@@ -83,7 +84,7 @@ export function underReplicatedWords(
 
 /** Returns whether a layer still considers a machine alive. */
 export function layerConsidersMachineAlive(world: World, layer: CombinedSystemsLayer, machine: string): boolean {
-  const others = liveMachinesInRingOrder(world).filter((name) => name !== machine)
+  const others = withoutItem(liveMachinesInRingOrder(world), machine)
   switch (layer) {
     case 'mapreduce':
       return getMapReduceClusterInStack(world).master.workers[machine]?.alive === true

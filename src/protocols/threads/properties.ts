@@ -3,7 +3,7 @@ import {
   createVerdictFromViolations,
   VERDICT_NOT_APPLICABLE,
 } from '../../engine/checker/property.ts'
-import { namesOfItems } from '../../engine/text/collections.ts'
+import { namesOfItems, withoutItem } from '../../engine/text/collections.ts'
 import { THREAD_PROGRAMS } from './code.ts'
 import type { ThreadProgramName } from './config.ts'
 import { ThreadsSnapshot } from './snapshot.ts'
@@ -60,4 +60,4 @@ export const threadsProperties = createPropertySuite<ThreadsNodeState, ThreadsSn
 
 /** Returns the names of the invariants that belong to other programs and do not apply to this one. */
 export const inapplicableThreadInvariantNames = (program: ThreadProgramName): string[] =>
-  namesOfItems(PROGRAM_INVARIANTS.filter((invariant) => invariant !== THREAD_PROGRAMS[program].invariant))
+  namesOfItems(withoutItem(PROGRAM_INVARIANTS, THREAD_PROGRAMS[program].invariant))

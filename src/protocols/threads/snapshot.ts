@@ -1,6 +1,6 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { isNodeUp } from '../../engine/kernel/world.ts'
-import { namesOfItems } from '../../engine/text/collections.ts'
+import { namesOfItems, withoutItems } from '../../engine/text/collections.ts'
 import { ConfiguredThreadProgram } from './code.ts'
 import { findObjectThatBlocksThread, isInDeadlockCycle } from './memory.ts'
 import { decodeNonNumericThreadsOutcome, type ThreadsOutcome, type ThreadViolation } from './releasedCodes.ts'
@@ -108,7 +108,7 @@ export class ThreadsSnapshot {
   /** The threads that can never continue because they wait for a killed thread, directly or through other threads. */
   get blockedByKilled(): string[] {
     const cycle = this.deadlockCycle
-    const causes = new Set(this.killed.filter((name) => !cycle.includes(name)))
+    const causes = new Set(withoutItems(this.killed, cycle))
     // The loop also visits the threads that it adds to the set, so it finds the threads that wait indirectly.
     for (const cause of causes)
       for (const name of this.#names((thread) => this.waitsFor(thread).includes(cause))) causes.add(name)
@@ -119,7 +119,7 @@ export class ThreadsSnapshot {
   get deadlocked(): string[] {
     const { blockedForever } = this
     const excused = blockedForever.length === 0 ? [] : this.blockedByKilled
-    return blockedForever.filter((name) => !excused.includes(name))
+    return withoutItems(blockedForever, excused)
   }
 
   /**

@@ -3,7 +3,7 @@ import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.t
 import { MAX_SCENARIO_CHARACTERS, validateScenario } from '../../engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenario.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
-import { isNotUndefined } from '../../engine/text/collections.ts'
+import { isNotUndefined, withoutItems } from '../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../engine/text/plural.ts'
 import { scenarioFormats } from '../../narration/registry.ts'
 import { hasSameKeyStepsAsBuiltIn } from '../loading/builtInScenarios.ts'
@@ -257,7 +257,7 @@ function readPacked(
   const { value } = unpacked
   if (!isObject(value)) reject('invalid')
   if (typeof value.v === 'number' && value.v > VERSION) reject('newer')
-  const requiredFields = Object.keys(value).filter((field) => !optional.includes(field))
+  const requiredFields = withoutItems(Object.keys(value), optional)
   if ((value.v !== 1 && value.v !== VERSION) || requiredFields.sort().join() !== ['v', ...fields].sort().join())
     reject('invalid')
   return value

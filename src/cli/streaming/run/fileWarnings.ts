@@ -1,7 +1,7 @@
 // Finds mistakes in a job's files before the job starts, because they can make it fail with a misleading message.
 
 import { basename, join, normalize, relative, resolve } from 'node:path'
-import { distinctItems, namesOfItems } from '../../../engine/text/collections.ts'
+import { distinctItems, namesOfItems, withoutItem } from '../../../engine/text/collections.ts'
 import { decodeTextFile } from '../../../engine/text/decode.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { FileShippedToTasks, StreamingJob } from '../streamingJob.ts'
@@ -72,7 +72,7 @@ export function findScriptWarnings(job: StreamingJob, files: readonly FileShippe
       return `${path} has Windows line endings (CRLF), so the shell reads a carriage return as part of each line. Save the file with LF line endings.`
     if (command === undefined || name !== basename(name)) return []
     const hasSearchPath = 'PYTHONPATH' in job.environment || command.includes('PYTHONPATH')
-    const others = namesOfItems(files).filter((other) => other !== name)
+    const others = withoutItem(namesOfItems(files), name)
     return describeImport(name, source, others, hasSearchPath) ?? []
   })
 }

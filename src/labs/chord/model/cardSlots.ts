@@ -1,5 +1,5 @@
 import type { Recording } from '../../../engine/record/recording.ts'
-import { distinctItems, isNotUndefined } from '../../../engine/text/collections.ts'
+import { distinctItems, isNotUndefined, withoutItem } from '../../../engine/text/collections.ts'
 import type { ChordCommand, ChordMessage, ChordState } from '../../../protocols/chord/messages.ts'
 import { countIdsBelow, type DhtId } from '../../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
@@ -58,7 +58,7 @@ function updateNodesAroundJoin(before: readonly DhtId[], frame: ChordFrame): rea
     const isOver = last?.kind === 'crash' ? !before.includes(last.node as DhtId) : command && 'key' in command
     return isOver ? [] : before
   }
-  const others = liveDhtNodes(frame).filter((id) => id !== joiner)
+  const others = withoutItem(liveDhtNodes(frame), joiner)
   const index = countIdsBelow(joiner, others)
   return [others[index] ?? others[0], joiner, others.at(index - 1)].filter(isNotUndefined)
 }

@@ -2,7 +2,7 @@ import { greatest, groups, sum } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { maxOverItems } from '../../../engine/text/collections.ts'
+import { maxOverItems, withoutItems } from '../../../engine/text/collections.ts'
 import type {
   BlockId,
   NamenodeState,
@@ -210,10 +210,7 @@ function filesOf({ namenode, workers }: MapReduceCluster, incoming: IncomingRepl
           replicas.flatMap((name) => disks.get(name)?.[id] ?? []),
           ({ data }) => data.length,
         )?.parts,
-        locations: [
-          ...replicas.map(storedOn),
-          ...(incoming.get(id) ?? []).filter((datanode) => !replicas.includes(datanode)).map(comingTo),
-        ],
+        locations: [...replicas.map(storedOn), ...withoutItems(incoming.get(id) ?? [], replicas).map(comingTo)],
       })),
     }),
   )

@@ -1,6 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { withoutItem } from '../../../engine/text/collections.ts'
 import { formatPlacementReason } from '../../../narration/hdfs/formatPlacementReason.ts'
 import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
 import { liveDatanodesOfBlock } from '../../../protocols/hdfs/namenode/blockMetadata.ts'
@@ -50,12 +51,12 @@ export function evaluatePlacementCandidates(
   const info = namenode.files[file]?.[index]
   if (copy === null || info === undefined) return []
   const names = Object.keys(namenode.datanodes)
-  const has = liveDatanodesOfBlock(namenode, info).filter((name) => name !== copy.to)
+  const has = withoutItem(liveDatanodesOfBlock(namenode, info), copy.to)
   const statusOf = (datanode: string): PlacementCandidateStatus => {
     if (datanode === copy.to) return 'chosen'
     if (has.includes(datanode)) return 'hasReplica'
     if (namenode.datanodes[datanode]?.alive !== true) return 'dead'
-    const excluded = names.filter((name) => name !== datanode)
+    const excluded = withoutItem(names, datanode)
     const request = { source: copy.from, has, count: has.length + 1, bytes: info.bytes, excluded }
     // Pass a copy of the namenode's state. The placement rule advances its round-robin counter, and the recorded state
     // must not change.

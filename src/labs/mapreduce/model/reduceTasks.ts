@@ -1,7 +1,7 @@
 import { range, rollup } from 'd3-array'
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, withoutItem } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { cacheByIdentity } from '../../../protocols/collections.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
@@ -236,7 +236,10 @@ function rowsOf(
 
 function rowOfGroup(group: ReduceCall): ReducerKeyWithValues {
   const { key, keys, values, output } = group
-  const emitted = output.map(([other]) => other).filter((other) => other !== key)
+  const emitted = withoutItem(
+    output.map(([other]) => other),
+    key,
+  )
   return {
     word: keyAsText(key),
     values: values.map(pairValueForDisplay),

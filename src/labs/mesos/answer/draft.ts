@@ -1,5 +1,6 @@
 import { create } from 'zustand'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { withoutItem } from '../../../engine/text/collections.ts'
 import { planTaskLaunches } from '../../../protocols/mesos/framework/placement.ts'
 import {
   NO_RESOURCES,
@@ -118,7 +119,7 @@ export function previewTaskPlacement(
       )
       .map(([one]) => one),
     /** The other agents on which the task fits. */
-    others: findAgentsWithRoomForTask(task, before).filter((item) => item !== agent),
+    others: withoutItem(findAgentsWithRoomForTask(task, before), agent),
   }
 }
 

@@ -1,5 +1,6 @@
 import { range, sort } from 'd3-array'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { withoutItem } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { PastryNodeState } from '../../../protocols/overlays/pastry/routing.ts'
 import {
@@ -67,7 +68,7 @@ export function buildPrefixRoutingTableModel(model: OverlayViewModel): {
       return cell(row, entry, getRoutingTableEntry((before as PrefixRoutingNodeState).table, row, digit), (id) => {
         const digits = formatIdDigits(id, rules)
         if (rules.bits > 16) return [`${digits.slice(0, row + 3)}…`, `${digits.slice(0, row + 1)}…`]
-        const backups = entry.filter((other) => other !== id)
+        const backups = withoutItem(entry, id)
         if (rules.overlay === 'pastry') return [`${id} = ${digits}`, `${id}`]
         return backups.length > 0 ? [`${id} (${backups.join(', ')})`, `${id}`] : [`${id}`]
       })

@@ -1,4 +1,5 @@
 import { greatest, group, least } from 'd3-array'
+import { withoutItem } from '../../../engine/text/collections.ts'
 import type { OperationOnKey } from './historyOperations.ts'
 
 /**
@@ -68,7 +69,7 @@ export function findLinearizabilityConflict(
     clusters.push({ put, first: firstToReturn(members), last: greatest(members, ({ call }) => call) } as ValueCluster)
   }
   const nil = clusters.find(({ put }) => put === undefined)
-  const others = clusters.filter((cluster) => cluster !== nil)
+  const others = withoutItem(clusters, nil)
   // NIL is the initial value. Once any operation on another value has returned, a get that begins later must not return
   // NIL.
   if (nil !== undefined) {

@@ -2,7 +2,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, withoutItems } from '../../../engine/text/collections.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
@@ -32,7 +32,7 @@ export function quorumParticipantsOf(
   const [writers, readers] = [findClientsThatRun('put', frame, actions), findClientsThatRun('get', frame, actions)]
   const writing = clients.filter((name) => writers.has(name))
   const reading = clients.filter((name) => readers.has(name) || !writers.has(name))
-  const others = config.nodes.filter((name) => !replicas.includes(name))
+  const others = withoutItems(config.nodes, replicas)
   const showsOthers =
     others.some((name) => required.includes(name)) || involvesOtherNodes(frame, config, actions, others)
   const isNamed = key !== undefined && config.placement[key] !== undefined

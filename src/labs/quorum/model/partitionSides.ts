@@ -1,5 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { connectedComponents } from '../../../engine/network/partition.ts'
+import { withoutItems } from '../../../engine/text/collections.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 
 /** One side of a network partition. */
@@ -19,7 +20,7 @@ export function getLabeledPartitionSides({
 }: Pick<World, 'networkPartition' | 'addresses'>): LabeledPartitionSide[] {
   if (networkPartition === undefined) return []
   const names = addresses as readonly QuorumNodeName[]
-  const alone = names.filter((name) => !networkPartition.flat().includes(name)).map((name) => [name])
+  const alone = withoutItems(names, networkPartition.flat()).map((name) => [name])
   const groups = connectedComponents(networkPartition).map((group) => names.filter((name) => group.includes(name)))
   return [...groups, ...alone]
     .filter((members) => members.length > 0)

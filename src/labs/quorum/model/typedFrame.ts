@@ -1,6 +1,7 @@
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
+import { withoutItems } from '../../../engine/text/collections.ts'
 import type { QuorumOperationVerdict } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import type {
   QuorumMessage,
@@ -48,4 +49,4 @@ export function asQuorumReplicaState(state: unknown): QuorumReplicaState | undef
 
 /** Returns all nodes except the `storageNodes`. */
 export const quorumClientsOf = ({ addresses }: Frame, storageNodes: readonly string[]): QuorumNodeName[] =>
-  addresses.map(String).filter((name) => !storageNodes.includes(name))
+  withoutItems(addresses.map(String), storageNodes)

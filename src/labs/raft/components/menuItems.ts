@@ -1,5 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { withoutItem } from '../../../engine/text/collections.ts'
 import { hasLiveRaftNodeWithFrozenTimers } from '../../../protocols/raft/cluster.ts'
 import type { RaftNodeState } from '../../../protocols/raft/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
@@ -47,7 +48,7 @@ export function getRaftNodeMenuItems(node: Address, model: RaftViewModel): MenuI
   const get = createActionMenuItem('Get', 'Read the value of x', { do: 'get', key: 'x', ...sender })
   if (s.role === 'client') return [put, get, crash]
   const isLeader = s.role === 'leader'
-  const followers = isLeader && s.isHeld ? model.config.servers.filter((name) => name !== node) : []
+  const followers = isLeader && s.isHeld ? withoutItem(model.config.servers, node) : []
   return [
     ...(isLeader
       ? [put, crash]

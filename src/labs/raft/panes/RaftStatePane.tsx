@@ -1,4 +1,4 @@
-import { findByName } from '../../../engine/text/collections.ts'
+import { findByName, withoutItem } from '../../../engine/text/collections.ts'
 import { latestClusterConfiguration } from '../../../protocols/raft/log.ts'
 import type { RaftClientState, RaftServerState } from '../../../protocols/raft/state.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
@@ -42,7 +42,7 @@ export function RaftStatePane() {
   const members = (s: RaftServerState) => formatRaftMembers(latestClusterConfiguration(s, config.servers))
   // Whether the cluster has ever had a membership other than all servers. If not, the "members" row is omitted.
   const hasOtherMembers = config.members !== undefined || server?.log.some(({ command }) => command.do === 'configure')
-  const followers = Object.keys(server?.s.nextIndex ?? {}).filter((item) => item !== name)
+  const followers = withoutItem(Object.keys(server?.s.nextIndex ?? {}), name)
   return (
     <div className={styles.state}>
       <NodeInspector

@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { withoutItem } from '../../../engine/text/collections.ts'
 import { HADOOP_FRAMEWORK_NAME } from '../../../protocols/stack/addresses.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
@@ -133,7 +134,7 @@ export function WordCountsCell({ cell, machine, picture: { request } }: MachineC
     if (request?.responders.includes(name)) return 'read'
     return inherited.words.includes(word) ? 'again' : 'held'
   }
-  const others = [...words.keys()].filter((item) => item !== word)
+  const others = withoutItem([...words.keys()], word)
   const lists = [3, 2, 1].map(
     (maxCount) => others.slice(0, maxCount).join(', ') + (others.length > maxCount ? ' …' : ''),
   )

@@ -2,6 +2,7 @@
 
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
+import { withoutItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import {
   didOperationSucceed,
@@ -96,7 +97,7 @@ export function explainQuorumOperation(run: FinishedQuorumRun, record: Operation
   }
   const outcome = `${subject} succeeds`
   if (isBelowQuorum) return createFinding('belowQuorum', outcome, belowQuorum)
-  const fallbacks = acks.filter((name) => !request.replicas.includes(name))
+  const fallbacks = withoutItems(acks, request.replicas)
   if (fallbacks.length > 0) {
     const cause = say`the sloppy quorum counts the hint on ${replicasInSentence(fallbacks)} toward ${size}`
     return createFinding('sloppyWrite', outcome, cause)

@@ -1,5 +1,6 @@
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { withoutItems } from '../../../engine/text/collections.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import {
   didOperationSucceed,
@@ -40,7 +41,7 @@ function measure(run: FinishedQuorumRun): RunMeasure[] {
     {
       label: 'Live replicas up to date',
       value: `${holders.length} of ${run.scenario.config.n}`,
-      evidence: replicas.filter((name) => !holders.includes(name)),
+      evidence: withoutItems(replicas, holders),
     },
     ...countSuccesses('Successful reads', reads),
     {

@@ -1,4 +1,4 @@
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, withoutItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatJobFailure } from '../../../protocols/mapreduce/text/failures.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
@@ -82,7 +82,7 @@ function describeStore(run: FinishedStackRun): Finding {
   const live = liveMachinesInRingOrder(end).length
 
   const available = listWordsOnLiveMachines(run)
-  const missing = [...wordCountsWrittenToStore(end).keys()].filter((word) => !available.includes(word))
+  const missing = withoutItems([...wordCountsWrittenToStore(end).keys()], available)
   if (getStoreClientState(end).postponed.length > 0)
     return bad(
       'writesPostponed',

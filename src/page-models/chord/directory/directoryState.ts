@@ -1,3 +1,4 @@
+import { withoutItem } from '../../../engine/text/collections.ts'
 import { createUrlCodec, type ParsedUrlState } from '../../../engine/text/urlCodec.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
@@ -84,7 +85,7 @@ export function nodesAfterJoinsAndLeaves(changes: readonly RingMembershipChange[
 }
 
 function applyChange(nodes: readonly DhtId[], { do: verb, id }: RingMembershipChange): readonly DhtId[] {
-  return verb === 'add' ? sortIdsAscending([...nodes, id]) : nodes.filter((other) => other !== id)
+  return verb === 'add' ? sortIdsAscending([...nodes, id]) : withoutItem(nodes, id)
 }
 
 /**

@@ -1,6 +1,7 @@
 import { mean } from 'd3-array'
 import { RandomStream } from '../../../engine/kernel/random.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
+import { withoutItem } from '../../../engine/text/collections.ts'
 import { createYieldToEventLoop, type ExperimentCallbacks } from '../../../experiments/experiment.ts'
 import { CENTRAL_DIRECTORY_ADDRESS } from '../../../protocols/chord/centralDirectory.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
@@ -68,7 +69,7 @@ async function runMeasurement(system: LookupSystemSpec, control: ExperimentCallb
   const example = { from: built.ids[Math.floor(built.ids.length / 3)] as DhtId, key: built.ids.at(-1) as DhtId }
   let path = runLookupQuery(built, example.from, example.key, built.ids).path
   const crashed = system.trouble === 'crashed' ? path[0] : undefined
-  const live = built.ids.filter((id) => id !== crashed)
+  const live = withoutItem(built.ids, crashed)
   if (crashed !== undefined) {
     built.kernel.execute({ do: 'crash', node: crashed })
     path = runLookupQuery(built, example.from, example.key, live).path

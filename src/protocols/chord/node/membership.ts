@@ -1,3 +1,4 @@
+import { withoutItem } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { ChordContext, ChordFact } from '../facts.ts'
 import type { ChordKeyValueStore, ChordMessageOf, ChordQuery, ChordState } from '../messages.ts'
@@ -75,7 +76,7 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: Z
   function answerJoin(n: ChordState, { key: joining }: ChordQuery, found: DhtId, ctx: ChordContext): void {
     if (corrected?.isBusy(n)) return corrected.defer(n, { from: joining, about: 'join' }, ctx)
     corrected?.dropUntil(n, found, ctx)
-    const list = successorListOf(n).filter((id) => id !== joining)
+    const list = withoutItem(successorListOf(n), joining)
     const successor = found === joining ? successorForJoiner(n, joining, ctx.self) : found
     if (corrected === undefined) ctx.send(joining, { kind: 'joined', successor })
     else {
@@ -188,7 +189,7 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: Z
       else setSuccessorList(n, [message.successor, ...backups], length)
       changes.successor = n.successor
     } else if (n.backups.includes(gone)) {
-      n.backups = Object.freeze(n.backups.filter((id) => id !== gone))
+      n.backups = Object.freeze(withoutItem(n.backups, gone))
       changes.list = successorListOf(n)
     }
     ctx.note?.({ kind: 'neighborLeft', gone, changes })

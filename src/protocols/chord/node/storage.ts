@@ -1,3 +1,4 @@
+import { withoutItem } from '../../../engine/text/collections.ts'
 import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
 import type { ChordContext } from '../facts.ts'
 import type { ChordKeyValueStore, ChordState } from '../messages.ts'
@@ -94,7 +95,7 @@ export function replicateChordKeys(
 ): void {
   const names = Object.keys(keys)
   if (names.length === 0 || settings.replicas === 1) return
-  const others = successorListOf(n).filter((id) => id !== ctx.self)
+  const others = withoutItem(successorListOf(n), ctx.self)
   const to = others.slice(0, settings.replicas - 1)
   for (const holder of to) ctx.send(holder, { kind: 'replicate', keys: { ...keys } })
   const beyond = successorListOf(n)[settings.replicas - 1]

@@ -1,3 +1,4 @@
+import { withoutItems } from '../../../engine/text/collections.ts'
 import { clearTimer } from '../../mapreduce/requestTimers.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
@@ -102,11 +103,11 @@ function excludeSkippedDatanodes(
   { isHdfsOnly, lines }: MapReduceSettings,
 ): string[] {
   if (!isHdfsOnly || !lines.forwards) return []
-  const skipped = write.pipeline.filter((name) => !replicas.includes(name))
+  const skipped = withoutItems(write.pipeline, replicas)
   // An excluded datanode that has stored the block after all is allowed again. It may have seemed dead only because it
   // was waiting for the rest of the pipeline.
   if (skipped.length > 0 || write.excluded.length > 0)
-    write.excluded = [...write.excluded.filter((name) => !replicas.includes(name)), ...skipped]
+    write.excluded = [...withoutItems(write.excluded, replicas), ...skipped]
   return skipped
 }
 

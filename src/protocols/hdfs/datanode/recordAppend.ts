@@ -1,5 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
+import { withoutItem } from '../../../engine/text/collections.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { type MapReduceWorkerState, NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsMessageOf } from '../messages.ts'
@@ -191,7 +192,7 @@ export function onSecondaryReply(
     ctx.note?.({ kind: 'secondaryFailed', secondary: from })
     return answer(d, ordered, from, ctx)
   }
-  ordered.waitsFor = ordered.waitsFor.filter((datanode) => datanode !== from)
+  ordered.waitsFor = withoutItem(ordered.waitsFor, from)
   if (ordered.waitsFor.length === 0) {
     ctx.note?.({ kind: 'allSecondariesConfirmed' })
     return answer(d, ordered, null, ctx)

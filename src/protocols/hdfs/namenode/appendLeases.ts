@@ -1,5 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
+import { withoutItem } from '../../../engine/text/collections.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { PRIMARY_LEASE_DURATION_s } from '../datanode/recordAppend.ts'
 import type { HdfsMessageOf } from '../messages.ts'
@@ -69,7 +70,7 @@ export function onPrimaryLookupRequest(
     ctx.note?.({ kind: 'lastBlockUnavailable', client: from, file, block: info.id })
     return answer(info, [], null)
   }
-  const replicas = [primary, ...live.filter((datanode) => datanode !== primary)]
+  const replicas = [primary, ...withoutItem(live, primary)]
   answer(info, replicas, null)
   ctx.note?.({ kind: 'primaryLocated', block: info.id, primary, isNew, hasLease: holder !== undefined })
 }
@@ -110,7 +111,7 @@ function addBlock(
 function excludeReplica(n: NamenodeState, file: string, failed: string, stamp: number, ctx: MapReduceContext): void {
   const info = lastBlockOf(n, file)
   const { id, replicas, stamp: now = 0 } = info
-  const others = replicas.filter((datanode) => datanode !== failed)
+  const others = withoutItem(replicas, failed)
   if (stamp !== now || others.length === replicas.length || liveDatanodesOfBlock(n, { replicas: others }).length === 0)
     return
   if (blockLeaseHolder(n, id) === failed) return
@@ -133,7 +134,7 @@ export function grantPrimaryLease(
   const holder = blockLeaseHolder(n, block)
   if (!replicas.includes(from) || (holder !== undefined && holder !== from))
     return ctx.note?.({ kind: 'leaseRefused', block, datanode: from })
-  const secondaries = liveDatanodesOfBlock(n, { replicas }).filter((datanode) => datanode !== from)
+  const secondaries = withoutItem(liveDatanodesOfBlock(n, { replicas }), from)
   const stamp = before + 1
   const isFirst = holder === from && n.leases?.[block]?.isFirst === true
   n.leases ??= {}

@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { withoutItem } from '../../../engine/text/collections.ts'
 import { sumOfField, sumOverItems, withoutUndefinedFields } from '../../collections.ts'
 import type { MapReduceOperation } from '../../mapreduce/messages.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
@@ -141,7 +142,7 @@ function blocksOn(n: NamenodeState, datanode: string) {
  */
 function mayMove(n: NamenodeState, info: BlockInfo, from: string, to: string): boolean {
   const racks = (names: readonly string[]) => new Set(names.map((name) => n.datanodes[name]?.rack)).size
-  const after = [...info.replicas.filter((name) => name !== from), to]
+  const after = [...withoutItem(info.replicas, from), to]
   return (
     info.bytes > 0 &&
     !info.replicas.includes(to) &&

@@ -1,4 +1,4 @@
-import { idsOfItems } from '../../../engine/text/collections.ts'
+import { idsOfItems, withoutItem } from '../../../engine/text/collections.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import type { MapReduceContext } from '../../mapreduce/settings.ts'
 import type { HdfsMessageOf } from '../messages.ts'
@@ -53,7 +53,7 @@ export function processBlockReport(
     })
     if (tooMany.length === 0) continue
     updateBlockInfos(n, file, ({ id, replicas }) =>
-      surplus.has(id) ? { replicas: replicas.filter((datanode) => datanode !== from) } : undefined,
+      surplus.has(id) ? { replicas: withoutItem(replicas, from) } : undefined,
     )
   }
   const garbage = blocks.filter((block) => !used.has(block))
@@ -119,7 +119,7 @@ function reconcileReplicas(n: NamenodeState, from: string, { blocks, grown }: Bl
   for (const [file, infos] of listClosedHdfsFiles(n)) {
     if (!infos.some((info) => isMissing(info) || lengthOf(info) !== info.bytes)) continue
     updateBlockInfos(n, file, (info) => {
-      if (isMissing(info)) return { replicas: info.replicas.filter((datanode) => datanode !== from) }
+      if (isMissing(info)) return { replicas: withoutItem(info.replicas, from) }
       return lengthOf(info) === info.bytes ? undefined : { bytes: lengthOf(info) }
     })
     // Drop an empty last block to which nothing was ever appended.

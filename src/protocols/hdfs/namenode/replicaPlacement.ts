@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { minOverItems } from '../../../engine/text/collections.ts'
+import { minOverItems, withoutItem } from '../../../engine/text/collections.ts'
 import type { NamenodeState, ReplicaDeletionReason, ReplicaPlacementReason } from '../state.ts'
 import { getBlockListLookupTables } from './blockIndex.ts'
 
@@ -46,7 +46,7 @@ export function chooseReplicaTargets(
     const choice = chooseNextTarget(n, source, chosen, has.length > 0, free)
     choices.push(choice)
     chosen.push(choice.datanode)
-    free = free.filter((name) => name !== choice.datanode)
+    free = withoutItem(free, choice.datanode)
   }
   const [first] = choices
   if (first !== undefined && !isWriter) n.nextDatanode = (names.indexOf(first.datanode) + 1) % names.length

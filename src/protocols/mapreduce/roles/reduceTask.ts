@@ -1,4 +1,5 @@
 import { unwrapDraftForReading } from '../../../engine/record/draft.ts'
+import { withoutItem } from '../../../engine/text/collections.ts'
 import { getOwnPropertyValue, sumOfField } from '../../collections.ts'
 import { endFileOperation } from '../../hdfs/client/endOperation.ts'
 import { startFileWrite } from '../../hdfs/client/writer.ts'
@@ -87,8 +88,8 @@ function recordSource(a: ReduceAttempt, source: MapOutputLocation, ctx: MapReduc
   const { map } = source
   if (a.copied.includes(map)) return
   a.sources[map] = { ...source }
-  a.queue = a.queue.filter((queued) => queued !== map)
-  a.stalled = a.stalled.filter((stalled) => stalled !== map)
+  a.queue = withoutItem(a.queue, map)
+  a.stalled = withoutItem(a.stalled, map)
   if (a.fetching?.map === map) stopFetching(a, ctx)
   if (source.worker === null) return
   if (source.bytes === 0) a.copied.push(map)

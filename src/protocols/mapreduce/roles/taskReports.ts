@@ -1,3 +1,4 @@
+import { withoutItem } from '../../../engine/text/collections.ts'
 import type { JobMessageOf } from '../messages.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
@@ -243,8 +244,8 @@ function endAttempt(
   ctx.reply(record.operation, { state })
   const id = idOfTrackedAttempt(task, record)
   const w = m.workers[record.worker] as TrackedWorker
-  w.maps = w.maps.filter((other) => other !== id)
-  w.reduces = w.reduces.filter((other) => other !== id)
+  w.maps = withoutItem(w.maps, id)
+  w.reduces = withoutItem(w.reduces, id)
 }
 
 /** Returns the failure that ends the job if the task has failed `MAX_FAILURES` times in this run of the job. */

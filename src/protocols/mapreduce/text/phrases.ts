@@ -1,3 +1,4 @@
+import { withoutItem } from '../../../engine/text/collections.ts'
 import { pairValueForDisplay } from '../data/byteStrings.ts'
 import { keyAsText } from '../data/keys.ts'
 import { parsePairs } from '../data/pairs.ts'
@@ -23,7 +24,7 @@ export const formatKeyValuePair = (key: string, value: string | number) =>
 /** Formats the first three pairs of a partition, such as `("a", 3), ("is", 2)`, and says how many more there are. */
 export function formatPartitionPreview({ data, records }: Pick<MapOutputPartition, 'data' | 'records'>): string {
   if (records === 0) return 'no pairs'
-  const lines = data.split('\n', MAX_SHOWN_PAIRS).filter((line) => line !== '')
+  const lines = withoutItem(data.split('\n', MAX_SHOWN_PAIRS), '')
   return formatEmittedPairs(parsePairs(`${lines.join('\n')}\n`), records)
 }
 

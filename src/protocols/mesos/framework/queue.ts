@@ -1,4 +1,5 @@
 import { unwrapDraftForReading } from '../../../engine/record/draft.ts'
+import { withoutItem } from '../../../engine/text/collections.ts'
 import type { MesosHandlerContext } from '../facts.ts'
 import { copyResources } from '../resources.ts'
 import { type FrameworkState, type FrameworkTask, MAX_LAUNCH_ATTEMPTS, type TaskLaunch } from '../state.ts'
@@ -34,7 +35,7 @@ export function removeTaskFromQueue(f: FrameworkState, name: string): void {
   if (position < 0) return
   // `slice` and `concat` are much faster than `filter`, so use `filter` only if the task is in the queue twice.
   f.queue = queue.includes(name, position + 1)
-    ? queue.filter((item) => item !== name)
+    ? withoutItem(queue, name)
     : queue.slice(0, position).concat(queue.slice(position + 1))
 }
 

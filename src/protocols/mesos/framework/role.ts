@@ -1,5 +1,5 @@
 import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
-import { namesOfItems } from '../../../engine/text/collections.ts'
+import { namesOfItems, withoutItems } from '../../../engine/text/collections.ts'
 import { cancelTimerIfSet, type MesosHandlerContext, type MesosRole } from '../facts.ts'
 import type { MesosCommandOf, MesosMessageOf } from '../messages.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
@@ -165,7 +165,7 @@ function onOfferRescinded(f: FrameworkState, offer: number, ctx: MesosHandlerCon
   discardOffers(f, ({ id }) => id === offer, ctx)
   const launched = Object.keys(f.tasks).filter((name) => isStagingFrom(f.tasks[name], offer))
   const requeued = [...launched].reverse().filter((name) => requeueTask(f, name))
-  const abandoned = launched.filter((name) => !requeued.includes(name))
+  const abandoned = withoutItems(launched, requeued)
   ctx.note?.({ kind: 'offerDiscarded', requeued, abandoned })
   if (requeued.length > 0 || f.scheduler === 'global') reviveOffersIfSuppressed(f, ctx)
 }

@@ -1,4 +1,4 @@
-import { findById } from '../../../engine/text/collections.ts'
+import { findById, withoutItems } from '../../../engine/text/collections.ts'
 import { type MesosHandlerContext, reportIgnoredMessage } from '../facts.ts'
 import type { MesosMessageOf } from '../messages.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
@@ -59,7 +59,7 @@ export function onOfferAccepted(
   const launched = answer.launches.filter((launch) => tryLaunch(m, pool, launch, recordsAllocations, ctx))
   const rest = toAgentResources(pool).filter((part) => !resourcesEqual(part, NO_RESOURCES))
   for (const part of rest) markOfferedResourcesFree(m, framework, part)
-  const refused = answer.launches.filter((launch) => !launched.includes(launch))
+  const refused = withoutItems(answer.launches, launched)
   const conflicts = doOffersLockResources(m) ? [] : refused
   for (const offer of open) {
     closeOffer(m, offer, outcomeOf(launched, conflicts), ctx, conflicts)

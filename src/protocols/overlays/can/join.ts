@@ -1,3 +1,4 @@
+import { withoutItem } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext } from '../facts.ts'
@@ -24,7 +25,7 @@ function splitZone(n: CanNodeState, { origin, request }: ForwardedOverlayQuery, 
   const point = idToTorusPoint(origin, n.rules)
   const whole = n.zones.find((zone) => zoneContains(zone, point)) as CanZone
   const [zone, ...kept] =
-    n.zones.length === 1 ? splitZoneAroundPoint(whole, point) : [whole, ...n.zones.filter((zone) => zone !== whole)]
+    n.zones.length === 1 ? splitZoneAroundPoint(whole, point) : [whole, ...withoutItem(n.zones, whole)]
   const otherNeighbors = n.neighbours.filter(({ id }) => id !== origin)
   setOwnedZones(n, kept, [
     ...otherNeighbors,

@@ -1,4 +1,4 @@
-import { ascendingBy, distinctItems, findById } from '../../../engine/text/collections.ts'
+import { ascendingBy, distinctItems, findById, withoutItem } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { OverlayContext, ZoneUpdateCause } from '../facts.ts'
 import type { OverlayMessage, OverlayMessageOf } from '../messages.ts'
@@ -32,7 +32,7 @@ export function sendZoneUpdate(
   ctx: OverlayContext,
   more?: Pick<OverlayMessageOf<'update'>, 'dead' | 'corrects'>,
 ): void {
-  const others = distinctItems(to).filter((id) => id !== ctx.self)
+  const others = withoutItem(distinctItems(to), ctx.self)
   if (others.length === 0) return
   const message: OverlayMessage = { kind: 'update', view: createZoneAdvertisement(n), ...more }
   for (const id of others) ctx.send(id, message)
@@ -64,7 +64,7 @@ export function applyZoneAdvertisement(
 ): boolean {
   const known = findById(n.neighbours, from)
   const latest = known !== undefined && known.version > view.version ? known : { id: from, ...view }
-  setNeighborsFromTouchingZones(n, [...n.neighbours.filter((neighbour) => neighbour !== known), latest])
+  setNeighborsFromTouchingZones(n, [...withoutItem(n.neighbours, known), latest])
   const kept = resolveZoneConflict({ id: ctx.self, zones: n.zones }, latest)
   if (!areZonesEqual(kept, n.zones)) {
     const previousNeighbors = getZoneNeighborIds(n)

@@ -1,3 +1,4 @@
+import { withoutItem } from '../../../engine/text/collections.ts'
 import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
 import type { ZoneOwner } from './state.ts'
 import { type CanPoint, type CanZone, splitZoneInHalf, zoneContains, zoneFromBinaryCode, zonesTouch } from './zones.ts'
@@ -51,9 +52,7 @@ export class CanZoneTree {
 
   /** Returns the nodes whose zones touch the given node's zones, sorted by ID. */
   findNeighbors({ id, zones }: ZoneOwner): DhtId[] {
-    return sortIdsAscending(new Set(this.findAdjacent(zones).flatMap(({ holders }) => holders))).filter(
-      (other) => other !== id,
-    )
+    return withoutItem(sortIdsAscending(new Set(this.findAdjacent(zones).flatMap(({ holders }) => holders))), id)
   }
 
   /** Returns the vacant zones next to the given zones, then the vacant zones next to those, and so on. */

@@ -1,3 +1,4 @@
+import { withoutItem } from '../../../engine/text/collections.ts'
 import { sumOverItems } from '../../collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { OverlaySettings } from '../settings.ts'
@@ -115,10 +116,7 @@ export function addZoneAndMergeSiblings(zones: readonly CanZone[], zone: CanZone
   const sibling = zones.find(({ code }) => code.slice(0, -1) === parent)
   return sibling === undefined
     ? [...zones, zone]
-    : addZoneAndMergeSiblings(
-        zones.filter((zone) => zone !== sibling),
-        zoneFromBinaryCode(parent, zone.low.length),
-      )
+    : addZoneAndMergeSiblings(withoutItem(zones, sibling), zoneFromBinaryCode(parent, zone.low.length))
 }
 
 /** Returns the zones that remain after removing `part` from `zone`. */

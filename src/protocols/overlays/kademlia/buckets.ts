@@ -1,3 +1,4 @@
+import { withoutItem } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import type { IdRange } from '../idRanges.ts'
@@ -128,8 +129,7 @@ export function recordKademliaContact(n: KademliaNodeState, self: DhtId, other: 
     n.spares = Object.freeze({ ...n.spares, [i]: other })
     return false
   }
-  if (bucket.at(-1) !== other)
-    n.buckets = Object.freeze(n.buckets.with(i, [...bucket.filter((id) => id !== other), other]))
+  if (bucket.at(-1) !== other) n.buckets = Object.freeze(n.buckets.with(i, [...withoutItem(bucket, other), other]))
   if (!isKnown) trimBuckets(n)
   return !isKnown
 }
@@ -152,12 +152,7 @@ function trimBuckets(n: KademliaNodeState): void {
 export function evictKademliaContact(n: KademliaNodeState, self: DhtId, deadContact: DhtId): void {
   const i = getBucketIndex(self, deadContact)
   const { [i]: spare, ...others } = n.spares
-  n.buckets = Object.freeze(
-    n.buckets.with(
-      i,
-      (n.buckets[i] as readonly DhtId[]).filter((id) => id !== deadContact),
-    ),
-  )
+  n.buckets = Object.freeze(n.buckets.with(i, withoutItem(n.buckets[i] as readonly DhtId[], deadContact)))
   n.spares = Object.freeze(others)
   if (spare !== undefined) recordKademliaContact(n, self, spare)
 }

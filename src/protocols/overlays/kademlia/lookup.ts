@@ -1,4 +1,4 @@
-import { findById } from '../../../engine/text/collections.ts'
+import { findById, withoutItem } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { type DhtLookupResult, FAILED_DHT_LOOKUP } from '../../dht/lookupResults.ts'
 import type { OverlayContext } from '../facts.ts'
@@ -155,7 +155,7 @@ function storeAt(
   ctx: OverlayContext,
 ): KademliaLookup | undefined {
   const { errand, number } = lookup
-  const others = nearest.filter((id) => id !== ctx.self)
+  const others = withoutItem(nearest, ctx.self)
   const isReplicaHolder = others.length < nearest.length
   if ((isReplicaHolder || errand.key in n.keys) && storeOverlayKey(n, errand.key, item))
     ctx.note?.({ kind: 'ownReplicaStored', key: errand.key })

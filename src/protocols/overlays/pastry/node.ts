@@ -1,3 +1,4 @@
+import { withoutItem } from '../../../engine/text/collections.ts'
 import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
 import type { OverlayContext } from '../facts.ts'
 import { createQueryForwardingHandlers } from '../forwarding.ts'
@@ -46,7 +47,7 @@ export const pastryTableHandlers = createRoutingTableHandlers<PastryNodeState>({
     return n.table !== table || n.leaves !== leaves
   },
   remove(n, other) {
-    n.leaves = Object.freeze(n.leaves.filter((id) => id !== other))
+    n.leaves = Object.freeze(withoutItem(n.leaves, other))
     n.table = routingTableWithoutNode(n.table, other)
   },
   repairKeys: transferKeysToCloserNodes,

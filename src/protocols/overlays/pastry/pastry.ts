@@ -1,4 +1,4 @@
-import { createArray } from '../../../engine/text/collections.ts'
+import { createArray, withoutItem } from '../../../engine/text/collections.ts'
 import { type DhtId, findKeyOwnerIndex, sortIdsAscending } from '../../dht/identifiers.ts'
 import { sendOverlayJoinQuery } from '../forwarding.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
@@ -60,9 +60,5 @@ function getNodesAround(id: DhtId, sorted: readonly DhtId[], reach: number): rea
 }
 
 function computeLeafSet(self: DhtId, sorted: readonly DhtId[], rules: OverlaySettings): readonly DhtId[] {
-  return selectLeafSet(
-    self,
-    getNodesAround(self, sorted, rules.leaves / 2).filter((id) => id !== self),
-    rules,
-  )
+  return selectLeafSet(self, withoutItem(getNodesAround(self, sorted, rules.leaves / 2), self), rules)
 }

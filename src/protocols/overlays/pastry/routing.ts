@@ -1,4 +1,4 @@
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, withoutItems } from '../../../engine/text/collections.ts'
 import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import { EMPTY_LIST } from '../peer.ts'
@@ -67,7 +67,7 @@ export function getPastryNextHop(
 ): PastryHop {
   const { rules } = n
   const closest = (ids: readonly DhtId[], by: PastryHop['by']): PastryHop => {
-    const next = findNumericallyClosestId(key, [self, ...ids.filter((id) => !dead.includes(id))], rules.bits)
+    const next = findNumericallyClosestId(key, [self, ...withoutItems(ids, dead)], rules.bits)
     return { next, owner: next === self, by }
   }
   const range = getLeafSetRange(n)

@@ -1,5 +1,5 @@
 import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, withoutItems } from '../../../engine/text/collections.ts'
 import { definePseudocodeProcedure } from '../../definePseudocodeProcedure.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { endDhtRequest } from '../../dht/pendingRequests.ts'
@@ -80,7 +80,7 @@ export function createRoutingTableHandlers<S extends PrefixRoutingNodeState>(mai
     ctx: OverlayContext,
   ): void {
     const upkeep = n.upkeep as RepairState
-    const fresh = distinctItems(ids).filter((id) => !upkeep.asked.includes(id))
+    const fresh = withoutItems(distinctItems(ids), upkeep.asked)
     if (fresh.length === 0) return
     n.upkeep = Object.freeze({ ...upkeep, asked: [...upkeep.asked, ...fresh] })
     for (const id of fresh)

@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../../engine/kernel/random.ts'
-import { createArray } from '../../../engine/text/collections.ts'
+import { createArray, withoutItem } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { countIdsInRange, type IdRange, sampleIdsInRange } from '../idRanges.ts'
 import { EMPTY_LIST } from '../peer.ts'
@@ -52,7 +52,7 @@ export function routingTableWithNode(
 }
 
 export const routingTableWithoutNode = (table: PrefixRoutingTable, removed: DhtId): PrefixRoutingTable =>
-  Object.freeze(table.map((row) => row.map((entry) => entry.filter((id) => id !== removed))))
+  Object.freeze(table.map((row) => row.map((entry) => withoutItem(entry, removed))))
 
 /**
  * Returns, for each row and digit of a routing table, the range of IDs that belong in that entry. Row r is included

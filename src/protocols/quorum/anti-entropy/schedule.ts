@@ -1,3 +1,4 @@
+import { withoutItem } from '../../../engine/text/collections.ts'
 import { QUORUM_LIMITS } from '../config.ts'
 import type { QuorumContext } from '../facts.ts'
 import type { QuorumReplicaState } from '../messages.ts'
@@ -23,7 +24,7 @@ export function scheduleAntiEntropy(
  * still running.
  */
 export function runAntiEntropyRound(n: QuorumReplicaState, quorum: QuorumSettings, ctx: QuorumContext): void {
-  const others = quorum.nodes.filter((name) => name !== ctx.self)
+  const others = withoutItem(quorum.nodes, ctx.self)
   const other = others[n.rounds % Math.max(others.length, 1)]
   if (other === undefined) return
   const open = findUnfinishedMerkleComparison(n, other, ctx.self)

@@ -1,4 +1,5 @@
 import { copyData } from '../../../engine/checker/storage/plainData.ts'
+import { withoutItems } from '../../../engine/text/collections.ts'
 import type { QuorumContext, QuorumFact } from '../facts.ts'
 import type { QuorumClientState, QuorumGetState, QuorumNodeName, QuorumReadResponse } from '../messages.ts'
 import { type QuorumSettings, quorumSizeForRequest } from '../settings.ts'
@@ -76,7 +77,7 @@ export function handleGetTimeout(
     finishQuorumGet(client, op, 'unavailable', null, ctx)
     return ctx.note?.({ kind: 'repairTimedOut', op: copyData(op) })
   }
-  const replicas = op.replicas.filter((name) => !op.asked.includes(name))
+  const replicas = withoutItems(op.replicas, op.asked)
   if (replicas.length > 0) {
     sendReads(op, replicas, ctx)
     startOperationTimeout(op, quorum, ctx)

@@ -1,4 +1,5 @@
 import { copyData } from '../../../engine/checker/storage/plainData.ts'
+import { withoutItem } from '../../../engine/text/collections.ts'
 import type { QuorumContext } from '../facts.ts'
 import type { FallbackAssignment, QuorumClientState, QuorumNodeName, QuorumPutState } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
@@ -48,7 +49,7 @@ export function handlePutAck(
   cancelHintCreationIfAllAcked(op, ctx)
   if (hasNewer) op.newerAt = [...(op.newerAt ?? []), from]
   // If the network duplicated the write, the replica may have refused one copy and stored the other. The ack wins.
-  if (op.refused.includes(from)) op.refused = op.refused.filter((name) => name !== from)
+  if (op.refused.includes(from)) op.refused = withoutItem(op.refused, from)
   // Wait for W acks, then return ok.
   if (op.status === 'pending' && formsQuorum(op.acks, op)) {
     finishClientOperation(client, op, { status: 'ok', acks: op.acks }, ctx)

@@ -1,4 +1,5 @@
 import { copyData } from '../../../engine/checker/storage/plainData.ts'
+import { withoutItem, withoutItems } from '../../../engine/text/collections.ts'
 import type { QuorumContext } from '../facts.ts'
 import type { QuorumClientState, QuorumGetState, QuorumNodeName } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
@@ -62,7 +63,7 @@ export function startBlockingReadRepair(
   cancelFallbackNodeTimer(op, ctx)
   startOperationTimeout(op, quorum, ctx)
   const acks = isWriteBack ? [] : sendersOfReplies(op.answers.filter((reply) => !hasNewerVersion(copy, reply.copy)))
-  const to = op.replicas.filter((name) => !acks.includes(name))
+  const to = withoutItems(op.replicas, acks)
   op.repair = { copy: cloneReplicaValue(copy), to, acks, refused: [], need: w }
   sendRepair(op, copy, to, ctx)
   ctx.noteDetail?.({ kind: 'blockingRepairStarted', op: copyData(op), isWriteBack })
@@ -94,7 +95,7 @@ export function handleReadRepairAck(
   if (hasNewer) repair.isSuperseded = true
   const isDuplicate = repair.acks.includes(from)
   if (!isDuplicate) repair.acks.push(from)
-  repair.refused = repair.refused.filter((name) => name !== from)
+  repair.refused = withoutItem(repair.refused, from)
   if (op.status === 'pending' && !isDuplicate && countVotes(repair.acks, op.votes) >= repair.need) {
     finishQuorumGet(client, op, 'ok', repair.copy, ctx)
     ctx.note?.({ kind: 'repairSucceeded', op: copyData(op) })

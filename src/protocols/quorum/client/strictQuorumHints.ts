@@ -1,3 +1,4 @@
+import { withoutItems } from '../../../engine/text/collections.ts'
 import type { QuorumContext } from '../facts.ts'
 import type { QuorumPutState } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
@@ -17,7 +18,7 @@ export function startHintCreationTimer(
   op.hintTimer = ctx.setTimer({ operation: op.id, do: 'hint' }, standIn_us, 'foreground')
 }
 
-const getUnresponsiveReplicas = ({ replicas, acks }: QuorumPutState) => replicas.filter((name) => !acks.includes(name))
+const getUnresponsiveReplicas = ({ replicas, acks }: QuorumPutState) => withoutItems(replicas, acks)
 
 export function cancelHintCreationIfAllAcked(op: QuorumPutState, ctx: QuorumContext): void {
   if (op.hintTimer === undefined || getUnresponsiveReplicas(op).length > 0) return

@@ -1,4 +1,5 @@
 import { copyData } from '../../../engine/checker/storage/plainData.ts'
+import { withoutItem } from '../../../engine/text/collections.ts'
 import type { QuorumContext, QuorumRole } from '../facts.ts'
 import type { QuorumMessageOf, QuorumNodeName, QuorumReplicaState } from '../messages.ts'
 import { handleStorageFailureCommand, refuseWriteIfFaultInjected, sendWriteRefusal } from '../replica.ts'
@@ -162,7 +163,7 @@ function handleStored(
     commitEntry(step, entry)
     if (entry.operation === null) becomeLeader(step)
   }
-  if (entry.acks.length === quorum.n) order.entries = order.entries.filter((candidate) => candidate !== entry)
+  if (entry.acks.length === quorum.n) order.entries = withoutItem(order.entries, entry)
 }
 
 /** Completes the failover and serves the requests that were queued during it. */

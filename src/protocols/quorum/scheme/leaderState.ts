@@ -1,5 +1,6 @@
 import { copyData } from '../../../engine/checker/storage/plainData.ts'
 import type { OperationId } from '../../../engine/kernel/role.ts'
+import { withoutItem } from '../../../engine/text/collections.ts'
 import type { QuorumContext } from '../facts.ts'
 import type { QuorumMessageOf, QuorumNodeName, QuorumReplicaState } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
@@ -56,7 +57,7 @@ export function rejectIfTermIsOver(
 
 /** Returns the other replicas of the key. */
 export function getFollowersForKey({ key, quorum, ctx }: LeaderBasedReplicaContext): QuorumNodeName[] {
-  return quorum.replicasOf(key).filter((name) => name !== ctx.self)
+  return withoutItem(quorum.replicasOf(key), ctx.self)
 }
 
 /** Returns the leader's record of a put that no follower has stored yet. */

@@ -1,6 +1,7 @@
 import { safeParse } from 'valibot'
 import { errorsFromSchemaIssues, type ValidationError } from '../../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { withoutItems } from '../../../engine/text/collections.ts'
 import { type QuorumConfig, quorumActionSchema } from '../config.ts'
 import type { QuorumNodeName } from '../messages.ts'
 import { createReplicaPlacement } from '../placement.ts'
@@ -16,7 +17,7 @@ export function validateQuorumRequest(action: ScenarioAction, config: QuorumConf
     errors.push({ path: 'client', text: `cannot be named ${client}, because a replica has that name` })
   const key = action.key as string
   const replicas = createReplicaPlacement(config)(key)
-  const nonReplicas = ((action.from ?? []) as readonly QuorumNodeName[]).filter((name) => !replicas.includes(name))
+  const nonReplicas = withoutItems((action.from ?? []) as readonly QuorumNodeName[], replicas)
   if (nonReplicas.length > 0) {
     const verb = nonReplicas.length === 1 ? 'does' : 'do'
     errors.push({

@@ -4,15 +4,16 @@ import {
   type ValidationError,
 } from '../../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { withoutItems } from '../../../engine/text/collections.ts'
 import type { QuorumConfig } from '../config.ts'
 import { totalReplicaVotes } from '../votes.ts'
 
 /** Checks `config.votes`, and rejects the options that have no meaning with weighted voting. */
 export function validateReplicaVotes({ votes, nodes, n, scheme, sloppy }: QuorumConfig): ValidationError[] {
   if (votes === undefined) return []
-  const errors = Object.keys(votes)
-    .filter((name) => !nodes.includes(name))
-    .map((name) => createExpectedGotError(['config', 'votes', name], 'the name of a replica', name, nodes))
+  const errors = withoutItems(Object.keys(votes), nodes).map((name) =>
+    createExpectedGotError(['config', 'votes', name], 'the name of a replica', name, nodes),
+  )
   // If keys had different replica sets, each key would have a different total, and no single W or R would fit them all.
   if (n < nodes.length)
     errors.push(

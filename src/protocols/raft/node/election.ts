@@ -1,4 +1,4 @@
-import { createRecord } from '../../../engine/text/collections.ts'
+import { createRecord, withoutItem } from '../../../engine/text/collections.ts'
 import type {
   CandidateAndVoterLogComparison,
   RaftElectionCause,
@@ -173,10 +173,6 @@ export function initialNextAndMatchIndexes(
   self: string,
   servers: readonly string[],
 ): Pick<RaftServerState, 'nextIndex' | 'matchIndex'> {
-  const forEveryPeer = (index: number) =>
-    createRecord(
-      servers.filter((name) => name !== self),
-      () => index,
-    )
+  const forEveryPeer = (index: number) => createRecord(withoutItem(servers, self), () => index)
   return { nextIndex: forEveryPeer(lastLogIndex(s) + 1), matchIndex: forEveryPeer(0) }
 }

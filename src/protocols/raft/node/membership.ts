@@ -1,3 +1,4 @@
+import { withoutItems } from '../../../engine/text/collections.ts'
 import type { RaftBroadcastCause, RaftServerHandlerContext } from '../facts.ts'
 import { appendLogEntry, latestClusterConfiguration, logTermAt } from '../log.ts'
 import type { RaftClusterMembership } from '../state.ts'
@@ -5,7 +6,7 @@ import { broadcastAppendEntries } from './replication.ts'
 import { isRequestApplied, replyToRaftClient } from './stateMachine.ts'
 import { becomeFollower } from './termsAndTimers.ts'
 
-const without = (some: readonly string[], others: readonly string[]) => some.filter((name) => !others.includes(name))
+const without = (some: readonly string[], others: readonly string[]) => withoutItems(some, others)
 const isSame = (a: readonly string[], b: readonly string[]) => a.length === b.length && without(a, b).length === 0
 
 /**

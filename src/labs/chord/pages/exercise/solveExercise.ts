@@ -1,4 +1,5 @@
 import { RandomStream } from '../../../../engine/kernel/random.ts'
+import { withoutItem } from '../../../../engine/text/collections.ts'
 import { createChordRouter } from '../../../../protocols/chord/checks/lookupStatistics.ts'
 import { createInitialChordNodes } from '../../../../protocols/chord/initialNodes.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
@@ -100,9 +101,7 @@ export function listChangedFingerIndexes({ fingers }: ChordSolutionNodeRow): num
 
 function listNodesAfterEvent({ nodes, question }: ChordExercise): readonly DhtId[] {
   if (question.kind === 'lookup') return nodes
-  return question.kind === 'join'
-    ? sortIdsAscending([...nodes, question.node])
-    : nodes.filter((id) => id !== question.node)
+  return question.kind === 'join' ? sortIdsAscending([...nodes, question.node]) : withoutItem(nodes, question.node)
 }
 
 function buildStableRing(exercise: ChordExercise): Ring {

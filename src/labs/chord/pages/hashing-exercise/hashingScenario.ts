@@ -1,4 +1,5 @@
 import { SCENARIO_SCHEMA_VERSION, type ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
+import { withoutItem } from '../../../../engine/text/collections.ts'
 import { keysMovedByConsistentHashing } from '../../../../protocols/chord/keyAssignment.ts'
 import { findKeyOwner, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
 import type { HashingExercise } from './hashingInput.ts'
@@ -48,7 +49,7 @@ function changePositions(
   const ascending = sortIdsAscending(server.positions)
   // Nodes join in ascending order and leave in descending order, so that a key rarely has to move twice.
   return (kind === 'add' ? ascending : ascending.toReversed()).map((node) => {
-    const others = ring.filter((position) => position !== node)
+    const others = withoutItem(ring, node)
     const next = kind === 'add' ? sortIdsAscending([...ring, node]) : others
     const moved = keysMovedByConsistentHashing(keys, ring, next)
     ring = next

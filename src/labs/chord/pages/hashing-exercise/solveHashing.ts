@@ -1,4 +1,5 @@
 import { sort } from 'd3-array'
+import { withoutItem } from '../../../../engine/text/collections.ts'
 import { findKeyOwner, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
 import {
   formatAddedServer,
@@ -62,8 +63,7 @@ function findChange(exercise: HashingExercise): HashingExerciseAnswer['change'] 
 export function solveHashingExercise(exercise: HashingExercise): HashingExerciseAnswer {
   const { servers, keys } = exercise
   const change = findChange(exercise)
-  const serversAfter =
-    change?.kind === 'add' ? [...servers, change.server] : servers.filter((server) => server !== change?.server)
+  const serversAfter = change?.kind === 'add' ? [...servers, change.server] : withoutItem(servers, change?.server)
   const rows = sort(keys, ({ hash }) => hash).map(({ name, hash: key }) => ({
     key,
     name,

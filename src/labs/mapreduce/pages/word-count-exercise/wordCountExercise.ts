@@ -1,5 +1,6 @@
 import { range } from 'd3-array'
 import { decodeUtf8, encodeUtf8 } from '../../../../engine/input/utf8.ts'
+import { withoutItem } from '../../../../engine/text/collections.ts'
 import { invalidInputResult, type ParsedInput, urlFieldFromParser } from '../../../../engine/text/parsedInput.ts'
 import { parsePastedInteger } from '../../../../engine/text/pastedList.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
@@ -23,10 +24,10 @@ export const WORD_COUNT_EXERCISE_LIMITS = { splits: 8, charactersPerSplit: 300, 
 /** Each line that is not blank is one split. */
 export function parseExerciseSplits(text: string): ParsedInput<string[]> {
   const { splits: maxSplits, charactersPerSplit } = WORD_COUNT_EXERCISE_LIMITS
-  const splits = text
-    .split(/[\r\n]+/)
-    .map((line) => line.trim())
-    .filter((line) => line !== '')
+  const splits = withoutItem(
+    text.split(/[\r\n]+/).map((line) => line.trim()),
+    '',
+  )
   if (splits.length === 0) return invalidInputResult('Enter at least one line of text.')
   if (splits.length > maxSplits) return invalidInputResult(`Enter at most ${maxSplits} lines.`)
   const tooLong = splits.findIndex(({ length }) => length > charactersPerSplit)

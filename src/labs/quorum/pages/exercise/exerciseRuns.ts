@@ -1,3 +1,4 @@
+import { withoutItems } from '../../../../engine/text/collections.ts'
 import {
   createPartialWriteScript,
   type QuorumScriptResult,
@@ -23,7 +24,7 @@ export function simulateWorstCaseQuorumOverlap(
 ): QuorumScriptResult {
   const { nodes, voteCounts, w, r } = system
   const writeQuorum = findQuorumWithFewestVotes(voteCounts, w).map((i) => nodes[i] as string)
-  const others = nodes.filter((name) => !writeQuorum.includes(name))
+  const others = withoutItems(nodes, writeQuorum)
   const candidates = [...others, ...writeQuorum.toReversed()]
   const run = runQuorumScript(`The worst case for W = ${w} and R = ${r}`, system, [
     { do: 'put', value: 'v1', level: 'ALL' },

@@ -1,4 +1,4 @@
-import { idsOfItems } from '../../../../engine/text/collections.ts'
+import { idsOfItems, withoutItems } from '../../../../engine/text/collections.ts'
 import {
   createUrlCodec,
   createUrlCodecFromFields,
@@ -59,9 +59,9 @@ const query = createUrlCodecFromFields<QuorumCalculatorSettings>({
 })
 
 const describeUnknownSettings = (text: string) =>
-  [...new URLSearchParams(text).keys()]
-    .filter((name) => !['n', 'w', 'r', 'p', 'lost', 'show'].includes(name))
-    .map((name) => `This page has no setting named “${name.slice(0, 30)}”. Remove it from the link.`)
+  withoutItems([...new URLSearchParams(text).keys()], ['n', 'w', 'r', 'p', 'lost', 'show']).map(
+    (name) => `This page has no setting named “${name.slice(0, 30)}”. Remove it from the link.`,
+  )
 
 /**
  * Parses and formats the page's URL query, such as `n=3&w=2&r=2&p=0.01&lost=0&show=stale`. Unlike on other pages, an

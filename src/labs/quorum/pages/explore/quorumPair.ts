@@ -1,4 +1,5 @@
 import { range } from 'd3-array'
+import { withoutItems } from '../../../../engine/text/collections.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { bitMaskToIndices, clearHighestBits } from '../../../../protocols/quorum/combinatorics.ts'
 import { formatReplicaNames } from '../../text.ts'
@@ -34,7 +35,7 @@ export const replicasInBothQuorums = ({ write, read }: WriteAndReadQuorumPair): 
 
 /** Returns the replicas that are in both quorums and still have the value. */
 export const getIntactReplicasInOverlap = (pair: WriteAndReadQuorumPair): number[] =>
-  replicasInBothQuorums(pair).filter((i) => !pair.lost.includes(i))
+  withoutItems(replicasInBothQuorums(pair), pair.lost)
 
 export const replicaIndexToName = (index: number): string => `N${index + 1}`
 

@@ -1,3 +1,4 @@
+import { withoutItem } from '../../../../engine/text/collections.ts'
 import {
   buildRaftFigure8Panel,
   FIGURE8_TRACKED_LOG_ENTRY,
@@ -16,7 +17,7 @@ export const formatFigure8ReplicaCount = ({ holders, rows }: RaftFigure8PanelMod
 export function formatFigure8Caption(panel: RaftFigure8PanelModel): string {
   const { part, leader, term, holders } = panel
   return {
-    a: `Term ${term}: ${leader} replicates an entry only to ${holders.filter((name) => name !== leader).join(', ')}`,
+    a: `Term ${term}: ${leader} replicates an entry only to ${withoutItem(holders, leader).join(', ')}`,
     b: `Term ${term}: ${leader} appends a different entry`,
     c: `Term ${term}: ${leader}’s old entry is on ${formatFigure8ReplicaCount(panel)} servers`,
     d: `Term ${term}: ${leader} overwrites ${FIGURE8_TRACKED_ENTRY_LABEL}`,

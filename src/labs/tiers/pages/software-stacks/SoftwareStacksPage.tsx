@@ -1,4 +1,4 @@
-import { typedObjectKeys } from '../../../../engine/text/collections.ts'
+import { typedObjectKeys, withoutItem } from '../../../../engine/text/collections.ts'
 import {
   componentDependencies,
   componentDependsOn,
@@ -45,9 +45,7 @@ export function SoftwareStacksPage(props: LabPageProps) {
       tools={
         <>
           <div className={styles.actions}>
-            <Button
-              onClick={() => setRemoved(isRemoved ? without.filter((item) => item !== part) : [...without, part])}
-            >
+            <Button onClick={() => setRemoved(isRemoved ? withoutItem(without, part) : [...without, part])}>
               {isRemoved ? 'Restore component' : 'Remove component'}
             </Button>
             {part.labLink && (

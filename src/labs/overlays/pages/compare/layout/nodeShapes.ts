@@ -1,3 +1,4 @@
+import { withoutItems } from '../../../../../engine/text/collections.ts'
 import {
   type DhtLookupRun,
   getLookupHopsAtStep,
@@ -31,7 +32,7 @@ export function labelDhtNodes(
   pillSize: (id: DhtId) => Partial<ElementSize>,
 ): Pick<DhtDiagramLayout, 'words' | 'pills'> {
   return {
-    words: ids.filter((id) => !highlighted.includes(id)).map((id) => createDhtDiagramLabel(run, id, positionOf(id))),
+    words: withoutItems(ids, highlighted).map((id) => createDhtDiagramLabel(run, id, positionOf(id))),
     pills: ids
       .filter((id) => highlighted.includes(id))
       .map((id) => ({ ...createDhtPillShapedLabel(id, positionOf(id)), ...pillSize(id) })),

@@ -1,4 +1,5 @@
 import type { Sentence } from '../../../../../engine/record/stepNote.ts'
+import { withoutItems } from '../../../../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../../../../engine/text/plural.ts'
 import { getDhtDisplayName } from '../../../../../experiments/overlays/dhtAdapters.ts'
 import { keyInSentence, nodeInSentence, say, wrongValueInSentence } from '../../../../../narration/sentence.ts'
@@ -22,7 +23,7 @@ export function narrateDhtComparison(comparison: LookupComparedAcrossDhts, step:
   if (step === comparison.end) return narrateLastStep(comparison)
   const unfinished = comparison.runs.filter(({ end }) => end > step)
   const waiting = unfinished.filter((run) => getLookupHopsAtStep(run, step).some(({ isUnanswered }) => isUnanswered))
-  const routing = unfinished.filter((run) => !waiting.includes(run))
+  const routing = withoutItems(unfinished, waiting)
   if (routing.length === comparison.runs.length)
     return say`At step ${`${step}`}, all five lookups from node ${nodeInSentence(comparison.from)} move toward ${keyInSentence(comparison.key)}, each using its own distance metric.`
   const ending = comparison.runs.filter(({ end }) => end === step)
