@@ -1,5 +1,6 @@
 import { CircleX, Info, X } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
+import { filterByKind } from '../../engine/text/collections.ts'
 import { type Notice, useNotices } from '../../store/notices.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import styles from './NoticeList.module.css'
@@ -23,8 +24,7 @@ const AUTO_DISMISS_ms = 6000
 export function NoticeList({ onlyErrors = false }: { onlyErrors?: boolean }) {
   const notices = useNotices(({ notices }) => notices)
   const ofKind = (kind: Notice['kind']) =>
-    notices
-      .filter((notice) => notice.kind === kind)
+    filterByKind(notices, kind)
       .map((notice) => <NoticeCard key={notice.id} notice={notice} />)
       // Put the newest notice on top, where it is never scrolled out of view.
       .reverse()

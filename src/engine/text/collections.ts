@@ -71,3 +71,12 @@ export const withoutItem = <Item>(items: readonly Item[], unwanted: unknown): It
 
 export const withoutItems = <Item>(items: readonly Item[], unwanted: readonly unknown[]): Item[] =>
   items.filter((item) => !unwanted.includes(item))
+
+export const filterByKind = <Item extends { readonly kind: unknown }>(items: readonly Item[], kind: Item['kind']) =>
+  items.filter((item) => item.kind === kind)
+
+export const findByKind = <Item extends { readonly kind: unknown }>(items: readonly Item[], kind: Item['kind']) =>
+  items.find((item) => item.kind === kind)
+
+export const includesKind = <Item extends { readonly kind: unknown }>(items: readonly Item[], kind: Item['kind']) =>
+  items.some((item) => item.kind === kind)

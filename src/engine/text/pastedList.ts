@@ -1,3 +1,4 @@
+import { includesKind } from './collections.ts'
 import { invalidInputResult, type ParsedInput, quoteUserInput } from './parsedInput.ts'
 import { normalizePastedText, parsePastedNumber, removeDigitGrouping } from './pastedNumber.ts'
 
@@ -138,7 +139,7 @@ function classifyEntries(text: string, names: RegExp | undefined): ListEntry[] {
   // the number that follows.
   const afterLabels = entries.flatMap(({ kind }, i) => (kind === 'label' ? [entries[i + 1]?.kind] : []))
   const isPaired = afterLabels.length > 1 && afterLabels.every((kind) => kind === 'number')
-  const areNames = isPaired || (LABEL_BESIDE_NUMBER.test(text) && entries.some(({ kind }) => kind === 'number'))
+  const areNames = isPaired || (LABEL_BESIDE_NUMBER.test(text) && includesKind(entries, 'number'))
   return entries.map(({ text, kind }) => ({ text, kind: kind !== 'label' ? kind : areNames ? 'name' : 'number' }))
 }
 

@@ -1,4 +1,4 @@
-import { distinctItems } from '../../engine/text/collections.ts'
+import { distinctItems, includesKind } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { SparkDriverFact } from '../../protocols/spark/facts.ts'
 import type { Rdd } from '../../protocols/spark/program/types.ts'
@@ -124,7 +124,7 @@ export const sparkDriverSentences: SentencesByFactKind<SparkDriverFact> = {
 }
 
 function describeNewRdds(rdds: readonly Rdd[]): string {
-  const wide = rdds.findLast(({ dependencies }) => dependencies.some(({ kind }) => kind === 'shuffle'))
+  const wide = rdds.findLast(({ dependencies }) => includesKind(dependencies, 'shuffle'))
   if (rdds.some(({ isCached }) => isCached)) return 'cache() stores nothing until an action computes the RDD'
   if (wide !== undefined) return `${wide.operation}() has a wide dependency, so it will need a shuffle`
   if (rdds.some(({ operation }) => operation === 'join'))

@@ -1,8 +1,10 @@
 // Phrases about faults and their cost, for the labs that run a job to its end.
+
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Step } from '../../engine/record/step.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
+import { filterByKind } from '../../engine/text/collections.ts'
 import { nodeInSentence, say } from '../sentence.ts'
 import type { FinishedRun, SuggestedChange } from './labStory.ts'
 
@@ -82,7 +84,7 @@ function hasBlockedJob(run: FinishedRun, { kind, node, index }: Step): boolean {
 /** Returns the user's fault that matters most. In a run without an original, all faults count as the user's. */
 export function chooseMainFaultOfJob(run: FinishedRun): Step | undefined {
   const steps = run.original ? run.changes.map(({ step }) => step) : run.recording.steps
-  const faults = FAULT_KINDS.flatMap((kind) => steps.filter((step) => step.kind === kind).reverse())
+  const faults = FAULT_KINDS.flatMap((kind) => filterByKind(steps, kind).reverse())
   return faults.find((fault) => hasBlockedJob(run, fault)) ?? faults[0]
 }
 

@@ -1,6 +1,7 @@
 import type { LucideIcon } from 'lucide-react'
 import { ChevronLeft, ChevronRight, X } from 'lucide-react'
 import { type FormEvent, useMemo, useState } from 'react'
+import { includesKind } from '../../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { openQuestionInWhyPanel } from '../../../features/why/whyStore.ts'
 import { usePlayer } from '../../../store/player/player.ts'
@@ -78,7 +79,7 @@ export function FollowedWordPane() {
       {word !== undefined && !isMissing && (
         <ul className={styles.path}>
           {summarizeWordByPhase(word, eventsOfJob, shape).map(({ kind, count, label, detail }) => (
-            <li key={kind} data-stage={kind} data-now={now.some((item) => item.kind === kind) || undefined}>
+            <li key={kind} data-stage={kind} data-now={includesKind(now, kind) || undefined}>
               <b>{count?.toLocaleString('en') ?? '–'}</b>
               <span>{label}</span>
               <em>{detail}</em>

@@ -1,5 +1,5 @@
 import { sort, sum } from 'd3-array'
-import { indexItemsBy } from '../../../engine/text/collections.ts'
+import { filterByKind, indexItemsBy } from '../../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
@@ -93,12 +93,7 @@ function latestEventsOfKind(
   kind: FollowedWordEventKind,
   task: 'map' | 'reducer',
 ) {
-  return [
-    ...indexItemsBy(
-      events.filter((event) => event.kind === kind),
-      (event) => event[task],
-    ).values(),
-  ]
+  return [...indexItemsBy(filterByKind(events, kind), (event) => event[task]).values()]
 }
 
 /** Formats a list such as "3 and 1" or "1, 2 and 4 more". */

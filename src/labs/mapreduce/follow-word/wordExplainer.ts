@@ -1,4 +1,5 @@
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
+import { findByKind } from '../../../engine/text/collections.ts'
 import { javaStringHash } from '../../../engine/text/javaStringHash.ts'
 import type { CausalChainEntry } from '../../../features/why/causalChain.ts'
 import type { LabContentForWhyPanel } from '../../../features/why/labExplanations.ts'
@@ -63,7 +64,7 @@ export const followedWordExplainer: NonNullable<LabContentForWhyPanel<MapReduceS
           }),
         )
         .reverse()
-      const first = events.find(({ kind }) => kind === 'combine')
+      const first = findByKind(events, 'combine')
       if (first?.reducer === undefined) return chain
       const rule = `The key “${word}” goes to reducer ${first.reducer}, because ${explainReducerChoice(word, first.reducer, shape)}. Every map task uses the same partitioner.`
       return [{ step: first.step, kind: 'state', relation: 'partitioner', sentence: [rule] }, ...chain]

@@ -1,4 +1,5 @@
 import { max, sort } from 'd3-array'
+import { includesKind } from '../../../engine/text/collections.ts'
 import type { RaftFact } from '../../../protocols/raft/facts.ts'
 import {
   formatCountTowardMajority,
@@ -33,7 +34,7 @@ function findProgress(server: RaftServerViewModel, { frame: { last } }: RaftView
     count: formatCountTowardMajority(configuration, counts, ', '),
     noun,
   })
-  const hasJustWon = last?.node === name && facts.some(({ kind }) => kind === 'becameLeader')
+  const hasJustWon = last?.node === name && includesKind(facts, 'becameLeader')
   if (isRaftServerRequestingVotes(server) || hasJustWon)
     return [describe((voter) => s.votes.includes(voter), s.role === 'precandidate' ? 'pre-votes' : 'votes')]
 

@@ -1,5 +1,5 @@
 import { sort, sum } from 'd3-array'
-import { createMap } from '../../../engine/text/collections.ts'
+import { createMap, includesKind } from '../../../engine/text/collections.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import { buildLineageColumns, formatRddTitle, type LineageColumn } from '../model/lineageColumns.ts'
@@ -27,8 +27,7 @@ function measureColumn({ rdd, operations }: LineageColumn, { recordTexts }: Line
   return clamp(Math.max(name, estimateTextWidth(operations, 13) + 2, ...records), MIN_COLUMN_WIDTH, MAX_COLUMN_WIDTH)
 }
 
-const startsWithShuffle = ({ dependencies }: LineageColumn): boolean =>
-  dependencies.some(({ kind }) => kind === 'shuffle')
+const startsWithShuffle = ({ dependencies }: LineageColumn): boolean => includesKind(dependencies, 'shuffle')
 
 export const totalWidthOfLineageColumns = (slots: readonly RddColumnOrPlaceholder[]): number =>
   sum(slots, ({ width, gap }) => gap + width)

@@ -1,6 +1,6 @@
 import type { Step } from '../../../engine/record/step.ts'
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
-import { isNotUndefined } from '../../../engine/text/collections.ts'
+import { includesKind, isNotUndefined } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { say } from '../../sentence.ts'
@@ -84,7 +84,7 @@ const MEMBERSHIP_CHANGES: Readonly<Record<string, readonly [verb: string, headli
 
 function describeMembershipChange(step: Step): StoryStep[] {
   // Of many simultaneous crashes, only the last one has a sentence.
-  if (step.facts.some(({ kind }) => kind === 'crashedWithOthers')) {
+  if (includesKind(step.facts, 'crashedWithOthers')) {
     const says = step.notes[0]?.says
     const headline = say`${says ?? []}, so many pointers now lead to dead nodes.`
     return says ? [{ step: step.index, label: 'Nodes crash', headline }] : []

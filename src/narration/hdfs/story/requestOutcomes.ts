@@ -3,7 +3,7 @@ import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { ascendingBy, distinctItems, findById, indexItemsBy } from '../../../engine/text/collections.ts'
+import { ascendingBy, distinctItems, filterByKind, findById, indexItemsBy } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { hdfsWriteResultOf } from '../../../protocols/hdfs/checks/writeOutcomes.ts'
 import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
@@ -41,7 +41,7 @@ export interface HdfsFileRequest {
 
 export function listHdfsFileRequests({ recording, scenario }: FinishedHdfsRun): HdfsFileRequest[] {
   const records = indexItemsBy(recording.operationRecords, (record) => recording.step(record.invokedStep)?.action)
-  const crashes = recording.steps.filter(({ kind }) => kind === 'crash')
+  const crashes = filterByKind(recording.steps, 'crash')
   return scenario.actions
     .flatMap((action, i) => {
       const command = action as unknown as HdfsUserCommand

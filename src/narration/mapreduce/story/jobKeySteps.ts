@@ -1,6 +1,6 @@
 import type { RecordedMilestone } from '../../../engine/record/recording.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { descendingBy } from '../../../engine/text/collections.ts'
+import { descendingBy, filterByKind } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators as count } from '../../../engine/text/plural.ts'
 import { sumOverItems } from '../../../protocols/collections.ts'
 import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
@@ -17,12 +17,12 @@ const MAX_CHAINED_JOB_STEPS = 4
 export function chooseKeyStepsOfJob(run: FinishedJobRun): StoryStep[] {
   const { milestones } = run.recording
   const { jobs } = summarizeJobRun(run)
-  const firstOf = (kind: string) => milestones.filter((milestone) => milestone.kind === kind).slice(0, 1)
-  const ends = milestones.filter(({ kind }) => kind === 'chainedJobDone')
+  const firstOf = (kind: string) => filterByKind(milestones, kind).slice(0, 1)
+  const ends = filterByKind(milestones, 'chainedJobDone')
   const stride = Math.ceil(ends.length / MAX_CHAINED_JOB_STEPS)
   const phases = ends.length === 0 ? followKeyThroughJob(run) : []
   const chosen = [
-    ...milestones.filter(({ kind }) => kind === 'workerFailed').slice(-2),
+    ...filterByKind(milestones, 'workerFailed').slice(-2),
     ...['backupTask', 'mapsDoneAgain', 'jobFailed', 'rerunJob'].flatMap(firstOf),
     ...(phases.length > 0 ? [] : ['mapsDone', 'shuffleDone'].flatMap(firstOf)),
     ...ends.filter((_, i) => (ends.length - 1 - i) % stride === 0),

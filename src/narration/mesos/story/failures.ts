@@ -1,6 +1,6 @@
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, filterByKind } from '../../../engine/text/collections.ts'
 import { isPartitionedFromMesosLeader, leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { AGENT_REREGISTRATION_TIMEOUT_us, MAX_MISSED_AGENT_REPORTS } from '../../../protocols/mesos/master/agents.ts'
 import type { MesosMessageOf } from '../../../protocols/mesos/messages.ts'
@@ -68,9 +68,10 @@ export function concludeLostMesosTasks(run: FinishedMesosRun, tasks: Tasks): Con
       kind: 'lossUnnoticed',
       says: say`${describeLoss(unnoticed.filter(({ agent }) => agent === down))}, because agent ${nodeInSentence(down)} crashed. The run ends before the master notices, because it marks an agent dead only after ${MAX_MISSED_AGENT_REPORTS} missed reports.`,
     }
-  const losses = recording.milestones
-    .filter(({ kind }) => kind === 'loseTask')
-    .map(({ step }) => ({ step, ...(recording.step(step)?.input as MesosMessageOf<'statusUpdate'>) }))
+  const losses = filterByKind(recording.milestones, 'loseTask').map(({ step }) => ({
+    step,
+    ...(recording.step(step)?.input as MesosMessageOf<'statusUpdate'>),
+  }))
   const last = losses.at(-1)
   if (last === undefined) return undefined
   const names = new Set(

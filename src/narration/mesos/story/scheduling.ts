@@ -1,4 +1,5 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { findByKind } from '../../../engine/text/collections.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
 import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
@@ -44,7 +45,7 @@ export function concludeOversizedMesosTask({ end }: FinishedMesosRun, tasks: Tas
 /** Returns the framework that started all the first tasks, because no other had registered before the first offer. */
 export function findFrameworkFavoredByJoinOrder(run: FinishedMesosRun, tasks: Tasks): string | undefined {
   const { registration, allocator } = run.scenario.config
-  const offer = run.recording.milestones.find(({ kind }) => kind === 'offer')
+  const offer = findByKind(run.recording.milestones, 'offer')
   if (offer === undefined || registration === 'together' || allocator === 'priority') return undefined
   const { frameworks, agents } = leadingMasterState(run.recording.frame(offer.step))
   const [first, second] = Object.keys(frameworks)

@@ -1,7 +1,7 @@
 // Lists the outcomes of a run's reads, writes and anti-entropy comparisons.
 
 import type { Step } from '../../../engine/record/step.ts'
-import { ascendingBy } from '../../../engine/text/collections.ts'
+import { ascendingBy, filterByKind } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { AntiEntropyMessage } from '../../../protocols/quorum/anti-entropy/messages.ts'
 import { isPutRequest, quorumRequestOf } from '../../../protocols/quorum/invariants/checkOperation.ts'
@@ -77,7 +77,7 @@ function explainOperations(run: FinishedQuorumRun): QuorumFinding[] {
 function explainComparisons(run: FinishedQuorumRun): QuorumFinding[] {
   const { steps, messages, length } = run.recording
   const starts = steps.filter(({ input, after }) => after && (input as QuorumCommand | null)?.do === 'antiEntropy')
-  return (starts.filter(({ kind }) => kind === 'command') as Step<QuorumReplicaState>[])
+  return (filterByKind(starts, 'command') as Step<QuorumReplicaState>[])
     .slice(-MAX_EXPLAINED)
     .map(({ node, after, index, input }, number) => {
       const sent = messages.filter(({ message }) => {

@@ -1,5 +1,6 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { filterByKind } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { SparkConfig } from '../../../protocols/spark/config.ts'
 import type { SparkFact } from '../../../protocols/spark/facts.ts'
@@ -106,9 +107,7 @@ function explainFinishedProgram(run: FinishedSparkRun): Sentence {
 
 /** Returns the step at which the driver last marked each executor lost. */
 const findLostExecutors = ({ recording }: FinishedSparkRun): Map<string, number> =>
-  new Map(
-    recording.milestones.filter(({ kind }) => kind === 'executorLost').map(({ args, step }) => [String(args[0]), step]),
-  )
+  new Map(filterByKind(recording.milestones, 'executorLost').map(({ args, step }) => [String(args[0]), step]))
 
 /** Says how the program recovered from lost executors. Returns undefined if no work was repeated. */
 function explainRecovery(run: FinishedSparkRun): Sentence | undefined {

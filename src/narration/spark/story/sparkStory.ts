@@ -1,4 +1,5 @@
 import type { RecordedMilestone } from '../../../engine/record/recording.ts'
+import { filterByKind } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { withoutCacheCalls } from '../../../protocols/spark/config.ts'
 import { sparkResultOf } from '../../../protocols/spark/result.ts'
@@ -43,9 +44,7 @@ export const sparkStory: LabStory<FinishedSparkRun> = {
       'The driver runs the program. The executors stay idle until it calls an action, because transformations are lazy.',
     ]),
     ...Object.entries(KEY_STEP_COUNTS)
-      .flatMap(([kind, count]) =>
-        run.recording.milestones.filter((milestone) => milestone.kind === kind).slice(0, count),
-      )
+      .flatMap(([kind, count]) => filterByKind(run.recording.milestones, kind).slice(0, count))
       .flatMap((milestone) => describeMilestone(run, milestone)),
   ],
   conclude: concludeSparkRun,

@@ -1,4 +1,4 @@
-import { distinctItems, withoutItems } from '../../../engine/text/collections.ts'
+import { distinctItems, includesKind, withoutItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatJobFailure } from '../../../protocols/mapreduce/text/failures.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
@@ -105,7 +105,7 @@ function describeStore(run: FinishedStackRun): Finding {
       outcome,
       `${formatCrashes(run, 'despite')}, because Chord repaired the ring and the next machines on it took over`,
     )
-  return recording.milestones.some(({ kind }) => kind === 'crashMachine')
+  return includesKind(recording.milestones, 'crashMachine')
     ? good('machinesBack', outcome, ', because every crashed machine came back with its disk and rejoined the ring')
     : good('countsStored', outcome, `, because Chord assigns each word to N = ${n} consecutive machines on its ring`)
 }

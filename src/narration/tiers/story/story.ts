@@ -3,7 +3,7 @@ import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { ascendingBy, findById, maxOverItems } from '../../../engine/text/collections.ts'
+import { ascendingBy, findById, findByKind, maxOverItems } from '../../../engine/text/collections.ts'
 import type { WebTiersMessage } from '../../../protocols/tiers/messages.ts'
 import { BACKGROUND_JOBS_NODE } from '../../../protocols/tiers/names.ts'
 import { getWebTiersResponse, wasStaleRead } from '../../../protocols/tiers/properties.ts'
@@ -88,7 +88,7 @@ export const webTiersStory: LabStory<FinishedWebTiersRun> = {
     })
     const during = recording.milestones.filter(({ step }) => step > invokedStep && step < returnedStep)
     const steps = Object.entries(MILESTONE_LABELS).flatMap(([kind, label]) => {
-      const found = during.find((milestone) => milestone.kind === kind)
+      const found = findByKind(during, kind)
       return found ? describe(found.step, label) : []
     })
     const reply = { step: returnedStep, label: 'Reply', headline: explainWebRequest(run, request).says }
