@@ -1,5 +1,5 @@
 import { createExpectedGotError, type ValidationError } from '../engine/scenario/createExpectedGotError.ts'
-import { idsOfItems } from '../engine/text/collections.ts'
+import { idsOfItems, isEmptyRecord } from '../engine/text/collections.ts'
 import { QUIZ_FORMATS, type QuizFormatName } from '../problems/export/quizFormats.ts'
 import {
   generateProblemVariants,
@@ -37,7 +37,7 @@ interface ProblemRequest extends ProblemVariantsRequest {
 
 /** `problem [TYPE]`: lists the problem types, or prints or exports problems. */
 export async function runProblemCommand(typeId: string, options: CliOptionValues): Promise<number> {
-  if (typeId === '' && Object.keys(options).length === 0) {
+  if (typeId === '' && isEmptyRecord(options)) {
     for (const { id, topic, title } of PROBLEM_TYPES) await writeJsonLine({ type: id, topic, title })
     return 0
   }

@@ -80,3 +80,5 @@ export const findByKind = <Item extends { readonly kind: unknown }>(items: reado
 
 export const includesKind = <Item extends { readonly kind: unknown }>(items: readonly Item[], kind: Item['kind']) =>
   items.some((item) => item.kind === kind)
+
+export const isEmptyRecord = (record: object): boolean => Object.keys(record).length === 0

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo, useState } from 'react'
-import { compareNumbers, distinctItems } from '../../engine/text/collections.ts'
+import { compareNumbers, distinctItems, isEmptyRecord } from '../../engine/text/collections.ts'
 import { narrateStep } from '../../narration/stepSentence.ts'
 import { currentKeyStepHeadline } from '../../store/player/keySteps.ts'
 import { useSteppingMode } from '../../store/player/player.ts'
@@ -19,7 +19,7 @@ export function useQuiz(opened: LoadedRun, labGenerators: readonly QuizQuestionG
   const context = useMemo((): QuizContext => {
     // The pseudocode shows the published algorithm. If the scenario runs different code, pass an empty listing, so that
     // no question is about a line of pseudocode.
-    const hasModifiedCode = Object.keys((config as { code?: object }).code ?? {}).length > 0
+    const hasModifiedCode = !isEmptyRecord((config as { code?: object }).code ?? {})
     return { recording, names: protocol, listing: hasModifiedCode ? [] : listing, config }
   }, [recording, protocol, listing, config])
   const quizSteps = useMemo(

@@ -1,4 +1,5 @@
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { isEmptyRecord } from '../../engine/text/collections.ts'
 import type { BranchDefinition, CounterexampleReplaySettings } from '../session/branchTree.ts'
 
 /**
@@ -35,7 +36,7 @@ export function parseBranchDefinitionsInLink(found: unknown): readonly BranchDef
     }
     if (way !== undefined && !isCounterexample(way))
       return `The link is damaged: the counterexample in branch ${i + 1} cannot be read.`
-    if (Object.keys(rest).length > 0)
+    if (!isEmptyRecord(rest))
       return `The link is damaged: branch ${i + 1} contains data that Clusterscope does not recognize.`
     origins.push({ parent, action, ...(later.length > 0 && { later }), ...(way && { way }) })
   }
@@ -53,7 +54,7 @@ function isCounterexample(way: unknown): way is CounterexampleReplaySettings {
     isIntegerUpTo(begun, MAX_FORK_STEP) &&
     isIntegerUpTo(until_ms, Number.MAX_SAFE_INTEGER) &&
     areChoices &&
-    Object.keys(rest).length === 0
+    isEmptyRecord(rest)
   )
 }
 

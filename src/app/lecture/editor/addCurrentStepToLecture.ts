@@ -2,6 +2,7 @@ import { type LectureStop, serializeLecture } from '../../../engine/lecture/lect
 import { LECTURE_LIMITS } from '../../../engine/lecture/lectureSchema.ts'
 import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { toScenarioDocument } from '../../../engine/scenario/scenario.ts'
+import { isEmptyRecord } from '../../../engine/text/collections.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { parseLogicalTimeSettings } from '../../../features/logical-time/settings.ts'
 import { LABS } from '../../../labs/registry.ts'
@@ -82,7 +83,7 @@ async function captureRun(): Promise<LectureStop> {
     title: scenario.title.slice(0, LECTURE_LIMITS.title - suffix.length) + suffix,
     // Leave out the scenario's key steps, because the stop has its own.
     scenario: builtIn ?? toScenarioDocument({ ...scenario, basedOn, beats: undefined }),
-    beats: [Object.keys(show).length === 0 ? shownKeyStep : { ...shownKeyStep, show }],
+    beats: [isEmptyRecord(show) ? shownKeyStep : { ...shownKeyStep, show }],
   }
 }
 

@@ -1,3 +1,4 @@
+import { isEmptyRecord } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { TapestryNodeState } from '../../../protocols/overlays/tapestry/routing.ts'
 import {
@@ -24,7 +25,7 @@ export function OverlayNodes({ picture, plan, badges }: DhtFigurePartProps & { b
 function badgeOf({ frame, request }: OverlayViewModel, id: DhtId): 'stored' | 'pointer' | undefined {
   const { keys = {}, pointers = {} } = (frame.state(id) ?? {}) as Partial<TapestryNodeState>
   const has = (record: object) =>
-    request && isRequestTargetAKey(request) ? request.task.key in record : Object.keys(record).length > 0
+    request && isRequestTargetAKey(request) ? request.task.key in record : !isEmptyRecord(record)
   return has(keys) ? 'stored' : has(pointers) ? 'pointer' : undefined
 }
 

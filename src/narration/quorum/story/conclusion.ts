@@ -1,6 +1,7 @@
 // Chooses the outcome that a run is about, and a second sentence that adds to it.
 
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
+import { isEmptyRecord } from '../../../engine/text/collections.ts'
 import type { QuorumNodeState } from '../../../protocols/quorum/messages.ts'
 import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { say } from '../../sentence.ts'
@@ -78,7 +79,7 @@ function explainHarmlessChange(run: FinishedQuorumRun, { action, step }: UserCha
   const absorbedBy = (cause: Sentence): Lead => createFinding('noEffect', outcome, cause)
   if (action.do === 'duplicate')
     return absorbedBy(say`a repeated write has the same value, and a reply counts only once for each replica`)
-  if (action.do === 'wipe' && step.before?.role === 'replica' && Object.keys(step.before.copies).length === 0)
+  if (action.do === 'wipe' && step.before?.role === 'replica' && isEmptyRecord(step.before.copies))
     return absorbedBy(say`the replica had not stored any value yet`)
   const message =
     recording.message(step.messageId ?? -1) ??

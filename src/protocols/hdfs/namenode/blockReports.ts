@@ -1,4 +1,4 @@
-import { idsOfItems, withoutItem } from '../../../engine/text/collections.ts'
+import { idsOfItems, isEmptyRecord, withoutItem } from '../../../engine/text/collections.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import type { MapReduceContext } from '../../mapreduce/settings.ts'
 import type { HdfsMessageOf } from '../messages.ts'
@@ -28,7 +28,7 @@ export function processBlockReport(
   ctx: MapReduceContext,
 ): boolean {
   const { blocks, grown } = report
-  if (Object.keys(grown).length === 0 && isReportAsExpected(n, from, blocks, wanted)) {
+  if (isEmptyRecord(grown) && isReportAsExpected(n, from, blocks, wanted)) {
     rememberReplicasOfOpenFiles(n, from, new Set(blocks))
     return false
   }

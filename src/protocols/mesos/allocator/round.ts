@@ -1,3 +1,4 @@
+import { isEmptyRecord } from '../../../engine/text/collections.ts'
 import {
   isLargeEnoughToOffer,
   NO_RESOURCES,
@@ -70,7 +71,7 @@ interface Round extends AllocationRoundInput {
  * all roles up to their limits, but leaves enough free for the remaining guarantees.
  */
 export function runAllocationRound(input: AllocationRoundInput): ResourcesGrantedInRound[] {
-  const round: Round = { ...input, hasQuotas: Object.keys(input.quotas).length > 0, grants: new Map() }
+  const round: Round = { ...input, hasQuotas: !isEmptyRecord(input.quotas), grants: new Map() }
   const agents = input.agents.map((agent) => ({ ...agent }))
   if (round.hasQuotas) {
     for (const agent of agents) allocateByDrf(round, agent, round.sorter.orderByRole(), demandForGuarantee)

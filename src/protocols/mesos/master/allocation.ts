@@ -1,4 +1,4 @@
-import { maxOverItems } from '../../../engine/text/collections.ts'
+import { isEmptyRecord, maxOverItems } from '../../../engine/text/collections.ts'
 import { shuffledCopy } from '../../shuffledCopy.ts'
 import { ALLOCATION_MODULES, type FrameworkShare } from '../allocator/modules.ts'
 import { type ResourcesGrantedInRound, runAllocationRound } from '../allocator/round.ts'
@@ -71,7 +71,7 @@ export function allocateResources(m: MesosMasterState, ctx: MesosHandlerContext,
  * first few agents, and leave almost nothing for the roles without a quota.
  */
 export function countAgentsYetToReregister(m: MesosMasterState): number {
-  if (Object.keys(m.registry.quotas).length === 0) return 0
+  if (isEmptyRecord(m.registry.quotas)) return 0
   const known = Object.values(m.agents).filter(({ state }) => state !== 'removed')
   const reregistered = known.filter(({ state }) => state !== 'recovering').length
   return Math.max(0, Math.floor(known.length * 0.8) - reregistered)
@@ -86,7 +86,7 @@ export function allocateOrExplainNoOffer(m: MesosMasterState, ctx: MesosHandlerC
     awaitedFrameworks: frameworksYetToRegister(m),
     awaitedAgentCount: countAgentsYetToReregister(m),
     hasFreeResources: hasOfferableResources(m),
-    hasQuotas: Object.keys(m.registry.quotas).length > 0,
+    hasQuotas: !isEmptyRecord(m.registry.quotas),
     holders: m.offers.map(({ framework }) => framework),
   })
 }

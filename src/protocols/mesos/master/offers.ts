@@ -1,3 +1,4 @@
+import { isEmptyRecord } from '../../../engine/text/collections.ts'
 import type { MesosHandlerContext } from '../facts.ts'
 import { copyResources, type OfferedResourceList, type ResourcesOnAgent, resourcesFit } from '../resources.ts'
 import type { FrameworkTrackedByMaster, MesosMasterState, MesosTaskPlacement } from '../state.ts'
@@ -63,7 +64,7 @@ export function reasonNotToOffer(
 }
 
 export const hasOfferFilters = (m: MesosMasterState): boolean =>
-  frameworksWantingOffers(m).some((name) => Object.keys(m.frameworks[name]?.filters ?? {}).length > 0)
+  frameworksWantingOffers(m).some((name) => !isEmptyRecord(m.frameworks[name]?.filters ?? {}))
 
 /** Returns the free resources of each agent, except those that this framework has declined. */
 export function offerableResourcesFor(m: MesosMasterState, framework: string): ResourcesOnAgent[] {
