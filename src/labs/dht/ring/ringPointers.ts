@@ -76,7 +76,7 @@ function successorArrowGeometry(layout: RingLayout, from: number, to: number, rF
       const space = Math.max(0, distanceFromRingToFigureEdge(layout, start + sweep * t) - endsAt(t))
       return shape < 0.5 ? min : Math.min(min, endsAt(t) + space / shape)
     },
-    Math.max(rFrom, rTo) + (8 + 15 * reach ** 2) * Math.min(layout.zoom, layout.radius / RADIUS_FOR_FULL_HEIGHT),
+    Math.max(rFrom, rTo) + (6 + 30 * reach) * Math.min(layout.zoom, layout.radius / RADIUS_FOR_FULL_HEIGHT),
   )
   // The steep ends of the arc did not limit its height, so they may still reach the edge.
   const offsetAt = (t: number) =>
