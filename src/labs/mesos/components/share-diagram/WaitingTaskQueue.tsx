@@ -16,6 +16,7 @@ export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagr
   const pitch = head.width + (isWide ? 8 : 4)
   const places = Math.max(1, Math.floor((right - head.x + 8) / pitch))
   const chips = waiting.length > places ? [...waiting.slice(0, places - 1), `+${waiting.length - places + 1}`] : waiting
+  const isBehindQueue = diagram.queues.some(({ box, side }) => side === row.side && side * (row.box.y - box.y) > 0)
   const isNext = tasks.some(({ state }) => state === 'next')
 
   const needs = demand && formatResourcesInWords(demand)
@@ -43,7 +44,7 @@ export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagr
           )
         })}
       </g>
-      {slot && chips.length > 0 && <NextTaskArrow row={row} head={head} slot={slot} size={size} />}
+      {slot && chips.length > 0 && !isBehindQueue && <NextTaskArrow row={row} head={head} slot={slot} size={size} />}
     </>
   )
 }
