@@ -123,7 +123,7 @@ const NODE_CLEARANCE = { width: 16, weight: ARROW_WEIGHT / 200 } as const
 /** The squares that a label leaves free if it can: around its arrowhead, and around the keys beside its path. */
 const PATH_CLEARANCE = { size: 52, weight: ARROW_WEIGHT / 4 } as const
 
-/** The square around the tip of a shaded sector. A sector without its tip is hard to recognize. */
+/** The square that keeps the tip of a shaded sector visible. Enlarged labels need this space, so they ignore it. */
 const TIP_CLEARANCE = { size: 64, weight: 4 * ARROW_WEIGHT } as const
 
 /** Lays out the messages in flight, and places their labels where they cover nothing. */
@@ -180,7 +180,9 @@ export function layOutChordMessages(
     zoom,
     obstacles: [
       ...nodes.map(squareAroundRingNode),
-      ...(hasSector ? [{ ...rectCenteredAt(centre, TIP_CLEARANCE.size * zoom), weight: TIP_CLEARANCE.weight }] : []),
+      ...(hasSector && zoom <= 1
+        ? [{ ...rectCenteredAt(centre, TIP_CLEARANCE.size * zoom), weight: TIP_CLEARANCE.weight }]
+        : []),
       ...nodes
         .filter(({ hasLabelInside }) => hasLabelInside)
         .map(({ at, radius }) => ({
