@@ -1,10 +1,8 @@
-import type { LabProtocol } from '../engine/run/protocol.ts'
 import type { ScenarioParsingRules } from '../engine/scenario/parse.ts'
 import { createRecord } from '../engine/text/collections.ts'
-import type { LabStory } from './story/labStory.ts'
+import type { AnyProtocol } from './story/labStory.ts'
 
-/** A protocol for callers that do not need to know its state and message types. */
-export type AnyProtocol = LabProtocol<unknown, unknown, unknown, unknown> & { readonly story?: LabStory }
+export type { AnyProtocol }
 
 /** Loads each lab's protocol with its narration, on demand. A new lab needs one line here. */
 const loaders: Readonly<Record<string, () => Promise<unknown>>> = {

@@ -15,16 +15,6 @@ export interface SandboxWorkBudget {
 
 export type SandboxErrorFactory = (failure: SandboxFailure) => UserCodeError
 
-/** Returns the result of `work`, or the `UserCodeError` that it throws. */
-export function catchUserCodeError<T>(work: () => T): T | UserCodeError {
-  try {
-    return work()
-  } catch (error) {
-    if (error instanceof UserCodeError) return error
-    throw error
-  }
-}
-
 const LIMIT_FAILURES = {
   work: { problem: 'The code does too much computation', advice: 'Look for an infinite loop.' },
   memory: { problem: 'The code uses too much memory' },

@@ -65,6 +65,8 @@ export const importsOnlyLayersBelow =
   (layer: Layer): Rule =>
   (edge) => {
     if (layerOf(edge.from) !== layer || !edge.to.startsWith('src/')) return undefined
+    // This file imports nothing, so it lies below every layer.
+    if (edge.typeOnly && edge.to === 'src/libraryProtocolTypes.ts') return undefined
     const target = layerOf(edge.to)
     return target && mayImport[layer].includes(target) ? undefined : `${layer} may not import ${target ?? edge.to}`
   }
@@ -87,7 +89,9 @@ const keepsFoldersApart =
   (layer: Layer): Rule =>
   (edge) => {
     if (layerOf(edge.from) !== layer || layerOf(edge.to) !== layer) return undefined
-    const [from, to] = [folderOf(edge.from), folderOf(edge.to)]
+    // The code in narration/story belongs to no lab, like the files directly in the layer's folder.
+    const labOf = (path: string) => (path.startsWith('src/narration/story/') ? undefined : folderOf(path))
+    const [from, to] = [labOf(edge.from), labOf(edge.to)]
     const isRegistry = (path: string) => path === `src/${layer}/registry.ts`
     if (from && to && SHARED[to]?.includes(from)) return undefined
     if (from && to && from !== to) return `${layer}/${from} may not import ${layer}/${to}`

@@ -58,7 +58,9 @@ function locateMarks(figure: Element, rows: readonly RunMeasure[]): NodeMarks[] 
     const node = figure.querySelector(`[data-node="${CSS.escape(address)}"]`)
     if (node === null) return []
     // A node's group may also hold marks that lie far from it, so measure its largest shape.
-    const shapes = [...node.querySelectorAll(':scope > :is(circle, rect)')].map(getElementRectInViewport)
+    const shapes = [...node.querySelectorAll(':scope > :is(circle, rect)')].map((shape) =>
+      getElementRectInViewport(shape),
+    )
     const { left, top, width } = shapes.sort((a, b) => b.width - a.width)[0] ?? getElementRectInViewport(node)
     const facts = evidence.flatMap((nodes, i) => (nodes.includes(address) ? i : []))
     return width > 0 ? { left: Math.round(left - origin.left), top: Math.round(top - origin.top), facts } : []

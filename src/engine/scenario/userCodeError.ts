@@ -18,3 +18,13 @@ export class UserCodeError extends Error implements UserCodePosition {
     this.column = column
   }
 }
+
+/** Returns the result of `work`, or the `UserCodeError` that it throws. */
+export function catchUserCodeError<T>(work: () => T): T | UserCodeError {
+  try {
+    return work()
+  } catch (error) {
+    if (error instanceof UserCodeError) return error
+    throw error
+  }
+}

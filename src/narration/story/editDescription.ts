@@ -1,6 +1,6 @@
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { AnyProtocol } from '../registry.ts'
 import { findPseudocodeLine } from '../stepSentence.ts'
+import type { AnyProtocol } from './labStory.ts'
 
 const LIST = new Intl.ListFormat('en-GB')
 

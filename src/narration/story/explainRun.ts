@@ -1,11 +1,11 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import type { AnyProtocol } from '../registry.ts'
 import { narrateStep } from '../stepSentence.ts'
 import { findFirstOutdatedStep } from './editDescription.ts'
 import { createFinishedRun } from './finishedRun.ts'
 import { locateKeySteps, shortenKeyStepHeadline } from './keyStepClaims.ts'
+import type { AnyProtocol } from './labStory.ts'
 import { concludeRun, findWrittenHeadline, tellStoryOfRun } from './tellStory.ts'
 
 /** The key steps and the conclusion of a run, as the page shows them. */

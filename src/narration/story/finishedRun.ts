@@ -3,9 +3,8 @@ import { Recorder } from '../../engine/record/recorder.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep } from '../../engine/record/step.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { AnyProtocol } from '../registry.ts'
 import { producesSameRun, serializeScenarioAction } from './editDescription.ts'
-import type { FinishedRun, ReportedFact, UserChange } from './labStory.ts'
+import type { AnyProtocol, FinishedRun, ReportedFact, UserChange } from './labStory.ts'
 
 /** Both limits keep the explanation of a run from blocking the page. */
 const MAX_STEPS_WITH_FACTS = 5_000

@@ -9,7 +9,7 @@ import { nodeInSentence, say } from '../sentence.ts'
 import type { FinishedRun, SuggestedChange } from './labStory.ts'
 
 /** The faults in the order of how likely they are to explain a delay, if none of them has blocked a request. */
-const FAULT_KINDS = ['drop', 'delay', 'crash', 'partition', 'duplicate']
+const FAULT_KINDS = ['drop', 'delay', 'crash', 'partition', 'duplicate'] as const
 
 /** No task waits for these messages. */
 const UNAWAITED_MESSAGES = /ping|pong|heartbeat|register|restart|kill|submitted|received|copied/

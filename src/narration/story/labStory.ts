@@ -4,7 +4,11 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Step } from '../../engine/record/step.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
+import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction, ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+
+/** A protocol for callers that do not need to know its state and message types. */
+export type AnyProtocol = LabProtocol<unknown, unknown, unknown, unknown> & { readonly story?: LabStory }
 
 /** A recorded run as a lab's story reads it. `F` is the union of the lab's facts. */
 export interface FinishedRun<State = unknown, Config = unknown, F extends Fact = Fact> {

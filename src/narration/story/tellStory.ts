@@ -3,10 +3,9 @@ import { isRoutineStep } from '../../engine/record/step.ts'
 import { type Sentence, sentenceToText } from '../../engine/record/stepNote.ts'
 import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../engine/run/resultSnapshot.ts'
 import { capitalize } from '../../engine/text/plural.ts'
-import type { AnyProtocol } from '../registry.ts'
 import { narrateStep, nodeNounPhrase } from '../stepSentence.ts'
 import { type KeyStepWithStepNumber, parseKeyStepHeadline } from './keyStepClaims.ts'
-import type { Conclusion, FinishedRun, StoryStep, UserChange } from './labStory.ts'
+import type { AnyProtocol, Conclusion, FinishedRun, StoryStep, UserChange } from './labStory.ts'
 
 /** Of many actions, only the first and the latest ones become key steps. */
 const MAX_LATEST_CHANGES = 2

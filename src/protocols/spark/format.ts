@@ -14,9 +14,8 @@ import {
   unionSchemaWithOptionSelector,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
-import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
+import { catchUserCodeError, UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import { namesOfItems } from '../../engine/text/collections.ts'
-import { catchUserCodeError } from '../../sandbox/failures.ts'
 import { countOrListSchema, createUnionOptionSelector, nodeNameSchema, nonEmptyListSchema } from '../configSchemas.ts'
 import { actionsAcceptedBySchema, validateNodesInActionExist, validateUnique } from '../formatChecks.ts'
 import { builtInTextPathsOf, createTextInputSchemas } from '../textInput.ts'

@@ -28,10 +28,11 @@ import { PROTOCOLS_BY_LAYER, ringIdOfMachineOrWord } from './parts.ts'
 /** Returns an invariant from one system's own lab, adapted so that it checks only that system's nodes. */
 function propertyOfPart(part: SubprotocolName, name: string): Property & { check(world: World): PropertyVerdict } {
   const suite = propertySuiteOf(PROTOCOLS_BY_LAYER[part], {})
-  const { label, meaning, kind, isViolationPermanent } = findByName(suite.properties, name) as Property
+  const { label, violationLabel, meaning, kind, isViolationPermanent } = findByName(suite.properties, name) as Property
   return {
     name,
     label,
+    violationLabel,
     meaning,
     kind,
     ...(isViolationPermanent && { isViolationPermanent }),

@@ -104,13 +104,13 @@ test('a link includes its mode only if the step does not imply it', async () => 
 })
 
 describe('the user’s own input', () => {
-  test('a file without key steps gets 6 to 10, starting when the input is stored', async () => {
+  test('a file without key steps gets 6 to 10, starting when the job is submitted', async () => {
     await open({ ...publicScenario('mapreduce-word-count'), beats: undefined })
-    expect(opened().frame.last.milestone.kind).toBe('inputWritten')
+    expect(opened().frame.last.input.kind).toBe('submit')
     expect(keySteps().length).toBeGreaterThanOrEqual(6)
     expect(keySteps().length).toBeLessThanOrEqual(10)
-    const kinds = keySteps().map((step) => opened().recording.step(step).milestone?.kind)
-    expect(kinds).toEqual(expect.arrayContaining(['mapsDone', 'shuffleDone', 'jobDone']))
+    const labels = opened().keySteps.map(({ definition }) => definition.label)
+    expect(labels).toEqual(['Input', 'Map', 'Combine', 'Shuffle', 'Reduce', 'Outcome'])
     expect(currentKeyStepHeadline(opened())).toBeUndefined()
   })
 

@@ -1,7 +1,6 @@
 import type { LucideIcon } from 'lucide-react'
 import { ChevronLeft, ChevronRight, X } from 'lucide-react'
 import { type FormEvent, useMemo, useState } from 'react'
-import { includesKind } from '../../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { openQuestionInWhyPanel } from '../../../features/why/whyStore.ts'
 import { usePlayer } from '../../../store/player/player.ts'
@@ -79,7 +78,7 @@ export function FollowedWordPane() {
       {word !== undefined && !isMissing && (
         <ul className={styles.path}>
           {summarizeWordByPhase(word, eventsOfJob, shape).map(({ kind, count, label, detail }) => (
-            <li key={kind} data-stage={kind} data-now={includesKind(now, kind) || undefined}>
+            <li key={kind} data-stage={kind} data-now={now.some((event) => event.kind === kind) || undefined}>
               <b>{count?.toLocaleString('en') ?? '–'}</b>
               <span>{label}</span>
               <em>{detail}</em>

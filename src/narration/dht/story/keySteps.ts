@@ -61,6 +61,12 @@ export function chooseDhtKeySteps(
   const chosen = candidates
     .toSorted((a, b) => Number(a.step.index < since) - Number(b.step.index < since))
     .slice(0, MAX_PROTOCOL_STEPS)
+  // The run may go on after the user's request has returned.
+  const request = recording.operationRecords.findLast(
+    ({ invokedStep }) => invokedStep === run.changes.at(-1)?.step.index,
+  )
+  const result = recording.step(request?.returnedStep ?? 0)
+  if (result) chosen.push({ step: result, label: 'Result' })
   return [
     ...keySteps,
     ...chosen.map(({ step, label }) => ({ step: step.index, label, headline: summarizeNotes(step) })),

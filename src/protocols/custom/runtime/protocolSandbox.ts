@@ -1,5 +1,4 @@
-import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
-import { catchUserCodeError } from '../../../sandbox/failures.ts'
+import { catchUserCodeError, UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
 import { type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
 import { CUSTOM_PROTOCOL_LIMITS } from './limits.ts'
