@@ -109,7 +109,7 @@ describe('the user’s own input', () => {
     expect(opened().frame.last.input.kind).toBe('submit')
     expect(keySteps().length).toBeGreaterThanOrEqual(6)
     expect(keySteps().length).toBeLessThanOrEqual(10)
-    const labels = opened().keySteps.map(({ definition }) => definition.label)
+    const labels = keyStepsOfRun(opened()).map(({ definition }) => definition.label)
     expect(labels).toEqual(['Input', 'Map', 'Combine', 'Shuffle', 'Reduce', 'Outcome'])
     expect(currentKeyStepHeadline(opened())).toBeUndefined()
   })
