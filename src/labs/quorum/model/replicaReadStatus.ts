@@ -10,7 +10,7 @@ import { messagesOfQuorumOperation } from './operationMessages.ts'
 export const REPLICA_NOT_READ_REASON_LABELS = {
   notAsked: 'not asked',
   messageLost: 'no reply',
-  answeredLate: 'too late',
+  answeredLate: 'late reply',
   updatedSince: 'updated',
 } as const
 

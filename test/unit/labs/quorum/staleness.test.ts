@@ -76,7 +76,7 @@ describe('a stale get', () => {
     expect(marks.replicas.map(({ status }) => status)).toMatchInlineSnapshot(`
       [
         "old value",
-        "too late",
+        "late reply",
         "updated",
         "updated",
         "old value",
