@@ -131,7 +131,7 @@ function OfferBand({ from, to, place, hasLabel, isHighlighted }: OfferBandProps)
         y={y - height / 2}
         width={width}
         height={height}
-        fill={isHighlighted ? 'color-mix(in oklab, var(--chg-tint) 55%, var(--paper))' : 'var(--page)'}
+        fill={isHighlighted ? 'color-mix(in oklab, var(--chg-tint) 55%, var(--paper))' : 'var(--msg-tint)'}
       />
       {hasLabel && (
         <MesosLabel
@@ -141,7 +141,7 @@ function OfferBand({ from, to, place, hasLabel, isHighlighted }: OfferBandProps)
           width={width - 6}
           size={15}
           weight={isHighlighted ? 600 : 500}
-          fill={isHighlighted ? 'var(--ink)' : 'var(--ink-3)'}
+          fill={isHighlighted ? 'var(--ink)' : 'var(--msg-ink)'}
           anchor="middle"
         />
       )}

@@ -54,8 +54,8 @@ function Stage({ opened }: { opened: QuorumRun }) {
   const { width = 0, height = 0 } = size ?? {}
   const zoom = Math.max(1, stage.zoom, Math.min(FULL_SIZE.maxZoom, width / FULL_SIZE.width, height / FULL_SIZE.height))
   const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
-  // In presenter mode, written headlines already explain a wrong result, so the figure does not repeat it.
-  const hasHeadlines = stage.presenting && isKeyStepMode && keyStepsOfRun(opened).every(({ isDerived }) => !isDerived)
+  // Written headlines already explain a wrong result, so the figure does not repeat it.
+  const hasHeadlines = isKeyStepMode && keyStepsOfRun(opened).every(({ isDerived }) => !isDerived)
   const reservedLength = useFinalExplanationLength(opened)
   const hasExplanations = reservedLength !== undefined && toggles.captions && !hasHeadlines
   // The current branch's scenario includes the user's actions.

@@ -28,13 +28,15 @@ export function layOutQuorumMessages(
     if (route === undefined) return []
     const label = formatShortQuorumMessageLabel(record.message, read)
     const keepsLabel = i === 0 || visible.look.tone === 'next'
+    // A read request carries no value, so its label would only distract from the writes and responses.
+    const isMinor = record.message.kind === 'read' && visible.look.tone === 'waiting'
     const isCutOff = visible.look.tone === 'lost' && record.lost === 'partition'
     const preferred = (isCutOff && stopRouteAtPartition(route, layout)) || route
     return [
       {
         ...visible,
         label,
-        small: !keepsLabel && messageLabelWidth(label) > layout.spacing - 4,
+        small: !keepsLabel && (isMinor || messageLabelWidth(label) > layout.spacing - 4),
         candidates: () => candidatePositionsAlongPaths([route.curve], candidatePositions(preferred)),
       },
     ]
