@@ -127,7 +127,7 @@ function conclusion(all, run) {
   const fault = run.faults.at(-1)
   if (!fault) return outcome
   const reason = {
-    crash: fault.step > decisionAt(fault.node)?.step ? 'it had already stored the decision'
+    crash: fault.step > decisionAt(fault.node)?.step ? `it had already ${fault.node === 'C' ? 'sent' : 'stored'} the decision`
       : 'it recovered and reached the same decision',
     duplicate: 'a repeated message changes no vote or decision',
     delay: fault.message?.type === decision ? 'the decision stays the same whenever it arrives'

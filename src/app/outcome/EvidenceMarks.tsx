@@ -1,11 +1,16 @@
+import { least, sum } from 'd3-array'
 import { useEffect, useState } from 'react'
 import { createPortal } from 'react-dom'
 import type { RunMeasure } from '../../narration/story/labStory.ts'
+import { overlapArea } from '../../scene/graphics/geometry.ts'
 import { getElementRectInViewport } from '../../ui/dom/cssZoom.ts'
 import styles from './ComparisonTable.module.css'
 
 /** More marks than this for one fact would cover the figure. */
 const MAX_MARKS_PER_FACT = 4
+/** In pixels. The marks of a node reach this far into the corner of its shape at which they cover the least text. */
+const MARK_INSET = 7
+const MARK_SIZE = 23
 
 interface NodeMarks {
   readonly left: number
@@ -54,6 +59,7 @@ export function EvidenceMarks({ rows }: { rows: readonly RunMeasure[] }) {
 function locateMarks(figure: Element, rows: readonly RunMeasure[]): NodeMarks[] {
   const origin = getElementRectInViewport(figure)
   const evidence = rows.map(({ evidence = [] }) => evidence.slice(0, MAX_MARKS_PER_FACT).map(String))
+  const texts = [...figure.querySelectorAll('text')].map((text) => getElementRectInViewport(text))
   return [...new Set(evidence.flat())].flatMap((address) => {
     const node = figure.querySelector(`[data-node="${CSS.escape(address)}"]`)
     if (node === null) return []
@@ -61,8 +67,13 @@ function locateMarks(figure: Element, rows: readonly RunMeasure[]): NodeMarks[] 
     const shapes = [...node.querySelectorAll(':scope > :is(circle, rect)')].map((shape) =>
       getElementRectInViewport(shape),
     )
-    const { left, top, width } = shapes.sort((a, b) => b.width - a.width)[0] ?? getElementRectInViewport(node)
+    const box = shapes.sort((a, b) => b.width - a.width)[0] ?? getElementRectInViewport(node)
     const facts = evidence.flatMap((nodes, i) => (nodes.includes(address) ? i : []))
-    return width > 0 ? { left: Math.round(left - origin.left), top: Math.round(top - origin.top), facts } : []
+    const [width, height] = [facts.length * MARK_SIZE, MARK_SIZE]
+    const corners = [box.top + MARK_INSET - height, box.bottom - MARK_INSET].flatMap((y) =>
+      [box.left + MARK_INSET - width, box.right - MARK_INSET].map((x) => ({ x, y, width, height })),
+    )
+    const { x, y } = least(corners, (corner) => sum(texts, (text) => overlapArea(corner, text))) ?? box
+    return box.width > 0 ? { left: Math.round(x - origin.left), top: Math.round(y - origin.top), facts } : []
   })
 }

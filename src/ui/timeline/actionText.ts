@@ -22,7 +22,7 @@ export function describeUserAction(
 /** Splits an action into the parts of a phrase: `join`, `50`, `through 15`. */
 export function formatActionAsPhraseParts(action: ScenarioAction): readonly string[] {
   const part = (before: string, value: unknown, after = '') =>
-    value === undefined || value === null ? '' : `${before}${formatValue(value)}${after}`
+    value == null || formatValue(value) === '' ? '' : `${before}${formatValue(value)}${after}`
   const parts = [
     splitCamelCase(action.do),
     part('', action.key),

@@ -92,7 +92,7 @@ export function explainWrongChordPointers(
       (run.end.status(dead) === 'stopped' ? blameEditedChordLine(run, 'left.successor') : undefined) ??
       (run.scenario.config.successors === 1
         ? say`${node(dead)}, the only successor of ${nodes(pointing)}, ${describeDhtAbsence(run, dead)}`
-        : say`the successor list of ${node(stranded[0])}, ${formatSuccessorList(list)}, contains no live node`)
+        : say`the successor list of ${node(stranded[0])} holds at most k = ${run.scenario.config.successors} nodes, and none of them is alive`)
     const detail =
       joiner !== undefined ? ` and node ${joiner} cannot finish joining` : isOnlyGap ? '' : ' in several places'
     return createBadFinding('ringBroken', `The ring is broken${detail}`, cause)

@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
 import { findById, isNotUndefined } from '../../../engine/text/collections.ts'
 import { say } from '../../sentence.ts'
@@ -36,6 +37,8 @@ export function concludeDhtRun(
   const first = say`${outcomeInSentence(lead.outcome, lead.isBad)}, because ${lead.cause}.`
   const both = rest
     .filter(({ cause }) => sentenceToText(cause) !== sentenceToText(lead.cause))
+    // A read that finds no value has already named the nodes that stored it.
+    .filter(({ kind }) => lead.kind !== 'valueMissing' || kind !== 'keysUnavailable')
     .flatMap(({ outcome, cause }): Sentence[] => [
       say`${first} ${outcome}, because ${cause}.`,
       say`${first} ${outcome}.`,
@@ -52,6 +55,8 @@ function explainAbsorbedFault(
 ): RunFinding | undefined {
   const { messages, steps } = run.recording
   const { action, step } = run.changes.at(-1) ?? {}
+  if (action?.do === 'repair' && run.end.addresses.every((id) => isNodeUp(run.end, id)))
+    return createFinding('faultAbsorbed', 'The repair has no crashed node to replace', say`every node is up`)
   if (step === undefined || !['drop', 'delay', 'duplicate', 'partition'].includes(action?.do ?? '')) return undefined
   const harmless = (fault: string, cause: Sentence): RunFinding =>
     createFinding('faultAbsorbed', `The ${fault} does no harm`, cause)

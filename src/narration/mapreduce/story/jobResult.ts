@@ -29,6 +29,8 @@ export function describeJobResult(run: FinishedJobRun): Sentence {
   if (first === undefined)
     return say`${changedValueInSentence(outcome)}, because the shuffle groups all values of a key at one reducer.`
   const [key, values, { task }] = [formatReducedKey(first), formatReducedValues(first), first.reducer]
+  if (isWordCount && pairs === rows)
+    return say`${changedValueInSentence(outcome)}. Every count is 1, because reduce adds up only words that map emits in the same spelling${run.scenario.config.words === 'plain' ? '' : ', including case and punctuation'}.`
   if (first.values.length === 1)
     return say`${changedValueInSentence(outcome)}. No key comes from two map tasks, so each list has one value: reducer ${task} gets ${values} for ${key}.`
   const isMostFrequent = isWordCount && keys.every((other) => other === first || other.total < first.total)
@@ -76,7 +78,7 @@ export function describeEffectOfJobSetting(run: FinishedJobRun): Sentence | unde
     return say`${changedValueInSentence(`The output is correct, and the reducers receive ${count(pairs, 'pair')} instead of ${formatWithSeparators(oldPairs)}`)}. ${combiner ? 'The combiner merges the pairs of a key within each map task' : 'Without the combiner, each pair is sent separately'}${lists}.`
   }
   if (changed.includes('reducers') && summary.jobs.length === 1)
-    return say`${changedValueInSentence(`The job writes its output to ${count(scenario.config.reducers, 'file')}`)}, because each reducer writes one file. The output is still correct, because all values of a key go to the same reducer.`
+    return say`${changedValueInSentence(`The job writes its output to ${count(scenario.config.reducers, 'file')}`)}, because each reducer writes one file. All values of a key still go to one reducer, so the job gives the correct output ${formatJobDelay(run)}.`
   const name = Object.keys(PARAMETER_EFFECTS).find((parameter) => changed.includes(parameter))
   if (name === undefined) return undefined
   return say`With ${now?.[name] ?? ''}${changed.length > 1 ? ' and your other settings' : ''}, ${changedValueInSentence(`the job gives the correct output ${formatJobDelay(run)}`)}. ${PARAMETER_EFFECTS[name] ?? ''}.`

@@ -32,13 +32,14 @@ export function concludeOversizedMesosTask({ end }: FinishedMesosRun, tasks: Tas
     (task) => task.state === 'waiting' && !agents.some(([, { total }]) => resourcesFit(task, total)),
   )
   if (task === undefined) return undefined
+  const alike = tasks.filter((other) => other.state === 'waiting' && formatResources(other) === formatResources(task))
   const [largest] = agents.toSorted(([, a], [, b]) => b.total.cpus - a.total.cpus)
   const cause = largest
-    ? say`it needs ${formatResources(task)} on one agent, and no agent is that large. The agent with the most CPUs, ${nodeInSentence(largest[0])}, has ${formatResources(largest[1].total)}`
+    ? say`${alike.length > 1 ? 'each' : 'it'} needs ${formatResources(task)} on one agent, and no agent is that large. The agent with the most CPUs, ${nodeInSentence(largest[0])}, has ${formatResources(largest[1].total)}`
     : 'the cluster has no agent left'
   return {
     kind: 'taskTooLarge',
-    says: say`${wrongValueInSentence(`${nameMesosTasks([task])} cannot run`)}, because ${cause}.`,
+    says: say`${wrongValueInSentence(`${nameMesosTasks(alike)} cannot run`)}, because ${cause}.`,
   }
 }
 

@@ -89,7 +89,7 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
         config: { registration: 'together' },
       }
     const remedy = diagnoseStuckMesosTasks(run.end).find(({ remedy }) => remedy)?.remedy
-    if (remedy !== undefined) return { question: 'Can the remaining tasks finish after this step?', ...remedy }
+    if (remedy !== undefined) return { question: 'Can the remaining tasks still finish?', ...remedy }
     const allocator = run.scenario.config.allocator === 'drf' ? 'priority' : 'drf'
     if (run.scenario.config.scheduler !== 'mesos' || tasks.length === 0) return undefined
     return {

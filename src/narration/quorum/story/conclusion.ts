@@ -1,7 +1,7 @@
 // Chooses the outcome that a run is about, and a second sentence that adds to it.
 
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
-import { isEmptyRecord } from '../../../engine/text/collections.ts'
+import { includesKind, isEmptyRecord } from '../../../engine/text/collections.ts'
 import type { QuorumNodeState } from '../../../protocols/quorum/messages.ts'
 import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { say } from '../../sentence.ts'
@@ -45,6 +45,9 @@ function chooseLead(run: FinishedQuorumRun, state: RunFinding | undefined): Lead
   }
   const isRequested = changes.some(({ action }) => /put|get|antiEntropy/.test(action.do))
   const difference = isRequested ? changed.at(-1) : (changed.find(({ verb }) => verb === 'get') ?? changed[0])
+  const hasStaleRead = (one: FinishedQuorumRun) => includesKind(listQuorumFindings(one), 'staleRead')
+  if (difference && original && hasStaleRead(original) && !hasStaleRead(run))
+    return { ...difference, outcome: `no read is stale anymore: ${difference.outcome}` }
   if (difference) return difference
   if (state && changes.length === 0 && original && isStateNew) return state
   const change = changes.findLast(({ action }) => !/delay|duplicate/.test(action.do)) ?? changes.at(-1)
@@ -104,11 +107,14 @@ function explainHarmlessChange(run: FinishedQuorumRun, { action, step }: UserCha
 function listFollowUps(run: FinishedQuorumRun, lead: Lead): (Sentence | false | undefined)[] {
   const { kind, step = 0, key } = lead
   const { config } = run.scenario
-  const nextRead = listQuorumFindings(run).find((one) => one.verb === 'get' && one.key === key && one.step > step)
+  // A read says nothing about a write once a later write has succeeded.
+  const next = listQuorumFindings(run).find(
+    (one) => (one.verb === 'get' || (lead.isBad && !one.isBad)) && one.key === key && one.step > step,
+  )
   const [hint] = explainUndeliveredHints(run.end, config)
   const isRuleRelevant = /staleRead|newThenOld/.test(kind) || (kind === 'freshRead' && run.changes.length === 0)
   return [
-    lead.verb === 'put' && nextRead && stateQuorumOutcome(nextRead, false),
+    lead.verb === 'put' && next && stateQuorumOutcome(next, false),
     hint && say`${hint.says}.`,
     isRuleRelevant && describeGuarantee(run, kind),
     /noEffect|Fails/.test(kind) && describeRemainingQuorums(run),

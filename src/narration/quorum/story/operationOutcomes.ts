@@ -180,8 +180,11 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
   const overlap = holders.filter((name) => resultOf(source).acks?.includes(name))
   const rival = puts.findLast((put) => put !== source && put.operation.node !== source.operation.node)
   const rivalVersion = rival && versionWrittenByPut(rival.operation)
-  let cause = repair?.cause ?? say`the write also reached ${holderNames}, outside the write quorum`
-  if (scheme === 'leader') {
+  const unfinished = puts.findLast((put) => put.invokedStep > source.invokedStep && put.returnedStep > invokedStep)
+  let cause = repair?.cause ?? say`that write also reached ${holderNames}, outside its write quorum`
+  if (unfinished && !rival)
+    cause = say`the write of ${formatWrittenValue(unfinished)} had not completed when the read began, so the older value is allowed`
+  else if (scheme === 'leader') {
     const role = responders[0] === replicas[0] ? 'serves every read' : 'took over after a timeout'
     cause = say`the leader ${first} ${role} and has the latest write`
   } else if (scheme === 'everyone') cause = say`it takes the first response, and ${first} applied that write last`

@@ -39,7 +39,7 @@ function measure(run: FinishedQuorumRun): RunMeasure[] {
     ...countSuccesses('Successful writes', operations.filter(isPutRequest)),
     { label: 'Stale reads', value: `${reads.filter(isStale).length}`, isBad: reads.some(isStale) },
     {
-      label: 'Live replicas up to date',
+      label: 'Replicas live and up to date',
       value: `${holders.length} of ${run.scenario.config.n}`,
       evidence: withoutItems(replicas, holders),
     },
@@ -55,7 +55,7 @@ function suggest(run: FinishedQuorumRun): SuggestedChange<QuorumConfig> | undefi
   const { end, scenario } = run
   const { n, w, r, scheme, votes } = scenario.config
   const { remedy } = findUnfinishedQuorumWork(end, scenario)[0] ?? {}
-  if (remedy) return { question: 'Can the store finish its work once the obstacles are gone?', ...remedy }
+  if (remedy) return { question: 'Can the store finish its work once it reaches enough replicas?', ...remedy }
   if (scheme === 'quorum' && !votes && w + r <= n && end.operations.some(isStale))
     return { question: 'Is a read still stale if W + R > N?', label: `Set R = ${n - w + 1}`, config: { r: n - w + 1 } }
   const { key, replicas = [] } = inspectFinalReplicas(run) ?? {}

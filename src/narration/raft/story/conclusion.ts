@@ -49,7 +49,7 @@ export function concludeRaftRun(run: FinishedRaftRun): Conclusion {
     const [outcome, fate] = explainUnansweredRaftRequest(run, failed, leader)
     return withDetail('requestUnanswered', outcome, [
       isHeld ? effects[0] : undefined,
-      isElectionNew && !isHeld ? elected : undefined,
+      isElectionNew && !isHeld && run.changes.at(-1)?.action.do !== 'heal' ? elected : undefined,
       fate,
       elected,
     ])

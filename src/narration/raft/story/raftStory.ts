@@ -28,7 +28,7 @@ function measure(run: FinishedRaftRun): RunMeasure[] {
   const time = findRaftCompletionMs(run)
   return [
     {
-      label: 'Leader',
+      label: 'Leader with a majority',
       value: leader ? `${leader[0]}, term ${leader[1].currentTerm}` : 'None',
       isBad: !leader,
       evidence: leader && [leader[0]],

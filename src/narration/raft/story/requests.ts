@@ -82,16 +82,21 @@ export function explainUnansweredRaftRequest(
         )
       : undefined
   const isHeld = end.state(node)?.isHeld
+  const oldLeader = findRaftEvents(run, 'append').find(({ after }) => index === 0 && findEntry(after) > 0)?.node
+  const lastFrame = recording.frame(Math.min(request.returnedStep, recording.length))
+  const connected = serversConnectedToMajority(lastFrame).map(([server]) => server)
   let cause: Sentence
   if (isOverwritten && isHeld) cause = say`a later leader overwrote its entry before it was committed`
   else if (!isNodeUp(end, node)) cause = say`the client has crashed`
+  else if (oldLeader && lastFrame.networkPartition && isNodeUp(lastFrame, oldLeader) && !connected.includes(oldLeader))
+    cause = say`the partition kept the old leader ${nodeInSentence(oldLeader)} from storing it on a majority`
   else if (areSeparatedByPartition(end.networkPartition, node, name))
     cause = say`the partition separates it from leader ${nodeInSentence(name)}`
   else if (missing && !latestMembershipKnownToServer(end, state).members.includes(missing))
     cause = say`the leader waits for the new server ${nodeInSentence(missing)} to catch up, but cannot reach it`
   else if (result !== undefined)
     cause =
-      serversConnectedToMajority(recording.frame(request.returnedStep)).length > 0
+      connected.length > 0
         ? say`it used up its retries before a leader’s reply reached it`
         : say`it used up its retries while too few servers were reachable for a majority`
   else if (!isHeld) cause = say`the run ends first`
@@ -99,6 +104,8 @@ export function explainUnansweredRaftRequest(
   else cause = say`the timers are frozen, so it does not retry`
   const outcome = say`Client ${nodeInSentence(node)} ${wrongValueInSentence(`gets no reply to its ${nameRaftRequest(request)}`)}, because ${cause}.`
   if (asked.do !== 'put' || (isOverwritten && isHeld)) return [outcome, undefined]
+  if (isOverwritten)
+    return [outcome, say`The uncommitted entry was then overwritten with the log of leader ${nodeInSentence(name)}.`]
   if (index === 0) return [outcome, say`The log of leader ${nodeInSentence(name)} does not contain this write.`]
   return [
     outcome,

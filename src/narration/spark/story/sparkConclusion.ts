@@ -117,7 +117,7 @@ function explainRecovery(run: FinishedSparkRun): Sentence | undefined {
   if (data === '' && interrupted === 0) return undefined
   const [first] = restored
   if (first && restored.length + rewrittenFiles === 1)
-    return say`The cached ${formatRddPartition(sparkDriverOf(run.end).rdds[first.rdd] as Rdd, first.partition)} was lost, so ${nodeInSentence(first.executor)} followed the lineage and recomputed only that partition`
+    return say`Spark lost the cached ${formatRddPartition(sparkDriverOf(run.end).rdds[first.rdd] as Rdd, first.partition)}, so ${nodeInSentence(first.executor)} followed the lineage and recomputed only that partition`
   return data === ''
     ? say`The driver ran ${formatCount(interrupted, 'interrupted task')} again, and no stored data had to be recomputed`
     : say`Spark followed the lineage to recompute the lost data: ${data}`

@@ -98,7 +98,7 @@ export function concludeThreadsRun(run: FinishedThreadsRun): Conclusion {
   if (blockedByKilled.length > 0)
     return conclude(
       'blockedByKilled',
-      say`${wrongValueInSentence(`${blockedByKilled.length === 1 ? 'A thread is' : `${blockedByKilled.length} threads are`} blocked forever`)}, because ${describeKilled(snapshot)}. ${describeWaits(snapshot, blockedByKilled)}.`,
+      say`${wrongValueInSentence(`${blockedByKilled.length === 1 ? `Thread ${blockedByKilled[0]} is` : `${blockedByKilled.length} threads are`} blocked forever`)}, because ${describeKilled(snapshot)}. ${describeWaits(snapshot, blockedByKilled)}.`,
     )
   if (deadlockCycle.length > 1) {
     const lock = code.program.lockNoun ?? 'lock'

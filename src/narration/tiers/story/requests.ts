@@ -143,15 +143,18 @@ function explainLatency({ scenario }: FinishedWebTiersRun, messages: readonly Me
   const asks = ofKind(messages, 'ask')
   const ofShard = asks.filter(({ to }) => Number.parseInt(String(to), 10) === shard)
   const first = ofShard[0] as Message
-  const lost = messages.find(
-    ({ lost, to, message }) => lost && (to === first.to || ('shard' in message && message.shard === shard)),
-  )
-  const problem = lost ? explainWebTiersMessageLoss(lost) : say`replica ${nodeInSentence(first.to)} was slow`
-  if (last.message.kind === 'row')
+  const describeProblem = ({ to: asked }: Message) => {
+    const lost = messages.find(({ lost, to, from }) => lost && (to === asked || from === asked))
+    return lost ? explainWebTiersMessageLoss(lost) : say`replica ${nodeInSentence(asked)} was slow`
+  }
+  const problem = describeProblem(first)
+  if (last.message.kind === 'row') {
+    const second = ofShard.find(({ to }) => to !== first.to)
     return [
       'secondTier',
-      say`no replica of shard ${shard} replied in time (${problem}), so the web server read from the database`,
+      say`no replica of shard ${shard} replied in time (${problem}${second ? say`, and ${describeProblem(second)}` : ''}), so the web server read from the database`,
     ]
+  }
   if (last.from !== first.to) {
     const waited_us = (ofShard.find(({ to }) => to === last.from) as Message).sentAt_us - first.sentAt_us
     return waited_us < WEB_SERVER_TIMEOUT_ms * 1000

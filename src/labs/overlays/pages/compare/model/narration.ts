@@ -59,7 +59,7 @@ function narrateLastStep({ runs, key: sought }: LookupComparedAcrossDhts): Sente
     'do',
   )
   if (missing !== undefined)
-    return say`Without repair, ${missing} not find the correct node for ${keyInSentence(sought)}.`
+    return say`${missing} not find the correct node for ${keyInSentence(sought)}, because the routing tables still point to crashed nodes, and nothing has repaired them.`
   const owners = new Set(runs.map(({ owner }) => owner)).size
   const explanation =
     owners === 1
