@@ -64,14 +64,18 @@ function run(command, args) {
 
 /** Installs Chromium for the tests if it is missing. */
 export function ensureChromium() {
-  if (findChromium()) return true
+  const found = findChromium()
+  // A full browser doubles the time of the slow tier, so CI adds the headless shell where it can.
+  const wantsShell = process.env.CI && !process.env.CHROMIUM_PATH && isDebianRoot() && !found?.endsWith('-shell')
+  if (found && !wantsShell) return true
   process.stdout.write('Installing Chromium\n')
   if (isDebianRoot()) {
     const install = ['install', '-y', '-qq', '--no-install-recommends']
     return (
-      run('apt-get', ['update', '-qq']) &&
-      // Older Debian releases have no headless shell package.
-      (run('apt-get', [...install, 'chromium-headless-shell']) || run('apt-get', [...install, 'chromium']))
+      (run('apt-get', ['update', '-qq']) &&
+        // Older Debian releases have no headless shell package.
+        (run('apt-get', [...install, 'chromium-headless-shell']) || run('apt-get', [...install, 'chromium']))) ||
+      found !== undefined
     )
   }
   return run(process.execPath, [join(root, 'node_modules/playwright/cli.js'), 'install', 'chromium'])
