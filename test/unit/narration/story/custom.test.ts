@@ -152,7 +152,7 @@ describe('a protocol of one’s own', () => {
     ['throws', 'conclusion() { throw new Error("oops") }', /^The function “conclusion” has an error in line 3.*oops/],
     ['loops', 'conclusion() { for (;;); }', /^The function “conclusion” has an error in line 3/],
     ['returns a number', 'conclusion: () => 7', /must be a string, but it is 7/],
-    ['returns a promise', `conclusion: () => Promise.resolve('x')`, /must be a string/],
+    ['returns a promise', `conclusion: () => Promise.resolve('x')`, /has an error in line 3: Promise is not available/],
     ['returns a huge text', `conclusion: () => 'word '.repeat(100000)`, /^(word ){51}.{1,5}$/],
     ['returns nothing', 'conclusion() {}', /nothing left to do.*B set log to \[1\] when the message “hello”/],
   ])('has a conclusion that %s', (_, member, expected) => {
