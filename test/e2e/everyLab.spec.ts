@@ -34,10 +34,10 @@ const runs = samplesByLab<{ scenario: string; node?: string }>(
 const LABS_WITHOUT_FAULTS = ['threads']
 
 /**
- * The first key step of the exported run with its delayed message, for the labs where it is not step 0. In MapReduce,
- * it is the delay itself, which comes before the job starts.
+ * The first key step of the exported run with its delayed message, for the labs where it is not step 0. It is the
+ * delay itself if no written key step comes before it.
  */
-const FIRST_KEY_STEPS: Partial<Record<string, number>> = { mesos: 10, mapreduce: 2, spark: 3, stack: 124 }
+const FIRST_KEY_STEPS: Partial<Record<string, number>> = { mesos: 8, mapreduce: 2, spark: 3, stack: 29 }
 
 const step = async (page: Page) => Number(await page.locator('main').getAttribute('data-step'))
 const narration = (page: Page) => common.narration(page)
