@@ -152,7 +152,8 @@ test('the lecture carries on after single messages, All messages mode, an action
   await common.crashItem(page).click()
   await expect(page.locator('[data-branch="1"]').first()).toBeAttached()
   await page.keyboard.press('End')
-  await pressThrough(page, 'ArrowRight', OWN_SCREENS.slice(4, 7))
+  // After the outcome of a change, the lecture returns to the screen that the lecturer left.
+  await pressThrough(page, 'ArrowRight', ['After the join', ...OWN_SCREENS.slice(4, 7)])
 
   await page.keyboard.press('Escape')
   await actions.addNode(page).click()

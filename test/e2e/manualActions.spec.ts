@@ -14,17 +14,15 @@ for (const viewport of [
   { width: 1440, height: 900 },
   { width: 390, height: 844 },
 ]) {
-  test(`at ${viewport.width} px, a stuck run shows the reason and a remedy without moving the figure`, async ({
+  test(`at ${viewport.width} px, a stuck run ends with its conclusion and a remedy that can be undone`, async ({
     page,
   }) => {
     await page.setViewportSize(viewport)
     await open(page, masterDown)
-    const figure = common.figure(page).locator('svg').first()
-    const stuck = page.locator('[data-stuck="true"]').filter({ has: actions.recoverMaster(page) })
-    const before = await figure.boundingBox()
+    const stuck = page.locator('[data-summary="outcome"]').filter({ has: actions.recoverMaster(page) })
     await page.keyboard.press('End')
     await expect(stuck).toBeVisible()
-    expect(await figure.boundingBox()).toEqual(before)
+    await expect(page.locator('[data-conclusion]')).toContainText('master')
     const steps = await lastStep(page)
     await actions.recoverMaster(page).click()
     await expect(stuck).toHaveCount(0)

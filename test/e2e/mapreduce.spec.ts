@@ -324,7 +324,7 @@ test('a user’s functions run in the sandbox', async ({ page }) => {
   await expect(job.runFunctions(page)).toBeHidden()
   await expect(async () => {
     await page.keyboard.press('End')
-    await expect(page.locator('[data-stuck]')).toContainText(says, { timeout: 1000 })
+    await expect(page.locator('[data-conclusion]')).toContainText(says, { timeout: 1000 })
   }).toPass()
 })
 

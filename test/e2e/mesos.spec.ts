@@ -182,7 +182,7 @@ test('DRF (NSDI 2011, section 4.1): the offer history explains why each framewor
     await selectMaster(page)
     await ui.ledger(page).getByRole('button').click()
     await expect(ui.ledgerTable(page).getByRole('row', { name: /^A / })).toContainText('/2 = ')
-    await ui.sharesTab(page).click()
+    await common.paneTab(page, 'Shares').click()
     await expect(ui.shares(page, 'A')).toContainText(/ \/ .* 2 = \d/)
   })
 })

@@ -1,4 +1,3 @@
-import { clamp } from '../../scene/graphics/geometry.ts'
 import type { ExportedScreen } from '../export/exportedScreen.ts'
 
 /**
@@ -49,7 +48,7 @@ export function startExportedLectureViewer(): void {
 
   /** Goes to a screen. If the display is blanked, shows the current screen again instead of moving. */
   function goTo(target: number): void {
-    if (!isBlank) index = clamp(target, 0, screens.length - 1)
+    if (!isBlank) index = Math.max(0, Math.min(screens.length - 1, target))
     isBlank = false
     renderAll()
     location.replace(`#${index + 1}`)
