@@ -91,7 +91,7 @@ test('the outcome compares facts with the original run, marks their evidence, an
 test('the thing to try next keeps its question on screen and leads to another outcome', async ({ page }) => {
   const { changed } = await crashNode58DuringJoin(page)
   await pressTo(page, 'End', changed.lastStep)
-  const question = await common.summary(page).locator('h3 + p').textContent()
+  const question = await common.summary(page).locator('div > h2 + p').textContent()
   await outcome.suggestion(page).click()
   await expect(outcome.whatIfStrip(page)).toContainText(question)
   await pressTo(page, 'End', await lastStep(page))

@@ -46,7 +46,7 @@ function CardOfRun({ opened, views }: { opened: LoadedRun; views: LabViews }) {
       <div className={styles.onward}>
         {suggestion && (
           <div className={styles.suggestion}>
-            <h3>{isOutcome ? 'Try next' : 'Try this'}</h3>
+            <h2>{isOutcome ? 'Try next' : 'Try this'}</h2>
             <p>{suggestion.question}</p>
           </div>
         )}

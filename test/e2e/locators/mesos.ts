@@ -15,7 +15,6 @@ export const mesos = {
   offeredPart: (scope: Scope, agent: string) => scope.locator(`svg [data-offered="${agent}"]`),
   cells: (bar: Scope, use: 'task' | 'planned' | 'offered' | 'free') => bar.locator(`[data-use="${use}"] rect`),
   shares: (scope: Scope, framework: string) => scope.locator(`[data-shares="${framework}"]`),
-  sharesTab: button('Shares'),
   showCharts: button('Show usage charts'),
   usageCharts: byRole('img', /At this step:/),
   dominantShares: (scope: Scope) => scope.locator('svg [data-dominant-shares]'),
