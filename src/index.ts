@@ -6,6 +6,7 @@ import { loadScenarioFromText } from './cli/portable/loadScenario.ts'
 import { modelCheckScenario } from './cli/portable/modelCheckScenario.ts'
 import { warnOfSkippedActions } from './cli/skippedActionWarnings.ts'
 import { createTraceStepFormatter } from './cli/traceStep.ts'
+import { messagesSentBy } from './engine/logical-time/eventHistory.ts'
 import { Recorder } from './engine/record/recorder.ts'
 import { simulate } from './engine/run/simulation.ts'
 import type { Scenario } from './engine/scenario/scenario.ts'
@@ -95,12 +96,7 @@ function recordScenario(scenario: Scenario, { violations }: RunOptions): Recorde
   warnOfSkippedActions(recorder.skippedActions())
   const { recording } = recorder
   return {
-    steps: recording.steps.map((step) =>
-      toTraceStep(
-        step,
-        step.sent.flatMap((id) => recording.message(id) ?? []),
-      ),
-    ),
+    steps: recording.steps.map((step) => toTraceStep(step, messagesSentBy(recording, step))),
     result: recorder.result({ violations }),
     nodesAfter(step) {
       const frame = recording.frame(step)

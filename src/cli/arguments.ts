@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util'
 import type { ValidationError } from '../engine/scenario/createExpectedGotError.ts'
+import { createExpectedGotError } from '../engine/scenario/createExpectedGotError.ts'
 import { createRecord } from '../engine/text/collections.ts'
 import { findSimilarNames, formatSuggestions } from '../engine/text/similarNames.ts'
 
@@ -66,3 +67,14 @@ export function formatDidYouMean(given: string, names: readonly string[], prefix
   const found = findSimilarNames(given, names).map((name) => `${prefix}${name}`)
   return found.length === 0 ? undefined : formatSuggestions(found)
 }
+
+/** Parses the text of an integer option. If the text is not an integer in the range, adds an error to `errors`. */
+export function parseIntegerOption(name: string, text: string, min: number, max: number, errors: ValidationError[]) {
+  const value = Number(text)
+  const isValid = /^\d+$/.test(text) && value >= min && value <= max
+  if (!isValid) errors.push(createExpectedGotError(`--${name}`, `an integer from ${min} to ${max}`, text))
+  return value
+}
+
+/** The options of a command, by their names. */
+export type CliOptionSpecs = Readonly<Record<string, CliOptionSpec>>

@@ -1,6 +1,6 @@
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from '../engine/checker/modelCheckSpec.ts'
 import { formatWithSeparators } from '../engine/text/plural.ts'
-import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
+import type { CliOptionSpecs, CliOptionValues } from './arguments.ts'
 import { writeJsonLine } from './output.ts'
 import { loadScenarioFromText } from './portable/loadScenario.ts'
 import { modelCheckScenario } from './portable/modelCheckScenario.ts'
@@ -18,7 +18,7 @@ const BOUND_DESCRIPTIONS: Readonly<Record<keyof ModelCheckBounds, string>> = {
     'maximum number of timers that fire early, while messages are still in flight; in your own protocol, every timer counts and the default is 2',
 }
 
-export const modelCheckCliOptions: Readonly<Record<string, CliOptionSpec>> = {
+export const modelCheckCliOptions: CliOptionSpecs = {
   property: { description: 'the invariant to check; by default, all safety invariants' },
   ...Object.fromEntries(
     Object.entries(BOUND_DESCRIPTIONS).map(([name, description]) => [

@@ -2,14 +2,14 @@ import type { Experiment, ParameterValues } from '../experiments/experiment.ts'
 import { describeAllowedValues, validateCliParameters } from '../experiments/parameterValues.ts'
 import { experimentNames, loadExperiment } from '../experiments/registry.ts'
 import { parameterValuesPerSweepRun, validateEveryRunOfSweep } from '../experiments/sweeps.ts'
-import { type CliOptionSpec, type CliOptionValues, formatDidYouMean } from './arguments.ts'
+import { type CliOptionSpec, type CliOptionSpecs, type CliOptionValues, formatDidYouMean } from './arguments.ts'
 import { readInputText } from './input.ts'
 import { writeJsonLine } from './output.ts'
-import { InputError } from './portable/inputError.ts'
+import { InputError, throwIfInputIsInvalid } from './portable/inputError.ts'
 import { CliProgressReporter } from './progress.ts'
 
 /** The option that every experiment accepts in addition to its own parameters. */
-const SWEEP_OPTION: Readonly<Record<string, CliOptionSpec>> = {
+const SWEEP_OPTION: CliOptionSpecs = {
   sweep: {
     description:
       'which parameter sweep to run, by number; a sweep repeats the experiment with different values and prints one result per line',
@@ -44,9 +44,7 @@ export async function runExperimentCommand(name: string, options: CliOptionValue
 }
 
 /** Returns the command-line options of an experiment. Without a name, there are no options. */
-export async function loadExperimentOptions(
-  name: string | undefined,
-): Promise<Readonly<Record<string, CliOptionSpec>>> {
+export async function loadExperimentOptions(name: string | undefined): Promise<CliOptionSpecs> {
   if (name === undefined) return {}
   const { parameters } = await requireExperiment(name)
   const own = parameters.map((parameter): [string, CliOptionSpec] => [
@@ -76,7 +74,7 @@ function resolveSweepPoints(
   const sweep = /^\d{1,3}$/.test(given) ? sweeps[Number(given) - 1] : undefined
   if (sweep !== undefined) {
     const errors = validateEveryRunOfSweep(experiment, sweep, values)
-    if (errors.length > 0) throw new InputError(errors)
+    throwIfInputIsInvalid(errors)
     return parameterValuesPerSweepRun(sweep, values)
   }
   const known = sweeps.map(({ title }, i) => `${i + 1} (${title})`)

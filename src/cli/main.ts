@@ -4,11 +4,12 @@ import { PendingEventLimitError } from '../engine/kernel/runLimit.ts'
 import { formatErrorLines } from '../engine/scenario/createExpectedGotError.ts'
 import { UserCodeError } from '../engine/scenario/userCodeError.ts'
 import { withoutItem } from '../engine/text/collections.ts'
+import { getOwnPropertyValue } from '../protocols/collections.ts'
 import type { CliOptionSpec } from './arguments.ts'
-import { formatDidYouMean, parseCliArguments, validateCliOptions } from './arguments.ts'
+import { type CliOptionSpecs, formatDidYouMean, parseCliArguments, validateCliOptions } from './arguments.ts'
 import { cliCommandPrefix, readPackageVersion } from './installation.ts'
 import { OutputError, writeStdout } from './output.ts'
-import { InputError } from './portable/inputError.ts'
+import { InputError, throwIfInputIsInvalid } from './portable/inputError.ts'
 import { isInstalledPackage } from './portable/packageFiles.ts'
 import { startProgressWatchdog } from './progressWatchdog.ts'
 import { CLI_SUBCOMMANDS, type CliSubcommand } from './verbs.ts'
@@ -35,7 +36,7 @@ function formatVerbHelp(
   name: string,
   verb: CliSubcommand,
   operand: string | undefined,
-  options: Readonly<Record<string, CliOptionSpec>>,
+  options: CliOptionSpecs,
 ): string {
   const lines = [
     ...Object.entries(options).map(([option, about]) => formatOptionHelp(`--${option} ${about.default ?? 'K'}`, about)),
@@ -65,7 +66,7 @@ async function main(args: readonly string[]): Promise<number> {
   if (name === '--version' || name === '-v') return printAndSucceed(`${readPackageVersion()}\n`)
   if (name === '--help' || name === '-h' || name === 'help') return printAndSucceed(`${CLI_USAGE}\n`)
   if (name === undefined) return reportInvalidInput(CLI_USAGE)
-  const verb = Object.hasOwn(CLI_SUBCOMMANDS, name) ? CLI_SUBCOMMANDS[name] : undefined
+  const verb = getOwnPropertyValue(CLI_SUBCOMMANDS, name)
   if (verb !== undefined) return 'runWithArguments' in verb ? verb.runWithArguments(rest) : runVerb(name, verb, rest)
   const names = Object.keys(CLI_SUBCOMMANDS)
   return reportInvalidInput(
@@ -82,7 +83,7 @@ async function runVerb(name: string, verb: CliSubcommand, args: readonly string[
   const known = (await verb.options?.(operand)) ?? {}
   if ('help' in options || '-h' in options) return printAndSucceed(`${formatVerbHelp(name, verb, operand, known)}\n`)
   const errors = validateCliOptions(options, Object.keys(known), switches)
-  if (errors.length > 0) throw new InputError(errors)
+  throwIfInputIsInvalid(errors)
   const hasValidOperands = more.length === 0 && (operand === undefined ? !verb.needsOperand : verb.operand !== '')
   if (hasValidOperands) {
     startProgressWatchdog()

@@ -1,4 +1,4 @@
-import { createExpectedGotError, type ValidationError } from '../engine/scenario/createExpectedGotError.ts'
+import type { ValidationError } from '../engine/scenario/createExpectedGotError.ts'
 import { idsOfItems, isEmptyRecord } from '../engine/text/collections.ts'
 import { QUIZ_FORMATS, type QuizFormatName } from '../problems/export/quizFormats.ts'
 import {
@@ -10,9 +10,9 @@ import {
   TooFewVariantsError,
 } from '../problems/export/variants.ts'
 import { PROBLEM_TYPES } from '../problems/problemTypes.ts'
-import { type CliOptionSpec, type CliOptionValues, formatDidYouMean } from './arguments.ts'
+import { type CliOptionSpec, type CliOptionValues, formatDidYouMean, parseIntegerOption } from './arguments.ts'
 import { writeJsonLine, writeOutputFile, writeStdout } from './output.ts'
-import { InputError } from './portable/inputError.ts'
+import { InputError, throwIfInputIsInvalid } from './portable/inputError.ts'
 import { CliProgressReporter } from './progress.ts'
 
 const ALL_TYPES = 'all'
@@ -76,22 +76,21 @@ export function parseProblemRequest(typeId: string, options: CliOptionValues, is
     const suggestion = (name !== '' && formatDidYouMean(name, names)) || `Choose one of ${names.join(', ')}.`
     errors.push({ path, text: `${name === '' ? 'missing' : `unknown value "${name}"`}. ${suggestion}` })
   }
-  const parseInteger = (name: 'seed' | 'count', min: number, max: number) => {
-    const text = given(name)
-    const value = Number(text)
-    const isValid = /^\d+$/.test(text) && value >= min && value <= max
-    if (!isValid) errors.push(createExpectedGotError(`--${name}`, `an integer from ${min} to ${max}`, text))
-    return value
-  }
   checkName('TYPE', typeId, [...idsOfItems(PROBLEM_TYPES), ALL_TYPES])
   const types = PROBLEM_TYPES.filter(({ id }) => typeId === ALL_TYPES || id === typeId)
-  const firstSeed = parseInteger('seed', 0, MAX_PROBLEM_EXPORT_SEED)
-  const count = parseInteger('count', 1, maxVariantsPerProblemType(Math.max(1, types.length)))
+  const firstSeed = parseIntegerOption('seed', given('seed'), 0, MAX_PROBLEM_EXPORT_SEED, errors)
+  const count = parseIntegerOption(
+    'count',
+    given('count'),
+    1,
+    maxVariantsPerProblemType(Math.max(1, types.length)),
+    errors,
+  )
   const [format, output] = [given('format'), given('output')]
   checkName('--format', format, ['json', ...Object.keys(QUIZ_FORMATS)])
   if (format === 'qti' && output === '-' && isTerminal) {
     errors.push({ path: '--format', text: 'a terminal cannot show a zip file. Add --output quiz.zip.' })
   }
-  if (errors.length > 0) throw new InputError(errors)
+  throwIfInputIsInvalid(errors)
   return { types, count, firstSeed, format: format as ProblemRequest['format'], output }
 }

@@ -1,9 +1,9 @@
 import { MAX_NODES_FOR_PER_STEP_CHECKS, type ViolationTrackingOptions } from '../engine/run/violations.ts'
 import { formatWithSeparators } from '../engine/text/plural.ts'
-import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
+import type { CliOptionSpec, CliOptionSpecs, CliOptionValues } from './arguments.ts'
 import { runSubcommandOnScenarioFile } from './scenarioInput.ts'
 
-type OptionSpecs = Readonly<Record<string, CliOptionSpec>>
+type OptionSpecs = CliOptionSpecs
 
 /** A subcommand of the command line. Its code is loaded on demand. */
 export interface CliSubcommand {

@@ -5,11 +5,12 @@ import { FILE_TYPE_SAMPLE_BYTES, findStartOfUtf8Text } from '../engine/text/deco
 import type { MapReduceConfig, Partitioner } from '../protocols/mapreduce/config.ts'
 import type { TextSource } from '../protocols/mapreduce/data/parallelWordCount.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
+import { parseIntegerOption } from './arguments.ts'
 import { inputTooLargeError, readInputAsUtf8 } from './input.ts'
 import { resolveInputPath } from './installation.ts'
 import { writeJsonLine } from './output.ts'
 import { countWordsInParallel } from './parallelWordCount.ts'
-import { InputError } from './portable/inputError.ts'
+import { InputError, throwIfInputIsInvalid } from './portable/inputError.ts'
 import { CliProgressReporter } from './progress.ts'
 
 /** The maximum file size. It keeps the count of any word within 32 bits. */
@@ -122,13 +123,6 @@ async function countSource(
 function parseJobOptions(options: CliOptionValues): Job {
   const errors: ValidationError[] = []
   const given = (name: keyof typeof wordcountCliOptions) => options[name] ?? wordcountCliOptions[name].default
-  const parseInteger = (name: keyof typeof wordcountCliOptions, min: number, max: number) => {
-    const text = given(name)
-    const value = Number(text)
-    const isValid = /^\d+$/.test(text) && value >= min && value <= max
-    if (!isValid) errors.push(createExpectedGotError(`--${name}`, `an integer from ${min} to ${max}`, text))
-    return value
-  }
   const partitioner = given('partitioner')
   if (!PARTITIONERS.includes(partitioner)) {
     errors.push(createExpectedGotError('--partitioner', `one of ${PARTITIONERS.join(', ')}`, partitioner))
@@ -137,9 +131,9 @@ function parseJobOptions(options: CliOptionValues): Job {
   if (!Object.hasOwn(TOKENIZER_MODES, words)) {
     errors.push(createExpectedGotError('--words', `one of ${Object.keys(TOKENIZER_MODES).join(', ')}`, words))
   }
-  const reducers = parseInteger('reducers', 1, LIMITS.reducers)
-  const top = parseInteger('top', 0, LIMITS.top)
-  const splitBytes = parseInteger('split-bytes', 1, LIMITS.split)
-  if (errors.length > 0) throw new InputError(errors)
+  const reducers = parseIntegerOption('reducers', given('reducers'), 1, LIMITS.reducers, errors)
+  const top = parseIntegerOption('top', given('top'), 0, LIMITS.top, errors)
+  const splitBytes = parseIntegerOption('split-bytes', given('split-bytes'), 1, LIMITS.split, errors)
+  throwIfInputIsInvalid(errors)
   return { reducers, top, splitBytes, words: TOKENIZER_MODES[words as keyof typeof TOKENIZER_MODES] }
 }

@@ -1,3 +1,4 @@
+import { thrownErrorMessage } from '../engine/text/errorMessage.ts'
 import type { Experiment, ExperimentResult, ParameterValues } from './experiment.ts'
 
 /** The work for one web worker: a single run of an experiment, or all points of a sweep in sequence. */
@@ -39,7 +40,7 @@ export async function runExperimentJob(
     }
     report({ kind: 'done' })
   } catch (error) {
-    report({ kind: 'failed', why: error instanceof Error ? error.message : String(error) })
+    report({ kind: 'failed', why: thrownErrorMessage(error) })
   }
 }
 

@@ -4,6 +4,7 @@ import { parseLectureFile } from '../engine/lecture/parseLectureFile.ts'
 import {
   createExpectedGotError,
   type ValidationError,
+  type ValidationFailure,
   withSpellingSuggestions,
 } from '../engine/scenario/createExpectedGotError.ts'
 import { duplicateFieldWarnings } from '../engine/scenario/duplicateFields.ts'
@@ -29,7 +30,7 @@ export interface ContentAvailableToLectures {
 
 export type LectureReadResult =
   | { readonly ok: true; readonly lecture: LectureDocument; readonly warnings: readonly ScenarioLintWarning[] }
-  | { readonly ok: false; readonly errors: readonly ValidationError[] }
+  | ValidationFailure
 
 type FileStop = LectureFile['sections'][number]['stops'][number]
 

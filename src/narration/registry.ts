@@ -1,5 +1,6 @@
 import type { ScenarioParsingRules } from '../engine/scenario/parse.ts'
 import { createRecord } from '../engine/text/collections.ts'
+import { getOwnPropertyValue } from '../protocols/collections.ts'
 import type { AnyProtocol } from './story/labStory.ts'
 
 export type { AnyProtocol }
@@ -23,7 +24,7 @@ const loaded = new Map<string, AnyProtocol>()
 
 /** Loads a lab's protocol unless it is already loaded. Does nothing for an unknown lab. */
 export async function loadProtocol(lab: string): Promise<void> {
-  const load = Object.hasOwn(loaders, lab) ? loaders[lab] : undefined
+  const load = getOwnPropertyValue(loaders, lab)
   if (load === undefined || loaded.has(lab)) return
   loaded.set(lab, (await load()) as AnyProtocol)
 }

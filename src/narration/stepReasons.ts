@@ -1,9 +1,11 @@
 // The reasons for steps that no message starts: a node acts because a timer fires, or because it has a request.
+
 import type { Fact } from '../engine/kernel/fact.ts'
 import type { Address } from '../engine/kernel/role.ts'
 import type { Step } from '../engine/record/step.ts'
 import type { Sentence } from '../engine/record/stepNote.ts'
-import { joinSentences, nodeInSentence, say } from './sentence.ts'
+import { nodesInSentence } from './nodesInSentence.ts'
+import { say } from './sentence.ts'
 import { nodeNounPhrase } from './stepSentence.ts'
 
 /** Sentences by the kind of timer or command. `@` stands for the node as the subject. */
@@ -134,7 +136,7 @@ function describeSilence({ missed, datanodes, worker, agent }: SilenceFact): Sen
   const silent = datanodes ?? [worker ?? agent ?? []].flat()
   if (missed === undefined || silent.length === 0) return []
   const role = datanodes ? 'Datanode' : worker ? 'Worker' : 'Agent'
-  const names = joinSentences(silent.map((name) => [nodeInSentence(name)]))
+  const names = nodesInSentence(silent)
   const subject = silent.length === 1 ? say`${role} ${names} has` : say`${role}s ${names} have`
   return [say`${subject} missed ${missed} ${agent ? 'report' : 'heartbeat'}${missed === 1 ? '' : 's'}.`]
 }

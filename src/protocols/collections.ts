@@ -46,3 +46,18 @@ export function cacheByIdentity<K extends object, V>(compute: (key: K) => V): (k
     return value
   }
 }
+
+/** Returns a function like `getOrCompute` with its own map. The map is emptied whenever it has reached `maxSize`. */
+export function createBoundedCache<V>(maxSize: number): (key: string, create: () => V) => V {
+  const cache = new Map<string, V>()
+  return (key, create) => {
+    if (cache.size >= maxSize && !cache.has(key)) cache.clear()
+    return getOrCompute(cache, key, create)
+  }
+}
+
+/** Adds the item to the set if the condition is true, and removes it otherwise. */
+export function updateSetMembership<Item>(condition: boolean, set: Set<Item>, item: Item): void {
+  if (condition) set.add(item)
+  else set.delete(item)
+}

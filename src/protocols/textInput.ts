@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { type ByteString, encodeUtf8 } from '../engine/input/utf8.ts'
-import type { Scenario } from '../engine/scenario/scenario.ts'
+import type { FileTextsByName, Scenario } from '../engine/scenario/scenario.ts'
 import { strictObjectSchema, withDescription } from '../engine/scenario/schemaHelpers.ts'
 import { nonEmptyListSchema } from './configSchemas.ts'
 
@@ -56,10 +56,7 @@ export function builtInTextPathsOf({ config }: Scenario): string[] {
 }
 
 /** Returns the name and the bytes of each input file. `texts` holds the contents of the built-in texts, by path. */
-export function textInputFiles(
-  input: TextInput,
-  texts: Readonly<Record<string, string>> = {},
-): { name: string; data: ByteString }[] {
+export function textInputFiles(input: TextInput, texts: FileTextsByName = {}): { name: string; data: ByteString }[] {
   if ('text' in input) return [{ name: DEFAULT_INPUT_FILE_NAME, data: encodeUtf8(input.text) }]
   if ('files' in input) return input.files.map(({ name, text }) => ({ name, data: encodeUtf8(text) }))
   return [{ name: input.file.slice(input.file.lastIndexOf('/') + 1), data: encodeUtf8(texts[input.file] ?? '') }]

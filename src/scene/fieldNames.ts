@@ -1,5 +1,5 @@
-/** Display names of state fields by their raw names; see `Protocol.display.fieldLabels`. */
-export type FieldLabels = Readonly<Record<string, string>>
+import type { FieldLabels } from '../engine/run/protocol.ts'
+import { formatOrdinal } from '../engine/text/plural.ts'
 
 /**
  * Matches camelCase and snake_case field names. It does not match object keys that are data, such as `K14`, `blk_1` or
@@ -18,15 +18,11 @@ export function formatFieldName(name: string, labels: FieldLabels = {}): string 
 export const splitCamelCase = (name: string): string =>
   name.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
 
-const ORDINAL_RULES = new Intl.PluralRules('en', { type: 'ordinal' })
-const ORDINAL_SUFFIXES: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd' }
-
 /**
  * Formats a list index as an ordinal, such as "3rd entry" for index 2. A plain number could mislead, because some
  * protocols count from 0 and others from 1.
  */
-const formatListIndex = (index: number) =>
-  `${index + 1}${ORDINAL_SUFFIXES[ORDINAL_RULES.select(index + 1)] ?? 'th'} entry`
+const formatListIndex = (index: number) => `${formatOrdinal(index + 1)} entry`
 
 /** A nested field, such as "log › 3rd entry › term". */
 export function formatFieldPath(path: readonly (string | number)[], labels?: FieldLabels): string {

@@ -1,6 +1,6 @@
 import type { StackLayerView } from './layerLens.ts'
 import type { LoadedRun } from './session/openRun.ts'
-import { mainSession } from './session/session.ts'
+import { getRunOfMainSession } from './session/session.ts'
 import { mainView } from './view.ts'
 
 /**
@@ -8,7 +8,7 @@ import { mainView } from './view.ts'
  * such as HDFS). The result then has only that layer's steps, messages and pseudocode.
  */
 export function getVisibleRun(): LoadedRun | undefined {
-  const { opened } = mainSession.getState()
+  const opened = getRunOfMainSession()
   return opened && (mainView.getState().lens?.project(opened) ?? opened)
 }
 

@@ -1,6 +1,6 @@
 import { cancelDrag } from './dragStore.ts'
 import { sendRequestToOpenMenu } from './menuRequest.ts'
-import { abortPlayback, usePlayer } from './player/player.ts'
+import { abortPlayback, isSteppingByKeySteps } from './player/player.ts'
 import { anyKeyStepShowsLogicalTime, mainSession, type SessionState } from './session/session.ts'
 import { resetSidebarForNewScenario, revealPane, useSidebar } from './sidebar.ts'
 import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView, type ViewState } from './view.ts'
@@ -30,7 +30,7 @@ function onSessionChange(session: SessionState, { opened: before }: SessionState
   sendRequestToOpenMenu(undefined)
   if (mainView.getState().switchesChangedAtStep.length > 0) mainView.setState({ switchesChangedAtStep: [] })
   // Discard the user's settings for the logical time diagram, so that the next key step can apply its own.
-  const followsKeySteps = usePlayer.getState().steppingMode === 'keySteps' && anyKeyStepShowsLogicalTime(session)
+  const followsKeySteps = isSteppingByKeySteps() && anyKeyStepShowsLogicalTime(session)
   if (
     followsKeySteps &&
     opened?.cursor !== before?.cursor &&

@@ -144,3 +144,19 @@ export const useView = <Selected>(select: (view: ViewState) => Selected) => useS
 
 /** Whether presenter mode is on. */
 export const useIsPresenting = (): boolean => useView((view) => view.presenting)
+
+export const useFollowedWord = () => useView((view) => view.followedWord)
+
+export const useIsNodeSelected = () => useView((view) => view.selected !== undefined)
+
+/** Whether the app shows a run, and not another page. */
+export const isRunPageOpen = (): boolean => mainView.getState().page === undefined
+
+export const setPresenterMode = (isOn: boolean): void => mainView.getState().present(isOn)
+
+/** The node that the user has selected. Unlike `useSelectedNode`, it has no fallback. */
+export const useChosenNode = () => useView((view) => view.selected)
+
+export const showPageInMainView = (page: PageRoute | undefined): void => mainView.getState().showPage(page)
+
+export const useSetViewToggle = () => useView((view) => view.setToggle)

@@ -1,7 +1,7 @@
 import { CommandEmpty, CommandGroup, CommandInput, CommandItem, CommandList, CommandRoot } from 'cmdk'
 import { Search } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { distinctItems } from '../../engine/text/collections.ts'
+import { distinctItems, typedObjectKeys } from '../../engine/text/collections.ts'
 import type { LabCommand, LabWithContents } from '../../labs/lab.ts'
 import type { AppCommand } from './appCommand.ts'
 import styles from './CommandPalette.module.css'
@@ -73,7 +73,7 @@ export function CommandPaletteList({ labs, labCommands, onDone }: CommandPalette
   )
 }
 
-const GROUP_ORDER = Object.keys(COMMAND_GROUP_LABELS) as readonly GroupName[]
+const GROUP_ORDER = typedObjectKeys(COMMAND_GROUP_LABELS)
 
 /** Returns the command groups in their default order or, during a search, ordered by their best match. */
 function orderGroups(commands: readonly AppCommand[], query: string): readonly GroupName[] {

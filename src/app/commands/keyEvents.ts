@@ -1,3 +1,4 @@
+import type { PhraseTable } from '../../engine/text/phraseTable.ts'
 import { usePreferences } from '../../store/preferences.ts'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { type AppCommand, isRunActive } from './appCommand.ts'
@@ -35,7 +36,7 @@ export function formatKeyName(key: string): string {
   return KEY_LABELS[key] ?? (key.length === 1 ? key.toUpperCase() : key)
 }
 
-const KEY_LABELS: Readonly<Record<string, string>> = {
+const KEY_LABELS: PhraseTable = {
   ArrowRight: '→',
   ArrowLeft: '←',
   ' ': 'Space',

@@ -55,7 +55,6 @@ export function ComparedRunHeader({ name, side, other, opened, waits, onChoose }
           }
           className={`${parameters.parameters} ${styles.settings}`}
           aria-label={`Settings of run ${name}`}
-          side="bottom"
           align="end"
         >
           <SideSettings side={side} onChoose={onChoose} />

@@ -1,6 +1,5 @@
-import { useRef } from 'react'
 import { estimateTextWidth } from '../../scene/graphics/fitText.ts'
-import { useElementSize } from '../../ui/hooks/useElementSize.ts'
+import { useMeasuredWidth } from '../../ui/hooks/useElementSize.ts'
 import styles from './RunComparisonTimeline.module.css'
 import type { AlignedRunPair } from './runPairing.ts'
 
@@ -25,8 +24,7 @@ export interface ComparisonTimelineProps {
  * that both runs share.
  */
 export function RunDivergenceTrack({ pairing, position, revealedUntil, onSeek }: ComparisonTimelineProps) {
-  const box = useRef<HTMLDivElement>(null)
-  const width = useElementSize(box)?.width ?? 0
+  const [box, width] = useMeasuredWidth()
   const { length } = pairing.alignment
   const unit = Math.max(0, width - 2 * HALF_THUMB_WIDTH) / Math.max(1, length)
   const xOf = (at: number) => HALF_THUMB_WIDTH + at * unit

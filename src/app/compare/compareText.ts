@@ -1,13 +1,13 @@
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import { findEditedScenarioParameters, serializeRunParameters } from '../../narration/story/editDescription.ts'
+import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
 import { describeBranch } from '../../ui/timeline/controls/BranchMenuItems.tsx'
 import { formatNumberWithSeparators } from '../../ui/timeline/timelineText.ts'
 import type { FrameDifferences } from './frameDifferences.ts'
 import type { AlignedRunPair, ValuesOfBothRuns } from './runPairing.ts'
 import type { LoadedComparedRun } from './useLoadedComparedRun.ts'
 
-const getOriginalName = ({ opened }: LoadedComparedRun) =>
-  opened.source.builtIn ?? opened.scenario.basedOn ?? opened.scenario.title
+const getOriginalName = ({ opened }: LoadedComparedRun) => builtInScenarioNameOf(opened) ?? opened.scenario.title
 
 /** Returns a title that distinguishes a run from the other run by its lab, scenario, parameter values or branch. */
 export function formatComparedRunTitle(side: LoadedComparedRun, other: LoadedComparedRun): string {

@@ -1,6 +1,7 @@
 import { areEqualAsJson } from '../../engine/record/difference.ts'
+import type { FieldLabels } from '../../engine/run/protocol.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
-import { type FieldLabels, formatFieldName, formatFieldPath } from '../../scene/fieldNames.ts'
+import { formatFieldName, formatFieldPath } from '../../scene/fieldNames.ts'
 import { mapValuesOfBothRuns, type ValuesOfBothRuns } from './runPairing.ts'
 
 export interface DifferingValue {

@@ -1,9 +1,8 @@
 import { isPropertyViolated, VERDICT_NOT_APPLICABLE } from '../../engine/checker/property.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
-import { propertySuiteOf } from '../../engine/run/protocol.ts'
+import { type FieldLabels, propertySuiteOf } from '../../engine/run/protocol.ts'
 import { ascendingBy, distinctItems } from '../../engine/text/collections.ts'
-import type { FieldLabels } from '../../scene/fieldNames.ts'
 import { type DifferingValue, diffValues } from './diffValues.ts'
 import { type ComparedRun, mapValuesOfBothRuns, type ValuesOfBothRuns } from './runPairing.ts'
 

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import { usePlayer } from '../../store/player/player.ts'
+import { pausePlayback } from '../../store/player/player.ts'
 
 /** Identifies a dialog. At most one dialog is open at a time. */
 export type DialogName =
@@ -23,7 +23,7 @@ export const useDialogs = create<DialogState>()((set) => ({
   open: undefined,
   show: (open) => {
     // Pause playback, because the dialog hides the run.
-    usePlayer.getState().pause()
+    pausePlayback()
     set({ open })
   },
   close: () => set({ open: undefined }),

@@ -5,10 +5,10 @@ import { LogicalTimeDiagramOrChildren } from '../../features/logical-time/logica
 import { useHeadlineIfSelectionChanged } from '../../features/logical-time/settings.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { useIsSteppingByKeySteps, usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
-import { mainView, useView } from '../../store/view.ts'
+import { setPresenterMode, useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { StepNarration } from '../../ui/narration/StepNarration.tsx'
@@ -75,7 +75,7 @@ export function MinimalRunPage({ views, home, children }: Props) {
   // Use presenter mode, because it hides the figure's buttons. Opening the home page turns presenter mode off, so turn
   // it on again whenever a run is shown.
   useEffect(() => {
-    if (page === undefined) mainView.getState().present(true)
+    if (page === undefined) setPresenterMode(true)
   }, [page])
   const opened = useLoadedRun()
   return (
@@ -89,7 +89,7 @@ export function MinimalRunPage({ views, home, children }: Props) {
 function RunView({ opened, views, home }: { opened: LoadedRun; views: LabViews; home: ReactNode }) {
   const { cursor, length, recording, scenario } = opened
   const { back, forward } = usePlayer.getState()
-  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
+  const isKeyStepMode = useIsSteppingByKeySteps()
   const keySteps = isKeyStepMode ? keyStepsOfRun(opened) : []
   const isAtEnd = recording.stopAfter(cursor) <= cursor
   const run = useInertWhileNavigating()

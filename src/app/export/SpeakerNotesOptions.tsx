@@ -1,4 +1,5 @@
 import type { ReactElement } from 'react'
+import { LabeledCheckbox } from '../../ui/controls/LabeledCheckbox.tsx'
 import styles from './ExportDialog.module.css'
 import type { SpeakerNotesExportSettings } from './exportFormats.ts'
 
@@ -9,14 +10,12 @@ interface Props {
 
 export function SpeakerNotesOptions({ choice, onChange }: Props): ReactElement {
   const checkbox = (key: keyof SpeakerNotesExportSettings, label: string) => (
-    <label className={styles.option}>
-      <input
-        type="checkbox"
-        checked={choice[key]}
-        onChange={({ target }) => onChange({ ...choice, [key]: target.checked })}
-      />
-      {label}
-    </label>
+    <LabeledCheckbox
+      className={styles.option}
+      label={label}
+      checked={choice[key]}
+      onChange={(isChecked) => onChange({ ...choice, [key]: isChecked })}
+    />
   )
   return (
     <fieldset className={styles.notes}>

@@ -1,7 +1,7 @@
 import { isNodeCrashed } from '../../engine/kernel/world.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { mainView } from '../../store/view.ts'
+import { isRunPageOpen, mainView } from '../../store/view.ts'
 import { getElementRectInViewport } from '../../ui/dom/cssZoom.ts'
 import { finishAnimations, unionOfRects } from '../shell/dom.ts'
 import { NOT_EXPORTED_SELECTOR } from './domToSvg.ts'
@@ -91,7 +91,7 @@ function describePicture(main: Element, picture: SvgImage): string {
   const figure = [...main.querySelectorAll(FIGURE_SELECTOR)].find((element) => element.getClientRects().length > 0)
   // Keyboard hints do not apply to a picture.
   const description = figure?.ariaLabel?.replace(/\. Use the .*|\.$/s, '')
-  const run = mainView.getState().page === undefined ? getVisibleRun() : undefined
+  const run = isRunPageOpen() ? getVisibleRun() : undefined
   const details = run === undefined ? [describeText(picture)] : describeRun(main, run)
   return [description && `${description}.`, ...details].filter(Boolean).join(' ') || 'A figure.'
 }

@@ -5,7 +5,7 @@ import { getVisibleRun } from '../../store/activeLayer.ts'
 import { currentKeyStepHeadline, currentStoryHeadline, keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { mainSession } from '../../store/session/session.ts'
+import { getRunOfMainSession } from '../../store/session/session.ts'
 import { captureShownScreen, waitForPaint, withLightThemeAndPresenterMode } from './captureScreen.ts'
 import type { ExportedScreen } from './exportedScreen.ts'
 import type { ProgressReporter } from './progressReporter.ts'
@@ -26,13 +26,13 @@ async function* visitSteps(
     for (const [i, step] of steps.entries()) {
       seek(step)
       await waitForPaint()
-      const { opened } = mainSession.getState()
+      const opened = getRunOfMainSession()
       if (opened?.scenario !== scenario) throw new Error('another scenario was opened during the export.')
       yield getVisibleRun() ?? opened
       await progress.report((i + 1) / steps.length)
     }
   } finally {
-    if (mainSession.getState().opened?.scenario === scenario) seek(cursor)
+    if (getRunOfMainSession()?.scenario === scenario) seek(cursor)
     useImageCaptureStatus.setState({ isCapturing: false })
   }
 }

@@ -96,5 +96,5 @@ function repairArchive(archive: Uint8Array): Uint8Array<ArrayBuffer> {
   edit('[Content_Types].xml', (xml) =>
     xml.replace(/<Override [^>]*PartName="\/([^"]*)"[^>]*>/g, (entry, name: string) => (name in parts ? entry : '')),
   )
-  return zipSync(parts) as Uint8Array<ArrayBuffer>
+  return zipSync(parts)
 }

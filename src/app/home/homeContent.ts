@@ -1,3 +1,4 @@
+import type { PhraseTable } from '../../engine/text/phraseTable.ts'
 import type { LessonLink } from '../../labs/lesson.ts'
 
 /** The run that the Start button and the → key open. */
@@ -35,7 +36,7 @@ export const TOPIC_CARDS: Readonly<Record<string, TopicCardText>> = {
 }
 
 /** The subtitles of the other topics, by topic id. */
-export const TOPIC_SUBTITLES: Readonly<Record<string, string>> = {
+export const TOPIC_SUBTITLES: PhraseTable = {
   spark: 'Lineage, stages and cache',
   overlays: 'CAN, Pastry, Tapestry, Kademlia',
   'logical-clocks': 'Lamport and vector timestamps',

@@ -2,8 +2,8 @@ import { type ReactNode, useMemo } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { StackLayerView } from '../../store/layerLens.ts'
 import { deriveReadOnlyStore } from '../../store/runStore.ts'
-import { performAction } from '../../store/session/performAction.ts'
 import { mainSession, SessionStoreContext, useLoadedRun } from '../../store/session/session.ts'
+import { createActionMenuItem } from '../../ui/stage/nodeMenu.ts'
 import { NodeMenusInStackLayerContext } from '../../ui/stage/stackLayerContext.ts'
 
 interface ProtocolLayerProviderProps {
@@ -32,11 +32,9 @@ export function ProtocolLayerProvider({ lens, children }: ProtocolLayerProviderP
       lens &&
       wholeRun && {
         menuOf: (node: Address) =>
-          lens.actionsAt(node, wholeRun).map(({ label, action, steps }) => ({
-            label,
-            hint: 'Affects all layers',
-            run: () => performAction(action, steps),
-          })),
+          lens
+            .actionsAt(node, wholeRun)
+            .map(({ label, action, steps }) => createActionMenuItem(label, 'Affects all layers', action, steps)),
       },
     [lens, wholeRun],
   )

@@ -2,7 +2,7 @@ import { Download, Link, Pencil, Play } from 'lucide-react'
 import { useMemo } from 'react'
 import { countNonOptionalLectureStops, type LectureDocument, listLectureScreens } from '../../engine/lecture/lecture.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import { mainView, type PageRoute } from '../../store/view.ts'
+import { type PageRoute, setPresenterMode } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
@@ -84,6 +84,6 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
  * screens, it ends the presenter mode that P has just started.
  */
 function continueLecture(lecture: LectureDocument, screen = listLectureScreens(lecture)[0]): void {
-  if (screen === undefined) mainView.getState().present(false)
+  if (screen === undefined) setPresenterMode(false)
   else openLectureAt(lecture, screen)
 }

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
-import { useElementSize } from '../../ui/hooks/useElementSize.ts'
+import { useMeasuredWidth } from '../../ui/hooks/useElementSize.ts'
 import styles from './LectureScreenPreview.module.css'
 import type { LecturePreviewMessage } from './listenForScreensToPreview.ts'
 
@@ -17,9 +17,8 @@ interface LectureScreenPreviewProps {
 
 /** One screen of a lecture as the audience sees it, as wide as its container. An iframe keeps its state separate. */
 export function LectureScreenPreview({ lecture, screen, title = 'Preview of the screen' }: LectureScreenPreviewProps) {
-  const box = useRef<HTMLDivElement>(null)
+  const [box, width] = useMeasuredWidth()
   const frame = useRef<HTMLIFrameElement>(null)
-  const width = useElementSize(box)?.width ?? 0
   const { section, stop, keyStep } = screen
   useEffect(() => {
     const shown = stop === undefined || keyStep === undefined ? { section } : { section, stop, keyStep }

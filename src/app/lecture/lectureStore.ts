@@ -3,10 +3,10 @@ import type { LectureDocument, LectureScreen, LectureStop } from '../../engine/l
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { lectureKeyStepsOf } from '../../store/player/lectureKeySteps.ts'
 import { getPageNavigationHandlers } from '../../store/player/pageStepHandlers.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { isSteppingByKeySteps, usePlayer } from '../../store/player/player.ts'
 import { getNextStepForPlayback } from '../../store/player/stops.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
-import { mainSession } from '../../store/session/session.ts'
+import { getRunOfMainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 
 /** The ID that the URL uses for the user's own lecture, as opposed to a built-in lecture. */
@@ -60,7 +60,7 @@ export function isLectureScreenShown(): boolean {
   // Return true for any section title screen, because the app also shows one in place of a stop that failed to load.
   if (page?.kind === 'section' || stop === undefined) return page?.kind === 'section'
   if (page !== undefined) return page.kind === 'lab' && `${page.lab}/${page.id}` === stop.page
-  const { opened } = mainSession.getState()
+  const opened = getRunOfMainSession()
   if (opened === undefined || stop.scenario === undefined) return false
   return typeof stop.scenario === 'string'
     ? builtInScenarioNameOf(opened) === stop.scenario
@@ -69,7 +69,7 @@ export function isLectureScreenShown(): boolean {
 
 /** Whether the run is in Key steps mode with the lecture's key steps, and the user has not changed the run. */
 export function isRunFollowingLectureKeySteps(run: LoadedRun): boolean {
-  return usePlayer.getState().steppingMode === 'keySteps' && run.branch === 0 && lectureKeyStepsOf(run) !== undefined
+  return isSteppingByKeySteps() && run.branch === 0 && lectureKeyStepsOf(run) !== undefined
 }
 
 /**

@@ -1,6 +1,6 @@
 import { type LectureDocument, type LectureScreen, listLectureScreens } from '../../engine/lecture/lecture.ts'
 import { showErrorNotice } from '../../store/notices.ts'
-import { mainView } from '../../store/view.ts'
+import { mainView, setPresenterMode } from '../../store/view.ts'
 import { enterPresenterMode } from '../presenter/presenterMode.ts'
 import { addHistoryEntry } from '../routing/links.ts'
 import { USER_LECTURE_ID, useLecture } from './lectureStore.ts'
@@ -45,7 +45,7 @@ export function presentLecture(lecture: LectureDocument, screen = listLectureScr
  */
 export function jumpToLectureScreen(lecture: LectureDocument, screen: LectureScreen): Promise<string | undefined> {
   selectLecture(lecture)
-  mainView.getState().present(true)
+  setPresenterMode(true)
   return showScreenOfOpenLecture(screen)
 }
 

@@ -1,6 +1,6 @@
-import { usePlayer } from '../../store/player/player.ts'
-import { mainSession } from '../../store/session/session.ts'
-import { mainView } from '../../store/view.ts'
+import { switchSteppingMode } from '../../store/player/player.ts'
+import { getRunOfMainSession } from '../../store/session/session.ts'
+import { mainView, setPresenterMode } from '../../store/view.ts'
 import { readStoredLecture } from './lectureStorage.ts'
 import { isInLecture, isRunFollowingLectureKeySteps, useLecture } from './lectureStore.ts'
 import { showScreenOfOpenLecture } from './showScreenOfOpenLecture.ts'
@@ -25,10 +25,10 @@ export async function resumeLectureAfterReload(openUrl: () => Promise<void>): Pr
   }
   useLecture.setState({ isLoading: false, ...(shownSection && { ...shownSection, isActive: true }) })
   if (!isInLecture()) return
-  if (!location.hash.endsWith('/all-messages')) usePlayer.getState().setSteppingMode('keySteps')
-  if (presenting) mainView.getState().present(true)
+  if (!location.hash.endsWith('/all-messages')) switchSteppingMode('keySteps')
+  if (presenting) setPresenterMode(true)
   // The URL of a run is written with a delay, so the stored screen can be newer than the URL.
-  const run = page === undefined ? mainSession.getState().opened : undefined
+  const run = page === undefined ? getRunOfMainSession() : undefined
   if (run && stored.screen && isRunFollowingLectureKeySteps(run) && wasPageReloaded())
     await showScreenOfOpenLecture(stored.screen)
 }

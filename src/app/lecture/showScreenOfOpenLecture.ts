@@ -8,11 +8,11 @@ import { isLectureExportIframe, isLecturePreviewIframe } from '../../store/embed
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, useNotices } from '../../store/notices.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { runsSameScenarioAsLectureStop } from '../../store/player/lectureKeySteps.ts'
-import { stopPlayback, usePlayer } from '../../store/player/player.ts'
+import { jumpToStep, stopPlayback, switchSteppingMode } from '../../store/player/player.ts'
 import { whenRunMeetsCondition } from '../../store/player/steppingMode.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
-import { mainView } from '../../store/view.ts'
+import { isRunPageOpen, showPageInMainView } from '../../store/view.ts'
 import { addHistoryEntry, navigateWithoutHistoryEntry } from '../routing/links.ts'
 import { openScenario } from '../routing/openScenario.ts'
 import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
@@ -39,13 +39,13 @@ export async function showScreenOfOpenLecture(screen: LectureScreen): Promise<st
   const keyStep = findKeyStepOfScreen(lecture, screen)
   let problem: string | undefined
   // The Back button must be able to return to a run that the lecturer has changed.
-  if (mainView.getState().page === undefined && mainSession.getState().undoHistory.position > 0) addHistoryEntry()
+  if (isRunPageOpen() && mainSession.getState().undoHistory.position > 0) addHistoryEntry()
   stopPlayback()
   useNotices.getState().clearStepNotices()
   useLecture.setState({ screen, isActive: true, isLoading: true })
-  usePlayer.getState().setSteppingMode('keySteps')
+  switchSteppingMode('keySteps')
   await navigateWithoutHistoryEntry(async (isCurrent) => {
-    const showTitle = () => mainView.getState().showPage({ kind: 'section', id, lecture, section: screen.section })
+    const showTitle = () => showPageInMainView({ kind: 'section', id, lecture, section: screen.section })
     try {
       if (stop === undefined) showTitle()
       else if (stop.page === undefined) await showRun(stop, keyStep, isCurrent)
@@ -72,7 +72,7 @@ async function showLabPage(path: string, rest: string, isCurrent: () => boolean)
   const { pages } = await loadLabWithContents(findLab(lab))
   // Load the page first, so that the audience does not see an empty screen.
   await findById(pages, id)?.load?.()
-  if (isCurrent()) mainView.getState().showPage({ kind: 'lab', lab, id, rest })
+  if (isCurrent()) showPageInMainView({ kind: 'lab', lab, id, rest })
 }
 
 async function showRun(stop: LectureStop, keyStep: ScenarioKeyStep | undefined, isCurrent: () => boolean) {
@@ -80,12 +80,12 @@ async function showRun(stop: LectureStop, keyStep: ScenarioKeyStep | undefined, 
   if (opened !== undefined && runsSameScenarioAsLectureStop(opened, stop)) {
     switchTo(0)
     setVisibleStackLayer(undefined)
-    mainView.getState().showPage(undefined)
+    showPageInMainView(undefined)
   } else await openRunOfStop(stop, isCurrent)
   await whenRunMeetsCondition(
     (run) => !isCurrent() || (run.branch === 0 && (!run.isRecording || findStepOfKeyStep(run, keyStep) !== undefined)),
     // If the run never reaches the key step, show its end.
-    (run) => isCurrent() && usePlayer.getState().seek(findStepOfKeyStep(run, keyStep) ?? run.length),
+    (run) => isCurrent() && jumpToStep(findStepOfKeyStep(run, keyStep) ?? run.length),
   )
 }
 

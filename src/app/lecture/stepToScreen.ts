@@ -1,11 +1,11 @@
 import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
 import { NOTICE_UNTIL_STEP_CHANGES, showInfoNotice, useNotices } from '../../store/notices.ts'
 import { lectureKeyStepsOf } from '../../store/player/lectureKeySteps.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { jumpToStep, pausePlayback, usePlayer } from '../../store/player/player.ts'
 import { listStepsVisitedInKeyStepMode } from '../../store/player/stops.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { mainSession } from '../../store/session/session.ts'
-import { mainView } from '../../store/view.ts'
+import { getRunOfMainSession } from '../../store/session/session.ts'
+import { isRunPageOpen } from '../../store/view.ts'
 import { findAdjacentScreen, findKeyStepOfScreen, findScreenOutsideCurrentStop } from './lectureScreens.ts'
 import { isRunFollowingLectureKeySteps, LECTURE_END_TITLE, useLecture } from './lectureStore.ts'
 import { findStepOfKeyStep, showScreenOfOpenLecture } from './showScreenOfOpenLecture.ts'
@@ -13,10 +13,10 @@ import { findStepOfKeyStep, showScreenOfOpenLecture } from './showScreenOfOpenLe
 /** Goes to the next (1), previous (-1) or current (0) screen of the lecture. This implements `stepThroughLecture`. */
 export function stepToAdjacentScreen(direction: -1 | 0 | 1): void {
   // Finish the animation to the current screen first, so that every key press moves by one screen.
-  usePlayer.getState().pause()
+  pausePlayback()
   const { lecture, screen, isLoading } = useLecture.getState()
   if (lecture === undefined || screen === undefined) return
-  const run = isLoading || mainView.getState().page !== undefined ? undefined : mainSession.getState().opened
+  const run = isLoading || !isRunPageOpen() ? undefined : getRunOfMainSession()
   const isChanged = run !== undefined && (run.branch > 0 || lectureKeyStepsOf(run) === undefined)
   // After a what-if, the lecturer still wants to show the rest of this stop.
   if (direction === 0 || isChanged) return void showScreenOfOpenLecture(screen)
@@ -33,7 +33,7 @@ export function stepToAdjacentScreen(direction: -1 | 0 | 1): void {
   const step = findStepOfKeyStep(run, findKeyStepOfScreen(lecture, target))
   if (step === undefined) void showScreenOfOpenLecture(target)
   else if (step === listStepsVisitedInKeyStepMode(run).find((next) => next > run.cursor)) usePlayer.getState().forward()
-  else usePlayer.getState().seek(step)
+  else jumpToStep(step)
 }
 
 function findTarget(

@@ -2,7 +2,7 @@ import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { lectureKeyStepsOf, setLectureKeySteps } from '../../store/player/lectureKeySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
-import { mainSession, type SessionState } from '../../store/session/session.ts'
+import { getRunOfMainSession, mainSession, type SessionState } from '../../store/session/session.ts'
 import { mainView, type ViewState } from '../../store/view.ts'
 import { findKeyStepOfScreen, formatLectureBreadcrumb } from './lectureScreens.ts'
 import { saveLecturePosition } from './lectureStorage.ts'
@@ -71,7 +71,7 @@ function onSessionChange({ opened }: SessionState, { opened: before }: SessionSt
 
 /** Updates the lecture's current key step when the user moves through the run directly, such as with the timeline. */
 function followCursor(): void {
-  const { opened } = mainSession.getState()
+  const opened = getRunOfMainSession()
   const { screen, isLoading } = useLecture.getState()
   const keySteps = opened && lectureKeyStepsOf(opened)
   if (opened === undefined || keySteps === undefined || screen?.stop === undefined) return

@@ -4,7 +4,7 @@ import { findById } from '../../engine/text/collections.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import type { PracticeProblem, ProblemType } from '../../problems/problem.ts'
 import { PROBLEM_TYPES } from '../../problems/problemTypes.ts'
-import { mainView, useIsPresenting } from '../../store/view.ts'
+import { setPresenterMode, useIsPresenting } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { NewProblemButton } from './NewProblemButton.tsx'
 import styles from './PracticePage.module.css'
@@ -43,7 +43,7 @@ export function PracticePage({ rest }: { rest: string }) {
           weight="quiet"
           className={styles.exit}
           aria-label="Exit presenter mode"
-          onClick={() => mainView.getState().present(false)}
+          onClick={() => setPresenterMode(false)}
         >
           <X />
         </Button>

@@ -5,15 +5,15 @@ import {
   findDisplayedKeyStep,
   rewindRunToShowMessageInFlight,
 } from '../../store/player/keyStepDisplay.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { useSteppingMode, useTargetKeyStep } from '../../store/player/player.ts'
 import { deriveReadOnlyStore } from '../../store/runStore.ts'
 import { SessionStoreContext, useLoadedRun, useSessionStore } from '../../store/session/session.ts'
 import { useViewStore, ViewStoreContext } from '../../store/view.ts'
 
 function useDisplayedKeyStep(): KeyStepWithStepNumber | undefined {
   const opened = useLoadedRun()
-  const steppingMode = usePlayer((player) => player.steppingMode)
-  const targetKeyStep = usePlayer((player) => player.targetKeyStep)
+  const steppingMode = useSteppingMode()
+  const targetKeyStep = useTargetKeyStep()
   return opened && findDisplayedKeyStep(opened, { steppingMode, targetKeyStep })
 }
 

@@ -1,6 +1,6 @@
 import { ChevronLeft, ChevronRight, X } from 'lucide-react'
 import type { ComponentProps, ReactNode } from 'react'
-import { mainView, useIsPresenting } from '../../store/view.ts'
+import { setPresenterMode, useIsPresenting } from '../../store/view.ts'
 import { stepCommands } from '../commands/stepCommands.ts'
 import styles from './PresenterFooter.module.css'
 
@@ -70,7 +70,7 @@ export function PresenterFooter({
           type="button"
           className={`${styles.button} ${styles.exit}`}
           aria-label="Exit presenter mode"
-          onClick={() => mainView.getState().present(false)}
+          onClick={() => setPresenterMode(false)}
         >
           <X />
         </button>

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { create } from 'zustand'
 import { useCurrentPanel } from '../../store/panel.ts'
-import { mainView } from '../../store/view.ts'
+import { mainView, setPresenterMode } from '../../store/view.ts'
 import { combineCleanups } from '../../ui/dom/listenToWindow.ts'
 import { useDialogs } from '../dialogs/dialogStore.ts'
 
@@ -21,7 +21,7 @@ let isFullScreenPostponed = false
 
 /** Starts presenter mode without full screen, so that the lecturer can first move the window to the projector. */
 export function presentWithoutFullScreen(): void {
-  mainView.getState().present(true)
+  setPresenterMode(true)
   isFullScreenPostponed = document.fullscreenEnabled && !hasRequestedFullScreen
 }
 
@@ -34,7 +34,7 @@ export function togglePresenterMode(): void {
 
 /** Starts presenter mode in full screen. Browsers allow full screen only in response to a key press or a click. */
 export function enterPresenterMode(): void {
-  mainView.getState().present(true)
+  setPresenterMode(true)
   isFullScreenPostponed = false
   if (!document.fullscreenEnabled || document.fullscreenElement) return
   hasRequestedFullScreen = true
@@ -64,7 +64,7 @@ function onFullScreenChange(): void {
   hasRequestedFullScreen = false
   const isCovered = useDialogs.getState().open !== undefined || useCurrentPanel.getState().id !== undefined
   if (useBlankScreen.getState().isBlank) setScreenBlank(false)
-  else if (!isCovered) mainView.getState().present(false)
+  else if (!isCovered) setPresenterMode(false)
 }
 
 /** Ends full screen and presenter mode together. Call it once per page. */

@@ -2,10 +2,10 @@ import { findById } from '../../engine/text/collections.ts'
 import type { Lab } from '../../labs/lab.ts'
 import { showErrorNotice } from '../../store/notices.ts'
 import { stopPlayback } from '../../store/player/player.ts'
-import { mainSession } from '../../store/session/session.ts'
+import { getRunOfMainSession } from '../../store/session/session.ts'
 import { MAX_LINK_LENGTH } from '../../store/url/link.ts'
 import { repairLinkPath } from '../../store/url/repairLinkPath.ts'
-import { mainView, type PageRoute } from '../../store/view.ts'
+import { isRunPageOpen, mainView, type PageRoute, showPageInMainView } from '../../store/view.ts'
 import { loadLabRunPage, loadLabWithContents } from '../shell/labLoaders.ts'
 import { type LinkOpeningError, type LinkTarget, loadLinkTarget } from './linkTarget.ts'
 import { formatPagePath } from './pagePath.ts'
@@ -84,7 +84,7 @@ export class UrlPathOpener {
     if (navigationId !== this.#navigationId) return
     this.isReplacingView = false
     const { page } = mainView.getState()
-    this.#writer.syncedRun = mainSession.getState().opened
+    this.#writer.syncedRun = getRunOfMainSession()
     if (page === undefined) return this.#writer.syncedRun && this.#writer.write('replace', this.#writer.syncedRun)
     try {
       this.#writer.replace(formatPagePath(page))
@@ -120,7 +120,7 @@ export class UrlPathOpener {
     if (navigationId !== this.#navigationId) return
     if (openInEditor !== undefined) return this.navigateWithoutHistoryEntry(openInEditor)
     this.isLoading = false
-    const { opened } = mainSession.getState()
+    const opened = getRunOfMainSession()
     // If the link failed and no run is open, show the lab's first scenario or the home page instead of an empty page.
     const fallback = this.#fallbackPath(path)
     if (opened === undefined) await this.#open(path === fallback ? HOME_PATH : fallback)
@@ -130,7 +130,7 @@ export class UrlPathOpener {
       const action = canRetry ? { label: 'Try again', run: () => void this.#open(path) } : undefined
       showErrorNotice(title, lines, { clearsOnNavigation: true, action })
     }
-    if (opened === undefined || mainView.getState().page !== undefined) return
+    if (opened === undefined || !isRunPageOpen()) return
     this.#writer.syncedRun = opened
     // Make the URL match the screen, which still shows the previous run if the link failed. There is one exception: if
     // the link's step has a new number in this version of the app, keep the link until the user moves to another step.
@@ -150,7 +150,7 @@ export class UrlPathOpener {
     this.isApplyingUrl = true
     show()
     this.isApplyingUrl = false
-    this.#writer.syncedRun = mainSession.getState().opened
+    this.#writer.syncedRun = getRunOfMainSession()
     return true
   }
 
@@ -162,7 +162,7 @@ export class UrlPathOpener {
   #openPage(page: PageRoute, path: string): void {
     this.isLoading = false
     stopPlayback()
-    mainView.getState().showPage(page)
+    showPageInMainView(page)
     this.#writer.replace(path)
   }
 
@@ -183,12 +183,12 @@ export class UrlPathOpener {
    * open scenario, shows its run again and returns true.
    */
   #restoreUnlinkedRun(path: string): boolean {
-    const { opened } = mainSession.getState()
+    const opened = getRunOfMainSession()
     if (opened === undefined || !this.#writer.isPlaceholderOf(path, opened.scenario)) return false
     this.#writer.syncedRun = opened
     this.#writer.writtenPath = path
     this.isLoading = false
-    mainView.getState().showPage(undefined)
+    showPageInMainView(undefined)
     return true
   }
 

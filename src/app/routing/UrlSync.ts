@@ -1,8 +1,8 @@
 import type { Lab } from '../../labs/lab.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { mainSession } from '../../store/session/session.ts'
-import { mainView } from '../../store/view.ts'
+import { getRunOfMainSession, mainSession } from '../../store/session/session.ts'
+import { isRunPageOpen, mainView } from '../../store/view.ts'
 import { combineCleanups, listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { clearNoticesOnNavigation } from './clearNotices.ts'
 import { type LectureUrlHandlers, UrlPathOpener } from './UrlPathOpener.ts'
@@ -66,7 +66,7 @@ export class UrlSync {
       // Write the URL again when the recording ends. The finished run may have more key steps, and the key steps
       // determine whether the link includes the stepping mode.
       const hasEnded = before.isRecording && !opened.isRecording
-      const isBehindPage = mainView.getState().page !== undefined
+      const isBehindPage = !isRunPageOpen()
       if (isBehindPage) return
       if (opened.cursor !== before.cursor || hasEnded) writer.writeSoon()
       // Do not wait: until this write, a reload would open the step in the wrong mode.
@@ -76,7 +76,7 @@ export class UrlSync {
 
   #onViewSettingChange(): void {
     const { opener, writer } = this
-    if (!opener.isLoading && !opener.isReplacingView && mainView.getState().page === undefined) writer.writeSoon()
+    if (!opener.isLoading && !opener.isReplacingView && isRunPageOpen()) writer.writeSoon()
   }
 
   /** Entering or leaving a layer adds a history entry. */
@@ -84,14 +84,8 @@ export class UrlSync {
     const { opener, writer } = this
     writer.flush()
     writer.layer = layer
-    const { opened } = mainSession.getState()
-    if (
-      opened === undefined ||
-      opener.isApplyingUrl ||
-      opener.isReplacingView ||
-      mainView.getState().page !== undefined
-    )
-      return
+    const opened = getRunOfMainSession()
+    if (opened === undefined || opener.isApplyingUrl || opener.isReplacingView || !isRunPageOpen()) return
     writer.syncedRun = opened
     writer.write('push', opened)
   }

@@ -6,7 +6,7 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { entryToUndo, type UndoEntry } from '../../store/session/undoHistory.ts'
 import { formatLink } from '../../store/url/link.ts'
-import { mainView } from '../../store/view.ts'
+import { mainView, showPageInMainView } from '../../store/view.ts'
 import { TOO_LARGE_FOR_LINK_MARKER } from './linkTarget.ts'
 import { formatPagePath } from './pagePath.ts'
 
@@ -78,7 +78,7 @@ export class UrlWriter {
     if (page?.kind !== 'lab' || page.lab !== lab || page.id !== id || page.rest === rest) return
     if (this.#hasUrlChanged()) return
     const changed = { ...page, rest }
-    mainView.getState().showPage(changed)
+    showPageInMainView(changed)
     this.replace(formatPagePath(changed))
   }
 

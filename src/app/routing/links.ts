@@ -5,7 +5,7 @@ import { isLecturePreviewIframe } from '../../store/embedded.ts'
 import { showErrorNotice, showInfoNotice } from '../../store/notices.ts'
 import { steppingModeToWriteInLink } from '../../store/player/steppingMode.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { mainSession } from '../../store/session/session.ts'
+import { getRunOfMainSession } from '../../store/session/session.ts'
 import { formatLink } from '../../store/url/link.ts'
 import { mainView } from '../../store/view.ts'
 import { navigateToPath, setBeforeNavigationCallback } from './openPath.ts'
@@ -67,7 +67,7 @@ export function savePageStateInUrl(lab: string, id: string, rest: string): void 
  */
 export function getCurrentLink(): string | undefined {
   const { page, lens, logicalTime } = mainView.getState()
-  const { opened } = mainSession.getState()
+  const opened = getRunOfMainSession()
   const path =
     page === undefined
       ? opened && formatLink(opened, lens?.id, steppingModeToWriteInLink(opened), logicalTime)
@@ -107,7 +107,7 @@ async function copyForCurrentStep(
   itemName: string,
   formatText: (link: string, opened: LoadedRun) => string,
 ): Promise<void> {
-  const { opened } = mainSession.getState()
+  const opened = getRunOfMainSession()
   const link = getCurrentLink()
   if (opened === undefined) return
   if (link === undefined) {

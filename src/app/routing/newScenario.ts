@@ -1,7 +1,7 @@
 import type { LabContents } from '../../labs/lab.ts'
 import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { showErrorNotice } from '../../store/notices.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { switchSteppingMode } from '../../store/player/player.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { openScenario } from './openScenario.ts'
 import { startNavigation } from './pendingNavigation.ts'
@@ -15,7 +15,7 @@ export function openNewScenario({ blankScenario }: Pick<LabContents, 'blankScena
       showErrorNotice('Could not create a new scenario', loaded.lines)
       return
     }
-    usePlayer.getState().setSteppingMode('events')
+    switchSteppingMode('events')
     await openScenario(loaded.scenario, { builtIn: undefined })
   })
 }

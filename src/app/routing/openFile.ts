@@ -17,8 +17,8 @@ import { prepareScenarioInBrowser } from '../../store/loading/scenarioFiles.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showInfoNotice, useNotices } from '../../store/notices.ts'
 import { stopPlayback } from '../../store/player/player.ts'
 import { showRunInDefaultSteppingMode } from '../../store/player/steppingMode.ts'
-import { mainSession } from '../../store/session/session.ts'
-import { mainView } from '../../store/view.ts'
+import { getRunOfMainSession, mainSession } from '../../store/session/session.ts'
+import { isRunPageOpen, mainView } from '../../store/view.ts'
 import { upgradeScenarioFile } from '../../upgrade/upgradeFile.ts'
 import { loadLabsWithContents, loadLabViews } from '../shell/labLoaders.ts'
 import { openLabPage } from './links.ts'
@@ -92,7 +92,7 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
  */
 function replaceInput(scenario: Scenario): boolean {
   const { opened, edit } = mainSession.getState()
-  if (opened?.scenario.lab !== scenario.lab || mainView.getState().page !== undefined) return false
+  if (opened?.scenario.lab !== scenario.lab || !isRunPageOpen()) return false
   stopPlayback()
   mainView.getState().followWord(undefined)
   return edit(() => scenario, 0, 'text').length === 0
@@ -152,7 +152,7 @@ async function createScenarioFromText(name: string, text: string): Promise<Scena
   const lab = (await loadLabsWithContents(LABS)).find(({ readsText }) => readsText)
   if (lab === undefined) return readScenario(text)
   const [views] = await Promise.all([loadLabViews(lab), loadProtocol(lab.id)])
-  const { scenario: current, source } = mainSession.getState().opened ?? {}
+  const { scenario: current, source } = getRunOfMainSession() ?? {}
   const isBuiltIn = source?.builtIn !== undefined
   const created = views.createTextScenario?.(name, text, current?.lab === lab.id ? current : undefined, isBuiltIn)
   return created === undefined ? readScenario(text) : validateScenario(created, scenarioFormats)

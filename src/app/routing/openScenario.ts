@@ -7,8 +7,8 @@ import { setVisibleStackLayer } from '../../store/activeLayer.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showInfoNotice } from '../../store/notices.ts'
 import { stopPlayback } from '../../store/player/player.ts'
 import type { ScenarioSource } from '../../store/session/openRun.ts'
-import { type BranchAndStepToOpen, mainSession } from '../../store/session/session.ts'
-import { mainView } from '../../store/view.ts'
+import { type BranchAndStepToOpen, getRunOfMainSession, mainSession } from '../../store/session/session.ts'
+import { mainView, showPageInMainView } from '../../store/view.ts'
 import { finishNavigation } from './pendingNavigation.ts'
 
 /**
@@ -17,7 +17,7 @@ import { finishNavigation } from './pendingNavigation.ts'
  * @param source the JSON text of the file.
  */
 export async function showScenarioWarnings(source?: string): Promise<void> {
-  const tree = mainSession.getState().opened?.tree
+  const tree = getRunOfMainSession()?.tree
   // The scenario is open and works even if this module cannot be loaded.
   const loaded = await import('./warningNotice.ts').catch(() => undefined)
   loaded?.showScenarioWarningNotice(tree, source)
@@ -53,10 +53,10 @@ export async function openScenario(
     mainView.setState({ logicalTime: undefined })
     mainView.getState().select(undefined)
     mainView.getState().followWord(undefined)
-    mainView.getState().showPage(undefined)
+    showPageInMainView(undefined)
     finishNavigation()
     const opened = await opening
-    if (placed.strays.length > 0 && mainSession.getState().opened?.scenario === placed.scenario) {
+    if (placed.strays.length > 0 && getRunOfMainSession()?.scenario === placed.scenario) {
       showInfoNotice(
         'Could not reproduce the saved run exactly',
         placed.strays.map(
@@ -68,8 +68,7 @@ export async function openScenario(
     }
     return opened
   } catch (error) {
-    if (error instanceof UserCodeError && mainSession.getState().opened?.scenario.config !== scenario.config)
-      onCodeError?.()
+    if (error instanceof UserCodeError && getRunOfMainSession()?.scenario.config !== scenario.config) onCodeError?.()
     if (throwsErrors) throw error
     showErrorNotice(`Could not run ${scenario.title === '' ? 'this scenario' : `“${scenario.title}”`}`, [
       thrownErrorMessage(error),

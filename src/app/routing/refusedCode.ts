@@ -6,7 +6,7 @@ import { findLabById } from '../../labs/registry.ts'
 import { scenarioFormats } from '../../narration/registry.ts'
 import { isEmbedded } from '../../store/embedded.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../store/notices.ts'
-import { mainView } from '../../store/view.ts'
+import { setPresenterMode } from '../../store/view.ts'
 import { loadLabViews } from '../shell/labLoaders.ts'
 import { openScenario } from './openScenario.ts'
 
@@ -31,7 +31,7 @@ export async function createEditorOpenerForInvalidCode(document: unknown): Promi
   if (standIn === undefined) return undefined
   return async () => {
     // Presenter mode has no editor.
-    mainView.getState().present(false)
+    setPresenterMode(false)
     if ((await openScenario(standIn.scenario, { builtIn: undefined })) === undefined) return
     standIn.showEditor()
     const lines = [...formatErrorLines(errors), 'The code is open in the editor, where you can fix it.']

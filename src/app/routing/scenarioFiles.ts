@@ -1,6 +1,6 @@
 import { serializeScenario } from '../../engine/scenario/parse.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../store/notices.ts'
-import { mainSession } from '../../store/session/session.ts'
+import { getRunOfMainSession } from '../../store/session/session.ts'
 import { downloadFile } from '../../ui/dom/download.ts'
 import { startNavigation } from './pendingNavigation.ts'
 
@@ -36,7 +36,7 @@ export async function openFirstFile(files: readonly File[]): Promise<void> {
 
 /** Downloads the scenario of the current branch, including the user's actions. Opening the file reproduces the run. */
 export function downloadScenario(): void {
-  const { opened } = mainSession.getState()
+  const opened = getRunOfMainSession()
   if (opened === undefined) return
   const { scenario } = opened.tree.branch(opened.branch)
   downloadFile(formatFileName(scenario.title), 'application/json', serializeScenario(scenario))

@@ -1,4 +1,5 @@
 import type { Recording } from '../../engine/record/recording.ts'
+import { haveSameJsonText } from '../../engine/text/canonical.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { setVisibleStackLayer } from '../../store/activeLayer.ts'
@@ -8,7 +9,7 @@ import {
   showErrorNotice,
   showInfoNotice,
 } from '../../store/notices.ts'
-import { stopPlayback, usePlayer } from '../../store/player/player.ts'
+import { isSteppingByKeySteps, jumpToStep, stopPlayback } from '../../store/player/player.ts'
 import {
   applySteppingModeFromLink,
   goToFirstKeyStepWhenReady,
@@ -16,10 +17,10 @@ import {
   whenRunMeetsCondition,
 } from '../../store/player/steppingMode.ts'
 import type { SessionSnapshot } from '../../store/session/openRun.ts'
-import { mainSession } from '../../store/session/session.ts'
+import { getRunOfMainSession, mainSession } from '../../store/session/session.ts'
 import { findStepByEventHash } from '../../store/url/eventHash.ts'
 import { resolveLink, upgradeLegacyLink } from '../../store/url/resolveLink.ts'
-import { mainView } from '../../store/view.ts'
+import { mainView, showPageInMainView } from '../../store/view.ts'
 import { upgradeKeySteps } from '../../upgrade/upgradeFile.ts'
 import { isInLecture } from '../lecture/lectureStore.ts'
 import type { LinkOpeningError, LinkTarget } from './linkTarget.ts'
@@ -65,21 +66,21 @@ export async function showLinkTarget(
       if (!isOpen) mainSession.getState().restoreSnapshot(matchesTarget)
       mainSession.getState().switchTo(link.branch)
       mainSession.getState().goTo(cursor)
-      mainView.getState().showPage(undefined)
+      showPageInMainView(undefined)
       finishNavigation()
     }
     // Select the linked layer only if the run was opened. After a failure, the previous run is still on screen and may
     // have no layers.
-    if (mainSession.getState().opened?.scenario.lab === scenario.lab) setVisibleStackLayer(target.lens)
+    if (getRunOfMainSession()?.scenario.lab === scenario.lab) setVisibleStackLayer(target.lens)
     showLinkedDiagram()
   })
   const failedToOpen = opening !== undefined && (await opening) === undefined
-  const { recording, cursor: reached } = mainSession.getState().opened ?? {}
+  const { recording, cursor: reached } = getRunOfMainSession() ?? {}
   if (!wasApplied || failedToOpen || recording === undefined) return { hasMoved: false }
   const hasUserInput = source.builtIn === undefined || link.branches.length > 0
   if (opening !== undefined && hasUserInput) void showScenarioWarnings()
   const found = await findLinkedStep(event, cursor, recording)
-  const now = mainSession.getState().opened
+  const now = getRunOfMainSession()
   // The user has opened another run in the meantime, so show no notice.
   if (now?.recording !== recording) return { hasMoved: false }
   if (found !== undefined && found !== cursor && now.cursor === reached)
@@ -96,7 +97,7 @@ async function setMode({ link, hasStep }: LinkTarget): Promise<void> {
   if (hasStep) return applySteppingModeFromLink(link.pace)
   // Normally the run chooses its default stepping mode. Keep the current mode instead during a lecture, or if the user
   // is presenting in Key steps mode.
-  const isPresentingKeySteps = mainView.getState().presenting && usePlayer.getState().steppingMode === 'keySteps'
+  const isPresentingKeySteps = mainView.getState().presenting && isSteppingByKeySteps()
   return isInLecture() || isPresentingKeySteps ? goToFirstKeyStepWhenReady() : showRunInDefaultSteppingMode()
 }
 
@@ -128,13 +129,8 @@ function waitUntilRecorded(recording: Recording, step: number): Promise<void> {
 /** Returns whether the snapshot has the link's scenario and all of the link's branches. */
 function isInSnapshot({ link, scenario, source }: LinkTarget, state: SessionSnapshot): boolean {
   if (source.builtIn !== state.source.builtIn) return false
-  if (source.builtIn === undefined && !isSameJson(scenario, state.scenario)) return false
-  return isSameJson(link.branches, state.tree.origins.slice(0, link.branches.length))
-}
-
-/** Scenarios and actions are plain JSON parsed by the same schema, so comparing their JSON text is enough. */
-function isSameJson(a: unknown, b: unknown): boolean {
-  return JSON.stringify(a) === JSON.stringify(b)
+  if (source.builtIn === undefined && !haveSameJsonText(scenario, state.scenario)) return false
+  return haveSameJsonText(link.branches, state.tree.origins.slice(0, link.branches.length))
 }
 
 /**
@@ -143,7 +139,7 @@ function isSameJson(a: unknown, b: unknown): boolean {
  * @param step set only if the linked event no longer occurs. It is the step number from the link.
  */
 function notifyRunChanged(step: number | undefined): void {
-  const { cursor = 0, recording } = mainSession.getState().opened ?? {}
+  const { cursor = 0, recording } = getRunOfMainSession() ?? {}
   showInfoNotice(
     'Could not reproduce the linked run exactly',
     [
@@ -156,8 +152,8 @@ function notifyRunChanged(step: number | undefined): void {
 }
 
 function notifyStepMissing(step: number): void {
-  const { length } = mainSession.getState().opened ?? { length: 0 }
+  const { length } = getRunOfMainSession() ?? { length: 0 }
   const lines = [`The run has only ${formatCount(length, 'step')}. Showing the last step instead.`]
-  const action = { label: 'Go to step 0', run: () => usePlayer.getState().seek(0) }
+  const action = { label: 'Go to step 0', run: () => jumpToStep(0) }
   showErrorNotice(`This run has no step ${step}`, lines, { ...NOTICE_UNTIL_STEP_CHANGES, action })
 }

@@ -2,11 +2,11 @@ import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.t
 import { findScenarioWarnings } from '../../loading/scenarioWarnings.ts'
 import { showInfoNotice } from '../../store/notices.ts'
 import type { BranchTree } from '../../store/session/branchTree.ts'
-import { mainSession } from '../../store/session/session.ts'
+import { getRunOfMainSession } from '../../store/session/session.ts'
 
 /** Shows the warnings of the current branch, unless the user has opened a run other than `tree` in the meantime. */
 export function showScenarioWarningNotice(tree: BranchTree | undefined, source?: string): void {
-  const { opened } = mainSession.getState()
+  const opened = getRunOfMainSession()
   if (opened === undefined || opened.tree !== tree) return
   const lines = formatErrorLines(findScenarioWarnings(tree.branch(opened.branch).scenario, source))
   if (lines.length === 0) return

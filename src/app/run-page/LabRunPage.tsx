@@ -5,10 +5,10 @@ import { useHeadlineIfSelectionChanged, useLogicalTimeSettings } from '../../fea
 import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
 import { currentConclusion } from '../../store/player/keySteps.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { useIsSteppingByKeySteps } from '../../store/player/player.ts'
 import { usePresenterZoom } from '../../store/presenterZoom.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { mainSession, useLoadedRun } from '../../store/session/session.ts'
+import { getRunOfMainSession, useLoadedRun } from '../../store/session/session.ts'
 import { useIsPresenting, useView } from '../../store/view.ts'
 import { HoverHighlight } from '../../ui/highlight/HoverHighlight.tsx'
 import { InvariantPortalTargetsContext } from '../../ui/invariants/InvariantSummary.tsx'
@@ -79,7 +79,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   const presenting = useIsPresenting()
   const said = useView((view) => view.narrationOverride)
   const pane = useView((view) => view.pane)
-  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
+  const isKeyStepMode = useIsSteppingByKeySteps()
   const logicalTime = useLogicalTimeSettings()
   const diagramHeadline = useHeadlineIfSelectionChanged()
   const pageZoom = usePresenterZoom()
@@ -151,7 +151,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
             ) : (
               <section className={styles.stage} aria-label="Figure" data-stage>
                 <RunPageActionsContext value={actions}>
-                  <WhatIfStrip opened={isLayer ? mainSession.getState().opened : opened} />
+                  <WhatIfStrip opened={isLayer ? getRunOfMainSession() : opened} />
                   <div className={styles.story}>
                     <div className={styles.narration} data-conclusion={hasConclusion || undefined}>
                       <div className={styles.topic}>{topicLine}</div>

@@ -1,15 +1,15 @@
-import { useRef, useState } from 'react'
+import { useState } from 'react'
 import type { KeyStepWithStepNumber } from '../../narration/story/keyStepClaims.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { lectureKeyStepsOf } from '../../store/player/lectureKeySteps.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { jumpToStep, usePlayer, useSteppingMode } from '../../store/player/player.ts'
 import { getNextStepForPlayback } from '../../store/player/stops.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
 import { useRunSummaryAvailability } from '../../store/summary.ts'
 import { useView } from '../../store/view.ts'
-import { useElementSize } from '../../ui/hooks/useElementSize.ts'
+import { useMeasuredSize } from '../../ui/hooks/useElementSize.ts'
 import { DEFAULT_TIMELINE_PLOT_SIZE, useStepAxis, useTimelineMarkers } from '../../ui/timeline/axisHooks.ts'
 import { KeyStepProgressDots } from '../../ui/timeline/scrubber/KeyStepProgressDots.tsx'
 import { TimelineSlider } from '../../ui/timeline/scrubber/TimelineSlider.tsx'
@@ -25,7 +25,7 @@ const NONE: readonly never[] = []
 /** The footer of a run in presenter mode: the question to the class, and the progress of the run. */
 export function PresenterBar() {
   const opened = useLoadedRun()
-  const mode = usePlayer((player) => player.steppingMode)
+  const mode = useSteppingMode()
   const isInLecture = useCurrentLectureStopStore((stop) => stop.topic !== undefined)
   const isSummaryAvailable = useRunSummaryAvailability(({ isAvailable }) => isAvailable)
   const isSummaryOpen = useView((view) => view.pane === 'Summary')
@@ -75,7 +75,7 @@ export function KeyStepProgressTrack({
     <KeyStepProgressDots
       claims={keySteps.map(({ definition }) => definition.claim)}
       currentIndex={keySteps.findLastIndex(({ step }) => step <= cursor)}
-      onSelect={(index) => usePlayer.getState().seek(keySteps[index]?.step ?? cursor)}
+      onSelect={(index) => jumpToStep(keySteps[index]?.step ?? cursor)}
     />
   )
 }
@@ -87,8 +87,7 @@ interface CompactTimelineSliderProps {
 
 /** A timeline slider without the diagram and labels. It fills the height of its container. */
 export function CompactTimelineSlider({ opened, look = TRACK_SIZES }: CompactTimelineSliderProps) {
-  const box = useRef<HTMLDivElement>(null)
-  const size = useElementSize(box)
+  const [box, size] = useMeasuredSize()
   const [dragging, setDragging] = useState(false)
   const stepRange = useVisibleStepRange(opened, dragging)
   const axis = useStepAxis(opened, stepRange, size?.width || DEFAULT_TIMELINE_PLOT_SIZE.width)

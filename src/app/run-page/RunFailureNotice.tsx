@@ -6,7 +6,7 @@ import { findFirstInvariantViolations } from '../../scene/firstViolations.ts'
 import { formatViolatedProperty } from '../../scene/invariantStatus.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { getHeadlineForUserCodeError } from '../../store/player/keySteps.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { useIsSteppingByKeySteps, usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -45,7 +45,7 @@ function NoticeOfLab({ opened, views, presenting }: StuckRunNoticeProps) {
   )
   const [first, ...others] = hidesVerdicts ? [] : userError === undefined ? atEnd : [userError]
   const violation = useViolationMessage(opened, isAtEnd, hidesVerdicts ? undefined : views.describeViolation)
-  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
+  const isKeyStepMode = useIsSteppingByKeySteps()
   const repeatsHeadline = isKeyStepMode && violation === undefined && getHeadlineForUserCodeError(opened) !== undefined
   const labRemedy = first && views.remedy?.(opened)
   const remedy = labRemedy ?? first?.remedy

@@ -1,9 +1,10 @@
 import { CircleCheck, Code, type LucideIcon, Table2, Waypoints } from 'lucide-react'
 import { memo, type Ref } from 'react'
+import { useIsInPredictMode } from '../../features/predict/quizControls.ts'
 import { closePanel } from '../../store/panel.ts'
 import { usePreferences } from '../../store/preferences.ts'
 import { chooseSidePane, type SidePanelToggle, toggleOfPane } from '../../store/sidebar.ts'
-import { useView } from '../../store/view.ts'
+import { useIsNodeSelected } from '../../store/view.ts'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import styles from './PanelToggles.module.css'
 
@@ -25,8 +26,8 @@ interface Props {
 export const PanelToggles = memo(function PanelToggles({ panes, open, badgeRef }: Props) {
   const showsMessages = usePreferences((preferences) => preferences.showsMessages)
   // The panes would reveal the answer to a Predict question.
-  const isPredicting = useView((view) => !view.revealsFuture)
-  const hasSelection = useView((view) => view.selected !== undefined)
+  const isPredicting = useIsInPredictMode()
+  const hasSelection = useIsNodeSelected()
   return (
     <div className={styles.toggles} role="group" aria-label="Panels">
       {TOGGLES.map(([id, label, Icon]) => {

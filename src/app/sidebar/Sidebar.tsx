@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import { type ReactNode, type Ref, useEffect, useRef } from 'react'
 import { chooseSidePane, revealPane, toggleOfPane, useSidebar } from '../../store/sidebar.ts'
-import { useIsPresenting, useView } from '../../store/view.ts'
+import { useChosenNode, useIsPresenting } from '../../store/view.ts'
 import { IconButton } from '../../ui/controls/IconButton.tsx'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import { FeatureSlot } from '../../ui/slots.tsx'
@@ -41,7 +41,7 @@ export function Sidebar({ panes, open, alertRef, summary }: Props) {
 }
 
 function SidebarHeader({ tabs, open }: { tabs: readonly SidebarPane[]; open: SidebarPane | undefined }) {
-  const selected = useView((view) => view.selected)
+  const selected = useChosenNode()
   const hasStateTab = tabs.some(({ id }) => id === 'State')
   const selectedBefore = useRef(selected)
   useEffect(() => {

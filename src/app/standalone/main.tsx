@@ -7,7 +7,7 @@ import { loadScenarioDependencies } from '../../loading/loadScenarioDependencies
 import { assertScenarioFitsInBrowser } from '../../loading/pageLimits.ts'
 import { getLoadedProtocol, loadProtocol, scenarioFormats } from '../../narration/registry.ts'
 import { connectStores } from '../../store/connectStores.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { switchSteppingMode } from '../../store/player/player.ts'
 import styles from '../embed/MinimalRunPage.module.css'
 import { MinimalRunPage } from '../embed/MinimalRunPage.tsx'
 import { openScenario } from '../routing/openScenario.ts'
@@ -37,7 +37,7 @@ async function start(): Promise<void> {
   await loadScenarioDependencies(scenario, { now: () => performance.now() })
   const views = await findLabById(lab)?.load()
   root.render(<MinimalRunPage views={views} home={PRODUCT_NAME} />)
-  usePlayer.getState().setSteppingMode(run.pace)
+  switchSteppingMode(run.pace)
   await openScenario(scenario, { builtIn: undefined }, { cursor: run.step })
 }
 

@@ -1,8 +1,8 @@
 import { create } from 'zustand'
 import { usePreferences } from '../../store/preferences.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { mainSession } from '../../store/session/session.ts'
-import { mainView } from '../../store/view.ts'
+import { getRunOfMainSession, mainSession } from '../../store/session/session.ts'
+import { mainView, setPresenterMode } from '../../store/view.ts'
 import { combineCleanups } from '../../ui/dom/listenToWindow.ts'
 import { leaveLecture, useLecture } from '../lecture/lectureStore.ts'
 import { openBuiltInScenario } from '../routing/links.ts'
@@ -29,7 +29,7 @@ export function endTour(): void {
 /** Restarts the introductory tour. */
 export function startTour(): void {
   leaveLecture()
-  mainView.getState().present(false)
+  setPresenterMode(false)
   usePreferences.setState({ isNewcomer: true })
   openBuiltInScenario('chord', TOUR_SCENARIO)
 }
@@ -41,7 +41,7 @@ export function startTour(): void {
 export function syncTourWithSession(): () => void {
   let before: LoadedRun | undefined
   const update = () => {
-    const { opened } = mainSession.getState()
+    const opened = getRunOfMainSession()
     const { page, presenting } = mainView.getState()
     if (opened === undefined || page !== undefined) return endTour()
     const { scenario, source, branch, cursor } = opened

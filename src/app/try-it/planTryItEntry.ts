@@ -1,4 +1,5 @@
-import { mainSession } from '../../store/session/session.ts'
+import type { PhraseTable } from '../../engine/text/phraseTable.ts'
+import { getRunOfMainSession, mainSession } from '../../store/session/session.ts'
 import type { TryItEntryDefinition, TryItExampleScenario, TryItTabInputs } from '../../ui/tryIt.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 
@@ -19,7 +20,7 @@ export function buildTryItEntry(feature: TryItEntryDefinition, context: TryItTab
   const plan = feature.plan(context)
   if (plan === undefined) return undefined
   if ('start' in plan) return { description: feature.description, start: plan.start }
-  const examples: Readonly<Record<string, string>> = context.views.tryIt?.examples ?? {}
+  const examples: PhraseTable = context.views.tryIt?.examples ?? {}
   const name = examples[feature.id]
   const example =
     name === undefined ? feature.example : { lab: context.opened.scenario.lab, name, notice: 'Opens another scenario.' }
@@ -40,7 +41,7 @@ function startInExample(
     unsubscribe()
     // A newly opened run first moves to its first key step. Start the feature only after that move.
     setTimeout(() => {
-      const now = mainSession.getState().opened
+      const now = getRunOfMainSession()
       const plan = now?.source.builtIn === name ? feature.plan({ ...context, opened: now }) : undefined
       if (plan !== undefined && 'start' in plan) plan.start()
     })

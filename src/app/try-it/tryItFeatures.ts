@@ -10,13 +10,11 @@ import {
 } from '../../scene/startingPoints.ts'
 import { openComparisonPage } from '../../store/compareSide.ts'
 import { sendRequestToOpenMenu } from '../../store/menuRequest.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { jumpToStep } from '../../store/player/player.ts'
 import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
 import type { TryItActionOrUnavailableReason, TryItEntryDefinition, TryItTabInputs } from '../../ui/tryIt.ts'
 import { RUN_PAGE_FEATURES } from '../features.ts'
 import { navigateToPath } from '../routing/openPath.ts'
-
-const seek = (step: number) => usePlayer.getState().seek(step)
 
 function planDrop({ opened: { recording, cursor }, views }: TryItTabInputs): TryItActionOrUnavailableReason {
   if (views.tryIt?.hasNoNetwork) return undefined
@@ -25,7 +23,7 @@ function planDrop({ opened: { recording, cursor }, views }: TryItTabInputs): Try
   return {
     start() {
       closeLogicalTime()
-      seek(point.step)
+      jumpToStep(point.step)
       sendRequestToOpenMenu({
         message: point.found,
         instruction:
@@ -42,7 +40,7 @@ function planCrash({ opened: { recording, cursor }, views }: TryItTabInputs): Tr
   return {
     start() {
       closeLogicalTime()
-      seek(step)
+      jumpToStep(step)
       const label = views.tryIt?.crashLabel ?? 'Crash'
       sendRequestToOpenMenu({
         nodes,

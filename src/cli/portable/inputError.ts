@@ -13,3 +13,7 @@ export class InputError extends Error {
     if (cause instanceof Error && 'counterexample' in cause) this.counterexample = cause.counterexample as object
   }
 }
+
+export function throwIfInputIsInvalid(errors: readonly ValidationError[]): void {
+  if (errors.length > 0) throw new InputError(errors)
+}

@@ -13,7 +13,7 @@ import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNa
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { mapRecordValues } from '../../protocols/collections.ts'
 import { availableHeapMegabytes, createHeapGuard } from './heapLimit.ts'
-import { InputError } from './inputError.ts'
+import { throwIfInputIsInvalid } from './inputError.ts'
 
 const MAX_BOUNDS: Readonly<ModelCheckBounds> = {
   depth: 1_000_000,
@@ -48,7 +48,7 @@ export function modelCheckScenario(
   const errors = [...validatePropertyName(property, names), ...validateLimits(limits, limitPrefix)]
   if (settle && defaultModelCheckSettings(protocol, scenario, property).isFullyAsynchronous)
     errors.push({ path: `${limitPrefix}settle`, text: 'this option is not available for your own protocol' })
-  if (errors.length > 0) throw new InputError(errors)
+  throwIfInputIsInvalid(errors)
   const bounds = mapRecordValues(limits, (value) => Number(value))
   const question = createModelCheckQuery(protocol, scenario, 0, {
     bounds,

@@ -2,7 +2,7 @@ import { createExpectedGotError, withSpellingSuggestions } from '../../engine/sc
 import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
 import type { ProtocolOptions } from '../../libraryTypes.ts'
 import type { ProtocolModule } from '../../protocols/custom/runtime/types.ts'
-import { InputError } from './inputError.ts'
+import { InputError, throwIfInputIsInvalid } from './inputError.ts'
 
 /** Whether a text is a JavaScript module, as opposed to the JSON of a scenario. */
 export const isProtocolSource = (text: string): boolean => !/^\s*[{[]/.test(text) && /\bexports?\b/.test(text)
@@ -67,5 +67,5 @@ export function rejectProtocolOnlyOptions(options: ProtocolOptions, optionPrefix
       path: `${optionPrefix}${name}`,
       text: `this option is only for a protocol in JavaScript. In a scenario, set the field "${field}".`,
     }))
-  if (errors.length > 0) throw new InputError(errors)
+  throwIfInputIsInvalid(errors)
 }

@@ -3,7 +3,7 @@ import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.t
 import { getUserWorkingDirectory } from '../installation.ts'
 import { writeJsonLine, writeStdout } from '../output.ts'
 import { checkAppIsBuilt, serveAppWithScenario } from '../page.ts'
-import { InputError } from '../portable/inputError.ts'
+import { throwIfInputIsInvalid } from '../portable/inputError.ts'
 import { CliProgressReporter } from '../progress.ts'
 import { describeFilesThatHadoopRefuses, formatHadoopCommandParts } from './hadoopCommand.ts'
 import { parseStreamingJob } from './parseStreamingJob.ts'
@@ -27,7 +27,7 @@ export async function runStreamingCommand(args: readonly string[]): Promise<numb
     await writeStdout(formatStreamingHelp())
     return 0
   }
-  if (errors.length > 0) throw new InputError(errors)
+  throwIfInputIsInvalid(errors)
   const { job, warnings } = parseStreamingJob(flags)
   printWarnings(formatErrorLines(warnings))
 

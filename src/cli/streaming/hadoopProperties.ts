@@ -1,3 +1,4 @@
+import { typedObjectKeys } from '../../engine/text/collections.ts'
 import { formatDidYouMean } from '../arguments.ts'
 
 /**
@@ -28,7 +29,7 @@ export const SUPPORTED_HADOOP_PROPERTIES = {
 
 export type HadoopPropertyId = keyof typeof SUPPORTED_HADOOP_PROPERTIES
 
-const PROPERTY_IDS = Object.keys(SUPPORTED_HADOOP_PROPERTIES) as HadoopPropertyId[]
+const PROPERTY_IDS = typedObjectKeys(SUPPORTED_HADOOP_PROPERTIES)
 
 export function findHadoopPropertyId(name: string): HadoopPropertyId | undefined {
   return PROPERTY_IDS.find((id) => SUPPORTED_HADOOP_PROPERTIES[id].some((known) => known === name))

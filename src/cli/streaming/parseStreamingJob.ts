@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
-import { InputError } from '../portable/inputError.ts'
+import { throwIfInputIsInvalid } from '../portable/inputError.ts'
 import { parseJobSettings, parseNameValueArguments, type StreamingDiagnostics } from './jobSettings.ts'
 import type { StreamingFlag, StreamingFlagValues } from './streamingFlags.ts'
 import type { FileShippedToTasks, StreamingCommand, StreamingJob } from './streamingJob.ts'
@@ -46,7 +46,7 @@ export function parseStreamingJob(flags: StreamingFlagValues): {
       warnings.push({ path: `-cmdenv ${name}`, text: 'on a cluster, Hadoop drops everything after the first space' })
   }
   if (job.combiner !== undefined) warnings.push(...checkCombinerKeys(job))
-  if (errors.length > 0) throw new InputError(errors)
+  throwIfInputIsInvalid(errors)
   return { job, warnings }
 }
 

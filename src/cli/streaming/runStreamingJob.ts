@@ -3,7 +3,7 @@ import { basename, relative, resolve } from 'node:path'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { countInputSplits } from '../../engine/input/inputSplits.ts'
 import { createArray } from '../../engine/text/collections.ts'
-import { sumOverItems } from '../../protocols/collections.ts'
+import { sumOfField, sumOverItems } from '../../protocols/collections.ts'
 import { getUserWorkingDirectory } from '../installation.ts'
 import { InputError } from '../portable/inputError.ts'
 import { findInputEncodingWarnings, findScriptWarnings } from './run/fileWarnings.ts'
@@ -117,7 +117,7 @@ export async function runStreamingJob(
   }
 }
 
-const totalSize = (files: readonly StreamingInputFile[]): number => sumOverItems(files, ({ size }) => size)
+const totalSize = (files: readonly StreamingInputFile[]): number => sumOfField(files, 'size')
 
 function chooseSplitBytes(job: StreamingJob, files: readonly StreamingInputFile[]): number {
   const { maps, minBytes, blockBytes } = job.splits
@@ -154,7 +154,7 @@ async function runTasks(
 ): Promise<Pick<CapturedStreamingJobData, 'maps' | 'reduces'>> {
   const { job } = context
   const { counters } = context.report
-  const inputBytes = sumOverItems(splits, ({ length }) => length)
+  const inputBytes = sumOfField(splits, 'length')
   let bytesRead = 0
   const reportProgress = () => {
     const shuffled = job.combiner === undefined ? counters.MAP_OUTPUT_RECORDS : counters.COMBINE_OUTPUT_RECORDS

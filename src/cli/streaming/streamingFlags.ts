@@ -1,4 +1,5 @@
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
+import { typedObjectKeys } from '../../engine/text/collections.ts'
 import { formatDidYouMean } from '../arguments.ts'
 
 interface StreamingFlagSpec {
@@ -42,7 +43,7 @@ export type StreamingFlag = keyof typeof STREAMING_FLAGS
 /** The values of each given flag, in order. A switch has an empty list. */
 export type StreamingFlagValues = ReadonlyMap<StreamingFlag, readonly string[]>
 
-const FLAG_NAMES = Object.keys(STREAMING_FLAGS) as StreamingFlag[]
+const FLAG_NAMES = typedObjectKeys(STREAMING_FLAGS)
 
 const ALIASES: ReadonlyMap<string, StreamingFlag> = new Map([
   ['jobconf', '-D'],

@@ -1,3 +1,4 @@
+import type { InputSplitByteRange } from '../../engine/input/inputSplits.ts'
 import type { ByteString } from '../../engine/input/utf8.ts'
 
 export interface StreamingRunOptions {
@@ -69,11 +70,9 @@ export interface CapturedStreamingJobData {
 /** A line of a command's output, divided into key and value by the job's separator. */
 export type StreamingKeyValuePair = readonly [key: ByteString, value: ByteString]
 
-export interface CapturedMapTaskData {
+export interface CapturedMapTaskData extends InputSplitByteRange {
   /** An index into `files`. */
   readonly file: number
-  readonly offset: number
-  readonly length: number
   /** The lines that the mapper read, without line endings. */
   readonly input: readonly ByteString[]
   /** The pairs that the mapper printed, in the order printed. */

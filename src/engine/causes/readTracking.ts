@@ -1,4 +1,5 @@
 import { areEqualAsJson } from '../record/difference.ts'
+import { isObjectOrArray } from '../text/collections.ts'
 
 /** The field names that lead from a node's state to a nested value. */
 export type StatePath = readonly string[]
@@ -15,8 +16,7 @@ export interface TrackedFieldReads {
 type Compound = Record<string, unknown>
 
 export const isArrayOrPlainObject = (value: unknown): value is Compound =>
-  Array.isArray(value) ||
-  (typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype)
+  Array.isArray(value) || (isObjectOrArray(value) && Object.getPrototypeOf(value) === Object.prototype)
 
 export const valueAtStatePath = (state: unknown, path: StatePath): unknown =>
   path.reduce(

@@ -174,7 +174,7 @@ export interface StateSpaceReductionRules<S, M, T> {
   /** A message is removed if this function or the spec's own `isMessageRelevant` returns false. */
   readonly isMessageRelevant?: ModelCheckSpec<S, M, T>['isMessageRelevant']
   /** Replaces the spec's own `symmetricNodes`. Only the nodes of the same class are interchangeable. */
-  readonly symmetryClasses?: readonly (readonly Address[])[]
+  readonly symmetryClasses?: SymmetryClasses
   /**
    * If true, the search neither delivers nor loses a message while the receiver would ignore it. The message stays in
    * flight instead. This is valid only if a message in flight affects nothing else: the invariants read only node
@@ -261,3 +261,6 @@ export const DEFAULT_MODEL_CHECK_BOUNDS: ModelCheckBounds = {
   rounds: 0,
   timeouts: 0,
 }
+
+/** Groups of nodes. The nodes of one group are interchangeable. */
+export type SymmetryClasses = readonly (readonly Address[])[]

@@ -1,6 +1,7 @@
 import type { Address } from '../kernel/role.ts'
 import type { NetworkPartition } from '../network/partition.ts'
-import { createMap } from '../text/collections.ts'
+import { createMap, isObjectOrArray } from '../text/collections.ts'
+import type { SymmetryClasses } from './modelCheckSpec.ts'
 import type { HandlerInput, NodeTransitionCache } from './nodeTransitions.ts'
 import type { OperationHistoryTable } from './operationHistories.ts'
 
@@ -83,7 +84,7 @@ export class NodePermutation<S, M, T, C> {
 
   #rename(value: unknown): unknown {
     if (typeof value === 'string') return this.#names.get(value) ?? value
-    if (typeof value !== 'object' || value === null) return value
+    if (!isObjectOrArray(value)) return value
     if (Array.isArray(value)) {
       const items = value.map((item) => this.#rename(item))
       // A list that contains only interchangeable nodes is treated as a set. Sort it, so that its order cannot make
@@ -107,7 +108,7 @@ function remember(known: (number | undefined)[], number: number, permuted: numbe
  * Returns every way to swap addresses within each class of interchangeable nodes, including the identity. If there
  * would be more than `MAX_PERMUTATIONS`, the remaining nodes keep their addresses.
  */
-export function addressPermutations(classes: readonly (readonly Address[])[]): ReadonlyMap<Address, Address>[] {
+export function addressPermutations(classes: SymmetryClasses): ReadonlyMap<Address, Address>[] {
   let mappings = [createMap(classes.flat(), (name) => name)]
   for (const nodes of classes) {
     let size = 1

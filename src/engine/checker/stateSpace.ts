@@ -1,11 +1,15 @@
-import type { Address } from '../kernel/role.ts'
 import { isNodeUp } from '../kernel/world.ts'
 import type { Protocol } from '../run/protocol.ts'
 import { instructionsForAction, type ScenarioRun } from '../run/run.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { groupEqualActions, ModelCheckerActions } from './checkerScript.ts'
 import { MemoryBudget } from './memoryBudget.ts'
-import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds, type ModelCheckSpec } from './modelCheckSpec.ts'
+import {
+  DEFAULT_MODEL_CHECK_BOUNDS,
+  type ModelCheckBounds,
+  type ModelCheckSpec,
+  type SymmetryClasses,
+} from './modelCheckSpec.ts'
 import { NodeTransitionCache } from './nodeTransitions.ts'
 import { StateVectorCodec } from './stateVectorCodec.ts'
 import { SuccessorStateGenerator } from './successorGenerator.ts'
@@ -116,7 +120,7 @@ export function choosePartialOrderReduction<S, M, T, C>(
 export function symmetryClassesOf<S, M, T>(
   { symmetricNodes = [], reduction }: ModelCheckSpec<S, M, T>,
   settles: boolean,
-): readonly (readonly Address[])[] {
+): SymmetryClasses {
   // If operations run one at a time, messages arrive in sending order. The node that is contacted first then differs
   // from the others, so the nodes are not interchangeable.
   const classes = settles ? [] : (reduction?.symmetryClasses ?? [])

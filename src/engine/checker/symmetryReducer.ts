@@ -1,4 +1,4 @@
-import type { Address } from '../kernel/role.ts'
+import type { SymmetryClasses } from './modelCheckSpec.ts'
 import { addressPermutations, NodePermutation } from './nodePermutation.ts'
 import { FAULT_COUNTS_SLOT, HISTORY_SLOT, PARTITION_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
@@ -22,7 +22,7 @@ export class SymmetryReducer<S, M, T, C> {
   readonly #byPartition: (readonly NodePermutation<S, M, T, C>[])[] = []
 
   /** @param classes The classes of interchangeable nodes. */
-  constructor(stateCodec: StateVectorCodec<S, M, T, C>, classes: readonly (readonly Address[])[]) {
+  constructor(stateCodec: StateVectorCodec<S, M, T, C>, classes: SymmetryClasses) {
     this.#stateCodec = stateCodec
     this.#permutations = addressPermutations(classes).map(
       (names) => new NodePermutation(names, stateCodec.nodeTransitions, stateCodec.histories),

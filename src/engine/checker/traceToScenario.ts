@@ -8,6 +8,7 @@ import { ScenarioRun } from '../run/run.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { UserCodeError } from '../scenario/userCodeError.ts'
 import { toCanonicalJson } from '../text/canonical.ts'
+import { isObjectOrArray } from '../text/collections.ts'
 import type { ModelCheckTrace, ModelCheckTransition } from './modelCheckResult.ts'
 import { isModelCheckerOperationId, modelCheckerOperationId } from './nodeTransitions.ts'
 import { type ModelCheckQuery, resolveModelCheckSpec } from './stateSpace.ts'
@@ -163,7 +164,7 @@ class TraceTranslator<S, M, T, C> {
       return value.replace(/(?<= )\d+$/, (id) =>
         isModelCheckerOperationId(Number(id)) ? String(this.#translated(Number(id))) : id,
       )
-    if (typeof value !== 'object' || value === null) return value
+    if (!isObjectOrArray(value)) return value
     if (Array.isArray(value)) return value.map((item) => this.#translated(item))
     return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, this.#translated(inner)]))
   }

@@ -4,6 +4,7 @@ import {
   errorsFromSchemaIssues,
   formatValueForError,
   type ValidationError,
+  type ValidationFailure,
   withSpellingSuggestions,
 } from '../scenario/createExpectedGotError.ts'
 import { parseJsonDocument, validateNestingDepth } from '../scenario/jsonDocument.ts'
@@ -11,9 +12,7 @@ import { isObject } from '../scenario/schemaHelpers.ts'
 import { LECTURE_SCHEMA_VERSION } from './lecture.ts'
 import { LECTURE_LIMITS, type LectureFile, lectureSchema } from './lectureSchema.ts'
 
-type ParsedLectureFile =
-  | { readonly ok: true; readonly file: LectureFile }
-  | { readonly ok: false; readonly errors: readonly ValidationError[] }
+type ParsedLectureFile = { readonly ok: true; readonly file: LectureFile } | ValidationFailure
 
 /** Whether a file's `schema` field names any version of the lecture format. The text does not have to be valid JSON. */
 export function looksLikeLectureFile(text: string): boolean {

@@ -3,6 +3,7 @@ import {
   createExpectedGotError,
   errorsFromSchemaIssues,
   type ValidationError,
+  type ValidationFailure,
 } from '../scenario/createExpectedGotError.ts'
 import { describeJsonSyntaxError } from '../scenario/jsonSyntaxError.ts'
 import {
@@ -29,7 +30,7 @@ export const HISTORY_LIMITS = { bytes: 64_000_000, operations: 200_000 } as cons
 
 export type HistoryParseResult =
   | { readonly ok: true; readonly operations: readonly ParsedHistoryOperation[] }
-  | { readonly ok: false; readonly errors: readonly ValidationError[] }
+  | ValidationFailure
 
 /**
  * Parses a history of registers. The text has either one JSON object per operation, or two events per operation in

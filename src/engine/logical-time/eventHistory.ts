@@ -124,7 +124,7 @@ function actingNode(step: Step): Address | null {
   return step.kind === 'lost' ? null : step.node
 }
 
-function messagesSentBy(recording: RecordedRun, step: Step): MessageRecord[] {
+export function messagesSentBy(recording: RecordedRun, step: Step): MessageRecord[] {
   return step.sent.flatMap((id) => recording.message(id) ?? [])
 }
 

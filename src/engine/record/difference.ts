@@ -1,3 +1,5 @@
+import { isObjectOrArray } from '../text/collections.ts'
+
 /** Two versions of a value, or of the part of it that differs. */
 export interface ValueDifference {
   readonly before: unknown
@@ -13,7 +15,7 @@ const MAX_SMALL_VALUE_LEAVES = 500
 /** Whether two values serialize to the same JSON. Shared objects are not traversed. */
 export function areEqualAsJson(a: unknown, b: unknown): boolean {
   if (a === b) return true
-  if (!isCompound(a) || !isCompound(b) || Array.isArray(a) !== Array.isArray(b)) return false
+  if (!isObjectOrArray(a) || !isObjectOrArray(b) || Array.isArray(a) !== Array.isArray(b)) return false
   const names = Object.keys(a)
   const others = Object.keys(b)
   return (
@@ -31,7 +33,8 @@ export function diffLargeValues(
   after: unknown,
   maxLeaves = MAX_SMALL_VALUE_LEAVES,
 ): ValueDifference | undefined {
-  if (!isCompound(before) || !isCompound(after) || Array.isArray(before) !== Array.isArray(after)) return undefined
+  if (!isObjectOrArray(before) || !isObjectOrArray(after) || Array.isArray(before) !== Array.isArray(after))
+    return undefined
   if (!isLarge(before, maxLeaves) && !isLarge(after, maxLeaves)) return undefined
   const found = { before: {} as Record<string, unknown>, after: {} as Record<string, unknown> }
   const [old, current] = Array.isArray(before) ? trimCommonEnds(before, after as unknown as unknown[]) : [before, after]
@@ -49,12 +52,10 @@ export function diffLargeValues(
 
 type Compound = Readonly<Record<string, unknown>>
 
-const isCompound = (value: unknown): value is Compound => typeof value === 'object' && value !== null
-
 function isLarge(value: unknown, maxLeaves: number): boolean {
   let remaining = maxLeaves
   const count = (part: unknown): void => {
-    if (!isCompound(part)) {
+    if (!isObjectOrArray(part)) {
       remaining--
       return
     }

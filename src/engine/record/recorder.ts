@@ -23,6 +23,7 @@ import {
   type ViolationTrackingOptions,
 } from '../run/violations.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { haveSameItemsInOrder } from '../text/collections.ts'
 import { produceNextState } from './draft.ts'
 import { RecordedStep, type StepExplainer } from './recordedStep.ts'
 import { Recording } from './recording.ts'
@@ -322,10 +323,8 @@ function lastCheckedVerdicts(recording: Recording): readonly PropertyVerdict[] {
 function sameVerdicts(now: readonly PropertyVerdict[], before: readonly PropertyVerdict[]): boolean {
   return now.every((verdict, i) => {
     const { holds, where, outside } = before[i] as PropertyVerdict
-    return verdict.holds === holds && verdict.outside === outside && sameList(verdict.where ?? [], where ?? [])
+    return (
+      verdict.holds === holds && verdict.outside === outside && haveSameItemsInOrder(verdict.where ?? [], where ?? [])
+    )
   })
-}
-
-function sameList(a: readonly Address[], b: readonly Address[]): boolean {
-  return a.length === b.length && a.every((item, i) => item === b[i])
 }

@@ -228,7 +228,7 @@ export interface ProtocolNarration<S, M> {
 /** How node states and scenario settings are presented. By default, every state field appears under its own name. */
 interface ProtocolDisplay {
   /** Display names of the fields of node states, at any depth, such as `votedFor` → "voted for". */
-  readonly fieldLabels?: Readonly<Record<string, string>>
+  readonly fieldLabels?: FieldLabels
   /** State fields that only track what a node is waiting for. Views omit them when they show a step's changes. */
   readonly bookkeeping?: readonly string[]
   /**
@@ -262,3 +262,6 @@ export interface LabProtocol<S, M, T, C> extends Protocol<S, M, T, C> {
   /** Returns a message for the user if a valid scenario needs too much memory to be recorded in the page. */
   describeTooLargeForPage?(scenario: Scenario): string | undefined
 }
+
+/** Display names of state fields by their raw names; see `Protocol.display.fieldLabels`. */
+export type FieldLabels = Readonly<Record<string, string>>

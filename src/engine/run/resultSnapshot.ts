@@ -8,6 +8,7 @@ import {
 import type { StepEvent } from '../kernel/observer.ts'
 import type { World } from '../kernel/world.ts'
 import type { RunResultCheck, ScenarioKeyStep } from '../scenario/scenario.ts'
+import { isObjectOrArray } from '../text/collections.ts'
 import { type Protocol, propertySuiteOf } from './protocol.ts'
 
 /**
@@ -67,7 +68,7 @@ export function findFailedResultChecks(
 /** Returns the value at a path in a run's result, or undefined if the path does not exist. */
 export function valueAtResultPath(value: unknown, [part, ...rest]: readonly string[]): unknown {
   if (part === undefined) return value
-  if (typeof value !== 'object' || value === null) return undefined
+  if (!isObjectOrArray(value)) return undefined
   if (Array.isArray(value)) {
     if (part === 'length') return valueAtResultPath(value.length, rest)
     const item = itemOf(value, part)

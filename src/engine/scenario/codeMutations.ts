@@ -1,3 +1,5 @@
+import { isObjectOrArray } from '../text/collections.ts'
+import type { PhraseTable } from '../text/phraseTable.ts'
 import { createExpectedGotError, formatDocumentPath, type ValidationError } from './createExpectedGotError.ts'
 import type { Scenario } from './scenario.ts'
 
@@ -11,7 +13,7 @@ export interface MutablePseudocodeLine {
    */
   readonly canDisable?: true
   /** The line's variants by name, each with its text for the listing: `{ "closed": "if x ∈ (n, succ]" }`. */
-  readonly instead?: Readonly<Record<string, string>>
+  readonly instead?: PhraseTable
   /** If the line cannot be changed with this `config`, returns the reason. `config` has not been validated yet. */
   readonly whyUnavailable?: (config: unknown) => string | undefined
 }
@@ -48,7 +50,7 @@ export function validateCodeMutations(
   }
   const removable = mutations.filter(({ canDisable }) => canDisable)
   const disabled = Array.isArray(without) ? (without as readonly unknown[]) : []
-  const replaced = typeof instead === 'object' && instead !== null ? Object.entries(instead) : []
+  const replaced = isObjectOrArray(instead) ? Object.entries(instead) : []
   const unavailable = (path: string, line: unknown): ValidationError[] => {
     const reason = mutations.find((mutation) => mutation.line === line)?.whyUnavailable?.(config)
     return reason === undefined ? [] : [{ path, text: `the line ${String(line)} cannot be changed. ${reason}` }]

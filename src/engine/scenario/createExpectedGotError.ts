@@ -1,4 +1,5 @@
 import { type BaseIssue, type GenericSchema, safeParse } from 'valibot'
+import type { PhraseTable } from '../text/phraseTable.ts'
 import { capitalize } from '../text/plural.ts'
 import { findSpellingCorrections, formatSuggestions } from '../text/similarNames.ts'
 
@@ -142,7 +143,7 @@ function isMissingValue(issue: BaseIssue<unknown>): boolean {
   return issue.received === 'undefined'
 }
 
-const TYPE_DESCRIPTIONS: Readonly<Record<string, string>> = {
+const TYPE_DESCRIPTIONS: PhraseTable = {
   string: 'text',
   number: 'a number',
   boolean: 'true or false',
@@ -162,4 +163,10 @@ function describeIssueExpectation(issue: BaseIssue<unknown>): string {
   const options = (issue.expected ?? '').replace(/^\(|\)$/g, '').split(' | ')
   const descriptions = options.map((option) => TYPE_DESCRIPTIONS[option] ?? option)
   return descriptions.length === 1 ? (descriptions[0] as string) : `one of ${descriptions.join(', ')}`
+}
+
+/** The result of reading an input that is invalid. */
+export interface ValidationFailure {
+  readonly ok: false
+  readonly errors: readonly ValidationError[]
 }

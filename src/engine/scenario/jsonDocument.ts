@@ -1,3 +1,4 @@
+import { isObjectOrArray } from '../text/collections.ts'
 import type { ValidationError } from './createExpectedGotError.ts'
 import { describeJsonSyntaxError } from './jsonSyntaxError.ts'
 
@@ -31,6 +32,6 @@ export function validateNestingDepth(document: unknown): ValidationError | undef
 }
 
 function isDeeperThan(levels: number, value: unknown): boolean {
-  if (typeof value !== 'object' || value === null) return false
+  if (!isObjectOrArray(value)) return false
   return levels === 0 || Object.values(value).some((inner) => isDeeperThan(levels - 1, inner))
 }

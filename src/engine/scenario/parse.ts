@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { isObjectOrArray } from '../text/collections.ts'
 import { type MutablePseudocodeLine, validateCodeMutations } from './codeMutations.ts'
 import {
   createExpectedGotError,
@@ -9,6 +10,7 @@ import {
   type IsValidAtPath,
   unknownFieldError,
   type ValidationError,
+  type ValidationFailure,
   withSpellingSuggestions,
 } from './createExpectedGotError.ts'
 import { parseJsonDocument, validateNestingDepth } from './jsonDocument.ts'
@@ -91,9 +93,7 @@ export interface ScenarioWithShorthandExpanded {
   readonly errors: readonly ValidationError[]
 }
 
-export type ScenarioParseResult =
-  | { readonly ok: true; readonly scenario: Scenario }
-  | { readonly ok: false; readonly errors: readonly ValidationError[] }
+export type ScenarioParseResult = { readonly ok: true; readonly scenario: Scenario } | ValidationFailure
 
 /** Parses and validates a scenario from JSON text. Returns either the whole scenario or all validation errors. */
 export function parseScenario(
@@ -179,7 +179,7 @@ function failWith(error: ValidationError): ScenarioParseResult {
  * would silently skip some of these fields.
  */
 function validateReservedNames(value: unknown, path: DocumentPath): ValidationError[] {
-  if (typeof value !== 'object' || value === null) return []
+  if (!isObjectOrArray(value)) return []
   if (Array.isArray(value)) return value.flatMap((inner, i) => validateReservedNames(inner, [...path, i]))
   return Object.entries(value).flatMap(([name, inner]) => {
     const here = [...path, name]

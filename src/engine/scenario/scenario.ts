@@ -1,5 +1,6 @@
 import type { Address } from '../kernel/role.ts'
 import type { NetworkConfig } from '../network/network.ts'
+import type { PhraseTable } from '../text/phraseTable.ts'
 
 /** The version of the format that this code reads and writes. */
 export const SCENARIO_SCHEMA_VERSION = 'clusterscope/1'
@@ -122,7 +123,7 @@ export interface Scenario<Config = unknown> {
   /** The ids of the disabled pseudocode lines. */
   readonly without?: readonly string[]
   /** Maps the id of each replaced pseudocode line to the name of its variant. */
-  readonly instead?: Readonly<Record<string, string>>
+  readonly instead?: PhraseTable
   /**
    * Extra actions for the model checker, which searches many runs for a violated invariant. It may try these actions at
    * any time and any number of times.
@@ -148,7 +149,7 @@ export interface Scenario<Config = unknown> {
    * The contents of the files that the scenario refers to, by path. The loader adds them; they are not part of the
    * scenario file.
    */
-  readonly files?: Readonly<Record<string, string>>
+  readonly files?: FileTextsByName
 }
 
 /**
@@ -184,3 +185,6 @@ export function markScenarioChangedAtStep(scenario: Scenario, step: number): Sce
 export function withScenarioFiles(scenario: Scenario, files: Scenario['files']): Scenario {
   return files === undefined ? scenario : { ...scenario, files }
 }
+
+/** The texts of files, by their names or paths. */
+export type FileTextsByName = Readonly<Record<string, string>>

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { isObjectOrArray } from '../text/collections.ts'
 import { describeExpectedValue } from './createExpectedGotError.ts'
 
 /** Adds a description to a schema. It appears in the published JSON Schema. */
@@ -16,7 +17,7 @@ export function optionalField<S extends v.GenericSchema, const Default extends v
 }
 
 export function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
+  return isObjectOrArray(value) && !Array.isArray(value)
 }
 
 /**

@@ -16,3 +16,6 @@ export function toCanonicalJson(value: unknown): string {
   }
   return `${text}}`
 }
+
+/** Whether two values serialize to the same JSON. The order of their fields matters. */
+export const haveSameJsonText = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)

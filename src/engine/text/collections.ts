@@ -82,3 +82,16 @@ export const includesKind = <Item extends { readonly kind: unknown }>(items: rea
   items.some((item) => item.kind === kind)
 
 export const isEmptyRecord = (record: object): boolean => Object.keys(record).length === 0
+
+/** Whether a value is an object or an array, and not null. */
+export const isObjectOrArray = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null
+
+export const haveSameItemsInOrder = <Item>(a: readonly Item[], b: readonly Item[]): boolean =>
+  a.length === b.length && a.every((item, i) => item === b[i])
+
+/** Returns at most `limit` items, which are evenly spread over the list. */
+export function sampleEvenly<Item>(items: readonly Item[], limit: number): readonly Item[] {
+  if (items.length <= limit) return items
+  return createArray(limit, (i) => items[Math.floor((i * items.length) / limit)] as Item)
+}

@@ -1,3 +1,5 @@
+import type { PhraseTable } from './phraseTable.ts'
+
 /** Formats a count with its noun: "1 ack", "3 acks", "2 hashes". */
 export function formatCount(count: number, singular: string, plural = `${singular}s`): string {
   return `${count} ${count === 1 ? singular : plural}`
@@ -12,3 +14,12 @@ export const capitalize = (text: string): string => text.charAt(0).toUpperCase()
 
 /** Formats a number with thousands separators: "12,000". */
 export const formatWithSeparators = (value: number | bigint): string => value.toLocaleString('en')
+
+const ORDINAL_RULES = new Intl.PluralRules('en', { type: 'ordinal' })
+const ORDINAL_SUFFIXES: PhraseTable = { one: 'st', two: 'nd', few: 'rd', other: 'th' }
+
+/** Formats a position as "1st", "2nd", "3rd" and so on. */
+export const formatOrdinal = (position: number) => `${position}${ORDINAL_SUFFIXES[ORDINAL_RULES.select(position)]}`
+
+/** The British format has no comma before "and": "N1, N2 and N3". */
+export const LIST_WITHOUT_SERIAL_COMMA = new Intl.ListFormat('en-GB')

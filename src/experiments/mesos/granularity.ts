@@ -1,5 +1,6 @@
-import { group, sum } from 'd3-array'
+import { group } from 'd3-array'
 import { maxOverItems, minOverItems } from '../../engine/text/collections.ts'
+import { sumOfField } from '../../protocols/collections.ts'
 import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
 import { chartAxisFromZero, defineMetricCurve, log10ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
@@ -99,7 +100,7 @@ export default defineExperiment({
       frameworks: [{ name: FRAMEWORK_WITH_LARGE_JOBS }, { name: FRAMEWORK_WITH_SMALL_JOBS }],
     }
     const scenario = createMesosExperimentScenario(cluster, granularityWorkloadToActions(load), values.seed)
-    const tasks = sum([...large, ...small], (job) => job.tasks)
+    const tasks = sumOfField([...large, ...small], 'tasks')
     const attempts = await runAndCollectTaskAttempts(scenario, tasks, yieldControl)
     const byJob = group(attempts, ({ task }) => task.slice(0, task.indexOf('.')))
     const timesOf = (jobs: readonly JobInGranularityExperiment[], at: (all: readonly TimedTaskAttempt[]) => number) =>

@@ -5,6 +5,7 @@ import { narratedMesosProtocol } from '../../narration/mesos/protocol.ts'
 import { getMesosOperationsAbout } from '../../protocols/mesos/result.ts'
 import type { mesosActionSchema, mesosConfigSchema } from '../../protocols/mesos/scenario/config.ts'
 import { mesosScenarioFormat } from '../../protocols/mesos/scenario/format.ts'
+import type { MesosTaskPlacement } from '../../protocols/mesos/state.ts'
 import type { MesosWorld } from '../../protocols/mesos/world.ts'
 import type { YieldToEventLoop } from '../experiment.ts'
 
@@ -25,10 +26,8 @@ export function createMesosExperimentScenario(
   return v.parse(mesosScenarioFormat.schema, document) as Scenario
 }
 
-export interface TimedTaskAttempt {
+export interface TimedTaskAttempt extends MesosTaskPlacement {
   readonly framework: string
-  readonly task: string
-  readonly agent: string
   readonly started_s: number
   /** Infinity if the task's agent was lost. */
   readonly ended_s: number

@@ -2,12 +2,12 @@ import { sum } from 'd3-array'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import type { UserOperation } from '../../engine/kernel/world.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
-import { maxOverItems } from '../../engine/text/collections.ts'
+import { maxOverItems, namesOfItems } from '../../engine/text/collections.ts'
 import { narratedMesosProtocol } from '../../narration/mesos/protocol.ts'
 import { jobOfTask } from '../../protocols/mesos/framework/placement.ts'
 import { getMesosOperationsAbout } from '../../protocols/mesos/result.ts'
 import type { MesosConfig, SchedulerArchitecture } from '../../protocols/mesos/scenario/config.ts'
-import { namesOf, toAgentSpecs } from '../../protocols/mesos/scenario/specs.ts'
+import { toAgentSpecs } from '../../protocols/mesos/scenario/specs.ts'
 import { frameworkStateOf } from '../../protocols/mesos/world.ts'
 import {
   createScenarioForWorkload,
@@ -109,7 +109,7 @@ export function runSchedulerWorkload(
   const decisions = { static: jobs, global: 1, mesos: answers, sharedState: answers }[scheduler]
   const { batch } = getSchedulerWorkloadByName(workload.load)
   const awaited = tasks.filter(({ framework }) => framework !== batch)
-  const machines = namesOf(toAgentSpecs((scenario.config as MesosConfig).agents))
+  const machines = namesOfItems(toAgentSpecs((scenario.config as MesosConfig).agents))
   return {
     scheduler,
     load: workload.load,

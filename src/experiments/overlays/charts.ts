@@ -1,4 +1,5 @@
 import { range } from 'd3-array'
+import type { PhraseTable } from '../../engine/text/phraseTable.ts'
 import { chartAxisFromZero, defineLineChart, log2ChartAxis } from '../chartSpecs.ts'
 import type { ExperimentAxis, ExperimentChartSpec, ParameterSweep } from '../experiment.ts'
 import { COMPARED_DHT_NAMES, type ComparedDhtName, getDhtDisplayName } from './dhtAdapters.ts'
@@ -19,7 +20,7 @@ export interface TheoreticalCurve {
  * Copies each metric description once per DHT, and puts the DHT's name in front of the key. For example, `Hops` becomes
  * `chordHops`, `canHops` and so on.
  */
-export const copyMetricDescriptionsPerDht = (meanings: Readonly<Record<string, string>>): Record<string, string> =>
+export const copyMetricDescriptionsPerDht = (meanings: PhraseTable): Record<string, string> =>
   Object.fromEntries(
     COMPARED_DHT_NAMES.flatMap((name) => Object.entries(meanings).map(([figure, meaning]) => [name + figure, meaning])),
   )

@@ -10,7 +10,7 @@ import {
 } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { defineDecimalParameter, defineIntegerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { probabilityOfAtLeastKSuccesses } from './probability.ts'
+import { probabilityOfAtLeastKSuccesses, probabilityUnavailable } from './probability.ts'
 import { logarithmicallySpacedValues, tabulateFunction } from './samplePoints.ts'
 import { createQuorumSeries, createTheoreticalQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
 import { validateAtMostOtherParameter } from './sizeParameters.ts'
@@ -82,8 +82,8 @@ export default defineExperiment({
       summary: {
         probability: probabilityOfAtLeastKSuccesses(q, n, 1 - p),
         simulated: simulated[q] as number,
-        unavailability: unavailable(q, n, p),
-        majority: unavailable(Math.floor(n / 2) + 1, n, p),
+        unavailability: probabilityUnavailable(n, q, p),
+        majority: probabilityUnavailable(n, Math.floor(n / 2) + 1, p),
         load: q / n,
         tolerates: n - q,
       },
@@ -102,7 +102,7 @@ export default defineExperiment({
         ),
         createQuorumSeries(
           'unavailability',
-          tabulateFunction(PROBABILITIES, (down) => unavailable(q, n, down)),
+          tabulateFunction(PROBABILITIES, (down) => probabilityUnavailable(n, q, down)),
         ),
       ],
       reference: [
@@ -116,9 +116,3 @@ export default defineExperiment({
 })
 
 const PROBABILITIES = logarithmicallySpacedValues(0.001, 0.5)
-
-/**
- * Returns the probability that more than n − q replicas are down. Unlike 1 − availability, this stays precise for very
- * small values.
- */
-const unavailable = (q: number, n: number, p: number) => probabilityOfAtLeastKSuccesses(n - q + 1, n, p)

@@ -1,6 +1,7 @@
+import type { PhraseTable } from '../../engine/text/phraseTable.ts'
 import type { MetricValueFromPaper } from '../experiment.ts'
 
-export const STALENESS_METRIC_DESCRIPTIONS: Readonly<Record<string, string>> = {
+export const STALENESS_METRIC_DESCRIPTIONS: PhraseTable = {
   freshAt0: 'Fraction of reads that are fresh if they start as soon as the write returns.',
   exactFreshAt0: 'Exact probability that a read is fresh if it starts as soon as the write returns.',
   t99_ms: 'Time after a write until 99% of reads are fresh.',

@@ -35,3 +35,7 @@ export function probabilityOfAtLeastKSuccesses(k: number, n: number, p: number):
   }
   return chances[k] as number
 }
+
+/** The probability that fewer than `need` of `n` replicas are up, if each is down with probability `p`. */
+export const probabilityUnavailable = (n: number, need: number, p: number) =>
+  probabilityOfAtLeastKSuccesses(n - need + 1, n, p)

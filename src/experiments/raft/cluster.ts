@@ -1,5 +1,6 @@
 import { range } from 'd3-array'
 import * as v from 'valibot'
+import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
 import { Kernel } from '../../engine/kernel/kernel.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import { type RaftConfig, raftConfigSchema } from '../../protocols/raft/config.ts'
@@ -68,7 +69,7 @@ export function createRaftClusterFactory(
   return (seed) => {
     const cluster = new Kernel(roles, { latency_ms, loss: 0, duplication: 0 }, seed)
     for (const [name, state] of createInitialRaftNodes(config)) cluster.addNode(name, state)
-    for (const node of config.servers) cluster.execute({ do: 'command', node, command: { do: 'start' } })
+    for (const node of config.servers) cluster.execute(createCommandInstruction(node, { do: 'start' }))
     return cluster
   }
 }

@@ -1,3 +1,4 @@
+import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { type Microseconds, millisecondsToMicroseconds, secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import { isNodeUp } from '../../engine/kernel/world.ts'
@@ -44,7 +45,7 @@ export function createAvailabilityTrialRunner(values: OutageValues): () => Avail
       hasMajority: serversConnectedToMajority(cluster).length > 0,
       hasLeader: findRaftLeader(cluster) !== undefined,
     }
-    cluster.execute({ do: 'command', node: CLIENT, command: PUT })
+    cluster.execute(createCommandInstruction(CLIENT, PUT))
     const isServed = run(
       sent_us + millisecondsToMicroseconds(values.patience_ms),
       () => (cluster.operations[0]?.result as RaftRequestOutcome | undefined)?.status === 'ok',

@@ -1,4 +1,5 @@
 import { cumsum } from 'd3-array'
+import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
 import { Kernel } from '../../engine/kernel/kernel.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { Address } from '../../engine/kernel/role.ts'
@@ -61,11 +62,12 @@ export function startMultiTierLoadTest(loadTest: MultiTierLoadTestConfig): {
         while (kernel.step());
         return false
       }
-      kernel.execute({
-        do: 'command',
-        node: WEB_TIERS_USERS[sent++ % WEB_TIERS_USERS.length] as string,
-        command: { do: 'request', key: nextKey() },
-      })
+      kernel.execute(
+        createCommandInstruction(WEB_TIERS_USERS[sent++ % WEB_TIERS_USERS.length] as string, {
+          do: 'request',
+          key: nextKey(),
+        }),
+      )
       while (kernel.nextDue_us <= sent * REQUEST_INTERVAL_us) kernel.step()
       kernel.advanceTo(sent * REQUEST_INTERVAL_us)
       return true

@@ -1,6 +1,7 @@
 import { create } from 'zustand'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { jumpToStep, usePlayer } from '../../store/player/player.ts'
+import type { PhraseTable } from '../../engine/text/phraseTable.ts'
+import { jumpToStep, pausePlayback, usePlayer } from '../../store/player/player.ts'
 import { describeAllowedChallengeActions } from '../../store/session/allowedMoves.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession, useLoadedRun, useSession } from '../../store/session/session.ts'
@@ -19,7 +20,7 @@ import { type ChallengeAttempt, evaluateChallengeAttempt, listChallengeAttempts 
 const useRevealedHints = create<Readonly<Record<string, number>>>()(() => ({}))
 
 /** For each action on a message in flight, the label of its item in the message's menu. */
-const MESSAGE_ACTIONS: Readonly<Record<string, string>> = {
+const MESSAGE_ACTIONS: PhraseTable = {
   drop: 'Drop',
   delay: 'Delay',
   duplicate: 'Duplicate',
@@ -154,7 +155,7 @@ function ChallengeHelp({ opened, attempts }: { opened: LoadedRun; attempts: read
 
 /** Returns to the start of the original scenario, before any moves. */
 function tryAgain(): void {
-  usePlayer.getState().pause()
+  pausePlayback()
   mainSession.getState().switchTo(0)
   jumpToStep(0)
 }

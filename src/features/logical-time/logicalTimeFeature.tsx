@@ -1,14 +1,15 @@
 import { Clock } from 'lucide-react'
-import { lazy, type ReactNode, Suspense } from 'react'
+import { type ReactNode, Suspense } from 'react'
 import { LabeledCheckbox } from '../../ui/controls/LabeledCheckbox.tsx'
+import { lazyComponent } from '../../ui/lazyComponent.ts'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import type { RunPageFeature } from '../../ui/slots.tsx'
 import { showLogicalTime, useLogicalTimeSettings } from './settings.ts'
 
-const LazyFigure = lazy(async () => ({
-  default: (await import('./LogicalTimeDiagramWithControls.tsx')).LogicalTimeDiagramWithControls,
-}))
-const LazyPane = lazy(async () => ({ default: (await import('./LogicalTimeEventsPane.tsx')).LogicalTimeEventsPane }))
+const LazyFigure = lazyComponent(
+  async () => (await import('./LogicalTimeDiagramWithControls.tsx')).LogicalTimeDiagramWithControls,
+)
+const LazyPane = lazyComponent(async () => (await import('./LogicalTimeEventsPane.tsx')).LogicalTimeEventsPane)
 
 /** "Logical time": timestamps, happens-before and cuts on a large space-time diagram of the run. */
 export const logicalTimeFeature: RunPageFeature = {

@@ -1,6 +1,6 @@
 import type { LogicalTimeSettingsOfKeyStep } from '../../engine/scenario/scenario.ts'
 import { findDisplayedKeyStep } from '../../store/player/keyStepDisplay.ts'
-import { usePlayer, useSteppingMode } from '../../store/player/player.ts'
+import { useSteppingMode, useTargetKeyStep } from '../../store/player/player.ts'
 import { anyKeyStepShowsLogicalTime, mainSession, useLoadedRun, useSession } from '../../store/session/session.ts'
 import { revealPane, useSidebar } from '../../store/sidebar.ts'
 import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView, useView } from '../../store/view.ts'
@@ -46,7 +46,7 @@ export function closeLogicalTime(): void {
 export function useLogicalTimeSettingsOfKeyStep(): LogicalTimeSettings | undefined {
   const opened = useLoadedRun()
   const steppingMode = useSteppingMode()
-  const targetKeyStep = usePlayer((player) => player.targetKeyStep)
+  const targetKeyStep = useTargetKeyStep()
   return opened && findDisplayedKeyStep(opened, { steppingMode, targetKeyStep })?.definition.logical_time
 }
 

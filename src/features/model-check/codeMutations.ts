@@ -5,12 +5,12 @@ import { createMap, withoutItem } from '../../engine/text/collections.ts'
 import { editScenario } from '../../store/session/editScenario.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
-import { mainSession } from '../../store/session/session.ts'
+import { getRunOfMainSession } from '../../store/session/session.ts'
 import type { PseudocodeLineVariant } from '../../ui/panes/lineVariant.ts'
 
 /** Switches a line to another variant and recomputes the run. The view stays at the same event. */
 export function setPseudocodeLineVariant(line: string, text: string, variant: PseudocodeLineVariant): void {
-  const { opened } = mainSession.getState()
+  const opened = getRunOfMainSession()
   if (opened === undefined) return
   const change = (scenario: Scenario) => withPseudocodeLineVariant(scenario, line, variant)
   editScenario(`“${text}”`, change, stepOfSameEvent(opened, change(scenarioOfCurrentBranch(opened))))

@@ -1,10 +1,10 @@
 import { create } from 'zustand'
 import type { ModelCheckBounds } from '../../engine/checker/modelCheckSpec.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
-import { jumpToStep, usePlayer } from '../../store/player/player.ts'
+import { jumpToStep, switchSteppingMode, usePlayer } from '../../store/player/player.ts'
 import type { BranchId } from '../../store/session/branchTree.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { mainSession } from '../../store/session/session.ts'
+import { getRunOfMainSession, mainSession } from '../../store/session/session.ts'
 import { revealPane } from '../../store/sidebar.ts'
 import { mainView } from '../../store/view.ts'
 import { listenToWorker } from '../../store/worker/runWorkerTask.ts'
@@ -73,7 +73,7 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
   function search(target: CheckTarget, faultBudget: FaultBudget): void {
     worker?.terminate()
     set({ target, faultBudget, report: undefined })
-    const { opened } = mainSession.getState()
+    const opened = getRunOfMainSession()
     if (opened === undefined) return
     const { property, branch, step } = target
     worker = new Worker(new URL('./modelCheckWorker.ts', import.meta.url), { type: 'module' })
@@ -95,7 +95,7 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
     report: undefined,
 
     startCheck(property, from) {
-      const { opened } = mainSession.getState()
+      const opened = getRunOfMainSession()
       if (opened === undefined) return
       if (get().target === undefined) {
         stopWatching = watchOpenCheck()
@@ -132,7 +132,7 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
       const existingBranch = opened.tree.branches.find(({ origin }) => origin?.action === counterexample.origin.action)
       if (existingBranch === undefined) addBranch({ parent: target.branch, ...counterexample.origin })
       else switchTo(existingBranch.id)
-      usePlayer.getState().setSteppingMode('events')
+      switchSteppingMode('events')
       jumpToStep(counterexample.steps[0]?.step ?? target.step)
     },
 

@@ -1,11 +1,11 @@
 import type { Address } from '../../engine/kernel/role.ts'
+import { messagesSentBy } from '../../engine/logical-time/eventHistory.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Step } from '../../engine/record/step.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
-import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
+import type { FieldLabels, PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import { messageInSentence, nodeInSentence, say } from '../../narration/sentence.ts'
 import { findPseudocodeLine, type NarratableProtocol } from '../../narration/stepSentence.ts'
-import type { FieldLabels } from '../../scene/fieldNames.ts'
 
 /** One possible answer to a Predict question. */
 export interface QuizChoice {
@@ -82,7 +82,7 @@ export function describeStepTrigger(step: StepExecutedByNode, context: QuizConte
 }
 
 export function messagesSentByStep(step: Step, { recording }: QuizContext) {
-  return step.sent.flatMap((id) => recording.message(id) ?? [])
+  return messagesSentBy(recording, step)
 }
 
 /**

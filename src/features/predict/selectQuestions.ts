@@ -1,4 +1,4 @@
-import { compareNumbers, createArray } from '../../engine/text/collections.ts'
+import { compareNumbers, sampleEvenly } from '../../engine/text/collections.ts'
 import {
   limitQuizChoices,
   type QuizContext,
@@ -99,9 +99,4 @@ export function selectStepsToAskAbout(context: QuizContext, labGenerators: reado
     (stop) => !chosen.includes(stop) && generateQuizQuestionForStep(stop, context, labGenerators),
   )
   return [...chosen, ...sampleEvenly(others, QUESTIONS_PER_QUIZ - chosen.length)].sort(compareNumbers)
-}
-
-function sampleEvenly(steps: readonly number[], max: number): readonly number[] {
-  if (steps.length <= max) return steps
-  return createArray(max, (i) => steps[Math.floor((i * steps.length) / max)] as number)
 }

@@ -5,7 +5,7 @@ import { formatFieldPath } from '../../scene/fieldNames.ts'
 import { listItemsMentionedInSentence } from '../../scene/mention.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useView } from '../../store/view.ts'
+import { useChosenNode, useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { showCausesOfMentionedItem } from './askWhyAbout.ts'
 import { useLabContentForWhyPanel } from './labExplanations.ts'
@@ -22,7 +22,7 @@ const PAGE_SIZE = 16
 export function WhyPanelValuesTab({ opened }: { opened: LoadedRun }) {
   const { frame, protocol } = opened
   const { wordTracing } = useLabContentForWhyPanel()
-  const selected = useView((view) => view.selected)
+  const selected = useChosenNode()
   const followWord = useView((view) => view.followWord)
   const node = (selected !== undefined && frame.status(selected) ? selected : frame.last?.node) ?? undefined
   const follow = (word: string) => {

@@ -3,7 +3,7 @@ import { valueAtStatePath } from '../../engine/causes/readTracking.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep, type Step } from '../../engine/record/step.ts'
 import { type Sentence, type StepNote, sentenceToText } from '../../engine/record/stepNote.ts'
-import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
+import type { FieldLabels, PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
 import { say, wrongValueInSentence } from '../../narration/sentence.ts'
 import {
@@ -11,9 +11,10 @@ import {
   messageNounPhrase,
   type NarratableProtocol,
   narrateStep,
+  narrateStepAsText,
   nodeNounPhrase,
 } from '../../narration/stepSentence.ts'
-import { type FieldLabels, formatFieldPath } from '../../scene/fieldNames.ts'
+import { formatFieldPath } from '../../scene/fieldNames.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { formatShortValue } from './stateValues.ts'
@@ -220,5 +221,5 @@ function describeAlternative(
 ): Sentence | undefined {
   if (!notes?.some(({ says, sends }) => says ?? sends)) return undefined
   const other = narrateStep({ ...step, kind: step.kind, node: step.node, notes }, names)
-  return sentenceToText(other) === sentenceToText(narrateStep(step, names)) ? undefined : [prefix, ...other]
+  return sentenceToText(other) === narrateStepAsText(step, names) ? undefined : [prefix, ...other]
 }

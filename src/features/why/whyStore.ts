@@ -4,7 +4,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import { isEmbedded } from '../../store/embedded.ts'
 import { closePanel, isPanelOpen, openPanel } from '../../store/panel.ts'
 import { jumpToStep } from '../../store/player/player.ts'
-import { mainSession } from '../../store/session/session.ts'
+import { getRunOfMainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 import type { FeatureCommand } from '../featureCommand.ts'
 import type { CausalChainEntry } from './causalChain.ts'
@@ -30,7 +30,7 @@ export const useWhyPanelStore = create<WhyState>()(() => ({ questions: [], links
 
 /** Opens a question in the "Why?" panel. By default, it asks for the causes of the current step. */
 export function openQuestionInWhyPanel(question: Partial<WhyPanelQuestion> = {}): void {
-  const step = mainSession.getState().opened?.cursor ?? 0
+  const step = getRunOfMainSession()?.cursor ?? 0
   const earlier = isPanelOpen('Why') ? useWhyPanelStore.getState().questions : []
   useWhyPanelStore.setState({ questions: [...earlier, { tab: 'causes', step, ...question }] })
   openPanel('Why', repeatQuestionAt)

@@ -20,9 +20,7 @@ export const chordLegend: readonly LegendEntry[] = [
   },
   {
     drawing: (
-      <>
-        <path d="M4 26Q30 6 56 14" fill="none" stroke="var(--ink-2)" strokeWidth="1.75" markerEnd="url(#head-finger)" />
-      </>
+      <path d="M4 26Q30 6 56 14" fill="none" stroke="var(--ink-2)" strokeWidth="1.75" markerEnd="url(#head-finger)" />
     ),
     name: 'Lines across the ring',
     meaning:

@@ -6,7 +6,7 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
 import { performAction } from '../../store/session/performAction.ts'
-import { mainSession } from '../../store/session/session.ts'
+import { getRunOfMainSession } from '../../store/session/session.ts'
 import type { StuckRunRepairButton } from '../lab.ts'
 import { editConfigAndShowLastStep } from '../showOutcome.ts'
 import { listJoinedChordNodes } from './model/contacts.ts'
@@ -33,9 +33,9 @@ export function suggestRerunWithSuccessorLists({ frame, scenario }: ChordRun): S
 }
 
 function repair(successors: number): void {
-  const before = mainSession.getState().opened?.tree
+  const before = getRunOfMainSession()?.tree
   editConfigAndShowLastStep<ChordConfig>('the successor list', { successors })
-  const edited = mainSession.getState().opened?.tree
+  const edited = getRunOfMainSession()?.tree
   if (edited === before) return
   void whenRunIsFullyRecorded((opened) => opened.tree === edited && stabilizeAtEnd(opened as ChordRun))
 }

@@ -4,7 +4,7 @@ import { type DhtId, inHalfOpenInterval } from '../../protocols/dht/identifiers.
 import type { DhtOperation } from '../../protocols/dht/lookupResults.ts'
 import { BREAKPOINTS } from '../../ui/breakpoints.ts'
 import { ActionForm } from '../../ui/controls/ActionForm.tsx'
-import { type ActionFormField, integerField } from '../../ui/controls/actionFields.ts'
+import { type ActionFormField, type ActionFormValues, integerField } from '../../ui/controls/actionFields.ts'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
 import { crashRandomNodes } from './crashRandomNodes.ts'
@@ -67,7 +67,7 @@ export function DhtActionForms({ bits, world, live, selected, keys, routingChoic
   const startField = (id?: DhtId) => liveNodeField('from', 'Start at node', id)
   const sendRequest =
     (verb: string) =>
-    ({ key, value, from, routing }: Readonly<Record<string, string>>) => {
+    ({ key, value, from, routing }: ActionFormValues) => {
       const action = {
         do: verb,
         key: parseIdentifierOrName(key),
@@ -77,7 +77,7 @@ export function DhtActionForms({ bits, world, live, selected, keys, routingChoic
       }
       return performActionWithHashedNames(action, bits)
     }
-  const join = ({ node, via }: Readonly<Record<string, string>>) => {
+  const join = ({ node, via }: ActionFormValues) => {
     const action = { do: 'join', node: parseIdentifierOrName(node), via: parseIdentifierOrName(via) }
     return performActionWithHashedNames(action, bits, node)
   }

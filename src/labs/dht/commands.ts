@@ -1,5 +1,5 @@
 import { isNodeUp } from '../../engine/kernel/world.ts'
-import { mainSession } from '../../store/session/session.ts'
+import { getRunOfMainSession } from '../../store/session/session.ts'
 import type { LabCommand } from '../lab.ts'
 import { crashRandomNodes } from './crashRandomNodes.ts'
 import { runMaintenanceOnAllNodes } from './maintenance.ts'
@@ -22,6 +22,6 @@ export const createDhtPaletteCommands = (lab: string, maintenanceTitle: string):
 ]
 
 function hasLiveNode(): boolean {
-  const frame = mainSession.getState().opened?.frame
+  const frame = getRunOfMainSession()?.frame
   return frame?.addresses.some((address) => isNodeUp(frame, address)) ?? false
 }

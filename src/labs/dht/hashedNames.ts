@@ -10,7 +10,7 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { hashNameToId, isHexOrBinaryNumber, isNumeral } from '../../protocols/dht/nameHashing.ts'
 import { scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { performAction } from '../../store/session/performAction.ts'
-import { mainSession, useSession } from '../../store/session/session.ts'
+import { getRunOfMainSession, useSession } from '../../store/session/session.ts'
 import type { QuestionAboutAmbiguousInput } from '../../ui/controls/actionFields.ts'
 
 /** Returns the names of the nodes and keys in the current branch. */
@@ -36,7 +36,7 @@ export const createIdentifierFormField = (bits: number) =>
  * warning about it.
  */
 function confirmUnlessKnown(text: string, bits: number): QuestionAboutAmbiguousInput | undefined {
-  const { opened } = mainSession.getState()
+  const opened = getRunOfMainSession()
   const scenario = opened && scenarioOfCurrentBranch(opened)
   if (scenario !== undefined && listNamedIdentifiers(scenario).some(({ name }) => name === text)) return undefined
   return createIdentifierQuestion(text, { ...(scenario as Scenario<object> | undefined)?.config, bits })

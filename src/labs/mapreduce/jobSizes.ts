@@ -4,6 +4,7 @@ import { splitTextIntoLines } from '../../engine/input/lineEndings.ts'
 import { byteRangeOfLinesInSplit } from '../../engine/input/recordReader.ts'
 import type { ByteString } from '../../engine/input/utf8.ts'
 import { maxOverItems, namesOfItems } from '../../engine/text/collections.ts'
+import { sumOfField } from '../../protocols/collections.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../protocols/mapreduce/data/inputFiles.ts'
 import type { MapReduceScenario } from './typedRun.ts'
@@ -17,7 +18,7 @@ export const contentsOfJobInputFiles = ({
   files?: MapReduceScenario['files']
 }): ByteString[] => jobInputFiles(config, files).map(({ data }) => data)
 
-export const totalBytesOfFiles = (files: readonly ByteString[]): number => sum(files, ({ length }) => length)
+export const totalBytesOfFiles = (files: readonly ByteString[]): number => sumOfField(files, 'length')
 
 /** Returns the total number of splits that the files are divided into. */
 export function countSplitsOfFiles(files: readonly ByteString[], splitBytes: number): number {

@@ -1,8 +1,8 @@
 import { Fragment } from 'react'
 import { isNodeUp } from '../../engine/kernel/world.ts'
+import { namesOfItems } from '../../engine/text/collections.ts'
 import { isMesosLeaderUp } from '../../protocols/mesos/leader.ts'
 import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
-import { namesOf } from '../../protocols/mesos/scenario/specs.ts'
 import type { MesosWorld } from '../../protocols/mesos/world.ts'
 import { useNotices } from '../../store/notices.ts'
 import { performAction } from '../../store/session/performAction.ts'
@@ -11,6 +11,7 @@ import { ActionForm } from '../../ui/controls/ActionForm.tsx'
 import {
   type ActionFieldOption,
   type ActionFormField,
+  type ActionFormValues,
   checkboxesField,
   choiceField,
   integerField,
@@ -54,8 +55,6 @@ const POLICIES: readonly ActionFieldOption[] = [
 /** The maximum number of agents that the task form lists. A larger cluster gets a "Find an agent" form instead. */
 const MAX_LISTED_AGENTS = 8
 
-type Values = Readonly<Record<string, string>>
-
 /** An Answer and a Decline button for each manual framework that has an open offer. */
 function OfferAnswerButtons({ world }: { world: MesosWorld }) {
   return findOffersAwaitingUser(world).map((answer) => (
@@ -80,7 +79,7 @@ export function MesosActionBar() {
   const world = opened.frame
   const { agents, frameworks } = getMesosAgentsAndFrameworks(world)
   const live = frameworks.filter((name) => isNodeUp(world, name))
-  const names = namesOf(agents)
+  const names = namesOfItems(agents)
   // Whether an offer is waiting for the user's answer. The Answer and Decline buttons then need the space, so the agent
   // actions move into the overflow menu.
   const isAnswering = findOffersAwaitingUser(world).length > 0
@@ -170,7 +169,7 @@ function selectAgentByName(query: string, agents: readonly string[]): boolean {
   return found !== undefined
 }
 
-function parseTask({ count, cpus, mem_gb, duration_s }: Values) {
+function parseTask({ count, cpus, mem_gb, duration_s }: ActionFormValues) {
   return { count: Number(count), cpus: Number(cpus), mem_gb: Number(mem_gb), duration_s: Number(duration_s) }
 }
 

@@ -1,12 +1,12 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
+import { namesOfItems } from '../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import { mesosLeaderOf } from '../../protocols/mesos/leader.ts'
-import { namesOf } from '../../protocols/mesos/scenario/specs.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
 import { findDisplayedKeyStep } from '../../store/player/keyStepDisplay.ts'
 import { registerMainMoveSelector } from '../../store/player/mainMoves.ts'
-import { usePlayer, useSteppingMode } from '../../store/player/player.ts'
+import { useSteppingMode, useTargetKeyStep } from '../../store/player/player.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
 import { MessageMenu } from '../../ui/stage/MessageMenu.tsx'
 import { StageFigure } from '../../ui/stage/StageFigure.tsx'
@@ -63,7 +63,7 @@ function ClusterStage({ frame }: { frame: MesosFrame }) {
   const steppingMode = useSteppingMode()
   // A key step with `in_flight` may show the frame before its own step.
   const isRewound = frame.featuredMessages?.some((id) => id === frame.next?.messageId && !frame.last?.sent.includes(id))
-  const targetKeyStep = usePlayer((player) => player.targetKeyStep) ?? (isRewound ? frame.cursor + 1 : undefined)
+  const targetKeyStep = useTargetKeyStep() ?? (isRewound ? frame.cursor + 1 : undefined)
   const keyStep = opened && findDisplayedKeyStep(opened, { steppingMode, targetKeyStep })
   const focus = useMemo(() => getMesosStepFocus(frame, keyStep), [frame, keyStep])
   const layout = useMemo(
@@ -83,9 +83,9 @@ function ClusterStage({ frame }: { frame: MesosFrame }) {
 
   const { frameworks, agents } = getMesosAgentsAndFrameworks(frame)
   const leader = mesosLeaderOf(frame)
-  const ids = [...frameworks, leader, ...namesOf(agents)]
+  const ids = [...frameworks, leader, ...namesOfItems(agents)]
   const squares = shapes?.diagram ? undefined : layout?.map
-  const usage = layout?.hasRows === false && summarizeAgentUsage(buildAgentMapCells(frame, namesOf(agents)))
+  const usage = layout?.hasRows === false && summarizeAgentUsage(buildAgentMapCells(frame, namesOfItems(agents)))
   const undrawn = shapes?.undrawnMessages
     ? ` · ${formatCountWithSeparators(shapes.undrawnMessages, 'message')} in flight`
     : ''

@@ -3,11 +3,11 @@ import { kindOfHandlerInput } from '../../engine/run/stableNamesOfSteps.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { MesosConfig } from '../../protocols/mesos/scenario/config.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { jumpToStep } from '../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
 import { editScenarioConfig } from '../../store/session/editConfig.ts'
 import { performAction } from '../../store/session/performAction.ts'
-import { mainSession } from '../../store/session/session.ts'
+import { getRunOfMainSession } from '../../store/session/session.ts'
 import { LAST_STEP_CURSOR } from '../showOutcome.ts'
 import { openOfferAnswerEditor } from './answer/draft.ts'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
@@ -19,7 +19,7 @@ import type { MesosRun } from './typedRun.ts'
  */
 export function rerunWithMesosConfig(description: string, change: (config: MesosConfig) => MesosConfig): void {
   editScenarioConfig(description, change, LAST_STEP_CURSOR)
-  void whenRunIsFullyRecorded(({ recording }) => usePlayer.getState().seek(firstTasksPlacedStep(recording)))
+  void whenRunIsFullyRecorded(({ recording }) => jumpToStep(firstTasksPlacedStep(recording)))
 }
 
 /** Returns the last step at which a task reaches its agent, among the steps before the first task ends. */
@@ -33,16 +33,16 @@ function firstTasksPlacedStep({ steps }: Recording): number {
  * Does nothing if the run has no such key step.
  */
 export function goToKeyStepAndPerformAction(at: string, action: ScenarioAction): void {
-  const { opened } = mainSession.getState()
+  const opened = getRunOfMainSession()
   const found = opened && keyStepsOfRun(opened).find(({ definition }) => definition.at === at)
   if (found === undefined) return
-  usePlayer.getState().seek(found.step)
+  jumpToStep(found.step)
   performAction(action)
 }
 
 /** Opens the answer editor for the first offer that waits for the user. */
 export function openEditorForFirstOffer(): void {
-  const run = mainSession.getState().opened as MesosRun | undefined
+  const run = getRunOfMainSession() as MesosRun | undefined
   const [answer] = run === undefined ? [] : findOffersAwaitingUser(run.frame)
   if (answer !== undefined) openOfferAnswerEditor(answer)
 }

@@ -18,6 +18,7 @@ import {
   type QuorumPutResult,
   type QuorumRequest,
 } from '../../protocols/quorum/messages.ts'
+import { sendersOfReplies } from '../../protocols/quorum/votes.ts'
 import { isQuorumPut, quorumOperationsOnKey, verdictOnQuorumGet } from './model/typedFrame.ts'
 
 const askOverlap: QuizQuestionGenerator = (step, trace) => {
@@ -60,7 +61,7 @@ const askStale: QuizQuestionGenerator = (step, trace) => {
       { label: 'Fresh', isRight: evaluation.fresh },
       { label: 'Stale', isRight: !evaluation.fresh },
     ],
-    reason: `${before} completed before the read began. The newest value from ${answers.map(({ from }) => from).join(', ')} was ${formatReplicaValue(copy)}.`,
+    reason: `${before} completed before the read began. The newest value from ${sendersOfReplies(answers).join(', ')} was ${formatReplicaValue(copy)}.`,
   }
 }
 

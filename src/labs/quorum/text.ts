@@ -1,3 +1,4 @@
+import { LIST_WITHOUT_SERIAL_COMMA } from '../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import {
   formatQuorumMessage,
@@ -8,12 +9,6 @@ import {
 } from '../../protocols/quorum/messages.ts'
 import { formatVectorClock, type ReplicaValue, type WriteVersion } from '../../protocols/quorum/versions.ts'
 import { truncateLabel } from '../../scene/graphics/fitText.ts'
-
-const SUFFIXES: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd', other: 'th' }
-const RULES = new Intl.PluralRules('en', { type: 'ordinal' })
-
-/** Formats a position as "1st", "2nd", "3rd" and so on. */
-export const formatOrdinal = (position: number) => `${position}${SUFFIXES[RULES.select(position)]}`
 
 /** The read repair policy. It determines the label of the messages that a get writes to outdated replicas. */
 export type ReadRepairPolicy = QuorumConfig['read']
@@ -44,9 +39,6 @@ export function formatWriteVersion({ clock, timestamp_us, writer }: WriteVersion
 export const formatShortWriteVersion = ({ clock, timestamp_us }: WriteVersion): string =>
   clock ? formatVectorClock(clock) : `timestamp ${Math.round(timestamp_us / 1000)} ms`.replace('-', '−')
 
-/** The British format has no comma before "and": "N1, N2 and N3". */
-export const ENGLISH_LIST_FORMAT = new Intl.ListFormat('en-GB')
-
 /** A long list shows this many names, and only counts the rest. */
 const MAX_LISTED_NAMES = 3
 
@@ -56,7 +48,7 @@ export function formatReplicaNames(all: readonly string[]): string {
     all.length > MAX_LISTED_NAMES + 1
       ? [...all.slice(0, MAX_LISTED_NAMES), `${all.length - MAX_LISTED_NAMES} more`]
       : all
-  return ENGLISH_LIST_FORMAT.format(names)
+  return LIST_WITHOUT_SERIAL_COMMA.format(names)
 }
 
 /** Formats a write that a node stores for an unreachable replica, such as "v2 for N3". */

@@ -3,9 +3,9 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { findByName } from '../../engine/text/collections.ts'
 import { ConfiguredThreadProgram, threadProgramSetupOf } from '../../protocols/threads/code.ts'
 import type { ThreadsSnapshot } from '../../protocols/threads/snapshot.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { jumpToStep } from '../../store/player/player.ts'
 import { performAction } from '../../store/session/performAction.ts'
-import { mainSession } from '../../store/session/session.ts'
+import { getRunOfMainSession, mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
 import { findStepThatFinishesCodeLine } from './model/threadsViewModel.ts'
@@ -16,17 +16,17 @@ import { editThreadsScenario } from './typedRun.ts'
  * have not started yet, the action is performed after they have started.
  */
 function performBetweenLines(action: ScenarioAction): boolean {
-  const { opened } = mainSession.getState()
+  const opened = getRunOfMainSession()
   if (opened === undefined) return false
   const { recording, cursor, scenario } = opened
   const started = ConfiguredThreadProgram.of(threadProgramSetupOf(scenario)).threads.length
   const at_step = findStepThatFinishesCodeLine(recording, Math.max(started, cursor))
-  usePlayer.getState().seek(at_step)
+  jumpToStep(at_step)
   if (!performAction({ ...action, at_step })) return false
   // The action creates a new run, which is recorded in the background. Wait until the recording is complete, and then
   // go to the action's result.
   const show = () => {
-    const now = mainSession.getState().opened
+    const now = getRunOfMainSession()
     if (now?.isRecording) return
     stop()
     if (now !== undefined)

@@ -3,6 +3,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import { areEqualAsJson } from '../../engine/record/difference.ts'
 import type { Sentence, StepExplanation } from '../../engine/record/stepNote.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { CompletedCustomHandlerCall, CustomFact } from '../../protocols/custom/facts.ts'
 import { formatProtocolValue } from '../../protocols/custom/formatValue.ts'
@@ -59,7 +60,7 @@ function explainLine(line: number, effects: readonly ProtocolEffect[]): StepExpl
       if (effect.kind === 'send') return `sends ${formatCustomMessageLabel({ body: effect.message })}`
       return effect.kind === 'choose' ? `chooses ${formatChoice(effect)}` : []
     })
-  const value = shortenWithEllipsis([...new Set(texts)].join(', '), MAX_VALUE_CHARACTERS)
+  const value = shortenWithEllipsis(distinctItems(texts).join(', '), MAX_VALUE_CHARACTERS)
   return { line: customSourceLineId(line), ...(value && { value }) }
 }
 

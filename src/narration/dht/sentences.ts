@@ -4,7 +4,9 @@ import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import { formatWithSeparators } from '../../engine/text/plural.ts'
 import type { DhtFact } from '../../protocols/dht/facts.ts'
 import type { SentencesByFactKind } from '../createFactNarration.ts'
-import { joinSentences, nodeInSentence, say } from '../sentence.ts'
+import { HEAL_NETWORK_REMEDY } from '../explanation.ts'
+import { nodesInSentence } from '../nodesInSentence.ts'
+import { nodeInSentence, say } from '../sentence.ts'
 
 /** Returns "Node 4", for the start of a sentence. */
 export const dhtNodeAtSentenceStart = (id: Address): Sentence => say`Node ${nodeInSentence(id)}`
@@ -14,7 +16,7 @@ export const dhtNodeInSentence = (id: Address): Sentence => say`node ${nodeInSen
 
 /** Returns "node 4", "nodes 4 and 8" or "nodes 4, 8 and 12". */
 export const dhtNodeListInSentence = (ids: readonly Address[]): Sentence =>
-  say`${ids.length === 1 ? 'node ' : 'nodes '}${joinSentences(ids.map((id) => [nodeInSentence(id)]))}`
+  say`${ids.length === 1 ? 'node ' : 'nodes '}${nodesInSentence(ids)}`
 
 /** Like `dhtNodeListInSentence`, but for more than three nodes it returns only their count. */
 export const fewDhtNodesInSentence = (ids: readonly Address[]): Sentence =>
@@ -22,7 +24,7 @@ export const fewDhtNodesInSentence = (ids: readonly Address[]): Sentence =>
 
 export const PARTITIONED_NETWORK_PROBLEM: BlockedWorkExplanation = {
   says: say`The network is partitioned`,
-  remedy: { label: 'Heal the network', actions: [{ do: 'heal' }] },
+  remedy: HEAL_NETWORK_REMEDY,
 }
 
 export const describeMissingDhtReply = (self: Address, from: Address): Sentence =>

@@ -32,6 +32,7 @@ import {
   isWithinMesosRole,
 } from '../../protocols/mesos/state.ts'
 import { frameworkStateOf, type MesosWorld, mesosNodesWithRole } from '../../protocols/mesos/world.ts'
+import { HEAL_NETWORK_REMEDY } from '../explanation.ts'
 import { nodeInSentence, say } from '../sentence.ts'
 
 /**
@@ -105,7 +106,7 @@ function diagnoseUnreachable(
   if (isNodeCrashed(world, name))
     return { why: 'is down', remedy: { label: `Recover ${name}`, actions: [{ do: 'recover', node: name }] } }
   return isPartitionedFromMesosLeader(world, name)
-    ? { why: 'cannot reach the master', remedy: { label: 'Heal the network', actions: [{ do: 'heal' }] } }
+    ? { why: 'cannot reach the master', remedy: HEAL_NETWORK_REMEDY }
     : undefined
 }
 

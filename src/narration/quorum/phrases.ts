@@ -6,9 +6,9 @@ import { formatReplicaValue, type QuorumOperationState, type QuorumRequest } fro
 import type { ReplicaValue, ReplicaValueOrNil } from '../../protocols/quorum/versions.ts'
 import type { QuorumSizeInVotes } from '../../protocols/quorum/votes.ts'
 import { countVotes } from '../../protocols/quorum/votes.ts'
+import { nodesInSentence } from '../nodesInSentence.ts'
 import {
   changedValueInSentence,
-  joinSentences,
   keyInSentence,
   messageInSentence,
   nodeInSentence,
@@ -22,7 +22,7 @@ const MAX_NAMES = 5
 /** Returns "N1, N3 and N4" with each name drawn as a node, or only the count if there are many. */
 export function replicasInSentence(names: readonly Address[]): Sentence {
   if (names.length > MAX_NAMES) return [`${names.length} replicas`]
-  return joinSentences(names.map((name) => [nodeInSentence(name)]))
+  return nodesInSentence(names)
 }
 
 /** Client names that describe a role. A sentence says "the writer" for such a name, not "client writer". */

@@ -24,6 +24,7 @@ import type {
 import { valueStoredOnReplica } from '../../protocols/quorum/messages.ts'
 import { replicasByAccessedKey } from '../../protocols/quorum/result.ts'
 import { hasNewerVersion, hasVersionOrNewer, listVersions } from '../../protocols/quorum/versions.ts'
+import { sendersOfReplies } from '../../protocols/quorum/votes.ts'
 import { keyInSentence, nodeInSentence, say } from '../sentence.ts'
 import { clientInSentence, quorumCallInSentence, replicasInSentence, replicaValueInSentence } from './phrases.ts'
 
@@ -119,7 +120,7 @@ function explainFailure(
   if (op === undefined && verb === 'get') return { why: NO_QUORUM, missing: [] }
   const repair = op?.do === 'get' ? op.repair : null
   const refused = (op?.do === 'put' ? op.refused : repair?.refused) ?? []
-  const counted = repair?.acks ?? [...acks, ...answers.map(({ from }) => from)]
+  const counted = repair?.acks ?? [...acks, ...sendersOfReplies(answers)]
   // The status `failed` means that too many replicas refused. The replies of the other replicas may still have been in
   // flight, so those replicas are not reported as silent.
   const silent = status === 'failed' ? [] : withoutItems(replicas, [...counted, ...refused])

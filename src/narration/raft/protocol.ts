@@ -11,6 +11,7 @@ import type { RaftFact } from '../../protocols/raft/facts.ts'
 import { isRaftHeartbeat, raftProtocol } from '../../protocols/raft/protocol.ts'
 import type { RaftNodeState } from '../../protocols/raft/state.ts'
 import { createFactNarration, withNarration } from '../createFactNarration.ts'
+import { HEAL_NETWORK_REMEDY } from '../explanation.ts'
 import { nodeInSentence, say } from '../sentence.ts'
 import { raftClientSentences } from './clientSentences.ts'
 import { raftElectionSentences } from './electionSentences.ts'
@@ -44,7 +45,7 @@ function explainMissingRaftLeader(world: World<RaftNodeState>): BlockedWorkExpla
     return [{ says: say`No server has won an election yet`, remedy }]
   }
   const remedy = world.networkPartition
-    ? { label: 'Heal the network', actions: [{ do: 'heal' }] }
+    ? HEAL_NETWORK_REMEDY
     : { label: 'Recover all servers', actions: down.map(([node]) => ({ do: 'recover', node })) }
   return [{ says: say`Too few servers can reach each other to form a majority, so no entry can be committed`, remedy }]
 }

@@ -5,6 +5,7 @@ import { lostSparkExecutors } from '../../protocols/spark/driver/role.ts'
 import { formatSparkProgramFailure } from '../../protocols/spark/programFailure.ts'
 import { isWaitingForExecutors } from '../../protocols/spark/progress.ts'
 import { SPARK_DRIVER_ADDRESS, type SparkNodeState, sparkDriverOf } from '../../protocols/spark/state.ts'
+import { HEAL_NETWORK_REMEDY } from '../explanation.ts'
 import { nodeInSentence, say } from '../sentence.ts'
 
 export function findStuckSparkWork(world: World<SparkNodeState>): BlockedWorkExplanation[] {
@@ -17,8 +18,7 @@ export function findStuckSparkWork(world: World<SparkNodeState>): BlockedWorkExp
   }
   if (!isWaitingForExecutors(world)) return []
   const says = say`The job cannot continue, because the ${nodeInSentence(SPARK_DRIVER_ADDRESS)} has lost every executor`
-  if (world.networkPartition !== undefined)
-    return [{ says, remedy: { label: 'Heal the network', actions: [{ do: 'heal' }] } }]
+  if (world.networkPartition !== undefined) return [{ says, remedy: HEAL_NETWORK_REMEDY }]
   const node = lostSparkExecutors(driver).find((name) => isNodeCrashed(world, name))
   return [
     node === undefined ? { says } : { says, remedy: { label: `Recover ${node}`, actions: [{ do: 'recover', node }] } },

@@ -39,7 +39,7 @@ export function createQtiPackage(groups: readonly ProblemVariants[]): Uint8Array
     ...images,
   }
   const entries = Object.entries(files).map(([path, text]) => [path, strToU8(text)])
-  return zipSync(Object.fromEntries(entries), { mtime: FILE_DATE }) as Uint8Array<ArrayBuffer>
+  return zipSync(Object.fromEntries(entries), { mtime: FILE_DATE })
 }
 
 const hashText = (text: string): string => bytesToHex(sha256(strToU8(text))).slice(0, 16)

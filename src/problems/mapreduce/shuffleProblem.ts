@@ -1,7 +1,7 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { ascendingBy } from '../../engine/text/collections.ts'
 import { narratedMapReduceProtocol } from '../../narration/mapreduce/protocol.ts'
-import { sumOverItems } from '../../protocols/collections.ts'
+import { sumOfField } from '../../protocols/collections.ts'
 import { parseKeysWithValues, parsePairs } from '../../protocols/mapreduce/data/pairs.ts'
 import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
 import { createProblemScenarioHeader, runScenarioAndObserveSteps } from '../observedRun.ts'
@@ -43,7 +43,7 @@ export function generateShuffleProblem(seed: number): PracticeProblem {
     reducer,
     values: new Map(parseKeysWithValues(grouped ?? '')).get(key) as number[],
     output: new Map(parsePairs(outputPairs ?? '')).get(key) as number,
-    pairCount: sumOverItems(pieces, ({ records }) => records),
+    pairCount: sumOfField(pieces, 'records'),
   }
   const { values, output, pairCount } = answer
   const firstStepWhere = (condition: (seen: ObservedReducer) => boolean) =>

@@ -1,5 +1,7 @@
+import type { FieldLabels } from '../../engine/run/protocol.ts'
+
 /** The names that the page shows for the fields of a Chord node's state, including nested fields. */
-export const chordFieldLabels: Readonly<Record<string, string>> = {
+export const chordFieldLabels: FieldLabels = {
   backups: 'further successors',
   fingers: 'finger table',
   keys: 'stored keys',

@@ -4,6 +4,7 @@ import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
+import { getOrCompute } from '../collections.ts'
 import { SEQUENCE_NUMBER_FIELDS, withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
 import { namedIdentifiersAsResultField } from '../dht/hashedNames.ts'
 import { type DhtId, inHalfOpenInterval } from '../dht/identifiers.ts'
@@ -95,8 +96,7 @@ const rings = new WeakMap<RunningWorld<ChordState>, { readonly ring: ChordRingTo
 
 /** Returns the current ring. Updates only the nodes that have taken a step since the last check. */
 function ringOf(world: RunningWorld<ChordState>): ChordRingTopology {
-  const known = rings.get(world) ?? { ring: new ChordRingTopology(world), steps: world.steps }
-  rings.set(world, known)
+  const known = getOrCompute(rings, world, () => ({ ring: new ChordRingTopology(world), steps: world.steps }))
   for (const address of world.touchedSince(known.steps)) {
     known.ring.updateNode(address as DhtId, isNodeUp(world, address), world.state(address) as ChordState)
   }

@@ -5,6 +5,7 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { commonActionSchemas, defineActionSchema, scenarioSchema, textSchema } from '../../engine/scenario/schema.ts'
 import { isObject, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
+import { findByName } from '../../engine/text/collections.ts'
 import { actionsAcceptedBySchema, validateNameIsKnown, validateNodesInActionExist } from '../formatChecks.ts'
 import { CUSTOM_PROTOCOL_LIMITS } from './runtime/limits.ts'
 import { loadProtocolModule, validateProtocolInvariants } from './runtime/protocolSandbox.ts'
@@ -59,7 +60,7 @@ export const customScenarioFormat: ScenarioParsingRules = {
 function validateAction(module: ProtocolModule, action: ScenarioAction, path: DocumentPath): ValidationError[] {
   const { nodes, commands } = module
   if (action.do !== 'command') return validateNodesInActionExist(action, path, nodes)
-  const command = commands.find(({ name }) => name === action.name)
+  const command = findByName(commands, action.name)
   return command === undefined
     ? validateName([...path, 'name'], action.name, commands.map(nameOf), 'commands')
     : validateName([...path, 'node'], action.node, command.nodes, 'nodes for this command')

@@ -1,5 +1,7 @@
 import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
+import { isNodeCrashed } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
+import { createRecord } from '../../engine/text/collections.ts'
 import { customScenarioFormat } from './format.ts'
 import { createCustomCodeListing } from './listing.ts'
 import { formatCustomMessageLabel } from './messages.ts'
@@ -43,8 +45,8 @@ const customProtocol: CustomProtocol = {
   listing: ({ config }) => createCustomCodeListing((config as CustomConfig).source),
   label: formatCustomMessageLabel,
   result: (world) => ({
-    nodes: Object.fromEntries(world.addresses.map((node) => [node, sortedCopyOf(world.state(node) ?? {})])),
-    crashed: world.addresses.filter((node) => world.status(node) === 'crashed'),
+    nodes: createRecord(world.addresses, (node) => sortedCopyOf(world.state(node) ?? {})),
+    crashed: world.addresses.filter((node) => isNodeCrashed(world, node)),
   }),
   script: {
     startupInstructions: ({ config }) =>
@@ -52,7 +54,7 @@ const customProtocol: CustomProtocol = {
     // No other event may come between the onStart handlers, because the model checker assumes that they all run first.
     uninterruptedSteps: ({ config }) => nodesToStart(config).length,
     checkPreconditions: ({ do: verb, node }, world) =>
-      verb === 'command' && world.status(node as string) === 'crashed'
+      verb === 'command' && isNodeCrashed(world, node as string)
         ? [{ path: '', text: `Node ${node} cannot run a command, because it has crashed.` }]
         : [],
   },

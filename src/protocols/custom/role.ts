@@ -2,6 +2,8 @@ import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
 import { millisecondsToMicroseconds } from '../../engine/kernel/time.ts'
 import { areEqualAsJson } from '../../engine/record/difference.ts'
 import { unwrapDraftForReading } from '../../engine/record/draft.ts'
+import { isObjectOrArray } from '../../engine/text/collections.ts'
+import { mapRecordValues } from '../collections.ts'
 import type { CustomFact } from './facts.ts'
 import { createCustomMessage } from './messages.ts'
 import { findHandlerSourceRange, runProtocolHandler } from './runtime/protocolSandbox.ts'
@@ -65,12 +67,7 @@ export function createCustomRole(
  * Returns a shallow copy of a state. A deep copy is unnecessary, because nested values are replaced and never modified.
  */
 const snapshotOf = (state: CustomNodeState): CustomNodeState =>
-  Object.fromEntries(
-    Object.entries(state).map(([field, value]) => [
-      field,
-      typeof value === 'object' && value !== null ? unwrapDraftForReading(value) : value,
-    ]),
-  )
+  mapRecordValues(state, (value) => (isObjectOrArray(value) ? unwrapDraftForReading(value) : value))
 
 function applyEffect(effect: ProtocolEffect, ctx: Context): void {
   if (effect.kind === 'send') ctx.send(effect.to, createCustomMessage(effect.message))

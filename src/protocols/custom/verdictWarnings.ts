@@ -1,5 +1,6 @@
 import type { ExploredNodeStates } from '../../engine/checker/modelCheckSpec.ts'
 import { areEqualAsJson } from '../../engine/record/difference.ts'
+import { createArray, distinctItems, isObjectOrArray } from '../../engine/text/collections.ts'
 import { checkProtocolInvariants, findValuesReadByInvariants } from './runtime/protocolSandbox.ts'
 import type { ProtocolModule, StatePathReadByInvariant } from './runtime/types.ts'
 import type { CustomNodeState } from './state.ts'
@@ -30,7 +31,7 @@ export function findWarningsAboutInvariantResults(
   }
   if (statesByNode.every((states, node) => states.every((state) => areEqualAsJson(state, initialStates[node]))))
     return ['The state of every node keeps its value from init, so this result proves nothing.', ...warnings]
-  const combinations = Array.from({ length: TRACED_COMBINATIONS }, (_, i) =>
+  const combinations = createArray(TRACED_COMBINATIONS, (i) =>
     statesByNode.map((states) => states[Math.floor(((i + 1) * (states.length - 1)) / TRACED_COMBINATIONS)] ?? {}),
   )
   const traces = [initialStates, ...combinations].map((states) => findValuesReadByInvariants(module, states))
@@ -46,9 +47,6 @@ export function findWarningsAboutInvariantResults(
   return [...ofInvariants, ...warnings]
 }
 
-const isContainer = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null
-
 function describeUnknownField(
   reads: readonly StatePathReadByInvariant[],
   statesByNode: StatesByNode,
@@ -57,7 +55,7 @@ function describeUnknownField(
   const names = reads.flatMap(({ path }) => path).filter((key) => /^[A-Za-z_]/.test(key) && !nodes.includes(key))
   const unknown = new Set(names)
   const removeKnown = (value: unknown) => {
-    if (!isContainer(value)) return
+    if (!isObjectOrArray(value)) return
     for (const key of Object.getOwnPropertyNames(value)) unknown.delete(key)
     if (unknown.size > 0) Object.values(value).forEach(removeKnown)
   }
@@ -82,7 +80,7 @@ function describeConstantReads(
     return statesByNode[node]?.every((state) => observe(state, read) === initial)
   })
   if (!isConstant) return undefined
-  const fields = [...new Set(ofNodes.flatMap(({ path }) => path[1] ?? []))]
+  const fields = distinctItems(ofNodes.flatMap(({ path }) => path[1] ?? []))
   if (fields.length === 0) return 'reads no field of any state, so this result proves nothing about it.'
   const list = fields.slice(0, MAX_LISTED_FIELDS).join(', ') + (fields.length > MAX_LISTED_FIELDS ? ', …' : '')
   return `reads only values that never change (${list}). If they should change, this result proves nothing.`
@@ -94,7 +92,7 @@ function describeConstantReads(
  * tracked as a separate read.
  */
 function observe(state: unknown, { path, isKeys }: StatePathReadByInvariant): unknown {
-  const value = path.slice(1).reduce((outer, key) => (isContainer(outer) ? outer[key] : undefined), state)
-  if (!isContainer(value)) return JSON.stringify(value)
+  const value = path.slice(1).reduce((outer, key) => (isObjectOrArray(outer) ? outer[key] : undefined), state)
+  if (!isObjectOrArray(value)) return JSON.stringify(value)
   return `${Array.isArray(value) ? 'array' : 'object'} ${isKeys ? JSON.stringify(Object.keys(value)) : ''}`
 }

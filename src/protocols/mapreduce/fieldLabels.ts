@@ -1,5 +1,7 @@
+import type { FieldLabels } from '../../engine/run/protocol.ts'
+
 /** Display names of the state fields of the client, the master, the namenode and the workers. */
-export const mapReduceFieldLabels: Readonly<Record<string, string>> = {
+export const mapReduceFieldLabels: FieldLabels = {
   // Shared by several roles.
   why: 'failure reason',
   tries: 'retries',

@@ -96,14 +96,12 @@ const actionsOf = ({ actions }: Fields): readonly Fields[] => (Array.isArray(act
 /** Reports duplicate worker names and file names. */
 function validateNames({ workers, input }: MapReduceConfig): ValidationError[] {
   const validateList = (list: readonly { readonly name: string }[], ...path: string[]) =>
-    validateUnique(names(list), (i) => ['config', ...path, i, 'name'], 'a name that is not already used')
+    validateUnique(namesOfItems(list), (i) => ['config', ...path, i, 'name'], 'a name that is not already used')
   return [
     ...(typeof workers === 'number' ? [] : validateList(workers, 'workers')),
     ...(input !== undefined && 'files' in input ? validateList(input.files, 'input', 'files') : []),
   ]
 }
-
-const names = (list: readonly { readonly name: string }[]) => namesOfItems(list)
 
 /** Returns the size of each input file in bytes. A built-in text is not loaded yet, so the maximum size is assumed. */
 function fileSizes(config: MapReduceConfig): number[] {
@@ -212,7 +210,7 @@ function typicalLatency(latency: LatencyDistribution): number {
 
 /** Reports invalid actions, such as unknown node names, a second submit, or a submit without input. */
 function validateActions(document: Fields, config: Sizes, isValid: IsValidAtPath): ValidationError[] {
-  const workers = names(workerConfigsOf(config))
+  const workers = namesOfItems(workerConfigsOf(config))
   const nodes = [MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE, ...workers]
   let submitted = false
   return actionsAcceptedBySchema(document, isValid).flatMap(({ action, path }) => {

@@ -1,4 +1,6 @@
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
+import type { FileTextsByName } from '../../engine/scenario/scenario.ts'
+import type { PhraseTable } from '../../engine/text/phraseTable.ts'
 import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
 
 /** HDFS reads and writes as shown on the lecture slides, with Hadoop's names. */
@@ -170,19 +172,19 @@ export const MAPREDUCE_PSEUDOCODE: readonly PseudocodeProcedure[] = [
   ...MAINTENANCE,
 ]
 
-const USER_FUNCTION_LINES: Readonly<Record<string, string>> = {
+const USER_FUNCTION_LINES: PhraseTable = {
   'map.map': 'for each record: call map()',
   'reduce.emit': 'for each key: reduce(key, values)',
 }
 
-const RECORDED_JOB_LINES: Readonly<Record<string, string>> = {
+const RECORDED_JOB_LINES: PhraseTable = {
   'map.map': 'pipe the lines to the mapper',
   'map.combine': 'pipe the pairs to the combiner',
   'reduce.sort': 'sort the pairs by key',
   'reduce.emit': 'pipe the pairs to the reducer',
 }
 
-const listingWith = (texts: Readonly<Record<string, string>>): readonly PseudocodeProcedure[] =>
+const listingWith = (texts: FileTextsByName): readonly PseudocodeProcedure[] =>
   MAPREDUCE_PSEUDOCODE.map((procedure) => ({
     ...procedure,
     lines: procedure.lines.map((line) => ({ ...line, text: texts[line.id] ?? line.text })),

@@ -164,7 +164,7 @@ export type MesosFrameworkFact = FactUnionFromTable<{
 
   statusRecorded: { update: TaskStatusUpdate; agent: string; job: string | null }
   oldStatusIgnored: { update: TaskStatusUpdate; agent: string }
-  taskRequeued: { task: string; agent: string }
+  taskRequeued: MesosTaskPlacement
   taskAbandoned: { task: string }
 }>
 

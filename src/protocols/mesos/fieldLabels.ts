@@ -1,5 +1,7 @@
+import type { FieldLabels } from '../../engine/run/protocol.ts'
+
 /** Display names of the state fields whose raw names are not plain English. */
-export const mesosFieldLabels: Readonly<Record<string, string>> = {
+export const mesosFieldLabels: FieldLabels = {
   accepted: 'accepted offers',
   again: 'is a repeated offer',
   allocated: 'allocated resources',

@@ -1,5 +1,7 @@
+import type { FieldLabels } from '../../engine/run/protocol.ts'
+
 /** Display names of the state fields of CAN, Pastry, Tapestry and Kademlia nodes. */
-export const OVERLAY_FIELD_LABELS: Readonly<Record<string, string>> = {
+export const OVERLAY_FIELD_LABELS: FieldLabels = {
   isMember: 'has joined',
   keys: 'stored keys',
   id: 'ID',

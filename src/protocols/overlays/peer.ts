@@ -1,5 +1,4 @@
 import type { HandlerContext, OperationId } from '../../engine/kernel/role.ts'
-import { idsOfItems } from '../../engine/text/collections.ts'
 import type { SequenceNumberState } from '../dht/duplicateSuppression.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { DhtOperation } from '../dht/lookupResults.ts'
@@ -74,8 +73,6 @@ export interface OverlayNodeState extends StateWithPendingDhtRequests<PendingOve
 }
 
 export const EMPTY_LIST: readonly never[] = Object.freeze([])
-
-export const idsOfOverlayNodes = (nodes: readonly { readonly id: DhtId }[]): DhtId[] => idsOfItems(nodes)
 
 export const createEmptyOverlayNodeState = (
   rules: OverlaySettings,

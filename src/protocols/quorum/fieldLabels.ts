@@ -1,5 +1,7 @@
+import type { FieldLabels } from '../../engine/run/protocol.ts'
+
 /** Display names of the fields in the states of replicas and clients. */
-export const quorumFieldLabels: Readonly<Record<string, string>> = {
+export const quorumFieldLabels: FieldLabels = {
   copies: 'stored values',
   copy: 'stored value',
   refusing: 'number of upcoming writes that will fail',

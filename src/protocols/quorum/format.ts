@@ -10,7 +10,7 @@ import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { namesOfItems } from '../../engine/text/collections.ts'
-import { validateAtMost, validateUnique } from '../formatChecks.ts'
+import { validateAtMost, validateNameIsKnown, validateUnique } from '../formatChecks.ts'
 import { QUORUM_LIMITS, type QuorumConfig, quorumActionSchema, quorumConfigSchema } from './config.ts'
 import { quorumProperties } from './invariants/properties.ts'
 import { validateQuorumActions } from './validation/validateActions.ts'
@@ -109,9 +109,7 @@ function validatePlacement({ nodes, n, placement }: QuorumConfig, isValidAt: IsV
   return entries.flatMap(([key, replicas]) => {
     const path = ['config', 'placement', key]
     const unknownNodeErrors = replicas.flatMap((name, i) =>
-      nodes.includes(name)
-        ? []
-        : [createExpectedGotError([...path, i], `one of ${formatNameList(nodes)}`, name, nodes)],
+      validateNameIsKnown([...path, i], name, nodes, `one of ${formatNameList(nodes)}`),
     )
     if (unknownNodeErrors.length > 0) return unknownNodeErrors
     if (replicas.length !== n) return [createExpectedGotError(path, `exactly n = ${n} replicas`, replicas)]

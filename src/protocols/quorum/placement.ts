@@ -1,6 +1,7 @@
 import { sha1 } from '@noble/hashes/legacy.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { createArray, withoutItems } from '../../engine/text/collections.ts'
+import { getOrCompute } from '../collections.ts'
 import type { QuorumConfig } from './config.ts'
 import type { QuorumNodeName } from './messages.ts'
 
@@ -15,9 +16,7 @@ export function createReplicaPlacement({ nodes, n, placement }: PlacementConfig)
   const ring = nodes.map((name) => ({ name, at: hashToRing(name) })).sort((a, b) => (a.at < b.at ? -1 : 1))
   const known = new Map(Object.entries(placement))
   return (key) => {
-    const replicas = known.get(key) ?? successors(ring, hashToRing(key), n)
-    known.set(key, replicas)
-    return replicas
+    return getOrCompute(known, key, () => successors(ring, hashToRing(key), n))
   }
 }
 

@@ -1,5 +1,7 @@
+import type { FieldLabels } from '../../engine/run/protocol.ts'
+
 /** Display names of the fields in the state of a server or client. */
-export const raftFieldLabels: Readonly<Record<string, string>> = {
+export const raftFieldLabels: FieldLabels = {
   currentTerm: 'current term',
   votedFor: 'voted for',
   commitIndex: 'commit index',

@@ -6,6 +6,7 @@ import {
   type LinearizabilityResult,
 } from '../../engine/linearizability/checkLinearizability.ts'
 import { IncrementalLinearizabilityChecker } from '../../engine/linearizability/growingHistory.ts'
+import { getOrCompute } from '../collections.ts'
 import type { RaftClientRequest, RaftRequestOutcome } from './state.ts'
 
 export interface RaftLinearizabilityResult {
@@ -47,8 +48,7 @@ export function trackRaftLinearizability(world: World): () => RaftLinearizabilit
     for (const operation of changed) {
       const asked = operation.description as RaftClientRequest
       if (asked.do === 'change') continue
-      const history = histories.get(asked.key) ?? new IncrementalLinearizabilityChecker(toEntry)
-      histories.set(asked.key, history)
+      const history = getOrCompute(histories, asked.key, () => new IncrementalLinearizabilityChecker(toEntry))
       history.update(operation)
       if (operation.returned_us !== undefined) changedKeys.add(asked.key)
     }

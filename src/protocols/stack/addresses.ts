@@ -1,5 +1,6 @@
 import type { Subprotocol } from '../../engine/compose/protocolPart.ts'
 import type { Address } from '../../engine/kernel/role.ts'
+import { typedObjectKeys } from '../../engine/text/collections.ts'
 
 /** The Mesos framework through which MapReduce requests resources. */
 export const HADOOP_FRAMEWORK_NAME = 'Hadoop'
@@ -64,4 +65,4 @@ export const SUBPROTOCOLS_BY_NAME = {
   quorum: QUORUM_SUBPROTOCOL,
 } as const
 export type SubprotocolName = keyof typeof SUBPROTOCOLS_BY_NAME
-export const SUBPROTOCOL_NAMES = Object.keys(SUBPROTOCOLS_BY_NAME) as readonly SubprotocolName[]
+export const SUBPROTOCOL_NAMES = typedObjectKeys(SUBPROTOCOLS_BY_NAME)

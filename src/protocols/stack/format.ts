@@ -10,7 +10,7 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { distinctItems, namesOfItems } from '../../engine/text/collections.ts'
-import { sumOverItems } from '../collections.ts'
+import { sumOfField, sumOverItems } from '../collections.ts'
 import { dhtRequestTimeoutFor } from '../dht/pendingRequests.ts'
 import { actionsAcceptedBySchema, validateAtMost } from '../formatChecks.ts'
 import { HADOOP_FRAMEWORK_NAME, isAllowedMesosFrameworkName, SUBPROTOCOL_NAMES } from './addresses.ts'
@@ -94,9 +94,9 @@ function validateJob({ parts }: CombinedSystemsConfig): ValidationError[] {
 function validateFrameworks({ parts }: CombinedSystemsConfig): ValidationError[] {
   const { frameworks } = parts.mesos
   const path = 'config.parts.mesos.frameworks'
-  const taskCount = sumOverItems(
+  const taskCount = sumOfField(
     frameworks.flatMap(({ tasks }) => tasks),
-    ({ count }) => count,
+    'count',
   )
   return [
     ...atMost(path, 'tasks', taskCount),

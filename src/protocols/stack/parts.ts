@@ -4,6 +4,7 @@ import { type ScenarioParseResult, validateScenario } from '../../engine/scenari
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import { createArray, createRecord } from '../../engine/text/collections.ts'
 import { chordProtocol } from '../chord/protocol.ts'
+import { getOrCompute } from '../collections.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { hashNameToId } from '../dht/nameHashing.ts'
 import { mapReduceProtocol } from '../mapreduce/protocol.ts'
@@ -35,9 +36,7 @@ const ringIds = new Map<string, DhtId>([20, 50, 80, 110, 140, 170, 200, 230].map
 
 /** Returns the ring ID of a machine or a word. The ID of a word is its hash. */
 export function ringIdOfMachineOrWord(name: string): DhtId {
-  const id = ringIds.get(name) ?? hashNameToId(name, STACK_RING_BITS)
-  ringIds.set(name, id)
-  return id
+  return getOrCompute(ringIds, name, () => hashNameToId(name, STACK_RING_BITS))
 }
 
 export const machineNamesInConfig = ({ machines }: CombinedSystemsConfig): string[] =>

@@ -6,7 +6,7 @@ import {
 } from '../../engine/compose/protocolPart.ts'
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { RunningWorld, UserOperation, World } from '../../engine/kernel/world.ts'
-import type { LabProtocol } from '../../engine/run/protocol.ts'
+import type { FieldLabels, LabProtocol } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { createRecord } from '../../engine/text/collections.ts'
 import { findKeyOwner } from '../dht/identifiers.ts'
@@ -40,7 +40,7 @@ import { anyLayerHasPendingWork, shouldStopAwaitingRepairs } from './progress.ts
 import { combinedSystemsProperties } from './properties.ts'
 
 /** Display names of the state fields of all systems, and of the fields that connect them. */
-const stackFieldLabels: Readonly<Record<string, string>> = {
+const stackFieldLabels: FieldLabels = {
   ...Object.fromEntries(
     SUBPROTOCOL_NAMES.flatMap((part) => Object.entries(PROTOCOLS_BY_LAYER[part].display?.fieldLabels ?? {})),
   ),

@@ -1,5 +1,6 @@
 import type { Property } from '../../engine/checker/property.ts'
 import { createArray } from '../../engine/text/collections.ts'
+import type { PhraseTable } from '../../engine/text/phraseTable.ts'
 import type { ProgramSpecificThreadFact } from './facts.ts'
 import type { NonNumericThreadsOutcome, ThreadsOutcome, ThreadViolation } from './releasedCodes.ts'
 import type { MemoryAccess, SharedMemoryState, ThreadProgramSetup } from './state.ts'
@@ -85,7 +86,7 @@ export interface SharedObjectSpec {
 export interface ThreadProgram {
   readonly title: string
   /** A short title for each variant, by variant name. */
-  readonly variants: Readonly<Record<string, string>>
+  readonly variants: PhraseTable
   /** The plural noun for the threads whose number is configurable, and the allowed range of that number. */
   readonly threads: {
     readonly noun: string

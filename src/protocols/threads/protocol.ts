@@ -1,6 +1,6 @@
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import type { LabProtocol } from '../../engine/run/protocol.ts'
+import type { FieldLabels, LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
@@ -25,7 +25,7 @@ import { formatThreadsMessage } from './text.ts'
 import { createThreadRole, MEAN_SCHEDULING_DELAY_us } from './thread.ts'
 
 /** Display names of the state fields of threads and shared memory. */
-const threadsFieldLabels: Readonly<Record<string, string>> = {
+const threadsFieldLabels: FieldLabels = {
   phase: 'status',
   line: 'next line',
   round: 'completed rounds',

@@ -1,7 +1,7 @@
 import type { ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { Address, ProtocolBehavior } from '../../engine/kernel/role.ts'
-import type { LabProtocol } from '../../engine/run/protocol.ts'
+import type { FieldLabels, LabProtocol } from '../../engine/run/protocol.ts'
 import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import { createExpectedGotError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
@@ -45,7 +45,7 @@ const tiersModelCheckSpec: ModelCheckSpec<WebTiersNodeState, WebTiersMessage, We
 }
 
 /** Display names of the fields in the states of the cloud's nodes. */
-const tiersFieldLabels: Readonly<Record<string, string>> = {
+const tiersFieldLabels: FieldLabels = {
   turn: 'request number',
   open: 'pending requests',
   do: 'type',

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { haveSameJsonText } from '../../engine/text/canonical.ts'
 import { DraftStore } from './DraftStore.ts'
 
 export const draftFilesSchema = v.array(v.object({ name: v.string(), text: v.string() }))
@@ -107,7 +108,7 @@ export class CodeDraftStore<Draft extends CodeDraft> {
    */
   keepAsEarlier(draft: Draft, savedAt_ms = Date.now()): boolean {
     const kept = hasLargeInputFiles(draft) ? { ...draft, files: undefined } : draft
-    const isSame = (other: Draft) => JSON.stringify(other) === JSON.stringify(kept)
+    const isSame = (other: Draft) => haveSameJsonText(other, kept)
     const earlier = this.listEarlier()
     const others = earlier.filter((other) => !isSame(other.draft)).slice(0, MAX_EARLIER_DRAFTS - 1)
     for (const other of earlier) if (!others.includes(other)) this.#earlier.delete(String(other.savedAt.getTime()))

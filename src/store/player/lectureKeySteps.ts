@@ -1,6 +1,7 @@
 import type { LectureStop } from '../../engine/lecture/lecture.ts'
 import type { Scenario, ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { serializeRunParameters } from '../../narration/story/editDescription.ts'
+import { getOrCompute } from '../../protocols/collections.ts'
 import type { SessionSnapshot } from '../session/openRun.ts'
 
 /**
@@ -43,14 +44,12 @@ const serializedRuns = new WeakMap<Scenario, string>()
  * that case only the name is serialized, because the number may change when the run is opened.
  */
 function serializeRun(scenario: Scenario): string {
-  const known = serializedRuns.get(scenario)
-  if (known !== undefined) return known
-  const actions = scenario.actions.map((action) =>
-    Object.entries(action)
-      .filter(([field]) => !(field === 'at_step' && action.at_event) && !(field === 'message' && action.message_name))
-      .sort(([a], [b]) => a.localeCompare(b)),
-  )
-  const text = JSON.stringify([scenario.lab, serializeRunParameters(scenario), actions])
-  serializedRuns.set(scenario, text)
-  return text
+  return getOrCompute(serializedRuns, scenario, () => {
+    const actions = scenario.actions.map((action) =>
+      Object.entries(action)
+        .filter(([field]) => !(field === 'at_step' && action.at_event) && !(field === 'message' && action.message_name))
+        .sort(([a], [b]) => a.localeCompare(b)),
+    )
+    return JSON.stringify([scenario.lab, serializeRunParameters(scenario), actions])
+  })
 }

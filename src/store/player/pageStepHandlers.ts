@@ -1,4 +1,4 @@
-import { mainView } from '../view.ts'
+import { isRunPageOpen } from '../view.ts'
 
 /** The moves on a timeline. Each has a keyboard shortcut. */
 export type TimelineNavigationAction = 'forward' | 'back' | 'toStart' | 'toEnd' | 'previousMilestone' | 'nextMilestone'
@@ -27,5 +27,5 @@ export function registerPageNavigationHandlers(handlers: Partial<PageNavigationH
 
 /** Returns the handlers of the current page. Returns undefined if the page has no timeline or a run is shown. */
 export function getPageNavigationHandlers(): Partial<PageNavigationHandlers> | undefined {
-  return mainView.getState().page === undefined ? undefined : current
+  return isRunPageOpen() ? undefined : current
 }

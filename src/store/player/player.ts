@@ -5,7 +5,7 @@ import { nextArrivingMessage } from '../../scene/visibleMessages.ts'
 import { getVisibleRun } from '../activeLayer.ts'
 import { isEmbedded } from '../embedded.ts'
 import type { LoadedRun } from '../session/openRun.ts'
-import { mainSession } from '../session/session.ts'
+import { getRunOfMainSession, mainSession } from '../session/session.ts'
 import { findMessageDeliveredOrLostAtStep } from './keyStepDisplay.ts'
 import { hasKeySteps, keyStepsOfRun } from './keySteps.ts'
 import { playMainMoves, selectMainMoves } from './mainMoves.ts'
@@ -235,7 +235,7 @@ export const usePlayer = create<Player>()((set, get) => {
   /** Moves forward as soon as the next step or key step has been recorded. */
   function forwardWhenRecorded(mode: SteppingMode): void {
     stopWaiting()
-    const requestedTree = mainSession.getState().opened?.tree
+    const requestedTree = getRunOfMainSession()?.tree
     stopWaiting = mainSession.subscribe(({ opened }) => {
       if (opened?.tree === requestedTree && get().isWaitingForRecording()) return
       stopWaiting()
@@ -303,15 +303,25 @@ export const usePlayer = create<Player>()((set, get) => {
 /** Pauses playback and abandons the current animation without finishing its step. */
 export function abortPlayback(): void {
   stopMotion()
-  usePlayer.getState().pause()
+  pausePlayback()
 }
 
 /** Stops playback and all animations at the current step, so that the run can be changed or replaced. */
 export function stopPlayback(): void {
-  jumpToStep(mainSession.getState().opened?.cursor ?? 0)
+  jumpToStep(getRunOfMainSession()?.cursor ?? 0)
 }
 
 /** Pauses playback and shows a step of the main run, without animation. */
 export const jumpToStep = (step: number): void => usePlayer.getState().seek(step)
 
 export const useSteppingMode = (): SteppingMode => usePlayer((player) => player.steppingMode)
+
+export const useIsSteppingByKeySteps = () => usePlayer((player) => player.steppingMode === 'keySteps')
+
+export const isSteppingByKeySteps = () => usePlayer.getState().steppingMode === 'keySteps'
+
+export const useTargetKeyStep = () => usePlayer((player) => player.targetKeyStep)
+
+export const pausePlayback = () => usePlayer.getState().pause()
+
+export const switchSteppingMode = (mode: SteppingMode): void => usePlayer.getState().setSteppingMode(mode)

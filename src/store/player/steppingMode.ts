@@ -1,8 +1,8 @@
 import { isEmbedded } from '../embedded.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../session/openRun.ts'
-import { mainSession } from '../session/session.ts'
+import { getRunOfMainSession, mainSession } from '../session/session.ts'
 import { hasKeySteps, KEY_STEPS_MODE_THRESHOLD_STEPS, keyStepsOfRun } from './keySteps.ts'
-import { usePlayer } from './player.ts'
+import { isSteppingByKeySteps, switchSteppingMode, usePlayer } from './player.ts'
 import { listStepsVisitedInKeyStepMode, type SteppingMode } from './stops.ts'
 
 /** The names of the built-in scenarios that open in Key steps mode even if their run is short. */
@@ -44,7 +44,7 @@ export function whenRunMeetsCondition(
 ): Promise<void> {
   return new Promise((resolve) => {
     const check = () => {
-      const { opened } = mainSession.getState()
+      const opened = getRunOfMainSession()
       if (opened !== undefined && !isMet(opened)) return
       unsubscribe()
       if (opened !== undefined) then?.(opened)
@@ -60,16 +60,16 @@ export function whenRunMeetsCondition(
  * is a key step. Some key steps are known only after recording ends, so the mode is then set again.
  */
 export function applySteppingModeFromLink(named: SteppingMode | undefined): void {
-  const linked = mainSession.getState().opened
+  const linked = getRunOfMainSession()
   if (linked === undefined || isEmbedded) return
   const pace = named ?? steppingModeIfLinkOmitsIt(linked)
-  usePlayer.getState().setSteppingMode(pace)
+  switchSteppingMode(pace)
   if (named !== undefined || !linked.isRecording) return
   const isUntouched = ({ recording, cursor }: LoadedRun) =>
     recording === linked.recording && cursor === linked.cursor && usePlayer.getState().steppingMode === pace
   void whenRunMeetsCondition(
     (opened) => !opened.isRecording || !isUntouched(opened),
-    (opened) => isUntouched(opened) && usePlayer.getState().setSteppingMode(steppingModeIfLinkOmitsIt(opened)),
+    (opened) => isUntouched(opened) && switchSteppingMode(steppingModeIfLinkOmitsIt(opened)),
   )
 }
 
@@ -80,8 +80,7 @@ export function applySteppingModeFromLink(named: SteppingMode | undefined): void
  * replaces it.
  */
 export function goToFirstKeyStepWhenReady(replaced?: LoadedRun): Promise<void> {
-  const isWanted = ({ cursor }: LoadedRun) =>
-    cursor === 0 && usePlayer.getState().steppingMode === 'keySteps' && !isEmbedded
+  const isWanted = ({ cursor }: LoadedRun) => cursor === 0 && isSteppingByKeySteps() && !isEmbedded
   const isKnown = (opened: LoadedRun) => {
     const first = keyStepsOfRun(opened)[0]
     return !opened.isRecording || (first !== undefined && first.definition.at === opened.scenario.beats?.[0]?.at)
@@ -101,7 +100,7 @@ export const whenRunIsFullyRecorded = (then: (opened: LoadedRun) => void): Promi
  * step.
  */
 export function showRunInDefaultSteppingMode(): Promise<void> {
-  const { opened } = mainSession.getState()
-  if (opened !== undefined && !isEmbedded) usePlayer.getState().setSteppingMode(defaultSteppingMode(opened))
+  const opened = getRunOfMainSession()
+  if (opened !== undefined && !isEmbedded) switchSteppingMode(defaultSteppingMode(opened))
   return goToFirstKeyStepWhenReady()
 }

@@ -1,5 +1,7 @@
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { AllowedChallengeAction, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { withoutItems } from '../../engine/text/collections.ts'
+import { LIST_WITHOUT_SERIAL_COMMA } from '../../engine/text/plural.ts'
 import { splitCamelCase } from '../../scene/fieldNames.ts'
 import type { BranchId, BranchTree } from './branchTree.ts'
 import type { SessionSnapshot } from './openRun.ts'
@@ -7,7 +9,7 @@ import type { SessionSnapshot } from './openRun.ts'
 /** Returns the actions that the user added to the original scenario to reach a branch. */
 export function userActionsInBranch(tree: BranchTree, branch: BranchId): readonly ScenarioAction[] {
   const scripted = tree.branch(0).scenario.actions
-  return tree.branch(branch).scenario.actions.filter((action) => !scripted.includes(action))
+  return withoutItems(tree.branch(branch).scenario.actions, scripted)
 }
 
 /**
@@ -51,7 +53,6 @@ function matchesAllowance({ do: verb, nodes }: AllowedChallengeAction, action: S
 }
 
 const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five']
-const LIST = new Intl.ListFormat('en-GB')
 const EITHER = new Intl.ListFormat('en-GB', { type: 'disjunction' })
 
 /**
@@ -73,7 +74,7 @@ const MOVE_PHRASES: Readonly<Record<string, readonly [one: string, thing: string
 
 /** Describes the allowed moves in a phrase that follows "you may", such as `drop one message and crash 10`. */
 export function describeAllowedChallengeActions(allowed: readonly AllowedChallengeAction[]): string {
-  return LIST.format(allowed.map(describeAllowance))
+  return LIST_WITHOUT_SERIAL_COMMA.format(allowed.map(describeAllowance))
 }
 
 function describeAllowance({ do: verb, times, nodes }: AllowedChallengeAction): string {

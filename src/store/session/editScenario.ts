@@ -2,7 +2,7 @@ import { formatErrorSentences, type ValidationError } from '../../engine/scenari
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../notices.ts'
 import { hasKeySteps } from '../player/keySteps.ts'
-import { stopPlayback, usePlayer } from '../player/player.ts'
+import { isSteppingByKeySteps, stopPlayback } from '../player/player.ts'
 import { goToFirstKeyStepWhenReady } from '../player/steppingMode.ts'
 import { describeAllowedChallengeActions } from './allowedMoves.ts'
 import type { LoadedRun, SessionSnapshot } from './openRun.ts'
@@ -65,8 +65,7 @@ export function editScenario<Config>(
   if (editTarget === undefined) stopPlayback()
   const builtIn = opened?.source.builtIn
   const edited = (old: Scenario) => asEdited(old, change(old as Scenario<Config>), builtIn)
-  const restarts =
-    !editTarget && !cursor && usePlayer.getState().steppingMode === 'keySteps' && opened && hasKeySteps(opened)
+  const restarts = !editTarget && !cursor && isSteppingByKeySteps() && opened && hasKeySteps(opened)
   const errors = editTarget
     ? editRedirected(editTarget, edited)
     : mainSession.getState().edit(edited, restarts ? 0 : cursor, parameterName)

@@ -1,4 +1,5 @@
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+import { haveSameJsonText } from '../../engine/text/canonical.ts'
 import { findFirstOutdatedStep } from '../../narration/story/editDescription.ts'
 import { getCachedBuiltInScenario } from '../loading/builtInScenarios.ts'
 import type { SessionSnapshot } from './openRun.ts'
@@ -7,7 +8,7 @@ export const NO_CHANGED_STEP = Infinity
 
 type KeySteps = readonly ScenarioKeyStep[] | undefined
 
-export const areSameKeySteps = (a: KeySteps, b: KeySteps): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
+export const areSameKeySteps = (a: KeySteps, b: KeySteps): boolean => a === b || haveSameJsonText(a, b)
 
 /**
  * Key steps are written for one particular run. Returns the first step at which the current run differs from that run,

@@ -389,3 +389,6 @@ export const useSession = <Selected>(select: (session: SessionState) => Selected
 
 /** Returns the run that the component belongs to, or undefined while no run is open. */
 export const useLoadedRun = () => useSession((session) => session.opened)
+
+/** Returns the run that is open in the main session. Use it outside of rendering. */
+export const getRunOfMainSession = () => mainSession.getState().opened

@@ -2,7 +2,7 @@ import type { MessageRecord } from '../../engine/record/step.ts'
 import { remapUserActionsByEventName, withEventNames } from '../../engine/run/realignActions.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import { attachEventTraceToRun, runAndTraceEvents } from '../../engine/run/runTrace.ts'
-import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
+import type { ValidationFailure } from '../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import {
   markScenarioChangedAtStep,
@@ -11,6 +11,7 @@ import {
   toScenarioDocument,
   withScenarioFiles,
 } from '../../engine/scenario/scenario.ts'
+import { findById, maxOverItems, withoutItem, withoutItems } from '../../engine/text/collections.ts'
 import type { AnyProtocol } from '../../narration/registry.ts'
 import { scenarioFormats } from '../../narration/registry.ts'
 import {
@@ -30,7 +31,7 @@ import { type LoadedRun, lastStepCausedByAction, type SessionSnapshot } from './
  */
 function scriptedActionsOf(protocol: AnyProtocol, original: Scenario | undefined): readonly ScenarioAction[] {
   if (original === undefined) return []
-  const last = Math.max(-1, ...original.actions.map(({ at_step = -1 }) => at_step))
+  const last = maxOverItems(original.actions, ({ at_step = -1 }) => at_step, -1)
   if (last < 0) return original.actions
   const run = runAndTraceEvents(protocol, original, last + 1)
   return original.actions.map((action) => (action.at_step === undefined ? action : withEventNames(action, run)))
@@ -74,7 +75,7 @@ export type SessionChangeResult =
       /** Set if actions were removed because the messages that they apply to no longer exist. */
       readonly removedActions?: RemovedActionsKind
     }
-  | { readonly ok: false; readonly errors: readonly ValidationError[] }
+  | ValidationFailure
 
 /**
  * Says which actions on messages (such as drops) an edit removed. `byHand`: actions that the user added. `allOfScript`
@@ -139,7 +140,7 @@ export const compareMessageArrival = (a: MessageRecord, b: MessageRecord): numbe
   (a.dueAt_us ?? 0) - (b.dueAt_us ?? 0) || a.id - b.id
 
 function hasEarlierMessageInChannel({ frame }: LoadedRun, messageId: unknown): boolean {
-  const message = frame.inFlight.find(({ id }) => id === messageId)
+  const message = findById(frame.inFlight, messageId)
   if (message === undefined) return false
   return frame.inFlight.some(
     (other) => other.from === message.from && other.to === message.to && compareMessageArrival(other, message) < 0,
@@ -177,8 +178,8 @@ function validateAction(
   scenario: Scenario,
   before: readonly ScenarioAction[],
   action: ScenarioAction,
-): { ok: true; action: ScenarioAction } | { ok: false; errors: readonly ValidationError[] } {
-  const actions = [...before.filter((item) => item !== action), action]
+): { ok: true; action: ScenarioAction } | ValidationFailure {
+  const actions = [...withoutItem(before, action), action]
   const checked = validateScenario({ ...toScenarioDocument(scenario), actions }, scenarioFormats)
   return checked.ok ? { ok: true, action: checked.scenario.actions.at(-1) as ScenarioAction } : checked
 }
@@ -215,8 +216,7 @@ export function applyScenarioEdit(
     shown,
   )
   const removed = strays.filter(({ message }) => message !== undefined)
-  const scenario =
-    removed.length === 0 ? placed : { ...placed, actions: placed.actions.filter((action) => !removed.includes(action)) }
+  const scenario = removed.length === 0 ? placed : { ...placed, actions: withoutItems(placed.actions, removed) }
   const succeed = (
     edited: Scenario,
     builtIn: string | undefined,

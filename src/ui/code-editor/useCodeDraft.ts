@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
+import { haveSameJsonText } from '../../engine/text/canonical.ts'
 import {
   type ArchivedCodeDraft,
   type CodeDraft,
@@ -7,7 +8,7 @@ import {
 } from '../../store/drafts/CodeDraftStore.ts'
 import { getRunBeingEdited } from '../../store/session/editScenario.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { mainSession } from '../../store/session/session.ts'
+import { getRunOfMainSession } from '../../store/session/session.ts'
 import { formatLink } from '../../store/url/link.ts'
 
 /** Changes the draft. If the change removes something, `removed` is a sentence that says so, and Undo is offered. */
@@ -58,7 +59,7 @@ export function useCodeDraft<Draft extends CodeDraft>(
   }
   useEffect(() => store.watchOtherTabs(id, () => show(store.read(id) ?? latest.current)))
   const save = (next: Draft) => {
-    if (next.files === undefined && JSON.stringify(next) === JSON.stringify(unedited)) store.delete(id)
+    if (next.files === undefined && haveSameJsonText(next, unedited)) store.delete(id)
     else store.write(id, next, latest.current)
     show(next)
   }
@@ -87,11 +88,11 @@ export function useCodeDraft<Draft extends CodeDraft>(
       const run = getRunBeingEdited()
       // The draft stays if the edit was refused, or if the user typed in another tab while the code was being checked.
       if (run === undefined || run.scenario === before?.scenario || latest.current !== draft) return
-      const isInUrl = run === mainSession.getState().opened && fitsInLink(run)
+      const isInUrl = run === getRunOfMainSession() && fitsInLink(run)
       // Keep a draft with large input files unless the URL holds them. Otherwise they would be lost when the tab
       // closes.
       if (isInUrl || !hasLargeInputFiles(draft)) store.delete(id)
-      if (!isInUrl && JSON.stringify(draft) !== JSON.stringify(unedited)) store.keepAsEarlier(draft)
+      if (!isInUrl && !haveSameJsonText(draft, unedited)) store.keepAsEarlier(draft)
     },
   }
 }

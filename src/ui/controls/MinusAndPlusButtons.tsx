@@ -5,7 +5,8 @@ import type { PropsWithChildren } from 'react'
 export interface PlusMinusNumberControlProps {
   label: string
   value: number
-  min: number
+  /** Defaults to 1. */
+  min?: number
   max: number
   step?: number
   onChange(value: number): void
@@ -15,7 +16,7 @@ export interface PlusMinusNumberControlProps {
 export function MinusAndPlusButtons({
   label,
   value,
-  min,
+  min = 1,
   max,
   step = 1,
   onChange,

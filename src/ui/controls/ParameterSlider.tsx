@@ -41,7 +41,6 @@ export function ParameterSlider({
           type="range"
           min={min}
           max={max}
-          step={1}
           value={value}
           aria-label={`${letter}, ${description}`}
           aria-valuetext={text}

@@ -67,7 +67,7 @@ function useTextInput<Value>(conversion: ValidatedInputFieldOptions<Value, strin
 }
 
 /** A small whole number, which the user can type or change with the minus and plus buttons. */
-export function ExerciseNumberField(props: Omit<PlusMinusNumberControlProps, 'step'>) {
+export function ExerciseNumberField(props: Required<Omit<PlusMinusNumberControlProps, 'step'>>) {
   const { label, value, min, max, onChange } = props
   const parse = (text: string) => parsePastedInteger(text, { min, max })
   const { input, setDraft, errorMessage } = useTextInput<number>({ value, format: String, parse, onChange })

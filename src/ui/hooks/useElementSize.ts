@@ -1,4 +1,4 @@
-import { type RefObject, useLayoutEffect, useState } from 'react'
+import { type RefObject, useLayoutEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 
 /** Size of an element in CSS pixels. */
@@ -27,4 +27,16 @@ export function useElementSize(ref: HtmlElementRef): ElementSize | undefined {
     return () => observer.disconnect()
   }, [ref])
   return size
+}
+
+/** Returns a ref for a `div`, and the size of that element. The size is undefined until it has been measured. */
+export function useMeasuredSize() {
+  const ref = useRef<HTMLDivElement>(null)
+  return [ref, useElementSize(ref)] as const
+}
+
+/** Like `useMeasuredSize`, but returns only the width, which is 0 until it has been measured. */
+export function useMeasuredWidth() {
+  const [ref, size] = useMeasuredSize()
+  return [ref, size?.width ?? 0] as const
 }

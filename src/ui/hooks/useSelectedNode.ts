@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
 import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { useChosenNode } from '../../store/view.ts'
 
 /**
  * Returns the node to show in the inspector: the user's selection if that node exists, otherwise the first node of the
@@ -9,7 +9,7 @@ import { useView } from '../../store/view.ts'
  */
 export function useSelectedNode(): Address | undefined {
   const frame = useSession((session) => session.opened?.frame)
-  const chosen = useView((view) => view.selected)
+  const chosen = useChosenNode()
   if (frame === undefined) return undefined
   const { nodes } = getDisplayedStepDetails(frame)
   const status = chosen === undefined ? undefined : frame.status(chosen)

@@ -37,6 +37,21 @@ export function MenuInstructionRow({ text }: { text: string | undefined }) {
   )
 }
 
+/** One row of a menu for each item. */
+export function MenuItemRows({ items }: { items: readonly MenuItem[] }) {
+  return items.map((item, index) => (
+    <DropdownMenu.Item
+      key={`${index} ${item.label}`}
+      className={styles.item}
+      disabled={item.disabled}
+      onSelect={() => item.run()}
+    >
+      {item.label}
+      {item.hint && <span className={styles.hint}>{item.hint}</span>}
+    </DropdownMenu.Item>
+  ))
+}
+
 interface ContextMenuProps {
   /** The position in viewport pixels. */
   at: Point
@@ -59,17 +74,7 @@ export function ContextMenu({ at, title, instruction, items, onClose }: ContextM
       <MenuContent side={side} aria-label={title}>
         <MenuInstructionRow text={instruction} />
         <DropdownMenu.Label className={styles.title}>{title}</DropdownMenu.Label>
-        {items.map((item) => (
-          <DropdownMenu.Item
-            key={item.label}
-            className={styles.item}
-            disabled={item.disabled}
-            onSelect={() => item.run()}
-          >
-            {item.label}
-            {item.hint && <span className={styles.hint}>{item.hint}</span>}
-          </DropdownMenu.Item>
-        ))}
+        <MenuItemRows items={items} />
       </MenuContent>
     </DropdownMenu.Root>
   )

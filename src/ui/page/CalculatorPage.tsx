@@ -1,8 +1,8 @@
-import { type ReactNode, useRef, useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { useIsPresenting } from '../../store/view.ts'
 import { LabeledCheckbox } from '../controls/LabeledCheckbox.tsx'
-import { type ElementSize, useElementSize } from '../hooks/useElementSize.ts'
+import { type ElementSize, useMeasuredSize } from '../hooks/useElementSize.ts'
 import { InvariantStatusIcon } from '../invariants/InvariantStatusIcon.tsx'
 import { NarrationOrLectureHeadline } from '../narration/Narration.tsx'
 import styles from './CalculatorPage.module.css'
@@ -38,8 +38,7 @@ export function CalculatorPage({
   isSidebarOptional?: boolean
   footer?: ReactNode
 }) {
-  const box = useRef<HTMLDivElement>(null)
-  const availableSize = useElementSize(box)
+  const [box, availableSize] = useMeasuredSize()
   const [asTable, setAsTable] = useState(false)
   const [showsDetails, setShowsDetails] = useState(false)
   const isPresenting = useIsPresenting()

@@ -1,9 +1,9 @@
-import type { ReactNode } from 'react'
+import type { ComponentProps, ReactNode } from 'react'
 
 /** The head of a table, with one column header for each title. Titles that are `false` or undefined are left out. */
-export function ColumnHeaderRow({ titles }: { titles: readonly ReactNode[] }) {
+export function ColumnHeaderRow({ titles, className }: { titles: readonly ReactNode[]; className?: string }) {
   return (
-    <thead>
+    <thead className={className}>
       <tr>
         {titles.filter(Boolean).map((title, column) => (
           <th key={column} scope="col">
@@ -24,5 +24,17 @@ export function RowWithHeader({ cells: [header, ...values] }: { cells: readonly 
         <td key={column}>{value}</td>
       ))}
     </tr>
+  )
+}
+
+type TableWithColumnTitlesProps = ComponentProps<'table'> & { titles: readonly ReactNode[] }
+
+/** A table with one header row. `children` are the rows of its body. */
+export function TableWithColumnTitles({ titles, children, ...attributes }: TableWithColumnTitlesProps) {
+  return (
+    <table {...attributes}>
+      <ColumnHeaderRow titles={titles} />
+      <tbody>{children}</tbody>
+    </table>
   )
 }

@@ -1,7 +1,7 @@
 import { type ReactNode, use } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
 import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { useChosenNode } from '../../store/view.ts'
 import { Button } from '../controls/Button.tsx'
 import type { MenuItem } from '../menus/ContextMenu.tsx'
 import { NodeChip, type NodeChipStyle } from '../narration/NodeChip.tsx'
@@ -37,7 +37,7 @@ export function NodeInspector({
   children?: ReactNode
 }) {
   const actions = use(NodeMenusInStackLayerContext)?.menuOf(address) ?? ownActions
-  const chosen = useView((view) => view.selected)
+  const chosen = useChosenNode()
   const isUp = useSession(({ opened }) => opened?.frame.status(address) === 'up')
   return (
     <section className={`${styles.pane} ${styles.node}`} aria-label={`Node ${address}`} data-inspected={address}>

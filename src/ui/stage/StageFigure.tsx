@@ -21,6 +21,7 @@ import { getElementRectInViewport } from '../dom/cssZoom.ts'
 import { getPointerPosition } from '../dom/pointerPosition.ts'
 import { ContextMenu, type MenuItem } from '../menus/ContextMenu.tsx'
 import { useHandleRequestToOpenMenu } from '../menus/useHandleRequestToOpenMenu.ts'
+import { VERTICAL_ARROW_DIRECTIONS } from '../verticalArrowKeys.ts'
 import { AnimatedMessages } from './AnimatedMessages.tsx'
 import type { DragBehaviorFactory } from './drag/dragBehavior.ts'
 import { FigureDragController } from './drag/FigureDragController.tsx'
@@ -234,7 +235,7 @@ function handleSelectionKey(
   select: (id: Address) => void,
   openMenu: (id: Address, at: Point) => void,
 ): void {
-  const move = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
+  const move = VERTICAL_ARROW_DIRECTIONS[event.key] ?? 0
   if (move !== 0 && ids.length > 0) {
     event.preventDefault()
     const selectedIndex = selected === undefined ? -1 : ids.indexOf(selected)

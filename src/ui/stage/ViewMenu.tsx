@@ -1,4 +1,4 @@
-import { useView } from '../../store/view.ts'
+import { useSetViewToggle, useView } from '../../store/view.ts'
 import { LabeledCheckbox } from '../controls/LabeledCheckbox.tsx'
 import { FeatureSlot } from '../slots.tsx'
 import styles from './ViewMenu.module.css'
@@ -17,7 +17,7 @@ export const TABLE_VIEW_TOGGLE: FigureToggle = { name: 'table', label: 'Table vi
 /** The checkboxes under the heading View in the More menu. They show or hide parts of a figure. */
 export function ViewOptions({ toggles }: { toggles: readonly FigureToggle[] }) {
   const switches = useView((view) => view.toggles)
-  const setToggle = useView((view) => view.setToggle)
+  const setToggle = useSetViewToggle()
   return (
     <fieldset className={styles.switches} aria-label="Show in the figure" data-view-menu>
       <h2>View</h2>

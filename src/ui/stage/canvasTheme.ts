@@ -44,3 +44,14 @@ function getSystemColor(name: string): string {
   if (/^--(paper|page|node|sunken|band-a)$|-tint$/.test(name)) return 'Canvas'
   return /^--(band|line)/.test(name) ? 'GrayText' : 'CanvasText'
 }
+
+/** Clears a canvas, sizes it for the device's pixel ratio, and returns a context that draws in CSS pixels. */
+export function prepareCanvasContext(canvas: HTMLCanvasElement | null, width: number, height: number) {
+  const context = canvas?.getContext('2d')
+  if (context == null) return undefined
+  const ratio = window.devicePixelRatio
+  context.canvas.width = Math.round(width * ratio)
+  context.canvas.height = Math.round(height * ratio)
+  context.setTransform(ratio, 0, 0, ratio, 0, 0)
+  return context
+}

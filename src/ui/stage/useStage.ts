@@ -1,6 +1,6 @@
 import { type RefObject, useMemo, useRef } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
-import { useIsPresenting, useView } from '../../store/view.ts'
+import { useChosenNode, useIsPresenting, useView } from '../../store/view.ts'
 import { type ElementSize, useElementSize } from '../hooks/useElementSize.ts'
 import { useSelectedNode } from '../hooks/useSelectedNode.ts'
 import { type FigureToggle, TABLE_VIEW_TOGGLE } from './ViewMenu.tsx'
@@ -40,7 +40,7 @@ export function useStage<ToggleName extends string>(
     size: useElementSize(box),
     zoom: useFigureZoom(),
     presenting: useIsPresenting(),
-    chosen: useView((view) => view.selected),
+    chosen: useChosenNode(),
     selected: useSelectedNode(),
     toggleOptions,
     toggles,

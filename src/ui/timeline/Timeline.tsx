@@ -3,7 +3,7 @@ import { DropdownMenu } from 'radix-ui'
 import type { ReactNode } from 'react'
 import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
 import { openComparisonPage } from '../../store/compareSide.ts'
-import { usePlayer, useSteppingMode } from '../../store/player/player.ts'
+import { usePlayer, useSteppingMode, useTargetKeyStep } from '../../store/player/player.ts'
 import { getEarliestStepToRewindTo, getNextStepForPlayback } from '../../store/player/stops.ts'
 import { usePreferences } from '../../store/preferences.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -28,7 +28,7 @@ import { formatInFlightCount, formatShortSimulatedTime } from './timelineText.ts
 function StepCounter({ opened }: { opened: LoadedRun }) {
   const { cursor, frame } = opened
   const mode = useSteppingMode()
-  const targetKeyStep = usePlayer((player) => player.targetKeyStep)
+  const targetKeyStep = useTargetKeyStep()
   const { position, total = '' } = getStepCounterText(opened, mode, targetKeyStep ?? cursor)
   return (
     <p

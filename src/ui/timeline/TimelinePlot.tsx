@@ -1,5 +1,6 @@
-import { useId, useMemo, useRef, useState } from 'react'
+import { useId, useMemo, useState } from 'react'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
+import { findById } from '../../engine/text/collections.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { findForkPoints } from '../../scene/timeline/forks.ts'
 import { layOutGanttBars } from '../../scene/timeline/gantt.ts'
@@ -13,9 +14,9 @@ import {
 import { layOutTimelineRows } from '../../scene/timeline/timelineRows.ts'
 import { findViolationRanges } from '../../scene/timeline/violationRanges.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useView } from '../../store/view.ts'
+import { useFollowedWord } from '../../store/view.ts'
 import { HiddenAnswerPlaceholder } from '../controls/HiddenAnswerPlaceholder.tsx'
-import { useElementSize } from '../hooks/useElementSize.ts'
+import { useMeasuredSize } from '../hooks/useElementSize.ts'
 import { useFontsLoaded } from '../hooks/useFontsLoaded.ts'
 import { COMPACT_MEDIA_QUERY, PHONE_MEDIA_QUERY, TOUCH_MEDIA_QUERY, useMediaQuery } from '../hooks/useMediaQuery.ts'
 import { FeatureSlot } from '../slots.tsx'
@@ -48,8 +49,7 @@ interface TimelinePlotProps {
 export function TimelinePlot({ opened, lab, hidesDiagram }: TimelinePlotProps) {
   const { recording, isRecording, length, protocol, tree, branch } = opened
   const { config } = tree.branch(branch).scenario
-  const box = useRef<HTMLDivElement>(null)
-  const size = useElementSize(box)
+  const [box, size] = useMeasuredSize()
   const width = size?.width || DEFAULT_TIMELINE_PLOT_SIZE.width
   const height = size?.height || DEFAULT_TIMELINE_PLOT_SIZE.height
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
@@ -85,7 +85,7 @@ export function TimelinePlot({ opened, lab, hidesDiagram }: TimelinePlotProps) {
     () => bars && layOutGanttBars(bars, shown.addresses, axis, rows.lanes, lastOnAxis),
     [bars, shown.addresses, axis, rows.lanes, lastOnAxis],
   )
-  const followed = useView((view) => view.followedWord)
+  const followed = useFollowedWord()
   const touches = useMemo(
     () => (followed === undefined ? [] : (lab.touches?.(recording, length, config, followed) ?? [])),
     [lab, recording, length, config, followed],
@@ -190,7 +190,7 @@ function getTooltipAnchor(
     const mark = world.find(({ step }) => step === target.event)
     return mark && { left: mark.x, right: mark.x, y: 40 }
   }
-  const message = messages.find(({ id }) => id === target.message)
+  const message = findById(messages, target.message)
   if (message === undefined) return undefined
   const [left, right] = [Math.max(0, message.from.x), Math.min(width, message.to.x)]
   return { left, right, y: pointOnMessageArrow(message, (left + right) / 2).y }

@@ -1,5 +1,6 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { withoutItem } from '../../engine/text/collections.ts'
 import type { NarratableProtocol } from '../../narration/stepSentence.ts'
 import { splitCamelCase } from '../../scene/fieldNames.ts'
 
@@ -33,7 +34,7 @@ export function formatActionAsPhraseParts(action: ScenarioAction): readonly stri
     part('through ', action.via),
     part('', action.seconds, ' s'),
   ]
-  return parts.filter((part) => part !== '')
+  return withoutItem(parts, '')
 }
 
 /** Formats an argument as the user would type it. */

@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import { addNumbersToRepeatedMilestones } from '../../engine/record/milestoneNames.ts'
+import { ascendingBy, indexItemsBy } from '../../engine/text/collections.ts'
 import type { KeyStepWithStepNumber } from '../../narration/story/keyStepClaims.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import {
@@ -114,8 +115,8 @@ export function useTimelineMarkers(
     const keyStepMarkers =
       keyStepsOnly || labels ? buildKeyStepMarkers({ recording, protocol }, keySteps, summaryAt) : []
     const visibleMarkers = sliceSortedListByKeyRange(keyStepMarkers, axis.first, recorded, ({ step }) => step)
-    const markers = [...new Map([...milestones, ...visibleMarkers].map((mark) => [mark.step, mark])).values()]
-    markers.sort((a, b) => a.step - b.step)
+    const markers = [...indexItemsBy([...milestones, ...visibleMarkers], (mark) => mark.step).values()]
+    markers.sort(ascendingBy('step'))
     return placeMilestones(markers, axis, {
       ...labelSpaceOf(axis),
       dotGap,

@@ -2,6 +2,7 @@ import type { Microseconds } from '../../engine/kernel/time.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../engine/record/step.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { PhraseTable } from '../../engine/text/phraseTable.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import { describeMessageLoss, type NarratableProtocol } from '../../narration/stepSentence.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
@@ -71,7 +72,7 @@ const MESSAGE_ACTION_RESULTS = { drop: 'dropped', delay: 'delayed', duplicate: '
 /**
  * Most commands are described as "starts <verb>", such as "starts lookup". These are the exceptions, by command name.
  */
-const COMMAND_PHRASES: Readonly<Record<string, string>> = {
+const COMMAND_PHRASES: PhraseTable = {
   start: 'starts',
   timeout: 'times out',
   hold: 'pauses its timers',

@@ -9,9 +9,9 @@ import { LABS } from '../../../labs/registry.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/resultCalculators.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showInfoNotice } from '../../../store/notices.ts'
 import { currentKeyStepHeadline, keyStepsOfRun } from '../../../store/player/keySteps.ts'
-import { stopPlayback, usePlayer } from '../../../store/player/player.ts'
+import { isSteppingByKeySteps, stopPlayback } from '../../../store/player/player.ts'
 import { builtInScenarioNameOf, scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
-import { mainSession } from '../../../store/session/session.ts'
+import { getRunOfMainSession } from '../../../store/session/session.ts'
 import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView } from '../../../store/view.ts'
 import { TABLE_VIEW_TOGGLE } from '../../../ui/stage/ViewMenu.tsx'
 import { navigateToPath } from '../../routing/openPath.ts'
@@ -59,12 +59,12 @@ async function validateStop(stop: LectureStop): Promise<LectureStop> {
 
 async function captureRun(): Promise<LectureStop> {
   stopPlayback()
-  const { opened } = mainSession.getState()
+  const opened = getRunOfMainSession()
   if (opened === undefined) throw new Error('Open a run first.')
   const { source, branch, cursor } = opened
   const scenario = scenarioOfCurrentBranch(opened)
   const builtIn = branch === 0 ? source.builtIn : undefined
-  const showsHeadline = usePlayer.getState().steppingMode === 'keySteps' && currentKeyStepHeadline(opened) !== undefined
+  const showsHeadline = isSteppingByKeySteps() && currentKeyStepHeadline(opened) !== undefined
   const written = showsHeadline ? keyStepsOfRun(opened).find(({ step }) => step === cursor)?.definition : undefined
   const keyStep = written ?? createKeyStepOfRun({ ...opened, scenario }, cursor)
   if (keyStep === undefined) throw new Error('A lecture cannot refer to this step. Choose the previous or next step.')

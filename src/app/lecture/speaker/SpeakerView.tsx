@@ -1,9 +1,9 @@
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { parseKeyStepHeadline } from '../../../narration/story/keyStepClaims.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { combineCleanups, listenToWindow } from '../../../ui/dom/listenToWindow.ts'
-import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { useMeasuredWidth } from '../../../ui/hooks/useElementSize.ts'
 import { NarrationWithoutAriaLive } from '../../../ui/narration/Narration.tsx'
 import { KeyCaps } from '../../commands/KeyCaps.tsx'
 import { findCommandForKeyEvent, trackPointerOrKeyboardUse } from '../../commands/keyEvents.ts'
@@ -37,8 +37,7 @@ interface PresentationMirrorProps {
 
 /** A scaled-down iframe that shows the current or the next step of the presentation window. */
 function PresentationMirror({ name, link, isAhead = false, isInLecture = false }: PresentationMirrorProps) {
-  const box = useRef<HTMLDivElement>(null)
-  const width = useElementSize(box)?.width ?? 0
+  const [box, width] = useMeasuredWidth()
   // Set the URL only once. After that, the iframe follows the presentation window by itself.
   const [initialUrl] = useState(
     () =>

@@ -1,4 +1,4 @@
-import { usePlayer } from '../../../store/player/player.ts'
+import { switchSteppingMode } from '../../../store/player/player.ts'
 import { mainView } from '../../../store/view.ts'
 import { leaveLecture, useLecture } from '../lectureStore.ts'
 import { showScreenOfOpenLecture } from '../showScreenOfOpenLecture.ts'
@@ -25,7 +25,7 @@ export function mirrorPresentation(windowId: string, isAhead: boolean): () => vo
     currentKey = key
     if (position === undefined) leaveLecture()
     else if (hasMoved) useLecture.setState({ id: position.id, screen: position.screen, isActive: true })
-    usePlayer.getState().setSteppingMode(shown.pace)
+    switchSteppingMode(shown.pace)
     mainView.setState(look)
     if (!hasMoved) return
     // Do not add a history entry, because this iframe shares its browser history with the speaker view.

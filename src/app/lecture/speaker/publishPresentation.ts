@@ -13,7 +13,7 @@ import { usePlayer } from '../../../store/player/player.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { mainSession } from '../../../store/session/session.ts'
 import { formatLink } from '../../../store/url/link.ts'
-import { mainView } from '../../../store/view.ts'
+import { isRunPageOpen, mainView } from '../../../store/view.ts'
 import { combineCleanups } from '../../../ui/dom/listenToWindow.ts'
 import { commandsWithShortcuts } from '../../commands/keyCommands.ts'
 import { useDialogs } from '../../dialogs/dialogStore.ts'
@@ -89,7 +89,7 @@ function runForwardedCommand(id: string): void {
 }
 
 function getPresentationState(): PresentationState {
-  const run = mainView.getState().page === undefined ? getVisibleRun() : undefined
+  const run = isRunPageOpen() ? getVisibleRun() : undefined
   const ahead = run && findPathOfNextKeyStep(run)
   const state: PresentationState = {
     title: run?.scenario.title,

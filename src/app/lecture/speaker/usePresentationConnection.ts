@@ -1,5 +1,6 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
+import { haveSameJsonText } from '../../../engine/text/canonical.ts'
 import type { PresentationState } from './presentationState.ts'
 import { openSpeakerViewChannel, type SpeakerViewChannel } from './speakerChannel.ts'
 
@@ -38,7 +39,7 @@ export function usePresentationConnection(): PresentationConnection {
         setShown(message.shown)
       } else if (message.kind === 'lecture' && (followed ?? message.from) === message.from) {
         // Keep the known object if nothing has changed, so that the preview is not drawn again.
-        setLecture((known) => (JSON.stringify(known) === JSON.stringify(message.lecture) ? known : message.lecture))
+        setLecture((known) => (haveSameJsonText(known, message.lecture) ? known : message.lecture))
       } else if (message.kind === 'left' && followed === message.from) {
         follow(undefined)
       }

@@ -2,13 +2,13 @@ import type { Milestone } from '../../../engine/kernel/milestone.ts'
 import type { Scenario, ScenarioKeyStep } from '../../../engine/scenario/scenario.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { mapReduceMilestones } from '../../../narration/mapreduce/milestones.ts'
-import { sumOverItems } from '../../../protocols/collections.ts'
+import { sumOfField } from '../../../protocols/collections.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { prerecordedOutputLines } from '../../../protocols/mapreduce/recorded/replay.ts'
 import { type PrerecordedJob, prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 
 const count = formatCountWithSeparators
-const totalLength = (lists: readonly (readonly unknown[])[]): number => sumOverItems(lists, (l) => l.length)
+const totalLength = (lists: readonly (readonly unknown[])[]): number => sumOfField(lists, 'length')
 const indexOfFirstNonEmpty = (lists: readonly (readonly unknown[])[]): number =>
   Math.max(
     0,

@@ -1,7 +1,7 @@
 import { formatCount } from '../../../engine/text/plural.ts'
 import { emptyChordState } from '../../../protocols/chord/state.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
-import { useView } from '../../../store/view.ts'
+import { useChosenNode, useView } from '../../../store/view.ts'
 import { getOldAndNewStoredKeys } from '../../dht/storedKeyChange.ts'
 import { formatIdList } from '../layout/formatIdList.ts'
 import type { RingAsideLayout } from '../layout/stageLayout.ts'
@@ -30,7 +30,7 @@ interface ChordNodeCardsProps {
 /** Shows the successor, the predecessor and the keys of up to three nodes, and highlights what the step changes. */
 export function ChordNodeCards({ slots, frame, focus, bits, size }: ChordNodeCardsProps) {
   const select = useView((view) => view.select)
-  const selected = useView((view) => view.selected)
+  const selected = useChosenNode()
   const isLong = String(2 ** bits - 1).length > MAX_DIGITS[size]
   return (
     <div className={`${styles.cards} ${styles[size]} ${isLong ? styles.long : ''}`}>

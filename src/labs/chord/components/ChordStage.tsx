@@ -1,4 +1,7 @@
 import { type CSSProperties, use, useMemo } from 'react'
+import { isNodeCrashed } from '../../../engine/kernel/world.ts'
+import { distinctItems, isNotUndefined } from '../../../engine/text/collections.ts'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
@@ -142,7 +145,7 @@ function Stage({ opened }: { opened: ChordRun }) {
 
   // On a phone, the notice about crashed nodes and the lookup success rate appears in the State pane instead.
   const showsSuccessRate =
-    !toggles.table && !hasLists && !isAsideFull && frame.addresses.some((id) => frame.status(id) === 'crashed')
+    !toggles.table && !hasLists && !isAsideFull && frame.addresses.some((id) => isNodeCrashed(frame, id))
   const notice = wrongAnswer ? (
     <p className={styles.wrong} role="status" data-wrong-answer={wrongAnswer.key}>
       {describeWrongLookup(wrongAnswer)}
@@ -179,7 +182,7 @@ function Stage({ opened }: { opened: ChordRun }) {
     <StageFigure
       stage={{ ...stage, selected: frame.status(selected as DhtId) === undefined ? undefined : selected }}
       figureClass={`${movable ? styles.movable : ''} ${scene?.box ? styles.zoomed : ''} ${isJump ? styles.jump : ''} ${isAboutDistance ? 'about-key' : ''}`}
-      label={`Ring of ${ids.length.toLocaleString('en')} nodes${newcomer === undefined ? '' : `; node ${newcomer} has not joined yet`}`}
+      label={`Ring of ${formatWithSeparators(ids.length)} nodes${newcomer === undefined ? '' : `; node ${newcomer} has not joined yet`}`}
       ids={ids}
       menuOf={(id) => [
         ...getChordNodeMenuItems(id as DhtId, frame, opened.scenario),
@@ -272,6 +275,6 @@ function chooseNodeCards(
   const changes = runChanges?.changes ?? step.changes
   const nodes = runChanges ? changes.map(({ node }) => node) : step.nodes
   const slots = assignNodeCardSlots(frame, clicked, { ...step, changes, nodes }, isInRow)
-  const withCards = [...new Set([...nodes, ...slots])].filter((id) => id !== undefined)
+  const withCards = distinctItems([...nodes, ...slots]).filter(isNotUndefined)
   return { slots, runChanges, focus: { ...step, changes, nodes: withCards } }
 }

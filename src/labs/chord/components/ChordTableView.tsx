@@ -1,3 +1,4 @@
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
@@ -82,7 +83,7 @@ export function ChordTableView({ frame, focus, ids, config, selected }: ChordTab
 function formatCaption(shown: number, all: number): string {
   return shown === all
     ? 'Nodes in the ring'
-    : `${shown} of ${all.toLocaleString('en')} nodes: the nodes in this step, the selected node, and their neighbors`
+    : `${shown} of ${formatWithSeparators(all)} nodes: the nodes in this step, the selected node, and their neighbors`
 }
 
 /** Renders the successor list without its first entry. */

@@ -1,3 +1,4 @@
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import type { ChordLookupStatistics } from '../../../protocols/chord/checks/lookupStatistics.ts'
 import { type ChordSettings, chordSettingsOf } from '../../../protocols/chord/settings.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
@@ -28,7 +29,7 @@ export function LookupSuccessRateNotice({ frame, scenario, broken = false }: Loo
   return (
     <p className={styles.note} data-found={found.toFixed(4)} data-down={`${down}/${members}`}>
       <span>
-        {down.toLocaleString('en')} of {members.toLocaleString('en')} nodes down
+        {formatWithSeparators(down)} of {formatWithSeparators(members)} nodes down
         {broken ? (
           <>
             : <b className={styles.broken}>{formatRingCount(frame)}</b> {formatRingMembers(frame)}

@@ -1,6 +1,8 @@
 import { range } from 'd3-array'
 import { scaleLinear, scaleLog } from 'd3-scale'
 import { line } from 'd3-shape'
+import { maxOverItems } from '../../../engine/text/collections.ts'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { getLookupStatistics } from '../model/lookupStatistics.ts'
 import { countNodesWithStatus } from '../model/ringSnapshot.ts'
 import type { ChordFrame, ChordScenario } from '../typedRun.ts'
@@ -42,7 +44,7 @@ export function MeanHopsPlot({ frame, scenario }: { frame: ChordFrame; scenario:
     ...(successors.complete ? [{ name: 'successors', hops: successors.meanForwardings }] : []),
     { name: 'fingers', hops: fingers.meanForwardings },
   ]
-  const maxHops = Math.max(24, 12 * Math.ceil((1.4 * Math.max(...measured.map(({ hops }) => hops))) / 12))
+  const maxHops = Math.max(24, 12 * Math.ceil((1.4 * maxOverItems(measured, ({ hops }) => hops)) / 12))
   const left = GAP + Math.max(2.5, String(maxHops).length) * DIGIT_WIDTH
   const [right, bottom] = [WIDTH - MARGIN.right, HEIGHT - MARGIN.bottom]
   const maxNodes = Math.max(AXIS_MAX_NODES, n)
@@ -96,7 +98,7 @@ export function MeanHopsPlot({ frame, scenario }: { frame: ChordFrame; scenario:
         ))}
       </svg>
       <p className={styles.note}>
-        Mean hops in this ring (N = {n.toLocaleString('en')}): {fingers.complete ? '' : 'about '}
+        Mean hops in this ring (N = {formatWithSeparators(n)}): {fingers.complete ? '' : 'about '}
         {roundedText}. The last hop is not counted.
       </p>
     </figure>

@@ -1,4 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type {
   ChordMaintenanceProcedure,
   ChordOperation,
@@ -32,7 +33,7 @@ const MAINTENANCE_ITEMS: Partial<Record<ChordMaintenanceProcedure, Pick<MenuItem
 /** Returns the items of a node's menu at the current step. */
 export function getChordNodeMenuItems(node: DhtId, world: World<ChordState>, scenario: ChordScenario): MenuItem[] {
   const buttons = getChordInspectorActions(node, world)
-  if (world.status(node) !== 'up') return buttons
+  if (!isNodeUp(world, node)) return buttons
   const hasNoSuccessor = world.state(node)?.successor === null
   const verbs = new Set(phasesOfMaintenanceRound(chordSettingsOf(scenario)).flat())
   const maintenanceItems = [...verbs].flatMap((verb): MenuItem[] => {

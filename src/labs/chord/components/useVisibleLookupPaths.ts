@@ -1,4 +1,4 @@
-import { useView } from '../../../store/view.ts'
+import { useSetViewToggle, useView } from '../../../store/view.ts'
 
 /** Selects which of two compared lookups are drawn. The default is both. */
 export type VisibleLookupPaths = 'first' | 'second' | 'both'
@@ -8,7 +8,7 @@ const TOGGLES = ['first path', 'second path'] as const
 /** Returns the selection of lookup paths and its setter. The selection is stored as two toggles, one for each path. */
 export function useVisibleLookupPaths(): readonly [VisibleLookupPaths, (shown: VisibleLookupPaths) => void] {
   const toggles = useView((view) => view.toggles)
-  const setToggle = useView((view) => view.setToggle)
+  const setToggle = useSetViewToggle()
   const [first, second] = TOGGLES.map((name) => toggles[name] ?? true)
   const shown = first === second ? 'both' : first ? 'first' : 'second'
   return [

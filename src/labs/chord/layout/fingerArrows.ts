@@ -1,3 +1,5 @@
+import { isNodeCrashed, isNodeUp } from '../../../engine/kernel/world.ts'
+import { distinctItems, withoutItem } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type BezierCurve, distance } from '../../../scene/graphics/geometry.ts'
 import { clockwiseAngle, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
@@ -51,7 +53,7 @@ export function layOutFingerArrows(
   previous?: DhtId,
 ): FingerArrow[] {
   const state = frame.state(id)
-  if (state === undefined || frame.status(id) !== 'up') return []
+  if (state === undefined || !isNodeUp(frame, id)) return []
   const bendOf = (to: DhtId) => {
     const angle = clockwiseAngle(layout, id, to)
     if (previous === undefined || angle < Math.PI / 2) return 0
@@ -80,18 +82,16 @@ export function layOutSuccessorListArrows(
   const state = frame.state(id)
   if (state === undefined) return []
   const { before, after } = getOldAndNewSuccessorList({ id, state, focus })
-  return [...new Set([...after, ...before])]
-    .filter((to) => to !== id)
-    .map((to) => {
-      const number = after.indexOf(to) + 1
-      const liveTone = before.includes(to) ? 'plain' : 'new'
-      return {
-        from: id,
-        to,
-        range: undefined,
-        label: number === 0 ? '' : `successor ${number}`,
-        curve: curveAcrossRing(layout, id, to, radiusOf(id), radiusOf(to)),
-        tone: number === 0 ? 'old' : frame.status(to) === 'crashed' ? 'wrong' : liveTone,
-      }
-    })
+  return withoutItem(distinctItems([...after, ...before]), id).map((to) => {
+    const number = after.indexOf(to) + 1
+    const liveTone = before.includes(to) ? 'plain' : 'new'
+    return {
+      from: id,
+      to,
+      range: undefined,
+      label: number === 0 ? '' : `successor ${number}`,
+      curve: curveAcrossRing(layout, id, to, radiusOf(id), radiusOf(to)),
+      tone: number === 0 ? 'old' : isNodeCrashed(frame, to) ? 'wrong' : liveTone,
+    }
+  })
 }

@@ -1,4 +1,4 @@
-import { sum } from 'd3-array'
+import { sumOfField } from '../../../protocols/collections.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { type FingerIndexRange, type FingerRow, isFingerChanged } from '../model/fingerRows.ts'
@@ -73,7 +73,7 @@ export function layOutFingerTable(table: FingerTableModel, { width, height }: El
     return { hasSums, columns }
   }
   const fitting = [choice(width >= MIN_WIDTH_FOR_SUMS, true), choice(false, true), choice(false, false)].find(
-    ({ columns }) => sum(columns, (column) => column.width) <= width,
+    ({ columns }) => sumOfField(columns, 'width') <= width,
   )
   if (fitting !== undefined && rowHeight >= ROW_HEIGHT.min) return { shape: 'rows', lines, rowHeight, ...fitting }
   return stripLayout(table, width, idWidth + 10)

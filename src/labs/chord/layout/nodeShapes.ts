@@ -1,4 +1,5 @@
 import { sort } from 'd3-array'
+import { isNotUndefined } from '../../../engine/text/collections.ts'
 import { type DhtId, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import {
@@ -63,7 +64,7 @@ export function layOutRingNodes(
   const count = snapshot.ids.length
   const dense = areRingNodesDrawnAsDots(count)
   const rank = (id: DhtId) => (id === selected || id === hovered ? 0 : inFocus.has(id) ? 1 : 2)
-  const special = [selected, hovered, ...inFocus, ...onRoute, ...fingers].filter((id) => id !== undefined)
+  const special = [selected, hovered, ...inFocus, ...onRoute, ...fingers].filter(isNotUndefined)
   const drawn = new Set(usesCanvas ? special : [...visible.map((i) => snapshot.ids[i] as DhtId), ...special])
   const labels: RingNodeLabel[] = []
   const shapes = sort(drawn, rank).flatMap((id): RingNodeShape[] => {

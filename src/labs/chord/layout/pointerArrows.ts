@@ -1,3 +1,4 @@
+import { isNodeCrashed, isNodeUp } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
@@ -81,11 +82,11 @@ export function layOutPointerArrows(
     if (status === 'down' || status === 'left') continue
     const state = frame.state(id) as ChordState
     const changes = CHORD_POINTER_NAMES.map((kind) => findFieldChangeInCurrentStep(focus, id, kind))
-    const isStranded = state.backups.every((backup) => frame.status(backup) !== 'up')
+    const isStranded = state.backups.every((backup) => !isNodeUp(frame, backup))
     const isMain = (selected || id === frame.last?.node) && changes.every((change) => change === undefined)
     for (const [i, kind] of CHORD_POINTER_NAMES.entries()) {
       const [change, to] = [changes[i], state[kind]]
-      const isBroken = kind === 'successor' && to !== null && frame.status(to) === 'crashed'
+      const isBroken = kind === 'successor' && to !== null && isNodeCrashed(frame, to)
       const isContext = (toggles.pointers && !usesCanvas) || [id, to].every((end) => focus.nodes.includes(end as DhtId))
       if (change !== undefined) {
         add(kind, 'old', id, change.before)

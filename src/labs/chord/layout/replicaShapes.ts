@@ -1,4 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, inHalfOpenInterval } from '../../../protocols/dht/identifiers.ts'
 import { type DisplayedStepDetails, findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
@@ -47,7 +48,7 @@ export function layOutKeysBesideNodes(
 
   function layOutKeysOfNode(id: DhtId): StoredKeyShape[] {
     const state = world.state(id)
-    if (state === undefined || world.status(id) !== 'up') return []
+    if (state === undefined || !isNodeUp(world, id)) return []
     const { before, after, all } = getOldAndNewStoredKeys(focus, id, state.keys)
     const moved = findFieldChangeInCurrentStep(focus, id, 'predecessor')
     const oldPredecessor = moved === undefined ? state.predecessor : (moved.before as DhtId | null)

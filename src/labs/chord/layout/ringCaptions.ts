@@ -1,4 +1,5 @@
 import { range, sort } from 'd3-array'
+import { withoutItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { distance, type PixelRect, type Point, pointOnCurve, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
@@ -177,7 +178,7 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     const isCrowded = interval !== undefined && layout.radius < MIN_RADIUS_FOR_ALL_KEYS * zoom
     const sorted = sort(named, ({ at }) => at.y)
     const examples = sorted.filter(({ tone }) => isCrowded && tone === 'plain')
-    const labeled = sorted.filter((key) => !examples.includes(key))
+    const labeled = withoutItems(sorted, examples)
     const captions = labeled.map(({ key, at }, i): CaptionRequest => {
       // Beside a node, the caption needs to move a little along the ring.
       const { x, y } = unitVectorTowardRingId(layout, key)

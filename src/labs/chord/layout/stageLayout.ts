@@ -63,7 +63,7 @@ const SUMMARY_WIDTH = { min: 264, max: 340 } as const
 export function layOutChordStage(box: ElementSize, textScale: number, content: ChordStageContent): ChordStageLayout {
   const { bits, virtualNodes, replicas } = content.config
   const timesAsLarge = ({ width, height }: ElementSize) => Math.min(box.width / width, box.height / height)
-  const wanted = Math.max(textScale, Math.min(timesAsLarge(NORMAL_BOX), MAX_ENLARGEMENT))
+  const wanted = clamp(timesAsLarge(NORMAL_BOX), textScale, MAX_ENLARGEMENT)
   const scale = clamp(wanted, 1, timesAsLarge(MIN_SCALED_BOX))
   const aside = layOutAside(box, scale, content)
 
@@ -84,7 +84,7 @@ export function layOutChordStage(box: ElementSize, textScale: number, content: C
   const label = (replicas > 1 ? 54 : lettered ? 48 : 20) + estimateTextWidth(String(2 ** bits), 15)
   const isNarrow = box.width < STAGE_PHONE_BREAKPOINT_px * scale
   const beside = Math.max(OUTSIDE_RING[isNarrow ? 'besideOnPhone' : 'beside'], label) * zoom
-  const radius = Math.max(44, Math.min(width / 2 - beside, height / 2 - above))
+  const radius = clamp(height / 2 - above, 44, width / 2 - beside)
   // The arrows that the cards describe often fill the space next to the cards, so the ring leaves more space there.
   const shift = content.aside === 'cards' && bounds.left > 0 ? clamp(width / 2 - radius - beside, 0, beside / 2) : 0
   // On a wide stage the ring stands in the middle of the page, instead of in the middle of the space beside the cards.

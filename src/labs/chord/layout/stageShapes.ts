@@ -1,3 +1,5 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { idsOfItems } from '../../../engine/text/collections.ts'
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
@@ -104,15 +106,7 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
       return distance(at, layout.centre) < layout.radius + 1 || (replicas === 1 && !(fingers && tone === 'faint'))
     }),
     messages,
-    replicas:
-      toggles.keys && replicas > 1
-        ? layOutKeysBesideNodes(
-            frame,
-            focus,
-            layout,
-            shapes.nodes.map(({ id }) => id),
-          )
-        : [],
+    replicas: toggles.keys && replicas > 1 ? layOutKeysBesideNodes(frame, focus, layout, idsOfItems(shapes.nodes)) : [],
   }
   const isNamedByMark = (id: DhtId) =>
     id === interval?.to ||
@@ -160,7 +154,7 @@ function chooseShadedInterval({
   if (tested || fingers || toggles.lists) return tested
   const opening = findOpeningRequest(frame)
   const owner = clicked ?? (opening?.do === 'get' ? findKeyOwner(opening.key, liveDhtNodes(frame)) : undefined)
-  if (owner === undefined || frame.status(owner) !== 'up') return undefined
+  if (owner === undefined || !isNodeUp(frame, owner)) return undefined
   return getKeyRangeInterval(owner, frame.state(owner)?.predecessor)
 }
 

@@ -1,5 +1,4 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { ChordFrame } from '../typedRun.ts'
@@ -76,7 +75,7 @@ export function findStepWhenFingerTableIsFull(
   for (let index = cursor + 1; index <= cursor + MAX_STEPS_AHEAD; index++) {
     const step = recording.step(index)
     if (step === undefined) break
-    if (step.node === owner && (step.after as ChordState | undefined)?.fingers.length === rows.length) return index
+    if (step.node === owner && step.after?.fingers.length === rows.length) return index
   }
   return undefined
 }

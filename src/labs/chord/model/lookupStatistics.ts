@@ -1,6 +1,7 @@
 import { type ChordLookupStatistics, measureChordLookups } from '../../../protocols/chord/checks/lookupStatistics.ts'
 import type { ChordRoutingMethod } from '../../../protocols/chord/messages.ts'
 import { chordSettingsOf } from '../../../protocols/chord/settings.ts'
+import { getOrCompute } from '../../../protocols/collections.ts'
 import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 
 /** Cached per frame, because several components show the same statistics. */
@@ -17,8 +18,7 @@ export function getLookupStatistics(
 ): ChordLookupStatistics | undefined {
   const settings = chordSettingsOf(scenario)
   const method = routing ?? settings.routing
-  const byRouting = cache.get(frame) ?? new Map()
-  cache.set(frame, byRouting)
+  const byRouting = getOrCompute(cache, frame, () => new Map())
   if (!byRouting.has(method)) byRouting.set(method, measureChordLookups(frame, { ...settings, routing: method }))
   return byRouting.get(method)
 }

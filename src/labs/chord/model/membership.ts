@@ -1,5 +1,6 @@
 import type { FrameDataSource } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
+import { getOrCompute } from '../../../protocols/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { ChordFrame } from '../typedRun.ts'
 
@@ -30,8 +31,10 @@ export function isRingMember({ recording, cursor }: ChordFrame, id: DhtId): bool
 }
 
 function membershipsOf(recording: FrameDataSource<unknown>, cursor: number): Memberships {
-  const memberships = cache.get(recording) ?? { scannedSteps: 0, changes: new Map<DhtId, MembershipChange[]>() }
-  cache.set(recording, memberships)
+  const memberships = getOrCompute(cache, recording, () => ({
+    scannedSteps: 0,
+    changes: new Map<DhtId, MembershipChange[]>(),
+  }))
   const { changes } = memberships
   while (memberships.scannedSteps < cursor) {
     const step = recording.step(++memberships.scannedSteps)

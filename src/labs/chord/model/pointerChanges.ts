@@ -30,7 +30,7 @@ export function findPointerChangesSinceCrashOrStart(frame: ChordFrame): PointerC
   const changes = (frame.addresses as readonly DhtId[])
     .filter((node) => isNodeUp(frame, node))
     .flatMap((node) => {
-      const old = recording.stateAt(node, baseline) as ChordState | undefined
+      const old = recording.stateAt(node, baseline)
       const current = frame.state(node) as ChordState
       return CHORD_POINTER_NAMES.map((field) => ({ node, field, before: old?.[field] ?? null, after: current[field] }))
     })

@@ -1,5 +1,6 @@
 import { bisectLeft } from 'd3-array'
 import type { NodeStatus } from '../../../engine/kernel/world.ts'
+import { haveSameItemsInOrder } from '../../../engine/text/collections.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
@@ -59,7 +60,7 @@ export function isSameRingSnapshot(a: RingSnapshot, b: RingSnapshot): boolean {
 
 /** Returns whether two lists have the same values in the same order. */
 export function isShallowEqualList(a: readonly unknown[], b: readonly unknown[]): boolean {
-  return a === b || (a.length === b.length && a.every((value, i) => value === b[i]))
+  return a === b || haveSameItemsInOrder(a, b)
 }
 
 /** A live node is joining until it first has both a successor and a predecessor. After that, it is a member. */

@@ -2,7 +2,7 @@ import { lastPseudocodeLineId } from '../../../engine/record/step.ts'
 import { findPseudocodeLine } from '../../../narration/stepSentence.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useLoadedRun } from '../../../store/session/session.ts'
-import { useView } from '../../../store/view.ts'
+import { useIsPresenting } from '../../../store/view.ts'
 import { CodePane } from '../../../ui/panes/CodePane.tsx'
 import type { WaitingCaller } from '../../../ui/panes/PseudocodeListing.tsx'
 
@@ -12,7 +12,7 @@ const STABILIZATION_PROCEDURES = ['stabilize', 'pred', 'notify']
 /** The pseudocode. Before the first step, it shows the procedure that the run begins with. */
 export function ChordCodePane() {
   const opened = useLoadedRun()
-  const presenting = useView((view) => view.presenting)
+  const presenting = useIsPresenting()
   return (
     <CodePane
       idleProcedure={opened?.cursor === 0 ? firstProcedure(opened) : undefined}

@@ -1,9 +1,9 @@
-import { sum } from 'd3-array'
 import { useMemo } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import { maxOverItems } from '../../../engine/text/collections.ts'
 import { type ChordState, formatKeysForMessageLabel } from '../../../protocols/chord/messages.ts'
 import { mapVirtualNodesToMachines } from '../../../protocols/chord/virtualNodes.ts'
+import { sumOfField } from '../../../protocols/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { getSvgFillForCategory } from '../../../scene/graphics/categoryStyle.ts'
@@ -41,7 +41,7 @@ function KeysPerMachineChart({ world, scenario }: { world: World<ChordState>; sc
   const machineByNode = useMemo(() => mapVirtualNodesToMachines(scenario), [scenario])
   const all = useMemo(() => listPhysicalMachinesOnRing(world, machineByNode), [world, machineByNode])
   if (all.length === 0) return null
-  const keys = sum(all, (machine) => machine.keys)
+  const keys = sumOfField(all, 'keys')
   const maxKeys = maxOverItems(all, (machine) => machine.keys, 1)
   const mean = keys / all.length
   return (

@@ -66,7 +66,6 @@ export function ChordProtocolFields({ config }: { config: ChordConfig }) {
         label="Replicas"
         title="Number of nodes that store each key"
         {...bind('replicas', 'replicas')}
-        min={1}
         max={Math.min(MAX_SUCCESSOR_LIST_LENGTH, successors + 1)}
       />
       {'count' in nodes && (
@@ -74,7 +73,6 @@ export function ChordProtocolFields({ config }: { config: ChordConfig }) {
           label="Virtual nodes"
           title="Number of virtual nodes (identifiers) per machine"
           {...bind('virtualNodes', 'virtual nodes')}
-          min={1}
           max={maxVirtualNodes(nodes.count, 2 ** bits)}
         />
       )}

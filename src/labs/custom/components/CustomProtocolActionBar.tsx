@@ -1,4 +1,6 @@
 import { sum } from 'd3-array'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { withoutItems } from '../../../engine/text/collections.ts'
 import type { ProtocolCommand } from '../../../protocols/custom/runtime/types.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { performAction } from '../../../store/session/performAction.ts'
@@ -17,8 +19,8 @@ const MAX_LABEL_CHARACTERS = 28
 
 /** The protocol's commands, followed by the faults. Up to three actions are buttons, and the others are in a menu. */
 export function CustomProtocolActionBar({ model: { frame, module } }: { model: CustomProtocolViewModel }) {
-  const up = module.nodes.filter((node) => frame.status(node) === 'up')
-  const down = module.nodes.filter((node) => !up.includes(node))
+  const up = module.nodes.filter((node) => isNodeUp(frame, node))
+  const down = withoutItems(module.nodes, up)
   const createNodeForm = (label: string, nodes: readonly string[], action: { do: string; name?: string }) => ({
     label,
     element:

@@ -1,5 +1,7 @@
 import type { LatencyDistribution } from '../../../engine/network/latency.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { haveSameJsonText } from '../../../engine/text/canonical.ts'
+import { createRecord } from '../../../engine/text/collections.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
@@ -20,13 +22,13 @@ export function CustomProtocolNetworkFields() {
   const scenario = useSession(({ opened }) => opened?.scenario)
   if (scenario?.lab !== 'custom') return null
   const { latency_ms, fifo } = scenario.network
-  const preset = Object.keys(DELAYS).find((name) => JSON.stringify(DELAYS[name]) === JSON.stringify(latency_ms))
+  const preset = Object.keys(DELAYS).find((name) => haveSameJsonText(DELAYS[name], latency_ms))
   const delay = preset ?? (typeof latency_ms === 'number' ? `${latency_ms} ms` : 'As in the scenario')
   return (
     <>
       <LabeledSelect
         label="Message delay"
-        options={Object.fromEntries([delay, ...Object.keys(DELAYS)].map((name) => [name, name]))}
+        options={createRecord([delay, ...Object.keys(DELAYS)], (name) => name)}
         value={delay}
         onChange={(name) => editNetwork('the message delay', { latency_ms: DELAYS[name] ?? latency_ms })}
       />

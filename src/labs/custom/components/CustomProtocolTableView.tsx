@@ -1,3 +1,4 @@
+import { distinctItems, findByName, namesOfItems } from '../../../engine/text/collections.ts'
 import { formatProtocolValue } from '../../../protocols/custom/formatValue.ts'
 import type { CustomMessage } from '../../../protocols/custom/state.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
@@ -11,7 +12,7 @@ export function CustomProtocolTableView({
 }: {
   model: CustomProtocolViewModel
 }) {
-  const names = [...new Set(cards.flatMap(({ fields }) => fields.map(({ name }) => name)))]
+  const names = distinctItems(cards.flatMap(({ fields }) => namesOfItems(fields)))
   const columns = names.map((name) => ({
     field: name,
     title: module.durable.includes(name) ? `${name} (durable)` : name,
@@ -25,7 +26,7 @@ export function CustomProtocolTableView({
           node,
           isDown ? status : 'up',
           ...names.map((name) => {
-            const field = fields.find((candidate) => candidate.name === name)
+            const field = findByName(fields, name)
             return field ? <UntruncatedFieldValue key={name} field={field} /> : '–'
           }),
           formatNodeCardTimers(timers) || '–',

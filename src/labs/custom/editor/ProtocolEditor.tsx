@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useMemo, useState } from 'react'
-import { useSession } from '../../../store/session/session.ts'
+import { useLoadedRun } from '../../../store/session/session.ts'
 import { BREAKPOINTS } from '../../../ui/breakpoints.ts'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -21,7 +21,7 @@ function closeEditor(): void {
 
 /** The content of the editor's panel. */
 export function ProtocolEditor() {
-  const opened = useSession((session) => session.opened)
+  const opened = useLoadedRun()
   const example = protocolExampleNameOf(opened)
   const source = opened && protocolSourceOf(opened.scenario)
   const stoppedRecording = opened && hasRunStoppedEarly(opened) ? opened.recording : undefined

@@ -3,6 +3,7 @@ import { DropdownMenu } from 'radix-ui'
 import { Button } from '../../../ui/controls/Button.tsx'
 import menu from '../../../ui/menus/ContextMenu.module.css'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
+import { MenuContent, MenuItemRows } from '../../../ui/menus/ContextMenu.tsx'
 
 interface EditorMenuProps {
   readonly label: string
@@ -18,14 +19,12 @@ export function ProtocolEditorMenu({ label, weight = 'quiet', getSections }: Edi
       <DropdownMenu.Trigger asChild>
         <Button weight={weight}>
           {label}
-          <ChevronDown size={15} aria-hidden="true" />
+          <ChevronDown size={15} />
         </Button>
       </DropdownMenu.Trigger>
-      <DropdownMenu.Portal>
-        <DropdownMenu.Content className={menu.menu} sideOffset={6} align="start" collisionPadding={8}>
-          <Sections getSections={getSections} />
-        </DropdownMenu.Content>
-      </DropdownMenu.Portal>
+      <MenuContent>
+        <Sections getSections={getSections} />
+      </MenuContent>
     </DropdownMenu.Root>
   )
 }
@@ -34,12 +33,7 @@ function Sections({ getSections }: Pick<EditorMenuProps, 'getSections'>) {
   return Object.entries(getSections()).map(([heading, items]) => (
     <DropdownMenu.Group key={heading}>
       {heading && items.length > 0 && <DropdownMenu.Label className={menu.title}>{heading}</DropdownMenu.Label>}
-      {items.map(({ label, hint, disabled, run }, index) => (
-        <DropdownMenu.Item key={index} className={menu.item} disabled={disabled} onSelect={() => run()}>
-          {label}
-          {hint && <span className={menu.hint}>{hint}</span>}
-        </DropdownMenu.Item>
-      ))}
+      <MenuItemRows items={items} />
     </DropdownMenu.Group>
   ))
 }

@@ -3,7 +3,7 @@ import { propertySuiteOf } from '../../../engine/run/protocol.ts'
 import { useModelCheckStore } from '../../../features/model-check/modelCheckStore.ts'
 import { findFirstInvariantViolations } from '../../../scene/firstViolations.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
-import { usePlayer } from '../../../store/player/player.ts'
+import { jumpToStep } from '../../../store/player/player.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { revealPane } from '../../../store/sidebar.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -68,7 +68,7 @@ function RunVerdict({ opened: { protocol, scenario, recording, isRecording, fram
           'No violation before this run stopped'
         )
       ) : (
-        <button type="button" className={styles.violation} onClick={() => usePlayer.getState().seek(violation.step)}>
+        <button type="button" className={styles.violation} onClick={() => jumpToStep(violation.step)}>
           {violation.property.label} is violated at step {formatStepNumber(recording, violation.step)}
         </button>
       )}

@@ -3,11 +3,11 @@ import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { stopPlayback } from '../../../store/player/player.ts'
 import { builtInScenarioNameOf, type LoadedRun, scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
-import { mainSession } from '../../../store/session/session.ts'
+import { getRunOfMainSession, mainSession } from '../../../store/session/session.ts'
 import { recordRunInBackground } from '../../../store/session/trialRun.ts'
 import { UNDO_LABEL_FOR_CODE_EDITS } from '../../../store/session/undoHistory.ts'
 import { formatLinkToScenarioStart } from '../../../store/url/link.ts'
-import { mainView } from '../../../store/view.ts'
+import { isRunPageOpen } from '../../../store/view.ts'
 import { withReplacedProtocolCode } from './editedScenario.ts'
 import { type ProtocolEditorState, useProtocolEditorState } from './editorState.ts'
 import {
@@ -34,8 +34,8 @@ const { getState, setState } = useProtocolEditorState
 let pendingRerun: AbortController | undefined
 
 function getOpenProtocolRun(): LoadedRun | undefined {
-  const { opened } = mainSession.getState()
-  return opened?.scenario.lab === 'custom' && mainView.getState().page === undefined ? opened : undefined
+  const opened = getRunOfMainSession()
+  return opened?.scenario.lab === 'custom' && isRunPageOpen() ? opened : undefined
 }
 
 const belongsTo = (run: LoadedRun, { example, runSource }: Pick<ProtocolEditorState, 'example' | 'runSource'>) =>
@@ -176,7 +176,7 @@ async function rerun(signal: AbortSignal, undoName: string): Promise<void> {
     const [problem] = mainSession.getState().edit(() => edited, undefined, undoName)
     if (problem !== undefined) throw new Error(problem.text)
     setState(({ draft }) => ({ draft: draft && { ...draft, refusedScenario: undefined } }))
-    const of = mainSession.getState().opened?.scenario
+    const of = getRunOfMainSession()?.scenario
     setState({ leftOut: of && edited.actions.length < before.actions.length ? { of, all: before.actions } : undefined })
     if (getState().isFromOtherTab) rememberDraftOfTab()
     else saveTextAsDraft()

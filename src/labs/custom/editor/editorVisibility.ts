@@ -3,7 +3,7 @@ import { persist } from 'zustand/middleware'
 import { createStorageUnlessEmbedded } from '../../../store/embedded.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import { builtInScenarioNameOf, type SessionSnapshot } from '../../../store/session/openRun.ts'
-import { mainSession, useSession } from '../../../store/session/session.ts'
+import { getRunOfMainSession, useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { customProtocolLabContents } from '../contents.ts'
 import type { CustomProtocolScenario } from '../typedRun.ts'
@@ -35,7 +35,7 @@ const useEditorChoices = create<{ readonly isOpen: Readonly<Record<string, boole
 /** Opens or closes the editor for an example. Pass undefined to forget the user's choice. */
 export function setProtocolEditorOpen(
   isOpen: boolean | undefined,
-  example = protocolExampleNameOf(mainSession.getState().opened),
+  example = protocolExampleNameOf(getRunOfMainSession()),
 ): void {
   if (useEditorChoices.getState().isOpen[example] === isOpen) return
   useEditorChoices.setState((choices) => ({ isOpen: { ...choices.isOpen, [example]: isOpen } }))

@@ -1,4 +1,5 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { CUSTOM_PROTOCOL_LIMITS } from '../../../protocols/custom/runtime/limits.ts'
 import { loadBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import type { FallbackScenarioForCodeError } from '../../lab.ts'
@@ -13,7 +14,7 @@ import { createProtocolDraft, listProtocolDrafts } from './protocolDrafts.ts'
  */
 export async function openProtocolFile(name: string, content: string): Promise<readonly string[]> {
   const limit = CUSTOM_PROTOCOL_LIMITS.sourceCharacters
-  if (content.length > limit) return [`A protocol may have at most ${limit.toLocaleString('en')} characters.`]
+  if (content.length > limit) return [`A protocol may have at most ${formatWithSeparators(limit)} characters.`]
   const example = customProtocolLabContents.blankScenario
   const blank = await loadBuiltInScenario(example)
   if (!blank.ok) return blank.lines

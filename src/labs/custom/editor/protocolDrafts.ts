@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { descendingBy } from '../../../engine/text/collections.ts'
 import { upgradeReleasedExample } from '../../../narration/custom/story/releasedExamples.ts'
 import { createDraftId, DraftStore } from '../../../store/drafts/DraftStore.ts'
 
@@ -44,7 +45,7 @@ export function listProtocolDrafts(): ProtocolDraft[] {
   return protocolDrafts
     .listIds()
     .flatMap((id) => protocolDrafts.read(id) ?? [])
-    .sort((a, b) => b.savedAt_ms - a.savedAt_ms)
+    .sort(descendingBy('savedAt_ms'))
 }
 
 /** Returns whether the draft will survive a reload. */

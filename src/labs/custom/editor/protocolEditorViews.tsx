@@ -1,7 +1,8 @@
-import { lazy, Suspense, useEffect } from 'react'
-import { mainSession } from '../../../store/session/session.ts'
-import { mainView } from '../../../store/view.ts'
+import { Suspense, useEffect } from 'react'
+import { getRunOfMainSession } from '../../../store/session/session.ts'
+import { isRunPageOpen, setPresenterMode } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { lazyComponent } from '../../../ui/lazyComponent.ts'
 import type { LabCommand, LabViews } from '../../lab.ts'
 import {
   protocolExampleNameOf,
@@ -12,7 +13,7 @@ import {
 import styles from './ProtocolEditor.module.css'
 
 // The editor loads on demand, because most lessons never open it.
-const LazyProtocolEditor = lazy(async () => ({ default: (await import('./ProtocolEditor.tsx')).ProtocolEditor }))
+const LazyProtocolEditor = lazyComponent(async () => (await import('./ProtocolEditor.tsx')).ProtocolEditor)
 
 function Panel() {
   const isOpen = useIsProtocolEditorOpen()
@@ -21,8 +22,7 @@ function Panel() {
   // does not count as leaving.
   useEffect(
     () => () => {
-      const hasLeft =
-        mainView.getState().page !== undefined || protocolExampleNameOf(mainSession.getState().opened) !== example
+      const hasLeft = !isRunPageOpen() || protocolExampleNameOf(getRunOfMainSession()) !== example
       if (hasLeft) setProtocolEditorOpen(undefined, example)
     },
     [example],
@@ -58,8 +58,8 @@ export const EDIT_PROTOCOL_COMMAND: LabCommand = {
   id: 'edit-protocol',
   title: 'Edit the code',
   run() {
-    mainView.getState().present(false)
+    setPresenterMode(false)
     openAndFocusEditor()
   },
-  enabled: () => mainView.getState().page === undefined,
+  enabled: () => isRunPageOpen(),
 }

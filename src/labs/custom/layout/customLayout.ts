@@ -1,4 +1,5 @@
 import { group, least, sum } from 'd3-array'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { clamp, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { NodeCardContentsOverRun } from '../model/cardSamples.ts'
 import {
@@ -32,7 +33,7 @@ const getRoleKey = (sample: NodeCardContentsOverRun | undefined): string | undef
   sample?.fieldLists[0]?.map(({ name }) => name).join()
 
 const countMostFields = (samples: readonly NodeCardContentsOverRun[]): number =>
-  Math.max(0, ...samples.map(({ fieldLists }) => fieldLists.at(-1)?.length ?? 0))
+  maxOverItems(samples, ({ fieldLists }) => fieldLists.at(-1)?.length ?? 0, 0)
 
 /**
  * Divides the nodes between the two sides of the figure, and returns the number on the first side. It prefers sides of
@@ -108,7 +109,7 @@ function layOutRows(
   const hasCards = widthIn(half) >= MIN_CARD_WIDTH && available >= 2 * getCardHeightForLines(2) + NODE_CARD_GAP
   const wanted = rows.map((row) =>
     hasCards
-      ? Math.max(0, ...row.map((sample) => measureCardHeight(sample, widthIn(row.length))))
+      ? maxOverItems(row, (sample) => measureCardHeight(sample, widthIn(row.length)), 0)
       : countMostFields(row) * NODE_CAPTION_LINE_HEIGHT,
   )
   const [topHeight = 0, bottomHeight = 0] = fitCardHeights(wanted, available).map((fitted) =>
@@ -159,7 +160,10 @@ function layOutGrid(
   })
   const layout = { nodes, network, note: { ...network, y: network.height, height: NOTE_HEIGHT } }
   if (cardWidth === 0) return layout
-  const cardHeight = Math.min(height, Math.max(...samples.map((sample) => measureCardHeight(sample, cardWidth))))
+  const cardHeight = Math.min(
+    height,
+    maxOverItems(samples, (sample) => measureCardHeight(sample, cardWidth)),
+  )
   return { ...layout, selectedCard: { x: width - cardWidth, y: 0, width: cardWidth, height: cardHeight } }
 }
 

@@ -1,4 +1,5 @@
 import { max } from 'd3-array'
+import { compareNumbers, maxOverItems } from '../../../engine/text/collections.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import type { NodeCardContentsOverRun } from '../model/cardSamples.ts'
@@ -47,7 +48,7 @@ export const getNodeBoxRect = (box: CustomNodeBox): PixelRect => rectCenteredAt(
 
 /** Returns the height at which a card shows all of its node's state in every step. */
 export function measureCardHeight({ fieldLists, hasTimers }: NodeCardContentsOverRun, width: number): number {
-  const lines = Math.max(...fieldLists.map((fields) => countFieldLines(fields, width - 2 * padding)))
+  const lines = maxOverItems(fieldLists, (fields) => countFieldLines(fields, width - 2 * padding))
   return getCardHeightForLines(lines + Number(hasTimers))
 }
 
@@ -60,7 +61,7 @@ export function measureCardWidth(samples: readonly NodeCardContentsOverRun[]): n
 /** Shrinks the tallest cards until the column fits. */
 export function fitCardHeights(heights: readonly number[], available: number): number[] {
   let remaining = available - NODE_CARD_GAP * (heights.length - 1)
-  const sorted = heights.toSorted((a, b) => a - b)
+  const sorted = heights.toSorted(compareNumbers)
   for (const [index, height] of sorted.entries()) {
     const share = remaining / (sorted.length - index)
     if (height > share) return heights.map((wanted) => Math.min(wanted, share))

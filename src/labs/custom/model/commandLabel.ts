@@ -1,3 +1,5 @@
+import { capitalize } from '../../../engine/text/plural.ts'
+
 /** A node's menu already has items with these labels, so a command with such a name gets the prefix "Run". */
 const RESERVED_LABELS = ['Crash', 'Recover']
 
@@ -6,6 +8,6 @@ export function formatCommandLabel(name: string): string {
   const words = name
     .replace(/(?<=[\p{L}\d])\p{Lu}(?=\p{Ll})/gu, (letter) => ` ${letter.toLowerCase()}`)
     .replace(/(?<=\p{Ll})(?=\p{Lu})|(?<=\p{Ll}{2})(?=\d)/gu, ' ')
-  const label = words.charAt(0).toUpperCase() + words.slice(1)
+  const label = capitalize(words)
   return RESERVED_LABELS.includes(label) ? `Run ${name}` : label
 }

@@ -1,5 +1,6 @@
 import type { Step } from '../../../engine/record/step.ts'
 import type { PseudocodeLine, PseudocodeProcedure } from '../../../engine/run/protocol.ts'
+import { findByName, minOverItems, withoutItems } from '../../../engine/text/collections.ts'
 import type { ProtocolHandlerName, ProtocolModule, SourceLineRange } from '../../../protocols/custom/runtime/types.ts'
 import type { CustomCommand } from '../../../protocols/custom/state.ts'
 
@@ -21,7 +22,7 @@ export function findHandlerOfStep(
 ): { readonly name: string; readonly lines: SourceLineRange } | undefined {
   if (after === undefined) return undefined
   const command = kind === 'command' ? (input as CustomCommand) : undefined
-  if (command?.handler === 'command') return commands.find(({ name }) => name === command.do)
+  if (command?.handler === 'command') return findByName(commands, command.do)
   const name = HANDLERS_BY_STEP_KIND[kind]
   const lines = name && handlers[name]
   return lines && { name, lines }
@@ -37,7 +38,7 @@ function findStatementAround(lines: readonly PseudocodeLine[], index: number): r
 
 function removeCommonIndent(lines: readonly PseudocodeLine[]): PseudocodeLine[] {
   const filled = lines.filter(({ text }) => text !== '')
-  const common = Math.min(...filled.map(({ indent }) => indent))
+  const common = minOverItems(filled, ({ indent }) => indent)
   return filled.map((line) => ({ ...line, indent: Math.min(MAX_INDENT, Math.ceil(line.indent - common)) }))
 }
 
@@ -57,7 +58,7 @@ export function extractCodeExecutedInStep(
   for (const { line } of step.notes) {
     const index = whole.lines.findIndex(({ id }) => id === line)
     if (index < 0 || parts.flat().some(({ id }) => id === line)) continue
-    parts.push(findStatementAround(whole.lines, index).filter((other) => !own.includes(other)))
+    parts.push(withoutItems(findStatementAround(whole.lines, index), own))
   }
   return { name: handler.name, signature: handler.name, lines: parts.flatMap(removeCommonIndent) }
 }

@@ -1,4 +1,7 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { ascendingBy, distinctItems } from '../../../engine/text/collections.ts'
+import { getOwnPropertyValue } from '../../../protocols/collections.ts'
 import { formatProtocolValue } from '../../../protocols/custom/formatValue.ts'
 import type { ProtocolModule, ProtocolNodeState } from '../../../protocols/custom/runtime/types.ts'
 import type { CustomTimer } from '../../../protocols/custom/state.ts'
@@ -43,9 +46,8 @@ export function listNodeCardFields(
   isDown = false,
 ): NodeCardField[] {
   const initial = module.fieldOrders[module.nodes.indexOf(node)] ?? []
-  const read = (from: ProtocolNodeState, name: string) =>
-    formatProtocolValue(Object.hasOwn(from, name) ? from[name] : undefined)
-  return [...new Set([...initial, ...Object.keys(state), ...Object.keys(before)])].map((name) => {
+  const read = (from: ProtocolNodeState, name: string) => formatProtocolValue(getOwnPropertyValue(from, name))
+  return distinctItems([...initial, ...Object.keys(state), ...Object.keys(before)]).map((name) => {
     const value = read(state, name)
     const oldValue = before === state ? value : read(before, name)
     const isDurable = module.durable.includes(name)
@@ -66,7 +68,7 @@ export function buildNodeCards(frame: Frame<ProtocolNodeState>, module: Protocol
   const { last, timers, now_us } = frame
   return module.nodes.map((node) => {
     const step = last?.node === node ? last : undefined
-    const isDown = frame.status(node) !== 'up'
+    const isDown = !isNodeUp(frame, node)
     const isActive = step?.after !== undefined && !isDown
     const handler = isActive ? findHandlerOfStep(step, module)?.name : undefined
     return {
@@ -77,7 +79,7 @@ export function buildNodeCards(frame: Frame<ProtocolNodeState>, module: Protocol
       fields: listNodeCardFields(module, node, frame.state(node) ?? {}, step?.before, isDown),
       timers: timers
         .filter((timer) => timer.node === node)
-        .toSorted((a, b) => a.dueAt_us - b.dueAt_us)
+        .toSorted(ascendingBy('dueAt_us'))
         .map(({ timer, dueAt_us }) => ({
           name: (timer as CustomTimer).kind,
           remaining: `in ${formatMs(dueAt_us - now_us)}`,

@@ -1,4 +1,4 @@
-import { useView } from '../../../store/view.ts'
+import { useIsNodeSelected } from '../../../store/view.ts'
 import { BREAKPOINTS } from '../../../ui/breakpoints.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
@@ -13,7 +13,7 @@ import { UntruncatedFieldValue } from './UntruncatedFieldValue.tsx'
 export function CustomProtocolStatePane() {
   const model = useCustomProtocolViewModel()
   const selected = useSelectedNode()
-  const isChosen = useView((view) => view.selected !== undefined)
+  const isChosen = useIsNodeSelected()
   // On a wide screen, the fields would repeat the node's card and take space from the code, so they appear only after
   // the user selects a node.
   const showsFields = useMediaQuery(BREAKPOINTS.narrow) || isChosen

@@ -4,7 +4,7 @@ import { formatExperimentCommand } from '../../../experiments/commandLine.ts'
 import { formatExperimentCsv, formatSweepCsv } from '../../../experiments/csv.ts'
 import type { Experiment } from '../../../experiments/experiment.ts'
 import { showErrorNotice, showInfoNotice } from '../../../store/notices.ts'
-import { useView } from '../../../store/view.ts'
+import { useIsPresenting } from '../../../store/view.ts'
 import { BREAKPOINTS } from '../../../ui/breakpoints.ts'
 import { ChartPanel } from '../../../ui/chart/ChartPanel.tsx'
 import type { ChartModel } from '../../../ui/chart/chartModel.ts'
@@ -33,7 +33,7 @@ const SOURCES_px = 32
 export function ExperimentResultView(props: ExperimentResultsProps) {
   const { experiment, shown, compared } = props
   const tall = useMediaQuery(BREAKPOINTS.wide)
-  const presenting = useView((view) => view.presenting)
+  const presenting = useIsPresenting()
   const charts = useMemo(() => buildExperimentCharts(experiment, shown, compared), [experiment, shown, compared])
   // Presenter mode shows one chart at a time.
   const [page, setPage] = useState(0)
@@ -70,13 +70,13 @@ export function ExperimentResultView(props: ExperimentResultsProps) {
         {result && <ExperimentMetricsTable experiment={experiment} result={result} />}
         <div className={styles.files}>
           <Button onClick={() => downloadFile(`${file}.csv`, 'text/csv', csvOf(experiment, shown))}>
-            <Download size={16} aria-hidden="true" />
+            <Download size={16} />
             Download CSV
           </Button>
           <div className={styles.command}>
             <code>{command}</code>
             <Button weight="quiet" aria-label="Copy the command" title="Copy" onClick={() => void copy(command)}>
-              <Copy size={16} aria-hidden="true" />
+              <Copy size={16} />
             </Button>
           </div>
         </div>
@@ -98,10 +98,10 @@ function ChartPager({ charts, at, onTurn }: ChartPagerProps) {
   return (
     <div className={styles.turn} role="group" aria-label="Charts">
       <Button aria-label="Previous chart" disabled={back === undefined} onClick={back}>
-        <ChevronLeft size={16} aria-hidden="true" />
+        <ChevronLeft size={16} />
       </Button>
       <Button aria-label="Next chart" disabled={forward === undefined} onClick={forward}>
-        <ChevronRight size={16} aria-hidden="true" />
+        <ChevronRight size={16} />
       </Button>
       <b>{charts[at]?.title}</b> {at + 1} of {charts.length}
     </div>

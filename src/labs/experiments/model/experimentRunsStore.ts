@@ -1,6 +1,7 @@
 import { max } from 'd3-array'
 import { create } from 'zustand'
 import { toCanonicalJson } from '../../../engine/text/canonical.ts'
+import { withoutItem } from '../../../engine/text/collections.ts'
 import type { Experiment, ExperimentResult, ParameterSweep, ParameterValues } from '../../../experiments/experiment.ts'
 import { defaultParameterValues } from '../../../experiments/parameterValues.ts'
 import { parameterValuesPerSweepRun } from '../../../experiments/sweeps.ts'
@@ -146,7 +147,7 @@ export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
     },
     show: ({ experiment, number }) => set(({ shown }) => ({ shown: { ...shown, [experiment]: number } })),
     compare: (entry, on) => {
-      const others = get().compared.filter((key) => key !== experimentRunKey(entry))
+      const others = withoutItem(get().compared, experimentRunKey(entry))
       set({ compared: on ? [...others, experimentRunKey(entry)] : others })
     },
     clear: (experiment) => {

@@ -1,5 +1,6 @@
 import { memo } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
+import { findByName } from '../../../engine/text/collections.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { padRect } from '../../../scene/graphics/geometry.ts'
 import { CenteredText } from '../../mapreduce/components/shapes.tsx'
@@ -29,7 +30,7 @@ export const HdfsFigure = memo(function HdfsFigure({
       ? layout.client
       : selected === NAMENODE
         ? layout.namenode
-        : layout.cards.find(({ name }) => name === selected)
+        : findByName(layout.cards, selected)
   return (
     <g className={styles.figure} transform={`scale(${layout.zoom})`} data-key-object>
       {layout.racks.map(({ name, label, ...box }) => (

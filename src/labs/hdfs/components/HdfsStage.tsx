@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import { distinctItems, idsOfItems, namesOfItems } from '../../../engine/text/collections.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
@@ -29,7 +30,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const Actions = hasJob ? JobActionBar : HdfsActionBar
   const viewModel = useMemo(() => buildHdfsViewModel(frame, config), [frame, config])
   const blocks = useMemo(
-    () => [...new Set(viewModel.datanodes.flatMap((datanode) => datanode.blocks.map(({ id }) => id)))],
+    () => distinctItems(viewModel.datanodes.flatMap((datanode) => idsOfItems(datanode.blocks))),
     [viewModel],
   )
   // Every block of the run gets a fixed position in advance, so that blocks do not move between steps.
@@ -43,7 +44,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
     const layout = layOutHdfsFigure(size, zoom, viewModel.racks)
     return layOutHdfsFigureAtStep(frame, viewModel, layout, toggles, block, slots)
   }, [frame, viewModel, blocks, chosen, size, zoom, toggles, slots])
-  const datanodes = viewModel.datanodes.map(({ name }) => name)
+  const datanodes = namesOfItems(viewModel.datanodes)
   const area = findDiagramArea(size)
   const diagram =
     area && toggles.cluster ? <HadoopClusterDiagram frame={frame} hdfs={viewModel} area={area} /> : undefined

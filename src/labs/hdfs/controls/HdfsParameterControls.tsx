@@ -29,14 +29,12 @@ export function HdfsParameterControls({ scenario }: { scenario: MapReduceScenari
         label="Replicas"
         title="Replication factor: the number of datanodes that store each block"
         {...createConfigInputPropsFactory(config)('replication', 'copies')}
-        min={1}
         max={MAX_REPLICAS}
       />
       <NumberStepper
         label="Racks"
         title="Number of racks"
         value={racks}
-        min={1}
         max={datanodes}
         onChange={(count) => editMapReduceConfig('racks', (old) => withRackCount(old, count))}
       />

@@ -4,7 +4,7 @@ import { formatCountWithSeparators, formatWithSeparators } from '../../../engine
 import type { HdfsFilePlacement, HdfsFileWriteParameters } from '../../../page-models/hdfs/write-exercise/fileWrite.ts'
 import type { HdfsExerciseSettings } from '../../../page-models/hdfs/write-exercise/settings.ts'
 import { ExerciseSection } from '../../../ui/exercise/ExercisePage.tsx'
-import { TableHeaderRow } from '../../mapreduce/components/TableHeaderRow.tsx'
+import { TableWithColumnTitles } from '../../../ui/page/tableRows.tsx'
 import { listShownBlockIndexes } from './shownBlocks.ts'
 
 const MAX_BLOCK_ROWS = 10
@@ -49,28 +49,25 @@ export function HdfsExerciseBlocksSection(props: HdfsExerciseAnswerProps) {
         </>
       }
     >
-      <table>
-        <TableHeaderRow titles={['Block', 'Size', 'Datanodes', 'Their racks']} />
-        <tbody>
-          {listShownBlockIndexes(blockCount, MAX_BLOCK_ROWS).map((index) =>
-            index === undefined ? (
-              <tr key="omitted">
-                <td colSpan={4}>
-                  … {formatCountWithSeparators(blockCount - MAX_BLOCK_ROWS + 1, 'more block')} of{' '}
-                  {formatExactBinarySize(props.write.blockBytes)}
-                </td>
-              </tr>
-            ) : (
-              <tr key={index}>
-                <th scope="row">{formatWithSeparators(index + 1)}</th>
-                <td>{formatExactBinarySize(blockAt(index).bytes)}</td>
-                <td>{blockAt(index).replicas.join(', ')}</td>
-                <td>{blockAt(index).replicas.map(rackNumberOf).join(', ')}</td>
-              </tr>
-            ),
-          )}
-        </tbody>
-      </table>
+      <TableWithColumnTitles titles={['Block', 'Size', 'Datanodes', 'Their racks']}>
+        {listShownBlockIndexes(blockCount, MAX_BLOCK_ROWS).map((index) =>
+          index === undefined ? (
+            <tr key="omitted">
+              <td colSpan={4}>
+                … {formatCountWithSeparators(blockCount - MAX_BLOCK_ROWS + 1, 'more block')} of{' '}
+                {formatExactBinarySize(props.write.blockBytes)}
+              </td>
+            </tr>
+          ) : (
+            <tr key={index}>
+              <th scope="row">{formatWithSeparators(index + 1)}</th>
+              <td>{formatExactBinarySize(blockAt(index).bytes)}</td>
+              <td>{blockAt(index).replicas.join(', ')}</td>
+              <td>{blockAt(index).replicas.map(rackNumberOf).join(', ')}</td>
+            </tr>
+          ),
+        )}
+      </TableWithColumnTitles>
     </ExerciseSection>
   )
 }
@@ -84,18 +81,15 @@ export function HdfsExerciseStorageSection({ write, placement }: HdfsExerciseAns
       subtitle={`${replicasPerBlock} × ${formatExactBinarySize(write.fileBytes)} = ${formatExactBinarySize(storedBytes)}`}
       explanation="A block takes only as much disk space as its data, even if it is smaller than the block size."
     >
-      <table>
-        <TableHeaderRow titles={['Datanode', 'Replicas', 'Storage']} />
-        <tbody>
-          {[...datanodes, total].map(({ name, replicaCount, bytes }) => (
-            <tr key={name}>
-              <th scope="row">{name}</th>
-              <td>{formatWithSeparators(replicaCount)}</td>
-              <td>{formatExactBinarySize(bytes)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <TableWithColumnTitles titles={['Datanode', 'Replicas', 'Storage']}>
+        {[...datanodes, total].map(({ name, replicaCount, bytes }) => (
+          <tr key={name}>
+            <th scope="row">{name}</th>
+            <td>{formatWithSeparators(replicaCount)}</td>
+            <td>{formatExactBinarySize(bytes)}</td>
+          </tr>
+        ))}
+      </TableWithColumnTitles>
     </ExerciseSection>
   )
 }

@@ -1,5 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { findById } from '../../../engine/text/collections.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import {
@@ -84,7 +85,7 @@ export function layOutHdfsFigureAtStep(
   }))
   const linkName = toggles.heartbeats ? 'heartbeats' : `locations of ${shadedBlocks.size > 1 ? 'the blocks' : block}`
 
-  const currentFile = blocks.find(({ id }) => id === block)?.file ?? lastRequest?.file
+  const currentFile = findById(blocks, block)?.file ?? lastRequest?.file
   const facts = frame.recording.step(frame.cursor)?.facts ?? []
   return {
     viewModel,

@@ -40,7 +40,7 @@ const LANE_HEIGHT = 33
 export const NOTE_LINE_HEIGHT = 15
 
 export function layOutHdfsFigure(stage: ElementSize, textScale: number, racks: readonly RackViewModel[]): HdfsLayout {
-  const zoom = Math.max(textScale, Math.min(stage.width / NOMINAL_SIZE.width, stage.height / NOMINAL_SIZE.height))
+  const zoom = clamp(stage.height / NOMINAL_SIZE.height, textScale, stage.width / NOMINAL_SIZE.width)
   const size = { width: stage.width / zoom, height: stage.height / zoom }
   const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
   const isWide = size.width >= STAGE_WIDE_BREAKPOINT_px

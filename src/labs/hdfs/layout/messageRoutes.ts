@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { findByName } from '../../../engine/text/collections.ts'
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
 import { clamp, distance, type Point, pointBeforeEndOfLine, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { BlockTransfer, TransferHop } from '../model/blockTransfers.ts'
@@ -29,7 +30,7 @@ export function routeThroughCorridor(layout: HdfsLayout, from: Address, to: Addr
   const { cards, lanes, client, namenode } = layout
   // With too few lanes, the further paths run just above the last lane.
   const y = lanes[lane] ?? (lanes.at(-1) as number) - Math.min(2, lane - lanes.length + 1) * 7
-  const cardOf = (node: Address) => cards.find(({ name }) => name === node)
+  const cardOf = (node: Address) => findByName(cards, node)
   // The jobtracker shares the namenode's card.
   const boxOf = (node: Address) => cardOf(node) ?? (node === MAPREDUCE_CLIENT ? client : namenode)
   /** Returns the point on the lower edge of the client or the namenode that is closest to `x`. */
@@ -59,7 +60,7 @@ export function routeThroughCorridor(layout: HdfsLayout, from: Address, to: Addr
 /** Connects a datanode to the middle of the namenode. All such lines share one lane, so they look like a tree. */
 export function routeToNamenode({ namenode, lanes, cards }: HdfsLayout, datanode: Address): CorridorRoute {
   const y = ((lanes[0] as number) + (lanes.at(-1) as number)) / 2
-  const card = cards.find(({ name }) => name === datanode) as DatanodeCardPosition
+  const card = findByName(cards, datanode) as DatanodeCardPosition
   const center = rectCenter(card)
   const x = card.aisle ?? center.x
   const start = card.aisle === undefined ? [{ x, y: card.y }] : [card.x, x].map((at) => ({ x: at, y: center.y }))

@@ -1,4 +1,5 @@
 import { max, range, sum } from 'd3-array'
+import { findById, findByName, namesOfItems } from '../../../engine/text/collections.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import { columnOfRect } from '../../mapreduce/layout/evenDivision.ts'
@@ -56,7 +57,7 @@ export function layOutMetadataTable(
   const [fontSize, gap] = isLarge ? [15, 10] : [13, 4]
   const widest = (texts: readonly string[]) => gap + (max(texts, (text) => estimateTextWidth(text, fontSize)) ?? 0)
   const padding = area.width < 260 ? 1 : 5
-  const locationWidth = widest(datanodes.map(({ name }) => name)) + padding
+  const locationWidth = widest(namesOfItems(datanodes)) + padding
   const locationCount = Math.max(targetReplicas, reserved.maxLocationsPerBlock)
   const widths = new Map<MetadataColumn, number>([
     ['file', clamp(widest(reserved.files), 40, 120) + 4],
@@ -88,9 +89,8 @@ export function layOutMetadataTable(
     ...partAt(Math.floor(i / rowsPerPart)),
     y: area.y + top + (i % rowsPerPart) * height,
     height,
-    block: blocks.find(({ id }) => id === reserved.blocks[first + i]),
-    unfinishedFile: unfinishedFiles.find(({ name }) => name === reserved.fileOfBlock.get(reserved.blocks[first + i]))
-      ?.name,
+    block: findById(blocks, reserved.blocks[first + i]),
+    unfinishedFile: findByName(unfinishedFiles, reserved.fileOfBlock.get(reserved.blocks[first + i]))?.name,
   }))
   return {
     columns,

@@ -1,4 +1,5 @@
-import { range, sum } from 'd3-array'
+import { range } from 'd3-array'
+import { sumOfField } from '../../../protocols/collections.ts'
 import type { HdfsBlockViewModel, HdfsStorageViewModel } from './hdfsViewModel.ts'
 
 /** A file as its users see it: a sequence of bytes that is cut into blocks. */
@@ -15,7 +16,7 @@ export function listFileStrips({ files, lastRequest, blockBytes }: HdfsStorageVi
   const strips = new Map<string, FileStrip>()
   for (const { name, isOpen, blocks } of files) {
     const pieces = blocks.map((block) => ({ block, bytes: block.bytes ?? blockBytes }))
-    strips.set(name, { name, bytes: isOpen ? undefined : sum(pieces, ({ bytes }) => bytes), pieces })
+    strips.set(name, { name, bytes: isOpen ? undefined : sumOfField(pieces, 'bytes'), pieces })
   }
   const { file: name = '', bytesToWrite: bytes } = lastRequest ?? {}
   const known = strips.get(name)

@@ -4,7 +4,7 @@ import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { blockLeaseHolder } from '../../../protocols/hdfs/namenode/blockMetadata.ts'
 import type { NamenodeState } from '../../../protocols/hdfs/state.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import { useView } from '../../../store/view.ts'
+import { useChosenNode } from '../../../store/view.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import shared from '../../../ui/panes/NodeInspector.module.css'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
@@ -29,7 +29,7 @@ import { ReplicaPlacementExplanation } from './ReplicaPlacementExplanation.tsx'
  */
 export function HdfsBlockPane() {
   const opened = useMapReduceRun()
-  const chosen = useView((view) => view.selected)
+  const chosen = useChosenNode()
   if (opened === undefined) return null
   const world = opened.frame
   const { config } = opened.scenario

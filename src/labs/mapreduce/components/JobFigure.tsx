@@ -1,5 +1,5 @@
 import { type MouseEvent, memo, type ReactNode } from 'react'
-import { useView } from '../../../store/view.ts'
+import { useFollowedWord, useView } from '../../../store/view.ts'
 import { MarkedKeyContext } from '../follow-word/ClickableWords.tsx'
 import { useFollowedWordEvents, useNarrateFollowedWord } from '../follow-word/useFollowedWordEvents.ts'
 import type { JobColumn } from '../layout/columnWidths.ts'
@@ -56,7 +56,7 @@ export const JobFigure = memo(function JobFigure({ drawing, toggles, onFocus }: 
 
 function JobColumns({ drawing }: Pick<JobFigureProps, 'drawing'>) {
   const { layout, viewModel, active, replicas, markedKey } = drawing
-  const followed = useView((view) => view.followedWord)
+  const followed = useFollowedWord()
   const follow = useView((view) => view.followWord)
   useNarrateFollowedWord(useFollowedWordEvents())
   const followClickedWord = (event: MouseEvent) => {

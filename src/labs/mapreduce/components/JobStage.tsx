@@ -4,7 +4,7 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import { stripHeadlineMarkup } from '../../../narration/story/keyStepClaims.ts'
 import { plannedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import { findDisplayedKeyStep } from '../../../store/player/keyStepDisplay.ts'
-import { usePlayer, useSteppingMode } from '../../../store/player/player.ts'
+import { useSteppingMode, useTargetKeyStep } from '../../../store/player/player.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
@@ -55,7 +55,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   const isDetailed = !hasTooManyTasksForBoxes({ maps, reducers })
   const viewModel = useMemo(() => buildJobViewModel(frame, config, isDetailed), [frame, config, isDetailed])
   // On the way to a key step, the columns and highlights already match its headline, so that only the data moves.
-  const targetKeyStep = usePlayer((player) => player.targetKeyStep)
+  const targetKeyStep = useTargetKeyStep()
   const keyStep = findDisplayedKeyStep(opened, { steppingMode: useSteppingMode(), targetKeyStep })
   const destination = targetKeyStep === undefined ? undefined : keyStep?.step
   const target = useMemo(() => {

@@ -1,4 +1,5 @@
 import { Fragment, type ReactNode } from 'react'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair, formatQuotedKey } from '../../../protocols/mapreduce/text/phrases.ts'
 import { useView } from '../../../store/view.ts'
@@ -52,7 +53,7 @@ export function JobTable({ model }: { model: JobViewModel }) {
 }
 
 function formatTruncationNote(count: number): string {
-  return count > MAX_ROWS ? ` (first ${MAX_ROWS} of ${count.toLocaleString('en')})` : ''
+  return count > MAX_ROWS ? ` (first ${MAX_ROWS} of ${formatWithSeparators(count)})` : ''
 }
 
 /** Formats a task's workers, such as "w5, after a failed attempt on w3, backup on w6". */

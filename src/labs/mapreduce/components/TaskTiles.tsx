@@ -1,4 +1,5 @@
 import { range, sum } from 'd3-array'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { JobFigureAtStep } from '../layout/jobFrameLayout.ts'
@@ -37,7 +38,7 @@ export function TaskTiles({ tiles, layout, viewModel }: JobFigureAtStep) {
       </g>
       {fetched > 0 && (
         <text className={ink.plain} x={shuffleX} y={y} textAnchor="middle">
-          <tspan className={ink.strong}>{fetched.toLocaleString('en')}</tspan>
+          <tspan className={ink.strong}>{formatWithSeparators(fetched)}</tspan>
           {layout.columns.lanes.width >= 140 * layout.zoom ? ' fetches done' : ' fetched'}
         </text>
       )}
@@ -68,10 +69,9 @@ function Grid({ grid, className, letter }: { grid: TaskTileGrid; className: stri
 
 /** Returns a text such as "412 of 2,000 done, 12 running, 3 rerunning", without the parts that do not fit. */
 function formatProgress({ counts, total, area }: TaskTileGrid, zoom: number): string {
-  const number = (count: number) => count.toLocaleString('en')
-  const parts = [`${number(counts.done)} of ${number(total)} done`]
-  if (counts.running > 0) parts.push(`${number(counts.running)} running`)
-  if (counts.again > 0) parts.push(`${number(counts.again)} rerunning`)
+  const parts = [`${formatWithSeparators(counts.done)} of ${formatWithSeparators(total)} done`]
+  if (counts.running > 0) parts.push(`${formatWithSeparators(counts.running)} running`)
+  if (counts.again > 0) parts.push(`${formatWithSeparators(counts.again)} rerunning`)
   while (parts.length > 1 && estimateTextWidth(parts.join(', '), nodeChipFontSize(zoom)) > area.width) parts.pop()
   return parts.join(', ')
 }

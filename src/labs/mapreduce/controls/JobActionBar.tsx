@@ -9,7 +9,7 @@ import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.t
 import { readJobOutput } from '../../../protocols/mapreduce/result.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
-import { useView } from '../../../store/view.ts'
+import { useFollowedWord } from '../../../store/view.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField, integerField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -69,7 +69,7 @@ export function JobActionBar({ world, selected }: HadoopActionBarProps) {
           )}
       {canSubmit && (
         <Button onClick={() => performAction({ do: 'submit' })}>
-          <Play size={15} aria-hidden="true" />
+          <Play size={15} />
           Run the job
         </Button>
       )}
@@ -79,7 +79,7 @@ export function JobActionBar({ world, selected }: HadoopActionBarProps) {
             location.hash = `/mapreduce/result/${resultPathOf(scenario, world)}`
           }}
         >
-          <ChartBarDecreasing size={15} aria-hidden="true" />
+          <ChartBarDecreasing size={15} />
           Show the result
         </Button>
       )}
@@ -125,7 +125,7 @@ function resultPathOf(scenario: MapReduceScenario, world: World<MapReduceState>)
 /** A popup in which the user picks a word to follow through the job. */
 function FollowWordMenu() {
   const [open, setOpen] = useState(false)
-  const followed = useView((view) => view.followedWord)
+  const followed = useFollowedWord()
   const noun = useNounForJobKeys()
   const closeMenu = use(CloseMoreActionsMenuContext)
   // The word that was followed when the popup opened.

@@ -3,6 +3,7 @@ import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { LabeledCheckbox } from '../../../ui/controls/LabeledCheckbox.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 import { WHY_PRERECORDED_JOB_IS_READ_ONLY } from '../recorded/PrerecordedJobCommandsPopup.tsx'
@@ -46,23 +47,19 @@ export function JobSettingsMenu({ config }: { config: MapReduceConfig }) {
               ' A job with its own partition function ignores this setting.'}
           </SelectWithHint>
         )}
-        <label className={styles.check}>
-          <input
-            type="checkbox"
-            checked={config.combiner}
-            disabled={isRecorded}
-            onChange={(event) => edit('combiner', { combiner: event.target.checked })}
-          />
-          Use a combiner
-        </label>
-        <label className={styles.check}>
-          <input
-            type="checkbox"
-            checked={config.speculative}
-            onChange={(event) => edit('backups', { speculative: event.target.checked })}
-          />
-          Start backup tasks for stragglers
-        </label>
+        <LabeledCheckbox
+          className={styles.check}
+          label="Use a combiner"
+          checked={config.combiner}
+          disabled={isRecorded}
+          onChange={(isChecked) => edit('combiner', { combiner: isChecked })}
+        />
+        <LabeledCheckbox
+          className={styles.check}
+          label="Start backup tasks for stragglers"
+          checked={config.speculative}
+          onChange={(isChecked) => edit('backups', { speculative: isChecked })}
+        />
         <NumberStepper
           label="Start reducers at (% of maps done)"
           title="The percentage of map tasks that must finish before the reducers start to fetch"
@@ -76,14 +73,12 @@ export function JobSettingsMenu({ config }: { config: MapReduceConfig }) {
           label="Replicas per block"
           title="The number of datanodes that store each block"
           {...bind('replication', 'replicas')}
-          min={1}
           max={10}
         />
         <NumberStepper
           label="Heartbeat interval (s)"
           title="How often the master pings each worker to check that it is alive"
           {...bind('heartbeat_s', 'heartbeat')}
-          min={1}
           max={60}
         />
       </div>

@@ -46,7 +46,6 @@ export function MapReduceParameterControls() {
               label="Reducers"
               title="The number of reducers. Each writes one output file."
               {...createConfigInputPropsFactory(config)('reducers', 'reducers')}
-              min={1}
               max={MAPREDUCE_LIMITS.reducers}
             />
           )}

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { indexItemsBy } from '../../../engine/text/collections.ts'
-import { usePlayer } from '../../../store/player/player.ts'
+import { useIsSteppingByKeySteps } from '../../../store/player/player.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
@@ -52,7 +52,7 @@ const isFault = (action: ScenarioAction) => action.do === 'crash' || action.do =
 export function useMapReduceToggles(): ShownToggles {
   const scenario = useMapReduceScenario()
   const builtIn = useSession((session) => session.opened?.source.builtIn)
-  const isInKeySteps = usePlayer((player) => player.steppingMode === 'keySteps')
+  const isInKeySteps = useIsSteppingByKeySteps()
   const chosen = useView((view) => view.toggles.machines)
   const hasFault = useSession(
     ({ opened }) => opened !== undefined && scenarioOfCurrentBranch(opened).actions.some(isFault),

@@ -3,8 +3,8 @@ import { ChevronLeft, ChevronRight, X } from 'lucide-react'
 import { type FormEvent, useMemo, useState } from 'react'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { openQuestionInWhyPanel } from '../../../features/why/whyStore.ts'
-import { usePlayer } from '../../../store/player/player.ts'
-import { useView } from '../../../store/view.ts'
+import { jumpToStep } from '../../../store/player/player.ts'
+import { useFollowedWord, useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import shared from '../../../ui/panes/NodeInspector.module.css'
 import { chainPositionOfDisplayedJob, lastStepOfDisplayedJob, optionsOfDisplayedJob } from '../model/displayedJob.ts'
@@ -38,7 +38,7 @@ export function FollowedWordPane() {
     <Button
       aria-label={`${direction} step with “${word}”`}
       disabled={!event}
-      onClick={() => event && usePlayer.getState().seek(event.step)}
+      onClick={() => event && jumpToStep(event.step)}
     >
       <Icon size={18} aria-hidden="true" />
     </Button>
@@ -132,7 +132,7 @@ function WordSearchField() {
       </datalist>
       {word !== undefined && (
         <button type="button" aria-label={`Stop following “${word}”`} onClick={() => follow(undefined)}>
-          <X size={15} aria-hidden="true" />
+          <X size={15} />
         </button>
       )}
     </form>
@@ -183,7 +183,7 @@ function useWordChoice() {
     [recording, lastStep, scenario],
   )
   return {
-    word: useView((view) => view.followedWord),
+    word: useFollowedWord(),
     follow: useView((view) => view.followWord),
     words,
     noun: useNounForJobKeys(),

@@ -1,6 +1,7 @@
 import { sort, sum } from 'd3-array'
 import { filterByKind, indexItemsBy } from '../../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
+import { sumOfField } from '../../../protocols/collections.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
 import type { FollowedWordEvent, FollowedWordEventKind } from './wordEvents.ts'
@@ -47,7 +48,7 @@ export function summarizeWordByPhase(
   })
   const pairs = (found: readonly FollowedWordEvent[]) => sum(found, ({ values }) => values.length)
   const times = pairs(emitted)
-  const bytes = sum(shuffled, (event) => event.bytes)
+  const bytes = sumOfField(shuffled, 'bytes')
   const perMap = formatShortList(
     emitted.map((event) => `${spellOutCount(event.values.length)} in task ${event.map}`),
     ', ',

@@ -2,7 +2,7 @@ import { useEffect, useMemo } from 'react'
 
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
-import { useView } from '../../../store/view.ts'
+import { useFollowedWord, useView } from '../../../store/view.ts'
 import type { MarkedJobKey } from '../layout/capsules.ts'
 import { processingOptionsOfEachJob } from '../model/displayedJob.ts'
 import { useMapReduceRun, useMapReduceScenario } from '../typedRun.ts'
@@ -15,7 +15,7 @@ import { type FollowedWordEvent, filterWordEventsByJob, findEventsOfWord } from 
 export function useNarrateFollowedWord(events: readonly FollowedWordEvent[]): void {
   const cursor = useSession((session) => session.opened?.cursor)
   const config = useMapReduceScenario()?.config
-  const word = useView((view) => view.followedWord)
+  const word = useFollowedWord()
   const setNarration = useView((view) => view.overrideNarration)
   const event = events.find(({ step }) => step === cursor)
   useEffect(() => {
@@ -32,7 +32,7 @@ const NO_EVENTS: readonly FollowedWordEvent[] = []
 /** Returns the steps that affect the followed word. In Predict mode, future steps are left out. */
 export function useFollowedWordEvents(): readonly FollowedWordEvent[] {
   const opened = useMapReduceRun()
-  const word = useView((view) => view.followedWord)
+  const word = useFollowedWord()
   const revealsFuture = useView((view) => view.revealsFuture)
   const { recording, length = 0, cursor = 0 } = opened ?? {}
   const config = opened && scenarioOfCurrentBranch(opened).config
@@ -47,7 +47,7 @@ export function useFollowedWordEvents(): readonly FollowedWordEvent[] {
 
 /** Returns the followed word or, if the user follows no word, the key that the current headline quotes. */
 export function useMarkedJobKey(quoted: string | undefined): MarkedJobKey | undefined {
-  const word = useView((view) => view.followedWord) ?? quoted
+  const word = useFollowedWord() ?? quoted
   const cursor = useSession((session) => session.opened?.cursor)
   const isNarrated = useFollowedWordEvents().some(({ step }) => step === cursor)
   return useMemo(() => (word === undefined ? undefined : { word, isNarrated }), [word, isNarrated])

@@ -3,7 +3,7 @@ import { type ByteString, encodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import { cacheByIdentity } from '../../../protocols/collections.ts'
+import { cacheByIdentity, getOrCompute } from '../../../protocols/collections.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { internalKeysForDisplayedKey, keyAsText, withoutTuplePrefix } from '../../../protocols/mapreduce/data/keys.ts'
 import { parsePair, payloadSizeOfPair } from '../../../protocols/mapreduce/data/pairs.ts'
@@ -16,7 +16,6 @@ import {
   type ReduceAttempt,
   type ValueOfPair,
 } from '../../../protocols/mapreduce/state.ts'
-import { getOrCreate } from '../getOrCreate.ts'
 import { decodePairForDisplay, emittedValuesForKey } from '../model/emittedPairs.ts'
 import { findReduceCallsOfAttempt, type ReduceCall } from '../model/reducerGroups.ts'
 
@@ -74,7 +73,7 @@ export function findEventsOfWord(
   word: string,
   ...shapes: readonly JobProcessingOptions[]
 ): readonly FollowedWordEvent[] {
-  const scan = getOrCreate(scansOf(recording), word, () => ({ read: 0, touches: [] }))
+  const scan = getOrCompute(scansOf(recording), word, () => ({ read: 0, touches: [] }))
   const key = encodeUtf8(word)
   for (; scan.read < length; scan.read++) {
     const step = recording.steps[scan.read] as Step<MapReduceState>

@@ -4,6 +4,7 @@ import { Fragment, useId, useRef } from 'react'
 import { JOB_LIMITS, type UserJob } from '../../../protocols/mapreduce/jobSchema.ts'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { LabeledCheckbox } from '../../../ui/controls/LabeledCheckbox.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { TextTooLongWarning } from '../../../ui/controls/TextTooLongWarning.tsx'
 import type { JobFunctionError } from './findErrorInJobDraft.ts'
@@ -80,7 +81,7 @@ export function JobChainEditor({
           <div className={styles.jobs} role="group" aria-label="Jobs of the chain">
             {jobs.map(({ repeat = 1 }, index) => (
               <Fragment key={index}>
-                {index > 0 && <ArrowRight size={15} aria-hidden="true" />}
+                {index > 0 && <ArrowRight size={15} />}
                 <Button
                   weight={index === selected ? 'solid' : 'plain'}
                   aria-pressed={index === selected}
@@ -99,7 +100,7 @@ export function JobChainEditor({
           disabled={roundsLeft < 1}
           onClick={addJob}
         >
-          <Plus size={15} aria-hidden="true" />
+          <Plus size={15} />
           Add a job
         </Button>
       </div>
@@ -138,29 +139,24 @@ export function JobChainEditor({
         )
       })}
       {draft.isCombinerOff !== undefined && job.combine !== undefined && (
-        <label className={styles.labeled}>
-          <input
-            type="checkbox"
-            checked={!draft.isCombinerOff}
-            onChange={({ target }) => edit((old) => ({ ...old, isCombinerOff: !target.checked }))}
-          />
-          Use the combine function
-        </label>
-      )}
-      <label className={styles.labeled}>
-        <input
-          type="checkbox"
-          checked={job.parseTextValues === true}
-          onChange={({ target }) => setFields({ parseTextValues: target.checked })}
+        <LabeledCheckbox
+          className={styles.labeled}
+          label="Use the combine function"
+          checked={!draft.isCombinerOff}
+          onChange={(isChecked) => edit((old) => ({ ...old, isCombinerOff: !isChecked }))}
         />
-        Convert text values before reduce: "3" becomes 3, and "[1]" becomes a list
-      </label>
+      )}
+      <LabeledCheckbox
+        className={styles.labeled}
+        label='Convert text values before reduce: "3" becomes 3, and "[1]" becomes a list'
+        checked={job.parseTextValues === true}
+        onChange={(isChecked) => setFields({ parseTextValues: isChecked })}
+      />
       <div className={styles.settings}>
         <NumberStepper
           label="Reducers"
           title="The number of reducers of this job. Each writes one output file."
           value={job.reducers ?? defaultReducers}
-          min={1}
           max={JOB_LIMITS.reducers}
           onChange={(reducers) => setFields({ reducers })}
         />
@@ -169,7 +165,6 @@ export function JobChainEditor({
             label="Repeat"
             title="How many times this job runs. Each round reads the output of the previous round."
             value={repeat}
-            min={1}
             max={repeat + roundsLeft}
             onChange={(times) => setFields({ repeat: times })}
           />
@@ -185,7 +180,7 @@ export function JobChainEditor({
         {OPTIONAL_JOB_FUNCTION_NAMES.filter((name) => job[name] === undefined).map((name) => (
           <Fragment key={name}>
             <Button weight="quiet" onClick={() => addFunction(name)}>
-              <Plus size={15} aria-hidden="true" />
+              <Plus size={15} />
               Add {name}
             </Button>
             <p className={styles.hint}>{describeJobFunction(name, input)}</p>

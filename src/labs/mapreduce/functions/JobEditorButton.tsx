@@ -1,5 +1,5 @@
 import { Suspense, use, useState } from 'react'
-import { usePlayer } from '../../../store/player/player.ts'
+import { pausePlayback } from '../../../store/player/player.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { CloseMoreActionsMenuContext } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { LazyJobEditorDialog } from './OnDemandJobEditor.tsx'
@@ -10,7 +10,7 @@ export function JobEditorButton() {
   const closeMoreActions = use(CloseMoreActionsMenuContext)
   const open = () => {
     // Pause playback, because the dialog hides the run.
-    usePlayer.getState().pause()
+    pausePlayback()
     setOpen(true)
   }
   const close = () => {

@@ -1,18 +1,17 @@
-import { lazy, Suspense, useEffect } from 'react'
+import { Suspense, useEffect } from 'react'
 import { create } from 'zustand'
-import { usePlayer } from '../../../store/player/player.ts'
+import { pausePlayback } from '../../../store/player/player.ts'
+import { lazyComponent } from '../../../ui/lazyComponent.ts'
 
 // Loaded on demand, because most visitors never open the editor.
-export const LazyJobEditorDialog = lazy(async () => ({
-  default: (await import('./JobEditorDialog.tsx')).JobEditorDialog,
-}))
+export const LazyJobEditorDialog = lazyComponent(async () => (await import('./JobEditorDialog.tsx')).JobEditorDialog)
 
 const useIsRequested = create<boolean>()(() => false)
 const close = (): void => useIsRequested.setState(false)
 
 /** Opens the job editor from outside the figure, such as from the Try it tab. */
 export function openJobEditor(): void {
-  usePlayer.getState().pause()
+  pausePlayback()
   useIsRequested.setState(true)
 }
 

@@ -1,4 +1,5 @@
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
+import { haveSameJsonText } from '../../../engine/text/canonical.ts'
 import { userDefinedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig, Partitioner } from '../../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
@@ -78,7 +79,7 @@ function configOfDraft(draft: JobEditorDraft, old: MapReduceConfig): MapReduceCo
 export function applyDraftToScenario(draft: JobEditorDraft, old: MapReduceScenario, title: string): MapReduceScenario {
   const edited = { ...old, config: configOfDraft(draft, old.config) }
   const { files } = draft
-  if (files === undefined || JSON.stringify(files) === JSON.stringify(inputFilesOfScenario(old))) return edited
+  if (files === undefined || haveSameJsonText(files, inputFilesOfScenario(old))) return edited
   return {
     ...createScenarioFromInput(title, { files: [...files] }, edited),
     summary: 'Your functions, run on your input files.',

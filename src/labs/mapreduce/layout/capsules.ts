@@ -1,6 +1,7 @@
 import { range, sort, sum } from 'd3-array'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
@@ -86,7 +87,7 @@ export function layOutJobMessages(
       const keepsLabel = look.tone !== 'waiting' && (i === 0 || look.tone === 'next')
       const path = pathOfJobMessage(ends, shapes)
       const style = partition && ends.from.at === 'partition' && getCategoryStyleForIndex(ends.from.reducer)
-      const words = [...new Set(capsules.flatMap(({ key }) => key ?? []))]
+      const words = distinctItems(capsules.flatMap(({ key }) => key ?? []))
       const [first] = capsules
       const isLarge =
         first !== undefined &&

@@ -1,6 +1,8 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
@@ -56,7 +58,7 @@ export function layOutJobFigureAtStep(
     const state = frame.state(place.address)
     return {
       ...place,
-      status: frame.status(place.address) === 'up' ? 'up' : 'down',
+      status: isNodeUp(frame, place.address) ? 'up' : 'down',
       slow: state?.role === 'worker' ? state.slow : 1,
       active: nodes.includes(place.address),
       selected: place.address === selected,
@@ -93,7 +95,7 @@ function layOutReplicas({ pipelines }: JobViewModel, layout: JobLayout): InputRe
   return pipelines.flatMap(({ split, replicas }) => {
     const row = findJobFigureBox(layout, 'map', split)
     if (row === undefined) return []
-    const longest = Math.max(...replicas.map(({ worker }) => worker.length))
+    const longest = maxOverItems(replicas, ({ worker }) => worker.length)
     const width = Math.max(40 * zoom, (longest * 0.6 + 1.6) * fontSizes.text)
     const pitch = Math.min(150 * zoom, (row.width - width) / Math.max(1, replicas.length - 1))
     const height = Math.min(row.height, 34 * zoom)

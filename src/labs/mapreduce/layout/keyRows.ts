@@ -1,4 +1,5 @@
 import { max } from 'd3-array'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import type { KeyValuePair, ValueOfPair } from '../../../protocols/mapreduce/state.ts'
 import { formatPairValue } from '../../../protocols/mapreduce/text/phrases.ts'
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
@@ -92,7 +93,7 @@ function placeRows<T>(
     return { ...area, row: shown[i] as T, tokens }
   })
   const noteArea = areas[count]
-  const text = `${(all.length - count).toLocaleString('en')} ${count > 0 ? 'more' : 'keys'}`
+  const text = `${formatWithSeparators(all.length - count)} ${count > 0 ? 'more' : 'keys'}`
   return { rows, note: noteArea ? layOutTokensInBody([[{ text, keys: [] }]], noteArea) : [] }
 }
 

@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { formatDataSizeLabel, hasFileContents } from '../../../protocols/hdfs/fileData.ts'
 import { formatBlockPositionInFile } from '../../../protocols/hdfs/text/blockOrdinal.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
@@ -151,7 +152,7 @@ export function shortJobMessageLabel(message: MapReduceMessage): string {
     case 'data':
       if (message.data === null) return 'no data'
       return hasFileContents(message.data)
-        ? `${message.data.length.toLocaleString('en')} B`
+        ? `${formatWithSeparators(message.data.length)} B`
         : formatDataSizeLabel(message.data)
     case 'read':
     case 'stored':

@@ -1,6 +1,7 @@
 import { readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
+import { getOrCompute } from '../../../protocols/collections.ts'
 import { contentsOfFileData } from '../../../protocols/hdfs/fileData.ts'
 import type { FileReadProgress } from '../../../protocols/hdfs/state.ts'
 import { MAP_PREVIEW_LINE_LIMITS } from '../../../protocols/mapreduce/constants.ts'
@@ -14,7 +15,6 @@ import {
 import { prerecordedMapperOutput } from '../../../protocols/mapreduce/recorded/replay.ts'
 import type { KeyValuePair, MapAttempt, MapInputMode, ValueOfPair } from '../../../protocols/mapreduce/state.ts'
 import { catchUserFunctionError, UserFunctionError } from '../../../protocols/mapreduce/user-functions/sandbox.ts'
-import { getOrCreate } from '../getOrCreate.ts'
 
 /** The pairs that map emits, limited to the lines that the figure can show. */
 export interface EmittedPairs {
@@ -40,7 +40,7 @@ const emissionCache = new WeakMap<FileReadProgress, EmittedPairs>()
  */
 export function computeEmittedPairs(attempt: MapAttempt | undefined, functions: Functions): EmittedPairs | undefined {
   if (attempt?.phase !== 'writing' && attempt?.phase !== 'done') return undefined
-  return getOrCreate(emissionCache, attempt.read, () => {
+  return getOrCompute(emissionCache, attempt.read, () => {
     if (functions.recorded !== undefined) {
       // A prerecorded job does not say which input line produced a pair, so all pairs form one list.
       const pairs = prerecordedMapperOutput(functions.recorded, attempt.task)

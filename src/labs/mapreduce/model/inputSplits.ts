@@ -4,11 +4,11 @@ import { byteRangeOfLinesInSplit, findLineStart, firstRecordOffset } from '../..
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { getOrCompute } from '../../../protocols/collections.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import type { InputSplit, JobInputFile, MapReduceJob, MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import { getOrCreate } from '../getOrCreate.ts'
 import { configuredSplitBytes } from '../jobSizes.ts'
 import { chainPositionOfDisplayedJob } from './displayedJob.ts'
 
@@ -108,7 +108,7 @@ function findWorkersOfBlocks(world: World<MapReduceState>): Map<string, Set<stri
   const workers = new Map<string, Set<string>>()
   for (const { name, state } of mapReduceClusterOf(world).workers) {
     for (const { file, index } of Object.values(state.blocks))
-      getOrCreate(workers, fileBlockKey(file, index), () => new Set()).add(name)
+      getOrCompute(workers, fileBlockKey(file, index), () => new Set()).add(name)
   }
   return workers
 }

@@ -3,7 +3,7 @@ import type { ByteString } from '../../../engine/input/utf8.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { distinctItems, withoutItem } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
-import { cacheByIdentity } from '../../../protocols/collections.ts'
+import { cacheByIdentity, getOrCompute } from '../../../protocols/collections.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { keyAsText } from '../../../protocols/mapreduce/data/keys.ts'
 import {
@@ -27,7 +27,6 @@ import {
   type ValueOfPair,
 } from '../../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair, formatPairValue } from '../../../protocols/mapreduce/text/phrases.ts'
-import { getOrCreate } from '../getOrCreate.ts'
 import { sortKeysOfPrerecordedJob } from '../recorded/recordedKeys.ts'
 import type { TaskPlacementAndRetryStatus } from './attempts.ts'
 import { findWorkerStateForDisplayedJob, summarizeAttempts } from './attempts.ts'
@@ -153,7 +152,7 @@ const nonLetterKeyCache = new WeakMap<readonly JobInputFile[], boolean>()
 
 /** Whether the input has keys that do not start with a letter. The result is cached for each input. */
 function hasNonLetterKeys({ input, map }: MapReduceClientState): boolean {
-  return getOrCreate(nonLetterKeyCache, input, () => {
+  return getOrCompute(nonLetterKeyCache, input, () => {
     // A word starts after whitespace. The key of a pair starts at the beginning of its line.
     const starts = map === 'words' ? /[^ \t\n\r\f]+/g : /^[^\t\n]+/gm
     return input.some(({ data }) => {

@@ -1,4 +1,5 @@
 import type { ByteString } from '../../../engine/input/utf8.ts'
+import { getOrCompute } from '../../../protocols/collections.ts'
 import { sortKeysInDefaultOrder } from '../../../protocols/mapreduce/data/keys.ts'
 import { parseKeysWithValues, parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import { sortKeysIntoGroups } from '../../../protocols/mapreduce/data/shuffleRules.ts'
@@ -7,7 +8,6 @@ import {
   catchUserFunctionError,
   tryRunWithinSandboxWorkLimit,
 } from '../../../protocols/mapreduce/user-functions/sandbox.ts'
-import { getOrCreate } from '../getOrCreate.ts'
 
 /** One call of reduce. */
 export interface ReduceCall {
@@ -31,7 +31,7 @@ export function findReduceCallsOfAttempt(
   own: UserJobFunctions | undefined,
 ): readonly ReduceCall[] | undefined {
   if (grouped === null) return undefined
-  return getOrCreate(groupCache, pieces, () => {
+  return getOrCompute(groupCache, pieces, () => {
     const rows = parsePairs(output ?? '')
     const counts = rowsPerGroup?.split(',').map(Number)
     const equalKeys = findEqualKeys(pieces, own)

@@ -1,6 +1,6 @@
 import { sum } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
-import { cacheByIdentity } from '../../../protocols/collections.ts'
+import { cacheByIdentity, sumOfField } from '../../../protocols/collections.ts'
 import { parsePairs, payloadSizeOfPair } from '../../../protocols/mapreduce/data/pairs.ts'
 import {
   formatAttemptId,
@@ -52,7 +52,7 @@ export function measureCombinerEffectOnShuffle(
 }
 
 function totalOf(sizes: readonly ShuffleDataSize[]): ShuffleDataSize {
-  return { bytes: sum(sizes, ({ bytes }) => bytes), pairs: sum(sizes, ({ pairs }) => pairs) }
+  return { bytes: sumOfField(sizes, 'bytes'), pairs: sumOfField(sizes, 'pairs') }
 }
 
 /** Estimates the size of a partition after a combiner, which would leave one pair per key. */
@@ -71,6 +71,6 @@ function fetchedBytes(world: World<MapReduceState>, job: MapReduceJob | null): n
       attempts.find(({ state, backup }) => state === 'running' && !backup)
     const attempt =
       main && findWorkerStateForDisplayedJob(world, main.worker)?.reduces[formatAttemptId('reduce', task, main.attempt)]
-    return sum(attempt?.pieces ?? [], ({ bytes }) => bytes)
+    return sumOfField(attempt?.pieces ?? [], 'bytes')
   })
 }

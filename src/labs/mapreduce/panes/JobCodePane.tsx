@@ -1,4 +1,4 @@
-import { usePlayer } from '../../../store/player/player.ts'
+import { useIsSteppingByKeySteps } from '../../../store/player/player.ts'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
 import { PseudocodeListing } from '../../../ui/panes/PseudocodeListing.tsx'
 import { useMapReduceRun } from '../typedRun.ts'
@@ -15,7 +15,7 @@ const FUNCTION_LINES: readonly (string | undefined)[] = ['map.combine', 'reduce.
  */
 export function JobCodePane() {
   const opened = useMapReduceRun()
-  const isInKeySteps = usePlayer((player) => player.steppingMode === 'keySteps')
+  const isInKeySteps = useIsSteppingByKeySteps()
   const toneOf = useNodeChipStyle()
   if (opened === undefined) return null
   const { last } = opened.frame

@@ -1,3 +1,4 @@
+import type { PhraseTable } from '../../../engine/text/phraseTable.ts'
 import { hadoopJobCounters } from '../../../protocols/mapreduce/result.ts'
 import type { MapReduceJob } from '../../../protocols/mapreduce/state.ts'
 import { Popup } from '../../../ui/menus/Popup.tsx'
@@ -6,7 +7,7 @@ import styles from './JobCountersPopup.module.css'
 /**
  * The counters have the same names and values as in Hadoop, except for `SHUFFLED_BYTES`, which Hadoop does not have.
  */
-const COUNTER_DESCRIPTIONS: Readonly<Record<string, string>> = {
+const COUNTER_DESCRIPTIONS: PhraseTable = {
   MAP_INPUT_RECORDS: 'Lines read by map tasks',
   MAP_OUTPUT_RECORDS: 'Pairs emitted by map tasks',
   MAP_OUTPUT_BYTES: 'Bytes emitted by map tasks',

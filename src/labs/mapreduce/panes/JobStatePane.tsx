@@ -3,7 +3,7 @@ import type { World } from '../../../engine/kernel/world.ts'
 import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import { useView } from '../../../store/view.ts'
+import { useChosenNode } from '../../../store/view.ts'
 import shared from '../../../ui/panes/NodeInspector.module.css'
 import { NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { buildMapReduceNodeMenu } from '../controls/nodeActions.ts'
@@ -37,7 +37,7 @@ export function JobStatePane() {
 }
 
 function Sections({ opened }: { opened: MapReduceRun }) {
-  const selected = useView((view) => view.selected)
+  const selected = useChosenNode()
 
   const [chosen, setChosen] = useState<Section>()
   const world = opened.frame

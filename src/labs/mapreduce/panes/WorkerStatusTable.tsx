@@ -1,5 +1,5 @@
-import { useView } from '../../../store/view.ts'
-import { TableHeaderRow } from '../components/TableHeaderRow.tsx'
+import { useChosenNode, useView } from '../../../store/view.ts'
+import { ColumnHeaderRow } from '../../../ui/page/tableRows.tsx'
 import { listWorkerNames } from '../model/jobViewModel.ts'
 import { describeWorkerActivity } from '../text/statusText.ts'
 import { findRecentHeartbeats, heartbeatSvgPath } from '../timeline/heartbeats.ts'
@@ -14,14 +14,14 @@ const LINE_WIDTH = 84
 export function WorkerStatusTable({ opened }: { opened: MapReduceRun }) {
   const world = opened.frame
   const { heartbeat_s } = opened.scenario.config
-  const selected = useView((view) => view.selected)
+  const selected = useChosenNode()
   const select = useView((view) => view.select)
   const window_us = SHOWN_HEARTBEATS * heartbeat_s * 1e6
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
     <div className={styles.workers} tabIndex={0} role="region" aria-label="Workers">
       <table>
-        <TableHeaderRow
+        <ColumnHeaderRow
           className="visually-hidden"
           titles={[
             'Worker',

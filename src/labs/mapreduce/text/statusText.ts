@@ -1,7 +1,7 @@
-import { sum } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
+import { sumOfField } from '../../../protocols/collections.ts'
 import { workerHasTasksOfJob } from '../../../protocols/mapreduce/chain/progress.ts'
 import {
   MAPREDUCE_MASTER,
@@ -67,7 +67,7 @@ export function describeMapReduceNode(world: World<MapReduceState>, address: str
     }
     case 'namenode': {
       const files = Object.values(state.files)
-      const blocks = sum(files, ({ length }) => length)
+      const blocks = sumOfField(files, 'length')
       return `metadata for ${formatCountWithSeparators(files.length, 'file')} and ${formatCountWithSeparators(blocks, 'block')}`
     }
     case 'client':

@@ -3,11 +3,11 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { Microseconds } from '../../../engine/kernel/time.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
+import { getOrCompute } from '../../../protocols/collections.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
 import { roundToTenth } from '../../../scene/graphics/geometry.ts'
-import { getOrCreate } from '../getOrCreate.ts'
 import { createRecordingScanner } from '../recordingScans.ts'
 
 /** Collects, for each worker, the steps in which the master receives a heartbeat from that worker. */
@@ -16,7 +16,7 @@ const scanHeartbeats = createRecordingScanner(
   (step: Step<MapReduceState>, heard) => {
     if (step.kind !== 'message' || step.node !== MAPREDUCE_MASTER) return
     const { kind } = step.input as MapReduceMessage
-    if (kind === 'pong' || kind === 'register') getOrCreate(heard, step.from, () => []).push(step)
+    if (kind === 'pong' || kind === 'register') getOrCompute(heard, step.from, () => []).push(step)
   },
 )
 

@@ -1,5 +1,6 @@
 import { sort } from 'd3-array'
-import { formatResources, NO_RESOURCES, resourcesEqual, sumResources } from '../../../protocols/mesos/resources.ts'
+import { formatTotalResources } from '../../../narration/mesos/phrases.ts'
+import { formatResources, NO_RESOURCES, resourcesEqual } from '../../../protocols/mesos/resources.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import {
@@ -49,7 +50,7 @@ export function OfferAnswerSummary({ answer, draft, labelOf }: OfferAnswerEditor
           ) : (
             <tr>
               <th scope="row">{left.length} agents</th>
-              <td>{formatResources(sumResources(left.map(([, remaining]) => remaining)))}</td>
+              <td>{formatTotalResources(left.map(([, remaining]) => remaining))}</td>
             </tr>
           )}
         </tbody>

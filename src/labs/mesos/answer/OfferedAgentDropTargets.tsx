@@ -1,10 +1,11 @@
-import { useLayoutEffect, useRef } from 'react'
+import { useLayoutEffect } from 'react'
+import { formatTotalResources } from '../../../narration/mesos/phrases.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
-import { formatResources, NO_RESOURCES, sumResources } from '../../../protocols/mesos/resources.ts'
+import { formatResources, NO_RESOURCES } from '../../../protocols/mesos/resources.ts'
 import type { MesosWorld } from '../../../protocols/mesos/world.ts'
 import { padRect } from '../../../scene/graphics/geometry.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { useMeasuredSize } from '../../../ui/hooks/useElementSize.ts'
 import { MesosAgentCard } from '../components/MesosAgentCard.tsx'
 import { buildAgentContents, getAgentInputFiles } from '../layout/agentShapes.ts'
 import type { ResourceCellScale } from '../layout/resourceCells.ts'
@@ -36,8 +37,7 @@ interface OfferedAgentsProps extends OfferAnswerEditorPartProps {
 
 /** Draws the offered agents as they would look if the answer were sent now. Each agent is a drop target for tasks. */
 export function OfferedAgentDropTargets({ world, answer, draft, zoom, onPlace, onScale }: OfferedAgentsProps) {
-  const box = useRef<HTMLDivElement>(null)
-  const size = useElementSize(box)
+  const [box, size] = useMeasuredSize()
   const { offered, framework } = answer
   const names = [...offered.keys()]
   const total = (agent: string) => leadingMasterState(world).agents[agent]?.total ?? NO_RESOURCES
@@ -69,7 +69,7 @@ export function OfferedAgentDropTargets({ world, answer, draft, zoom, onPlace, o
     <div className={styles.offer}>
       <div className={styles.trayHead}>
         <p className={styles.title}>
-          <b>Offer to {framework}</b> {formatResources(sumResources([...offered.values()]))}
+          <b>Offer to {framework}</b> {formatTotalResources([...offered.values()])}
         </p>
         <Button weight="quiet" onClick={closeOfferAnswerEditor}>
           Back to the cluster

@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { formatResources, NO_RESOURCES } from '../../../protocols/mesos/resources.ts'
 import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
@@ -25,7 +26,7 @@ export function MesosTableView({ world }: { world: MesosWorld }) {
         ]}
         rows={agents.map(({ name, total }) => {
           const entry = master.agents[name]
-          const status = world.status(name) === 'up' ? (entry?.state ?? 'not registered') : 'down'
+          const status = isNodeUp(world, name) ? (entry?.state ?? 'not registered') : 'down'
           const amounts = [total, entry?.allocated, entry?.offered, entry?.free].map((amount) =>
             formatResources(amount ?? NO_RESOURCES),
           )

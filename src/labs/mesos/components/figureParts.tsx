@@ -1,6 +1,13 @@
 import { type ReactNode, useRef } from 'react'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import { easeInOut, type PixelRect, type Point, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import {
+  distance,
+  easeInOut,
+  type PixelRect,
+  type Point,
+  padRect,
+  rectCenter,
+} from '../../../scene/graphics/geometry.ts'
 import type { StepAnimationPhase } from '../../../store/player/stepAnimation.ts'
 import { useAnimatedNumber } from '../../../ui/hooks/useStepAnimation.ts'
 import type { MesosNodeAppearance } from '../layout/agentShapes.ts'
@@ -94,7 +101,7 @@ export function MesosHighlight({ x, y, width, height }: PixelRect) {
 
 /** The path that a task has not traveled yet. */
 export function MesosDottedArrow({ from, to }: { from: Point; to: Point }) {
-  const length = Math.hypot(to.x - from.x, to.y - from.y)
+  const length = distance(to, from)
   const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
   const transform = `translate(${to.x} ${to.y}) rotate(${degrees})`
   const head = Math.min(14, length / 2)

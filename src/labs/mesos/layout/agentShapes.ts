@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import type { Resources } from '../../../protocols/mesos/resources.ts'
 import { type AgentState, findTaskAttempt, type TaskLaunch } from '../../../protocols/mesos/state.ts'
@@ -52,7 +53,7 @@ export function buildAgentContents(
   offered: Resources,
   before?: AgentState,
 ): { cells: ResourceCellGroup[]; executors: ExecutorShape[] } {
-  if (world.status(name) !== 'up') return { cells: [], executors: [] }
+  if (!isNodeUp(world, name)) return { cells: [], executors: [] }
   const { tasks, executors, total } = world.state(name) as AgentState
   // A duplicated or repeated message may carry a task that is already running or arriving.
   const planned = arriving.filter((task) => findTaskAttempt<Task>([...tasks, ...arriving], task) === task)

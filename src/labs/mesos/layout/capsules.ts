@@ -1,5 +1,6 @@
 import { least } from 'd3-array'
 import type { MessageRecord } from '../../../engine/record/step.ts'
+import { findByName } from '../../../engine/text/collections.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
 import type { TaskLaunch } from '../../../protocols/mesos/state.ts'
 import {
@@ -137,7 +138,7 @@ function getMessagePath(
     return { from: start, control: { x: start.x, y }, control2: { x: end.x, y }, to: end }
   }
   if (frame.state(node)?.role !== 'agent') return undefined
-  const agent = agents.find(({ name }) => name === node)
+  const agent = findByName(agents, node)
   // In a grid, a path ends at the edge of the grid, because it would otherwise cross other agents.
   const target = hasRows && agent ? agent.box : agentArea
   const y = clamp((agent?.titleY ?? master.y + 24) + offset, target.y + 8, target.y + target.height - 8)

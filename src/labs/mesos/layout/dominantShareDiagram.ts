@@ -1,4 +1,5 @@
 import { sort } from 'd3-array'
+import { distinctItems, filterByKind } from '../../../engine/text/collections.ts'
 import { dominantShare, shareOfResource } from '../../../protocols/mesos/allocator/modules.ts'
 import { leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
 import { activeAgents, totalClusterResources } from '../../../protocols/mesos/master/allocationState.ts'
@@ -119,7 +120,7 @@ export function layOutDominantShareDiagram(
   const queues = rowsFor(frameworks.slice(0, half), queue, -1)
   const brackets: ShareDiagramRow[] = []
   const bars = kinds.map((kind) => {
-    const own = frameworks.filter((framework) => framework.kind === kind)
+    const own = filterByKind(frameworks, kind)
     const isLast = kind === kinds.at(-1)
     if (isLast) brackets.push(...rowsFor(own.toReversed(), bracket, -1))
     const box = nextBox(bar)
@@ -185,7 +186,7 @@ function describeFramework(
   const [allocated, earlier] = [allocatedIn(master), allocatedIn(before)]
 
   const accepted = launches.filter((one) => one.framework === name && !one.isForwarded).map(({ task }) => task)
-  const waiting = [...new Set([...accepted, ...queue])]
+  const waiting = distinctItems([...accepted, ...queue])
   const offer = toggles.offers ? master.offers.find(({ framework }) => framework === name) : undefined
   const fitsOffer = (task: string) => offer?.parts.some((part) => resourcesFit(tasks[task] as FrameworkTask, part))
   const next = waiting.slice(0, Math.max(1, accepted.length)).filter(fitsOffer)

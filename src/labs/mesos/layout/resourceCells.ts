@@ -1,4 +1,5 @@
 import { max, pairs, range } from 'd3-array'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import {
   nonzeroResourceKinds,
   type ResourceKind,
@@ -53,7 +54,7 @@ export function fitResourceCells(
 }
 
 export const widthOfResourceCells = ({ rows }: ResourceCellScale, amount: Resources): number =>
-  Math.max(0, ...rows.map(({ kind, unit }) => unit * resourceAmount(amount, kind)))
+  maxOverItems(rows, ({ kind, unit }) => unit * resourceAmount(amount, kind), 0)
 
 export const heightOfResourceCells = ({ rows, pitch }: ResourceCellScale): number => rows.length * pitch
 

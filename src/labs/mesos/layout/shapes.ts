@@ -1,5 +1,7 @@
 import { group } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.ts'
 import { leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
 import { NO_RESOURCES, subtractResources, sumResources } from '../../../protocols/mesos/resources.ts'
@@ -42,7 +44,7 @@ export function buildMesosShapes(
       master.masters.includes(name) || (master.agents[name] ?? master.frameworks[name])?.state === 'active'
     return {
       name,
-      status: frame.status(name) !== 'up' ? 'down' : isRegistered ? 'member' : 'joining',
+      status: !isNodeUp(frame, name) ? 'down' : isRegistered ? 'member' : 'joining',
       active: focus.nodes.includes(name),
       selected: name === selected,
     }
@@ -98,7 +100,7 @@ export function buildMesosShapes(
   const taskCards = agents.flatMap((agent) =>
     buildTaskCard(agent, (toggles.messages && launchesByAgent.get(agent.name)) || [], identities, layout),
   )
-  const receivers = [...new Set([...offered.values()].map(({ framework }) => framework))]
+  const receivers = distinctItems([...offered.values()].map(({ framework }) => framework))
   return {
     /** If defined, this diagram is drawn instead of the cluster. */
     diagram,
@@ -116,7 +118,7 @@ export function buildMesosShapes(
     scheduling: master.scheduler
       ? SCHEDULER_RUN_LABELS[master.scheduler.kind].nameInSentence
       : toggles.shares && module.title,
-    standbyCount: master.masters.filter((name) => name !== mesosLeaderOf(frame) && frame.status(name) === 'up').length,
+    standbyCount: master.masters.filter((name) => name !== mesosLeaderOf(frame) && isNodeUp(frame, name)).length,
     messages:
       diagram || !toggles.messages ? [] : layOutMesosMessages(frame, focus.messages, layout, taskCards, identities),
     /** The number of messages to and from agents, if there are too many to draw; otherwise 0. */

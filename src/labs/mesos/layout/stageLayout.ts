@@ -1,6 +1,6 @@
 import { mean, range, sort } from 'd3-array'
+import { createArray, createMap, maxOverItems, namesOfItems } from '../../../engine/text/collections.ts'
 import { nonzeroResourceKinds, type Resources, sumResources } from '../../../protocols/mesos/resources.ts'
-import { namesOf } from '../../../protocols/mesos/scenario/specs.ts'
 import { clamp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { type AgentGridGeometry, layOutAgentGrid } from '../components/agent-map/grid.ts'
@@ -121,7 +121,7 @@ export function layOutMesosStage(
     : divideIntoGrid({ ...area, height: frameworkRows * frameworkPitch }, frameworks.length, perRow)
   const slotHeight = frameworkBoxes[0]?.height ?? 0
   const frameworkLineHeight = Math.min(slotHeight, slotHeight < 110 ? 24 : slotHeight < 150 ? 32 : 36)
-  const taskCount = Math.max(1, ...tasks.map(({ length }) => length))
+  const taskCount = maxOverItems(tasks, ({ length }) => length, 1)
   const listHeight = (taskCount + 1.5) * frameworkLineHeight
   // A card that nearly fills its slot keeps the slot's height, so that it lines up with the agent beside it.
   const fitToTasks = (box: PixelRect): PixelRect =>
@@ -135,13 +135,13 @@ export function layOutMesosStage(
     zoom,
     area,
     isWide,
-    frameworks: new Map(frameworks.map((name, i) => [name, fitToTasks(frameworkBoxes[order.indexOf(i)] as PixelRect)])),
+    frameworks: createMap(frameworks, (_, i) => fitToTasks(frameworkBoxes[order.indexOf(i)] as PixelRect)),
     frameworkLineHeight,
     master,
     agentArea,
     hasRows,
     agents: hasCards ? layOutAgentCards(agents, agentArea, columns) : [],
-    map: hasCards ? undefined : { grid: layOutAgentGrid(agents.length, mapArea, zoom), names: namesOf(agents) },
+    map: hasCards ? undefined : { grid: layOutAgentGrid(agents.length, mapArea, zoom), names: namesOfItems(agents) },
   }
 }
 
@@ -150,7 +150,7 @@ function divideIntoGrid(area: PixelRect, count: number, columns: number): PixelR
   const rows = Math.ceil(count / columns)
   const gap = clamp((area.height / rows - 56) / 8, 4, 14)
   const [across, down] = [(area.width + gap) / columns, (area.height + gap) / rows]
-  return Array.from({ length: count }, (_, i) => ({
+  return createArray(count, (i) => ({
     x: area.x + (i % columns) * across,
     y: area.y + Math.floor(i / columns) * down,
     width: across - gap,

@@ -1,4 +1,5 @@
 import { group as groupBy } from 'd3-array'
+import { namesOfItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatResources, subtractResources, sumResources } from '../../../protocols/mesos/resources.ts'
 import type { AgentTrackedByMaster, MesosMasterState } from '../../../protocols/mesos/state.ts'
@@ -41,7 +42,7 @@ export function buildOfferTicketRows(
   layout: MesosStageLayout,
   highlightedText = '',
 ): OfferTicketRow[] {
-  const names = layout.map?.names ?? layout.agents.map(({ name }) => name)
+  const names = layout.map?.names ?? namesOfItems(layout.agents)
   // A large cluster has one row for each framework's offer, if these rows fit.
   const byReceiver = groupBy([...offered.values()], ({ framework }) => framework)
   const hasOfferRows = byReceiver.size > 1 && byReceiver.size * MIN_OFFER_ROW_HEIGHT <= layout.master.height

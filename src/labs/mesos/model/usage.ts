@@ -1,6 +1,6 @@
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
-import { mapRecordValues } from '../../../protocols/collections.ts'
+import { getOrCompute, mapRecordValues } from '../../../protocols/collections.ts'
 import { shareOfResource } from '../../../protocols/mesos/allocator/modules.ts'
 import { totalClusterResources } from '../../../protocols/mesos/master/allocationState.ts'
 import { NO_RESOURCES, type ResourceKind } from '../../../protocols/mesos/resources.ts'
@@ -28,13 +28,15 @@ export function getClusterUsageHistory(
   recording: Recording<MesosNodeState>,
   length: number,
 ): readonly ClusterUsageSample[] {
-  const cache = usageCaches.get(recording) ?? { scanned: 0, points: [{ step: 0, shares: sharesOf(undefined) }] }
-  usageCaches.set(recording, cache)
+  const cache = getOrCompute(usageCaches, recording, () => ({
+    scanned: 0,
+    points: [{ step: 0, shares: sharesOf(undefined) }],
+  }))
   const found: ClusterUsageSample[] = []
   let last = cache.points.at(-1)?.shares
   for (; cache.scanned < length; cache.scanned++) {
     const step = recording.step(cache.scanned + 1)
-    const master = step?.after as MesosNodeState | undefined
+    const master = step?.after
     if (step === undefined || master?.role !== 'master' || !master.leading || master === step.before) continue
     const shares = sharesOf(master)
     if (areEqualAsJson(shares, last)) continue

@@ -14,9 +14,7 @@ export function SecondsSlider({ now_s, last_s, onGo }: SecondsSliderProps) {
       className={styles.slider}
       aria-label="Time"
       aria-valuetext={`${now_s} of ${last_s} seconds`}
-      min={0}
       max={last_s}
-      step={1}
       value={now_s}
       onChange={({ currentTarget }) => onGo(currentTarget.valueAsNumber)}
     />

@@ -1,9 +1,9 @@
+import { formatTotalResources } from '../../../narration/mesos/phrases.ts'
 import { ALLOCATION_MODULES, type RankedFrameworkOrRole } from '../../../protocols/mesos/allocator/modules.ts'
 import { formatAgentNamesInOffer } from '../../../protocols/mesos/messages.ts'
-import { formatResources, sumResources } from '../../../protocols/mesos/resources.ts'
 import type { AllocationModuleName } from '../../../protocols/mesos/scenario/config.ts'
 import type { OfferAllocationDecision } from '../../../protocols/mesos/state.ts'
-import { TableWithColumnTitles } from '../components/TableWithColumnTitles.tsx'
+import { TableWithColumnTitles } from '../../../ui/page/tableRows.tsx'
 import { buildFrameworkRankingRows } from '../model/decisionRows.ts'
 import type { FrameworkStylesByName } from '../model/frameworkStyle.ts'
 import { explainWhyFrameworkWasPicked, FRAMEWORK_SKIP_REASON_LABELS } from '../text.ts'
@@ -58,8 +58,8 @@ export function FrameworkRankingTable({ decision, allocator, identities }: Frame
       <p className={styles.reason}>
         {rows.some(({ isRole }) => isRole) &&
           'Roles are compared first, then the frameworks in the chosen role. A role is a group of frameworks; the default role is *. '}
-        {explainWhyFrameworkWasPicked(decision, allocator)} {picked} was offered {formatResources(sumResources(parts))}{' '}
-        on {formatAgentNamesInOffer(parts)}.
+        {explainWhyFrameworkWasPicked(decision, allocator)} {picked} was offered {formatTotalResources(parts)} on{' '}
+        {formatAgentNamesInOffer(parts)}.
       </p>
     </>
   )

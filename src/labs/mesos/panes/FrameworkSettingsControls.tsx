@@ -61,7 +61,6 @@ export function FrameworkSettingsControls({ name }: { name: string }) {
           label="Weight"
           title="A framework with twice the weight gets twice the share"
           value={weight}
-          min={1}
           max={10}
           onChange={(value) => editFrameworkSettings(name, 'the weight', { weight: value })}
         />

@@ -1,5 +1,5 @@
 import { kindOfHandlerInput } from '../../../engine/run/stableNamesOfSteps.ts'
-import { usePlayer } from '../../../store/player/player.ts'
+import { jumpToStep } from '../../../store/player/player.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
 import { findOfferAnsweredByDraft, useUnsentOfferAnswer } from '../answer/draft.ts'
@@ -36,7 +36,7 @@ export function PlacementGoalPane() {
   const isMet = isPlacementGoalMet(parts)
   const verdict = isMet ? 'Your answer met the goal' : 'Your answer missed the goal'
   const retry = (step: number) => {
-    usePlayer.getState().seek(step - 1)
+    jumpToStep(step - 1)
     openEditorForFirstOffer()
   }
   return (

@@ -74,7 +74,6 @@ export function MesosParameterControls() {
         label="Agents"
         title="Number of agents (machines) in the cluster"
         value={toAgentSpecs(config.agents).length}
-        min={1}
         max={MESOS_LIMITS.agents}
         onChange={(count) => editMesosConfig('agents', (old) => withAgentCount(old, count))}
       />
@@ -83,7 +82,6 @@ export function MesosParameterControls() {
         label="Frameworks"
         title="Number of frameworks that share the cluster"
         value={config.frameworks.length}
-        min={1}
         max={MESOS_LIMITS.frameworks}
         onChange={(count) => editMesosConfig('frameworks', (old) => withFrameworkCount(old, count))}
       />
@@ -113,7 +111,6 @@ function MasterParameters({ config }: { config: MesosConfig }) {
         <NumberStepper
           label="Interval (s)"
           title="How often the master offers free resources to the frameworks, in seconds"
-          min={1}
           max={60}
           {...bind('allocation_interval_s', 'the allocation interval')}
         />

@@ -1,6 +1,7 @@
+import { namesOfItems } from '../../../engine/text/collections.ts'
 import type { ResourceKind } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkConfig, MesosAgentConfig, MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
-import { namesOf, toAgentSpecs } from '../../../protocols/mesos/scenario/specs.ts'
+import { toAgentSpecs } from '../../../protocols/mesos/scenario/specs.ts'
 
 /**
  * Returns the configuration with `count` agents, by removing agents from the end or adding copies of the last agent.
@@ -51,7 +52,7 @@ function withoutRemovedAgents(
   frameworks: readonly FrameworkConfig[],
   agents: readonly MesosAgentConfig[],
 ): FrameworkConfig[] {
-  const names = new Set(namesOf(agents))
+  const names = new Set(namesOfItems(agents))
   return frameworks.map((framework) => ({
     ...framework,
     tasks: framework.tasks.map((task) => ({ ...task, prefers: task.prefers.filter((name) => names.has(name)) })),
@@ -60,7 +61,7 @@ function withoutRemovedAgents(
 
 /** Returns an unused name such as `F3`. The search starts at the number `kept.length + 1`. */
 function findUnusedName(stem: string, config: MesosConfig, kept: readonly { readonly name: string }[]): string {
-  const taken = new Set(namesOf([...toAgentSpecs(config.agents), ...config.frameworks, ...kept]))
+  const taken = new Set(namesOfItems([...toAgentSpecs(config.agents), ...config.frameworks, ...kept]))
   let number = kept.length + 1
   while (taken.has(`${stem}${number}`)) number++
   return `${stem}${number}`

@@ -1,7 +1,7 @@
 import { distinctItems, findById } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { OverlayNodeState } from '../../../protocols/overlays/peer.ts'
-import { useView } from '../../../store/view.ts'
+import { useIsNodeSelected } from '../../../store/view.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
 import pane from '../../../ui/panes/NodeInspector.module.css'
@@ -32,7 +32,7 @@ const formatValues = (keys: OverlayNodeState['keys']): string =>
 export function OverlayInspector() {
   const model = useOverlayViewModel()
   const toneOf = useNodeChipStyle()
-  const isSelected = useView((view) => view.selected !== undefined)
+  const isSelected = useIsNodeSelected()
   if (model === undefined) return null
   const { frame, focusedNode, before, after, focus } = getOverlayInspectorModel(model)
   const [was, is] = [describeNodeZoneOrIdDigits(focusedNode, before), describeNodeZoneOrIdDigits(focusedNode, after)]

@@ -9,7 +9,13 @@ import { validateQuorumRequest } from '../../../protocols/quorum/validation/vali
 import { showErrorNotice } from '../../../store/notices.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
-import { type ActionFormField, checkboxesField, choiceField, textField } from '../../../ui/controls/actionFields.ts'
+import {
+  type ActionFormField,
+  type ActionFormValues,
+  checkboxesField,
+  choiceField,
+  textField,
+} from '../../../ui/controls/actionFields.ts'
 import { useActionFormOpenState } from '../../../ui/controls/openActionForm.ts'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar, NetworkPartitionForm, PARTITION_FORM_LABEL } from '../../../ui/stage/ActionBar.tsx'
@@ -133,6 +139,6 @@ function PartitionAction({ frame, scenario: { config } }: QuorumRun) {
   )
 }
 
-function trimValues(values: Readonly<Record<string, string>>): Record<string, string> {
+function trimValues(values: ActionFormValues): Record<string, string> {
   return mapRecordValues(values, (text) => text.trim())
 }

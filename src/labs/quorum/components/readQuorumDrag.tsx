@@ -1,4 +1,5 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { LIST_WITHOUT_SERIAL_COMMA } from '../../../engine/text/plural.ts'
 import {
   changedValueInSentence,
   keyInSentence,
@@ -15,14 +16,13 @@ import type { DragBehavior } from '../../../ui/stage/drag/dragBehavior.ts'
 import { quorumRegionPath } from '../layout/quorumRegions.ts'
 import { findClientCard, type QuorumStageLayout } from '../layout/stageLayout.ts'
 import { type DisplayedPutAndGet, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
-import { ENGLISH_LIST_FORMAT } from '../text.ts'
 import { getNextOrPreviousReadQuorum, getReadQuorumAfterDrag } from './moveReadQuorum.ts'
 
 /** More replicas than this are shown as a count instead of by name. */
 const MAX_LISTED_NAMES = 5
 
 const formatNames = (names: readonly QuorumNodeName[]) =>
-  names.length > MAX_LISTED_NAMES ? `${names.length} replicas` : ENGLISH_LIST_FORMAT.format(names)
+  names.length > MAX_LISTED_NAMES ? `${names.length} replicas` : LIST_WITHOUT_SERIAL_COMMA.format(names)
 
 /** The item in the reader's menu that starts moving the read quorum. */
 export const MOVE_READ_QUORUM_MENU_ITEM: MenuItem = {

@@ -3,8 +3,9 @@ import type { OperationId } from '../../../engine/kernel/role.ts'
 import { findById } from '../../../engine/text/collections.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { measureTextWidth } from '../../../ui/dom/measureText.ts'
-import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { useMeasuredWidth } from '../../../ui/hooks/useElementSize.ts'
 import { useFontsLoaded } from '../../../ui/hooks/useFontsLoaded.ts'
+import { VERTICAL_ARROW_DIRECTIONS } from '../../../ui/verticalArrowKeys.ts'
 import styles from './HistoryFigure.module.css'
 import { HISTORY_ROW_DIMENSIONS, type HistoryOperationShape, type OperationHistoryShapes } from './historyShapes.ts'
 
@@ -113,8 +114,8 @@ const LABEL_PADDING = 10
  * measures a bar's label.
  */
 export function useHistoryFigureWidths() {
-  const box = useRef<HTMLDivElement>(null)
-  const available = Math.max(0, (useElementSize(box)?.width ?? 0) - CLIENT_COLUMN_WIDTH)
+  const [box, boxWidth] = useMeasuredWidth()
+  const available = Math.max(0, boxWidth - CLIENT_COLUMN_WIDTH)
   const fontsReady = useFontsLoaded()
   const widthOf = useCallback((text: string) => measureTextWidth(text, FONT, fontsReady) + LABEL_PADDING, [fontsReady])
   return { box, available, widthOf }
@@ -182,7 +183,7 @@ function handleKeyDown(
 ): void {
   const focused = (event.target as Element).closest<SVGElement>('[data-operation]')
   const here = operations.findIndex(({ id }) => String(id) === focused?.dataset.operation)
-  const move = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
+  const move = VERTICAL_ARROW_DIRECTIONS[event.key] ?? 0
   if (move !== 0) {
     event.preventDefault()
     const next = operations.at((here + move) % operations.length)

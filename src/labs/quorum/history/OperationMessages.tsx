@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import { formatQuorumMessage } from '../../../protocols/quorum/messages.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
-import { usePlayer } from '../../../store/player/player.ts'
+import { jumpToStep } from '../../../store/player/player.ts'
 import { useView } from '../../../store/view.ts'
 import { useStepNumberFormatter } from '../../../ui/hooks/useStepNumberFormatter.ts'
 import { ColumnHeaderRow } from '../../../ui/page/tableRows.tsx'
@@ -76,7 +76,7 @@ export function GoToStepButton({ step, what }: { step: number; what: string }) {
       type="button"
       className={styles.step}
       aria-label={`Step ${number}, ${what}`}
-      onClick={() => usePlayer.getState().seek(step)}
+      onClick={() => jumpToStep(step)}
     >
       {number}
     </button>

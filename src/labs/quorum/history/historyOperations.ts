@@ -1,6 +1,7 @@
 import { group } from 'd3-array'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { OperationRecord, Recording } from '../../../engine/record/recording.ts'
+import { formatOrdinal } from '../../../engine/text/plural.ts'
 import { didOperationSucceed, registerValueOfGetResult } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import {
   formatReplicaValue,
@@ -11,7 +12,6 @@ import {
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { createAppendOnlyListIndexer } from '../model/growingIndex.ts'
 import type { QuorumOperation } from '../model/typedFrame.ts'
-import { formatOrdinal } from '../text.ts'
 
 /** An operation of a recording, as an interval in the history of its key. */
 export interface OperationOnKey {

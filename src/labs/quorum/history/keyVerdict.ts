@@ -2,6 +2,7 @@ import { bisector } from 'd3-array'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import { compareNumbers } from '../../../engine/text/collections.ts'
+import { getOrCompute } from '../../../protocols/collections.ts'
 import {
   checkQuorumLinearizability,
   MAX_LINEARIZABILITY_STATES_PER_KEY,
@@ -36,12 +37,9 @@ const EMPTY_HISTORY_VERDICT: KeyLinearizabilityVerdict = { linearizable: true, o
  * later steps report that first violation.
  */
 export function linearizabilityVerdictAt(recording: Recording, key: string, cursor: number): KeyLinearizabilityVerdict {
-  const cache = verdictCaches.get(recording) ?? new Map<string, KeyLinearizabilityVerdict>()
-  verdictCaches.set(recording, cache)
+  const cache = getOrCompute(verdictCaches, recording, () => new Map())
   const verdictAt = (step: number) => {
-    const found = cache.get(`${step} ${key}`) ?? checkKey(recording, key, step)
-    cache.set(`${step} ${key}`, found)
-    return found
+    return getOrCompute(cache, `${step} ${key}`, () => checkKey(recording, key, step))
   }
   const known = cache.get(`violation ${key}`)
   if (known?.linearizable === false && known.since <= cursor) return known

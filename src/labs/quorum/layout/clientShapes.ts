@@ -1,5 +1,5 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import { findOperationById } from '../../../engine/kernel/world.ts'
+import { findOperationById, isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatQuorumProgress } from '../../../narration/quorum/phrases.ts'
@@ -93,7 +93,7 @@ export function fitClientCard(card: ClientCardBounds, { calls, statuses, detail 
 export function layOutQuorumClient(card: ClientCardBounds, scene: QuorumDrawingContext): QuorumClientShape {
   const { frame, shown, selected, toggles, layout, participants } = scene
   const { name, kind } = card
-  const isDown = frame.status(name) === 'crashed'
+  const isDown = isNodeCrashed(frame, name)
   const operation = operationOnCard(card, scene)
   const missed = operation?.do === 'get' ? findWriteMissedByRead(frame, operation) : undefined
   const recorded = operation && findOperationById(frame.operations, operation.id)

@@ -1,6 +1,8 @@
 import { group } from 'd3-array'
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { idsOfItems } from '../../../engine/text/collections.ts'
+import type { PhraseTable } from '../../../engine/text/phraseTable.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { isRectClearOfObstacles, type PixelRect, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { pointOnTravelPath, travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
@@ -92,7 +94,7 @@ export function layOutPastMessages(
       return [
         {
           name: `${kind} ${replica}`,
-          messages: records.map(({ id }) => id),
+          messages: idsOfItems(records),
           path: travelPathToSvg(curve, 0, hasFailed ? rest : 1),
           tone: tone === 'response' && !readQuorumOf(get).includes(replica) ? 'surplus' : tone,
           crossAt: hasFailed ? at : undefined,
@@ -106,7 +108,7 @@ export function layOutPastMessages(
 }
 
 /** The names of the kinds of messages that the narration calls differently. */
-const MESSAGE_NOUNS: Readonly<Record<string, string>> = { read: 'request', answer: 'response', refused: 'reply' }
+const MESSAGE_NOUNS: PhraseTable = { read: 'request', answer: 'response', refused: 'reply' }
 
 /** The last message decides what the arrow shows. An ack needs no mark, because it extends the quorum's region. */
 function summarizeExchange(

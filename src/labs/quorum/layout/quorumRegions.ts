@@ -1,3 +1,4 @@
+import { maxOverItems, minOverItems } from '../../../engine/text/collections.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import {
@@ -76,8 +77,8 @@ export function quorumRegionPath(
   // In a grid, a lobe would cover the rows in between, so the members are tinted separately.
   const lobes = layout.dense ? [] : runs.map(widen)
   const extentOf = (rects: readonly PixelRect[]) => ({
-    left: Math.min(tabLeft, ...rects.map(({ x }) => x)),
-    right: Math.max(tabRight, ...rects.map(({ x, width }) => x + width)),
+    left: minOverItems(rects, ({ x }) => x, tabLeft),
+    right: maxOverItems(rects, ({ x, width }) => x + width, tabRight),
   })
   const [from, to] = [extentOf(layout.dense ? [] : findRunsOfAdjacentReplicas(earlier, layout)), extentOf(lobes)]
   // The band reaches a new member's column before the lobe covers the member.

@@ -1,4 +1,5 @@
 import { Frame } from '../../../engine/record/frame.ts'
+import { maxOverItems, minOverItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { countVotes } from '../../../protocols/quorum/votes.ts'
@@ -135,8 +136,8 @@ function findCornerBesideReadQuorum({ participants, layout }: QuorumDrawingConte
   const [top, bottom] = [first.y + first.height, layout.lanes.read.outerY]
   if (bottom - top < RULE_CORNER.height) return undefined
   const spans: [number, number][] = [
-    [Math.max(...taken.map(({ x, width }) => x + width)), last.x + last.width],
-    [first.x, Math.min(...taken.map(({ x }) => x))],
+    [maxOverItems(taken, ({ x, width }) => x + width), last.x + last.width],
+    [first.x, minOverItems(taken, ({ x }) => x)],
   ]
   const span = spans.find(([left, right]) => right - left >= RULE_CORNER.width)
   return span && { x: (span[0] + span[1]) / 2, y: (top + bottom) / 2 + 26 }

@@ -1,3 +1,4 @@
+import { withoutItems } from '../../../engine/text/collections.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { findPartitionSide, type LabeledPartitionSide } from '../model/partitionSides.ts'
 
@@ -60,7 +61,7 @@ export function layOutReplicaRow({ replicas, order, sides }: QuorumParticipants)
       slots += PARTITION_GAP
     }
     const keyReplicas = names.filter((name) => replicas.includes(name))
-    const rest = names.filter((name) => !replicas.includes(name))
+    const rest = withoutItems(names, replicas)
     for (const name of keyReplicas) slotOf.set(name, slots++)
     if (keyReplicas.length > 0 && rest.length > 0) slots += GAP
     for (const name of rest) slotOf.set(name, slots++)

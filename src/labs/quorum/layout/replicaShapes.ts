@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { formatReplicaValue, type QuorumNodeName } from '../../../protocols/quorum/messages.ts'
@@ -119,7 +120,7 @@ export function layOutQuorumReplicas(scene: QuorumDrawingContext, shared: readon
   return layout.row.map((name) => {
     const state = asQuorumReplicaState(frame.state(name))
     const isOther = !participants.replicas.includes(name)
-    const isDown = frame.status(name) === 'crashed'
+    const isDown = isNodeCrashed(frame, name)
     const copy = copyIn(state?.copies)
     const hint = state?.hints.map(formatHandoffHint).join(', ') || undefined
     const hinted = isOther ? state?.hints.find((item) => item.key === key)?.copy : undefined

@@ -253,7 +253,7 @@ function layOutGrid(count: number, width: number, height: number): ReplicaGrid {
   const spacing = width / columns
   const rowHeight = Math.min(height / rows, spacing + GRID_NAME_HEIGHT)
   const nameHeight = rowHeight >= 2 * GRID_NAME_HEIGHT ? GRID_NAME_HEIGHT : 0
-  const radius = Math.max(2, Math.min(spacing * 0.38, (rowHeight - nameHeight) / 2 - 3))
+  const radius = clamp((rowHeight - nameHeight) / 2 - 3, 2, spacing * 0.38)
   return {
     columns,
     spacing,

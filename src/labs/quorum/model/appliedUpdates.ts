@@ -1,5 +1,6 @@
 import { rollup, sum } from 'd3-array'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { getOrCompute } from '../../../protocols/collections.ts'
 import { formatReplicaValue, type QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { haveSameVersions } from '../../../protocols/quorum/versions.ts'
 import { asQuorumReplicaState } from './typedFrame.ts'
@@ -21,8 +22,7 @@ interface Index {
 const indices = new WeakMap<object, Index>()
 
 function updatesOf({ recording, cursor }: Frame): readonly Update[] {
-  const index: Index = indices.get(recording) ?? { seen: 0, updates: [] }
-  indices.set(recording, index)
+  const index = getOrCompute(indices, recording, () => ({ seen: 0, updates: [] }))
   while (index.seen < cursor) {
     index.seen++
     const step = recording.step(index.seen)

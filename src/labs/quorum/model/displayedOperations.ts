@@ -21,7 +21,7 @@ import {
   type ReplicaValue,
   type WriteVersion,
 } from '../../../protocols/quorum/versions.ts'
-import { countVotes } from '../../../protocols/quorum/votes.ts'
+import { countVotes, sendersOfReplies } from '../../../protocols/quorum/votes.ts'
 import type { QuorumMessageRecord, QuorumOperation, QuorumPutOperation } from './typedFrame.ts'
 import { asQuorumReplicaState, isQuorumPut, quorumOperationsOf, quorumOperationsOnKey } from './typedFrame.ts'
 
@@ -118,7 +118,7 @@ function toDisplayedGet(frame: Frame, operation: QuorumOperation) {
     id: operation.id,
     client: operation.node,
     status: result?.status ?? 'pending',
-    asked: state?.asked ?? answers.map(({ from }) => from),
+    asked: state?.asked ?? sendersOfReplies(answers),
     /** The responses that the get used for its result. While the get is pending, the responses so far. */
     answers,
     /** The value that the get returned. Undefined while the get is pending. */
@@ -140,7 +140,7 @@ export function readQuorumOf(get: DisplayedQuorumGet | undefined): readonly Quor
   const spare = countVotes(get.asked, get.votes) - get.need
   const isFixed =
     get.status === 'pending' && spare >= 0 && get.asked.every((name) => countVotes([name], get.votes) > spare)
-  return isFixed ? get.asked : get.answers.map(({ from }) => from)
+  return isFixed ? get.asked : sendersOfReplies(get.answers)
 }
 
 /** How a replica's value compares with the newest put of the key, or with several concurrent newest puts. */

@@ -6,7 +6,7 @@ import { versionWrittenByPut } from '../../../protocols/quorum/invariants/checkO
 import type { QuorumReadResponse } from '../../../protocols/quorum/messages.ts'
 import { isSamePut } from '../../../protocols/quorum/versions.ts'
 import type { ReplicaVotes } from '../../../protocols/quorum/votes.ts'
-import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
+import { sendersOfReplies, totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { formatReplicaNames } from '../text.ts'
 import type { DisplayedPutAndGet } from './displayedOperations.ts'
@@ -98,7 +98,7 @@ export function checkQuorumOverlap(
 /** @param total The word that the sentence compares W + R with: "N", or "total votes" for weighted voting. */
 export function formatOverlapOutcome(outcome: QuorumOverlapOutcome, total = 'N'): string {
   const value = truncateLabel(outcome.value, MAX_VALUE_LENGTH)
-  const names = outcome.replies.map(({ from }) => from)
+  const names = sendersOfReplies(outcome.replies)
   const responders = names.length > 2 ? `${names.length} replicas` : formatReplicaNames(names)
   return {
     putNotOk: `W + R > ${total} covers only successful writes, and the write of ${value} failed.`,

@@ -3,6 +3,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { didOperationSucceed, versionWrittenByPut } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import { formatReplicaValue, type QuorumGetResult } from '../../../protocols/quorum/messages.ts'
 import { compareVersions } from '../../../protocols/quorum/versions.ts'
+import { sendersOfReplies } from '../../../protocols/quorum/votes.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import type { StepToTimelinePositionMapping } from '../../../scene/timeline/stepAxis.ts'
 import { formatReplicaNames } from '../text.ts'
@@ -62,7 +63,7 @@ export function explainStaleRead(
   const answer = formatReplicaValue(get.copy)
   if (isDropped)
     return `The write of ${value} completed at step ${step}, before this read began. The replicas discarded it, because ${answer} has a later timestamp.`
-  const answered = get.answers.map(({ from }) => from)
+  const answered = sendersOfReplies(get.answers)
   const lost = answered.filter((name) => acks.includes(name))
   const reason = lost.length > 0 ? `but ${formatReplicaNames(lost)} had lost the value` : 'which did not have the value'
   return `The write of ${value} completed on ${formatReplicaNames(acks)} at step ${step}. This later read used only ${formatReplicaNames(answered)}, ${reason}.`

@@ -1,6 +1,5 @@
-import { formatCount, formatWithSeparators } from '../../../engine/text/plural.ts'
+import { formatCount, formatWithSeparators, LIST_WITHOUT_SERIAL_COMMA } from '../../../engine/text/plural.ts'
 import { countQuorumPairs, probabilityOfDisjointQuorums } from '../../../protocols/quorum/combinatorics.ts'
-import { ENGLISH_LIST_FORMAT } from '../text.ts'
 import type { QuorumScenario } from '../typedRun.ts'
 
 /** Up to this N, all quorum pairs are enumerated. For larger N, the formula gives the same result. */
@@ -20,7 +19,7 @@ export function listConditionsForFreshReads({ config, actions }: Pick<QuorumScen
 export function describeQuorumGuarantee(n: number, w: number, r: number, conditions: readonly string[] = []): string {
   const shared = w + r - n
   if (shared > 0 && conditions.length > 0)
-    return `W + R > N: reads see the latest write if ${ENGLISH_LIST_FORMAT.format(conditions)}.`
+    return `W + R > N: reads see the latest write if ${LIST_WITHOUT_SERIAL_COMMA.format(conditions)}.`
   if (shared > 0) return `W + R > N: the quorums overlap in at least ${formatCount(shared, 'replica')}.`
   return 'W + R ≤ N: overlap is not guaranteed, so a read can be stale.'
 }
@@ -28,7 +27,7 @@ export function describeQuorumGuarantee(n: number, w: number, r: number, conditi
 /** Like `describeQuorumGuarantee`, for weighted voting. */
 export function describeWeightedQuorumGuarantee(isGuaranteed: boolean, conditions: readonly string[]): string {
   if (!isGuaranteed) return 'W + R ≤ total votes: this rule does not guarantee an overlap.'
-  return `W + R > total votes: ${conditions.length > 0 ? `reads see the latest write if ${ENGLISH_LIST_FORMAT.format(conditions)}` : 'the quorums always overlap'}.`
+  return `W + R > total votes: ${conditions.length > 0 ? `reads see the latest write if ${LIST_WITHOUT_SERIAL_COMMA.format(conditions)}` : 'the quorums always overlap'}.`
 }
 
 /** Explains the chance of a stale read with the count of non-overlapping quorum pairs and the formula. */

@@ -13,7 +13,7 @@ import { haveSameVersions, listVersions, type ReplicaValue } from '../../../prot
 import { firstRepliesFormingQuorum, sendersOfReplies } from '../../../protocols/quorum/votes.ts'
 import { findFieldChangeInCurrentStep, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
-import { useView } from '../../../store/view.ts'
+import { useIsNodeSelected } from '../../../store/view.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import pane from '../../../ui/panes/NodeInspector.module.css'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
@@ -31,7 +31,7 @@ export function QuorumInspector() {
   const name = useSelectedNode() as QuorumNodeName | undefined
   // Whether the user has clicked a node. Otherwise the inspector shows the node of the current event, without action
   // buttons.
-  const isChosen = useView((view) => view.selected !== undefined)
+  const isChosen = useIsNodeSelected()
   if (opened === undefined) return null
   const { frame } = opened
   const { config } = opened.scenario

@@ -27,7 +27,6 @@ function DelayStepper({ scenario: { config, network } }: { scenario: QuorumScena
       label={label}
       title={`Mean one-way delay of ${subject}`}
       value={value}
-      min={1}
       max={1000}
       step={value >= 20 ? 10 : 1}
       onChange={setMean}

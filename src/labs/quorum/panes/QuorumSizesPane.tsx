@@ -2,7 +2,7 @@ import { ArrowLeft } from 'lucide-react'
 import { use } from 'react'
 import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
-import { usePlayer } from '../../../store/player/player.ts'
+import { jumpToStep } from '../../../store/player/player.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ParameterSlider } from '../../../ui/controls/ParameterSlider.tsx'
 
@@ -64,8 +64,8 @@ export function QuorumSizesPane() {
       data-key-object={scenario.goal === undefined || undefined}
     >
       {!isCompared && opened.cursor > 0 && isWorstCaseQuorumRun(opened) && (
-        <Button weight="quiet" className={styles.back} onClick={() => usePlayer.getState().seek(0)}>
-          <ArrowLeft size={15} aria-hidden="true" />
+        <Button weight="quiet" className={styles.back} onClick={() => jumpToStep(0)}>
+          <ArrowLeft size={15} />
           Back to the overview
         </Button>
       )}

@@ -83,7 +83,7 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
                 title="Play this write and this read, one message at a time"
                 onClick={watch}
               >
-                <Play size={16} fill="currentColor" aria-hidden="true" />
+                <Play size={16} fill="currentColor" />
                 Watch it happen
               </Button>
               <Button weight="quiet" aria-expanded={showsDetails} onClick={() => setShowsDetails(!showsDetails)}>

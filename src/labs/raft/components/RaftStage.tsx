@@ -2,7 +2,6 @@ import { max } from 'd3-array'
 import { useMemo } from 'react'
 import type { NetworkPartition } from '../../../engine/network/partition.ts'
 import { lastLogIndex } from '../../../protocols/raft/log.ts'
-import type { RaftNodeState } from '../../../protocols/raft/state.ts'
 import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
 import { usePresenterZoom } from '../../../store/presenterZoom.ts'
 import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
@@ -39,7 +38,7 @@ function useRunExtent(): MaxLogLengthAndTerm {
           ...recording.steps.slice(0, length).map(({ after }) => after),
         ]
       : []
-    const servers = (states as (RaftNodeState | undefined)[]).filter((s) => s !== undefined && s.role !== 'client')
+    const servers = states.filter((s) => s !== undefined && s.role !== 'client')
     return {
       entries: max(servers, (s) => lastLogIndex(s)) ?? 0,
       term: max(servers, (s) => s.currentTerm) ?? 0,

@@ -2,7 +2,7 @@ import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { sparkExecutorNames } from '../../../protocols/spark/config.ts'
 import { SPARK_DRIVER_ADDRESS, sparkDriverOf } from '../../../protocols/spark/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
-import { useView } from '../../../store/view.ts'
+import { useChosenNode } from '../../../store/view.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -15,7 +15,7 @@ import { createCacheToggleAction } from './cacheSwitch.ts'
 /** The buttons beside the narration. They inject a fault at the current step, or change the program. */
 export function SparkActionBar() {
   const run = useSparkRun()
-  const selected = useView((view) => view.selected)
+  const selected = useChosenNode()
   if (run === undefined) return null
   const { frame, scenario } = run
   const { config } = scenario

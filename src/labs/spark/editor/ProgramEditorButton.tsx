@@ -1,16 +1,17 @@
-import { lazy, Suspense, useEffect, useState } from 'react'
+import { Suspense, useEffect, useState } from 'react'
 import { create } from 'zustand'
 import { isEmbedded } from '../../../store/embedded.ts'
-import { usePlayer } from '../../../store/player/player.ts'
+import { pausePlayback } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { recordRunInBackground } from '../../../store/session/trialRun.ts'
 import { useViewStore } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { lazyComponent } from '../../../ui/lazyComponent.ts'
 import type { SparkRun } from '../typedRun.ts'
 import { useSparkScenario } from '../typedRun.ts'
 import { sparkProgramDraftStore } from './sparkProgramDraftStore.ts'
 
-const LazyEditor = lazy(async () => ({ default: (await import('./ProgramEditorDialog.tsx')).ProgramEditorDialog }))
+const LazyEditor = lazyComponent(async () => (await import('./ProgramEditorDialog.tsx')).ProgramEditorDialog)
 
 /** Opens the editor for the program and its input files. */
 export function ProgramEditorButton({ label }: { label: string }) {
@@ -19,7 +20,7 @@ export function ProgramEditorButton({ label }: { label: string }) {
   const [edited, setEdited] = useState<typeof scenario>()
   if (edited !== undefined && edited !== scenario) setEdited(undefined)
   const open = () => {
-    usePlayer.getState().pause()
+    pausePlayback()
     setEdited(scenario)
   }
   return (

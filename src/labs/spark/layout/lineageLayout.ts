@@ -1,6 +1,7 @@
 import { range, sum } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { maxOverItems } from '../../../engine/text/collections.ts'
+import { sumOfField } from '../../../protocols/collections.ts'
 import { rddBlockId, type SparkStage } from '../../../protocols/spark/state.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
@@ -116,7 +117,7 @@ export function layOutLineage(
     boxHeight: rows[0]?.height ?? 0,
   })
   const widthForSlots = width - gutter - sum(fileWidths, extraWidthOfShuffleFile)
-  const gaps = sum(chosen, ({ gap }) => gap)
+  const gaps = sumOfField(chosen, 'gap')
   const columnsWidth = totalWidthOfLineageColumns(chosen) - gaps
 
   const columnStretch = clamp(

@@ -1,6 +1,7 @@
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { Rdd } from '../../../protocols/spark/program/types.ts'
 import type { SparkDriverState, SparkStage } from '../../../protocols/spark/state.ts'
+import { findCachedInputOfTask } from '../../../protocols/spark/state.ts'
 
 /**
  * Chooses the stage whose header appears above each RDD, by RDD id. Several stages can compute the same RDD. A running
@@ -41,7 +42,7 @@ export function listStageTitleAlternatives(stage: SparkStage, { jobs }: SparkDri
 export function describeCacheReadsOfStage(stage: SparkStage, { tasks, rdds }: SparkDriverState): string | undefined {
   const reads = Object.values(tasks)
     .filter(({ task }) => task.stage === stage.id)
-    .map(({ task }) => task.inputs.find(({ block }) => block === null))
+    .map(({ task }) => findCachedInputOfTask(task))
   const [first] = reads
   if (first === undefined || reads.includes(undefined)) return undefined
   const name = rdds[first.rdd]?.name

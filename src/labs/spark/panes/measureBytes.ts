@@ -2,6 +2,7 @@ import { groups, sum } from 'd3-array'
 import { simulate } from '../../../engine/run/simulation.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../../narration/registry.ts'
+import { sumOfField } from '../../../protocols/collections.ts'
 import { type SparkConfig, sparkExecutorNames } from '../../../protocols/spark/config.ts'
 import { loadBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import type { BytesReadBenchmarkName } from './comparedRuns.ts'
@@ -71,7 +72,7 @@ async function comparePageRank(): Promise<BytesReadBenchmarkResult> {
   const jobs = runScenario(toMapReducePageRank(chain, lesson.config)).jobs as ChainedJobResult[]
   const mapReduce = {
     label: 'MapReduce',
-    inputBytes: sum(jobs, (job) => job.hdfs_read_bytes),
+    inputBytes: sumOfField(jobs, 'hdfs_read_bytes'),
     shuffleBytes: sum(jobs, (job) => job.counters.REDUCE_SHUFFLE_BYTES),
   }
   return {

@@ -120,7 +120,7 @@ function StackLayerTitles({
         onClick={() => openLayerInLab(layer)}
       >
         {STACK_LAYER_TITLES[layer]}
-        <ZoomIn size="0.95em" aria-hidden="true" data-control />
+        <ZoomIn size="0.95em" data-control />
       </button>
     ) : (
       <span key={layer} className={styles.head} style={style}>

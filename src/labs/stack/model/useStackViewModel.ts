@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { useView } from '../../../store/view.ts'
+import { useChosenNode } from '../../../store/view.ts'
 import { useCombinedSystemsRun } from '../typedRun.ts'
 import { findMachineOfNode } from './layerNodes.ts'
 import { machineOutagesOf } from './outages.ts'
@@ -11,7 +11,7 @@ import { buildCombinedSystemsViewModel, type CombinedSystemsViewModel } from './
  */
 export function useStackViewModel(): CombinedSystemsViewModel | undefined {
   const { frame, scenario, recording } = useCombinedSystemsRun() ?? {}
-  const chosen = useView((view) => view.selected)
+  const chosen = useChosenNode()
   return useMemo(() => {
     if (!scenario || !frame || !recording) return undefined
     const { config } = scenario

@@ -1,6 +1,6 @@
 import { maxOverItems } from '../../../engine/text/collections.ts'
 import { COMBINED_SYSTEMS_LAYERS } from '../../../protocols/stack/layers.ts'
-import { usePlayer } from '../../../store/player/player.ts'
+import { jumpToStep } from '../../../store/player/player.ts'
 import { useView } from '../../../store/view.ts'
 import { useStepNumberFormatter } from '../../../ui/hooks/useStepNumberFormatter.ts'
 import { type CrashEffectOnLayer, formatSecondsSince, getCrashEffectsOnLayers } from '../model/crashEffects.ts'
@@ -84,7 +84,7 @@ function CrashEffectRow({ effect, span_s, isActive }: CrashEffectRowProps) {
             type="button"
             className={styles.when}
             title={`Go to step ${numberOf(detectionStep.index)}, where this layer detects the crash`}
-            onClick={() => usePlayer.getState().seek(detectionStep.index)}
+            onClick={() => jumpToStep(detectionStep.index)}
           >
             {when}
           </button>

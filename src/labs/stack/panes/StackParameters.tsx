@@ -51,7 +51,6 @@ export function StackParameters() {
           label={label}
           title={title}
           value={value}
-          min={1}
           max={max}
           onChange={setting(label, part, field)}
         />

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState } from 'react'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { ColumnHeaderRow } from '../../../ui/page/tableRows.tsx'
+import { TableWithColumnTitles } from '../../../ui/page/tableRows.tsx'
 import tiles from '../interleavings/InterleavingList.module.css'
 import type { ThreadsViewModel } from '../model/threadsViewModel.ts'
 import { findSoleSharedVariableName, listExecutedThreadLines } from '../model/traceRows.ts'
@@ -26,22 +26,19 @@ export function ExecutedLinesList({ picture }: { picture: ThreadsViewModel }) {
   return (
     <section ref={box} className={styles.trace} aria-label="Lines run so far">
       <h2>Lines run so far</h2>
-      <table>
-        <ColumnHeaderRow titles={['Thread', 'Line', variable]} />
-        <tbody>
-          {rows.map(({ number, thread, text, result, watched }) => (
-            <tr key={number}>
-              <th scope="row">
-                <b className={threads.indexOf(thread) % 2 === 1 ? tiles.second : tiles.first}>{thread}</b>
-              </th>
-              <td>
-                <code>{text}</code> {result !== undefined && <small>→ {result}</small>}
-              </td>
-              {watched !== undefined && <td className={styles.watched}>{watched}</td>}
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <TableWithColumnTitles titles={['Thread', 'Line', variable]}>
+        {rows.map(({ number, thread, text, result, watched }) => (
+          <tr key={number}>
+            <th scope="row">
+              <b className={threads.indexOf(thread) % 2 === 1 ? tiles.second : tiles.first}>{thread}</b>
+            </th>
+            <td>
+              <code>{text}</code> {result !== undefined && <small>→ {result}</small>}
+            </td>
+            {watched !== undefined && <td className={styles.watched}>{watched}</td>}
+          </tr>
+        ))}
+      </TableWithColumnTitles>
       {rows.length === 0 && <p>The threads take turns. Each line that a thread runs will appear here.</p>}
     </section>
   )

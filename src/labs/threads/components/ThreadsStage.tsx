@@ -9,7 +9,7 @@ import {
 } from '../../../scene/graphics/messagePlacement.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import { useSession } from '../../../store/session/session.ts'
-import { useView } from '../../../store/view.ts'
+import { useIsPresenting, useSetViewToggle } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
@@ -75,9 +75,9 @@ function divideSpace(
 }
 
 function Stage({ picture }: { picture: ThreadsViewModel }) {
-  const setToggle = useView((view) => view.setToggle)
+  const setToggle = useSetViewToggle()
   const { survey } = picture
-  const presenting = useView((view) => view.presenting)
+  const presenting = useIsPresenting()
   // In a challenge, the list of all interleavings would reveal the solution.
   const isChallenge = useSession(({ opened }) => opened?.scenario.goal !== undefined)
   const isAtEnd = useSession(({ opened }) => opened !== undefined && isAtEndOfRun(opened))

@@ -7,7 +7,7 @@ import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { describeThreadsOutcomeFromCode } from '../../../narration/threads/outcomeText.ts'
 import { narratedThreadsProtocol } from '../../../narration/threads/protocol.ts'
 import { ConfiguredThreadProgram, threadProgramSetupOf } from '../../../protocols/threads/code.ts'
-import { useView } from '../../../store/view.ts'
+import { useSetViewToggle } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { threadTurnsOf } from '../model/threadsViewModel.ts'
 import { rerunWithInterleaving } from '../scheduling.ts'
@@ -31,7 +31,7 @@ export function InterleavingList() {
 
 function InterleavingCounts({ opened }: { opened: ThreadsRun }) {
   const { all, states } = useInterleavingSummary(opened.scenario)
-  const setToggle = useView((view) => view.setToggle)
+  const setToggle = useSetViewToggle()
   const isTooLarge = states > MAX_THREAD_STATES_TO_EXPLORE
   return (
     <section className={styles.orders} aria-label="All interleavings" aria-busy={all === undefined && !isTooLarge}>

@@ -1,8 +1,9 @@
-import { range, sum } from 'd3-array'
+import { range } from 'd3-array'
 import { memo } from 'react'
 import type { InterleavingSummary } from '../../../engine/checker/interleavings.ts'
 import { maxOverItems } from '../../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
+import { sumOfField } from '../../../protocols/collections.ts'
 import { createCrossMarkSvgPath } from '../../../scene/graphics/geometry.ts'
 import styles from './InterleavingList.module.css'
 
@@ -17,7 +18,7 @@ export const ReachableStatesChart = memo(function StateDots({ all: { levels, sta
     const count = Math.ceil(level.states / statesPerDot)
     return range(count).map((dot) => `M${xOf(i).toFixed(1)} ${HEIGHT / 2 + (dot - (count - 1) / 2) * PITCH}h0`)
   })
-  const wrong = sum(levels, (level) => level.wrong)
+  const wrong = sumOfField(levels, 'wrong')
   return (
     <figure className={styles.dots}>
       <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">

@@ -1,7 +1,8 @@
 import { rollup } from 'd3-array'
 import { namesOfItems } from '../../../engine/text/collections.ts'
+import type { PhraseTable } from '../../../engine/text/phraseTable.ts'
 import { inapplicableThreadInvariantNames } from '../../../protocols/threads/properties.ts'
-import { useView } from '../../../store/view.ts'
+import { useSetViewToggle, useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { InvariantsPane } from '../../../ui/invariants/InvariantsPane.tsx'
 import { CodePane } from '../../../ui/panes/CodePane.tsx'
@@ -23,7 +24,7 @@ export function ThreadsCodePane() {
 export function ThreadsInvariantsPane() {
   const survey = useThreadsViewModel()?.survey
   if (survey === undefined) return null
-  const violationLabels: Readonly<Record<string, string>> = {
+  const violationLabels: PhraseTable = {
     NoDeadlock: `Deadlock: ${survey.deadlockCycle.length > 1 ? 'circular wait' : 'no thread can run'}`,
 
     NoRace: `Data race on ${survey.race?.on}`,
@@ -38,7 +39,7 @@ export function ThreadsInvariantsPane() {
 
 export function InterleavingsPane() {
   const isStopped = useView((view) => view.toggles.orders === false)
-  const setToggle = useView((view) => view.setToggle)
+  const setToggle = useSetViewToggle()
   return isStopped ? (
     <Button onClick={() => setToggle('orders', true)}>Count all interleavings</Button>
   ) : (

@@ -78,7 +78,6 @@ export function ThreadsParameters() {
           label="Rounds"
           title="How many times each thread repeats its work"
           value={setup.rounds}
-          min={1}
           max={MAX_THREAD_ROUNDS}
           onChange={(rounds) => edit('rounds', (old) => ({ ...old, rounds }))}
         />

@@ -1,6 +1,6 @@
 import type { ThreadProgramSetup } from '../../../protocols/threads/state.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
-import { ColumnHeaderRow } from '../../../ui/page/tableRows.tsx'
+import { TableWithColumnTitles } from '../../../ui/page/tableRows.tsx'
 import { describeThreadStatus } from '../model/threadsViewModel.ts'
 import { useThreadsViewModel } from '../model/useThreadsViewModel.ts'
 import { InterleavingPathGrid } from './InterleavingPathGrid.tsx'
@@ -22,22 +22,19 @@ export function ThreadsStatePane() {
       {fitsGrid(survey.memory.setup) ? (
         <InterleavingPathGrid picture={model} />
       ) : (
-        <table>
-          <ColumnHeaderRow titles={['Thread', 'Holds', 'Next line']} />
-          <tbody>
-            {survey.threads.map((thread) => (
-              <tr key={thread.name}>
-                <th scope="row">
-                  <NodeChip address={thread.name} tone={thread.phase === 'killed' ? 'down' : 'plain'} />
-                </th>
-                <td>{thread.holds.join(', ')}</td>
-                <td className={survey.blockedForever.includes(thread.name) ? styles.dead : ''}>
-                  {describeThreadStatus(survey, thread)}
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <TableWithColumnTitles titles={['Thread', 'Holds', 'Next line']}>
+          {survey.threads.map((thread) => (
+            <tr key={thread.name}>
+              <th scope="row">
+                <NodeChip address={thread.name} tone={thread.phase === 'killed' ? 'down' : 'plain'} />
+              </th>
+              <td>{thread.holds.join(', ')}</td>
+              <td className={survey.blockedForever.includes(thread.name) ? styles.dead : ''}>
+                {describeThreadStatus(survey, thread)}
+              </td>
+            </tr>
+          ))}
+        </TableWithColumnTitles>
       )}
     </section>
   )

@@ -1,5 +1,5 @@
-import { sum } from 'd3-array'
 import type { MultiTierLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
+import { sumOfField } from '../../../protocols/collections.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import {
@@ -19,8 +19,8 @@ interface LoadTestControlsProps {
 /** A button that starts or stops load tests, with their progress. */
 export function LoadTestControls({ slot, configs, label }: LoadTestControlsProps) {
   const { state, tallies } = useLoadTestProgressStore((all) => all[slot])
-  const sent = sum(tallies, (tally) => tally.sent)
-  const all = sum(configs, (config) => config.requests)
+  const sent = sumOfField(tallies, 'sent')
+  const all = sumOfField(configs, 'requests')
   return (
     <p className={styles.playing} data-crowd={slot} data-state={state}>
       <Button onClick={() => (state === 'playing' ? stopLoadTests(slot) : startLoadTests(slot, configs))}>

@@ -1,3 +1,4 @@
+import { createCommandInstruction } from '../../../engine/kernel/instruction.ts'
 import { Kernel } from '../../../engine/kernel/kernel.ts'
 import { RandomStream } from '../../../engine/kernel/random.ts'
 import type { Address, ProtocolBehavior } from '../../../engine/kernel/role.ts'
@@ -79,7 +80,7 @@ export function buildLookupSystem({ design, nodes, trouble }: LookupSystemSpec):
     narratedChordProtocol.behavior(scenario),
     trouble === 'wrecked' ? randomizeFingers(population, ids) : population,
     ids,
-    (states) => states.map((state) => countRoutingEntries(state as ChordState, design)),
+    (states) => states.map((state) => countRoutingEntries(state, design)),
   )
 }
 
@@ -147,7 +148,7 @@ function withQueryObserver<S, M extends { readonly kind: string }, T, C>(
 export function runLookupQuery(built: LookupSystem, from: DhtId, key: DhtId, live: readonly DhtId[]) {
   const { kernel } = built
   built.path = []
-  kernel.execute({ do: 'command', node: from, command: { do: 'lookup', key } })
+  kernel.execute(createCommandInstruction(from, { do: 'lookup', key }))
   while (!kernel.settled) kernel.step()
   const owner = (kernel.operations.at(-1)?.result as DhtLookupResult | undefined)?.owner ?? null
   return { path: built.path, answered: owner !== null, isCorrect: owner === findKeyOwner(key, live) }

@@ -1,5 +1,6 @@
 import { range, sum } from 'd3-array'
 import * as v from 'valibot'
+import { sumOfField } from '../../../protocols/collections.ts'
 import { chooseReplicaTargets } from '../../../protocols/hdfs/namenode/replicaPlacement.ts'
 import { mapReduceConfigSchema } from '../../../protocols/mapreduce/config.ts'
 import { createInitialNamenodeState } from '../../../protocols/mapreduce/initialNodes.ts'
@@ -79,7 +80,7 @@ export function placeHdfsFile(write: HdfsFileWriteParameters): HdfsFilePlacement
     blockCount,
     lastBlockBytes: last.bytes,
     replicasPerBlock: last.replicas.length,
-    storedBytes: sum(datanodes, ({ bytes }) => bytes),
+    storedBytes: sumOfField(datanodes, 'bytes'),
     datanodes,
     blockAt,
   }

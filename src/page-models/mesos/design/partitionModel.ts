@@ -3,6 +3,7 @@ import { ScenarioRun } from '../../../engine/run/run.ts'
 import { createRecord } from '../../../engine/text/collections.ts'
 import { createMesosExperimentScenario } from '../../../experiments/mesos/runCluster.ts'
 import { narratedMesosProtocol } from '../../../narration/mesos/protocol.ts'
+import { getOrCompute } from '../../../protocols/collections.ts'
 import { jobOfTask } from '../../../protocols/mesos/framework/placement.ts'
 import { getMesosOperationsAbout } from '../../../protocols/mesos/result.ts'
 import { frameworkStateOf } from '../../../protocols/mesos/world.ts'
@@ -47,9 +48,7 @@ const runCache = new Map<string, TwoFrameworkRun>()
  */
 export function getTwoFrameworkRun(second: SecondFramework, scheduler: 'static' | 'mesos'): TwoFrameworkRun {
   const key = `${second} ${scheduler}`
-  const run = runCache.get(key) ?? simulate(second, scheduler)
-  runCache.set(key, run)
-  return run
+  return getOrCompute(runCache, key, () => simulate(second, scheduler))
 }
 
 function simulate(second: SecondFramework, scheduler: 'static' | 'mesos'): TwoFrameworkRun {

@@ -1,7 +1,5 @@
-import { formatCount } from '../../../engine/text/plural.ts'
+import { formatCount, LIST_WITHOUT_SERIAL_COMMA } from '../../../engine/text/plural.ts'
 import { type DrfAllocation, type DrfRound, getDrfShareOfFramework, hasNonDefaultDrfWeights } from './drfRounds.ts'
-
-const LIST = new Intl.ListFormat('en-GB')
 
 /** Formats a share with up to one decimal place, because whole percentages would often hide which share is lower. */
 export const formatDrfShare = (share: number): string => `${Number((share * 100).toFixed(1))}%`
@@ -20,7 +18,7 @@ export function explainChoiceInDrfRound({ before, picked, skipped, runnerUp }: D
   const tied = before.shares
     .filter((other) => other.figure === figure && other.framework !== picked && !skipped.includes(other.framework))
     .map(({ framework }) => framework)
-  const tie = `${skip}${picked} ties with ${LIST.format(tied)} at ${share}`
+  const tie = `${skip}${picked} ties with ${LIST_WITHOUT_SERIAL_COMMA.format(tied)} at ${share}`
   if (runnerUp.by === 'allocations') return `${tie}, but has fewer tasks.`
   const { allocations } = getDrfShareOfFramework(before, picked)
   const hasFewerThanSome = tied.some((name) => getDrfShareOfFramework(before, name).allocations > allocations)
@@ -31,4 +29,6 @@ export function explainChoiceInDrfRound({ before, picked, skipped, runnerUp }: D
 
 /** Lists each framework's number of tasks, with the markup of a key step: "*3 tasks* to [A] and *2 tasks* to [B]". */
 export const formatDrfTaskCounts = ({ shares }: DrfAllocation): string =>
-  LIST.format(shares.map(({ framework, allocations }) => `*${formatCount(allocations, 'task')}* to [${framework}]`))
+  LIST_WITHOUT_SERIAL_COMMA.format(
+    shares.map(({ framework, allocations }) => `*${formatCount(allocations, 'task')}* to [${framework}]`),
+  )

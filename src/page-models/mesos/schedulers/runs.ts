@@ -4,6 +4,7 @@ import {
   type SchedulerRunResult,
 } from '../../../experiments/mesos/runScheduler.ts'
 import type { SchedulerWorkloadName } from '../../../experiments/mesos/schedulerWorkloads.ts'
+import { getOrCompute } from '../../../protocols/collections.ts'
 
 /** The runs to compare. Each has a scheduler architecture and a workload. */
 export type SchedulerRunSpecs = readonly Pick<SchedulerRunResult, 'scheduler' | 'load'>[]
@@ -32,7 +33,5 @@ export const isSchedulerRunCached = (spec: OneRun) => outcomeCache.has(nameOf(sp
  */
 export function getSchedulerRunResult(spec: OneRun): SchedulerRunResult {
   const { scheduler, load } = spec
-  const outcome = outcomeCache.get(nameOf(spec)) ?? runSchedulerWorkload(scheduler, { load, nodes: 8, seed: 1 })
-  outcomeCache.set(nameOf(spec), outcome)
-  return outcome
+  return getOrCompute(outcomeCache, nameOf(spec), () => runSchedulerWorkload(scheduler, { load, nodes: 8, seed: 1 }))
 }

@@ -1,8 +1,8 @@
-import { sum } from 'd3-array'
 import { RandomStream } from '../../../engine/kernel/random.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { createArray } from '../../../engine/text/collections.ts'
 import { createMesosExperimentScenario, type MesosActionInput } from '../../../experiments/mesos/runCluster.ts'
+import { sumOfField } from '../../../protocols/collections.ts'
 
 /** The length of the run that the page shows. */
 export const CLUSTER_SHARING_DURATION_s = 300
@@ -22,7 +22,7 @@ const [MPI, FIRST, MORE] = SHARED_CLUSTER_FRAMEWORK_ARRIVALS
 
 /** Enough work to keep all agents busy until the end: batches of 40 tasks that each take 12 to 28 s. */
 const HADOOP_TASKS = createArray(38, (i) => ({ ...wholeAgentTask(12 + ((i * 7) % 17)), count: 40 }))
-export const HADOOP_TASK_COUNT = sum(HADOOP_TASKS, ({ count }) => count)
+export const HADOOP_TASK_COUNT = sumOfField(HADOOP_TASKS, 'count')
 
 /** Returns a task that needs a whole agent. */
 function wholeAgentTask(duration_s: number) {

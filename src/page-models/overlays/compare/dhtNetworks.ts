@@ -5,6 +5,7 @@ import { COMPARED_DHT_NAMES, createDhtAdapter } from '../../../experiments/overl
 import { collectLookupStats, type DhtLookupStats } from '../../../experiments/overlays/lookupStats.ts'
 import { generateDhtNodeIds, generateLookupRequests } from '../../../experiments/overlays/workload.ts'
 import { arithmeticMean } from '../../../experiments/statistics.ts'
+import { getOrCompute } from '../../../protocols/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { dhtParametersForNodeCount } from './networkSizes.ts'
 
@@ -50,8 +51,7 @@ export async function measureMeanDhtLookupCosts(
   pause: YieldToEventLoop,
 ): Promise<MeanDhtLookupCosts[]> {
   const name = `${workload.nodes} ${fail}`
-  const means = meansCache.get(name) ?? []
-  meansCache.set(name, means)
+  const means = getOrCompute(meansCache, name, () => [])
   const lookups = generateLookupRequests(workload, live, SAMPLE_LOOKUP_COUNT)
   for (const [i, testbed] of testbeds.entries())
     means[i] ??= {

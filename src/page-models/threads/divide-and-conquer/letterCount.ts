@@ -1,5 +1,5 @@
 import { createArray } from '../../../engine/text/collections.ts'
-import { sumOverItems } from '../../../protocols/collections.ts'
+import { sumOfField } from '../../../protocols/collections.ts'
 
 /** The work to divide: the opening of Charles Dickens's "A Tale of Two Cities" (1859), one clause per line. */
 export const SAMPLE_TEXT_FOR_LETTER_COUNT: readonly string[] = [
@@ -39,5 +39,5 @@ export function countLetterInParts(
       count: Array.from(part.join('')).filter((character) => matchesLowercaseLetter(character, letter)).length,
     }
   })
-  return { parts, total: sumOverItems(parts, ({ count }) => count) }
+  return { parts, total: sumOfField(parts, 'count') }
 }

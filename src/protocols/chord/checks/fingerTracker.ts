@@ -1,10 +1,10 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { updateSetMembership } from '../../collections.ts'
 import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
 import type { ChordState } from '../messages.ts'
 import { nodesWithWrongFingers } from './fingerSweep.ts'
 import type { CircularIdSet } from './idCircle.ts'
-import { updateSetMembership } from './idCircle.ts'
 
 /**
  * Checks the `FingersCorrect` property without reading every finger table after each step. If a step changes one table,

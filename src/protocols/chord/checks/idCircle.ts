@@ -1,11 +1,5 @@
 import { countIdsBelow, type DhtId, findKeyOwnerIndex } from '../../dht/identifiers.ts'
 
-/** Adds `id` to the set if the condition holds, and removes it otherwise. */
-export function updateSetMembership(condition: boolean, set: Set<DhtId>, id: DhtId): void {
-  if (condition) set.add(id)
-  else set.delete(id)
-}
-
 /** A sorted set of identifiers that wraps around. A search takes O(log n) time, and an insertion O(n). */
 export class CircularIdSet {
   readonly #ids: DhtId[]

@@ -1,6 +1,6 @@
+import { updateSetMembership } from '../../collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { ChordKeyValueStore } from '../messages.ts'
-import { updateSetMembership } from './idCircle.ts'
 import type { ChordRingTopology } from './ringTopology.ts'
 
 /**

@@ -1,6 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import { createArray, createMap } from '../../../engine/text/collections.ts'
+import { createMap, sampleEvenly } from '../../../engine/text/collections.ts'
 import { type DhtId, findKeyOwner, findKeyOwnerIndex, sortIdsAscending } from '../../dht/identifiers.ts'
 import { type OverlayRouter, simulateDhtLookup } from '../../dht/simulateLookup.ts'
 import type { ChordState } from '../messages.ts'
@@ -43,8 +43,8 @@ export function measureChordLookups(world: World<ChordState>, rules: Rules): Cho
   if (live.length === 0) return undefined
   const expected = rules.routing === 'finger' ? Math.log2(live.length) : live.length / 2
   const limit = Math.min(MAX_SAMPLES, Math.floor(Math.sqrt(MAX_TOTAL_HOPS / Math.max(1, expected))))
-  const starts = sampleIdsEvenly(live, limit)
-  const ends = sampleIdsEvenly(all, limit)
+  const starts = sampleEvenly(live, limit)
+  const ends = sampleEvenly(all, limit)
   const router = createChordRouter(rules)
   let walks = 0
   let ended = 0
@@ -87,10 +87,4 @@ export function createChordRouter(rules: Rules): OverlayRouter<ChordState> {
     waits: rules.waits,
     remembersDead: rules.mode === 'iterative',
   }
-}
-
-/** Returns at most `limit` evenly spaced items of a list. */
-export function sampleIdsEvenly(ids: readonly DhtId[], limit: number): readonly DhtId[] {
-  if (ids.length <= limit) return ids
-  return createArray(limit, (i) => ids[Math.floor((i * ids.length) / limit)] as DhtId)
 }

@@ -1,13 +1,14 @@
 import type { RunningWorld } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { sampleEvenly } from '../../../engine/text/collections.ts'
+import { updateSetMembership } from '../../collections.ts'
 import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
 import type { ChordConfig } from '../config.ts'
 import type { ChordKeyValueStore, ChordMessage, ChordState } from '../messages.ts'
 import { EMPTY_KEY_VALUE_STORE, emptyChordState, keysTransferredByMessage, successorListOf } from '../state.ts'
 import { FingerCorrectnessTracker } from './fingerTracker.ts'
-import { CircularIdSet, updateSetMembership } from './idCircle.ts'
+import { CircularIdSet } from './idCircle.ts'
 import { KeyLocationTracker } from './keyLocationTracker.ts'
-import { sampleIdsEvenly } from './lookupStatistics.ts'
 import { findPrincipalNodes, knowsNodeThatSuccessorSkips } from './ringSurvey.ts'
 import { ChordRingTopology } from './ringTopology.ts'
 
@@ -204,7 +205,7 @@ export class RingPropertyTracker {
     const wanted = this.listLength + 1
     const principals = members.size < wanted ? [] : findPrincipalNodes({ members: members.ids, states: pointers })
     // Choose evenly spaced nodes, so that a change in one part of the ring affects few of them.
-    return new CircularIdSet(principals.length < wanted ? [] : sampleIdsEvenly(principals, wanted))
+    return new CircularIdSet(principals.length < wanted ? [] : sampleEvenly(principals, wanted))
   }
 }
 

@@ -1,11 +1,12 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { ascendingBy } from '../../../engine/text/collections.ts'
+import { ascendingBy, haveSameItemsInOrder } from '../../../engine/text/collections.ts'
+import { updateSetMembership } from '../../collections.ts'
 import { type DhtId, inHalfOpenInterval, sortIdsAscending } from '../../dht/identifiers.ts'
 import { liveDhtNodes } from '../../dht/liveNodes.ts'
 import type { ChordState } from '../messages.ts'
 import type { SuccessorPointers } from '../state.ts'
 import { successorListOf } from '../state.ts'
-import { CircularIdSet, updateSetMembership } from './idCircle.ts'
+import { CircularIdSet } from './idCircle.ts'
 import { findBestSuccessor, findSuccessorCycles } from './ringSurvey.ts'
 
 /**
@@ -182,5 +183,5 @@ export class ChordRingTopology {
 function isSame(a: SuccessorPointers, b: SuccessorPointers): boolean {
   if (a.successor !== b.successor) return false
   if (a.backups === b.backups) return true
-  return a.backups.length === b.backups.length && a.backups.every((one, i) => one === b.backups[i])
+  return haveSameItemsInOrder(a.backups, b.backups)
 }

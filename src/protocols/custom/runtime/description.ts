@@ -1,4 +1,5 @@
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import { createRecord, distinctItems } from '../../../engine/text/collections.ts'
 import { findSpellingCorrections, formatSuggestions } from '../../../engine/text/similarNames.ts'
 import { CUSTOM_PROTOCOL_LIMITS } from './limits.ts'
 import type { ProtocolCommand, ProtocolModule, SourceLineRange } from './types.ts'
@@ -42,7 +43,7 @@ export function parseProtocolDefaultExport(source: string, outline: SandboxValue
  * lose the real field in a crash, with no hint why.
  */
 export function assertDurableFieldsExist({ source, durable, fieldOrders }: ProtocolModule): void {
-  const fields = [...new Set(fieldOrders.flat())]
+  const fields = distinctItems(fieldOrders.flat())
   const unknown = durable.find((field) => !fields.includes(field))
   if (unknown === undefined) return
   const advice = suggest(unknown, fields) ?? 'Give the field an initial value, such as null.'
@@ -61,7 +62,7 @@ function parseDefaultExport(outline: SandboxValueOutline): Omit<Description, 'so
   return {
     nodes,
     durable: fields.has('durable') ? parseStrings(fields.get('durable'), 'durable', "['term', 'log']") : [],
-    handlers: Object.fromEntries(defined.map((name) => [name, parseFunction(fields.get(name), name, name)])),
+    handlers: createRecord(defined, (name) => parseFunction(fields.get(name), name, name)),
     commands: parseNamed(fields.get('commands'), 'commands').map(([name, value]) => parseCommand(name, value, nodes)),
     invariants: parseNamed(fields.get('invariants'), 'invariants').map(([name, value]) => ({
       name,
@@ -136,7 +137,7 @@ function parseCommand(name: string, outline: SandboxValueOutline, allNodes: read
   const unknown = nodes.find((node) => !allNodes.includes(node))
   if (unknown !== undefined)
     throw new DescriptionError(name, `${subject} lists "${unknown}", but the nodes are ${allNodes.join(', ')}.`)
-  return { name, nodes: [...new Set(nodes)], lines: parseFunction(fields.get('run'), name, `${name}.run`) }
+  return { name, nodes: distinctItems(nodes), lines: parseFunction(fields.get('run'), name, `${name}.run`) }
 }
 
 function suggest(given: string, names: readonly string[]): string | undefined {

@@ -2,7 +2,9 @@
 // reassigning the `state` parameter. Neither is visible from outside a function. So the sandbox evaluates a copy of the
 // user's module with inserted calls that report them. The called functions are in hiddenStateScript.ts and
 // lostUpdateScript.ts.
+
 import type { AnyNode, ClassBody } from 'acorn'
+import { ascendingBy } from '../../../engine/text/collections.ts'
 import { assignmentTargetOf, isFunctionNode, type SyntaxNode, variableNamesInPattern } from './syntaxTree.ts'
 
 /** The user's module with the reporting calls inserted. No line breaks are inserted, so line numbers stay the same. */
@@ -30,7 +32,7 @@ export function instrumentProtocol(source: string, nodes: readonly SyntaxNode[])
   // Insertions wrap expressions like brackets. To nest correctly at one position, the closing texts come first
   // (innermost first), followed by the opening texts (outermost first).
   const insertions = [...all.filter(({ isClosing }) => isClosing).reverse(), ...all.filter((item) => !item.isClosing)]
-  insertions.sort((a, b) => a.at - b.at)
+  insertions.sort(ascendingBy('at'))
   const pieces = insertions.map(({ at, text }, i) => source.slice(insertions[i - 1]?.at ?? 0, at) + text)
   return {
     code: pieces.join('') + source.slice(insertions.at(-1)?.at),

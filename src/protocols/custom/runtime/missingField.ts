@@ -1,3 +1,4 @@
+import { descendingBy, distinctItems } from '../../../engine/text/collections.ts'
 import { findSpellingCorrections, formatSuggestions } from '../../../engine/text/similarNames.ts'
 import { PROTOCOL_FILE_NAME, type ProtocolCallFailure } from './failures.ts'
 import { assignmentTargetOf, propertyNameOf, type SyntaxNode } from './syntaxTree.ts'
@@ -10,7 +11,7 @@ import { assignmentTargetOf, propertyNameOf, type SyntaxNode } from './syntaxTre
  */
 export function createMissingFieldExplainer(nodes: readonly SyntaxNode[], fields: readonly string[]) {
   const updateLines = new Map<string | undefined, number>()
-  for (const { node, line } of nodes.toSorted((a, b) => b.line - a.line)) {
+  for (const { node, line } of nodes.toSorted(descendingBy('line'))) {
     const field = propertyNameOf(assignmentTargetOf(node))
     const isPlainAssignment = node.type === 'AssignmentExpression' && node.operator === '='
     const operands =
@@ -23,7 +24,7 @@ export function createMissingFieldExplainer(nodes: readonly SyntaxNode[], fields
     const field = /^NaN is not JSON: state\.([\w$]+)$/.exec(failure.problem)?.[1]
     const line = updateLines.get(field)
     if (field === undefined || line === undefined) return failure
-    const similar = findSpellingCorrections(field, [...new Set(fields)])
+    const similar = findSpellingCorrections(field, distinctItems(fields))
     return {
       problem: `The initial state has no field ${field}, so state.${field} becomes NaN`,
       advice: similar.length > 0 ? formatSuggestions(similar) : 'Give the field a value in init.',

@@ -1,4 +1,5 @@
 import { catchUserCodeError, UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import { findByName } from '../../../engine/text/collections.ts'
 import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
 import { type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
 import { CUSTOM_PROTOCOL_LIMITS } from './limits.ts'
@@ -140,7 +141,7 @@ export function findHandlerSourceRange(
   input: ProtocolHandlerInput,
 ): SourceLineRange | undefined {
   if (input.handler !== 'command') return module.handlers[input.handler]
-  const command = module.commands.find(({ name }) => name === input.name)
+  const command = findByName(module.commands, input.name)
   if (command === undefined) throw new UserCodeError(`The protocol has no command "${input.name}".`)
   return command.lines
 }

@@ -1,4 +1,5 @@
 import type { AnyNode } from 'acorn'
+import { ascendingBy, distinctItems } from '../../../engine/text/collections.ts'
 import {
   assignmentTargetOf,
   isFunctionNode,
@@ -21,7 +22,7 @@ export function findLikelyMistakesInSource(nodes: readonly SyntaxNode[], stateFi
   const usesAssign = nodes.some(({ node }) => propertyNameOf(node) === 'assign')
   const unwrittenFields = usesAssign ? [] : stateFields.filter((field) => !writtenFields.has(field))
   const warnings = nodes
-    .toSorted((a, b) => a.line - b.line)
+    .toSorted(ascendingBy('line'))
     .flatMap(
       (item) =>
         warnOfUnusedValue(item) ??
@@ -34,7 +35,7 @@ export function findLikelyMistakesInSource(nodes: readonly SyntaxNode[], stateFi
         warnOfSharedPattern(item, nodes) ??
         [],
     )
-  return [...new Set(warnings)].slice(0, MAX_WARNINGS)
+  return distinctItems(warnings).slice(0, MAX_WARNINGS)
 }
 
 const calledMethodOf = (node: AnyNode | undefined) =>

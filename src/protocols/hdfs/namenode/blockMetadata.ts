@@ -1,3 +1,4 @@
+import { getOrCompute } from '../../collections.ts'
 import type { BlockId, BlockInfo, NamenodeState } from '../state.ts'
 import { findBlockById, listClosedHdfsFiles, withBlockReplaced } from './blockIndex.ts'
 
@@ -18,9 +19,7 @@ const sharedReplicaLists = new Map<string, readonly string[]>()
 function sharedReplicaList(replicas: readonly string[]): readonly string[] {
   if (sharedReplicaLists.size > MAX_SHARED_REPLICA_LISTS) sharedReplicaLists.clear()
   const key = replicas.join()
-  const list = sharedReplicaLists.get(key) ?? Object.freeze([...replicas])
-  sharedReplicaLists.set(key, list)
-  return list
+  return getOrCompute(sharedReplicaLists, key, () => Object.freeze([...replicas]))
 }
 
 /**

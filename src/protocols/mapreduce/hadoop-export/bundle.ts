@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import type { FileTextsByName, Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
 import { inputModeOfMapFunction } from '../settings.ts'
@@ -8,9 +8,9 @@ import { hadoopStreamingScript, localPipelineScript } from './shellScripts.ts'
 
 /** The files of a job for Hadoop Streaming, by path. */
 export interface HadoopStreamingFiles {
-  readonly texts: Readonly<Record<string, string>>
+  readonly texts: FileTextsByName
   /** The input files, as byte strings. */
-  readonly input: Readonly<Record<string, string>>
+  readonly input: FileTextsByName
 }
 
 /**

@@ -1,3 +1,4 @@
+import type { FileTextsByName } from '../../../engine/scenario/scenario.ts'
 import { withoutUndefinedFields } from '../../collections.ts'
 import { userDefinedJobsOf } from '../chain/jobs.ts'
 import type { MapReduceConfig } from '../config.ts'
@@ -21,7 +22,7 @@ export interface ExportedJob {
   readonly rounds: number
   readonly hasCombiner: boolean
   /** The files that each task needs, by name. */
-  readonly files: Readonly<Record<string, string>>
+  readonly files: FileTextsByName
 }
 
 export function exportedJobsOf(config: MapReduceConfig): ExportedJob[] {

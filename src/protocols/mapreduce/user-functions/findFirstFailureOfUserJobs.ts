@@ -1,6 +1,7 @@
 import { splitTextIntoLines } from '../../../engine/input/lineEndings.ts'
 import { firstRecordOffset } from '../../../engine/input/recordReader.ts'
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
+import type { FileTextsByName } from '../../../engine/scenario/scenario.ts'
 import { withoutUndefinedFields } from '../../collections.ts'
 import { plannedJobsOf, userDefinedJobsOf } from '../chain/jobs.ts'
 import type { MapReduceConfig } from '../config.ts'
@@ -37,7 +38,7 @@ export interface UserJobFailureReport {
  */
 export function findFirstFailureOfUserJobs(
   config: MapReduceConfig,
-  texts?: Readonly<Record<string, string>>,
+  texts?: FileTextsByName,
 ): UserJobFailureReport | undefined {
   const listIndexes = userDefinedJobsOf(config).flatMap(({ repeat = 1 }, index) => Array<number>(repeat).fill(index))
   if (listIndexes.length === 0) return undefined

@@ -1,4 +1,5 @@
 import { distinctItems } from '../../../engine/text/collections.ts'
+import { getOrCompute } from '../../collections.ts'
 import { addResources, NO_RESOURCES, type Resources } from '../resources.ts'
 import { type AllocationModule, dominantShare, type FrameworkShare, type RankedFrameworkOrRole } from './modules.ts'
 
@@ -86,8 +87,7 @@ export class AllocationSorter {
     for (const { role } of claims) this.#role(role, weightOf)
     const topRoles = new Map<string, TopLevelRoleAllocation>()
     for (const claim of claims) {
-      const topRole = topRoles.get(claim.topRole) ?? { name: claim.topRole, allocated: NO_RESOURCES }
-      topRoles.set(claim.topRole, topRole)
+      const topRole = getOrCompute(topRoles, claim.topRole, () => ({ name: claim.topRole, allocated: NO_RESOURCES }))
       topRole.allocated = addResources(topRole.allocated, claim.allocated)
       this.#topLevelRoleOf.set(claim.framework, topRole)
       const role = this.#role(claim.role, weightOf)

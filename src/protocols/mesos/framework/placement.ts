@@ -1,5 +1,6 @@
 import { unwrapDraftForReading } from '../../../engine/record/draft.ts'
 import { indexItemsBy } from '../../../engine/text/collections.ts'
+import { getOrCompute } from '../../collections.ts'
 import { type OfferedResourceList, type Resources, resourcesFit, subtractResources } from '../resources.ts'
 import type { FrameworkState, FrameworkTask } from '../state.ts'
 
@@ -72,9 +73,7 @@ function waitingTasksByJob(queue: readonly string[], tasks: Readonly<FrameworkSt
   const jobs = new Map<string, string[]>()
   for (const name of queue) {
     const job = jobOfTask({ tasks }, name)
-    const known = jobs.get(job)
-    if (known === undefined) jobs.set(job, [name])
-    else known.push(name)
+    getOrCompute(jobs, job, () => []).push(name)
   }
   return jobs
 }

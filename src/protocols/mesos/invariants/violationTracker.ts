@@ -1,11 +1,11 @@
 import type { RunningWorld } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { findChangedRecordKeys } from '../../../engine/record/sharedTable.ts'
+import { updateSetMembership } from '../../collections.ts'
 import { leadingMasterState } from '../leader.ts'
 import type { Resources } from '../resources.ts'
 import type { FrameworkState, MesosMasterState, MesosNodeState } from '../state.ts'
 import {
-  addOrRemoveViolator,
   findMesosViolations,
   isAgentOverloaded,
   isNonEmptyRecord,
@@ -49,10 +49,10 @@ export class MesosViolationTracker {
       const isLive = isNodeUp(this.#world, address)
       if (state?.role === 'agent') {
         agents.add(name)
-        addOrRemoveViolator(this.found.overloaded, name, isLive && isAgentOverloaded(state))
+        updateSetMembership(isLive && isAgentOverloaded(state), this.found.overloaded, name)
       }
       if (state?.role !== 'framework') continue
-      addOrRemoveViolator(this.found.waiting, name, isLive && this.#hasUnstartedTask(name, state.tasks))
+      updateSetMembership(isLive && this.#hasUnstartedTask(name, state.tasks), this.found.waiting, name)
       this.found.hasTasks ||= isNonEmptyRecord(state.tasks)
     }
     this.#collectChangedAgents(agents)
@@ -85,7 +85,7 @@ export class MesosViolationTracker {
     const known = this.#unstartedTasks.get(framework)
     const names = known?.names ?? new Set<string>()
     for (const name of findChangedRecordKeys(known?.tasks ?? {}, tasks))
-      addOrRemoveViolator(names, name, isTaskUnstartedOrFailed(tasks[name]?.state))
+      updateSetMembership(isTaskUnstartedOrFailed(tasks[name]?.state), names, name)
     this.#unstartedTasks.set(framework, { tasks, names })
     return names.size > 0
   }

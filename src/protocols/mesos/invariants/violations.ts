@@ -1,4 +1,5 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { updateSetMembership } from '../../collections.ts'
 import { leadingMasterState } from '../leader.ts'
 import { doOffersLockResources } from '../master/allocationState.ts'
 import {
@@ -82,14 +83,9 @@ export function updateAgentViolations(
     entry?.state === 'active'
       ? checkMasterRecordOfAgent(entry, offered.get(name) ?? NO_RESOURCES, agentStateIfLive(world, name, entry))
       : undefined
-  addOrRemoveViolator(found.unbalanced, name, checks?.isBalanced === false)
-  addOrRemoveViolator(found.offeredTwice, name, checks?.isOfferedOnce === false)
-  addOrRemoveViolator(found.outOfSync, name, checks?.isInSync === false)
-}
-
-export function addOrRemoveViolator(violators: Set<string>, name: string, violates: boolean): void {
-  if (violates) violators.add(name)
-  else violators.delete(name)
+  updateSetMembership(checks?.isBalanced === false, found.unbalanced, name)
+  updateSetMembership(checks?.isOfferedOnce === false, found.offeredTwice, name)
+  updateSetMembership(checks?.isInSync === false, found.outOfSync, name)
 }
 
 /** Checks every node of the cluster against the invariants. */

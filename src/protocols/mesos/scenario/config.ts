@@ -3,6 +3,7 @@ import {
   commonActionSchemas,
   defineActionSchema,
   integerSchema,
+  limitedListSchema,
   numberSchema,
 } from '../../../engine/scenario/schema.ts'
 import {
@@ -50,9 +51,6 @@ function name(what: string) {
 
 const nodeName = name('a name')
 const taskName = name('a task name')
-/** Returns the schema of a list with at most `max` items. `noun` names the items in the error message. */
-const listOf = <Item extends v.GenericSchema>(item: Item, max: number, noun: string) =>
-  v.pipe(v.array(item), v.maxLength(max, `at most ${max} ${noun}`))
 
 const isThousandths = (amount: number) => Math.abs(amount * 1000 - Math.round(amount * 1000)) < 1e-6
 
@@ -126,7 +124,7 @@ const agent = strictObjectSchema({
 
 const agents = unionSchemaWithOptionSelector(
   [
-    withDescription('A list of agents.', listOf(agent, MESOS_LIMITS.agents, 'agents')),
+    withDescription('A list of agents.', limitedListSchema(agent, MESOS_LIMITS.agents, 'agents')),
     withDescription(
       'Identical agents, named S1, S2, …',
       strictObjectSchema({
@@ -139,7 +137,7 @@ const agents = unionSchemaWithOptionSelector(
   (value) => (Array.isArray(value) ? 0 : isObject(value) ? 1 : undefined),
 )
 
-const prefers = listOf(nodeName, MESOS_LIMITS.prefers, 'agents')
+const prefers = limitedListSchema(nodeName, MESOS_LIMITS.prefers, 'agents')
 
 const task = strictObjectSchema({
   name: optionalField('The name of the task. If omitted, a framework’s tasks are named task 1, task 2, …', taskName),
@@ -157,7 +155,7 @@ const task = strictObjectSchema({
   ),
 })
 
-const tasks = listOf(task, MESOS_LIMITS.tasks, 'tasks')
+const tasks = limitedListSchema(task, MESOS_LIMITS.tasks, 'tasks')
 const refuse_s = withDescription(
   'Seconds that the master waits before it offers declined resources to the same framework again.',
   seconds(0),
@@ -213,7 +211,7 @@ export const mesosConfigSchema = strictObjectSchema({
   agents: withDescription('The machines of the cluster.', agents),
   frameworks: withDescription(
     'The frameworks that share the cluster.',
-    listOf(framework, MESOS_LIMITS.frameworks, 'frameworks'),
+    limitedListSchema(framework, MESOS_LIMITS.frameworks, 'frameworks'),
   ),
   allocator: optionalField(
     'How the master picks the framework that gets the next offer. "drf" (dominant resource fairness) takes each framework’s largest share of any resource, and picks the framework for which this share is lowest. "fair" picks the framework with the lowest share of the CPUs. "priority" prefers frameworks that are earlier in the list.',
@@ -241,7 +239,7 @@ export const mesosConfigSchema = strictObjectSchema({
   ),
   quota: optionalField(
     'Quotas: resources that are reserved for a role (a group of frameworks), even if other roles want them.',
-    listOf(strictObjectSchema(quotaFields), MESOS_LIMITS.frameworks, 'roles'),
+    limitedListSchema(strictObjectSchema(quotaFields), MESOS_LIMITS.frameworks, 'roles'),
   ),
   masters: optionalField(
     'Number of masters. The first is the leader, and the others are standbys.',
@@ -292,7 +290,7 @@ const ownActions = [
       framework: frameworkName,
       launches: withDescription(
         'The tasks to launch, each with its agent.',
-        listOf(launch, MESOS_LIMITS.tasks, 'launches'),
+        limitedListSchema(launch, MESOS_LIMITS.tasks, 'launches'),
       ),
       refuse_s: refuse,
     },

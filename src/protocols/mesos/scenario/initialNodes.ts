@@ -1,13 +1,13 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { namesOfItems } from '../../../engine/text/collections.ts'
 import { createSchedulerState } from '../schedulers/initialState.ts'
 import { FIRST_MESOS_MASTER_NAME, type MesosMasterState, type MesosNodeState, mesosMasterNames } from '../state.ts'
 import type { MesosConfig } from './config.ts'
 import {
   createAgentState,
   createFrameworkState,
-  namesOf,
   secondsToMicrosecondsOrNull,
   toAgentSpecs,
   toFrameworkSpec,
@@ -31,7 +31,7 @@ export function createMesosNodes(scenario: Scenario): NamedNode[] {
 
 function newMaster(scenario: Scenario, masters: readonly string[], leading: boolean): MesosMasterState {
   const config = scenario.config as MesosConfig
-  const frameworks = namesOf(config.frameworks)
+  const frameworks = namesOfItems(config.frameworks)
   const quotas = (config.quota ?? []).map((quota) => [quota.role, toRoleQuota(quota)])
   return {
     role: 'master',
@@ -41,7 +41,7 @@ function newMaster(scenario: Scenario, masters: readonly string[], leading: bool
     calls: 0,
     missed: 0,
     registry: { agents: {}, frameworks: {}, weights: {}, quotas: Object.fromEntries(quotas) },
-    watchers: [...namesOf(toAgentSpecs(config.agents)), ...frameworks],
+    watchers: [...namesOfItems(toAgentSpecs(config.agents)), ...frameworks],
     allocator: config.allocator,
     interval_us: secondsToMicroseconds(config.allocation_interval_s),
     offerTimeout_us: secondsToMicrosecondsOrNull(config.offer_timeout_s),

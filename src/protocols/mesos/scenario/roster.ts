@@ -3,6 +3,7 @@ import {
   type DocumentPath,
   type ValidationError,
 } from '../../../engine/scenario/createExpectedGotError.ts'
+import { getOrCompute } from '../../collections.ts'
 import { mesosMasterNames } from '../state.ts'
 import { generateTaskNames } from './specs.ts'
 
@@ -79,8 +80,7 @@ export class NodesDeclaredInScenario {
 
   addTask(framework: unknown, task: RawScenarioObject, path: DocumentPath): ValidationError[] {
     const count = (task.count as number | undefined) ?? 1
-    const known = this.#tasksOf.get(framework) ?? new Set<string>()
-    this.#tasksOf.set(framework, known)
+    const known = getOrCompute(this.#tasksOf, framework, () => new Set())
     this.tasks += count
     const names = generateTaskNames(task.name as string | undefined, count, known.size)
     const duplicate = names.find((name) => known.has(name))

@@ -29,8 +29,6 @@ export type FrameworkSpec = Readonly<ReturnType<typeof toFrameworkSpec>>
 export const secondsToMicrosecondsOrNull = (seconds: number | undefined): Microseconds | null =>
   seconds === undefined ? null : secondsToMicroseconds(seconds)
 
-export const namesOf = (items: readonly { readonly name: string }[]): string[] => namesOfItems(items)
-
 /** Returns the agents that a scenario starts with. */
 export function toAgentSpecs(agents: MesosConfig['agents']): AgentSpec[] {
   if (Array.isArray(agents)) return (agents as readonly MesosAgentConfig[]).map(toAgentSpec)
@@ -142,7 +140,7 @@ export function createFrameworkState({ name: _name, tasks, thinking, ...settings
     instructed: false,
     wishes: 0,
     tasks: Object.fromEntries(tasks.map((task) => [task.name, createFrameworkTask(task)])),
-    queue: namesOf(tasks),
+    queue: namesOfItems(tasks),
     waits: {},
     offers: [],
     seen: [],

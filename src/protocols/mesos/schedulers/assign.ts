@@ -1,4 +1,5 @@
 import { createMap } from '../../../engine/text/collections.ts'
+import { getOrCompute } from '../../collections.ts'
 import type { MesosHandlerContext } from '../facts.ts'
 import { activeAgents, frameworksWantingOffers } from '../master/allocationState.ts'
 import { sendResourceOffer } from '../master/offers.ts'
@@ -46,8 +47,7 @@ export function assignTasksFromGlobalPlan(
     if (agent === undefined) continue
     free.set(agent, subtractResources(free.get(agent) as Resources, one))
     left.delete(one)
-    const assignment = assigned.get(one.framework) ?? { parts: [], tasks: [] }
-    assigned.set(one.framework, assignment)
+    const assignment = getOrCompute(assigned, one.framework, () => ({ parts: [], tasks: [] }))
     assignment.parts.push({ agent, ...copyResources(one) })
     assignment.tasks.push({ task: one.name, agent })
   }

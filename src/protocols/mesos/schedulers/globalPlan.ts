@@ -2,6 +2,7 @@ import { RandomStream } from '../../../engine/kernel/random.ts'
 import { type Microseconds, millisecondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { descendingBy } from '../../../engine/text/collections.ts'
+import { getOrCompute } from '../../collections.ts'
 import { addResources, copyResources, type Resources, resourcesFit, subtractResources } from '../resources.ts'
 import type { FrameworkConfig, MesosConfig, MesosTaskConfig } from '../scenario/config.ts'
 import { toAgentSpecs, toMesosTaskSpecs } from '../scenario/specs.ts'
@@ -30,11 +31,9 @@ const planCache = new WeakMap<Scenario, readonly string[]>()
  * to 56).
  */
 export function planGlobalTaskOrder(scenario: Scenario): readonly string[] {
-  const known = planCache.get(scenario)
-  if (known !== undefined) return known
-  const plan = optimizeTaskOrder(collectPlannedTasks(scenario), toAgentSpecs((scenario.config as MesosConfig).agents))
-  planCache.set(scenario, plan)
-  return plan
+  return getOrCompute(planCache, scenario, () =>
+    optimizeTaskOrder(collectPlannedTasks(scenario), toAgentSpecs((scenario.config as MesosConfig).agents)),
+  )
 }
 
 function collectPlannedTasks({ config, actions }: Scenario): TaskKnownInAdvance[] {

@@ -1,6 +1,7 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { namesOfItems } from '../../../engine/text/collections.ts'
 import type { MesosConfig } from '../scenario/config.ts'
-import { namesOf, schedulerDecisionTimeFromConfig, toAgentSpecs } from '../scenario/specs.ts'
+import { schedulerDecisionTimeFromConfig, toAgentSpecs } from '../scenario/specs.ts'
 import { planGlobalTaskOrder } from './globalPlan.ts'
 import type { NonMesosSchedulerState } from './state.ts'
 import { divideAgentsAmongFrameworks } from './staticPartition.ts'
@@ -14,7 +15,7 @@ export function createSchedulerState(scenario: Scenario): NonMesosSchedulerState
     case 'static':
       return {
         kind: 'static',
-        owners: divideAgentsAmongFrameworks(namesOf(toAgentSpecs(config.agents)), namesOf(config.frameworks)),
+        owners: divideAgentsAmongFrameworks(namesOfItems(toAgentSpecs(config.agents)), namesOfItems(config.frameworks)),
       }
     case 'global':
       return {

@@ -1,7 +1,8 @@
+import { idsOfItems } from '../../../engine/text/collections.ts'
 import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
 import { sendOverlayJoinQuery } from '../forwarding.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
-import { createEmptyOverlayNodeState, EMPTY_LIST, idsOfOverlayNodes } from '../peer.ts'
+import { createEmptyOverlayNodeState, EMPTY_LIST } from '../peer.ts'
 import type { OverlaySettings } from '../settings.ts'
 import { acceptZoneAndFinishJoin, queryHandlersForCan, transferKeysToZoneOwners } from './join.ts'
 import { pseudocodeForCan } from './listing.ts'
@@ -111,6 +112,6 @@ function computeTables(ids: readonly DhtId[], rules: OverlaySettings): (id: DhtI
   const viewOf = (id: DhtId) => views.get(id) as ZoneNeighbor
   return (id) => {
     const { zones, neighbours } = viewOf(id)
-    return { zones, neighbours: Object.freeze(idsOfOverlayNodes(neighbours).map(viewOf)) }
+    return { zones, neighbours: Object.freeze(idsOfItems(neighbours).map(viewOf)) }
   }
 }

@@ -1,11 +1,10 @@
-import { withoutItem } from '../../../engine/text/collections.ts'
+import { idsOfItems, withoutItem } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext } from '../facts.ts'
 import { createQueryForwardingHandlers } from '../forwarding.ts'
 import type { OverlayMessageOf } from '../messages.ts'
 import type { ForwardedOverlayQuery } from '../peer.ts'
-import { idsOfOverlayNodes } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
 import { createZoneAdvertisement, getZoneNeighborIds, sendZoneUpdate, setOwnedZones } from './neighbors.ts'
 import { chooseGreedyHopAndEmitFact } from './routing.ts'
@@ -39,8 +38,7 @@ function splitZone(n: CanNodeState, { origin, request }: ForwardedOverlayQuery, 
   })
   const splitAxis = zone === whole ? undefined : whole.code.length % n.rules.dimensions
   ctx.note?.({ kind: 'zoneGiven', to: origin, splitAxis })
-  if (isOverlayCodeLineEnabled(n.rules, 'split.update'))
-    sendZoneUpdate(n, idsOfOverlayNodes(otherNeighbors), 'split', ctx)
+  if (isOverlayCodeLineEnabled(n.rules, 'split.update')) sendZoneUpdate(n, idsOfItems(otherNeighbors), 'split', ctx)
 }
 
 export function acceptZoneAndFinishJoin(

@@ -1,12 +1,12 @@
-import { ascendingBy, distinctItems, findById, withoutItem } from '../../../engine/text/collections.ts'
+import { ascendingBy, distinctItems, findById, idsOfItems, withoutItem } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { OverlayContext, ZoneUpdateCause } from '../facts.ts'
 import type { OverlayMessage, OverlayMessageOf } from '../messages.ts'
-import { EMPTY_LIST, idsOfOverlayNodes } from '../peer.ts'
+import { EMPTY_LIST } from '../peer.ts'
 import type { CanNodeState, ZoneAdvertisement, ZoneNeighbor, ZoneOwner } from './state.ts'
 import { anyZonesOverlap, anyZonesTouch, areZonesEqual, type CanZone, splitZoneInHalf, subtractZone } from './zones.ts'
 
-export const getZoneNeighborIds = (n: CanNodeState): DhtId[] => idsOfOverlayNodes(n.neighbours)
+export const getZoneNeighborIds = (n: CanNodeState): DhtId[] => idsOfItems(n.neighbours)
 
 export const createZoneAdvertisement = ({ zones, version = 0, neighbours }: CanNodeState): ZoneAdvertisement => ({
   zones,
@@ -123,5 +123,5 @@ export function handleNeighborZoneUpdate(
   const unknownNeighbors = view.neighbours.filter(
     ({ id, zones }) => !known.includes(id) && anyZonesTouch(zones, n.zones),
   )
-  sendZoneUpdate(n, idsOfOverlayNodes(unknownNeighbors), 'correction', ctx)
+  sendZoneUpdate(n, idsOfItems(unknownNeighbors), 'correction', ctx)
 }

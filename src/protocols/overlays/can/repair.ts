@@ -1,15 +1,9 @@
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, idsOfItems } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext, OverlayProbeReason } from '../facts.ts'
 import type { OverlayMessageOf } from '../messages.ts'
-import {
-  EMPTY_LIST,
-  hasPendingRequestFor,
-  idsOfOverlayNodes,
-  type PendingOverlayRequest,
-  startOverlayRequestTimeout,
-} from '../peer.ts'
+import { EMPTY_LIST, hasPendingRequestFor, type PendingOverlayRequest, startOverlayRequestTimeout } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
 import { transferKeysToZoneOwners } from './join.ts'
 import {
@@ -141,7 +135,7 @@ function probeNextRing(n: CanNodeState, ctx: OverlayContext): void {
     hearsay,
     vacant: ring.length === 0 && isOverlayCodeLineEnabled(n.rules, 'repair.takeover') ? hole : EMPTY_LIST,
   })
-  if (ring.length > 0) probe(n, idsOfOverlayNodes(ring), 'fartherAway', ctx)
+  if (ring.length > 0) probe(n, idsOfItems(ring), 'fartherAway', ctx)
   else assignVacantZones(n, ctx)
 }
 
@@ -155,7 +149,7 @@ function assignVacantZones(n: CanNodeState, ctx: OverlayContext): void {
   updateRepairState(n, { vacant: later })
   const around = getKnownOwners(n, ctx).filter(({ zones }) => anyZonesTouch(zones, [zone]))
   const [newOwner] = around.toSorted((a, b) => totalVolumeOfZones(a.zones) - totalVolumeOfZones(b.zones) || a.id - b.id)
-  const vacancy = { zone, around: idsOfOverlayNodes(around), dead }
+  const vacancy = { zone, around: idsOfItems(around), dead }
   if (newOwner === undefined) return assignVacantZones(n, ctx)
   ctx.send(newOwner.id, {
     kind: 'takeover',
@@ -179,7 +173,7 @@ export function handleZoneTakeoverRequest(
     setOwnedZones(n, addZoneAndMergeSiblings(n.zones, zone))
     removeNeighborsAfterZoneTakeover(n, dead, [zone])
     ctx.note?.({ kind: 'zoneTakenOver', zone })
-    sendZoneUpdate(n, [...idsOfOverlayNodes(live), ...around], 'takeover', ctx, { dead })
+    sendZoneUpdate(n, [...idsOfItems(live), ...around], 'takeover', ctx, { dead })
   }
   if (from !== ctx.self) reply(n, from, request, ctx)
   else if (endDhtRequest(n, request, ctx) !== undefined) assignVacantZones(n, ctx)

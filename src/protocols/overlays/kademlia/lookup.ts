@@ -1,4 +1,4 @@
-import { findById, withoutItem } from '../../../engine/text/collections.ts'
+import { findById, idsOfItems, withoutItem } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { type DhtLookupResult, FAILED_DHT_LOOKUP } from '../../dht/lookupResults.ts'
 import type { OverlayContext } from '../facts.ts'
@@ -6,7 +6,6 @@ import type { OverlayMessageOf } from '../messages.ts'
 import {
   deleteKeyAfterTransfer,
   EMPTY_LIST,
-  idsOfOverlayNodes,
   type OverlayKeyOperation,
   type OverlayStoredValue,
   startOverlayRequestTimeout,
@@ -53,7 +52,7 @@ export function startKademliaLookup(
   )
   const own = task.do === 'get' ? n.keys[task.key] : undefined
   if (own !== undefined) return finishLookup(n, lookup, self, own.value, ctx)
-  ctx.noteDetail?.({ kind: 'candidatesChosen', closest: idsOfOverlayNodes(getClosestCandidates(lookup, n.rules.k)) })
+  ctx.noteDetail?.({ kind: 'candidatesChosen', closest: idsOfItems(getClosestCandidates(lookup, n.rules.k)) })
   return advance(n, lookup, ctx)
 }
 
@@ -90,10 +89,10 @@ function advance(n: KademliaNodeState, lookup: KademliaLookup, ctx: OverlayConte
   if (best.every(({ status }) => status === 'answered')) {
     return errand.item === undefined
       ? finishLookup(n, lookup, best[0]?.id, null, ctx)
-      : storeAt(n, lookup, idsOfOverlayNodes(best), errand.item, ctx)
+      : storeAt(n, lookup, idsOfItems(best), errand.item, ctx)
   }
   const free = n.rules.alpha - candidates.filter(({ status }) => status === 'asked').length
-  const next = idsOfOverlayNodes(best.filter(({ status }) => status === 'heard').slice(0, free))
+  const next = idsOfItems(best.filter(({ status }) => status === 'heard').slice(0, free))
   const kind = errand.do === 'get' ? 'find_value' : 'find_node'
   for (const id of next)
     ctx.send(id, {
@@ -123,8 +122,8 @@ export function handleKademliaLookupReply(
   const merged = addCandidates(withCandidateStatus(lookup, [from], 'answered'), message.nodes, from)
   if (ctx.noteDetail !== undefined) {
     const best = getClosestCandidates(merged, n.rules.k)
-    const learned = idsOfOverlayNodes(best.filter(({ via }) => via === from))
-    ctx.noteDetail({ kind: 'candidatesMerged', from, closest: idsOfOverlayNodes(best), learned })
+    const learned = idsOfItems(best.filter(({ via }) => via === from))
+    ctx.noteDetail({ kind: 'candidatesMerged', from, closest: idsOfItems(best), learned })
   }
   return advance(n, merged, ctx)
 }
@@ -145,7 +144,7 @@ export function handleKademliaLookupTimeout(
 }
 
 const getUnresponsiveIds = ({ candidates }: KademliaLookup): DhtId[] =>
-  idsOfOverlayNodes(candidates.filter(({ status }) => status === 'silent'))
+  idsOfItems(candidates.filter(({ status }) => status === 'silent'))
 
 function storeAt(
   n: KademliaNodeState,

@@ -26,9 +26,11 @@ export function runAsyncReadRepair(op: QuorumGetState, { read, code }: QuorumSet
   const last = op.repair
   const isNewValue = last === null || !haveSameVersions(last.copy, best)
   const sent = isNewValue ? [] : last.to
-  const stale = op.answers
-    .filter(({ from, copy }) => op.replicas.includes(from) && !sent.includes(from) && hasNewerVersion(best, copy))
-    .map(({ from }) => from)
+  const stale = sendersOfReplies(
+    op.answers.filter(
+      ({ from, copy }) => op.replicas.includes(from) && !sent.includes(from) && hasNewerVersion(best, copy),
+    ),
+  )
   if (isNewValue) {
     const isRevised = last !== null && last.to.length > 0
     op.repair = { copy: best, to: stale, acks: [], refused: [], need: 0, ...(isRevised && { isRevised }) }

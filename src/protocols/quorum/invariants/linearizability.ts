@@ -8,6 +8,7 @@ import {
 import { IncrementalLinearizabilityChecker } from '../../../engine/linearizability/growingHistory.ts'
 import { linearizationPoints } from '../../../engine/linearizability/linearizationPoints.ts'
 import { distinctItems, indexItemsBy } from '../../../engine/text/collections.ts'
+import { getOrCompute } from '../../collections.ts'
 import type { QuorumGetResult, QuorumRequest } from '../messages.ts'
 import {
   didOperationSucceed,
@@ -121,8 +122,7 @@ export function findClientsViolatingLinearizability(world: World): ClientsViolat
   // The first check of a run uses the higher default limit on states. The reason is that a run without a recording is
   // checked only once, at its end, and that check must agree with the run's final result.
   const bound = verdicts.has(world) ? MAX_LINEARIZABILITY_STATES_PER_KEY : undefined
-  const known = verdicts.get(world) ?? new Map<string, KeyVerdict>()
-  verdicts.set(world, known)
+  const known = getOrCompute(verdicts, world, () => new Map())
   for (const [key, operations] of groupByKey(world.operations)) {
     const returned = countReturned(operations)
     if (needsCheck(known.get(key), returned)) known.set(key, checkKey(operations, returned, bound))
@@ -143,8 +143,7 @@ export function trackQuorumLinearizability(world: World): () => ClientsViolating
     const changedKeys = new Set<string>()
     for (const operation of changes()) {
       const { key } = quorumRequestOf(operation)
-      const history = histories.get(key) ?? new IncrementalLinearizabilityChecker(toHistoryEntry)
-      histories.set(key, history)
+      const history = getOrCompute(histories, key, () => new IncrementalLinearizabilityChecker(toHistoryEntry))
       history.update(operation)
       changedKeys.add(key)
     }

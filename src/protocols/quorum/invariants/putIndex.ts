@@ -1,4 +1,5 @@
 import type { UserOperation } from '../../../engine/kernel/world.ts'
+import { getOrCompute } from '../../collections.ts'
 import type { QuorumRequest } from '../messages.ts'
 
 /** The puts to one key. The oldest puts are summarized, so that checking a get need not read them again. */
@@ -17,13 +18,16 @@ const indexes = new WeakMap<readonly UserOperation[], { length: number; readonly
 
 /** Returns the puts to a key. The kernel's list of operations only grows, so each operation is indexed once. */
 export function indexPutsToKey(operations: readonly UserOperation[], key: string): IndexedPuts | undefined {
-  const index = indexes.get(operations) ?? { length: 0, byKey: new Map<string, IndexedPuts>() }
-  indexes.set(operations, index)
+  const index = getOrCompute(indexes, operations, () => ({ length: 0, byKey: new Map<string, IndexedPuts>() }))
   for (; index.length < operations.length; index.length++) {
     const request = (operations[index.length] as UserOperation).description as QuorumRequest
     if (request.do !== 'put') continue
-    const puts = index.byKey.get(request.key) ?? { positions: [], summarized: 0, latest: [], returnedBy: 0 }
-    index.byKey.set(request.key, puts)
+    const puts = getOrCompute(index.byKey, request.key, () => ({
+      positions: [],
+      summarized: 0,
+      latest: [],
+      returnedBy: 0,
+    }))
     puts.positions.push(index.length)
   }
   return index.byKey.get(key)

@@ -1,5 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { UserOperation, World } from '../../../engine/kernel/world.ts'
+import { getOrCompute } from '../../collections.ts'
 import { checkQuorumOperation } from '../invariants/checkOperation.ts'
 import type { QuorumGetResult, QuorumGetState, QuorumNodeState, QuorumRequest } from '../messages.ts'
 import { compareVersions, mergeNewestVersions, type ReplicaValue } from '../versions.ts'
@@ -18,11 +19,8 @@ const cache = new WeakMap<readonly UserOperation[], WeakMap<QuorumGetState, bool
 export function isGetCertainlyFresh(client: Address, world: World<QuorumNodeState>): boolean {
   const get = findGetIfSoleClientOperation(world.state(client))
   if (get === undefined) return false
-  const known = cache.get(world.operations) ?? new WeakMap<QuorumGetState, boolean>()
-  cache.set(world.operations, known)
-  const isFresh = known.get(get) ?? areAllPossibleResultsFresh(get, client, world)
-  known.set(get, isFresh)
-  return isFresh
+  const known = getOrCompute(cache, world.operations, () => new WeakMap())
+  return getOrCompute(known, get, () => areAllPossibleResultsFresh(get, client, world))
 }
 
 /** Returns a client's get, if the client tracks no other operation. */

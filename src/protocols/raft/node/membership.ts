@@ -6,8 +6,7 @@ import { broadcastAppendEntries } from './replication.ts'
 import { isRequestApplied, replyToRaftClient } from './stateMachine.ts'
 import { becomeFollower } from './termsAndTimers.ts'
 
-const without = (some: readonly string[], others: readonly string[]) => withoutItems(some, others)
-const isSame = (a: readonly string[], b: readonly string[]) => a.length === b.length && without(a, b).length === 0
+const isSame = (a: readonly string[], b: readonly string[]) => a.length === b.length && withoutItems(a, b).length === 0
 
 /**
  * Takes the next step of a membership change once the previous step is committed: by joint consensus (§6), or one
@@ -34,13 +33,13 @@ export function advanceMembershipChange(step: RaftServerHandlerContext): boolean
   }
   if (s.goal === null) return false
   const wanted = s.goal.members
-  const joining = without(wanted, members)
+  const joining = withoutItems(wanted, members)
   if (joining.some((name) => (s.matchIndex[name] ?? 0) < s.commitIndex)) return false
   if (settings.membership === 'joint') return configure(step, { members: wanted, old: members }, 'nextConfiguration')
   if (settings.membership === 'direct') return configure(step, { members: wanted }, 'nextConfiguration')
   // Add or remove one server. If the leader must leave too, it removes itself last.
-  const [leaving = self] = without(members, [...wanted, self])
-  const next = joining.length > 0 ? [...members, ...joining.slice(0, 1)] : without(members, [leaving])
+  const [leaving = self] = withoutItems(members, [...wanted, self])
+  const next = joining.length > 0 ? [...members, ...joining.slice(0, 1)] : withoutItems(members, [leaving])
   return configure(step, { members: next }, 'nextConfiguration')
 }
 

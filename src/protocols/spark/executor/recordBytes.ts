@@ -1,4 +1,5 @@
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
+import { isObjectOrArray } from '../../../engine/text/collections.ts'
 import { sumOverItems } from '../../collections.ts'
 import { bytesIncludingHadoopLengthPrefix, hadoopLengthPrefixBytes } from '../../hadoopSizes.ts'
 import type { SparkRecord, SparkRecords } from '../program/types.ts'
@@ -6,7 +7,7 @@ import type { SparkRecord, SparkRecords } from '../program/types.ts'
 function sizeOfValue(value: SparkRecord): number {
   if (typeof value === 'number') return Number.isInteger(value) ? 4 : 8
   if (typeof value === 'string') return bytesIncludingHadoopLengthPrefix(encodeUtf8(value).length)
-  if (typeof value !== 'object' || value === null) return 1
+  if (!isObjectOrArray(value)) return 1
   const items: SparkRecords = Array.isArray(value) ? value : Object.entries(value).flat()
   return hadoopLengthPrefixBytes(items.length) + sumOverItems(items, sizeOfValue)
 }

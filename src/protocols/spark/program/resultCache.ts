@@ -1,6 +1,7 @@
 import { sha1 } from '@noble/hashes/legacy.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import { isObjectOrArray } from '../../../engine/text/collections.ts'
 import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
 import { runSparkProgram } from './programSandbox.ts'
 import type { SparkProgram, SparkProgramState, SparkRecord, SparkRecords } from './types.ts'
@@ -54,7 +55,7 @@ export function storeSparkMemoEntry(program: SparkProgram, entry: SparkMemoEntry
   const { entries, onEntry } = memoTableOfSparkProgram(program)
   entries.set(entry.key, entry)
   for (const [i, output] of ('value' in entry ? (entry.value.outputs ?? []) : []).entries())
-    if (typeof output === 'object' && output !== null) origins.set(Object.freeze(output), `${entry.key}/${i}`)
+    if (isObjectOrArray(output)) origins.set(Object.freeze(output), `${entry.key}/${i}`)
   onEntry?.(entry)
 }
 

@@ -1,5 +1,5 @@
 import { hasKeySteps } from '../../../store/player/keySteps.ts'
-import { usePlayer, useSteppingMode } from '../../../store/player/player.ts'
+import { switchSteppingMode, useSteppingMode } from '../../../store/player/player.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import styles from './SteppingModeSwitch.module.css'
 
@@ -20,7 +20,7 @@ export function SteppingModeSwitch({ opened }: { opened: LoadedRun }) {
           type="button"
           title={hint}
           aria-pressed={mode === current}
-          onClick={() => usePlayer.getState().setSteppingMode(mode)}
+          onClick={() => switchSteppingMode(mode)}
         >
           {label}
         </button>

@@ -1,3 +1,4 @@
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { hasKeySteps, keyStepsOfRun } from '../../../store/player/keySteps.ts'
 import type { SteppingMode } from '../../../store/player/stops.ts'
@@ -18,7 +19,7 @@ export function formatStepPosition({ recording, cursor, length }: LoadedRun): st
 export function getStepCounterText(opened: LoadedRun, mode: SteppingMode, step: number): StepCounterText {
   const { recording, length } = opened
   if (step > 0 && step === length && recording.complete) return { position: 'End of run' }
-  const keySteps = mode === 'keySteps' ? [...new Set(keyStepsOfRun(opened).map((keyStep) => keyStep.step))] : []
+  const keySteps = mode === 'keySteps' ? distinctItems(keyStepsOfRun(opened).map((keyStep) => keyStep.step)) : []
   const isWaiting = mode === 'keySteps' && opened.isRecording && hasKeySteps(opened)
   if (keySteps.length === 0 && !isWaiting) {
     return { position: `Step ${formatStepNumber(recording, step)}`, total: `of ${formatStepNumber(recording, length)}` }

@@ -3,6 +3,7 @@ import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import type { DiagramHoverTarget } from '../../../scene/timeline/spaceTimeLayout.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useStableValue } from '../../hooks/useStableValue.ts'
+import { VERTICAL_ARROW_DIRECTIONS } from '../../verticalArrowKeys.ts'
 import styles from '../TimelinePlot.module.css'
 
 interface CurrentStepDetailsButtonProps {
@@ -32,7 +33,7 @@ export function CurrentStepDetailsButton({ opened, x, tipId, onTargetChange }: C
     if (focused) onTargetChange(target)
   }, [focused, target, onTargetChange])
   const onKeyDown = (event: KeyboardEvent) => {
-    const by = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
+    const by = VERTICAL_ARROW_DIRECTIONS[event.key] ?? 0
     if (by === 0) return
     event.preventDefault()
     event.stopPropagation()

@@ -43,7 +43,6 @@ export function AccessibleTimelineSlider({ opened }: { opened: LoadedRun }) {
       }
       min={0}
       max={length}
-      step={1}
       value={cursor}
       onChange={(event) => seek(event.currentTarget.valueAsNumber)}
       onKeyDown={onKeyDown}

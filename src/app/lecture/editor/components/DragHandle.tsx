@@ -1,6 +1,7 @@
 import { GripVertical } from 'lucide-react'
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react'
 import { flushSync } from 'react-dom'
+import { VERTICAL_ARROW_DIRECTIONS } from '../../../../ui/verticalArrowKeys.ts'
 import { moveDraftItemToTarget, moveDraftItemUpOrDown } from '../editorActions.ts'
 import { selectDraftItem } from '../editorStore.ts'
 import type { DraftDropTarget } from '../model/draftEdits.ts'
@@ -12,8 +13,6 @@ const MIN_DRAG_PX = 5
 /** Dragging this close to the edge of a list scrolls the list. */
 const SCROLL_MARGIN_PX = 40
 const SCROLL_STEP_PX = 10
-
-const ARROW_DIRECTIONS: Readonly<Record<string, -1 | 1>> = { ArrowUp: -1, ArrowDown: 1 }
 
 interface Props {
   readonly id: DraftItemId
@@ -66,7 +65,7 @@ export function DragHandle({ id, name, dropSelector, tabIndex }: Props) {
 
   function handleKey(event: KeyboardEvent) {
     if (event.key === 'Escape') end(false)
-    const direction = ARROW_DIRECTIONS[event.key]
+    const direction = VERTICAL_ARROW_DIRECTIONS[event.key]
     if (direction === undefined) return
     event.preventDefault()
     // A row loses the focus when it moves in the DOM. So render the move at once, and then focus the handle again.
@@ -125,7 +124,7 @@ export function getSelectRowButtonProps(
     tabIndex: id === selected ? 0 : -1,
     onClick: () => selectDraftItem(id),
     onKeyDown(event: KeyboardEvent) {
-      const direction = ARROW_DIRECTIONS[event.key]
+      const direction = VERTICAL_ARROW_DIRECTIONS[event.key]
       const next = direction && ids[ids.indexOf(id) + direction]
       if (next === undefined) return
       event.preventDefault()

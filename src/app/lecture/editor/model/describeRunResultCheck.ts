@@ -1,6 +1,7 @@
 import type { RunResultCheck } from '../../../../engine/scenario/scenario.ts'
+import type { PhraseTable } from '../../../../engine/text/phraseTable.ts'
 
-const EVENT_SUBJECTS: Readonly<Record<string, string>> = {
+const EVENT_SUBJECTS: PhraseTable = {
   'event.node': 'The active node',
   'event.from': 'The sender of the message',
   'event.kind': 'The kind of event',

@@ -5,6 +5,7 @@ import {
 } from '../../../../engine/run/resultSnapshot.ts'
 import type { RunResultCheck } from '../../../../engine/scenario/scenario.ts'
 import { toCanonicalJson } from '../../../../engine/text/canonical.ts'
+import { isObjectOrArray } from '../../../../engine/text/collections.ts'
 
 const MAX_PROPOSED_CHECKS = 4
 const MAX_FALLBACK_CHECKS = 2
@@ -65,7 +66,7 @@ function* listChangedValues(value: unknown, before: unknown, path: readonly stri
     }
     return
   }
-  if (typeof value !== 'object' || value === null) return
+  if (!isObjectOrArray(value)) return
   if (Array.isArray(value)) yield* listChangedValues(value.length, Object(before).length, [...path, 'length'])
   const fieldsBefore = new Map(listFields(before))
   for (const [name, field] of listFields(value)) {

@@ -1,4 +1,5 @@
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react'
+import { isNodeUp } from '../../../../engine/kernel/world.ts'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
 import type { DisplayedFingerRow, FingerTableColumnName, FingerTableLayout } from '../../layout/fingerTableLayout.ts'
 import { FINGER_HIGHLIGHT_TONES } from '../../layout/ringMeasurements.ts'
@@ -133,7 +134,7 @@ interface EntryProps {
 
 function Entry({ line, frame, isChip, isLit }: EntryProps) {
   const { before, after } = line
-  const isDown = after !== undefined && frame.status(after) !== 'up'
+  const isDown = after !== undefined && !isNodeUp(frame, after)
   return (
     <>
       {isFingerChanged(line) && (

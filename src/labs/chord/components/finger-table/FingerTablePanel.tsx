@@ -1,6 +1,6 @@
 import type { CSSProperties, ReactNode } from 'react'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
-import { usePlayer } from '../../../../store/player/player.ts'
+import { jumpToStep } from '../../../../store/player/player.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { FINGER_TABLE_HEADING_HEIGHT, layOutFingerTable } from '../../layout/fingerTableLayout.ts'
 import type { RingAsideLayout } from '../../layout/stageLayout.ts'
@@ -68,7 +68,7 @@ export function FingerTablePanel({ view, frame, panel, notice, distances, canSki
             </p>
           )}
           {completion !== undefined && (
-            <Button className={styles.skip} onClick={() => usePlayer.getState().seek(completion)}>
+            <Button className={styles.skip} onClick={() => jumpToStep(completion)}>
               Skip to the full table
             </Button>
           )}

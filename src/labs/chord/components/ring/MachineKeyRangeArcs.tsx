@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import type { World } from '../../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import { mapVirtualNodesToMachines } from '../../../../protocols/chord/virtualNodes.ts'
 import { getCategoryStyleForIndex, getSvgFillForCategory } from '../../../../scene/graphics/categoryStyle.ts'
@@ -33,7 +34,7 @@ export function MachineKeyRangeArcs({ world, scene: { layout, snapshot }, scenar
         {ids.map((id) => {
           const machine = machines.get(id)
           const predecessor = world.state(id)?.predecessor ?? null
-          if (machine === undefined || predecessor === null || world.status(id) !== 'up') return null
+          if (machine === undefined || predecessor === null || !isNodeUp(world, id)) return null
 
           return (
             <path

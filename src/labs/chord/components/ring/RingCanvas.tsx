@@ -1,6 +1,6 @@
 import { memo, useLayoutEffect, useRef } from 'react'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { readThemeColors, useCanvasRepaintKey } from '../../../../ui/stage/canvasTheme.ts'
+import { prepareCanvasContext, readThemeColors, useCanvasRepaintKey } from '../../../../ui/stage/canvasTheme.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
 import type { RingCanvasToggles } from './paintRing.ts'
 import { paintRingOnCanvas, RING_CANVAS_CSS_COLORS } from './paintRing.ts'
@@ -21,13 +21,9 @@ export const RingCanvas = memo(function RingCanvas({
   const look = useCanvasRepaintKey()
   // biome-ignore lint/correctness/useExhaustiveDependencies: repaint when the theme or the pixel ratio changes
   useLayoutEffect(() => {
-    const context = canvas.current?.getContext('2d')
-    if (context == null) return
-    const ratio = window.devicePixelRatio
-    context.canvas.width = Math.round(width * ratio)
-    context.canvas.height = Math.round(height * ratio)
-    context.setTransform(ratio, 0, 0, ratio, 0, 0)
-    paintRingOnCanvas(context, scene, { keys, ownership, pointers }, readThemeColors(RING_CANVAS_CSS_COLORS))
+    const context = prepareCanvasContext(canvas.current, width, height)
+    if (context)
+      paintRingOnCanvas(context, scene, { keys, ownership, pointers }, readThemeColors(RING_CANVAS_CSS_COLORS))
   }, [scene, width, height, keys, ownership, pointers, look])
   return <canvas ref={canvas} style={{ width, height }} data-nodes={scene.snapshot.ids.length} />
 })

@@ -5,7 +5,7 @@ import type { DisplayedStepDetails } from '../../../../scene/frameFocus.ts'
 import type { Camera } from '../../../../scene/graphics/camera.ts'
 import { useCamera } from '../../../../store/cameraStore.ts'
 import { useSession } from '../../../../store/session/session.ts'
-import { useView } from '../../../../store/view.ts'
+import { useChosenNode } from '../../../../store/view.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { useStableValue } from '../../../../ui/hooks/useStableValue.ts'
 import { type FigureLayoutWithViewportSize, useStageCamera } from '../../../../ui/stage/zoom/useStageCamera.ts'
@@ -84,7 +84,7 @@ function framed({ layout, size }: FigureLayoutWithViewportSize<RingLayout>) {
 export function usePanToActiveRingNode(activeNode: DhtId | undefined, layout: RingLayout | undefined): void {
   const { controls, following } = useCamera()
   const frame = useChordRun()?.frame
-  const chosen = useView((view) => view.selected) as DhtId | undefined
+  const chosen = useChosenNode() as DhtId | undefined
   // biome-ignore lint/correctness/useExhaustiveDependencies: run at every step, even if the user has moved the camera
   useLayoutEffect(() => {
     if (following && activeNode !== undefined && layout !== undefined)

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { isNodeUp } from '../../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../../scene/frameFocus.ts'
@@ -64,7 +65,7 @@ export function SuccessorListPanel({ frame, focus, ids, owner }: SuccessorListPa
     <Panel title="Successor lists">
       {ids.slice(first, first + MAX_ROWS).map((id) => (
         <Row key={id} label={`Node ${id}`} isChanged={listOf(id).changed} isCurrent={id === owner}>
-          {frame.status(id) === 'up' ? chips(listOf(id).after, id !== owner) : 'down'}
+          {isNodeUp(frame, id) ? chips(listOf(id).after, id !== owner) : 'down'}
         </Row>
       ))}
     </Panel>

@@ -28,7 +28,7 @@ export function DirectoryPageStepBar({ label, steps, current, onGo }: DirectoryS
   return (
     <div className={styles.steps} role="group" aria-label={label}>
       <Button aria-label="Step back" title="Step back (←)" disabled={!moves.back} onClick={moves.back}>
-        <ChevronLeft size={20} aria-hidden="true" />
+        <ChevronLeft size={20} />
       </Button>
       <ol ref={row} className={styles.row}>
         {steps.map(({ text, description }, i) => (
@@ -46,7 +46,7 @@ export function DirectoryPageStepBar({ label, steps, current, onGo }: DirectoryS
         ))}
       </ol>
       <Button aria-label="Step forward" title="Step forward (→)" disabled={!moves.forward} onClick={moves.forward}>
-        <ChevronRight size={20} aria-hidden="true" />
+        <ChevronRight size={20} />
       </Button>
     </div>
   )

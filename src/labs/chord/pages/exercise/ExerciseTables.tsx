@@ -3,7 +3,7 @@ import { createArray } from '../../../../engine/text/collections.ts'
 import { formatEligibleFingerInterval } from '../../../../protocols/chord/node/routing.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
-import { ColumnHeaderRow } from '../../../../ui/page/tableRows.tsx'
+import { TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
 import styles from './ExerciseTables.module.css'
 import { chipStyleOfExerciseNode } from './exerciseRingLayout.ts'
 import type {
@@ -142,27 +142,24 @@ export function LookupHopTable({ answer, firstFinger }: { answer: ChordLookupAns
   const { key, fingerRule, hops } = answer
   return (
     <ExerciseSection title="Lookup path" subtitle="including the last hop, to the key’s owner">
-      <table className={styles.hops}>
-        <ColumnHeaderRow titles={['Hop', 'From', 'To', 'Reason']} />
-        <tbody>
-          {hops.map(({ from, to, fingerIndex, isSuccessorOwner }, i) => (
-            <tr key={from} data-hop={`${from} ${to}`}>
-              <th scope="row">{i + 1}</th>
-              <td>
-                <NodeChip address={from} />
-              </td>
-              <td>
-                <NodeChip address={to} />
-              </td>
-              <td>
-                {isSuccessorOwner
-                  ? `Key ${key} lies in (${from}, ${to}], so the successor, node ${to}, owns the key.`
-                  : `Finger ${fingerIndex + firstFinger} is the last finger of node ${from} that lies in ${formatEligibleFingerInterval(from, key, fingerRule)}.`}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <TableWithColumnTitles className={styles.hops} titles={['Hop', 'From', 'To', 'Reason']}>
+        {hops.map(({ from, to, fingerIndex, isSuccessorOwner }, i) => (
+          <tr key={from} data-hop={`${from} ${to}`}>
+            <th scope="row">{i + 1}</th>
+            <td>
+              <NodeChip address={from} />
+            </td>
+            <td>
+              <NodeChip address={to} />
+            </td>
+            <td>
+              {isSuccessorOwner
+                ? `Key ${key} lies in (${from}, ${to}], so the successor, node ${to}, owns the key.`
+                : `Finger ${fingerIndex + firstFinger} is the last finger of node ${from} that lies in ${formatEligibleFingerInterval(from, key, fingerRule)}.`}
+            </td>
+          </tr>
+        ))}
+      </TableWithColumnTitles>
     </ExerciseSection>
   )
 }

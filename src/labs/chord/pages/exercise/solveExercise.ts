@@ -2,6 +2,7 @@ import { RandomStream } from '../../../../engine/kernel/random.ts'
 import { withoutItem } from '../../../../engine/text/collections.ts'
 import { createChordRouter } from '../../../../protocols/chord/checks/lookupStatistics.ts'
 import { createInitialChordNodes } from '../../../../protocols/chord/initialNodes.ts'
+import { keysMovedByConsistentHashing } from '../../../../protocols/chord/keyAssignment.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import { fingerStart } from '../../../../protocols/chord/node/fixFingers.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
@@ -89,7 +90,7 @@ export function solveChordExercise(exercise: ChordExercise): ChordExerciseSoluti
     successor,
     oldOwner: kind === 'join' ? successor : node,
     newOwner: kind === 'join' ? node : successor,
-    movedKeys: keys.filter((key) => findKeyOwner(key, nodes) !== findKeyOwner(key, nodesAfter)),
+    movedKeys: keysMovedByConsistentHashing(keys, nodes, nodesAfter),
     changedRows: rows.filter((row) => listChangedFingerIndexes(row).length > 0),
   }
   return { exercise, rows, answer }

@@ -1,4 +1,5 @@
 import { sum } from 'd3-array'
+import { sumOfField } from '../../../../protocols/collections.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 
@@ -24,7 +25,7 @@ export function spreadIdsToAvoidOverlap(
     const [nextId, nextWidth] = shapes[i + 1] ?? [size, widths.get(0) ?? 0]
     return { id, ids: nextId - id, minLength: (width + nextWidth) / 2 }
   })
-  const radius = Math.max(minRadius, sum(gaps, ({ minLength }) => minLength) / MAX_FILL / (2 * Math.PI))
+  const radius = Math.max(minRadius, sumOfField(gaps, 'minLength') / MAX_FILL / (2 * Math.PI))
   const circumference = 2 * Math.PI * radius
   const lengthsAt = (scale: number) => gaps.map(({ ids, minLength }) => Math.max(minLength, ids * scale))
   let [low, high] = [0, circumference / size]

@@ -1,6 +1,6 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
-import { ColumnHeaderRow } from '../../../../ui/page/tableRows.tsx'
+import { TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
 import { renderValueOrDiff } from '../../../../ui/panes/ValueDiff.tsx'
 import styles from './HashingExercise.module.css'
 import type { HashRingServer } from './hashingInput.ts'
@@ -70,18 +70,15 @@ export function HashingExerciseTables({ answer }: { answer: HashingExerciseAnswe
         </table>
       </ExerciseSection>
       <ExerciseSection title="Keys per server">
-        <table>
-          <ColumnHeaderRow titles={['Server', 'Consistent hashing', 'Mod N']} />
-          <tbody>
-            {(change?.kind === 'add' ? serversAfter : serversBefore).map(({ name }) => (
-              <tr key={name}>
-                <th scope="row">{name}</th>
-                <td>{load(name, 'ringServer')}</td>
-                <td>{load(name, 'moduloServer')}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <TableWithColumnTitles titles={['Server', 'Consistent hashing', 'Mod N']}>
+          {(change?.kind === 'add' ? serversAfter : serversBefore).map(({ name }) => (
+            <tr key={name}>
+              <th scope="row">{name}</th>
+              <td>{load(name, 'ringServer')}</td>
+              <td>{load(name, 'moduloServer')}</td>
+            </tr>
+          ))}
+        </TableWithColumnTitles>
       </ExerciseSection>
     </>
   )

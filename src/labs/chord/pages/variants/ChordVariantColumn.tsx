@@ -113,7 +113,7 @@ export function ChordVariantColumn({ comparison, index, position, source, chosen
               data-aside
             >
               Open in the lab
-              <ArrowUpRight size={15} aria-hidden="true" />
+              <ArrowUpRight size={15} />
             </a>
           )}
         </p>

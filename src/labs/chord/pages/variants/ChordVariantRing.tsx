@@ -1,7 +1,7 @@
-import { useMemo, useRef } from 'react'
+import { useMemo } from 'react'
 import { getDisplayedStepDetails } from '../../../../scene/frameFocus.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
-import { type ElementSize, useElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { type ElementSize, useMeasuredSize } from '../../../../ui/hooks/useElementSize.ts'
 import { AnimatedMessages } from '../../../../ui/stage/AnimatedMessages.tsx'
 import type { RingLayout } from '../../../dht/ring/ringGeometry.ts'
 import { centerOfFigure } from '../../../dht/ring/ringGeometry.ts'
@@ -33,8 +33,7 @@ interface VariantRingProps {
 
 /** The ring of one variant after a step, with the messages in flight. */
 export function ChordVariantRing({ frame, bits, label, faint }: VariantRingProps) {
-  const box = useRef<HTMLDivElement>(null)
-  const size = useElementSize(box)
+  const [box, size] = useMeasuredSize()
   const shapes = useMemo(() => {
     if (size === undefined) return undefined
     const all = layOutChordRing(frame, getDisplayedStepDetails(frame), layoutFor(size, 2 ** bits), undefined, TOGGLES)

@@ -3,6 +3,7 @@ import { DropdownMenu } from 'radix-ui'
 import { scenarioOfCurrentBranch } from '../../../../store/session/openRun.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import menu from '../../../../ui/menus/ContextMenu.module.css'
+import { MenuContent } from '../../../../ui/menus/ContextMenu.tsx'
 import { useChordRun } from '../../typedRun.ts'
 import styles from './ChordVariantsPage.module.css'
 import { CHORD_VARIANTS_PAGE_SCENARIOS } from './presets.ts'
@@ -32,39 +33,37 @@ export function ChordVariantsScenarioMenu({ chosen, onChoose }: VariantsScenario
       <DropdownMenu.Trigger asChild>
         <Button className={styles.choice} title="Choose the scenario to compare">
           <span>{chosen?.scenario.title || 'Scenario'}</span>
-          <ChevronDown size={16} aria-hidden="true" />
+          <ChevronDown size={16} />
         </Button>
       </DropdownMenu.Trigger>
-      <DropdownMenu.Portal>
-        <DropdownMenu.Content className={menu.menu} sideOffset={6} align="start" collisionPadding={8}>
-          <DropdownMenu.RadioGroup value={chosen?.source.builtIn ?? ''}>
-            {CHORD_VARIANTS_PAGE_SCENARIOS.map(({ name, title, hint }) => (
-              <DropdownMenu.RadioItem
-                key={name}
-                value={name}
-                data-scenario={name}
-                className={menu.item}
-                onSelect={() => onChoose(loadVariantComparisonScenario(name, 0))}
-              >
-                {title}
-                <span className={menu.hint}>{hint}</span>
-              </DropdownMenu.RadioItem>
-            ))}
-          </DropdownMenu.RadioGroup>
-          {current && (
-            <>
-              <DropdownMenu.Separator className={menu.separator} />
-              <DropdownMenu.Item className={menu.item} onSelect={compareCurrent}>
-                Current scenario
-                <span className={menu.hint}>
-                  {current.scenario.title || 'The scenario that is open in the lab'}
-                  {current.branch > 0 && `, branch ${current.branch + 1}`}
-                </span>
-              </DropdownMenu.Item>
-            </>
-          )}
-        </DropdownMenu.Content>
-      </DropdownMenu.Portal>
+      <MenuContent>
+        <DropdownMenu.RadioGroup value={chosen?.source.builtIn ?? ''}>
+          {CHORD_VARIANTS_PAGE_SCENARIOS.map(({ name, title, hint }) => (
+            <DropdownMenu.RadioItem
+              key={name}
+              value={name}
+              data-scenario={name}
+              className={menu.item}
+              onSelect={() => onChoose(loadVariantComparisonScenario(name, 0))}
+            >
+              {title}
+              <span className={menu.hint}>{hint}</span>
+            </DropdownMenu.RadioItem>
+          ))}
+        </DropdownMenu.RadioGroup>
+        {current && (
+          <>
+            <DropdownMenu.Separator className={menu.separator} />
+            <DropdownMenu.Item className={menu.item} onSelect={compareCurrent}>
+              Current scenario
+              <span className={menu.hint}>
+                {current.scenario.title || 'The scenario that is open in the lab'}
+                {current.branch > 0 && `, branch ${current.branch + 1}`}
+              </span>
+            </DropdownMenu.Item>
+          </>
+        )}
+      </MenuContent>
     </DropdownMenu.Root>
   )
 }

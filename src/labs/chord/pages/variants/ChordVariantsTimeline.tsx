@@ -1,10 +1,10 @@
-import { useMemo, useRef } from 'react'
+import { useMemo } from 'react'
 import { ascendingBy } from '../../../../engine/text/collections.ts'
 import { placeMilestones } from '../../../../scene/timeline/milestoneLayout.ts'
 import { createStepAxis } from '../../../../scene/timeline/stepAxis.ts'
 import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
 import { measureTextWidth } from '../../../../ui/dom/measureText.ts'
-import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { useMeasuredWidth } from '../../../../ui/hooks/useElementSize.ts'
 import { useFontsLoaded } from '../../../../ui/hooks/useFontsLoaded.ts'
 import { LabPageTimeline } from '../../../../ui/page/LabPageFrame.tsx'
 import { createPageNavigationHandlers } from '../../../../ui/page/timelineMoves.ts'
@@ -38,8 +38,7 @@ export function ChordVariantsTimeline({ comparison, position, onGo }: VariantsTi
     onGo,
   )
   useTimelineKeyboardShortcuts(moves)
-  const box = useRef<HTMLDivElement>(null)
-  const width = useElementSize(box)?.width ?? 0
+  const [box, width] = useMeasuredWidth()
   const fonts = useFontsLoaded()
   const axis = useMemo(() => createStepAxis({ first: 0, last: alignment.length }, width), [alignment.length, width])
   const labels = useMemo(
@@ -107,7 +106,6 @@ export function ChordVariantsTimeline({ comparison, position, onGo }: VariantsTi
           aria-valuetext={`${formatNumberWithSeparators(position)} of ${formatNumberWithSeparators(alignment.length)}: ${positionText}`}
           min={0}
           max={alignment.length}
-          step={1}
           value={position}
           onChange={(event) => onGo(event.currentTarget.valueAsNumber)}
         />

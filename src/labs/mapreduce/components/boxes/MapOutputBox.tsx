@@ -1,4 +1,4 @@
-import { sum } from 'd3-array'
+import { sumOfField } from '../../../../protocols/collections.ts'
 import { ClickableWords, PairDots } from '../../follow-word/ClickableWords.tsx'
 import { bodyOfJobBox, layOutTokensInBody } from '../../layout/text/boxText.ts'
 import { createTokenForPair } from '../../layout/text/flowTokens.ts'
@@ -31,7 +31,7 @@ export function MapOutputBox({ map, ...props }: MapTaskBoxProps) {
         <MapTaskTitle map={map} box={box} layout={layout} />
       ) : partitions ? (
         <PairCountTitle
-          count={sum(partitions, ({ records }) => records)}
+          count={sumOfField(partitions, 'records')}
           box={box}
           layout={layout}
           note={layout.showsHosts ? `on the disk of ${map.worker}` : undefined}
@@ -71,7 +71,7 @@ export function FoldedMapOutputBox({ map: { partitions, worker }, ...props }: Ma
       )}
       {partitions && (
         <>
-          <PairCountTitle count={sum(partitions, ({ records }) => records)} box={box} layout={layout} />
+          <PairCountTitle count={sumOfField(partitions, 'records')} box={box} layout={layout} />
           <PairDots
             keys={partitions.flatMap(({ pairs }) => pairs.map(([key]) => key))}
             area={bodyOfJobBox(box, layout)}

@@ -1,4 +1,4 @@
-import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
+import { formatCountWithSeparators, formatWithSeparators } from '../../../../engine/text/plural.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import { ClickableWords, PairDots } from '../../follow-word/ClickableWords.tsx'
 import type { JobLayout } from '../../layout/jobLayout.ts'
@@ -84,7 +84,7 @@ interface PairCountTitleProps {
 }
 
 export function PairCountTitle({ count, box, layout, note }: PairCountTitleProps) {
-  const names = [formatCountWithSeparators(count, 'pair'), count.toLocaleString('en')]
+  const names = [formatCountWithSeparators(count, 'pair'), formatWithSeparators(count)]
   return (
     <JobBoxTitle box={box} layout={layout} names={names} notes={note ? [{ text: note, tone: 'faint' }] : []} isQuiet />
   )

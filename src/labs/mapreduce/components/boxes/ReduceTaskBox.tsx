@@ -1,3 +1,4 @@
+import { maxOverItems } from '../../../../engine/text/collections.ts'
 import { type PixelRect, rectCenter, rectCenteredAt } from '../../../../scene/graphics/geometry.ts'
 import { ClickableWords, MarkedKeyDiamond } from '../../follow-word/ClickableWords.tsx'
 import { findJobFigureBox } from '../../layout/jobLayout.ts'
@@ -128,7 +129,7 @@ function ReducerKeyRows({
             {result[0] && (
               <path
                 className={styles.leader}
-                d={`M${Math.max(...tokens.map((token) => token.x + token.width)) + 10 * zoom} ${rectCenter(result[0]).y}H${result[0].x - 8 * zoom}`}
+                d={`M${maxOverItems(tokens, (token) => token.x + token.width) + 10 * zoom} ${rectCenter(result[0]).y}H${result[0].x - 8 * zoom}`}
               />
             )}
             <ClickableWords words={[...tokens, ...result]} />

@@ -1,9 +1,9 @@
 import { range, sum } from 'd3-array'
 import { decodeUtf8, encodeUtf8 } from '../../../../engine/input/utf8.ts'
+import { createBoundedCache } from '../../../../protocols/collections.ts'
 import { wordCountMap } from '../../../../protocols/mapreduce/data/taskExecution.ts'
 import type { MapInputMode } from '../../../../protocols/mapreduce/state.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
-import { createBoundedCache } from '../../getOrCreate.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
 import type { JobLayout } from '../jobLayout.ts'
 import {

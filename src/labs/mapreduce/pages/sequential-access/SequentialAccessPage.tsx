@@ -8,10 +8,11 @@ import {
   totalRandomAccessSeconds,
 } from '../../../../page-models/mapreduce/scan/accessTimes.ts'
 import { DATABASE_WORKLOAD_FIELDS, databaseWorkloadUrlCodec } from '../../../../page-models/mapreduce/scan/urlState.ts'
-import { useView } from '../../../../store/view.ts'
+import { useIsPresenting } from '../../../../store/view.ts'
 import { ChartPanel } from '../../../../ui/chart/ChartPanel.tsx'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import fieldStyles from '../../../../ui/controls/Field.module.css'
+import { LabeledCheckbox } from '../../../../ui/controls/LabeledCheckbox.tsx'
 import { NarrationOrLectureHeadline } from '../../../../ui/narration/Narration.tsx'
 import { formatByteSize, formatLargeNumber, formatReadableDuration } from '../../../../ui/page/formatQuantities.ts'
 import { LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
@@ -28,7 +29,7 @@ import styles from './SequentialAccessPage.module.css'
  */
 export function SequentialAccessPage(props: LabPageProps) {
   const [update, set] = usePageState(props, databaseWorkloadUrlCodec, 'silent')
-  const isPresenting = useView((view) => view.presenting)
+  const isPresenting = useIsPresenting()
   const chart = useMemo(() => buildAccessTimeChart(update), [update])
   const { records, bytes, seek_ms, rate_mb_s, percent } = update
   const all = formatByteSize(records * bytes)
@@ -56,14 +57,12 @@ export function SequentialAccessPage(props: LabPageProps) {
           <p className={styles.note}>
             {formatLargeNumber(records)} records, {all} in total, on one disk.
           </p>
-          <label className={styles.showBars}>
-            <input
-              type="checkbox"
-              checked={update.show === 'bars'}
-              onChange={({ target }) => set({ show: target.checked ? 'bars' : undefined })}
-            />
-            Compare the two times as bars
-          </label>
+          <LabeledCheckbox
+            className={styles.showBars}
+            label="Compare the two times as bars"
+            checked={update.show === 'bars'}
+            onChange={(isChecked) => set({ show: isChecked ? 'bars' : undefined })}
+          />
         </form>
       }
     >

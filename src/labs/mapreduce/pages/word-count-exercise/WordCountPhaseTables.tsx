@@ -2,7 +2,7 @@ import { range } from 'd3-array'
 import type { ReactNode } from 'react'
 import { formatReducerLetterRange } from '../../../../protocols/mapreduce/data/partitioners.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
-import { TableHeaderRow } from '../../components/TableHeaderRow.tsx'
+import { TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
 import styles from './WordCountPhaseTables.module.css'
 import type { WordCountAnswer, WordCountExercise, WordCountPair } from './wordCountExercise.ts'
 
@@ -53,44 +53,36 @@ export function WordCountPhaseTables({ exercise, answer }: { exercise: WordCount
           </>
         }
       >
-        <table className={styles.table}>
-          <TableHeaderRow titles={['Map task and split', 'Map output', ...range(reducers).map(partitionTitle)]} />
-          <tbody>
-            {answer.maps.map(({ split, emitted, partitions }, task) => (
-              <tr key={task}>
-                <th scope="row">
-                  Map task {task} <q dir="auto">{split}</q>
-                </th>
-                <ListCell title="Map output" field="emitted" items={renderPairs(emitted)} />
-                {partitions.map((pairs, reducer) => (
-                  <ListCell
-                    key={reducer}
-                    title={partitionTitle(reducer)}
-                    field="partition"
-                    items={renderPairs(pairs)}
-                  />
-                ))}
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <TableWithColumnTitles
+          className={styles.table}
+          titles={['Map task and split', 'Map output', ...range(reducers).map(partitionTitle)]}
+        >
+          {answer.maps.map(({ split, emitted, partitions }, task) => (
+            <tr key={task}>
+              <th scope="row">
+                Map task {task} <q dir="auto">{split}</q>
+              </th>
+              <ListCell title="Map output" field="emitted" items={renderPairs(emitted)} />
+              {partitions.map((pairs, reducer) => (
+                <ListCell key={reducer} title={partitionTitle(reducer)} field="partition" items={renderPairs(pairs)} />
+              ))}
+            </tr>
+          ))}
+        </TableWithColumnTitles>
       </ExerciseSection>
       <ExerciseSection title="Shuffle and reduce" subtitle="each reducer fetches its partition from every map task">
-        <table className={styles.table}>
-          <TableHeaderRow titles={['Reducer', 'Values grouped by key', 'Output']} />
-          <tbody>
-            {answer.reduces.map(({ groups, output }, reducer) => (
-              <tr key={reducer}>
-                <th scope="row">
-                  Reducer {reducer}
-                  {letters(reducer)}
-                </th>
-                <ListCell title="Values grouped by key" field="grouped" items={renderGroups(groups)} />
-                <ListCell title="Output" field="output" items={renderPairs(output)} />
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <TableWithColumnTitles className={styles.table} titles={['Reducer', 'Values grouped by key', 'Output']}>
+          {answer.reduces.map(({ groups, output }, reducer) => (
+            <tr key={reducer}>
+              <th scope="row">
+                Reducer {reducer}
+                {letters(reducer)}
+              </th>
+              <ListCell title="Values grouped by key" field="grouped" items={renderGroups(groups)} />
+              <ListCell title="Output" field="output" items={renderPairs(output)} />
+            </tr>
+          ))}
+        </TableWithColumnTitles>
       </ExerciseSection>
     </>
   )

@@ -35,7 +35,7 @@ export function JobOutputTable({ name, pairs }: { name: string; pairs: readonly 
               downloadFile(`${name}-result.csv`, 'text/csv', formatSpreadsheetCsv(['reducer', 'key', 'value'], rows))
             }
           >
-            <Download size={16} aria-hidden="true" />
+            <Download size={16} />
             CSV
           </Button>
         </div>

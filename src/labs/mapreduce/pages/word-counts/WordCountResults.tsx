@@ -1,8 +1,9 @@
-import { maxIndex, sum } from 'd3-array'
+import { maxIndex } from 'd3-array'
 import { Download } from 'lucide-react'
 import { type ReactNode, useMemo, useState } from 'react'
 import { encodeUtf8 } from '../../../../engine/input/utf8.ts'
 import { formatWithSeparators } from '../../../../engine/text/plural.ts'
+import { sumOfField } from '../../../../protocols/collections.ts'
 import { reducerForKey } from '../../../../protocols/mapreduce/data/partitioners.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
@@ -39,7 +40,7 @@ interface WordCountResultsProps {
 export function WordCountResults({ counted, mode, word, picker, onShow }: WordCountResultsProps) {
   const { text } = counted
   const words = counted.words[mode]
-  const total = useMemo(() => sum(words, ({ count }) => count), [words])
+  const total = useMemo(() => sumOfField(words, 'count'), [words])
   const { search, order, controls } = useSearchAndSortControls(
     'words',
     `Search ${formatWithSeparators(words.length)} words`,
@@ -134,7 +135,7 @@ export function WordCountResults({ counted, mode, word, picker, onShow }: WordCo
             />
           </div>
           <Button onClick={downloadCsv}>
-            <Download size={16} aria-hidden="true" />
+            <Download size={16} />
             CSV
           </Button>
         </div>

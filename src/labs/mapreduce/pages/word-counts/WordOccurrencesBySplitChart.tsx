@@ -1,9 +1,8 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
-import { useRef } from 'react'
 import { formatCount, formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
-import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { useMeasuredWidth } from '../../../../ui/hooks/useElementSize.ts'
 import type { TextPreparedForCounting, WordCountInputSplit } from './counting/openText.ts'
 import { textBytesPerTickMark } from './counting/wordSearch.ts'
 import type { SelectedWordOccurrence } from './WordDetailsPane.tsx'
@@ -26,8 +25,7 @@ interface SplitChartProps {
 export function WordOccurrencesBySplitChart({ selection, reducer, text: { splits, source } }: SplitChartProps) {
   const { found, split, hit, select } = selection
   const { word, count } = selection.word
-  const row = useRef<HTMLDivElement>(null)
-  const availableWidth = useElementSize(row)?.width ?? 0
+  const [row, availableWidth] = useMeasuredWidth()
   const width = Math.max(MIN_WIDTH, (availableWidth - 2) / splits.length - GAP)
   const hits = found?.splits[split]?.hits ?? []
   const splitsWithWord = found?.splits.filter((split) => split.count > 0).length
@@ -48,7 +46,7 @@ export function WordOccurrencesBySplitChart({ selection, reducer, text: { splits
             disabled={hit <= 0}
             onClick={() => select(split, hit - 1)}
           >
-            <ChevronLeft size={18} aria-hidden="true" />
+            <ChevronLeft size={18} />
           </Button>
           <Button
             className={styles.go}
@@ -56,7 +54,7 @@ export function WordOccurrencesBySplitChart({ selection, reducer, text: { splits
             disabled={hit + 1 >= hits.length}
             onClick={() => select(split, hit + 1)}
           >
-            <ChevronRight size={18} aria-hidden="true" />
+            <ChevronRight size={18} />
           </Button>
           {line !== undefined && <span>line {formatWithSeparators(line)}</span>}
         </div>

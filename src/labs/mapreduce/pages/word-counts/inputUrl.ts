@@ -1,6 +1,7 @@
 import * as v from 'valibot'
+import type { FileTextsByName } from '../../../../engine/scenario/scenario.ts'
 import { type MapReduceConfig, mapReduceConfigSchema } from '../../../../protocols/mapreduce/config.ts'
-import { mainSession } from '../../../../store/session/session.ts'
+import { getRunOfMainSession } from '../../../../store/session/session.ts'
 import { compressForUrl, decompressFromUrl } from '../../../../store/url/urlCompression.ts'
 import { BUILT_IN_TEXTS } from '../../textScenario.ts'
 import type { MapReduceScenario } from '../../typedRun.ts'
@@ -31,7 +32,7 @@ export type WordCountInput =
       readonly name: string
       readonly job: WordCountJobConfig
       /** The contents of the files that the job refers to. */
-      readonly files?: Readonly<Record<string, string>> | undefined
+      readonly files?: FileTextsByName | undefined
     }
 
 /** Content that would need a longer URL is kept in memory instead, because many programs cannot handle such links. */
@@ -85,7 +86,7 @@ function tryPack(content: object): string {
 
 /** Returns the URL segment for the open word count scenario, or an empty string if none is open. */
 export function urlSegmentForCurrentWordCountJob(): string {
-  const scenario = mainSession.getState().opened?.scenario as MapReduceScenario | undefined
+  const scenario = getRunOfMainSession()?.scenario as MapReduceScenario | undefined
   const isCounted = scenario?.lab === 'mapreduce' && isWordCountJob(scenario.config)
   return isCounted ? urlSegmentForWordCountJob(scenario) : ''
 }

@@ -19,7 +19,7 @@ export function useSearchAndSortControls<Order extends string>(
   const controls = (
     <>
       <label className={styles.search}>
-        <Search size={16} aria-hidden="true" />
+        <Search size={16} />
         <input
           type="search"
           value={search}

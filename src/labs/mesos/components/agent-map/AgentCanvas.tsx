@@ -1,6 +1,6 @@
 import { memo, useLayoutEffect, useRef } from 'react'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { readThemeColors, useCanvasRepaintKey } from '../../../../ui/stage/canvasTheme.ts'
+import { prepareCanvasContext, readThemeColors, useCanvasRepaintKey } from '../../../../ui/stage/canvasTheme.ts'
 import { useFigureZoom } from '../../../../ui/stage/zoom/figureZoom.ts'
 import { AGENT_MAP_COLOR_TOKENS, type AgentMapContent, paintAgentMap } from './paintAgents.ts'
 
@@ -16,13 +16,8 @@ export const AgentCanvas = memo(function AgentCanvas({ cells, grid, identities, 
   const zoom = useFigureZoom()
   // biome-ignore lint/correctness/useExhaustiveDependencies: repaint when the theme or the pixel ratio changes
   useLayoutEffect(() => {
-    const context = canvas.current?.getContext('2d')
-    if (context == null) return
-    const ratio = window.devicePixelRatio
-    context.canvas.width = Math.round(width * ratio)
-    context.canvas.height = Math.round(height * ratio)
-    context.setTransform(ratio, 0, 0, ratio, 0, 0)
-    paintAgentMap(context, { cells, grid, identities }, readThemeColors(AGENT_MAP_COLOR_TOKENS), zoom)
+    const context = prepareCanvasContext(canvas.current, width, height)
+    if (context) paintAgentMap(context, { cells, grid, identities }, readThemeColors(AGENT_MAP_COLOR_TOKENS), zoom)
   }, [cells, grid, identities, width, height, repaintKey, zoom])
   return <canvas ref={canvas} style={{ width, height }} data-agents={cells.length} />
 })

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, type MouseEvent, useMemo } from 'react'
+import { VERTICAL_ARROW_DIRECTIONS } from '../../../../ui/verticalArrowKeys.ts'
 import { AgentCanvas, type AgentCanvasProps } from './AgentCanvas.tsx'
 import { AgentCellOutline } from './AgentCellOutline.tsx'
 import styles from './AgentUsageGrid.module.css'
@@ -30,7 +31,7 @@ export function AgentUsageGrid({ cells, identities, size, selected, onChoose }: 
     onChoose(index === undefined ? undefined : cells[index]?.name)
   }
   const chooseByKey = (event: KeyboardEvent) => {
-    const move = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
+    const move = VERTICAL_ARROW_DIRECTIONS[event.key] ?? 0
     if (move === 0 || cells.length === 0) return
     event.preventDefault()
     const next = chosen < 0 ? (move > 0 ? 0 : cells.length - 1) : chosen + move

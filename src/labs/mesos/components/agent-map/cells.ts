@@ -1,4 +1,6 @@
 import { least, rollup } from 'd3-array'
+import { isNodeUp } from '../../../../engine/kernel/world.ts'
+import { distinctItems } from '../../../../engine/text/collections.ts'
 import { shareOfResource } from '../../../../protocols/mesos/allocator/modules.ts'
 import { leadingMasterState } from '../../../../protocols/mesos/leader.ts'
 import {
@@ -28,13 +30,13 @@ export function buildAgentMapCells(world: MesosWorld, names: readonly string[]):
   const master = leadingMasterState(world)
   const offeredTo = rollup(
     master.offers.flatMap(({ framework, parts }) => parts.map(({ agent }) => ({ agent, framework }))),
-    (offers) => [...new Set(offers.map(({ framework }) => framework))],
+    (offers) => distinctItems(offers.map(({ framework }) => framework)),
     ({ agent }) => agent,
   )
   const filters = Object.entries(master.frameworks).filter(([, { state }]) => state === 'active')
   return names.map((name) => {
     const entry = master.agents[name]
-    const status = world.status(name) !== 'up' ? 'down' : entry?.state === 'active' ? 'member' : 'joining'
+    const status = !isNodeUp(world, name) ? 'down' : entry?.state === 'active' ? 'member' : 'joining'
     if (entry?.state !== 'active') return { name, status, held: [], offered: 0, offeredTo: [], declinedBy: [] }
     const declined = filters.filter(
       ([, framework]) =>

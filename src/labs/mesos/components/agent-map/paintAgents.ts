@@ -1,3 +1,4 @@
+import { getOrCompute } from '../../../../protocols/collections.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { type FrameworkStyle, type FrameworkStylesByName, getColorAndPattern } from '../../model/frameworkStyle.ts'
 import type { AgentCellViewModel } from './cells.ts'
@@ -56,8 +57,7 @@ export function paintAgentMap(
   // Rectangles are grouped by fill, so that each canvas style is set only once.
   const fills = new Map<Fill, Path2D>()
   const addRect = (fill: Fill, x: number, y: number, width: number, height: number) => {
-    const path = fills.get(fill) ?? new Path2D()
-    fills.set(fill, path)
+    const path = getOrCompute(fills, fill, () => new Path2D())
     path.rect(x, y, width, height)
   }
   const outlines = { plain: new Path2D(), offered: new Path2D(), joining: new Path2D(), down: new Path2D() }

@@ -1,4 +1,5 @@
 import { rollup } from 'd3-array'
+import { formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { formatTruncatedNameList } from '../../../../protocols/mesos/messages.ts'
 import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
 import type { AgentCellViewModel } from './cells.ts'
@@ -34,7 +35,7 @@ export function describeAgentCell(cell: AgentCellViewModel): string {
 
 /** Summarizes all agents in one line: "100 agents: 52 allocated, 40 offered, 8 idle". */
 export function summarizeAgentUsage(cells: readonly AgentCellViewModel[]): string {
-  const counts = rollup(cells, ({ length }) => length.toLocaleString('en'), getAgentActivityCategory)
+  const counts = rollup(cells, ({ length }) => formatWithSeparators(length), getAgentActivityCategory)
   const parts = AGENT_CELL_STATES.filter((state) => counts.has(state)).map((state) => `${counts.get(state)} ${state}`)
-  return `${cells.length.toLocaleString('en')} agents: ${parts.join(', ')}`
+  return `${formatWithSeparators(cells.length)} agents: ${parts.join(', ')}`
 }

@@ -1,3 +1,4 @@
+import { findByKind } from '../../../../engine/text/collections.ts'
 import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
@@ -13,7 +14,7 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
   const { ink, tint } = getFrameworkColors(identity)
   const depth = box.height * 0.68
   const length = fraction * box.width
-  const capacity = diagram.bars.find((bar) => bar.kind === kind)?.capacity ?? 0
+  const capacity = findByKind(diagram.bars, kind)?.capacity ?? 0
   const amount = `${held} of ${formatAmountInWords(kind, capacity)}${weight === 1 ? '' : `, weight ${weight}`}`
   const areAllLong = diagram.brackets.every((one) => one.framework.fraction * box.width > 300)
   const labelSize = box.height > 60 && areAllLong ? 17 : box.height > 50 && box.width > 600 ? 15 : 13

@@ -1,3 +1,4 @@
+import { maxOverItems } from '../../../../engine/text/collections.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
 import type { DominantShareDiagramLayout, ShareDiagramRow } from '../../layout/dominantShareDiagram.ts'
@@ -46,11 +47,11 @@ export function getQueueHead(row: ShareDiagramRow, diagram: DominantShareDiagram
   const { line, isWide, labelWidth } = getQueueLine(row, diagram)
   const { queues } = diagram
   const waiting = queues.flatMap(({ framework }) => framework.waiting)
-  const width = Math.max(34, ...waiting.map(widthOfMesosTaskChip)) + (line.height > 30 && isWide ? 22 : 0)
+  const width = maxOverItems(waiting, widthOfMesosTaskChip, 34) + (line.height > 30 && isWide ? 22 : 0)
   const slot = queues.map((queue) => findSlotOfQueue(queue, diagram, state)).find(Boolean) ?? row.box
   const inset = Math.min(width, slot.width) / 2
   const x = clamp(rectCenter(row.box).x, slot.x + inset, slot.x + slot.width - inset)
-  const minX = Math.max(...queues.map((queue) => getQueueLine(queue, diagram).titleEnd)) + labelWidth
+  const minX = maxOverItems(queues, (queue) => getQueueLine(queue, diagram).titleEnd) + labelWidth
   // The other waiting tasks need at least one place, for their count.
   const maxX =
     line.x + line.width - (queues.some(({ framework }) => framework.waiting.length > 1) ? 2 * width + 8 : width)

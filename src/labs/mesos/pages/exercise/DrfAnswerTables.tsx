@@ -13,7 +13,7 @@ import {
   resourceAmount,
 } from '../../../../protocols/mesos/resources.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
-import { TableWithColumnTitles } from '../../components/TableWithColumnTitles.tsx'
+import { TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
 import styles from './DrfExercise.module.css'
 
 export function DrfFinalAllocationTable({ exercise, solution }: { exercise: DrfExercise; solution: DrfSolution }) {

@@ -1,10 +1,10 @@
-import { useMemo, useRef } from 'react'
+import { useMemo } from 'react'
 import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
 import { createScenarioForWorkload } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import type { ComparedSchedulerResults } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { getClusterStatusAt } from '../../../../page-models/mesos/schedulers/snapshot.ts'
 import { linkToScenario } from '../../../../store/url/linkToScenario.ts'
-import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { useMeasuredSize } from '../../../../ui/hooks/useElementSize.ts'
 import { getSchedulerRunLabels } from './labels.ts'
 import styles from './SchedulerComparisonRow.module.css'
 import { getSchedulerGanttScale, SchedulerGanttChart } from './SchedulerGanttChart.tsx'
@@ -18,8 +18,7 @@ interface SchedulerComparisonRowProps {
 
 /** One of the compared runs: its current status, its Gantt chart and its final metrics. */
 export function SchedulerComparisonRow({ outcome, outcomes, now_us }: SchedulerComparisonRowProps) {
-  const box = useRef<HTMLDivElement>(null)
-  const size = useElementSize(box)
+  const [box, size] = useMeasuredSize()
   const scale = useMemo(() => size && getSchedulerGanttScale(outcomes, size), [outcomes, size])
   const { scheduler, load, figures } = outcome
   const { name, description, decisions } = getSchedulerRunLabels(outcome)

@@ -1,5 +1,4 @@
 import { sum } from 'd3-array'
-import { useRef } from 'react'
 import {
   AGENT_USAGE_CATEGORIES,
   type AgentUsageCategory,
@@ -11,7 +10,7 @@ import {
 } from '../../../../page-models/mesos/sharing/workload.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { getPointerPosition } from '../../../../ui/dom/pointerPosition.ts'
-import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { useMeasuredSize } from '../../../../ui/hooks/useElementSize.ts'
 import styles from './ClusterSharingChart.module.css'
 import { getAgentUsageFill } from './styles.ts'
 
@@ -27,8 +26,7 @@ interface ClusterSharingChartProps {
  * line in that part shows how many agents Hadoop would get with the selected remedy.
  */
 export function ClusterSharingChart({ history, forecast, now_s, onGo }: ClusterSharingChartProps) {
-  const box = useRef<HTMLDivElement>(null)
-  const size = useElementSize(box)
+  const [box, size] = useMeasuredSize()
   const { width, height } = size ?? { width: 0, height: 0 }
   const x = (at_s: number) => (Math.min(at_s, CLUSTER_SHARING_DURATION_s) / CLUSTER_SHARING_DURATION_s) * width
   const timeAt = (left: number) =>

@@ -1,4 +1,4 @@
-import { useMemo, useRef, useState } from 'react'
+import { useMemo, useState } from 'react'
 import { findByName } from '../../../../engine/text/collections.ts'
 import type { AgentUsageInOneSecond, ClusterSharingSnapshot } from '../../../../page-models/mesos/sharing/history.ts'
 import { AGENT_USAGE_CATEGORIES } from '../../../../page-models/mesos/sharing/history.ts'
@@ -10,7 +10,7 @@ import {
   CLUSTER_SHARING_DURATION_s,
   SHARED_CLUSTER_AGENT_COUNT,
 } from '../../../../page-models/mesos/sharing/workload.ts'
-import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { useMeasuredSize } from '../../../../ui/hooks/useElementSize.ts'
 import { NarrationOrLectureHeadline } from '../../../../ui/narration/Narration.tsx'
 import { LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
 import { useAutoplay } from '../../../../ui/page/useAutoplay.ts'
@@ -126,8 +126,7 @@ export function ClusterSharingPage(props: LabPageProps) {
 
 /** Shows every agent at the playhead's time. */
 function SharingAgentMap({ snapshot, now_s }: { snapshot: ClusterSharingSnapshot; now_s: number }) {
-  const box = useRef<HTMLDivElement>(null)
-  const size = useElementSize(box)
+  const [box, size] = useMeasuredSize()
   const [selected, setSelected] = useState<string>()
   const cells = useMemo(() => snapshot.agents.map(toAgentMapCell), [snapshot])
   const cell = findByName(cells, selected)

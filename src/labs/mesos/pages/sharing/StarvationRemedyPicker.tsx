@@ -44,7 +44,7 @@ export function StarvationRemedyPicker(props: StarvationRemedyPickerProps) {
             return (
               <li key={done.remedy} data-remedy={done.remedy} data-applied>
                 <span className={styles.applied}>
-                  <Check size={18} aria-hidden="true" />
+                  <Check size={18} />
                   {STARVATION_REMEDY_LABELS[done.remedy]}
                 </span>
                 <b>from {done.at_s} s</b>

@@ -1,11 +1,11 @@
 import { ArrowRight } from 'lucide-react'
-import { memo, useRef } from 'react'
+import { memo } from 'react'
 import { getDhtDisplayName } from '../../../../experiments/overlays/dhtAdapters.ts'
 import { DHT_DESCRIPTIONS } from '../../../../page-models/overlays/compare/dhtDescriptions.ts'
 import type { MeanDhtLookupCosts } from '../../../../page-models/overlays/compare/dhtNetworks.ts'
 import type { DhtLookupRun } from '../../../../page-models/overlays/compare/lookupComparison.ts'
 import { getDhtLookupMetrics } from '../../../../page-models/overlays/compare/lookupMetrics.ts'
-import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { useMeasuredSize } from '../../../../ui/hooks/useElementSize.ts'
 import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
 import { ValueDiff } from '../../../../ui/panes/ValueDiff.tsx'
 import styles from './DhtComparisonColumn.module.css'
@@ -21,8 +21,7 @@ interface DhtComparisonColumnProps {
 
 /** The column of one DHT: its diagram, the remaining distance to the key, and the cost of the lookup. */
 export const DhtComparisonColumn = memo(function Column({ lookup, step, fail, means }: DhtComparisonColumnProps) {
-  const frame = useRef<HTMLDivElement>(null)
-  const size = useElementSize(frame)
+  const [frame, size] = useMeasuredSize()
   const title = getDhtDisplayName(lookup.name)
   const { keyText, introduction, lessonPath, measure, distance } = DHT_DESCRIPTIONS[lookup.name]
   const [before, after] = [distance(lookup, Math.max(0, step - 1)), distance(lookup, step)]
@@ -32,7 +31,7 @@ export const DhtComparisonColumn = memo(function Column({ lookup, step, fail, me
         <h2>
           <a href={`#${lessonPath}`} title={`Open the lesson on routing in ${title}`}>
             {title}
-            <ArrowRight size={16} aria-hidden="true" data-aside />
+            <ArrowRight size={16} data-aside />
           </a>
         </h2>
         <code>

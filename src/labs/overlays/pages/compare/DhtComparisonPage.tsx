@@ -53,7 +53,7 @@ function DhtCompareSuggestion({ state, onChange }: DhtCompareSuggestionProps) {
       )}
       <a href={`#${DHT_DESCRIPTIONS.can.lessonPath}`}>
         Next: Routing in CAN
-        <ArrowRight size={16} aria-hidden="true" />
+        <ArrowRight size={16} />
       </a>
     </div>
   )

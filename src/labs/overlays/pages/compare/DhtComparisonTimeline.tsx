@@ -1,13 +1,12 @@
 import { range } from 'd3-array'
 import type { ReactNode } from 'react'
-import { useRef } from 'react'
 import { getDhtDisplayName } from '../../../../experiments/overlays/dhtAdapters.ts'
 import type { LookupComparedAcrossDhts } from '../../../../page-models/overlays/compare/lookupComparison.ts'
 import { getLookupHopsAtStep } from '../../../../page-models/overlays/compare/lookupComparison.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { PlayButton } from '../../../../ui/controls/PlayButton.tsx'
 import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
-import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { useMeasuredWidth } from '../../../../ui/hooks/useElementSize.ts'
 import { LabPageTimeline } from '../../../../ui/page/LabPageFrame.tsx'
 import { usePagePlayback } from '../../../../ui/page/usePagePlayback.ts'
 import styles from './DhtComparisonTimeline.module.css'
@@ -18,8 +17,8 @@ import { formatDhtStepLabel } from './model/narration.ts'
  * each node if their IDs do not fit.
  */
 function DhtLookupLanes({ comparison, step }: { comparison: LookupComparedAcrossDhts; step: number }) {
-  const frame = useRef<HTMLDivElement>(null)
-  const stepWidth = (useElementSize(frame)?.width ?? 0) / comparison.end
+  const [frame, frameWidth] = useMeasuredWidth()
+  const stepWidth = frameWidth / comparison.end
   const positionOf = (at: number) => `${(100 * at) / comparison.end}%`
   return (
     <div className={styles.lanes} ref={frame} aria-hidden="true">

@@ -6,7 +6,7 @@ import {
   probabilityOfNoQuorum,
 } from '../../../../experiments/quorum/voting.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
-import { ColumnHeaderRow, RowWithHeader } from '../../../../ui/page/tableRows.tsx'
+import { RowWithHeader, TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
 import type { QuorumExerciseAnswerProps } from './answer.ts'
 import { simulateCrashesUntilNoQuorum } from './exerciseRuns.ts'
 import type { QuorumExerciseSystem } from './exerciseState.ts'
@@ -40,49 +40,43 @@ export function buildAnswerForQuorumAvailability(system: QuorumExerciseSystem, p
     children: (
       <>
         <ExerciseSection title="Availability" subtitle="if replicas fail independently">
-          <table>
-            <ColumnHeaderRow
-              titles={['Operation', 'Needs', 'Available', 'Probability of blocking', 'Always tolerates']}
-            />
-            <tbody>
-              {operations.map(({ name, need, blocked }) => (
-                <RowWithHeader
-                  key={name}
-                  cells={[
-                    name,
-                    formatCount(need, noun),
-                    <b key="available">{formatAvailabilityPercent(blocked)}</b>,
-                    formatProbabilityAsPercent(blocked),
-                    formatCount(countToleratedReplicaFailures(voteCounts, need), 'failure'),
-                  ]}
-                />
-              ))}
-            </tbody>
-          </table>
+          <TableWithColumnTitles
+            titles={['Operation', 'Needs', 'Available', 'Probability of blocking', 'Always tolerates']}
+          >
+            {operations.map(({ name, need, blocked }) => (
+              <RowWithHeader
+                key={name}
+                cells={[
+                  name,
+                  formatCount(need, noun),
+                  <b key="available">{formatAvailabilityPercent(blocked)}</b>,
+                  formatProbabilityAsPercent(blocked),
+                  formatCount(countToleratedReplicaFailures(voteCounts, need), 'failure'),
+                ]}
+              />
+            ))}
+          </TableWithColumnTitles>
         </ExerciseSection>
         <ExerciseSection
           title="Calculation"
           subtitle={`with p = ${formatProbabilityAsPercent(p)}`}
           explanation="Each term is the number of ways to choose the live replicas, times (1 − p) for each live replica, times p for each replica that is down. An operation’s probability of blocking is the sum of the rows in which it is blocked."
         >
-          <table>
-            <ColumnHeaderRow
-              titles={[votes ? 'Votes of live replicas' : 'Live replicas', 'Formula', 'Probability', 'Read', 'Write']}
-            />
-            <tbody>
-              {cases.map(({ live, probability }) => (
-                <RowWithHeader
-                  key={live}
-                  cells={[
-                    live,
-                    formatLiveSetsProbabilityFormula(setCounts[live] ?? [], p),
-                    formatProbabilityAsPercent(probability),
-                    ...operations.map(({ name, need }) => (live >= need ? 'available' : <b key={name}>blocked</b>)),
-                  ]}
-                />
-              ))}
-            </tbody>
-          </table>
+          <TableWithColumnTitles
+            titles={[votes ? 'Votes of live replicas' : 'Live replicas', 'Formula', 'Probability', 'Read', 'Write']}
+          >
+            {cases.map(({ live, probability }) => (
+              <RowWithHeader
+                key={live}
+                cells={[
+                  live,
+                  formatLiveSetsProbabilityFormula(setCounts[live] ?? [], p),
+                  formatProbabilityAsPercent(probability),
+                  ...operations.map(({ name, need }) => (live >= need ? 'available' : <b key={name}>blocked</b>)),
+                ]}
+              />
+            ))}
+          </TableWithColumnTitles>
         </ExerciseSection>
       </>
     ),

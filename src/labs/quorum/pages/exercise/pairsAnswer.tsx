@@ -7,7 +7,7 @@ import {
   type RequiredQuorumOverlaps,
 } from '../../../../experiments/quorum/voting.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
-import { ColumnHeaderRow, RowWithHeader } from '../../../../ui/page/tableRows.tsx'
+import { RowWithHeader, TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
 import type { QuorumSizesChangeHandler } from '../../panes/QuorumSizesGrid.tsx'
 import { QuorumSizesGrid, type QuorumSizesGridCell } from '../../panes/QuorumSizesGrid.tsx'
 import type { QuorumExerciseAnswerProps } from './answer.ts'
@@ -73,25 +73,22 @@ export function buildAnswerForLegalQuorumSizes(
           </>
         }
       >
-        <table>
-          <ColumnHeaderRow titles={['W', 'Legal values of R', 'Pairs']} />
-          <tbody>
-            {rows.map(({ w, reads }) => (
-              <RowWithHeader
-                key={w}
-                cells={[w, reads.length > 8 ? `${reads[0]} to ${reads.at(-1)}` : reads.join(', '), reads.length]}
-              />
-            ))}
-            <tr>
-              <th scope="row" colSpan={2}>
-                Total
-              </th>
-              <td>
-                <b>{count}</b>
-              </td>
-            </tr>
-          </tbody>
-        </table>
+        <TableWithColumnTitles titles={['W', 'Legal values of R', 'Pairs']}>
+          {rows.map(({ w, reads }) => (
+            <RowWithHeader
+              key={w}
+              cells={[w, reads.length > 8 ? `${reads[0]} to ${reads.at(-1)}` : reads.join(', '), reads.length]}
+            />
+          ))}
+          <tr>
+            <th scope="row" colSpan={2}>
+              Total
+            </th>
+            <td>
+              <b>{count}</b>
+            </td>
+          </tr>
+        </TableWithColumnTitles>
       </ExerciseSection>
     ),
   }

@@ -3,7 +3,7 @@ import { type QuorumRequestOutcome, runQuorumScript } from '../../../../experime
 import { formatQuorumSize } from '../../../../narration/quorum/phrases.ts'
 import { countVotes } from '../../../../protocols/quorum/votes.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
-import { ColumnHeaderRow } from '../../../../ui/page/tableRows.tsx'
+import { TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
 import type { QuorumExerciseAnswerProps } from './answer.ts'
 import type { QuorumExerciseSystem } from './exerciseState.ts'
 import styles from './QuorumExercisePage.module.css'
@@ -46,14 +46,14 @@ export function buildAnswerForQuorumRequests(system: QuorumExerciseSystem, text:
           </>
         }
       >
-        <table className={styles.requests}>
-          <ColumnHeaderRow titles={['Request', 'Result', 'Needs', ...system.nodes.map(replicaTitle)]} />
-          <tbody>
-            {outcomes.map((outcome) => (
-              <OutcomeRow key={outcome.at} outcome={outcome} />
-            ))}
-          </tbody>
-        </table>
+        <TableWithColumnTitles
+          className={styles.requests}
+          titles={['Request', 'Result', 'Needs', ...system.nodes.map(replicaTitle)]}
+        >
+          {outcomes.map((outcome) => (
+            <OutcomeRow key={outcome.at} outcome={outcome} />
+          ))}
+        </TableWithColumnTitles>
       </ExerciseSection>
     ),
   }

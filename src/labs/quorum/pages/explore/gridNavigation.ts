@@ -1,4 +1,5 @@
 import type { KeyboardEvent } from 'react'
+import { getOwnPropertyValue } from '../../../../protocols/collections.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 
 export interface GridCellPosition {
@@ -26,7 +27,7 @@ export function gridCellAfterKeyPress(
     PageUp: { row: 0, column },
     PageDown: { row: rows - 1, column },
   }
-  const to = Object.hasOwn(moves, key) ? moves[key] : undefined
+  const to = getOwnPropertyValue(moves, key)
   return to && { row: clamp(to.row, 0, rows - 1), column: clamp(to.column, 0, columns - 1) }
 }
 

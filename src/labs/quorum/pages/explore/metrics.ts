@@ -1,7 +1,8 @@
 import { findById } from '../../../../engine/text/collections.ts'
 import { meanTimeOfKthReply } from '../../../../experiments/quorum/orderStatistics.ts'
-import { probabilityOfAtLeastKSuccesses } from '../../../../experiments/quorum/probability.ts'
+import { probabilityUnavailable } from '../../../../experiments/quorum/probability.ts'
 import type { ReplicaCountAndQuorumSizes } from '../../../../experiments/quorum/wars.ts'
+import { getOrCompute } from '../../../../protocols/collections.ts'
 import { countToleratedFailures, worstCaseStaleReadProbability } from '../../../../protocols/quorum/combinatorics.ts'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 
@@ -109,14 +110,6 @@ export function quorumMetricById(id: QuorumMetricId): QuorumMetric {
   return findById(QUORUM_METRICS, id) ?? QUORUM_METRICS[0]
 }
 
-/**
- * Returns the probability that fewer than `need` of n replicas are up. It is computed directly, because 1 minus the
- * availability would round very small results to 0.
- */
-function probabilityUnavailable(n: number, need: number, p: number): number {
-  return probabilityOfAtLeastKSuccesses(n - need + 1, n, p)
-}
-
 const meanWaitCache = new Map<string, number>()
 
 /**
@@ -125,9 +118,7 @@ const meanWaitCache = new Map<string, number>()
  */
 function meanWait(k: number, n: number): number {
   const name = `${k} of ${n}`
-  const known = meanWaitCache.get(name) ?? meanTimeOfKthReply(k, n, 2)
-  meanWaitCache.set(name, known)
-  return known
+  return getOrCompute(meanWaitCache, name, () => meanTimeOfKthReply(k, n, 2))
 }
 
 function formatWait(value: number): string {

@@ -5,6 +5,7 @@ import { toCanonicalJson } from '../../../../engine/text/canonical.ts'
 import type { LatencyPresetName, QuorumMessageLatencies } from '../../../../experiments/quorum/latencyFits.ts'
 import { LATENCY_PRESET_NAMES, quorumDelayModelForPreset } from '../../../../experiments/quorum/latencyFits.ts'
 import type { ReplicaCountAndQuorumSizes } from '../../../../experiments/quorum/wars.ts'
+import { sumOfField } from '../../../../protocols/collections.ts'
 import type { QuorumConfig } from '../../../../protocols/quorum/config.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 
@@ -30,7 +31,7 @@ export function getMeanLatency_ms(latency: LatencyDistribution): number {
     case 'pareto':
       return latency.alpha > 1 ? (latency.xm * latency.alpha) / (latency.alpha - 1) : Infinity
     case 'mixture': {
-      const total = sum(latency.parts, ({ weight }) => weight)
+      const total = sumOfField(latency.parts, 'weight')
       return sum(latency.parts, (part) => (part.weight / total) * getMeanLatency_ms(part))
     }
   }

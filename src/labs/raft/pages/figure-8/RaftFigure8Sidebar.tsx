@@ -3,7 +3,7 @@ import { namesOfItems } from '../../../../engine/text/collections.ts'
 import { narratedRaftProtocol } from '../../../../narration/raft/protocol.ts'
 import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
 import { CalculatorSection, LabeledValueList } from '../../../../ui/page/CalculatorPage.tsx'
-import { ColumnHeaderRow } from '../../../../ui/page/tableRows.tsx'
+import { TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
 import { findLastElection } from './panelModel.ts'
 import styles from './RaftFigure8Sidebar.module.css'
 import {
@@ -71,39 +71,36 @@ function Votes({ runs }: { runs: RaftFigure8RunsByEnding }) {
         A server refuses its vote if its last log entry has a higher term than the last log entry of candidate{' '}
         {candidate}.
       </p>
-      <table className={styles.votes}>
-        <ColumnHeaderRow titles={['Last term', ...namesOfItems(all), 'Votes']} />
-        <tbody>
-          {RAFT_FIGURE8_ENDINGS.map((ending) => {
-            const { wins, voters } = findLastElection(runs[ending])
-            return (
-              <tr key={ending}>
-                <th scope="row">
-                  <b>{ending}</b> {wins ? 'wins' : 'loses'}
-                </th>
-                {voters.map(({ name, lastTerm, says }) => (
-                  <td key={name}>
-                    {says === 'down' ? (
-                      'down'
-                    ) : (
-                      <>
-                        {lastTerm}
-                        <InvariantStatusIcon state={says === 'yes' ? 'holds' : 'violated'} />
-                        <span className="visually-hidden">, {says}</span>
-                      </>
-                    )}
-                  </td>
-                ))}
-                <td>
-                  <b>
-                    {voters.filter(({ says }) => says === 'yes').length} of {voters.length}
-                  </b>
+      <TableWithColumnTitles className={styles.votes} titles={['Last term', ...namesOfItems(all), 'Votes']}>
+        {RAFT_FIGURE8_ENDINGS.map((ending) => {
+          const { wins, voters } = findLastElection(runs[ending])
+          return (
+            <tr key={ending}>
+              <th scope="row">
+                <b>{ending}</b> {wins ? 'wins' : 'loses'}
+              </th>
+              {voters.map(({ name, lastTerm, says }) => (
+                <td key={name}>
+                  {says === 'down' ? (
+                    'down'
+                  ) : (
+                    <>
+                      {lastTerm}
+                      <InvariantStatusIcon state={says === 'yes' ? 'holds' : 'violated'} />
+                      <span className="visually-hidden">, {says}</span>
+                    </>
+                  )}
                 </td>
-              </tr>
-            )
-          })}
-        </tbody>
-      </table>
+              ))}
+              <td>
+                <b>
+                  {voters.filter(({ says }) => says === 'yes').length} of {voters.length}
+                </b>
+              </td>
+            </tr>
+          )
+        })}
+      </TableWithColumnTitles>
     </CalculatorSection>
   )
 }

@@ -6,7 +6,7 @@ import {
   type DataGrowthSettings,
   type DataGrowthSliderName,
 } from '../../../../page-models/tiers/data-growth/urlState.ts'
-import { useView } from '../../../../store/view.ts'
+import { useIsPresenting } from '../../../../store/view.ts'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import { DiscreteValueSlider } from '../../../../ui/controls/DiscreteValueSlider.tsx'
 import { CalculatorSection, LabeledValueList } from '../../../../ui/page/CalculatorPage.tsx'
@@ -24,7 +24,7 @@ interface DataGrowthSidebarProps {
 
 export function DataGrowthSidebar({ settings, onChange }: DataGrowthSidebarProps) {
   const { show, year, machines } = settings
-  const presenting = useView((view) => view.presenting)
+  const presenting = useIsPresenting()
   const projection = projectDataGrowth(settings, year)
   // Presenter mode has little space, so it lists only the scan times or the sizes, depending on the selected chart.
   const scanTimes = distinctItems([1, machines]).map(

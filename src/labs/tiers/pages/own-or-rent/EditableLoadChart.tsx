@@ -88,7 +88,7 @@ export function EditableLoadChart({ load, costs, size, onStroke, onOwn }: Editab
           </p>
         )}
         <span className={styles.hint} data-aside>
-          <Pencil size={15} aria-hidden="true" />
+          <Pencil size={15} />
           {pointed === undefined
             ? isWide
               ? 'Drag to draw the load'

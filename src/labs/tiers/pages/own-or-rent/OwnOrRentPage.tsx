@@ -16,7 +16,7 @@ import {
   hasMultipleInstancesPerMachine,
 } from '../../../../page-models/tiers/own-or-rent/serviceModels.ts'
 import { OWN_OR_RENT_CHART_TITLES, ownOrRentUrlCodec } from '../../../../page-models/tiers/own-or-rent/urlState.ts'
-import { useView } from '../../../../store/view.ts'
+import { useIsPresenting } from '../../../../store/view.ts'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
@@ -43,7 +43,7 @@ const TITLES = {
  */
 export function OwnOrRentPage(props: LabPageProps) {
   const [settings, set] = usePageState(props, ownOrRentUrlCodec)
-  const presenting = useView((view) => view.presenting)
+  const presenting = useIsPresenting()
   const choose = (name: LoadPresetName) => set({ load: LOAD_PRESETS[name], owned: 'peak' })
   const { load, show } = settings
   const costs = computeCapacityCosts(settings)

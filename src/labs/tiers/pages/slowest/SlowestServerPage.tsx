@@ -86,12 +86,12 @@ export function SlowestServerPage(props: LabPageProps) {
             href={`#${formatLinkToScenarioStart(example.scenario, undefined, 'keySteps')}`}
             data-aside
           >
-            <Play size={16} aria-hidden="true" />
+            <Play size={16} />
             Watch request {example.number}
           </a>
           <a className={`${buttons.button} ${styles.link}`} href="#/tiers/tiers-hedged" data-aside>
             Next: Hedged requests
-            <ArrowRight size={16} aria-hidden="true" />
+            <ArrowRight size={16} />
           </a>
         </>
       }

@@ -66,7 +66,7 @@ function ComponentBox({ part, selection, onChoose }: ComponentBoxProps) {
     >
       <RelationIcon relation={relation} />
       <span>{part.name}</span>
-      {part.labLink && <Play className={styles.runs} data-aside size={10} fill="currentColor" aria-hidden="true" />}
+      {part.labLink && <Play className={styles.runs} data-aside size={10} fill="currentColor" />}
     </button>
   )
 }
@@ -95,7 +95,7 @@ export function SoftwareStacksLegend() {
         third-party component
       </li>
       <li data-aside>
-        <Play size={10} fill="currentColor" aria-hidden="true" />
+        <Play size={10} fill="currentColor" />
         can be run in a lab
       </li>
     </ul>

@@ -1,5 +1,7 @@
+import type { PhraseTable } from '../../../../engine/text/phraseTable.ts'
+
 /** Names from Python and Scala, with the code to write instead. */
-const REPLACEMENTS: Readonly<Record<string, string>> = {
+const REPLACEMENTS: PhraseTable = {
   _: 'a function such as (a, b) => a + b',
   True: 'true',
   False: 'false',

@@ -1,5 +1,5 @@
 import { sort } from 'd3-array'
-import { type MouseEvent, useMemo, useRef, useState } from 'react'
+import { type MouseEvent, useMemo, useState } from 'react'
 import {
   canApplyMembershipChange,
   DIRECTORY_PAGE_ID_SPACE_SIZE,
@@ -12,7 +12,7 @@ import {
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
 import { clamp, distance } from '../../../../../scene/graphics/geometry.ts'
 import { getPointerPosition } from '../../../../../ui/dom/pointerPosition.ts'
-import { type ElementSize, useElementSize } from '../../../../../ui/hooks/useElementSize.ts'
+import { type ElementSize, useMeasuredSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { ContextMenu } from '../../../../../ui/menus/ContextMenu.tsx'
 import type { RingLayout } from '../../../../dht/ring/ringGeometry.ts'
 import { pointAroundOrigin, ringIdAtPoint } from '../../../../dht/ring/ringGeometry.ts'
@@ -43,8 +43,7 @@ interface HashRingFigureProps {
  * between nodes adds a node there. A click on a node offers to remove it.
  */
 export function HashRingFigure({ placement, selected, inMotion, onChange }: HashRingFigureProps) {
-  const box = useRef<HTMLDivElement>(null)
-  const size = useElementSize(box)
+  const [box, size] = useMeasuredSize()
   const [menu, setMenu] = useState<{ id: DhtId; x: number; y: number }>()
   const { keys, after, hashing } = placement
   const owner = findKeyOwner(selected, after) as DhtId

@@ -13,6 +13,7 @@ import {
 import { pickRandomMembershipChange } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import { Button } from '../../../../../ui/controls/Button.tsx'
+import { LabeledCheckbox } from '../../../../../ui/controls/LabeledCheckbox.tsx'
 import { NumberStepper } from '../../../../../ui/controls/NumberStepper.tsx'
 import styles from '../Toolbar.module.css'
 
@@ -67,10 +68,12 @@ export function KeyPlacementToolbar({ state, keys, asTable, onChange, onEdit, on
         max={MAX_KEY_PLACEMENT_RANDOM_SEED}
         onChange={(seed) => onEdit({ seed })}
       />
-      <label className={styles.check}>
-        <input type="checkbox" checked={asTable} onChange={({ target }) => onTable(target.checked)} />
-        Table view
-      </label>
+      <LabeledCheckbox
+        className={styles.check}
+        label="Table view"
+        checked={asTable}
+        onChange={(isChecked) => onTable(isChecked)}
+      />
     </>
   )
 }

@@ -1,9 +1,9 @@
-import { useMemo, useRef } from 'react'
+import { useMemo } from 'react'
 import type { HashingSchemeComparison } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../../../scene/graphics/geometry.ts'
 import { padRect } from '../../../../../scene/graphics/geometry.ts'
-import { useElementSize } from '../../../../../ui/hooks/useElementSize.ts'
+import { useMeasuredSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { toSvgCssTranslate } from './cssTranslate.ts'
 import { HashedKeyIcon } from './HashedKeyIcon.tsx'
 import styles from './ModuloHashingFigure.module.css'
@@ -20,8 +20,7 @@ interface ModuloHashingFigureProps {
 
 /** Shows modulo hashing (CS162 slide 8). Nodes 1 to M are drawn as boxes, and each key is in box `(key mod M) + 1`. */
 export function ModuloHashingFigure({ placement, counts, selected, inMotion }: ModuloHashingFigureProps) {
-  const box = useRef<HTMLDivElement>(null)
-  const size = useElementSize(box)
+  const [box, size] = useMeasuredSize()
   const { keys, after, before, modulo } = placement
   const layout = useMemo(
     () => size && layOutModuloHashingBoxes(size, keys, after.length, counts),

@@ -1,7 +1,7 @@
-import { useMemo, useRef } from 'react'
+import { useMemo } from 'react'
 import type { LookupMeasurement } from '../../../../../page-models/chord/directory/measureLookupSystem.ts'
 import { type BezierCurve, curveToSvgPath, distance, type Point } from '../../../../../scene/graphics/geometry.ts'
-import { useElementSize } from '../../../../../ui/hooks/useElementSize.ts'
+import { useMeasuredSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { CircleAtPoint } from '../../../../dht/svgAtPoint.tsx'
 import { CENTRAL_DIRECTORY_BOX_SIZE, layOutLookupMethodFigure } from './designLayout.ts'
 import { formatQueryPercentage } from './designSteps.ts'
@@ -9,8 +9,7 @@ import styles from './LookupMethodFigure.module.css'
 
 /** Draws a lookup design: its machines, the share of queries that each handles, and the path of one example query. */
 export function LookupMethodFigure({ measured, label }: { measured: LookupMeasurement | undefined; label: string }) {
-  const box = useRef<HTMLDivElement>(null)
-  const size = useElementSize(box)
+  const [box, size] = useMeasuredSize()
   const shapes = useMemo(() => size && measured && layOutLookupMethodFigure(measured, size), [measured, size])
   return (
     <div ref={box} className={styles.figure} role="img" aria-label={label}>

@@ -1,8 +1,9 @@
-import { pairs, sum } from 'd3-array'
+import { pairs } from 'd3-array'
 import type { Address } from '../../../../../engine/kernel/role.ts'
 import { LOOKUP_SYSTEM_ID_BITS } from '../../../../../page-models/chord/directory/lookupSystem.ts'
 import type { LookupMeasurement } from '../../../../../page-models/chord/directory/measureLookupSystem.ts'
 import { CENTRAL_DIRECTORY_ADDRESS } from '../../../../../protocols/chord/centralDirectory.ts'
+import { sumOfField } from '../../../../../protocols/collections.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import {
   type BezierCurve,
@@ -67,7 +68,7 @@ function layOutLoadBars({ nodes }: LookupMeasurement, layout: RingLayout, fullBa
   let path = ''
   for (let i = 0; i < bars; i++) {
     const part = nodes.slice(Math.floor((i * nodes.length) / bars), Math.floor(((i + 1) * nodes.length) / bars))
-    const load = sum(part, (node) => node.load) / part.length
+    const load = sumOfField(part, 'load') / part.length
     const id = (part[Math.floor(part.length / 2)] as { id: DhtId }).id
     if (load * fullBarLength < 1) continue
     path += `M${formatSvgPoint(ringPointAtId(layout, id, 6))}L${formatSvgPoint(ringPointAtId(layout, id, 6 + load * fullBarLength))}`

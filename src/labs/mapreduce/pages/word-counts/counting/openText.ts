@@ -1,4 +1,4 @@
-import { inputSplitRanges } from '../../../../../engine/input/inputSplits.ts'
+import { type InputSplitByteRange, inputSplitRanges } from '../../../../../engine/input/inputSplits.ts'
 import type { ByteString } from '../../../../../engine/input/utf8.ts'
 import { decodeToUtf8, FILE_TYPE_SAMPLE_BYTES, findStartOfUtf8Text } from '../../../../../engine/text/decode.ts'
 import { jobInputFiles } from '../../../../../protocols/mapreduce/data/inputFiles.ts'
@@ -8,9 +8,7 @@ import { findSplitSizeForMapCount } from '../../../jobSizes.ts'
 import { defaultWordCountJob, type WordCountInput, type WordCountJobConfig } from '../inputUrl.ts'
 
 /** The part of the text that one map task reads. */
-export interface WordCountInputSplit {
-  readonly offset: number
-  readonly length: number
+export interface WordCountInputSplit extends InputSplitByteRange {
   /**
    * The first byte offset at which a line of this split can start. It is `offset + 1`, except at the start of a file,
    * because a line that starts exactly at a boundary belongs to the previous split.

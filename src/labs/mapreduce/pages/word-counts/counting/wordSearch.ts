@@ -1,5 +1,6 @@
-import { bisectRight, sum } from 'd3-array'
+import { bisectRight } from 'd3-array'
 import { findLineEnding, indexAfterLineEnding } from '../../../../../engine/input/lineEndings.ts'
+import { getOrCompute, sumOfField } from '../../../../../protocols/collections.ts'
 import { splitIntoNormalizedWords } from '../../../../../protocols/mapreduce/data/normalizeWords.ts'
 import {
   type ChunkProcessor,
@@ -8,7 +9,6 @@ import {
   type TextSource,
 } from '../../../../../protocols/mapreduce/data/parallelWordCount.ts'
 import { isWordSeparator, type TextChunk } from '../../../../../protocols/mapreduce/data/wordCountTable.ts'
-import { getOrCreate } from '../../../getOrCreate.ts'
 import type { WordMatchingMode } from './wordTables.ts'
 
 /** A search for a word in the original text. */
@@ -120,7 +120,7 @@ export function createChunkSearcher({
         if (hits === 0) continue
         // The line belongs to the last split whose border is at or before the start of the line.
         const split = bisectRight(borders, from === 0 ? line : offset + from, 1) - 1
-        const found = getOrCreate(splits, split, noOccurrences)
+        const found = getOrCompute(splits, split, noOccurrences)
         found.count += hits
         const place = offset + from + Math.floor((start / text.length) * (end - from))
         const drawn = Math.floor(place / step)
@@ -173,5 +173,5 @@ export async function searchTextForWord(
     return isWanted(share)
   }
   const isWhole = await processTextInChunks(source, workers, add, pieceBytes)
-  return isWhole ? { words, count: sum(splits, ({ count }) => count), splits } : undefined
+  return isWhole ? { words, count: sumOfField(splits, 'count'), splits } : undefined
 }

@@ -1,6 +1,6 @@
+import { getOrCompute } from '../../../../../protocols/collections.ts'
 import type { MapReduceConfig } from '../../../../../protocols/mapreduce/config.ts'
 import { splitIntoNormalizedWords } from '../../../../../protocols/mapreduce/data/normalizeWords.ts'
-import { getOrCreate } from '../../../getOrCreate.ts'
 import type { ReducerOutputPair } from '../inputUrl.ts'
 
 /** Whether words are compared exactly, or ignoring case and punctuation. */
@@ -46,7 +46,7 @@ export function mergeWordSpellingVariants(exactCounts: WordCountsByExactSpelling
   const counts = new Map<string, { count: number; exactCount: number; forms: [number, number][] }>()
   exactCounts.forEach(([form, count], index) => {
     for (const word of splitIntoNormalizedWords(form)) {
-      const known = getOrCreate(counts, word, () => ({ count: 0, exactCount: 0, forms: [] }))
+      const known = getOrCompute(counts, word, () => ({ count: 0, exactCount: 0, forms: [] }))
       known.count += count
       if (form === word) known.exactCount += count
       const last = known.forms.at(-1)

@@ -1,6 +1,6 @@
 import type { Sentence } from '../../../../../engine/record/stepNote.ts'
 import { withoutItems } from '../../../../../engine/text/collections.ts'
-import { formatWithSeparators } from '../../../../../engine/text/plural.ts'
+import { formatWithSeparators, LIST_WITHOUT_SERIAL_COMMA } from '../../../../../engine/text/plural.ts'
 import { getDhtDisplayName } from '../../../../../experiments/overlays/dhtAdapters.ts'
 import { keyInSentence, nodeInSentence, say, wrongValueInSentence } from '../../../../../narration/sentence.ts'
 import {
@@ -9,12 +9,10 @@ import {
   type LookupComparedAcrossDhts,
 } from '../../../../../page-models/overlays/compare/lookupComparison.ts'
 
-const LIST = new Intl.ListFormat('en-GB')
-
 /** Builds a clause such as "CAN finishes" or "Chord and CAN finish". Returns no clause if the list of runs is empty. */
 function clause(runs: readonly DhtLookupRun[], singular: string, plural: string): string[] {
   if (runs.length === 0) return []
-  const titles = LIST.format(runs.map(({ name }) => getDhtDisplayName(name)))
+  const titles = LIST_WITHOUT_SERIAL_COMMA.format(runs.map(({ name }) => getDhtDisplayName(name)))
   return [`${runs.length === 5 ? 'all five DHTs' : titles} ${runs.length === 1 ? singular : plural}`]
 }
 
