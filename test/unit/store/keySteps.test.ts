@@ -110,7 +110,7 @@ describe('the user’s own input', () => {
     expect(keySteps().length).toBeGreaterThanOrEqual(6)
     expect(keySteps().length).toBeLessThanOrEqual(10)
     const labels = keyStepsOfRun(opened()).map(({ definition }) => definition.label)
-    expect(labels).toEqual(['Input', 'Map', 'Combine', 'Shuffle', 'Reduce', 'Outcome'])
+    expect(labels).toEqual(['Input', 'Map', 'Combine', 'Barrier', 'Shuffle', 'Reduce', 'Outcome'])
     expect(currentKeyStepHeadline(opened())).toBeUndefined()
   })
 

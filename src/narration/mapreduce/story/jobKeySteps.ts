@@ -23,8 +23,8 @@ export function chooseKeyStepsOfJob(run: FinishedJobRun): StoryStep[] {
   const phases = ends.length === 0 ? followKeyThroughJob(run) : []
   const chosen = [
     ...filterByKind(milestones, 'workerFailed').slice(-2),
-    ...['backupTask', 'mapsDoneAgain', 'jobFailed', 'rerunJob'].flatMap(firstOf),
-    ...(phases.length > 0 ? [] : ['mapsDone', 'shuffleDone'].flatMap(firstOf)),
+    ...['backupTask', 'mapsDoneAgain', 'jobFailed', 'rerunJob', 'mapsDone'].flatMap(firstOf),
+    ...(phases.length > 0 ? [] : firstOf('shuffleDone')),
     ...ends.filter((_, i) => (ends.length - 1 - i) % stride === 0),
   ]
   const submission = run.recording.steps.find(
