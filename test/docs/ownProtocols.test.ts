@@ -36,5 +36,7 @@ test('the table of limits has the limits of the sandbox', () => {
     limits.messageCharacters,
     limits.effectsPerCall,
     limits.memoryBytes / 2 ** 20,
+    limits.conclusionCharacters,
+    limits.historyCharacters,
   ])
 })
