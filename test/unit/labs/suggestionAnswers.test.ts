@@ -35,7 +35,6 @@ test.each(withoutAnswer.filter(({ opensPath }) => !opensPath))(
     const { opened } = mainSession.getState()
     const run = finishedRunOf(opened)
     const [before, after] = [run.original, run].map((each) => sentenceToText(concludeRun(opened.protocol, each).says))
-    ;(await import('node:fs')).appendFileSync('/tmp/k/m-tests-probe2.txt', `${name}: ${after}\n`) // PROBE
     expect(after).not.toBe(before)
   },
 )

@@ -132,7 +132,7 @@ test.each(LESSONS)('after random faults, the conclusion of %s is true', { timeou
           conclusion,
         ).toBe(true)
     }),
-    { seed: 50 + LESSONS.indexOf(name), numRuns: Number(process.env.CU_RUNS ?? 6), endOnFailure: true },
+    { seed: 50 + LESSONS.indexOf(name), numRuns: 6, endOnFailure: true },
   )
 })
 

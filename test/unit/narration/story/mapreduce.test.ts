@@ -21,8 +21,17 @@ test('a user’s text keeps the phases of word count and follows its most instru
     withLines('the cat sat on the mat', 'the dog ate my homework', 'the end'),
   )
   expect(conclusion).toMatch(/13 words.*10 different.*most frequent word, "the".*\[1, 1, 2\] to reducer 2/)
-  expect(keySteps.map(({ label }) => label)).toEqual(['Input', 'Map', 'Combine', 'Barrier', 'Shuffle', 'Reduce', 'Outcome'])
-  for (const { headline } of keySteps.slice(1).filter(({ label }) => label !== 'Barrier')) expect(headline).toContain('"the"')
+  expect(keySteps.map(({ label }) => label)).toEqual([
+    'Input',
+    'Map',
+    'Combine',
+    'Barrier',
+    'Shuffle',
+    'Reduce',
+    'Outcome',
+  ])
+  for (const { headline } of keySteps.slice(1).filter(({ label }) => label !== 'Barrier'))
+    expect(headline).toContain('"the"')
 })
 
 test('a text without words gives an empty output', () => {
