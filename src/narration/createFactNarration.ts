@@ -60,7 +60,7 @@ export function withNarration<S, M, T, C>(
   return {
     ...protocol,
     // The cast is safe, because a story is given only runs of its own lab.
-    story: story && guardStory(story as LabStory),
+    story: story && 'document' in globalThis ? guardStory(story as LabStory) : (story as LabStory | undefined),
     narration,
     progress: { ...protocol.progress, ...(stuck && { stuck }), ...(userCodeFailure && { userCodeFailure }) },
   }

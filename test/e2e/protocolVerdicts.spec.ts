@@ -46,7 +46,7 @@ test('a protocol that uses up the computation of a run opens, and has a countere
   await enter(page, protocol(endless, AT_MOST_TWO_USES))
   await expect(page.locator('[data-run-verdict]')).toHaveAttribute('data-run-verdict', 'violated')
   await editor.examples(page).press('End')
-  await expect(page.locator('[data-stuck="true"]')).toContainText(await page.locator('main').getAttribute('data-steps'))
+  await expect(page.locator('[data-conclusion]')).toContainText(await page.locator('main').getAttribute('data-steps'))
   await editor.check(page).click()
   await expect(editor.showCounterexample(page)).toBeVisible()
 })

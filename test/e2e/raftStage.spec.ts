@@ -101,6 +101,6 @@ test('Raft, §5.2: without one vote per term, the counterexample violates electi
   await expect(raft.counterexample(page).getByRole('listitem').nth(1)).toHaveAttribute('aria-current', 'step')
   await page.keyboard.press('End')
   // The evidence names the two servers that won the same term.
-  await expect(page.locator('[data-stuck]')).toContainText(new RegExp(`${property.label}.*S\\d.*S\\d`))
+  await expect(page.locator('[data-conclusion]')).toContainText(new RegExp(`${property.label}.*S\\d.*S\\d`))
   await expectNoViolations(page, 'a disabled rule')
 })

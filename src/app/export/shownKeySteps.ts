@@ -7,11 +7,14 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 const MAX_CLAIM_LENGTH = 200
 
 /**
- * Shortens a headline to the limit of the scenario format. The limit is in UTF-16 code units, so `truncateLabel`, which
- * counts characters, cannot be used here.
+ * Shortens a headline to the limit of the scenario format, if possible to its first sentence. The limit is in UTF-16
+ * code units, so `truncateLabel`, which counts characters, cannot be used here.
  */
-const truncateClaim = (claim: string): string =>
-  claim.length <= MAX_CLAIM_LENGTH ? claim : `${claim.slice(0, MAX_CLAIM_LENGTH - 1)}…`
+function truncateClaim(claim: string): string {
+  if (claim.length <= MAX_CLAIM_LENGTH) return claim
+  const start = claim.slice(0, MAX_CLAIM_LENGTH - 1)
+  return /^.*\.(?= )/.exec(start)?.[0] ?? `${start}…`
+}
 
 /**
  * Returns the scenario of the current branch, ready for export. If the app generated key steps for this run, they are

@@ -158,7 +158,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
                       <div className={styles.sentence}>
                         <StepNarration headline={diagramHeadline} opened={opened} />
                       </div>
-                      {said === undefined && !hasConclusion && !(presenting && isKeyStepMode) && (
+                      {said === undefined && !(presenting && isKeyStepMode) && (
                         <RunFailureNotice opened={opened} views={views} presenting={presenting} />
                       )}
                     </div>

@@ -5,7 +5,7 @@ import type { LabViews } from '../../labs/lab.ts'
 import { findFirstInvariantViolations } from '../../scene/firstViolations.ts'
 import { formatViolatedProperty } from '../../scene/invariantStatus.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
-import { getHeadlineForUserCodeError } from '../../store/player/keySteps.ts'
+import { currentConclusion, getHeadlineForUserCodeError } from '../../store/player/keySteps.ts'
 import { useIsSteppingByKeySteps, usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { performAction } from '../../store/session/performAction.ts'
@@ -54,6 +54,15 @@ function NoticeOfLab({ opened, views, presenting }: StuckRunNoticeProps) {
     // Start playback, because the user wants to see the effect of the fix.
     if (first?.remedy && performAction(first.remedy.actions)) usePlayer.getState().play()
   }
+  // A conclusion already states every problem.
+  if (currentConclusion(opened) !== undefined)
+    return (
+      hidesVerdicts && (
+        <div className={styles.stuck} data-outdated-conclusion>
+          <p>This is the outcome of the earlier code, because your latest edit has not run.</p>
+        </div>
+      )
+    )
   return (
     // Always mounted, because screen readers announce only additions to an existing live region.
     <div className={styles.stuck} role="status" data-stuck={(first || violation) && 'true'}>

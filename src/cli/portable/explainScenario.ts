@@ -4,13 +4,15 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatWithSeparators } from '../../engine/text/plural.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { type ExplanationOfRun, explainRecordedRun } from '../../narration/story/explainRun.ts'
+import { upgradeExampleCode } from '../../upgrade/upgradeFile.ts'
 import { warnOfSkippedActions } from '../skippedActionWarnings.ts'
 import { InputError } from './inputError.ts'
 import { loadScenarioFromText } from './loadScenario.ts'
 import { readBundledTextFile } from './packageFiles.ts'
 
 /** Records a scenario and explains it. Throws an InputError if the run is longer than the page records. */
-export async function explainScenario(scenario: Scenario): Promise<ExplanationOfRun> {
+export async function explainScenario(written: Scenario): Promise<ExplanationOfRun> {
+  const scenario = await upgradeExampleCode(written)
   const protocol = getLoadedProtocol(scenario.lab)
   const builtIn = await loadOriginal(scenario)
   const recorder = new Recorder(protocol, scenario)

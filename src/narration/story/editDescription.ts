@@ -135,6 +135,9 @@ export function producesSameRun(scenario: Scenario, original: Scenario): boolean
  * compared with its original, because a scenario from a link lacks the field `changed_at_step`.
  */
 export function findFirstOutdatedStep(scenario: Scenario, builtIn: Scenario | undefined): number {
+  // An earlier release may have worded the same key steps differently.
+  const listEvents = ({ beats = [] }: Scenario) => beats.map(({ at }) => at).join()
+  if (builtIn && listEvents(scenario) === listEvents(builtIn) && producesSameRun(scenario, builtIn)) return Infinity
   const hasSameKeySteps = builtIn !== undefined && JSON.stringify(scenario.beats) === JSON.stringify(builtIn.beats)
   return hasSameKeySteps && !producesSameRun(scenario, builtIn) ? 0 : (scenario.changed_at_step ?? Infinity)
 }

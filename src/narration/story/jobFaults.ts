@@ -6,6 +6,7 @@ import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import { filterByKind } from '../../engine/text/collections.ts'
 import { nodeInSentence, say } from '../sentence.ts'
+import { serializeRunParameters } from './editDescription.ts'
 import type { FinishedRun, SuggestedChange } from './labStory.ts'
 
 /** The faults in the order of how likely they are to explain a delay, if none of them has blocked a request. */
@@ -27,7 +28,7 @@ export const findJobEnd = (run: FinishedRun): Step | undefined =>
 
 /**
  * Returns how much later the job ends than in the original run. Returns undefined if the user's action has discarded an
- * action of the original, because the difference would then have two causes.
+ * action of the original or comes with other settings, because the difference would then have two causes.
  */
 export function measureJobDelay(run: FinishedRun): number | undefined {
   const countActions = ({ recording }: FinishedRun) =>
@@ -35,6 +36,8 @@ export function measureJobDelay(run: FinishedRun): number | undefined {
   const { original } = run
   const [end, originalEnd] = [findJobEnd(run), original && findJobEnd(original)]
   if (!original || !end || !originalEnd || countActions(run) - run.changes.length < countActions(original))
+    return undefined
+  if (run.changes.length > 0 && serializeRunParameters(run.scenario) !== serializeRunParameters(original.scenario))
     return undefined
   const delay_us = end.time_us - originalEnd.time_us
   // A fault can shorten a run only by chance, for example by moving a task away from a later crash.

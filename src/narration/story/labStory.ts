@@ -52,6 +52,8 @@ export interface Conclusion {
   readonly kind: string
   /** The outcome and its cause in at most two sentences, with the final period. */
   readonly says: Sentence
+  /** Whether the user takes the run's steps one by one. The last step then keeps its own sentence. */
+  readonly awaitsUser?: boolean
 }
 
 /** One fact about the end of a run, which the page compares with the original run. */

@@ -33,7 +33,7 @@ export function tellStoryOfRun(
   // If the lab names a step twice, its first choice wins.
   for (const chosen of (protocol.story?.keySteps(run) ?? []).toReversed()) byStep.set(chosen.step, chosen)
   const conclusion = concludeRun(protocol, run)
-  if (conclusion !== undefined && recording.length > 0)
+  if (conclusion !== undefined && !conclusion.awaitsUser && recording.length > 0)
     byStep.set(recording.length, { step: recording.length, label: 'Outcome', headline: conclusion.says })
   const derived = [...byStep.values()]
     .filter(({ step }) => step >= changedAtStep)

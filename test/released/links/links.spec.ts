@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { LABS } from '../../../src/labs/registry.ts'
 import { common } from '../../e2e/locators/common.ts'
-import { expect, test, waitUntilReady } from '../../e2e/support/fixtures.ts'
+import { expect, showPanel, test, waitUntilReady } from '../../e2e/support/fixtures.ts'
 import { expectNarration, modelOf } from '../../e2e/support/model.ts'
 import { publicText } from '../../support/scenarios.ts'
 
@@ -54,12 +54,16 @@ test('links of the first release open the same state', async ({ page }) => {
       await openLink(page, hash, title)
       await expect(page.locator(selector).first()).toBeAttached()
       const main = page.locator('main').first()
+      // At the end of a run, a conclusion replaces the last step's sentence, whose values are then in the State panel.
+      const isConcluded = (await page.locator('[data-conclusion]').count()) > 0
+      if (isConcluded) await showPanel(page, 'State')
       const shown = async () => {
-        if (narration !== undefined) return common.narration(page).innerText()
+        if (narration !== undefined && !isConcluded) return common.narration(page).innerText()
         const fields = await main.locator('input').evaluateAll((all) => all.map((item) => item.value))
         return `${await main.innerText()} ${fields.join(' ')}`
       }
       for (const value of must) await expect.poll(shown).toContain(value)
+      if (isConcluded) await common.panelToggle(page, 'State').click()
       await expect(common.errorNotices(page)).toHaveCount(0)
     })
   }

@@ -62,14 +62,15 @@ function describeEnding(run: FinishedCustomRun, history: CustomRunHistory): [kin
     const cause = events.find((event) => event.step === step.index)?.text
     return `[${step.node}] ${values.length > 0 ? `set ${values.join(' and ')}` : 'changed its state'} when ${cause}`
   }
+  const [limit] = explainWhichLimitEndedRun(end, scenario)
   if (firstViolation) {
     const { name, step } = firstViolation
     const outcome = `*The invariant ${name} is violated*, because`
     if (step === undefined) return ['violated', `${outcome} it is already false for the states from init.`]
     const earlier = faults.findLast((fault) => fault.step < step.index)
-    return ['violated', `${outcome} ${describeStep(step)}.${earlier ? ` Before that, ${earlier.text}.` : ''}`]
+    const detail = limit ? sentenceToText(limit.says).split('. ')[0] : earlier && `Before that, ${earlier.text}`
+    return ['violated', `${outcome} ${describeStep(step)}.${detail ? ` ${detail}.` : ''}`]
   }
-  const [limit] = explainWhichLimitEndedRun(end, scenario)
   if (limit) return ['stopped', sentenceToText(limit.says)]
   const comparison = compareWithOriginal(run, history)
   if (comparison) return comparison

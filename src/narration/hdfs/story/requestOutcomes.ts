@@ -120,12 +120,13 @@ export function describeFailedHdfsRequest(run: FinishedHdfsRun, request: HdfsFil
 }
 
 /** Says what a node did after a timeout, which the message that it sent shows. */
-function describeReaction({ recording }: FinishedHdfsRun, timeout: Step): Sentence {
+function describeReaction({ recording }: FinishedHdfsRun, timeout: Step, fault: MessageRecord): Sentence {
   const { to = NAMENODE, message } = recording.message(timeout.sent[0] as number) ?? {}
   const receiver = nodeAsSentenceObject(to)
   const reactions: Readonly<Record<string, Sentence>> = {
     read: say`asked the next replica, on ${receiver}`,
-    write: say`sent the block to ${receiver}`,
+    // A datanode cannot know which later node of its pipeline is down, so it may turn to that very node.
+    write: to === fault.to ? say`tried the rest of the pipeline again` : say`sent the block to ${receiver}`,
     stored: say`ended the pipeline with fewer replicas`,
     appended: say`told ${receiver} to retry`,
   }
@@ -147,7 +148,13 @@ export function listHdfsRequestTimeouts(run: FinishedHdfsRun, request: HdfsFileR
     const awaited = listMessagesOfRequest(run, { ...request, firstStep: step.causedBy ?? 1, lastStep: step.index - 1 })
     const fault = awaited.find(({ lost }) => lost) ?? awaited.find(({ earlierPlans }) => earlierPlans)
     return fault
-      ? { request, step: step.index, fault, cause: describeMessageFault(fault), reaction: describeReaction(run, step) }
+      ? {
+          request,
+          step: step.index,
+          fault,
+          cause: describeMessageFault(fault),
+          reaction: describeReaction(run, step, fault),
+        }
       : []
   })
 }

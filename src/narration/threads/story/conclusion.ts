@@ -139,10 +139,11 @@ export function concludeThreadsRun(run: FinishedThreadsRun): Conclusion {
         : killed.length > 0
           ? describeKilled(snapshot)
           : (disabled ?? 'the run has reached its time limit')
-    return conclude(
-      'unfinished',
-      say`${changedValueInSentence('The program has not finished')}, because ${cause}. ${waiting.length > 0 ? say`${describeWaits(snapshot, waiting)}, but ` : ''}${nodesInSentence(ready)} can run.`,
-    )
+    return {
+      kind: 'unfinished',
+      says: say`${changedValueInSentence('The program has not finished')}, because ${cause}. ${waiting.length > 0 ? say`${describeWaits(snapshot, waiting)}, but ` : ''}${nodesInSentence(ready)} can run.`,
+      awaitsUser: memory.scheduler === 'hand',
+    }
   }
   if (outcome.kind === 'threadKilled') {
     const counter = program === 'counter' ? `, and the counter ends at ${memory.cells.counter?.value}` : ''
