@@ -9,7 +9,7 @@ import { root } from './install.mjs'
 
 const MAX_INITIAL_LOAD_KB = 160
 // Stops a stage that hangs. A busy machine may take several times as long as an idle one.
-const STAGE_TIMEOUT_MS = 45 * 60 * 1000
+const STAGE_TIMEOUT_MS = 60 * 60 * 1000
 
 export const reportFolder = join(root, 'test-results')
 const dist = join(root, 'dist')
