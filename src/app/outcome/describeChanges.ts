@@ -21,7 +21,7 @@ export function describeChangesOfRun(opened: LoadedRun): string | undefined {
   const settings = findEditedScenarioParameters(protocol, scenario, original).map(({ now }) => now)
   const changes = [
     ...(hasEditedCode(protocol, scenario, original) ? ['changed the code'] : []),
-    ...(settings.length > 0 ? [`ran it with ${LIST.format(settings)}`.replace('with without', 'without')] : []),
+    ...(settings.length > 0 ? [`ran it with ${LIST.format(settings)}`.replace(/with with/i, 'with')] : []),
     ...[...findActionsAddedByUser(scenario.actions, original).values()].map((action) => describeAction(action, opened)),
   ]
   const rest = changes.length - MAX_NAMED_CHANGES

@@ -240,7 +240,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
       [['rn', join50], /^.*"rn".*\brun\b.*\n$/],
       [
         ['constructor', join50],
-        /^.*run, trace, check, shiviz, linearizable, wordcount, streaming, experiment, .*page.*\n$/,
+        /^.*run, trace, explain, check, shiviz, linearizable, wordcount, streaming, experiment, .*page.*\n$/,
       ],
     ].map(([args, names]) => {
       const answer = cli(args)
@@ -253,7 +253,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
       ",
         "Unknown verb "rn". Did you mean run?
       ",
-        "Unknown verb "constructor". The verbs are run, trace, check, shiviz, linearizable, wordcount, streaming, experiment, lecture, problem, page.
+        "Unknown verb "constructor". The verbs are run, trace, explain, check, shiviz, linearizable, wordcount, streaming, experiment, lecture, problem, page.
       ",
       ]
     `)

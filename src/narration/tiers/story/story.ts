@@ -71,7 +71,7 @@ function explainSideEffect(run: FinishedWebTiersRun): Sentence {
       : step.kind === 'drop' || step.kind === 'delay'
         ? 'that message'
         : nameWebTiersNode(step.node as string)
-  return say` Your change delayed no reply, because no request then depended on ${unneeded}.`
+  return say` Your change delayed no reply, because every request could be answered as soon without ${unneeded}.`
 }
 
 export const webTiersStory: LabStory<FinishedWebTiersRun> = {
