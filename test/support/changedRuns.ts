@@ -13,7 +13,7 @@ import { publicScenario, read, recorded, withPublicFiles } from './scenarios.ts'
  * Runs a lesson with changes. As on the page, an action with `at_step` discards the later ones, and the run goes on
  * until the consequence shows. `edit` changes the scenario in any other way.
  */
-export function changeLesson(name, { config = undefined, actions = [], edit = undefined, continues = true } = {}) {
+export function changeLesson(name, { config, actions = [], edit, continues = true } = {}) {
   const builtIn = publicScenario(name)
   const protocol = getLoadedProtocol(builtIn.lab)
   let document = { ...toScenarioDocument(builtIn), config: { ...(builtIn.config as object), ...config }, expect: [] }

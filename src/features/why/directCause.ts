@@ -37,7 +37,7 @@ function describeTimer({ input, node }: Step): Sentence {
  * Returns the step that sent this step's message, caused the message's loss, or set this step's timer. If there is
  * none, returns the latest earlier step whose state change affected this step.
  */
-export function findDirectCause(step: Step, { causes, recording }: DirectCauseContext): Step | undefined {
+function findDirectCause(step: Step, { causes, recording }: DirectCauseContext): Step | undefined {
   const cause = causes.obstacle(step) ?? causes.trigger(step) ?? causes.sendingCommand(step)
   if (cause !== undefined || step.kind !== 'message') return cause
   // The message was sent in a step that playback skips, such as a heartbeat. That step is a useful answer only if it

@@ -30,7 +30,7 @@ export const findJobEnd = (run: FinishedRun): Step | undefined =>
  * Returns how much later the job ends than in the original run. Returns undefined if the user's action has discarded an
  * action of the original or comes with other settings, because the difference would then have two causes.
  */
-export function measureJobDelay(run: FinishedRun): number | undefined {
+function measureJobDelay(run: FinishedRun): number | undefined {
   const countActions = ({ recording }: FinishedRun) =>
     new Set(recording.steps.flatMap(({ action, kind }) => (kind === 'advance' ? [] : (action ?? [])))).size
   const { original } = run

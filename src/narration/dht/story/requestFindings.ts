@@ -24,7 +24,7 @@ const REQUEST_NOUNS: Readonly<Record<string, string>> = { lookup: 'lookup', get:
 /** Explaining a request reads the whole run, so only the latest requests are explained. */
 const MAX_EXPLAINED_REQUESTS = 8
 
-export const nameDhtRequest = ({ do: verb, key }: DhtOperation): string => `${REQUEST_NOUNS[verb]} of key ${key}`
+const nameDhtRequest = ({ do: verb, key }: DhtOperation): string => `${REQUEST_NOUNS[verb]} of key ${key}`
 
 export interface DhtRequestFinding extends RunFinding {
   readonly startStep: number

@@ -142,7 +142,7 @@ describe('a protocol of one’s own', () => {
   const ENDLESS = `onStart(state, ctx) { ctx.setTimer('tick', 4) }, onTimer(state, name, ctx) { ctx.setTimer('tick', 4) },
     init: () => ({ text: 'x'.repeat(200) }),`
 
-  function conclude(members, fields = undefined) {
+  function conclude(members, fields?) {
     const [protocol, scenario] = [getLoadedProtocol('custom'), customScenario(members, fields)]
     return explainRecordedRun(protocol, scenario, recorded(protocol, scenario)).conclusion
   }

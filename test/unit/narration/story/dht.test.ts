@@ -7,7 +7,7 @@ const LESSONS = readdirSync('public/scenarios')
   .filter((file) => /^(chord|overlays)-/.test(file))
   .map((file) => file.replace('.json', ''))
 
-function continueLesson(name, [first, ...rest], config = undefined) {
+function continueLesson(name, [first, ...rest], config?) {
   const at_step = changeLesson(name, { config }).run.recording.length
   return changeLesson(name, { config, actions: [{ ...first, at_step }, ...rest] })
 }
