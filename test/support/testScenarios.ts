@@ -5,7 +5,7 @@ import { LABS } from '../../src/labs/registry.ts'
 const isQuick = (name: string) => LABS.some(({ id, firstScenario }) => firstScenario === name && id !== 'stack')
 
 /** Runs a test for each built-in scenario. Only the first scenario of a lab is in the quick tier. */
-export function testScenarios(names: readonly string[], title: string, check: (name: string) => void): void {
+export function testScenarios(names: readonly string[], title: string, check: (name: string) => unknown): void {
   test.each(names.filter(isQuick))(title, check)
   test.each(names.filter((name) => !isQuick(name)))(title, { tags: ['slow'] }, check)
 }

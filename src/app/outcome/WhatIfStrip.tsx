@@ -14,7 +14,7 @@ export function WhatIfStrip({ opened }: { opened?: LoadedRun }) {
   const asked = useAskedQuestion()
   const isLecture = useLecture(isInLecture)
   // biome-ignore lint/correctness/useExhaustiveDependencies: the changes do not depend on the cursor
-  const changes = useMemo(() => opened && describeChangesOfRun(opened), [opened?.recording, opened?.isRecording])
+  const changes = useMemo(() => opened && describeChangesOfRun(opened), [opened?.recording, opened?.isRecording]) // oxlint-disable-line react-hooks/exhaustive-deps
   if (asked === undefined && changes === undefined) return null
   const hasLesson = asked?.lessonPath ?? opened?.source.builtIn ?? opened?.scenario.basedOn
   const goBack = () => {

@@ -17,7 +17,7 @@ import { type FinishedRaftRun, findRaftEvents } from './history.ts'
 const MAX_QUOTED_LENGTH = 12
 
 const shorten = (text: string): string =>
-  text.length > MAX_QUOTED_LENGTH ? `${[...text].slice(0, MAX_QUOTED_LENGTH).join('')}…` : text
+  text.length > MAX_QUOTED_LENGTH ? `${Array.from(text).slice(0, MAX_QUOTED_LENGTH).join('')}…` : text
 
 export function nameRaftRequest({ operation }: OperationRecord): string {
   const asked = operation.description as RaftClientRequest

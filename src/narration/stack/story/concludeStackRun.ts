@@ -122,7 +122,7 @@ function describeRead({ changes, end, scenario }: FinishedStackRun): Finding | u
       Object(description).key === action.key &&
       Object(result).status === 'ok',
   )
-  const subject = `The read of “${action.key}”`
+  const subject = `The read of “${action.key as string}”`
   if (read === undefined) return bad('readFailed', `${subject} fails`, `, because it cannot reach R = ${r} replicas`)
   const replicas = formatTruncatedList(Object(read.description).replicas)
   const { copy } = Object(read.result)
