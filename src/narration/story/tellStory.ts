@@ -35,9 +35,9 @@ export function tellStoryOfRun(
   const conclusion = concludeRun(protocol, run)
   if (conclusion !== undefined && !conclusion.awaitsUser && recording.length > 0)
     byStep.set(recording.length, { step: recording.length, label: 'Outcome', headline: conclusion.says })
-  const [last, lastKeyStep] = [recording.step(recording.length), byStep.get(recording.length)]
-  if (conclusion?.awaitsUser && last && lastKeyStep)
-    byStep.set(last.index, { ...lastKeyStep, headline: narrateStep(last, protocol) })
+  const last = recording.step(recording.length)
+  if (conclusion?.awaitsUser && last)
+    byStep.set(last.index, { step: last.index, label: 'Your turn', headline: narrateStep(last, protocol) })
   const derived = [...byStep.values()]
     .filter(({ step }) => step >= changedAtStep)
     .map(({ step, headline, ...rest }) => ({
