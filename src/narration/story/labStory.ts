@@ -43,7 +43,7 @@ export interface StoryStep extends Pick<ScenarioKeyStep, 'show' | 'in_flight'> {
   readonly step: number
   /** One to three words for the footer, such as "Node 58 crashes". */
   readonly label: string
-  /** What happens and why, with the final period. */
+  /** The event and its reason, with the final period. */
   readonly headline: Sentence
 }
 

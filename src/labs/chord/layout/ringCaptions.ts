@@ -263,7 +263,7 @@ function createIntervalCaption(
   const nearTip = [0.3, 0.33, 0.27, 0.36].map((share) =>
     ringPointAtAngle(layout, start + span / 2, (share - 1) * layout.radius),
   )
-  // The arrows of the fingers fill most of a jump's narrow sector, so its caption stands just inside or outside the
+  // The arrows of the fingers fill most of a jump's narrow sector, so its caption is just inside or outside the
   // tip.
   const atTip = [
     ...[caption.size, 20, 16].map((size) => ({ ...short, size, anchors: nearTip })),
