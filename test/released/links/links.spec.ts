@@ -54,6 +54,7 @@ test('links of the first release open the same state', async ({ page }) => {
       await openLink(page, hash, title)
       await expect(page.locator(selector).first()).toBeAttached()
       const main = page.locator('main').first()
+      await expect(page.locator('main[data-recording=true]')).toHaveCount(0)
       // At the end of a run, a conclusion replaces the last step's sentence, whose values are then in the State panel.
       const isConcluded = (await page.locator('[data-conclusion]').count()) > 0
       if (isConcluded) await showPanel(page, 'State')

@@ -23,6 +23,8 @@ export function DiningPhilosophers({ picture, table, chosen }: DiningPhilosopher
 
   const tableRadius = radius - PHILOSOPHER_RADIUS - 6
   const scale = Math.min(1.1, tableRadius / 130)
+  // A small table has space for the word "deadlock" or for the numbers of the forks, but not for both.
+  const hasForkNumbers = tableRadius > 80 || survey.deadlocked.length + survey.livelocked.length === 0
   /**
    * Converts a distance in pixels, along a circle with the radius `circle`, into an angle. The unit of the angle is the
    * distance from one seat to the next.
@@ -64,13 +66,15 @@ export function DiningPhilosophers({ picture, table, chosen }: DiningPhilosopher
                 d={FORK}
                 transform={`translate(${formatSvgPoint(forkAt)}) rotate(${(-360 * forkSeat) / seats}) scale(${scale})`}
               />
-              <text
-                className={styles.strong}
-                dy="0.35em"
-                {...pointAtDiningSeat(table, forkSeat, tableRadius - (holder == null ? 50 : 34) * scale - 11)}
-              >
-                {i + 1}
-              </text>
+              {hasForkNumbers && (
+                <text
+                  className={styles.strong}
+                  dy="0.35em"
+                  {...pointAtDiningSeat(table, forkSeat, tableRadius - (holder == null ? 50 : 34) * scale - 11)}
+                >
+                  {i + 1}
+                </text>
+              )}
             </g>
             {awaited !== undefined && awaited !== name && (
               <>
