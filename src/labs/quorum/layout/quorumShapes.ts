@@ -89,6 +89,7 @@ function layOutRegion(kind: QuorumKind, earlier: DisplayedPutAndGet, { shown, la
  * because the get did not see the new value there.
  */
 function findSharedReplicas(frame: Frame, { key = '', put, get }: DisplayedPutAndGet): QuorumNodeName[] {
+  if ([put, get].some((one) => one && one.status !== 'ok' && one.status !== 'pending')) return []
   const missed = findWriteMissedByRead(frame, get)
   return writeQuorumOf(put).filter((name) => {
     const copy = asQuorumReplicaState(frame.state(name))?.copies[key]
