@@ -1,7 +1,12 @@
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import { nodeNounPhrase } from '../../narration/stepSentence.ts'
-import { findEditedScenarioParameters, hasEditedCode } from '../../narration/story/editDescription.ts'
+import {
+  findEditedScenarioParameters,
+  findFirstOutdatedStep,
+  hasEditedCode,
+} from '../../narration/story/editDescription.ts'
 import { findActionsAddedByUser } from '../../narration/story/finishedRun.ts'
 import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { builtInScenarioNameOf, type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
@@ -19,11 +24,14 @@ export function describeChangesOfRun(opened: LoadedRun): string | undefined {
   if (scenario.goal !== undefined || (branch === 0 && (lesson === undefined || opened.source.builtIn))) return undefined
   const original = lesson ?? opened.scenario
   const settings = findEditedScenarioParameters(protocol, scenario, original).map(({ now }) => now)
-  const changes = [
+  // The quorum sliders write their own actions and key steps, so those actions are not the user's.
+  const scripted = findFirstOutdatedStep(opened.scenario, original) === Infinity ? opened.scenario : original
+  const all = [
     ...(hasEditedCode(protocol, scenario, original) ? ['changed the code'] : []),
     ...(settings.length > 0 ? [`ran it with ${LIST.format(settings)}`.replace(/with with/i, 'with')] : []),
-    ...[...findActionsAddedByUser(scenario.actions, original).values()].map((action) => describeAction(action, opened)),
+    ...[...findActionsAddedByUser(scenario.actions, scripted).values()].map((action) => describeAction(action, opened)),
   ]
+  const changes = distinctItems(all)
   const rest = changes.length - MAX_NAMED_CHANGES
   const named = rest > 1 ? [...changes.slice(0, MAX_NAMED_CHANGES), `made ${rest} more changes`] : changes
   return `you ${named.length === 0 ? 'changed the scenario' : LIST.format(named)}`

@@ -40,7 +40,7 @@ function explainWrongQuorumRead(operation: UserOperation, world: World): Sentenc
   if (readVerdict === undefined) return undefined
   if (!readVerdict.fresh) {
     const missed = findPutByVersion(readVerdict.newest, world.operations)
-    return say`: ${wrongValueInSentence('a stale read')}, because it misses the write of ${missed?.value ?? 'a newer value'}`
+    return say`: ${wrongValueInSentence('a stale read')}, although the write of ${missed?.value ?? 'a newer value'} had completed`
   }
   const { key } = description as QuorumRequest
   return didLastResultBreakLinearizability(world, key)

@@ -15,7 +15,7 @@ export const executorAsSentenceSubject = (name: Address): Sentence => say`Execut
 export const formatSparkTask = ({ stage, partition }: SparkTask): string => `task ${partition} of stage ${stage}`
 
 export const formatRddName = ({ name, operation }: Rdd): string =>
-  name === null ? `the RDD from ${operation}()` : `the RDD ${name}`
+  name === null ? `the RDD from ${operation}()` : `the RDD “${name}”`
 
 export const formatRddPartition = (rdd: Rdd, partition: number): string =>
   `partition ${partition} of ${formatRddName(rdd)}`

@@ -37,7 +37,7 @@ export function StepNarration({ opened, headline }: StepNarrationProps) {
       // A story's headline may give away the answer to a Predict question.
       (shown.frame.revealsFuture ? currentStoryHeadline(shown) : undefined) ??
       finalKeyStepHeadline(shown))
-    : currentConclusion(shown)
+    : (currentConclusion(shown) ?? (opened.scenario.basedOn ? finalKeyStepHeadline(shown) : undefined))
   return (
     <Narration
       isOutdated={heldStep !== undefined}

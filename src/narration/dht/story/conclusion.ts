@@ -90,7 +90,7 @@ function explainAbsorbedFault(
   const cause = isSentAgain
     ? say`${node(record.from)} sent that message again later`
     : timer?.node != null
-      ? say`${node(timer.node)} went on after a timeout`
+      ? say`${node(timer.node)} ${label === 'ack' ? say`only timed out and tried a detour around ${node(record.from)}` : 'went on after a timeout'}`
       : say`no node depended on that message`
   return harmless(`loss of “${label}”`, cause)
 }

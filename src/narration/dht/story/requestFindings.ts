@@ -100,7 +100,8 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
     const cause = lossClause
       ? say`${lossClause}${sequel ? `, and ${sequel}` : ''}`
       : say`it reached a node that knew no next hop`
-    return report('requestFailed', isReported ? 'fails' : 'gets no answer', cause)
+    const safe = verb !== 'put' && liveHolders.length === 1 ? ` although node ${liveHolders[0]} has the key` : ''
+    return report('requestFailed', `${isReported ? 'fails' : 'gets no answer'}${safe}`, cause)
   }
   if (verb === 'get' && value === null) {
     const cause =

@@ -4,6 +4,7 @@ import { hasRepairableFileOrBlock } from '../../../protocols/hdfs/namenode/onDem
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { formatJobSeconds } from '../../story/jobFaults.ts'
 import type { LabStory, RunMeasure, SuggestedChange } from '../../story/labStory.ts'
 import { concludeHdfsRun } from './concludeHdfsRun.ts'
 import { chooseHdfsKeySteps } from './hdfsKeySteps.ts'
@@ -33,7 +34,7 @@ function measure(run: FinishedHdfsRun): RunMeasure[] {
       isBad: live !== undefined && live.length < scenario.config.replication,
       evidence: live?.length ? live : replicas,
     },
-    { label: 'Slowest request', value: `${(longest_us / 1e6).toFixed(1)} s` },
+    ...(failed.length > 0 ? [] : [{ label: 'Slowest request', value: formatJobSeconds(longest_us) }]),
   ]
 }
 

@@ -44,7 +44,8 @@ const PARAMETER_EFFECTS: Readonly<Record<string, string>> = {
   speculative: 'A job is only as fast as its slowest task, and only a backup task can overtake a straggler',
   slowstart: 'An early start lets the shuffle overlap the map phase, but reduce must always wait for the last map task',
   mappers: 'Each input split gets its own map task, and each line is read only by the task in whose split it starts',
-  workers: 'The number of workers decides only how many tasks run in parallel and where they run',
+  workers:
+    'A task waits until a worker has a free slot, so the number of workers decides how many tasks run in parallel',
   partitioner: 'The partitioner decides only which reducer gets a key, and all values of a key still meet there',
   replication: 'Each replica adds a hop to every HDFS write, and gives the master another worker with local input',
   racks: 'Racks affect only where replicas and tasks are placed',

@@ -1,7 +1,7 @@
 // Chooses the outcome that a run is about, and a second sentence that adds to it.
 
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
-import { includesKind, isEmptyRecord } from '../../../engine/text/collections.ts'
+import { filterByKind, includesKind, isEmptyRecord } from '../../../engine/text/collections.ts'
 import type { QuorumNodeState } from '../../../protocols/quorum/messages.ts'
 import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { say } from '../../sentence.ts'
@@ -34,6 +34,9 @@ function chooseLead(run: FinishedQuorumRun, state: RunFinding | undefined): Lead
   const changed = listChangedQuorumFindings(run)
   const isStateNew = state?.outcome !== (original && explainFinalReplicas(original))?.outcome
   const harm = changed.find(({ isBad }) => isBad) ?? (state?.isBad && isStateNew ? state : undefined)
+  const staleReads = filterByKind(findings, 'staleRead')
+  if (harm && harm === staleReads[1])
+    return { ...harm, outcome: harm.outcome.replace(' returns', ' is stale too and returns') }
   if (harm) return harm
   const crashedClient = changes.find(
     ({ step }) => step.kind === 'crash' && end.state(step.node ?? '')?.role === 'client',

@@ -13,7 +13,7 @@ export type FinishedQuorumRun = FinishedRun<QuorumNodeState, QuorumConfig>
 export interface QuorumFinding extends RunFinding {
   readonly label: string
   readonly step: number
-  /** Equal in two runs if the same request had the same result. */
+  /** Equal in two runs if the same request had the same result and, if it went wrong, the same cause. */
   readonly signature: string
   readonly verb: 'put' | 'get' | 'compare'
   readonly operation?: number

@@ -1,6 +1,7 @@
 // Lists the outcomes of a run's reads, writes and anti-entropy comparisons.
 
 import type { Step } from '../../../engine/record/step.ts'
+import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { ascendingBy, filterByKind } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { AntiEntropyMessage } from '../../../protocols/quorum/anti-entropy/messages.ts'
@@ -66,7 +67,7 @@ function explainOperations(run: FinishedQuorumRun): QuorumFinding[] {
       ...outcome,
       label: LABELS[outcome.kind] ?? 'Read returns',
       step: Math.min(record.returnedStep, length),
-      signature: `${node} ${number} ${outcome.isBad ? outcome.kind : 'ok'} ${value}`,
+      signature: `${node} ${number} ${outcome.isBad ? outcome.kind + sentenceToText(outcome.cause) : 'ok'} ${value}`,
       verb: request.do,
       operation: id,
       key: request.key,

@@ -104,8 +104,12 @@ export function explainUnansweredRaftRequest(
   else cause = say`the timers are frozen, so it does not retry`
   const outcome = say`Client ${nodeInSentence(node)} ${wrongValueInSentence(`gets no reply to its ${nameRaftRequest(request)}`)}, because ${cause}.`
   if (asked.do !== 'put' || (isOverwritten && isHeld)) return [outcome, undefined]
-  if (isOverwritten)
-    return [outcome, say`The uncommitted entry was then overwritten with the log of leader ${nodeInSentence(name)}.`]
+  if (isOverwritten) {
+    const time = lastFrame.networkPartition && !end.networkPartition ? 'After the partition healed, ' : 'Then '
+    const hasSteppedDown = oldLeader && end.state(oldLeader)?.role === 'follower'
+    const stepDown = hasSteppedDown ? say`${nodeInSentence(oldLeader)} stepped down and ` : ''
+    return [outcome, say`${time}${stepDown}the new leader ${nodeInSentence(name)} overwrote the uncommitted entry.`]
+  }
   if (index === 0) return [outcome, say`The log of leader ${nodeInSentence(name)} does not contain this write.`]
   return [
     outcome,

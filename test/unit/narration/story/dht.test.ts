@@ -42,7 +42,7 @@ test('a successor list repairs the ring, but does not save the keys', () => {
 test('a lookup through a crashed finger gets no answer', () => {
   const { conclusion } = changeLesson('chord-lookup-54', { actions: [{ do: 'crash', node: 42, at_step: 0 }] })
   expect(conclusion).toMatch(
-    /^The lookup of key 54 gets no answer, because node 8 .* node 42, which is down.* not retry/,
+    /^The lookup of key 54 gets no answer although node 56 has the key, because node 8 .* node 42, which is down.* not retry/,
   )
 })
 

@@ -22,6 +22,13 @@ describe('the conclusion of a run of the cloud tiers', () => {
     expect(changeLesson(name, { config }).conclusion).toMatch(answer)
   })
 
+  it('does not blame the loss of a reply that would have come too late anyway', () => {
+    const { messages } = changeLesson('tiers-hedged').run.recording
+    const late = messages.find(({ message, from }) => message.kind === 'part' && from === '3a')
+    const actions = [{ do: 'drop', message: late.id, at_step: late.sentStep }]
+    expect(changeLesson('tiers-hedged', { actions }).conclusion).toMatch(/59 ms, because replica 3a was slow/)
+  })
+
   it.each(LESSONS)('is well formed for %s', (name) => {
     expect(findFlawsOfExplanation(changeLesson(name))).toEqual([])
   })
