@@ -266,8 +266,8 @@ function createIntervalCaption(
   // The arrows of the fingers fill most of a jump's narrow sector, so its caption is just inside or outside the
   // tip.
   const atTip = [
-    ...[caption.size, 20, 16].map((size) => ({ ...short, size, anchors: nearTip })),
     { ...caption, anchors: beyondTip },
+    ...[caption.size, 20, 16].map((size) => ({ ...short, size, anchors: nearTip })),
   ]
   return firstThatFits([
     ...(tone === 'changed' && span < 0.6 * Math.PI ? atTip : []),

@@ -39,9 +39,9 @@ export interface RingMeasurements {
 /** The distances of the arcs from the ring, in pixels before zoom. Only the latest three hops get an arc. */
 const ARC_OFFSETS = [29, 36.5, 44] as const
 
-/** A large ring has a wider margin, so its arcs keep more distance from the nodes. */
+/** A large ring has a wider margin, so its arcs keep more distance from the nodes and from each other. */
 const getArcOffset = (index: number, { radius, zoom }: RingLayout): number =>
-  ((ARC_OFFSETS[index] as number) + (radius > 200 * zoom ? 6 : 0)) * zoom
+  ((ARC_OFFSETS[index] as number) + (radius > 200 * zoom ? 4 + 4 * index : 0)) * zoom
 
 /** Lays out one arc from each of the latest nodes of a lookup to its key. The shortest arc is the outermost. */
 export function layOutDistanceArcs({ key, nodes }: LookupDistances, layout: RingLayout): RingMeasurements {

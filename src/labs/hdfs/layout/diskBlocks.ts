@@ -12,7 +12,7 @@ export interface DatanodeShape extends DatanodeCardPosition, DatanodeCardLayout 
   readonly viewModel: DatanodeViewModel
   /** Undefined if there are too many blocks to draw. */
   readonly blockShapes: readonly (PixelRect & DiskBlockViewModel)[] | undefined
-  /** The slots without a block. On a disk of known size, they show the free space. */
+  /** The free space on a disk of known size. */
   readonly free: readonly PixelRect[]
 }
 
@@ -63,7 +63,7 @@ export function layOutDatanodes(
     return {
       ...shape,
       blockShapes: viewModel.blocks.map((block, k) => ({ ...block, ...boxAt(slots[k] as number) })),
-      free: range(capacityOf(viewModel) ?? slotCount).flatMap((slot) => (taken.has(slot) ? [] : boxAt(slot))),
+      free: range(capacityOf(viewModel) ?? 0).flatMap((slot) => (taken.has(slot) ? [] : boxAt(slot))),
     }
   })
 }

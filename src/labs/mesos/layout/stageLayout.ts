@@ -4,7 +4,12 @@ import { nonzeroResourceKinds, type Resources, sumResources } from '../../../pro
 import { clamp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { type AgentGridGeometry, layOutAgentGrid } from '../components/agent-map/grid.ts'
-import { fitResourceCells, heightOfResourceCells, type ResourceCellScale } from './resourceCells.ts'
+import {
+  fitResourceCells,
+  heightOfResourceCells,
+  type ResourceCellScale,
+  widthOfResourceCells,
+} from './resourceCells.ts'
 
 type Agents = readonly { readonly name: string; readonly total: Resources }[]
 
@@ -65,6 +70,7 @@ const FRAMEWORK_PITCH_BESIDE_GRID = 100
 const MAX_ROW_HEIGHT = 190
 const MIN_FRAMEWORK_SIZE = { width: 88, height: 26 } as const
 const MIN_GRID_CARD_WIDTH = 72
+const MIN_SHORTENED_CARD_WIDTH = 346
 /** The heights of the parts of an agent's card. `labeledRow` is a row of cells that has a name beside it. */
 const CARD_HEIGHTS = { title: 22, executors: 26, labeledRow: 16, unlabeledRow: 8 } as const
 
@@ -98,9 +104,9 @@ export function layOutMesosStage(
 
   const frameworkWidth = clamp(0.16 * width, 164, 220)
   const right = x + width - (isWide ? frameworkWidth + clamp(0.115 * width, 116, 180) : 0)
-  const masterWidth = isWide ? clamp(0.44 * width - 229, 168, 350) : clamp(0.3 * width, 132, 254)
+  const masterWidth = isWide ? clamp(0.44 * width - 229, 168, 284) : clamp(0.3 * width, 132, 254)
 
-  const taskLane = width < 560 ? 26 : clamp(0.125 * width, 120, 190)
+  const taskLane = width < 560 ? 26 : clamp(0.1 * width, 120, 190)
 
   const kindCount = nonzeroResourceKinds(sumResources(agents.map(({ total }) => total))).length
   const hasRows = height / agents.length >= CARD_HEIGHTS.title + kindCount * CARD_HEIGHTS.labeledRow + 10
@@ -158,7 +164,7 @@ function divideIntoGrid(area: PixelRect, count: number, columns: number): PixelR
   }))
 }
 
-/** Lays out the agents' cards in a grid. All cards have the same size and the same cell size. */
+/** Lays out the agents' cards in a grid. All cards have the same cell size. */
 export function layOutAgentCards(agents: Agents, area: PixelRect, columns: number): AgentLayout[] {
   const slots = divideIntoGrid(area, agents.length, columns)
   const totals = agents.map(({ total }) => total)
@@ -180,11 +186,12 @@ export function layOutAgentCards(agents: Agents, area: PixelRect, columns: numbe
     const slot = slots[i] as PixelRect
     const y = slot.y + (slotHeight - height) / 2
     const cellsY = y + title + 2 * gap
-
+    // In a single column, a small agent gets a shorter card, which leaves more space for the tasks that travel to it.
+    const ownWidth = clamp(indent + widthOfResourceCells(scale, total) + padding, MIN_SHORTENED_CARD_WIDTH, width)
     return {
       name,
       total,
-      box: { x: slot.x, y, width, height },
+      box: { x: slot.x, y, width: columns === 1 ? Math.min(width, ownWidth) : width, height },
       padding,
       titleY: y + gap + title / 2,
       cellsAt: { x: slot.x + indent, y: cellsY },

@@ -1,9 +1,8 @@
-import { memo, useId, useRef } from 'react'
+import { memo, useRef } from 'react'
 import { clamp, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import type { PositionedTimelineMilestone } from '../../../scene/timeline/milestoneLayout.ts'
 import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
 import type { StepRangeWithViolation } from '../../../scene/timeline/violationRanges.ts'
-import { StripePattern } from '../../stage/FillPattern.tsx'
 import type { PlayheadPositionOnAxis } from './playhead.ts'
 import { usePlayheadAnimation } from './playhead.ts'
 import styles from './TimelineSlider.module.css'
@@ -70,23 +69,16 @@ const Ticks = memo(function Ticks({ axis, y }: { axis: StepAxis; y: number }) {
 type ViolationsProps = Pick<Props, 'y' | 'violations'> & { axis: StepAxis }
 
 const Violations = memo(function Violations({ axis, y, violations }: ViolationsProps) {
-  const hatch = useId()
-  if (violations.length === 0) return null
-  return (
-    <>
-      <StripePattern id={hatch} color="fail" size={5} stripeWidth={2.4} />
-      {violations.map(({ from, to }) => (
-        // A violating state lasts until the next step, so its marker extends to that step.
-        <rect
-          key={from}
-          data-violation={from}
-          x={axis.x(from)}
-          y={y}
-          width={Math.max(4, Math.min(axis.width, axis.x(to + 1)) - axis.x(from))}
-          height={4}
-          fill={`url(#${hatch})`}
-        />
-      ))}
-    </>
-  )
+  // A violating state lasts until the next step, so its marker extends to that step.
+  return violations.map(({ from, to }) => (
+    <rect
+      key={from}
+      data-violation={from}
+      x={axis.x(from)}
+      y={y + 1}
+      width={Math.max(4, Math.min(axis.width, axis.x(to + 1)) - axis.x(from))}
+      height={2}
+      fill="var(--fail)"
+    />
+  ))
 })
