@@ -89,7 +89,7 @@ export function layOutFingerStarts(
     return { id, offset, tone: i < pinned.i ? tone : 'muted', isPinned: false, text: hasSpace ? `+${2 ** i}` : '' }
   })
   const ruler = { from: owner, to: pinned.start, offset, tone, opacity: highlight ? 0.45 : 0.22, text: '' } as const
-  const rest = { ...ruler, from: pinned.start, to: final.start, tone: 'muted', opacity: 0.12 } as const
+  const rest = { ...ruler, from: pinned.start, to: final.start, opacity: 0.15 } as const
   return {
     arcs: pinned === final ? [ruler] : [rest, ruler],
     markers: markers.toReversed(),

@@ -27,7 +27,7 @@ export function HdfsCorridor({
 }) {
   const { client, namenode, cards, hasBoldLines } = layout
   const opacityOf = ({ block }: BlockTransfer) => (block === undefined || shadedBlocks.has(block) ? 1 : 0.35)
-  const headSize = hasBoldLines ? 18 : clamp(0.08 * (cards[0]?.width ?? 0), 10, 13)
+  const headSize = hasBoldLines ? 15 : clamp(0.08 * (cards[0]?.width ?? 0), 10, 13)
   return (
     <g className={styles.corridor} data-bold={hasBoldLines}>
       <marker
@@ -49,13 +49,6 @@ export function HdfsCorridor({
           {isBroken && <path className={styles.cross} d={crossNear(route.out)} />}
         </g>
       ))}
-      {hasBoldLines &&
-        hops.map(
-          ({ route, status, transfer }, i) =>
-            status !== 'failed' && (
-              <path key={i} className={styles.band} d={pathOf(route)} opacity={opacityOf(transfer)} />
-            ),
-        )}
       {hops.map(({ route, back, status, transfer, from, to }, i) => (
         <g key={i} data-hop={`${from} ${to}`} data-status={status} opacity={opacityOf(transfer)}>
           <path

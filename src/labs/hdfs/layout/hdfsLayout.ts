@@ -47,8 +47,8 @@ export function layOutHdfsFigure(stage: ElementSize, textScale: number, racks: r
   const x = isNarrow ? 8 : 32 / zoom
   const [y, bottomMargin] = size.height > 500 ? [20, 14] : [10, 12]
   const [width, height] = [size.width - 2 * x, Math.max(190, size.height - y - bottomMargin)]
-  const head = { y, height: clamp(0.33 * height, 84, 176) + (size.height > 540 ? 14 : 0) }
-  const corridor = clamp(0.23 * (size.height - 22), 40, 116)
+  const head = { y, height: clamp(0.33 * height, 84, 176) + (size.height > 540 ? 26 : 0) }
+  const corridor = clamp(0.23 * (size.height - 22), 40, 108)
   // On a wide stage, the messages between the client and the namenode have their own gap.
   const gap = isWide ? clamp(0.24 * width, 244, 310) : 8
   const client = { ...head, x, width: (isNarrow ? 0.38 : 0.43) * (width - gap) }
@@ -60,7 +60,7 @@ export function layOutHdfsFigure(stage: ElementSize, textScale: number, racks: r
     client,
     namenode: { ...head, x: x + client.width + gap, width: width - client.width - gap },
     inset: isNarrow ? 7 : 16,
-    titleHeight: head.height > 150 && !isNarrow ? 38 : 26,
+    titleHeight: head.height > 190 && !isNarrow ? 46 : head.height > 150 && !isNarrow ? 38 : 26,
     lanes: range(laneCount).map((i) => top - ((i + 0.85) * corridor) / (laneCount + 0.5)),
     ...placeRacks({ x, y: top, width, height: y + height - top }, racks),
   }

@@ -36,6 +36,7 @@ export function layOutQuorumMessages(
       {
         ...visible,
         label,
+        ...(record.message.kind === 'read' && { variant: 'request' }),
         small: !keepsLabel && (isMinor || messageLabelWidth(label) > layout.spacing - 4),
         candidates: () => candidatePositionsAlongPaths([route.curve], candidatePositions(preferred)),
       },

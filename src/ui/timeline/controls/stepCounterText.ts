@@ -25,7 +25,9 @@ export function getStepCounterText(opened: LoadedRun, mode: SteppingMode, step: 
     return { position: `Step ${formatStepNumber(recording, step)}`, total: `of ${formatStepNumber(recording, length)}` }
   }
   const reached = keySteps.filter((keyStep) => keyStep <= step).length
-  const total = Math.max(keySteps.length, isWaiting ? (opened.scenario.beats?.length ?? 0) : 0)
+  // The summary at the end is a stop on the timeline too.
+  const stops = new Set(recording.complete ? [...keySteps, length] : keySteps).size
+  const total = Math.max(stops, isWaiting ? (opened.scenario.beats?.length ?? 0) : 0)
   if (keySteps.includes(step)) return { position: `Key step ${reached}`, total: `of ${total}` }
   return { position: reached === 0 ? 'Before key step 1' : `After key step ${reached}` }
 }
