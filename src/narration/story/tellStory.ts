@@ -63,7 +63,7 @@ function labelUserChange({ action, step: { kind, node, milestone } }: UserChange
     const name = typeof node === 'number' ? sentenceToText(nodeNounPhrase(node, true)) : node
     return `${name} ${kind === 'crash' ? 'crashes' : 'recovers'}`
   }
-  return CHANGE_LABELS[kind] ?? milestone?.label ?? capitalize(action.do.replaceAll('_', ' '))
+  return CHANGE_LABELS[kind] ?? milestone?.label ?? capitalize(action.do.replace(/_|(?=[A-Z])/g, ' ').toLowerCase())
 }
 
 const conclusions = new WeakMap<FinishedRun, Conclusion | undefined>()

@@ -7,7 +7,7 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type DhtOperation, formatHopCount, toCheckedDhtLookup } from '../../../protocols/dht/lookupResults.ts'
 import { say } from '../../sentence.ts'
 import type { RunMeasure } from '../../story/labStory.ts'
-import { createBadFinding, type RunFinding } from '../../story/storyParts.ts'
+import { createBadFinding, type RunFinding, stepOfFirstChange } from '../../story/storyParts.ts'
 import { dhtNodeInSentence as node, fewDhtNodesInSentence as nodes } from '../sentences.ts'
 import {
   type DhtStoryRules,
@@ -114,6 +114,13 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
             : say`${lossClause}, so the read ended at ${node(owner)}`
     return report('valueMissing', 'finds no value', cause, holders.length > 0)
   }
+  const hasSentSince = (id: DhtId) => recording.messages.some((sent) => sent.from === id && sent.sentStep > startStep)
+  if (!request.ok && verb !== 'get' && isNodeCrashed(frame, owner)) {
+    const cause = hasSentSince(owner)
+      ? 'it crashed just after it had answered'
+      : 'no node on the path knew of that crash'
+    return report('wrongOwner', `returns node ${owner}, which is down`, [cause])
+  }
   if (!request.ok && verb !== 'get') {
     const responsible = rules.findOwner(frame, key)
     const cause = lossClause
@@ -128,20 +135,27 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
     .findLast((other) => other.do === verb && other.key === key && other.from === from && other.value === value)?.hops
   const distance = `${formatHopCount(hops)}${typeof earlier === 'number' && earlier !== hops ? ` instead of ${earlier}` : ''}`
   const outcome = verb === 'get' ? `returns ${value}` : `reaches node ${owner}`
-  const isReplica = verb === 'get' && crashedHolders.length > 0 && holders.includes(owner)
+  const isReplica = verb === 'get' && crashedHolders.length > 0 && liveHolders.includes(owner)
   const down = distinctItems(membershipChanges.map((step) => step.node as DhtId)).filter((id) =>
     isNodeCrashed(frame, id),
   )
 
+  const helper = down.find((id) => [...path, owner].includes(id) && hasSentSince(id))
+  if (stepOfFirstChange(run) > endStep)
+    return report('requestAnswered', `${outcome} in ${distance}`, ['it had finished before your change'], false)
   const cause = isReplica
     ? say`${node(owner)} has a replica and answers in place of the crashed ${nodes(crashedHolders)}`
     : timeout
       ? say`${node(timeout.from)} routed around ${node(timeout.to)} after a timeout`
-      : hops === 0
-        ? say`${node(from)}, where it started, can answer it itself`
-        : !loss && down.length > 0 && !down.some((id) => path.includes(id))
-          ? say`its path avoids ${down.length > 3 ? 'all crashed nodes' : say`the crashed ${nodes(down)}`}`
-          : [rules.describeRouting((operation.description as { routing?: string }).routing)]
+      : helper !== undefined
+        ? say`${node(helper)} had already done its part before it crashed`
+        : loss?.lost === 'receiverDown'
+          ? say`${node(owner)} replied, so it needed no reply from the crashed ${node(loss.to)}`
+          : hops === 0
+            ? say`${node(from)}, where it started, can answer it itself`
+            : !loss && down.length > 0 && !down.some((id) => path.includes(id))
+              ? say`its path avoids ${down.length > 3 ? 'all crashed nodes' : say`the crashed ${nodes(down)}`}`
+              : [rules.describeRouting((operation.description as { routing?: string }).routing)]
   return report('requestAnswered', `${isReplica || timeout ? 'still ' : ''}${outcome} in ${distance}`, cause, false)
 }
 
@@ -169,7 +183,16 @@ export function measureLatestDhtRequest({ end }: FinishedDhtRun): RunMeasure[] {
     const isWrong = !ok && request.do !== 'get'
     return {
       label: capitalize(nameDhtRequest(request)),
-      value: hops === null ? 'No answer' : isEmpty ? 'No value' : isWrong ? 'Wrong node' : formatHopCount(hops),
+      value:
+        hops === null
+          ? 'No answer'
+          : isEmpty
+            ? 'No value'
+            : isWrong
+              ? isNodeCrashed(end, owner ?? from)
+                ? 'Crashed node'
+                : 'Wrong node'
+              : formatHopCount(hops),
       isBad: isEmpty || isWrong,
       evidence: [owner ?? from],
     }

@@ -32,7 +32,7 @@ export function describeJobResult(run: FinishedJobRun): Sentence {
   if (isWordCount && pairs === rows)
     return say`${changedValueInSentence(outcome)}. Every count is 1, because reduce adds up only words that map emits in the same spelling${run.scenario.config.words === 'plain' ? '' : ', including case and punctuation'}.`
   if (first.values.length === 1)
-    return say`${changedValueInSentence(outcome)}. No key comes from two map tasks, so each list has one value: reducer ${task} gets ${values} for ${key}.`
+    return say`${changedValueInSentence(outcome)}${isWordCount && run.scenario.config.words !== 'plain' ? ', with case and punctuation kept' : ''}. ${job?.maps.length === 1 ? 'The input fits into one map task' : 'No key comes from two map tasks'}, so reducer ${task} gets only ${values} for ${key}.`
   const isMostFrequent = isWordCount && keys.every((other) => other === first || other.total < first.total)
   return isSum
     ? say`${changedValueInSentence(outcome)}. ${isMostFrequent ? `The most frequent word, ${key},` : `The ${isWordCount ? 'word' : 'key'} ${key}`} gets the total ${first.total}, because the shuffle brings its values ${values} to reducer ${task}, which adds them up.`
@@ -82,5 +82,10 @@ export function describeEffectOfJobSetting(run: FinishedJobRun): Sentence | unde
     return say`${changedValueInSentence(`The job writes its output to ${count(scenario.config.reducers, 'file')}`)}, because each reducer writes one file. All values of a key still go to one reducer, so the job gives the correct output ${formatJobDelay(run)}.`
   const name = Object.keys(PARAMETER_EFFECTS).find((parameter) => changed.includes(parameter))
   if (name === undefined) return undefined
-  return say`With ${now?.[name] ?? ''}${changed.length > 1 ? ' and your other settings' : ''}, ${changedValueInSentence(`the job gives the correct output ${formatJobDelay(run)}`)}. ${PARAMETER_EFFECTS[name] ?? ''}.`
+  const isOversized =
+    name === 'workers' && Math.min(summary.workers.length, old.workers.length) >= (summary.job?.maps.length ?? 0)
+  const effect = isOversized
+    ? 'Every map task can have its own worker in both runs, so the number of workers hardly matters'
+    : PARAMETER_EFFECTS[name]
+  return say`With ${now?.[name] ?? ''}${changed.length > 1 ? ' and your other settings' : ''}, ${changedValueInSentence(`the job gives the correct output ${formatJobDelay(run)}`)}. ${effect ?? ''}.`
 }

@@ -107,10 +107,8 @@ export function concludeMesosSchedule(run: FinishedMesosRun, all: Tasks): Conclu
     kind,
     says: say`${changedValueInSentence(progress)}. ${cause}.`,
   })
-  const [change] = run.changes
-  const isNew = ({ framework, name }: MesosTaskHistory) =>
-    change !== undefined &&
-    frameworkStateOf(run.recording.frame(change.step.index - 1), framework)?.tasks[name] === undefined
+  const before = run.changes.length > 0 ? run.original?.end : undefined
+  const isNew = ({ framework, name }: MesosTaskHistory) => before && !frameworkStateOf(before, framework)?.tasks[name]
   const added = all.filter(isNew)
   const tasks = added.length > 0 ? added : all
   const resized = added.length === 0 && explainAgentChange(run, all)

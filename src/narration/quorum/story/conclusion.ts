@@ -22,7 +22,10 @@ export function concludeQuorumRun(run: FinishedQuorumRun): Conclusion {
   const state = explainFinalReplicas(run)
   const lead = chooseLead(run, state)
   const first = stateQuorumOutcome(lead)
-  const seconds = [...listFollowUps(run, lead), state && state !== lead && stateQuorumOutcome(state, false)]
+  const ending = state && state !== lead && stateQuorumOutcome(state, false)
+  // A partition that did not cause the lead shows in the replicas.
+  const isPartitionNews = run.end.networkPartition && run.changes.length > 0 && !/partition/.test(sentenceToText(first))
+  const seconds = [isPartitionNews && ending, ...listFollowUps(run, lead), ending]
   const candidates = [...seconds.flatMap((second) => (second ? [say`${first} ${second}`] : [])), first]
   const says = candidates.find((text) => sentenceToText(text).length <= MAX_CONCLUSION_LENGTH)
   return { kind: lead.kind, says: says ?? [...first.slice(0, 1), '.'] }
@@ -52,7 +55,10 @@ function chooseLead(run: FinishedQuorumRun, state: RunFinding | undefined): Lead
   if (difference && original && hasStaleRead(original) && !hasStaleRead(run))
     return { ...difference, outcome: `no read is stale anymore: ${difference.outcome}` }
   if (difference) return difference
-  if (state && changes.length === 0 && original && isStateNew) return state
+  if (state && changes.length === 0 && original && isStateNew)
+    return state.kind === 'replicasDiffer'
+      ? { ...state, cause: say`${state.cause}, and with your settings nothing repairs it` }
+      : state
   const change = changes.findLast(({ action }) => !/delay|duplicate/.test(action.do)) ?? changes.at(-1)
   if (change && original) return explainHarmlessChange(run, change)
   const notable = findings.find(({ isBad }) => isBad) ?? findings.find(({ kind }) => /siblings|sloppy/.test(kind))

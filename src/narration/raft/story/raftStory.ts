@@ -70,7 +70,7 @@ function suggest({ end, scenario }: FinishedRaftRun): SuggestedChange<RaftConfig
     }
   if (down !== undefined)
     return {
-      question: leader ? `How does ${down} catch up when it recovers?` : `Is ${down} enough to form a majority again?`,
+      question: leader ? `How does ${down} catch up when it recovers?` : `Is a leader elected if ${down} recovers?`,
       label: `Recover ${down}`,
       actions: [{ do: 'recover', node: down }],
     }

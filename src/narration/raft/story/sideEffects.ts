@@ -26,6 +26,15 @@ export function explainEffectOfRaftChange(
       run.end.networkPartition &&
       (explainIsolatedServers(run, leader) ?? say`The partition separates the leader from no live server.`)
     )
+  if (action.do === 'heal') {
+    const [old] =
+      raftServersOf(run.recording.frame(step.index)).find(
+        ([name, { role }]) => role === 'leader' && run.end.state(name)?.role === 'follower',
+      ) ?? []
+    return old
+      ? say`After the partition healed, the old leader ${nodeInSentence(old)} saw a higher term and stepped down.`
+      : undefined
+  }
   if (action.do === 'hold') return say`The timers are frozen, so no server sends heartbeats or times out.`
   const { node } = step
   const state = node === null ? undefined : run.end.state(node)

@@ -106,3 +106,12 @@ test('the conclusion of a random change agrees with the result', { tags: ['slow'
     { numRuns: 200 },
   )
 })
+
+test.each([
+  ['overlays-can-lookup', 21, 3, /returns node 21, which is down, because it crashed just after it had answered/],
+  ['overlays-pastry-lookup', 29, 2, /node 29 had already done its part before it crashed/],
+  ['overlays-kademlia-lookup', 21, 2, /returns V20 .*node 23 replied, so it needed no reply from the crashed node 21/],
+])('in %s, a crash of node %i after its part is not blamed on the routing', (name, node, keyStep, expected) => {
+  const at_step = changeLesson(name).keySteps[keyStep].step
+  expect(changeLesson(name, { actions: [{ do: 'crash', node, at_step }] }).conclusion).toMatch(expected)
+})

@@ -53,3 +53,9 @@ test('the conclusion of a randomly changed run agrees with its result', { tags: 
     { numRuns: 60 },
   )
 })
+
+test('healing a partition makes the old leader step down', () => {
+  const at_step = changeLesson('raft-minority').keySteps[2].step
+  const { conclusion } = changeLesson('raft-minority', { actions: [{ do: 'heal', at_step }] })
+  expect(conclusion).toMatch(/After the partition healed, the old leader S1 saw a higher term and stepped down/)
+})
