@@ -141,6 +141,19 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
   )
 
   const helper = down.find((id) => [...path, owner].includes(id) && hasSentSince(id))
+  const oldOwner = run.original?.end.operations
+    .map(toCheckedDhtLookup)
+    .findLast((other) => other.key === key && other.do === verb)?.owner
+  if (
+    verb !== 'get' &&
+    typeof oldOwner === 'number' &&
+    oldOwner !== owner &&
+    frame.status(oldOwner) !== undefined &&
+    !isNodeUp(frame, oldOwner)
+  ) {
+    const cause = say`${node(oldOwner)} ${describeDhtAbsence(run, oldOwner)}, which makes ${node(owner)} responsible for the key`
+    return report('requestAnswered', `${outcome} instead of node ${oldOwner}`, cause, false)
+  }
   if (stepOfFirstChange(run) > endStep)
     return report('requestAnswered', `${outcome} in ${distance}`, ['it had finished before your change'], false)
   const cause = isReplica

@@ -29,7 +29,7 @@ function measure(run: FinishedHdfsRun): RunMeasure[] {
       evidence: isNodeUp(end, NAMENODE) ? [] : [NAMENODE],
     },
     {
-      label: 'Fewest live replicas',
+      label: 'Fewest live replicas now',
       value: `${live?.length ?? 'No blocks'}`,
       isBad: live !== undefined && live.length < scenario.config.replication,
       evidence: live?.length ? live : replicas,

@@ -1,6 +1,6 @@
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
-import { distinctItems, filterByKind } from '../../../engine/text/collections.ts'
+import { distinctItems, filterByKind, withoutItems } from '../../../engine/text/collections.ts'
 import { isPartitionedFromMesosLeader, leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { AGENT_REREGISTRATION_TIMEOUT_us, MAX_MISSED_AGENT_REPORTS } from '../../../protocols/mesos/master/agents.ts'
 import type { MesosMessageOf } from '../../../protocols/mesos/messages.ts'
@@ -82,10 +82,12 @@ export function concludeLostMesosTasks(run: FinishedMesosRun, tasks: Tasks): Con
   const where = hosts.length > 2 ? `${hosts.length} agents` : nodesInSentence(hosts)
   const waiting = lost.filter(({ execution }) => execution === undefined)
   const retry = waiting.length === 0 ? say`then ran on ${where}` : 'must run again'
+  const others = withoutItems(tasks, lost).filter(({ attempt }) => attempt > 1)
+  const also = others.length > 0 ? `, and ${nameMesosTasks(others)} also needed a second launch` : ''
   const progress = summarizeMesosProgress(run).replace(/^The /, 'the ')
   return {
     kind: 'tasksLost',
-    says: say`${describeLoss(lost)} on ${nodeInSentence(last.agent)} and ${retry}. ${explainDetection(run, last.agent, last.step)}${waiting.length > 0 ? '' : `, and ${progress}`}.`,
+    says: say`${describeLoss(lost)} on ${nodeInSentence(last.agent)} and ${retry}${also}. ${explainDetection(run, last.agent, last.step)}${waiting.length > 0 ? '' : `, and ${progress}`}.`,
   }
 }
 

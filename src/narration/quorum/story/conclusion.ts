@@ -39,7 +39,7 @@ function chooseLead(run: FinishedQuorumRun, state: RunFinding | undefined): Lead
   const harm = changed.find(({ isBad }) => isBad) ?? (state?.isBad && isStateNew ? state : undefined)
   const staleReads = filterByKind(findings, 'staleRead')
   if (harm && harm === staleReads[1])
-    return { ...harm, outcome: harm.outcome.replace(' returns', ' is stale too and returns') }
+    return { ...harm, outcome: harm.outcome.replace(' returns', ', like an earlier one, returns') }
   if (harm) return harm
   const crashedClient = changes.find(
     ({ step }) => step.kind === 'crash' && end.state(step.node ?? '')?.role === 'client',

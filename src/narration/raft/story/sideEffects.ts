@@ -21,11 +21,13 @@ export function explainEffectOfRaftChange(
 ): Sentence | undefined {
   const { action, step } = change
   if (action.message !== undefined) return explainMessageFault(run, change)
-  if (action.do === 'partition')
-    return (
-      run.end.networkPartition &&
-      (explainIsolatedServers(run, leader) ?? say`The partition separates the leader from no live server.`)
-    )
+  if (action.do === 'partition') {
+    const heal = run.recording.steps.find(({ kind, index }) => kind === 'heal' && index > step.index)
+    if (run.end.networkPartition || heal === undefined)
+      return explainIsolatedServers(run, leader) ?? say`The partition separates the leader from no live server.`
+    const isSameLeader = run.recording.stateAt(leader[0], step.index)?.role === 'leader'
+    return say`The partition healed after ${Math.round((heal.time_us - step.time_us) / 1000)} ms, ${isSameLeader ? 'and the leader stayed the same' : 'so all servers can reach the leader again'}.`
+  }
   if (action.do === 'heal') {
     const [old] =
       raftServersOf(run.recording.frame(step.index)).find(

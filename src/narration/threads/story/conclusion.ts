@@ -95,10 +95,14 @@ export function concludeThreadsRun(run: FinishedThreadsRun): Conclusion {
   const [failure, luck] = FAULTY_VARIANTS[program]
   const conclude = (kind: string, says: Sentence): Conclusion => ({ kind, says })
 
+  const direct = namesOfItems(
+    snapshot.threads.filter((thread) => snapshot.waitsFor(thread).some((other) => killed.includes(other))),
+  )
+  const isChain = direct.length > 0 && direct.length < blockedByKilled.length
   if (blockedByKilled.length > 0)
     return conclude(
       'blockedByKilled',
-      say`${wrongValueInSentence(`${blockedByKilled.length === 1 ? `Thread ${blockedByKilled[0]} is` : `${blockedByKilled.length} threads are`} blocked forever`)}, because ${describeKilled(snapshot)}. ${describeWaits(snapshot, blockedByKilled)}.`,
+      say`${wrongValueInSentence(`${blockedByKilled.length === 1 ? `Thread ${blockedByKilled[0]} is` : `${blockedByKilled.length} threads are`} blocked forever`)}, because ${describeKilled(snapshot)}. ${describeWaits(snapshot, isChain ? direct : blockedByKilled)}${isChain ? ', and each of the others waits for a thread that is blocked' : ''}.`,
     )
   if (deadlockCycle.length > 1) {
     const lock = code.program.lockNoun ?? 'lock'

@@ -61,10 +61,14 @@ function explainSideEffect(run: FinishedWebTiersRun): Sentence {
   const jobs = end.state(BACKGROUND_JOBS_NODE)
   if (jobs?.role === 'jobs' && jobs.input !== null && isNodeCrashed(end, BACKGROUND_JOBS_NODE))
     return say` The crash stopped the index rebuild, but no user waits for that job.`
+  if (changes.at(-1)?.step.kind === 'crash' && changes.at(-1)?.step.node === BACKGROUND_JOBS_NODE)
+    return say` The crashed node runs only background jobs, so no request waits for it.`
   if (!end.operations.every((operation) => endsAsBefore(run, operation))) return []
   const { action, step } = changes.findLast(({ step }) => step.kind !== 'recover' && step.kind !== 'heal') ?? {}
   if (step === undefined || action?.do === 'rebuild') return []
   if (step.kind === 'duplicate') return say` The duplicate delayed no reply, because only the first answer counts.`
+  if (step.kind === 'crash' && !recording.messages.some(({ to, lost }) => lost && to === step.node))
+    return say` The crash delayed no reply, because no later message went to ${nameWebTiersNode(step.node as string)}.`
   const unneeded =
     step.kind === 'partition'
       ? 'a blocked message'

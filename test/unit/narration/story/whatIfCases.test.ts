@@ -28,7 +28,7 @@ const CONCLUSIONS = {
   'quorum-overlap-w3': /v2 times out.*W = 3.*N3 was lost.*returns v2.*not undone/,
   'quorum-put-second-replica-crashes': /1 of W = 2.*N3 refused.*N4 was down.*returns V14.*not undone on N1/,
   'quorum-repair-dropped': /does not affect.*second read returns V14.*N4.*read repair.*N3/,
-  'quorum-sloppy-fallback-crashes': /second read is stale too and returns NIL.*only a and c.*d is down/,
+  'quorum-sloppy-fallback-crashes': /second read, like an earlier one, returns NIL.*only a and c.*d is down/,
   'raft-majority-down': /No leader can be elected.*only S4 and S5 are up.*3 of 5/,
   'raft-new-leader-crashes': /S2 becomes the leader of term 4.*majority.*Term 3.*split the vote/,
   'spark-cached-executor-crashes': /same results 2.7 s later.*cached partition 1.*E1 followed the lineage/,

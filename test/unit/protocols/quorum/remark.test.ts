@@ -20,7 +20,7 @@ describe('the narration explains a wrong read result', () => {
     const [first] = remarked(publicScenario('quorum-stale-read'))
     expect(first).toMatchObject({ client: 'reader', value: 'v1', isFresh: false })
     expect(first.narration).toMatchInlineSnapshot(
-      `"The reader has 1 of 1 response, so get(k14) returns v1: a stale read, because it misses the write of v2."`,
+      `"The reader has 1 of 1 response, so get(k14) returns v1: a stale read, although the write of v2 had completed."`,
     )
   })
 
@@ -29,7 +29,7 @@ describe('the narration explains a wrong read result', () => {
     const gets = remarked(quorumScenario(actions, { config: { r: 1 } }))
     expect(gets).toMatchObject([{ client: 'reader', value: null, isFresh: false }])
     expect(gets[0].narration).toMatchInlineSnapshot(
-      `"The reader has 1 of 1 response, so get(K14) returns NIL: a stale read, because it misses the write of V14."`,
+      `"The reader has 1 of 1 response, so get(K14) returns NIL: a stale read, although the write of V14 had completed."`,
     )
   })
 
