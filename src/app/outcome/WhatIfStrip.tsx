@@ -1,5 +1,7 @@
 import { GitBranch, Undo2 } from 'lucide-react'
 import { useMemo } from 'react'
+import { hasEditedCode } from '../../narration/story/editDescription.ts'
+import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
@@ -16,7 +18,7 @@ export function WhatIfStrip({ opened }: { opened?: LoadedRun }) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the changes do not depend on the cursor
   const changes = useMemo(() => opened && describeChangesOfRun(opened), [opened?.recording, opened?.isRecording]) // oxlint-disable-line react-hooks/exhaustive-deps
   if (asked === undefined && changes === undefined) return null
-  const hasLesson = asked?.lessonPath ?? opened?.source.builtIn ?? opened?.scenario.basedOn
+  const hasLesson = asked?.lessonPath ?? opened?.source.builtIn ?? (opened && findLessonToReturnTo(opened))
   const goBack = () => {
     forgetAskedQuestion()
     if (isLecture) returnToLectureScreen()
@@ -44,9 +46,17 @@ export function WhatIfStrip({ opened }: { opened?: LoadedRun }) {
   )
 }
 
-function returnToOriginalRun({ scenario: { lab, basedOn }, tree, branch }: LoadedRun): void {
-  if (basedOn !== undefined) {
-    navigateToPath(`/${lab}/${basedOn}`)
+/** A branch of the user's own code leads back to the run of that code, because the lesson would replace the code. */
+function findLessonToReturnTo({ protocol, scenario, branch }: LoadedRun): string | undefined {
+  const lesson = getCachedBuiltInScenario(scenario.basedOn)
+  return branch > 0 && lesson && hasEditedCode(protocol, scenario, lesson) ? undefined : scenario.basedOn
+}
+
+function returnToOriginalRun(opened: LoadedRun): void {
+  const { scenario, tree, branch } = opened
+  const lesson = findLessonToReturnTo(opened)
+  if (lesson !== undefined) {
+    navigateToPath(`/${scenario.lab}/${lesson}`)
     return
   }
   mainSession.getState().switchTo(0)

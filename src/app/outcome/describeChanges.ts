@@ -22,6 +22,7 @@ export function describeChangesOfRun(opened: LoadedRun): string | undefined {
   const builtIn = getCachedBuiltInScenario(builtInScenarioNameOf(opened))
   const lesson = builtIn?.lab === scenario.lab && builtIn.beats !== undefined ? builtIn : undefined
   if (scenario.goal !== undefined || (branch === 0 && (lesson === undefined || opened.source.builtIn))) return undefined
+  if (opened.tree.branch(branch).origin?.way) return 'the events happen in the order that the model checker found'
   const original = lesson ?? opened.scenario
   const settings = findEditedScenarioParameters(protocol, scenario, original).map(({ now }) => now)
   // The quorum sliders write their own actions and key steps, so those actions are not the user's.
@@ -45,6 +46,7 @@ const PAST_TENSE: Readonly<Record<string, string>> = {
   delay: 'delayed',
   duplicate: 'duplicated',
   deliver: 'delivered',
+  fire: 'fired a timer at',
   partition: 'partitioned the network',
   heal: 'healed the network',
 }

@@ -3,7 +3,7 @@ import { Recorder } from '../../engine/record/recorder.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep } from '../../engine/record/step.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { producesSameRun, serializeScenarioAction } from './editDescription.ts'
+import { hasEditedCode, producesSameRun, serializeScenarioAction } from './editDescription.ts'
 import type { AnyProtocol, FinishedRun, ReportedFact, UserChange } from './labStory.ts'
 
 /** Both limits keep the explanation of a run from blocking the page. */
@@ -22,7 +22,7 @@ export function createFinishedRun(
   recording: Recording,
   builtIn?: Scenario,
 ): FinishedRun {
-  const before = findOriginalScenario(scenario, builtIn)
+  const before = findOriginalScenario(protocol, scenario, builtIn)
   let factsByKind: Map<string, ReportedFact<Fact>[]> | undefined
   const facts = (kind: string) => {
     if (recording.timelinePositionOf(recording.length) > MAX_STEPS_WITH_FACTS) return undefined
@@ -41,9 +41,22 @@ export function createFinishedRun(
   }
 }
 
-/** Returns the scenario before the user's changes, or undefined if it is unchanged. */
-function findOriginalScenario(scenario: Scenario, builtIn: Scenario | undefined): Scenario | undefined {
-  if (builtIn?.lab === scenario.lab) return producesSameRun(scenario, builtIn) ? undefined : builtIn
+/**
+ * Returns the scenario before the user's changes, or undefined if it is unchanged. Actions in the user's own code are
+ * compared with a run of that code, and a lesson with other nodes is not comparable at all.
+ */
+function findOriginalScenario(
+  protocol: AnyProtocol,
+  scenario: Scenario,
+  builtIn: Scenario | undefined,
+): Scenario | undefined {
+  if (builtIn?.lab === scenario.lab) {
+    const listNodes = (one: Scenario) => Array.from(protocol.initialNodes(one), ([address]) => address).join()
+    const isOwnCode =
+      hasEditedCode(protocol, scenario, builtIn) &&
+      (findActionsAddedByUser(scenario.actions, builtIn).size > 0 || listNodes(scenario) !== listNodes(builtIn))
+    if (!isOwnCode) return producesSameRun(scenario, builtIn) ? undefined : builtIn
+  }
   // Key steps without `changed_at_step` were written for the run with all its actions.
   const changedAtStep = scenario.changed_at_step ?? (scenario.beats ? Infinity : 0)
   const actions = scenario.actions.filter(({ at_step }) => at_step === undefined || at_step + 1 < changedAtStep)
