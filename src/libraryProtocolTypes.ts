@@ -35,6 +35,8 @@ export interface ProtocolContext<Message = DefaultMessage> {
   choose<const Option extends PlainValue>(options: readonly Option[]): Option
   /** Sets the text that describes this step. */
   say(text: string): void
+  /** Marks a line of `pseudocode` as running, and shows the values beside it. */
+  line(name: string, ...values: readonly PlainValue[]): void
 }
 
 /** Code that runs when a user clicks the command's button. */
@@ -93,6 +95,33 @@ export interface ProtocolRunSummary<State = object, Message = PlainValue> {
   formatNodes(names: readonly string[]): string
 }
 
+/** Describes how the figure draws a protocol. Every function returns plain data, or nothing to keep the default. */
+export interface ProtocolView<State = object, Message = DefaultMessage> {
+  /** These words are drawn as colored chips wherever they appear. */
+  readonly colors?: Readonly<Record<string, `value-${'red' | 'blue' | 'green' | 'plum' | 'brown'}`>>
+  node?(
+    state: Readonly<State>,
+    id: string,
+  ):
+    | {
+        readonly role?: string
+        /** The nodes of one group are drawn side by side. */
+        readonly group?: string
+        readonly status?: string | readonly [word: string, tone: 'idle' | 'waiting' | 'working' | 'done' | 'blocked']
+        readonly fields?: Readonly<Record<string, PlainValue>>
+      }
+    | undefined
+  message?(
+    message: Message,
+  ): { readonly label?: string; readonly fields?: Readonly<Record<string, PlainValue>> } | undefined
+  /** Returns the sets of nodes to outline. `state` belongs to the node that ran in the step, and is empty if none ran. */
+  sets?(
+    state: Partial<Readonly<State>>,
+    all: readonly Readonly<State>[],
+    crashed: readonly string[],
+  ): readonly { readonly nodes: readonly string[]; readonly label?: string }[] | undefined
+}
+
 /** The default export of a protocol file. The handlers change `state` in place. */
 export interface ProtocolDefinition<State extends object = object, Message = DefaultMessage> {
   readonly nodes: readonly string[]
@@ -116,6 +145,13 @@ export interface ProtocolDefinition<State extends object = object, Message = Def
   >
   /** Conditions that must be true after every step. `all` lists the states in the order of `nodes`. */
   readonly invariants?: Readonly<Record<string, (all: readonly Readonly<NoInfer<State>>[]) => boolean>>
+  /** End conditions, which must be true whenever nothing more can happen. `crashed` names the nodes that are down. */
+  readonly eventually?: Readonly<
+    Record<string, (all: readonly Readonly<NoInfer<State>>[], crashed: readonly string[]) => boolean>
+  >
+  /** The procedures that the Code panel shows, by title. Each maps the names for `ctx.line` to the text of its lines. */
+  readonly pseudocode?: Readonly<Record<string, Readonly<Record<string, string>>>>
+  readonly view?: ProtocolView<NoInfer<State>, Message>
   /**
    * Returns the outcome of a finished run and its cause, in at most 260 characters. `*text*` is highlighted, and `[A]`
    * is drawn as the node A. If it returns nothing, the page writes the text.

@@ -65,10 +65,12 @@ export interface CheckBounds {
   readonly rounds: number
   /** The maximum number of timers that fire while messages are still in flight. */
   readonly timeouts: number
+  /** In your own protocol, how often each command may run at each node. */
+  readonly repeats?: number
 }
 
 export interface CheckOptions extends ProtocolOptions, Partial<CheckBounds> {
-  /** The name of the invariant to check. By default, all safety invariants are checked. */
+  /** The name of the invariant to check. By default, all safety invariants and end conditions are checked. */
   readonly property?: string
   /** Whether each action finishes before the next action starts. */
   readonly settle?: boolean
@@ -99,6 +101,12 @@ export interface CheckResult {
    * `timeouts` limit. The search did not check what happens when that timer fires.
    */
   readonly reachedTimeoutLimit?: true
+  /** Set if a random run found the violation, and not the exhaustive search. */
+  readonly foundByRandomRun?: true
+  /** If the search has reached the limit `states`, the number of random runs that found no violation either. */
+  readonly randomRuns?: number
+  /** For a violation in your own protocol, one or two sentences that say what went wrong. */
+  readonly conclusion?: string
   /** Reasons why the check of your own protocol may prove little, for example because no node's state ever changes. */
   readonly warnings?: readonly string[]
   /** Sentences that describe which runs the search covers. */

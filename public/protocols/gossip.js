@@ -17,12 +17,15 @@ export default {
     ctx.send(peer, { type: 'rumor', version: state.version })
     state.roundsLeft--
     if (state.roundsLeft > 0) ctx.setTimer('round', ROUND_MS)
+    ctx.line('send', peer)
     ctx.say(`${ctx.self} picks ${peer} at random and sends version ${state.version}.`)
   },
   onMessage(state, { version }, from, ctx) {
+    ctx.line('compare', `${version} > ${state.version}?`)
     // Break it: replace > with !==, and run the model checker.
     if (version > state.version) {
       spread(state, version, ctx)
+      ctx.line('take', version)
       ctx.say(`${ctx.self} takes version ${version} from ${from} and will spread it.`)
     } else {
       ctx.say(`${ctx.self} ignores the rumor: it has version ${state.version}.`)
@@ -34,12 +37,29 @@ export default {
     // Some node still has the last version that A published.
     NoLostUpdate: (all) => all.some((s) => s.version === all[0].published),
   },
+  pseudocode: {
+    gossip: {
+      publish: 'on publish: take a new version',
+      compare: 'on rumor: if its version is newer',
+      take: '  take it, and start 3 rounds',
+      send: 'each round: tell a random peer',
+    },
+  },
+  view: {
+    node: ({ version, roundsLeft }, id) => ({
+      role: id === 'A' ? 'Publisher' : 'Peer',
+      status: roundsLeft > 0 ? ['Spreading', 'working'] : version > 0 ? ['Informed', 'done'] : 'Idle',
+      fields: { Version: version || 'none', 'Rounds left': roundsLeft },
+    }),
+    message: ({ version }) => ({ label: `version ${version}` }),
+  },
   conclusion,
 }
 
 function publish(state, ctx) {
   state.published++
   spread(state, state.published, ctx)
+  ctx.line('publish', state.version)
   ctx.say(`A publishes version ${state.version}, which no other node has yet.`)
 }
 
@@ -73,6 +93,9 @@ function conclusion(all, run) {
     return `*All ${nodes.length} nodes have version ${latest}*, because the nodes passed it on to random peers.` +
       (fault ? ` Although ${fault.text}, ${reason}.` : '')
   }
+  if (behind.length < nodes.length && behind.every((node) => run.crashed.includes(node)))
+    return `${outcome}, because ${run.formatNodes(behind)} crashed and stayed down. ` +
+      'The rumors still reached every running node.'
   const missed = run.lost.findLast((m) => m.message.version === latest && behind.includes(m.node))
   if (missed)
     return `${outcome}, because ${missed.text}. No other rumor brought that version to [${missed.node}].`

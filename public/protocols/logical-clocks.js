@@ -9,6 +9,7 @@ export default {
   onMessage(state, { lamport, vector }, _from, ctx) {
     state.lamport = Math.max(state.lamport, lamport)
     state.vector = state.vector.map((n, i) => Math.max(n, vector[i]))
+    ctx.line('merge')
     tick(state, ctx)
   },
   commands: {
@@ -25,12 +26,26 @@ export default {
     // Events of one process form a chain, so no vector entry exceeds the Lamport clock.
     LamportCoversVector: (all) => all.every((s) => s.lamport >= Math.max(...s.vector)),
   },
+  pseudocode: {
+    'on each event': {
+      merge: 'on receive: clocks = max(own, sent)',
+      lamport: 'lamport += 1',
+      vector: 'vector[self] += 1',
+      send: 'on send: attach both clocks',
+    },
+  },
+  view: {
+    node: ({ lamport, vector }) => ({ role: 'Process', fields: { Lamport: lamport, Vector: vector } }),
+    message: ({ lamport, vector }) => ({ label: `update(${lamport})`, fields: { vector } }),
+  },
   conclusion,
 }
 
 function tick(state, ctx) {
   state.lamport += 1
   state.vector[NODES.indexOf(ctx.self)] += 1
+  ctx.line('lamport', state.lamport)
+  ctx.line('vector', state.vector)
 }
 
 function sendTo(receiver) {
@@ -39,6 +54,7 @@ function sendTo(receiver) {
     run(state, ctx) {
       tick(state, ctx)
       ctx.send(receiver, { type: 'update', ...state })
+      ctx.line('send')
     },
   }
 }

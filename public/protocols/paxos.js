@@ -34,6 +34,34 @@ export default {
       return new Set(values.filter(Boolean)).size <= 1
     },
   },
+  pseudocode: {
+    proposer: {
+      prepare: 'send prepare(n) to all',
+      wait: 'wait for a majority of promises',
+      reported: 'if a promise reports a value',
+      adopt: '  v = value of highest ballot',
+      own: 'else v = own value',
+      accept: 'send accept(n, v) to all',
+      learn: 'if a majority accepts, learn v',
+    },
+    acceptor: {
+      onPrepare: 'on prepare(n) with n > promised',
+      promise: '  promised = n',
+      report: '  report the last accepted value',
+      onAccept: 'on accept(n, v) with n ≥ promised',
+      store: '  accept v in ballot n',
+      ignore: 'ignore any other message',
+    },
+  },
+  view: {
+    colors: { red: 'value-red', blue: 'value-blue' },
+    node: (state, id) => ACCEPTORS.includes(id) ? viewAcceptor(state) : viewProposer(state, id),
+    message: ({ type, ballot, value, last }) => ({
+      label: `${type}(${ballot})`,
+      fields: type === 'promise' ? { accepted: last?.[1] ?? 'none' } : { value },
+    }),
+    sets: findMajority,
+  },
   conclusion,
 }
 
@@ -43,6 +71,7 @@ function propose(state, ctx) {
   Object.assign(state, { ballot, phase: 1, promises: [], accepts: [], highest: null })
   ctx.clearTimer('propose')
   for (const node of ACCEPTORS) ctx.send(node, { type: 'prepare', ballot })
+  ctx.line('prepare', `n = ${ballot}`)
   ctx.say(`${ctx.self} asks the acceptors to promise ballot ${ballot}.`)
 }
 
@@ -52,13 +81,21 @@ function acceptor(state, { type, ballot, value }, from, ctx) {
     state.promised = ballot
     const last = acceptedBallot ? [acceptedBallot, acceptedValue] : null
     ctx.send(from, { type: 'promise', ballot, last })
+    ctx.line('onPrepare', `${ballot} > ${promised}`)
+    ctx.line('promise', ballot)
+    ctx.line('report', acceptedValue ?? 'none')
     ctx.say(`${ctx.self} promises to ignore ballots below ${ballot}.`)
   } else if (type === 'accept' && ballot >= promised) {
     state.promised = state.acceptedBallot = ballot
     state.acceptedValue = value
     ctx.send(from, { type: 'accepted', ballot, value })
+    ctx.line('onAccept', `${ballot} ≥ ${promised}`)
+    ctx.line('store', value)
     ctx.say(`${ctx.self} accepts ${value}: it has promised no higher ballot.`)
-  } else ctx.say(`${ctx.self} ignores ${from}: it promised ballot ${promised}.`)
+  } else {
+    ctx.line('ignore', `promised ${promised}`)
+    ctx.say(`${ctx.self} ignores ${from}: it promised ballot ${promised}.`)
+  }
 }
 
 function proposer(state, { type, ballot, ...reply }, from, ctx) {
@@ -70,17 +107,58 @@ function proposer(state, { type, ballot, ...reply }, from, ctx) {
   replies.sort() // a fixed order leaves the model checker fewer states
   if (reply.last && reply.last[0] > (state.highest?.[0] ?? 0))
     state.highest = reply.last
+  ctx.line(phase === 1 ? 'wait' : 'learn', replies.join(', '))
   if (!isMajority(replies))
     return ctx.say(`${ctx.self} has one reply, which is not a majority.`)
   if (phase === 2) {
     Object.assign(state, { phase: 0, chosen: reply.value })
     return ctx.say(`${ctx.self} learns that ${reply.value} is chosen.`)
   }
-  // Break it: always use OWN_VALUE[ctx.self], and run the model checker.
-  const value = state.highest?.[1] ?? OWN_VALUE[ctx.self]
+  const value = valueToPropose(state, ctx.self)
   state.phase = 2
   for (const node of ACCEPTORS) ctx.send(node, { type: 'accept', ballot, value })
+  ctx.line('accept')
+  ctx.line('reported', state.highest ? 'yes' : 'no')
+  ctx.line(value === state.highest?.[1] ? 'adopt' : 'own', value)
   ctx.say(`${ctx.self} has a majority of promises, so it proposes ${value}.`)
+}
+
+function valueToPropose(state, id) {
+  // Break it: always return OWN_VALUE[id], and run the model checker.
+  return state.highest?.[1] ?? OWN_VALUE[id]
+}
+
+function viewProposer(state, id) {
+  const { ballot, phase, chosen } = state
+  const resting = chosen ? ['Done', 'done'] : ['Idle', 'idle']
+  return {
+    role: 'Proposer', group: 'proposers',
+    status: [resting, ['Preparing', 'waiting'], ['Proposing', 'working']][phase],
+    fields: {
+      Ballot: ballot || 'none',
+      Proposal: phase === 2 ? valueToPropose(state, id) : (phase === 0 && chosen) || OWN_VALUE[id],
+    },
+  }
+}
+
+function viewAcceptor({ promised, acceptedBallot, acceptedValue }) {
+  return {
+    role: 'Acceptor', group: 'acceptors',
+    status: promised ? [acceptedBallot === promised ? 'Accepted' : 'Promised', 'done'] : 'Idle',
+    fields: {
+      Promised: promised ? `ballot ${promised}` : 'none',
+      Accepted: acceptedValue ? `${acceptedValue} in ballot\u00a0${acceptedBallot}` : 'none',
+    },
+  }
+}
+
+// Outlines the majority that the node of this step counts on, or belongs to.
+function findMajority({ ballot, promises = [], accepts, promised, acceptedBallot }, [, , ...acceptors]) {
+  const voters = ACCEPTORS.filter((_, i) => promised && acceptedBallot === promised &&
+    acceptors[i].acceptedBallot === promised)
+  const [nodes, text] = promised ? [voters, `accepted ballot ${promised}`]
+    : accepts?.length ? [accepts, `accepted ballot ${ballot}`] : [promises, `promised ballot ${ballot}`]
+  if (isMajority(nodes)) return [{ nodes, label: `Majority: ${nodes.length} of 3 ${text}` }]
 }
 
 // Explains the end of a run. If it returns nothing, the page writes the text.

@@ -10,9 +10,11 @@ export default {
   onMessage(state, message, from, ctx) {
     if (message.type === 'ping') {
       ctx.send(from, { type: 'pong' })
+      ctx.line('reply')
       ctx.say(`${ctx.self} replies to ${from} with a pong.`)
     } else {
       state.pongs++
+      ctx.line('count', state.pongs)
       ctx.say(`${ctx.self} counts the pong from ${from}.`)
     }
   },
@@ -23,12 +25,28 @@ export default {
   invariants: {
     NoExtraPongs: (all) => all.every((s) => s.pongs <= s.pings),
   },
+  // Optional: the Code panel shows these lines, and ctx.line marks one.
+  pseudocode: {
+    'ping and pong': {
+      ping: 'send a ping',
+      reply: 'on ping: reply with a pong',
+      count: 'on pong: count it',
+    },
+  },
+  // Optional: the text on each node's card. Without it, the card shows the state.
+  view: {
+    node: (state) => ({
+      status: state.pongs < state.pings ? ['Waiting', 'waiting'] : 'Idle',
+      fields: { 'Pings sent': state.pings, 'Pongs received': state.pongs },
+    }),
+  },
   conclusion,
 }
 
 function ping(state, ctx) {
   state.pings++
   ctx.broadcast({ type: 'ping' })
+  ctx.line('ping')
   ctx.say(`${ctx.self} sends a ping.`)
 }
 

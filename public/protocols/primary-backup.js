@@ -15,6 +15,7 @@ export default {
   onTimer(state, _name, ctx) {
     state.server = 'S2'
     ctx.send('S2', { type: 'request' })
+    ctx.line('retry')
     ctx.say(`${ctx.self} has no reply in time, so the request goes to S2.`)
   },
   onMessage(state, message, from, ctx) {
@@ -22,6 +23,7 @@ export default {
     if (ctx.self === 'S2') return secondServer(state, message, from, ctx)
     state.tickets = [...state.tickets, message.ticket].sort((a, b) => a - b)
     ctx.clearTimer('timeout')
+    ctx.line('keep')
     ctx.say(`${ctx.self} receives ticket ${message.ticket} from ${from}.`)
   },
   commands: { request: { nodes: ['Alice', 'Bob'], run: request } },
@@ -30,25 +32,53 @@ export default {
     UniqueTickets: ([alice, bob]) =>
       !alice.tickets.some((ticket) => bob.tickets.includes(ticket)),
   },
+  pseudocode: {
+    client: { ask: 'ask the server for a ticket', retry: 'on timeout: ask S2 instead', keep: 'on ticket: keep it' },
+    'server S1': {
+      replicate: 'on request: send next ticket to S2',
+      reply: 'on ack: give it to the client',
+      retire: 'on refuse: stop serving',
+    },
+    'server S2': {
+      takeOver: 'on request: take over, give a ticket',
+      refuse: 'on replicate: refuse if primary',
+      store: '  else store the ticket, send ack',
+    },
+  },
+  view: {
+    node: ({ role, lastTicket, server, tickets }) => role ? {
+      role: 'Server', group: 'servers',
+      status: { primary: ['Primary', 'working'], backup: ['Backup', 'waiting'], retired: 'Retired' }[role],
+      fields: { 'Last ticket': lastTicket || 'none' },
+    } : {
+      role: 'Client', group: 'clients',
+      fields: { Server: server, Tickets: tickets.join(', ') || 'none' },
+    },
+    message: ({ type, ticket, client }) => ({ label: ticket ? `${type}(${ticket})` : type, fields: { for: client } }),
+  },
   conclusion,
 }
 
 function request(state, ctx) {
   ctx.send(state.server, { type: 'request' })
   ctx.setTimer('timeout', 60) // milliseconds
+  ctx.line('ask')
   ctx.say(`${ctx.self} asks ${state.server} for a ticket.`)
 }
 
 function firstServer(state, { type, client, ticket }, from, ctx) {
   if (type === 'ack') {
     ctx.send(client, { type: 'ticket', ticket })
+    ctx.line('reply')
     ctx.say(`S1 replies to ${client}, because S2 has stored ticket ${ticket}.`)
   } else if (type === 'refuse') {
     state.role = 'retired'
+    ctx.line('retire')
     ctx.say('S1 stops being the primary, because S2 has taken over.')
   } else if (state.role === 'primary') {
     state.lastTicket++
     ctx.send('S2', { type: 'replicate', client: from, ticket: state.lastTicket })
+    ctx.line('replicate')
     ctx.say(`S1 replicates ticket ${state.lastTicket} before it replies.`)
   } else ctx.say(`S1 ignores ${from}, because it is no longer the primary.`)
 }
@@ -58,15 +88,18 @@ function secondServer(state, { type, client, ticket }, from, ctx) {
     state.role = 'primary'
     state.lastTicket++
     ctx.send(from, { type: 'ticket', ticket: state.lastTicket })
+    ctx.line('takeOver')
     return ctx.say(`S2 acts as the primary and gives ${from} a ticket.`)
   }
   // Break it: replace this condition with false, and run the model checker.
   if (state.role === 'primary') {
     ctx.send('S1', { type: 'refuse' })
+    ctx.line('refuse')
     return ctx.say(`S2 refuses ticket ${ticket}, because it has replaced S1.`)
   }
   state.lastTicket = Math.max(state.lastTicket, ticket)
   ctx.send('S1', { type: 'ack', client, ticket })
+  ctx.line('store')
   ctx.say(`S2 stores ticket ${ticket} and acknowledges it.`)
 }
 

@@ -20,14 +20,17 @@ export default {
   onTimer(state, _name, ctx) { snapshot(state, ctx) },
   onMessage(state, { type, amount }, from, ctx) {
     if (type === 'marker') {
+      ctx.line('close', from)
       if (state.recorded === null) snapshot(state, ctx)
       else ctx.say(`${ctx.self} stops recording the channel from ${from}.`)
       state.recording = state.recording.filter((node) => node !== from)
       return
     }
     state.balance += amount
+    ctx.line('deposit', `$${state.balance}`)
     if (state.recording.includes(from)) {
       state.inChannels += amount
+      ctx.line('count', `$${amount}`)
       ctx.say(`${ctx.self} records $${amount} that came before ${from}'s marker.`)
     } else ctx.say(`${ctx.self} adds $${amount} from ${from} to its balance.`)
   },
@@ -39,6 +42,29 @@ export default {
       all.some((s) => s.recorded === null || s.recording.length > 0) ||
       all.reduce((sum, s) => sum + s.recorded + s.inChannels, 0) === 300,
   },
+  pseudocode: {
+    bank: {
+      transfer: 'send $10 to the next bank',
+      record: 'at first marker: record balance',
+      markers: '  send a marker on each channel',
+      close: 'on marker: stop recording channel',
+      deposit: 'on transfer: add it to the balance',
+      count: '  if recording: count it too',
+    },
+  },
+  view: {
+    node: ({ balance, recorded, inChannels, recording }) => ({
+      role: 'Bank',
+      status: recorded === null ? 'Idle' : recording.length > 0 ? ['Recording', 'working'] : ['Done', 'done'],
+      fields: {
+        Balance: `$${balance}`,
+        Recorded: recorded === null ? 'none' : `$${recorded}`,
+        'In channels': `$${inChannels}`,
+        'Awaits marker': recording.join(', ') || 'none',
+      },
+    }),
+    message: ({ type, amount }) => ({ label: amount ? `$${amount}` : type }),
+  },
   conclusion,
 }
 
@@ -46,6 +72,7 @@ function transfer(state, ctx) {
   if (state.balance < 10) return ctx.say(`${ctx.self} has no money to send.`)
   state.balance -= 10
   ctx.send(NEXT_BANK[ctx.self], { type: 'transfer', amount: 10 })
+  ctx.line('transfer')
   ctx.say(`${ctx.self} sends $10 to ${NEXT_BANK[ctx.self]}.`)
 }
 
@@ -56,6 +83,8 @@ function snapshot(state, ctx) {
   state.recording = [...ctx.peers]
   // A marker separates the messages sent before the snapshot from later ones.
   ctx.broadcast({ type: 'marker' })
+  ctx.line('record', `$${state.balance}`)
+  ctx.line('markers')
   ctx.say(`${ctx.self} records its balance of $${state.balance} and sends markers.`)
 }
 

@@ -17,12 +17,30 @@ export default {
   onMessage(state, _message, _from, ctx) {
     const action = ctx.choose(enabledActions(state))
     takeAction(state, ...action.split(' '))
+    ctx.line(...action.split(' '))
     ctx.say(`The model takes the action ${action}.`)
     requestNextStep(state, ctx)
   },
   invariants: {
     Consistent: ([{ rmState }]) =>
       !RM.some((rm) => rmState[rm] === 'committed') || !RM.some((rm) => rmState[rm] === 'aborted'),
+  },
+  pseudocode: {
+    TPNext: {
+      TMCommit: 'TM: if all have prepared, commit',
+      TMAbort: 'TM: abort',
+      TMRcvPrepared: 'TM: receive Prepared',
+      RMPrepare: 'RM: prepare',
+      RMChooseToAbort: 'RM: abort alone',
+      RMRcvCommitMsg: 'RM: receive Commit',
+      RMRcvAbortMsg: 'RM: receive Abort',
+    },
+  },
+  view: {
+    node: ({ rmState, tmState, msgs }) => ({
+      status: tmState === 'init' ? ['Undecided', 'waiting'] : [msgs.Commit ? 'Commit' : 'Abort', 'done'],
+      fields: rmState,
+    }),
   },
   conclusion,
 }

@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import {
-  EXAMPLE_ADDITIONS_URL,
+  EXAMPLE_COPIES_URL,
   EXAMPLE_SOURCES,
   exampleScenarioUrl,
-  readExampleAdditions,
+  readAllExampleSources,
   readExampleSource,
 } from './sources.ts'
 
@@ -20,4 +20,4 @@ for (const [name, example] of Object.entries(EXAMPLE_SOURCES)) {
   )
 }
 
-writeFileSync(EXAMPLE_ADDITIONS_URL, `${JSON.stringify(readExampleAdditions(), null, 2)}\n`)
+writeFileSync(EXAMPLE_COPIES_URL, `${JSON.stringify(readAllExampleSources(), null, 2)}\n`)

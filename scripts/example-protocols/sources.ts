@@ -24,7 +24,7 @@ export const EXAMPLE_SOURCES: Readonly<Record<string, ExampleSource>> = {
   'custom-paxos-dueling': { file: 'paxos.js' },
   'custom-paxos-broken': {
     file: 'paxos.js',
-    bug: ['the proposer ignores the accepted value in state.highest.', 'const value = OWN_VALUE[ctx.self]'],
+    bug: ['the proposer ignores the accepted value in state.highest.', 'return OWN_VALUE[id]'],
   },
   'custom-snapshot': { file: 'snapshot.js' },
   // The code is correct. This scenario breaks it by turning off `network.fifo`.
@@ -43,8 +43,6 @@ export const EXAMPLE_SOURCES: Readonly<Record<string, ExampleSource>> = {
 
 const EXERCISE_AND_NEXT_LINE = /^( *)\/\/ Break it: .*\n.*/m
 
-const ADDITIONS = /^( {2}conclusion,\n.*?)^\}$.*^(\/\/ Explains the end of a run.*)/ms
-
 /** Returns the JavaScript that belongs in a scenario's `config.source`. */
 export function readExampleSource({ file, bug }: ExampleSource): string {
   const source = readFileSync(new URL(`protocols/${file}`, PUBLIC_FOLDER), 'utf8')
@@ -53,15 +51,13 @@ export function readExampleSource({ file, bug }: ExampleSource): string {
   return source.replace(EXERCISE_AND_NEXT_LINE, (_, indent: string) => `${indent}// Bug: ${bug[0]}\n${indent}${bug[1]}`)
 }
 
-export const EXAMPLE_ADDITIONS_URL = new URL('../../src/narration/custom/story/exampleAdditions.json', import.meta.url)
+export const EXAMPLE_COPIES_URL = new URL('../../src/narration/custom/story/exampleSources.json', import.meta.url)
 
-/** Returns the code that each example has gained since its release: the last members, and the functions at its end. */
-export function readExampleAdditions(): Record<string, { members: string; functions: string }> {
-  const entries = readdirSync(new URL('protocols/', PUBLIC_FOLDER)).map((file) => {
-    const [, members, functions] = ADDITIONS.exec(readExampleSource({ file })) ?? []
-    return [file, { members, functions }]
-  })
-  return Object.fromEntries(entries)
+/** Returns the code of each file by its name, and of each variant with a bug by the name of its scenario. */
+export function readAllExampleSources(): Record<string, string> {
+  const files = readdirSync(new URL('protocols/', PUBLIC_FOLDER)).map((file) => [file, { file }] as const)
+  const variants = Object.entries(EXAMPLE_SOURCES).filter(([, { bug }]) => bug)
+  return Object.fromEntries([...files, ...variants].map(([name, example]) => [name, readExampleSource(example)]))
 }
 
 export const exampleScenarioUrl = (name: string): URL => new URL(`scenarios/${name}.json`, PUBLIC_FOLDER)

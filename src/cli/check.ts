@@ -16,14 +16,15 @@ const BOUND_DESCRIPTIONS: Readonly<Record<keyof ModelCheckBounds, string>> = {
   rounds: 'maximum number of times that periodic timers fire, counted over all nodes',
   timeouts:
     'maximum number of timers that fire early, while messages are still in flight; in your own protocol, every timer counts and the default is 2',
+  repeats: 'in your own protocol, how often each command may run at each node; the default is 1',
 }
 
 export const modelCheckCliOptions: CliOptionSpecs = {
-  property: { description: 'the invariant to check; by default, all safety invariants' },
+  property: { description: 'the invariant to check; by default, all safety invariants and end conditions' },
   ...Object.fromEntries(
     Object.entries(BOUND_DESCRIPTIONS).map(([name, description]) => [
       name,
-      name === 'memory'
+      name === 'memory' || name === 'repeats'
         ? { description }
         : { default: String(DEFAULT_MODEL_CHECK_BOUNDS[name as keyof ModelCheckBounds]), description },
     ]),

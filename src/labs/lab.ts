@@ -205,6 +205,8 @@ export interface LabViews<State = unknown, Config = unknown>
    * report violations, because they belong to the old code.
    */
   readonly useHidesVerdicts?: () => boolean
+  /** Draws the plain parts of a sentence. By default, only glossary terms are marked. */
+  readonly SentenceText?: ComponentType<{ text: string }>
   /** The panes of the side panel. All except Code and Invariants are tabs of the State panel. */
   readonly panes: readonly SidebarPane<Config>[]
   /**

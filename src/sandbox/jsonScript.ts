@@ -1,7 +1,9 @@
+const INFINITY_PLACEHOLDER = /"\\u0000(-?1e999)"/g
+
 /**
  * JavaScript source that defines `copyJson` and `serialize`. Both reject a value that JSON would change silently, with
  * two exceptions: a field that is undefined is omitted, and -0 becomes 0. The script that includes this source must
- * define `refuse` and `LIMITS`.
+ * define `refuse` and `LIMITS`. With `LIMITS.allowsInfinity`, `serialize` writes Infinity as `toJsonWithInfinity` does.
  */
 export const SANDBOX_JSON_HELPERS_SOURCE = `
 const typeOf = (value) => {
@@ -15,6 +17,7 @@ const typeOf = (value) => {
 const JSON_ADVICE = { __proto__: null, Set: 'Use an array instead.', Map: 'Use a plain object instead.', undefined: 'Use null instead.' }
 const formatKey = (key) => (typeof key === 'string' && /^[A-Za-z_$][\\w$]*$/.test(key) ? '.' + key : '[' + stringify(key) + ']')
 
+let hasInfinity = false
 const copyJson = (root, name) => {
   const [path, parents] = [[], []]
   const reject = (type) =>
@@ -25,6 +28,10 @@ const copyJson = (root, name) => {
   const copy = (value) => {
     const type = typeof value
     if (type === 'string' || type === 'boolean' || value === null || (type === 'number' && isFinite(value))) return value
+    if (type === 'number' && LIMITS.allowsInfinity && value === value) {
+      hasInfinity = true
+      return '\\0' + Math.sign(value) + 'e999'
+    }
     if (type !== 'object') reject(typeOf(value))
     if (parents.includes(value)) reject('A circular reference')
     if (parents.length >= LIMITS.nestingDepth) refuse('The ' + name + ' has more than ' + LIMITS.nestingDepth + ' levels of nesting')
@@ -65,6 +72,12 @@ const copyJson = (root, name) => {
 const serialize = (value, name, maxCharacters) => {
   const json = stringify(copyJson(value, name))
   if (json.length > maxCharacters) refuse('The ' + name + ' is larger than ' + maxCharacters + ' characters of JSON')
-  return json
+  return hasInfinity ? json.replace(${INFINITY_PLACEHOLDER}, '$1') : json
 }
 `
+
+/** Writes Infinity as 1e999. That is valid JSON, and `JSON.parse` reads it as Infinity. */
+export const toJsonWithInfinity = (value: unknown): string =>
+  JSON.stringify(value, (_, item) =>
+    item === Infinity || item === -Infinity ? `\0${Math.sign(item)}e999` : item,
+  ).replace(INFINITY_PLACEHOLDER, '$1')

@@ -32,6 +32,7 @@ import { operationGrowth } from './operationGrowth.ts'
 import { measurePage, measurePhone } from './page.ts'
 import { comparePbs } from './pbs.ts'
 import { BASELINE_EVENTS_PER_PROBLEM, measureProblemGeneration } from './problems.ts'
+import { benchmarkTimeToFindBugs } from './seededBugs.ts'
 import { benchmarkSparkPageRank } from './spark.ts'
 import { benchmarkAgainstSpin } from './spin.ts'
 import { measureStreaming } from './streaming.ts'
@@ -353,6 +354,7 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   pbs,
   allocator,
   explorer: () => benchmarkTimeToVerdict(note),
+  bugs: () => benchmarkTimeToFindBugs(note),
   spin: () => benchmarkAgainstSpin(note),
   problems,
   spark: () => benchmarkSparkPageRank(note),

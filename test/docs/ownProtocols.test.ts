@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { check, run } from '../../src/index.ts'
 import { CUSTOM_PROTOCOL_LIMITS } from '../../src/protocols/custom/runtime/limits.ts'
+import { loadProtocolModule } from '../../src/protocols/custom/runtime/protocolSandbox.ts'
 import { readPage, samplesOf } from './support/pages.ts'
 
 const page = readPage('docs/own-protocols.md')
@@ -20,6 +21,12 @@ test('each step of the tutorial has the outcome that the page describes', { tags
     expect.objectContaining({ do: 'crash', node: 'Server' }),
   )
   expect(await outcomeOf(durable, { crashes: 1 })).toBe('holds')
+
+  const additions = samplesOf(page).flatMap(({ text }) => /Keep the other members.\n(.*)\}/s.exec(text)?.[1] ?? [])
+  const whole = durable.replace('  invariants:', `${additions.join('')}$&`)
+  expect(await outcomeOf(whole, {})).toBe('holds')
+  expect(await check(whole, { crashes: 1 })).toMatchObject({ outcome: 'violated', property: 'QueueIsEmpty' })
+  expect(loadProtocolModule(whole).view).not.toHaveProperty('error')
 })
 
 test('the table of limits has the limits of the sandbox', () => {

@@ -1,7 +1,10 @@
+import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
+import { modelChecker } from './locators/analysis.ts'
 import { common } from './locators/common.ts'
 import { customStage } from './locators/customStage.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { protocolEditor } from './locators/protocolEditor.ts'
+import { expect, open, showPanel, test } from './support/fixtures.ts'
 import { clickMoreAction, setViewOption } from './support/stageMenus.ts'
 
 test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
@@ -16,13 +19,13 @@ const SOURCE = `export default {
   invariants: { AtMostOne: (all) => all[0].total <= 1 },
 }`
 
-async function openProtocol(page: Page) {
+async function openProtocol(page: Page, source = SOURCE) {
   await open(page, '#/custom/custom-paxos/0')
   const scenario = {
     schema: 'clusterscope/1',
     lab: 'custom',
     title: 'Counter',
-    config: { source: SOURCE },
+    config: { source },
     actions: [],
   }
   const file = { name: 'counter.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(scenario)) }
@@ -88,4 +91,45 @@ test('switching off FIFO channels edits the scenario', async ({ page }) => {
   await customStage.fifo(page).selectOption('off')
   await expect(common.editedBadge(page)).toBeVisible()
   await expect(customStage.fifo(page)).toHaveValue('off')
+})
+
+test('a view colors the values in the sentence and the figure, and the Code panel shows pseudocode', async ({
+  page,
+}) => {
+  await open(page, '#/custom/custom-paxos/0/x/key-steps')
+  await showPanel(page, 'Code')
+  for (let keyStep = 0; keyStep < 6; keyStep++) await page.keyboard.press('ArrowRight')
+  const proposal = customStage.field(page, 'P2', 'Proposal')
+  await expect(proposal.locator('[data-value-is]')).toHaveText(['blue', 'red'])
+  await expect(common.narration(page).locator('[data-value-chip]')).toHaveText(['blue', 'red'])
+  await expect(page.locator('[data-figure] [data-outline]')).toHaveCount(1)
+  await expect(page.locator('[data-listing] [aria-current]')).toHaveAttribute('data-line', 'pseudocode.adopt')
+})
+
+test('a broken view leaves the raw fields, and console.log shows in the State panel', async ({ page }) => {
+  const members = "view: { node: (s) => s.a.b }, onStart(s) { console.log('<b>total</b>', s.total) },"
+  await openProtocol(page, SOURCE.replace(/^ {2}onStart.*/m, members))
+  await expect(page.locator('[data-view-error]')).toContainText('view.node')
+  await page.keyboard.press('ArrowRight')
+  await expect(page.locator('[data-console] pre')).toHaveText('<b>total</b> 0')
+})
+
+test('one search checks the invariants and end conditions, and a deadlock replays', async ({ page }) => {
+  const source = readFileSync('test/cases/protocols/deadlock.js', 'utf8').replace(
+    '  invariants:',
+    "  eventually: { Done: (all) => all.every((s) => s.mode === 'done') },\n$&",
+  )
+  await open(page, '#/custom/custom-new')
+  await protocolEditor
+    .fileInput(page)
+    .setInputFiles({ name: 'lock.js', mimeType: 'text/javascript', buffer: Buffer.from(source) })
+  await expect(customStage.card(page, 'C')).toBeVisible()
+  await protocolEditor.check(page).click()
+  await expect(page.locator('[data-counterexample-conclusion]')).toContainText(/Done.*waiting/)
+  await modelChecker.replay(page).click()
+  await expect(page.locator('[data-branch]').first()).toHaveAttribute('data-branch', '1')
+  await expect(page.locator('[data-run-verdict]')).toContainText('Done')
+  await page.locator('[data-back-to-lesson]').click()
+  await expect(page.locator('[data-run-verdict]')).toHaveAttribute('data-run-verdict', 'holds')
+  await expect(customStage.card(page, 'C')).toBeVisible()
 })

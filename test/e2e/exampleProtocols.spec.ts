@@ -50,7 +50,6 @@ test('a vote that is not durable breaks two-phase commit only when the search al
   await page.keyboard.insertText(readExampleSource(EXAMPLE_SOURCES['custom-two-phase-commit-broken']))
   await expect(page).not.toHaveURL(/custom-two-phase-commit/)
   await editor.check(page).click()
-  await editor.invariantToCheck(page, INVARIANTS['two-phase-commit']).click()
   await expect(modelChecker.result(page)).toHaveAttribute('data-outcome', 'holds', SEARCH)
   await expect(page.locator('[data-run-verdict]')).toHaveAttribute('data-run-verdict', 'holds')
   await modelChecker.allowCrash(page).click()

@@ -5,17 +5,19 @@ import {
   type ModelCheckReport,
   runModelCheck,
 } from '../../engine/checker/runModelCheck.ts'
+import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { namesOfItems } from '../../engine/text/collections.ts'
 import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNames.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
+import { concludeCounterexample } from '../../narration/story/explainRun.ts'
 import { mapRecordValues } from '../../protocols/collections.ts'
 import { availableHeapMegabytes, createHeapGuard } from './heapLimit.ts'
 import { throwIfInputIsInvalid } from './inputError.ts'
 
-const MAX_BOUNDS: Readonly<ModelCheckBounds> = {
+const MAX_BOUNDS: Required<ModelCheckBounds> = {
   depth: 1_000_000,
   states: 20_000_000,
   memory: 1_000_000,
@@ -24,6 +26,7 @@ const MAX_BOUNDS: Readonly<ModelCheckBounds> = {
   crashes: 255,
   rounds: 255,
   timeouts: 255,
+  repeats: 255,
 }
 
 /** The options of the model checker, as the user gave them. */
@@ -42,12 +45,18 @@ export function modelCheckScenario(
   scenario: Scenario,
   { property, limits, settle, plain, limitPrefix }: CheckRequest,
   onProgress?: ModelCheckProgressListener,
-): ModelCheckReport {
+): ModelCheckReport & { readonly conclusion?: string } {
   const protocol = getLoadedProtocol(scenario.lab)
   const names = namesOfItems(propertySuiteOf(protocol, scenario).properties)
   const errors = [...validatePropertyName(property, names), ...validateLimits(limits, limitPrefix)]
-  if (settle && defaultModelCheckSettings(protocol, scenario, property).isFullyAsynchronous)
+  const isOwnProtocol = defaultModelCheckSettings(protocol, scenario, property).isFullyAsynchronous
+  if (settle && isOwnProtocol)
     errors.push({ path: `${limitPrefix}settle`, text: 'this option is not available for your own protocol' })
+  if (limits.repeats !== undefined && (!isOwnProtocol || Number(limits.repeats) === 0))
+    errors.push({
+      path: `${limitPrefix}repeats`,
+      text: 'this option needs your own protocol and a value of at least 1',
+    })
   throwIfInputIsInvalid(errors)
   const bounds = mapRecordValues(limits, (value) => Number(value))
   const question = createModelCheckQuery(protocol, scenario, 0, {
@@ -58,10 +67,13 @@ export function modelCheckScenario(
   })
   const memory = Math.min(bounds.memory ?? MAX_BOUNDS.memory, availableHeapMegabytes())
   const checkHeap = createHeapGuard()
-  return runModelCheck({ ...question, bounds: { ...question.bounds, memory } }, (progress) => {
+  const report = runModelCheck({ ...question, bounds: { ...question.bounds, memory } }, (progress) => {
     checkHeap()
     onProgress?.(progress)
   })
+  if (!isOwnProtocol || report.counterexample === null) return report
+  const conclusion = concludeCounterexample(protocol, { ...scenario, ...report.counterexample } as Scenario)
+  return { ...report, ...(conclusion && { conclusion: sentenceToText(conclusion) }) }
 }
 
 function validatePropertyName(property: string | undefined, names: readonly string[]): ValidationError[] {

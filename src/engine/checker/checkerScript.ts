@@ -1,3 +1,4 @@
+import { groupItemsBy } from '../groupItemsBy.ts'
 import type { Address } from '../kernel/role.ts'
 import type { ScenarioAction } from '../scenario/scenario.ts'
 import { toCanonicalJson } from '../text/canonical.ts'
@@ -17,17 +18,18 @@ interface ActionSequence {
 export const ENVIRONMENT_ACTION_VERBS = ['crash', 'fail', 'recover', 'partition', 'heal', 'advance']
 
 /**
- * Groups equal user actions into one sequence, because swapping equal actions changes nothing. Each of `extraActions`
- * gets its own sequence, unless it equals a user action.
+ * Groups equal actions into one sequence, because swapping equal actions changes nothing. An action that is in both
+ * lists gets the longer of its two sequences.
  */
 export function groupEqualActions(
   userActions: readonly ScenarioAction[],
   extraActions: readonly ScenarioAction[],
 ): ScenarioAction[][] {
   const keyOf = ({ at_step: _step, at_ms: _time, ...action }: ScenarioAction) => toCanonicalJson(action)
-  const groups = new Map<string, ScenarioAction[]>()
-  for (const action of userActions) groups.set(keyOf(action), [...(groups.get(keyOf(action)) ?? []), action])
-  return [...groups.values(), ...extraActions.filter((action) => !groups.has(keyOf(action))).map((action) => [action])]
+  const groups = groupItemsBy(userActions, keyOf)
+  for (const [key, extra] of groupItemsBy(extraActions, keyOf))
+    if (extra.length > (groups.get(key)?.length ?? 0)) groups.set(key, extra)
+  return [...groups.values()]
 }
 
 /**

@@ -14,15 +14,20 @@ const LIMIT_REASONS: Readonly<Record<ModelCheckLimitKind, string>> = {
 
 export const SHORTER_COUNTEREXAMPLE_NOTICE = 'A shorter counterexample may exist.'
 
+/** Says which search found a violation, and whether its counterexample is a shortest one. */
+export const describeSourceOfCounterexample = ({ foundByRandomRun, mayNotBeShortest }: ModelCheckResult): string =>
+  `${foundByRandomRun ? 'A random run' : 'The exhaustive search'} found it.${mayNotBeShortest ? ` ${SHORTER_COUNTEREXAMPLE_NOTICE}` : ''}`
+
 /** Describes the result of a search that found no violation. The text claims no more than the search has checked. */
 export function formatNoViolationMessage(explored: ModelCheckResult): string {
-  const { outcome, states, limit, temporarilyFalse, waitsForTimers, reachedTimeoutLimit } = explored
+  const { outcome, states, limit, temporarilyFalse, waitsForTimers, reachedTimeoutLimit, randomRuns } = explored
   if (outcome !== 'holds') {
     const reason = limit === undefined ? 'the search is not finished' : LIMIT_REASONS[limit]
     const finding = temporarilyFalse
       ? 'The invariant can become false, and it is not known whether it always becomes true again'
       : 'The result is unknown'
-    return `${finding}: ${reason} (${formatCountWithSeparators(states, 'state')} checked).`
+    const runs = randomRuns ? ` ${formatCountWithSeparators(randomRuns, 'random run')} found no violation either.` : ''
+    return `${finding}: ${reason} (${formatCountWithSeparators(states, 'state')} checked).${runs}`
   }
   const reachable = formatCountWithSeparators(states, 'reachable state')
   if (temporarilyFalse) return `The invariant can be temporarily false, but it cannot stay false (${reachable}).`

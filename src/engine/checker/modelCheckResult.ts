@@ -53,6 +53,10 @@ export interface ModelCheckResult {
   readonly temporarilyFalse?: true
   /** Set if the search for a shortest counterexample was too large, so a shorter counterexample may exist. */
   readonly mayNotBeShortest?: true
+  /** Set if a random run found the violation, and not the exhaustive search. */
+  readonly foundByRandomRun?: true
+  /** If the exhaustive search has reached its state limit, the number of deep random runs, which found nothing either. */
+  readonly randomRuns?: number
   /** The reasons why the outcome may prove less than it seems to, such as a state that never changes. */
   readonly warnings?: readonly string[]
 }

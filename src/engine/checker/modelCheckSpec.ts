@@ -47,7 +47,12 @@ export interface ModelCheckSpec<S, M, T> {
    * symmetry reduction.
    */
   readonly isFifo?: boolean
-  /** Actions that the search tries once each, at any time, in addition to the scenario's actions. */
+  /**
+   * Whether a message can arrive at a crashed or unreachable node, and be lost there. Otherwise it stays in flight,
+   * which is the same for an invariant, but not for an end condition.
+   */
+  readonly losesUndeliverableMessages?: boolean
+  /** Actions that the search tries at any time, once for each entry, in addition to the scenario's actions. */
   readonly extraActions?: readonly ScenarioAction[]
   /**
    * Returns the category of a timer. By default, a timer that was set as "foreground" (such as a request timeout) is a
@@ -249,6 +254,8 @@ export interface ModelCheckBounds {
   readonly timeouts: number
   /** The maximum total number of periodic timer events. */
   readonly rounds: number
+  /** How often each command of a user's protocol may run at each node. Other labs have no such bound. */
+  readonly repeats?: number
 }
 
 export const DEFAULT_MODEL_CHECK_BOUNDS: ModelCheckBounds = {

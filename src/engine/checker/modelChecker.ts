@@ -1,10 +1,11 @@
 import type { World } from '../kernel/world.ts'
 import { propertySuiteOf } from '../run/protocol.ts'
 import { UserCodeError } from '../scenario/userCodeError.ts'
-import { isNotUndefined } from '../text/collections.ts'
+import { isNotUndefined, withoutItems } from '../text/collections.ts'
 import type { ModelCheckerActions } from './checkerScript.ts'
 import { UserCodeErrorDuringModelCheck } from './codeError.ts'
 import { EnabledTransitionFinder, type TakenTransition, type TransitionList } from './enabledTransitions.ts'
+import { isFinalState } from './finalStates.ts'
 import { LivenessGraph } from './livenessGraph.ts'
 import { ESTIMATED_HEAP_BYTES_PER_ITEM, MemoryBudget, MemoryLimitError } from './memoryBudget.ts'
 import type { ModelCheckLimitKind, ModelCheckResult, ModelCheckTrace } from './modelCheckResult.ts'
@@ -98,6 +99,8 @@ export class ModelChecker<S, M, T, C> {
   #counterexample: FoundCounterexample<M, T> | undefined
   #shortening: Iterator<void> | undefined
   readonly #verdicts: VerdictCache<S, M, T, C>
+  /** Defined if the search checks end conditions. */
+  readonly #endVerdicts: VerdictCache<S, M, T, C> | undefined
   /** Defined if the property is a liveness property. */
   readonly #liveness: LivenessGraph | undefined
   /** Maps a state's index to the reason why the search cannot tell whether the liveness property stays false there. */
@@ -114,10 +117,12 @@ export class ModelChecker<S, M, T, C> {
    */
   constructor(query: ModelCheckQuery<S, M, T, C>, onWork?: () => void) {
     const { protocol, scenario, property, bounds } = query
-    const properties = propertySuiteOf(protocol, scenario).properties.filter(({ name, kind }) =>
-      property === undefined ? kind === 'always' : name === property,
+    const checked = propertySuiteOf(protocol, scenario).properties.filter(({ name, kind, isEndCondition }) =>
+      property === undefined ? kind === 'always' || isEndCondition : name === property,
     )
-    if (properties.length === 0) throw new Error(`Unknown invariant: ${property}`)
+    if (checked.length === 0) throw new Error(`Unknown invariant: ${property}`)
+    const endConditions = checked.filter(({ isEndCondition }) => isEndCondition)
+    const properties = withoutItems(checked, endConditions)
     this.#query = query
     this.#bounds = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }
     this.#memory = new MemoryBudget(this.#bounds.memory, onWork)
@@ -130,13 +135,14 @@ export class ModelChecker<S, M, T, C> {
     this.#successors = successors
     this.#symmetry = symmetry
     this.#verdicts = new VerdictCache(query, properties, stateCodec, this.#memory)
+    if (endConditions.length > 0) this.#endVerdicts = new VerdictCache(query, endConditions, stateCodec, this.#memory)
     this.#enabled = new EnabledTransitionFinder(space, this.#bounds, query.settles === true)
     this.#space = space
     this.#keys = new StateKeyHasher(space, this.#enabled)
     const method = choosePartialOrderReduction(query, spec)
     if (method === 'ampleSets') this.#ample = new AmpleSetReducer(space, this.#enabled, this.#verdicts)
     if (method === 'sleepSets') this.#sleep = new SleepSetReducer(space, this.#memory)
-    if (spec.reduction?.triesRandomRuns && method !== undefined && !query.skipsAmpleSets)
+    if (spec.reduction?.triesRandomRuns && method !== undefined && !query.skipsAmpleSets && !query.skipsRandomRuns)
       this.#probe = new RandomRunViolationFinder(space, this.#enabled, this.#ample)
     if (properties.some(({ kind, alwaysIn }) => kind === 'eventually' && alwaysIn?.(scenario.config) !== true)) {
       this.#liveness = new LivenessGraph()
@@ -185,9 +191,10 @@ export class ModelChecker<S, M, T, C> {
         if (result !== undefined) return result
         continue
       }
-      if (this.#probe?.isDue(this.#seen.size)) {
-        const found = this.#probe.run((row, isEnd) => this.#findViolation(row, isEnd))
+      if (this.#probe?.isDue(this.#seen.size, this.#bounds.states)) {
+        const found = this.#probe.run((row, isEnd) => this.#findViolation(row, isEnd), this.#bounds.depth)
         if (found !== undefined) this.#setViolation(found.path, found.property)
+        else if (shouldPause?.()) return this.#result('unfinished')
         continue
       }
       if (this.#nextToExpand === this.#levelEnd) {
@@ -233,12 +240,13 @@ export class ModelChecker<S, M, T, C> {
     for (; result.outcome === 'unfinished'; result = exact.search(() => true)) yield
     if (exact.#counterexample !== undefined) {
       this.#counterexample = exact.#counterexample
+      this.#violation = exact.#violation
       return
     }
     // The code below removes transitions and checks whether the path still reaches a violating state. That does not
     // work for a liveness property, because one state cannot show that the property stays false.
     if (this.#liveness !== undefined) return
-    const isViolation = (row: StateVector) => this.#verdicts.findFalse(row) === property
+    const isViolation = (row: StateVector) => this.#findFalse(row) === property
     let shortest: readonly TakenTransition[] = path
     for (shortest of shortenCounterexamplePath(path, this.#space, this.#enabled, isViolation)) yield
     // The search without ample sets found no violation within `result.depth` transitions. So no counterexample can be
@@ -306,7 +314,13 @@ export class ModelChecker<S, M, T, C> {
     const found = outcome === 'unfinished' ? [] : this.#findWarnings(outcome === 'holds')
     const warnings = found.length > 0 && { warnings: found }
     if (outcome === 'violated' && this.#counterexample)
-      return { outcome, states, ...this.#counterexample.details, ...warnings }
+      return {
+        outcome,
+        states,
+        ...this.#counterexample.details,
+        ...(typeof this.#violation?.place !== 'number' && { foundByRandomRun: true }),
+        ...warnings,
+      }
     const { property } = this.#query
     const isComplete = outcome === 'holds' || limit === 'timers'
     return {
@@ -316,6 +330,7 @@ export class ModelChecker<S, M, T, C> {
       ...(isComplete && this.#isLimitedByTimers && { waitsForTimers: true }),
       ...(isComplete && this.#hasReachedTimeoutLimit && { reachedTimeoutLimit: true }),
       ...(limit !== undefined && { limit }),
+      ...(limit === 'states' && this.#probe?.deepRuns && { randomRuns: this.#probe.deepRuns }),
       ...(this.#wasFalse && { temporarilyFalse: true }),
       ...warnings,
     }
@@ -335,7 +350,14 @@ export class ModelChecker<S, M, T, C> {
    */
   #findViolation(row: StateVector, isEnd: boolean): string | null {
     const isFinal = this.#liveness === undefined || (isEnd && !this.#query.areTimersStopped && !this.#needsTimers(row))
-    return isFinal ? this.#verdicts.findFalse(row) : null
+    return isFinal ? this.#findFalse(row) : null
+  }
+
+  /** Returns the name of a property that is false in a state, or null. An end condition counts only in a final state. */
+  #findFalse(row: StateVector): string | null {
+    const falseProperty = this.#verdicts.findFalse(row)
+    if (falseProperty !== null || this.#endVerdicts === undefined) return falseProperty
+    return isFinalState(this.#space, row) ? this.#endVerdicts.findFalse(row) : null
   }
 
   #setViolation(place: number | readonly TakenTransition[], property: string): void {
@@ -356,7 +378,7 @@ export class ModelChecker<S, M, T, C> {
     }
     this.#sleep?.addState()
     this.#hasReachedTimeoutLimit ||= this.#hasBlockedTimeout(row)
-    const falseProperty = this.#verdicts.findFalse(row)
+    const falseProperty = this.#findFalse(row)
     if (falseProperty === null) this.#liveness?.addState('true')
     else if (this.#liveness === undefined) this.#setViolation(stateIndex, falseProperty)
     else {
@@ -387,7 +409,7 @@ export class ModelChecker<S, M, T, C> {
   /** Whether the properties hold in this state and in every later state. */
   #isDecided(row: StateVector, stateIndex: number): boolean {
     // No later transition can change the results of operations that have returned.
-    if (this.#verdicts.holdsByHistory(row) && this.#isAllAnswered(row)) return true
+    if (this.#endVerdicts === undefined && this.#verdicts.holdsByHistory(row) && this.#isAllAnswered(row)) return true
     if (this.#liveness !== undefined && this.#liveness.statusOf(stateIndex) !== 'true') return false
     return this.#space.spec.reduction?.isDecided?.(this.#stateCodec.worldOf(row)) === true
   }

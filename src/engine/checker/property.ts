@@ -79,6 +79,11 @@ export interface Property {
    */
   readonly kind: 'always' | 'eventually'
   /**
+   * Marks an `eventually` property that must hold in every final state, in which only recoveries and new faults can
+   * still happen. It needs a fully asynchronous search, which checks it together with the invariants.
+   */
+  readonly isEndCondition?: true
+  /**
    * Makes an `eventually` property stricter for some configurations. If it returns true for a scenario's `config`, the
    * property must hold in every state, like an invariant.
    */

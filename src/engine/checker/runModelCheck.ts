@@ -6,7 +6,11 @@ import { findByName } from '../text/collections.ts'
 import { formatCountWithSeparators } from '../text/plural.ts'
 import { describeModelCheckAssumptions } from './assumptions.ts'
 import { UserCodeErrorDuringModelCheck, UserCodeErrorWithCounterexample } from './codeError.ts'
-import { formatNoViolationMessage, SHORTER_COUNTEREXAMPLE_NOTICE } from './formatResult.ts'
+import {
+  describeSourceOfCounterexample,
+  formatNoViolationMessage,
+  SHORTER_COUNTEREXAMPLE_NOTICE,
+} from './formatResult.ts'
 import { MemoryLimitError } from './memoryBudget.ts'
 import { ModelChecker } from './modelChecker.ts'
 import type { ModelCheckResult } from './modelCheckResult.ts'
@@ -41,7 +45,7 @@ export function runModelCheck<S, M, T, C>(
   const bounds = describeModelCheckBounds(query)
   const finding =
     outcome === 'violated'
-      ? `${explored.property} is violated after ${formatCountWithSeparators(explored.depth, 'transition')}.${explored.mayNotBeShortest ? ` ${SHORTER_COUNTEREXAMPLE_NOTICE}` : ''}`
+      ? `${explored.property} is violated after ${formatCountWithSeparators(explored.depth, 'transition')}. ${describeSourceOfCounterexample(explored)}`
       : formatNoViolationMessage(explored)
   return {
     outcome,
@@ -105,6 +109,7 @@ function buildCounterexample<S, M, T, C>(
     !resolveModelCheckSpec(query).isFullyAsynchronous ||
     isViolatedAtEnd(query, scenario, replay.steps, property as string)
   const found = findByName(propertySuiteOf(query.protocol, query.scenario).properties, property)
+  const noun = found?.isEndCondition ? 'end condition' : 'invariant'
   const method = query.settles
     ? 'ran the operations one at a time, in every possible order'
     : 'tried every order of events'
@@ -112,8 +117,8 @@ function buildCounterexample<S, M, T, C>(
     ...scenario,
     title: `${scenario.title}: counterexample to “${found?.label}”`.slice(0, 120),
     summary: mayNotBeShortest
-      ? `This run of “${scenario.title}” violates the invariant “${found?.label}”. ${SHORTER_COUNTEREXAMPLE_NOTICE}`
-      : `This is the shortest run of “${scenario.title}” that violates the invariant “${found?.label}”. The model checker ${method}.`,
+      ? `This run of “${scenario.title}” violates the ${noun} “${found?.label}”. ${SHORTER_COUNTEREXAMPLE_NOTICE}`
+      : `This is the shortest run of “${scenario.title}” that violates the ${noun} “${found?.label}”. The model checker ${method}.`,
     expect: endsWithViolation ? [{ property: property as string, outcome: 'violated' }] : [],
   }
 }

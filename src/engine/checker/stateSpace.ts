@@ -24,7 +24,7 @@ export interface ModelCheckQuery<S, M, T, C> {
    * checker may do so to execute the nodes' remaining startup steps.
    */
   readonly run: ScenarioRun<S, M, T, C>
-  /** The name of the property to check. By default, all invariants are checked. */
+  /** The name of the property to check. By default, all invariants and end conditions are checked. */
   readonly property?: string
   readonly bounds?: Partial<ModelCheckBounds>
   /** Whether each action finishes before the next starts, so that only the order of whole operations varies. */
@@ -38,6 +38,8 @@ export interface ModelCheckQuery<S, M, T, C> {
   readonly isPlain?: boolean
   /** Whether to search without ample sets, so that the first counterexample found is a shortest one. */
   readonly skipsAmpleSets?: boolean
+  /** Whether to use only the exhaustive search, so that a benchmark can show what the random runs gain. */
+  readonly skipsRandomRuns?: boolean
 }
 
 /** The states that are reachable from a run, with everything that a search needs to traverse them. */

@@ -141,7 +141,8 @@ export class SuccessorStateGenerator<S, M, T, C> {
     if (this.#spec.isFullyAsynchronous && !codec.isDeliverable(message, vector)) {
       // The receiver is unreachable. On a FIFO channel, drop the message so that it does not block later messages. On
       // other channels no transition is needed, because a message that stays in flight forever is effectively lost.
-      return codec.isFifo ? [{ row: vector.toSpliced(vector.indexOf(message, codec.messagesAt), 1), choices: [] }] : []
+      if (!codec.isFifo && !this.#spec.losesUndeliverableMessages) return []
+      return [{ row: vector.toSpliced(vector.indexOf(message, codec.messagesAt), 1), choices: [] }]
     }
     if (this.#spec.reduction?.postponesIgnoredMessages) {
       const before = vector[codec.nodesAt + codec.message(message).to] as number

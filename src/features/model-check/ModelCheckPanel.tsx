@@ -46,6 +46,7 @@ const FAULT_CONTROLS: readonly FaultControl[] = [
     label: 'Periodic timer events',
     title: 'Maximum number of times that the model checker may fire a periodic timer, such as a heartbeat timer',
   },
+  { key: 'repeats', label: 'Runs of a command', title: 'Maximum number of times that each command may run at a node' },
 ]
 
 /**
@@ -70,6 +71,7 @@ export function ModelCheckPanel() {
   const canContinue = found?.outcome === 'unfinished' || found?.limit === 'states' || found?.limit === 'depth'
   const { settles, isFullyAsynchronous } = defaultModelCheckSettings(opened.protocol, opened.scenario, property.name)
   const isOffered = ({ key }: FaultControl) => {
+    if (key === 'repeats') return faultBudget.repeats !== undefined
     if (key === 'crashes') return !opened.protocol.script?.hasMachines
     // Always show a control whose limit is not 0. Hide the others if the search runs each operation to its end
     // (`settles`), because it then cannot inject faults into single messages or timers.
@@ -83,7 +85,7 @@ export function ModelCheckPanel() {
     <div className={styles.answer} data-outcome={isWorking ? 'working' : (found?.outcome ?? 'failed')}>
       <div className={styles.head}>
         <p role="status">
-          Can this break?{' '}
+          {target.checksAll && !counterexample ? 'Can any invariant break?' : 'Can this break?'}{' '}
           {report?.kind === 'failed' ? (
             <b className={styles.yes}>
               {counterexample && 'The search stopped at an error in the code. '}
@@ -113,14 +115,16 @@ export function ModelCheckPanel() {
             key={key}
             label={label}
             title={title}
-            value={faultBudget[key]}
-            min={0}
+            value={faultBudget[key] ?? 0}
+            min={key === 'repeats' ? 1 : 0}
             max={9}
             onChange={(value) => setFaultBudget({ [key]: value })}
           />
         ))}
         {isElsewhere && (
-          <Button onClick={() => startCheck(property.name)}>Check again from step {numberOf(opened.cursor)}</Button>
+          <Button onClick={() => startCheck(target.checksAll ? undefined : property.name)}>
+            Check again from step {numberOf(opened.cursor)}
+          </Button>
         )}
       </div>
       {!isWorking && found && <SearchAssumptions found={found} step={numberOf(target.step)} property={property} />}
@@ -193,11 +197,17 @@ function CounterexampleSteps({ counterexample }: { counterexample: NarratedCount
         <li key={step} aria-current={step === cursor ? 'step' : undefined}>
           <span>{number}</span>
           <NarrationWithoutAriaLive sentence={says} toneOf={toneOf} />
-          {i === counterexample.steps.length - 1 && !counterexample.error && (
+          {i === counterexample.steps.length - 1 && !counterexample.error && !counterexample.conclusion && (
             <b className={styles.yes}>The counterexample ends here.</b>
           )}
         </li>
       ))}
+      {counterexample.conclusion && !counterexample.error && (
+        <li data-counterexample-conclusion>
+          <span />
+          <NarrationWithoutAriaLive sentence={counterexample.conclusion} toneOf={toneOf} />
+        </li>
+      )}
       {counterexample.error && (
         <li>
           <span />
@@ -215,7 +225,7 @@ function SearchAssumptions({ found, step, property }: { found: ModelCheckProgres
     <details className={styles.rules} open={found.outcome !== 'violated'}>
       <summary>Assumptions of this search (from step {step})</summary>
       <ul>
-        {property.kind === 'eventually' && (
+        {property.kind === 'eventually' && !property.isEndCondition && (
           <li>
             This invariant may be false for a while. It counts as violated only if it can never become true again.
           </li>

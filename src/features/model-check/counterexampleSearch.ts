@@ -5,7 +5,7 @@ import { ModelChecker } from '../../engine/checker/modelChecker.ts'
 import type { ModelCheckResult, ModelCheckTrace } from '../../engine/checker/modelCheckResult.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from '../../engine/checker/modelCheckSpec.ts'
 import { describeModelCheckBounds, type ReportedModelCheckBounds } from '../../engine/checker/reportedBounds.ts'
-import type { ModelCheckQuery } from '../../engine/checker/stateSpace.ts'
+import { type ModelCheckQuery, resolveModelCheckSpec } from '../../engine/checker/stateSpace.ts'
 import { convertTraceToScenario } from '../../engine/checker/traceToScenario.ts'
 import { Recorder } from '../../engine/record/recorder.ts'
 import { isRoutineStep } from '../../engine/record/step.ts'
@@ -14,6 +14,7 @@ import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts
 import { UserCodeError, type UserCodePosition } from '../../engine/scenario/userCodeError.ts'
 import type { AnyProtocol } from '../../narration/registry.ts'
 import { narrateStep, narrateStepWithoutSends } from '../../narration/stepSentence.ts'
+import { concludeCounterexample } from '../../narration/story/explainRun.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import type { BranchDefinition } from '../../store/session/branchTree.ts'
 
@@ -21,7 +22,8 @@ import type { BranchDefinition } from '../../store/session/branchTree.ts'
 export interface ModelCheckRequest {
   readonly scenario: Scenario
   readonly step: number
-  readonly property: string
+  /** Undefined to check all invariants in one search. */
+  readonly property: string | undefined
   readonly bounds: Partial<ModelCheckBounds>
 }
 
@@ -48,6 +50,8 @@ export interface NarratedCounterexample {
    * The steps that playback shows, ending with the violation. `number` is the number on the timeline's step counter.
    */
   readonly steps: readonly { readonly step: number; readonly number: string; readonly says: Sentence }[]
+  /** For a user's protocol, what went wrong. */
+  readonly conclusion?: Sentence | undefined
   /**
    * Present if the run ends with an error in the user's code instead of a violation. `event` describes the failing
    * step, which is not listed in `steps`.
@@ -130,6 +134,9 @@ export class CounterexampleSearch {
     return {
       origin: { action, ...(later.length > 0 && { later }), way },
       move: this.#move,
+      conclusion: resolveModelCheckSpec(this.#query).isFullyAsynchronous
+        ? concludeCounterexample(protocol as AnyProtocol, scenario)
+        : undefined,
       steps: recording.steps
         .slice(from, steps)
         .filter((step) => !isRoutineStep(step) || (this.#move === undefined && step.index === steps))

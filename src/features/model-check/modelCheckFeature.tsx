@@ -5,7 +5,7 @@ import { InvariantSummary } from '../../ui/invariants/InvariantSummary.tsx'
 import type { InvariantListProps, RunPageFeature } from '../../ui/slots.tsx'
 import styles from './FinalVerdictIcons.module.css'
 import { ModelCheckButton } from './ModelCheckButton.tsx'
-import { useModelCheckStore } from './modelCheckStore.ts'
+import { getCounterexampleFromReport, useModelCheckStore } from './modelCheckStore.ts'
 import { PseudocodeMutationMenu } from './PseudocodeMutationMenu.tsx'
 import { TRY_IT_ENTRIES_FOR_MODEL_CHECKER } from './tryItEntries.ts'
 import type { VerdictChangedByCodeEdit } from './useVerdictsChangedByMutation.ts'
@@ -29,6 +29,7 @@ export const modelCheckFeature: RunPageFeature = {
 /** While the user model-checks an invariant, the list shows only that invariant and the result of the check. */
 function CheckableInvariantList({ opened, rows }: InvariantListProps) {
   const checked = useModelCheckStore(({ target }) => target?.property)
+  const showsAll = useModelCheckStore(({ target, report }) => target?.checksAll && !getCounterexampleFromReport(report))
   const changes = useVerdictsChangedByMutation(opened)
   const ends = checked === undefined ? changes : undefined
   // List an invariant first if the user's code changes affect its verdict.
@@ -36,7 +37,8 @@ function CheckableInvariantList({ opened, rows }: InvariantListProps) {
     .map((row, i) => ({ ...row, end: ends?.[i], failsWithChangedCode: ends?.[i]?.changed.holds === false }))
     .sort((a, b) => Number(b.end !== undefined) - Number(a.end !== undefined))
   const relevant = putFailingInvariantsFirst(sorted.filter(({ isRelevant }) => isRelevant))
-  const shown = checked === undefined ? relevant : sorted.filter(({ property }) => property.name === checked)
+  const shown =
+    checked === undefined || showsAll ? relevant : sorted.filter(({ property }) => property.name === checked)
   return (
     <>
       <InvariantSummary rows={relevant} />

@@ -13,7 +13,10 @@ import type { NarratedCounterexample } from './counterexampleSearch.ts'
 import type { ModelCheckWorkerCommand, ModelCheckWorkerReport } from './modelCheckWorker.ts'
 
 /** The maximum number of each kind of fault that the user allows the model checker to inject. */
-export type FaultBudget = Pick<ModelCheckBounds, 'losses' | 'duplicates' | 'crashes' | 'timeouts' | 'rounds'>
+export type FaultBudget = Pick<
+  ModelCheckBounds,
+  'losses' | 'duplicates' | 'crashes' | 'timeouts' | 'rounds' | 'repeats'
+>
 
 const NO_FAULTS: FaultBudget = { losses: 0, duplicates: 0, crashes: 0, timeouts: 0, rounds: 0 }
 
@@ -28,7 +31,10 @@ const MAX_MEMORY_MB = 600
 
 /** The property to check, and the branch and step at which the search starts. */
 interface CheckTarget {
+  /** The property whose row shows the result. */
   readonly property: string
+  /** Whether the search checks all properties. `property` then changes to the one that is violated. */
+  readonly checksAll: boolean
   readonly branch: BranchId
   readonly step: number
 }
@@ -41,9 +47,9 @@ interface ModelCheckState {
   readonly report: ModelCheckWorkerReport | undefined
   /**
    * Starts a search for a violation of the property, beginning at the current step, or at step 0 if `from` is
-   * `'start'`.
+   * `'start'`. Without a property, it checks all of them.
    */
-  startCheck: (property: string, from?: 'start') => void
+  startCheck: (property: string | undefined, from?: 'start') => void
   setFaultBudget: (change: Partial<FaultBudget>) => void
   stop: () => void
   /** Resumes the search where it stopped. */
@@ -75,16 +81,19 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
     set({ target, faultBudget, report: undefined })
     const opened = getRunOfMainSession()
     if (opened === undefined) return
-    const { property, branch, step } = target
+    const { property, checksAll, branch, step } = target
     worker = new Worker(new URL('./modelCheckWorker.ts', import.meta.url), { type: 'module' })
-    const showReport = (report: ModelCheckWorkerReport) => set({ report })
+    const showReport = (report: ModelCheckWorkerReport) => {
+      const violated = report.kind === 'failed' ? undefined : report.found.property
+      set({ report, target: { ...target, property: violated ?? property } })
+    }
     listenToWorker(worker, showReport, (message) =>
       showReport({ kind: 'failed', why: message || 'Could not load the model checker. Check your connection.' }),
     )
     postCommand({
       scenario: opened.tree.branch(branch).scenario,
       step,
-      property,
+      property: checksAll ? undefined : property,
       bounds: { ...faultBudget, states: INITIAL_STATE_LIMIT, memory: MAX_MEMORY_MB },
     })
   }
@@ -107,7 +116,8 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
       const faultBudget = defaultBounds === labDefaults ? get().faultBudget : { ...NO_FAULTS, ...defaultBounds }
       labDefaults = defaultBounds
       const position = from === 'start' ? { branch: 0, step: 0 } : { branch: opened.branch, step: opened.cursor }
-      search({ property, ...position }, faultBudget)
+      const shown = property ?? propertySuiteOf(opened.protocol, opened.scenario).properties[0]?.name ?? ''
+      search({ property: shown, checksAll: property === undefined, ...position }, faultBudget)
     },
 
     setFaultBudget(change) {
@@ -159,8 +169,8 @@ function watchOpenCheck(): () => void {
     const isEdit = undoHistory.entries.length > 0 && opened?.protocol === before.opened?.protocol
     // An edit of the user's own protocol can remove the invariant.
     const properties = opened && isEdit ? propertySuiteOf(opened.protocol, opened.scenario).properties : []
-    if (!properties.some(({ name }) => name === target.property)) close()
-    else startCheck(target.property, target.step === 0 ? 'start' : undefined)
+    if (!properties.some(({ name }) => target.checksAll || name === target.property)) close()
+    else startCheck(target.checksAll ? undefined : target.property, target.step === 0 ? 'start' : undefined)
   })
   // Pause playback at the counterexample's violation. Otherwise it would play on to the end of the run.
   const stopCursor = mainSession.subscribe(({ opened }, before) => {

@@ -1,10 +1,10 @@
-import { formatNoViolationMessage, SHORTER_COUNTEREXAMPLE_NOTICE } from '../../engine/checker/formatResult.ts'
+import { describeSourceOfCounterexample, formatNoViolationMessage } from '../../engine/checker/formatResult.ts'
 import type { Property } from '../../engine/checker/property.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import type { ModelCheckProgress } from './counterexampleSearch.ts'
 
 /** Formats the answer to "Can this break?", based on the search so far. */
-export function formatModelCheckAnswer(found: ModelCheckProgress, { kind }: Property): string {
+export function formatModelCheckAnswer(found: ModelCheckProgress, { kind, isEndCondition }: Property): string {
   const { outcome, depth, counterexample } = found
   if (outcome !== 'violated') return formatNoViolationMessage(found)
   if (counterexample === undefined)
@@ -18,9 +18,10 @@ export function formatModelCheckAnswer(found: ModelCheckProgress, { kind }: Prop
   // give its first and last step numbers.
   const range = first === last ? `step ${last}` : `steps ${first} to ${last}`
   const length = last === undefined || (first === '1' && !move) ? count : `${count} (${range})`
-  const answer =
-    kind === 'always' ? `Yes, it can be violated in ${length}.` : `Yes, it can become permanently false in ${length}.`
-  return found.mayNotBeShortest ? `${answer} ${SHORTER_COUNTEREXAMPLE_NOTICE}` : answer
+  const event = isEndCondition
+    ? 'a run can get stuck while it is false,'
+    : `it can ${kind === 'always' ? 'be violated' : 'become permanently false'}`
+  return `Yes, ${event} in ${length}. ${describeSourceOfCounterexample(found)}`
 }
 
 export const formatModelCheckProgress = (found: ModelCheckProgress | undefined): string =>

@@ -18,7 +18,7 @@ export default {
   Drawing({ frame, config, width, height }) {
     const cards = buildNodeCards(frame, loadProtocolModule(config.source))
     const zoom = (width - 2 * MARGIN) / FIGURE_WIDTH
-    const samples = cards.map(({ node, fields }) => ({ node, fieldLists: [fields], hasTimers: false }))
+    const samples = cards.map(({ node, fields }) => ({ node, contents: [{ fields }], hasTimers: false }))
     const layout = layOutCustomProtocolFigure(samples, FIGURE_WIDTH, (height - 2 * MARGIN) / zoom)
     return (
       <g transform={`translate(${MARGIN} ${MARGIN}) scale(${zoom})`}>
@@ -29,8 +29,7 @@ export default {
             const fields = card.fields.slice(0, MAX_BARS)
             return (
               <g key={box.node} data-down={card.isDown || undefined} data-active={card.isActive || undefined}>
-                <CustomNodeShape box={box} card={card} />
-                {rect && <rect className={styles.card} {...rect} rx={8} />}
+                {rect ? <rect className={styles.card} {...rect} rx={8} /> : <CustomNodeShape box={box} card={card} />}
                 {/* A thumbnail has no text, so each field is drawn as a bar. */}
                 {rect &&
                   fields.map(({ name, value, oldValue }, row) => (
@@ -48,7 +47,9 @@ export default {
             )
           })}
         </SvgGroupWithHiddenText>
-        <ThumbnailMessages messages={layOutCustomProtocolMessages(frame, layout, () => '')} />
+        <ThumbnailMessages
+          messages={layOutCustomProtocolMessages(frame, layout, () => ({ label: '', labelWithValues: '', fields: [] }))}
+        />
       </g>
     )
   },

@@ -1,5 +1,5 @@
 import type { LegendEntry } from '../lab.ts'
-import { DurableFieldIcon, FieldValueText, RunningTimerIcon } from './components/cardParts.tsx'
+import { ChangedFieldHighlight, DurableFieldIcon, FieldValueText, RunningTimerIcon } from './components/cardParts.tsx'
 import styles from './components/figure.module.css'
 
 const CHANGED_FIELD = { name: 'count', value: '2', oldValue: '1', isDurable: false, isLost: false }
@@ -18,11 +18,17 @@ export const customProtocolLegend: readonly LegendEntry[] = [
   {
     drawing: (
       <g className={styles.figure}>
+        <ChangedFieldHighlight x={6} y={6} width={52} height={20} />
         <FieldValueText field={CHANGED_FIELD} line={{ oldText: '1', text: '2' }} x={52} y={16} />
       </g>
     ),
     name: 'Changed field',
     meaning: 'The value before this step, and the value after it.',
+  },
+  {
+    drawing: <path className={styles.arrival} d="M4 16H56" markerEnd="url(#head-route)" />,
+    name: 'Received message',
+    meaning: 'This message has caused the step.',
   },
   {
     drawing: <DurableFieldIcon x={32} y={16} />,

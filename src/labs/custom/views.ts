@@ -6,6 +6,7 @@ import type { LabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { CustomProtocolNetworkFields } from './components/CustomProtocolNetworkFields.tsx'
 import { CustomProtocolStage } from './components/CustomProtocolStage.tsx'
+import { TextWithValueChips } from './components/TextWithValueChips.tsx'
 import { useEditorShowsCodeNotYetRun } from './editor/editorVisibility.ts'
 import { EDIT_PROTOCOL_COMMAND, PROTOCOL_EDITOR_COMPONENTS } from './editor/protocolEditorViews.tsx'
 import { customProtocolLegend } from './legend.tsx'
@@ -17,6 +18,7 @@ import { CustomProtocolStatePane } from './panes/CustomProtocolStatePane.tsx'
 /** The views of a protocol that is written in JavaScript. They know nothing about any particular protocol. */
 export const customProtocolViews: LabViews = {
   Stage: CustomProtocolStage,
+  SentenceText: TextWithValueChips,
   editor: PROTOCOL_EDITOR_COMPONENTS,
   refusedCode: {
     path: 'config.source',

@@ -7,7 +7,7 @@ import { distinctItems } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { CompletedCustomHandlerCall, CustomFact } from '../../protocols/custom/facts.ts'
 import { formatProtocolValue } from '../../protocols/custom/formatValue.ts'
-import { customSourceLineId } from '../../protocols/custom/listing.ts'
+import { customPseudocodeLineId, customSourceLineId } from '../../protocols/custom/listing.ts'
 import {
   formatCustomMessageLabel,
   listCustomMessageFields,
@@ -32,6 +32,14 @@ export const customProtocolSentences: SentencesByFactKind<CustomFact> = {
     const lines = new Set([sourceLine, ...effects.map(({ line }) => line)])
     const hasOwnText = effects.some((effect) => effect.kind === 'say' && toClause(effect.text) !== '')
     return [
+      ...effects.flatMap((effect) =>
+        effect.kind === 'pseudocode'
+          ? {
+              line: customPseudocodeLineId(effect.name),
+              ...(effect.text && { value: shortenWithEllipsis(effect.text, MAX_VALUE_CHARACTERS) }),
+            }
+          : [],
+      ),
       ...[...lines].flatMap((line) => (typeof line === 'number' ? explainLine(line, effects) : [])),
       ...(hasOwnText ? [] : [generateNarration(run, self)]),
     ]

@@ -1,6 +1,8 @@
+import { Recorder } from '../../engine/record/recorder.ts'
 import type { Recording } from '../../engine/record/recording.ts'
-import { sentenceToText } from '../../engine/record/stepNote.ts'
+import { type Sentence, sentenceToText } from '../../engine/record/stepNote.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { catchUserCodeError, UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import { narrateStep } from '../stepSentence.ts'
 import { findFirstOutdatedStep } from './editDescription.ts'
 import { createFinishedRun } from './finishedRun.ts'
@@ -12,6 +14,16 @@ import { concludeRun, findWrittenHeadline, tellStoryOfRun } from './tellStory.ts
 export interface ExplanationOfRun {
   readonly keySteps: readonly { readonly step: number; readonly label: string; readonly headline: string }[]
   readonly conclusion: string
+}
+
+/** Events without a delay can trigger each other forever after a violation. */
+const MAX_STEPS_OF_COUNTEREXAMPLE = 2_000
+
+/** Says what goes wrong in a counterexample. Returns undefined if its run does not end, or ends with an error. */
+export function concludeCounterexample(protocol: AnyProtocol, scenario: Scenario): Sentence | undefined {
+  const recorder = new Recorder(protocol, scenario)
+  if (catchUserCodeError(() => recorder.advance(MAX_STEPS_OF_COUNTEREXAMPLE)) instanceof UserCodeError) return undefined
+  return concludeRun(protocol, createFinishedRun(protocol, scenario, recorder.recording, scenario))?.says
 }
 
 /**

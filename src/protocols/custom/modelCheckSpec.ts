@@ -1,10 +1,11 @@
 import type { ModelCheckBounds, ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { createArray } from '../../engine/text/collections.ts'
 import { loadProtocolModule } from './runtime/protocolSandbox.ts'
 import type { CustomConfig, CustomMessage, CustomNodeState, CustomTimer } from './state.ts'
 import { findWarningsAboutInvariantResults } from './verdictWarnings.ts'
 
-const DEFAULT_BOUNDS: Partial<ModelCheckBounds> = { timeouts: 2 }
+const DEFAULT_BOUNDS: Partial<ModelCheckBounds> = { timeouts: 2, repeats: 1 }
 
 /**
  * The model checker ignores these actions. They only select one order of events, and the model checker tries every
@@ -27,27 +28,42 @@ function customModelCheckSpec(
   // protocol that only reacts to commands, and every invariant would hold.
   const triesAllCommands = scenario.may === undefined && !scripted.some(isCommand)
   const hasClicks = scenario.actions.some((action) => isCommand(action) && action.at_step !== undefined)
-  const extraActions = triesAllCommands
+  const { repeats = 1 } = bounds
+  const times = repeats === 1 ? 'once' : `${repeats} times`
+  const offered = triesAllCommands
     ? commands.flatMap(({ name, nodes }) => nodes.map((node): ScenarioAction => ({ do: 'command', node, name })))
-    : []
+    : scripted.filter(isCommand)
+  // The search runs each scripted command once anyway.
+  const extraActions = createArray(triesAllCommands ? repeats : repeats - 1, () => offered).flat()
   const commandRule = triesAllCommands
-    ? 'The scenario has no scripted commands, so each command may run once at each node that offers it, at any time and in any order.'
-    : 'Each remaining command in the scenario’s actions runs once, at any time. The commands of one node keep their order. A command is skipped if its node has crashed.'
+    ? `The scenario has no scripted commands, so each command may run ${times} at each node that offers it, at any time and in any order.`
+    : `Each remaining command in the scenario’s actions runs ${times}, at any time. The commands of one node ${repeats > 1 ? 'first run in' : 'keep'} their order. A command is skipped if its node has crashed.`
+  const hasEndConditions = module.invariants.some(
+    ({ name, isEndCondition }) => isEndCondition && (property ?? name) === name,
+  )
   return {
     isFullyAsynchronous: true,
     isFifo,
     ignoresOperations: true,
+    losesUndeliverableMessages: hasEndConditions,
     extraActions,
     isOrderingOnly: (action) => ORDERING_ACTIONS.includes(action.do),
     restrictions: [
       ...(isFifo ? ['FIFO channels'] : []),
       ...(extraActions.length > 0
-        ? [`each command at most once per node${hasClicks ? ', or as often as in this run' : ''}`]
+        ? [
+            `each command at most ${times} ${triesAllCommands ? 'per node' : 'per entry in the scenario'}${hasClicks ? ', or as often as in this run' : ''}`,
+          ]
         : []),
       ...(commands.length > 0 && !triesAllCommands ? ['only the commands that the scenario lists'] : []),
     ],
     rules: [
       'Every node runs onStart before any other event. The number of states counts only the states after that.',
+      ...(hasEndConditions
+        ? [
+            'An end condition must hold in every state in which only recoveries and new faults can still happen. A state with a pending timer is not final, even if the bound on timeouts keeps the timer from firing.',
+          ]
+        : []),
       ...(commands.length > 0 ? [commandRule] : []),
       ...(hasClicks ? ['Each remaining command that you started with a button may run once, at any time.'] : []),
       ...(scenario.actions.some((action) => !isCommand(action) && !ORDERING_ACTIONS.includes(action.do))
@@ -58,7 +74,8 @@ function customModelCheckSpec(
       ...findWarningsAboutInvariantResults(module, property, coverage),
       ...(coverage.holds ? warnOfUnsearchedFaults(scenario, bounds) : []),
     ],
-    reduction: { postponesIgnoredMessages: !isFifo, triesRandomRuns: true },
+    // A message that arrives too early and is ignored can cause a deadlock, so end conditions need that order too.
+    reduction: { postponesIgnoredMessages: !isFifo && !hasEndConditions, triesRandomRuns: true },
   }
 }
 

@@ -65,7 +65,11 @@ const customProtocol: CustomProtocol = {
 
 /** Sorts a state's fields by name, so that the result does not depend on the order in which the handlers added them. */
 function sortedCopyOf(state: CustomNodeState): CustomNodeState {
-  return Object.fromEntries(Object.entries(state).sort(([a], [b]) => (a < b ? -1 : 1)))
+  const sorted = Object.fromEntries(Object.entries(state).sort(([a], [b]) => (a < b ? -1 : 1)))
+  // JSON has no Infinity, and would print null for it.
+  return JSON.parse(
+    JSON.stringify(sorted, (_, item) => (item === Infinity || item === -Infinity ? String(item) : item)),
+  )
 }
 
 /** Even the validation of a scenario evaluates the user's module, so the protocol is usable only with the sandbox. */

@@ -44,7 +44,8 @@ export function createCustomRole(
       effects,
     })
     for (const effect of effects) applyEffect(effect, ctx)
-    if (input.handler === 'onStart' && !isChanged && effects.length === 0) ctx.note?.({ kind: 'startedWithoutEffect' })
+    if (input.handler === 'onStart' && !isChanged && effects.every(({ kind }) => kind === 'log'))
+      ctx.note?.({ kind: 'startedWithoutEffect' })
   }
 
   return {

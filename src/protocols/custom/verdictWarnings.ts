@@ -24,9 +24,11 @@ export function findWarningsAboutInvariantResults(
   const isChecked = (name: string) => property === undefined || property === name
   if (!holds) {
     const { results } = checkProtocolInvariants(module, initialStates)
-    const falseAtStart = invariants.filter(({ name }, i) => isChecked(name) && !results[i])
+    const falseAtStart = invariants.filter(
+      ({ name, isEndCondition }, i) => isChecked(name) && !isEndCondition && !results[i],
+    )
     const explain = ({ name }: { name: string }) =>
-      `The invariant "${name}" is already false for the states from init. An invariant must be true all the time, not only at the end.`
+      `The invariant "${name}" is already false for the states from init. An invariant must be true all the time. Put a condition on the end in "eventually".`
     return [...falseAtStart.map(explain), ...warnings]
   }
   if (statesByNode.every((states, node) => states.every((state) => areEqualAsJson(state, initialStates[node]))))

@@ -9,7 +9,7 @@ export type FigureFont = 'ui' | 'code'
  * ignored.
  */
 const UI_CHARACTERS_BY_WIDTH = {
-  27: 'ijlI ,.:;',
+  27: 'ijlI \u00a0,.:;',
   32: "!·'’",
   35: '`t|',
   39: '/\\()[]{}fr',

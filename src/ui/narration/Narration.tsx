@@ -6,7 +6,7 @@ import { TextWithGlossaryTerms } from '../highlight/TextWithGlossaryTerms.tsx'
 import { LectureHeadlineContext } from './lectureClaimContext.ts'
 import styles from './Narration.module.css'
 import { getPlainNodeChipStyle, NodeChip, type NodeChipStyleGetter } from './NodeChip.tsx'
-import { useNodeChipStyle } from './useNodeChipStyle.ts'
+import { TimelineLaneProviderContext, useNodeChipStyle } from './useNodeChipStyle.ts'
 import { useSentenceBreaks } from './useSentenceBreaks.ts'
 
 interface NarrationProps {
@@ -70,13 +70,14 @@ export function NarrationWithoutAriaLive({
 const MAX_SENTENCE_LENGTH = 150
 
 function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: NodeChipStyleGetter }) {
+  const { SentenceText } = { SentenceText: TextWithGlossaryTerms, ...useContext(TimelineLaneProviderContext) }
   return sentence.map((segment, i) => {
     if (typeof segment === 'string')
       return segment.split(SPACE_BETWEEN_SENTENCES).map((part, j) => (
         <Fragment key={`${i}.${j}`}>
           {j > 0 && ' '}
           {j > 0 && <br hidden />}
-          <TextWithGlossaryTerms
+          <SentenceText
             text={truncateLongWords(j === 0 && isNode(sentence[i - 1]) ? part.replace(LEADING_PUNCTUATION, '') : part)}
           />
         </Fragment>

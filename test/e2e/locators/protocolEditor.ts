@@ -20,7 +20,6 @@ export const protocolEditor = {
   reset: menuItem('Reset to the example'),
   restoreDraft: button('Restore draft'),
   check: button('Run the model checker'),
-  invariantToCheck: (page: Page, name: string) => menuItem(name)(page),
   showCounterexample: (page: Page) => page.getByRole('button', { name: 'Show counterexample' }),
   manual: (page: Page) => panel(page).getByRole('link', { name: 'API reference' }),
 }

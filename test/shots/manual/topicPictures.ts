@@ -243,8 +243,8 @@ export const TOPIC_PICTURES: readonly Picture[] = [
         legend: 'The coordinator C has crashed before it made a decision. Only its durable fields survive the crash.',
       },
       {
-        target: inFigure('[data-card="P1"] [data-field="blocked"]'),
-        side: 'right',
+        target: inFigure('[data-card="P1"] [data-field="Lock"]'),
+        side: 'left',
         legend:
           'Participant P1 has voted yes, so it cannot decide alone. After its timeout, it asks C for the decision.',
       },

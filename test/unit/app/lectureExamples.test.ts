@@ -144,8 +144,8 @@ test('the shortest counterexamples have 3 steps without notify, and 12 steps for
   expect(results.map(({ length }) => length)).toEqual([3, 12, undefined])
   expect(results.map(({ answer }) => answer)).toMatchInlineSnapshot(`
     [
-      "Yes, it can become permanently false in 3 steps (steps 11 to 13).",
-      "Yes, it can be violated in 12 steps.",
+      "Yes, it can become permanently false in 3 steps (steps 11 to 13). The exhaustive search found it.",
+      "Yes, it can be violated in 12 steps. The exhaustive search found it.",
       "The invariant can be temporarily false, but it cannot stay false (3 reachable states).",
     ]
   `)

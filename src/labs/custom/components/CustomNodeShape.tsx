@@ -1,6 +1,6 @@
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import { clamp, createCrossMarkSvgPath, type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
-import { chooseVisibleFields, fitFieldValueIntoLine, measureCardText } from '../layout/cardLines.ts'
+import { createCrossMarkSvgPath, type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
+import { chooseVisibleFields, fitFieldValueIntoLine, fontOfField, measureCardText } from '../layout/cardLines.ts'
 import {
   type CustomNodeBox,
   getNodeBoxRect,
@@ -8,23 +8,19 @@ import {
   NODE_NAME_FONT_SIZE,
 } from '../layout/nodeBoxes.ts'
 import type { NodeCard } from '../model/nodeCards.ts'
-import { FieldTooltip, FieldValueText, measureFieldValueLineWidth } from './cardParts.tsx'
+import type { ValueColors } from '../model/valueColors.ts'
+import { ChangedFieldHighlight, FieldTooltip, FieldValueText, measureFieldValueLineWidth } from './cardParts.tsx'
 import styles from './figure.module.css'
 
-/** Draws a node's circle, and the line that connects the circle to the node's card. */
+/** Draws the circle of a node that has no card. */
 export function CustomNodeShape({ box, card, isChosen }: { box: CustomNodeBox; card: NodeCard; isChosen?: boolean }) {
-  const { node, x, y, width, radius, card: cardRect } = box
+  const { node, x, y, width, radius } = box
   const rect = getNodeBoxRect(box)
   const fontSize = radius < 16 ? 13 : NODE_NAME_FONT_SIZE
   const badge = { x: x + width / 2 - radius * 0.2, y: y - radius * 0.7 }
-  const linkEnd = cardRect && [
-    clamp(x, cardRect.x, cardRect.x + cardRect.width),
-    clamp(y, cardRect.y, cardRect.y + cardRect.height),
-  ]
   return (
     <g data-down={card.isDown || undefined} data-active={card.isActive || undefined}>
-      <title>{card.status ? `${node} ${card.status}` : node}</title>
-      {linkEnd && <path className={styles.link} d={`M${x} ${y}L${linkEnd.join(' ')}`} />}
+      <title>{`${node} ${card.downtime || (card.status?.[0] ?? '')}`}</title>
       {isChosen && <rect className={styles.halo} {...padRect(rect, 4.5)} rx={radius + 4.5} />}
       <rect className={styles.body} {...rect} rx={radius} />
       <text className={styles.name} x={x} y={y} dy="0.35em" fontSize={fontSize} textAnchor="middle">
@@ -41,28 +37,31 @@ export function CustomNodeShape({ box, card, isChosen }: { box: CustomNodeBox; c
 }
 
 /** Draws a few fields below a node that has no card. A field's name is left out if its value needs the space. */
-export function NodeStateCaption({ card, rect }: { card: NodeCard; rect: PixelRect }) {
+export function NodeStateCaption({ card, rect, colors }: { card: NodeCard; rect: PixelRect; colors: ValueColors }) {
   const fields = chooseVisibleFields(
     card.fields.filter(({ isLost }) => !isLost),
     rect.height / NODE_CAPTION_LINE_HEIGHT,
   )
   return fields.map((field, index) => {
-    const nameWidth = measureCardText(`${field.name} `)
+    const nameWidth = measureCardText(`${field.name} `, fontOfField(field))
     const hasName = nameWidth + Math.min(measureCardText(field.value), 40) <= rect.width
     const indent = hasName ? nameWidth : 0
     const line = fitFieldValueIntoLine(field, rect.width - indent)
-    const width = measureFieldValueLineWidth(line) + indent
+    const width = measureFieldValueLineWidth(field, line, colors) + indent
     const left = rect.x + (rect.width - width) / 2
     const y = rect.y + (index + 0.5) * NODE_CAPTION_LINE_HEIGHT
     return (
       <g key={field.name} data-field={field.name}>
         <FieldTooltip field={field} />
+        {field.oldValue !== undefined && (
+          <ChangedFieldHighlight x={left - 3} y={y - 8.5} width={width + 6} height={17} />
+        )}
         {hasName && (
-          <text className={styles.code} x={left} y={y + 4.5}>
+          <text className={field.isWorded ? undefined : styles.code} x={left} y={y + 4.5}>
             {field.name}
           </text>
         )}
-        <FieldValueText field={field} line={line} x={left + width} y={y} />
+        <FieldValueText field={field} line={line} colors={colors} x={left + width} y={y} />
       </g>
     )
   })

@@ -12,7 +12,7 @@ export function CustomProtocolTableView({
 }: {
   model: CustomProtocolViewModel
 }) {
-  const names = distinctItems(cards.flatMap(({ fields }) => namesOfItems(fields)))
+  const names = distinctItems(cards.flatMap(({ rawFields }) => namesOfItems(rawFields)))
   const columns = names.map((name) => ({
     field: name,
     title: module.durable.includes(name) ? `${name} (durable)` : name,
@@ -22,11 +22,11 @@ export function CustomProtocolTableView({
       <DataTable
         caption="Nodes"
         titles={['Node', 'Status', ...columns, 'Timers']}
-        rows={cards.map(({ node, isDown, status, fields, timers }) => [
+        rows={cards.map(({ node, downtime, status, rawFields, timers }) => [
           node,
-          isDown ? status : 'up',
+          downtime || (status?.[0] ?? 'up'),
           ...names.map((name) => {
-            const field = findByName(fields, name)
+            const field = findByName(rawFields, name)
             return field ? <UntruncatedFieldValue key={name} field={field} /> : '–'
           }),
           formatNodeCardTimers(timers) || '–',

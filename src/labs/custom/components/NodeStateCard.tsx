@@ -1,9 +1,17 @@
 import { sum } from 'd3-array'
-import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import type { CustomStatusTone } from '../../../protocols/custom/view.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
 import { layOutFieldRows, measureCardText, NODE_CARD_SIZES, shortenCardText } from '../layout/cardLines.ts'
 import type { NodeCard } from '../model/nodeCards.ts'
-import { DurableFieldIcon, FieldTooltip, FieldValueText, RunningTimerIcon } from './cardParts.tsx'
+import type { ValueColors } from '../model/valueColors.ts'
+import {
+  ChangedFieldHighlight,
+  DurableFieldIcon,
+  FieldTooltip,
+  FieldValueText,
+  RunningTimerIcon,
+} from './cardParts.tsx'
 import styles from './figure.module.css'
 
 const { font, line, header, padding, bottom, icon, gap } = NODE_CARD_SIZES
@@ -20,8 +28,8 @@ function TimerRow({ timers, left, right, y }: Pick<NodeCard, 'timers'> & { left:
       <title>{timers.map((timer) => `Timer ${timer.name} fires ${timer.remaining}`).join('\n')}</title>
       <RunningTimerIcon x={left + 6 + (hasName ? 0 : nameWidth)} y={y} />
       {hasName && (
-        <text className={styles.code} x={left + icon} y={y + 4.5}>
-          {shortenCardText(next.name, nameWidth)}
+        <text x={left + icon} y={y + 4.5}>
+          {shortenCardText(next.name, nameWidth, 'ui')}
         </text>
       )}
       <text x={right} y={y + 4.5} textAnchor="end">
@@ -31,19 +39,72 @@ function TimerRow({ timers, left, right, y }: Pick<NodeCard, 'timers'> & { left:
   )
 }
 
+/** The icon of each status, as a path in a square from -5 to 5. */
+const STATUS_ICONS: Partial<Record<CustomStatusTone | 'crashed', string>> = {
+  waiting: 'M-3.5-5h7L-3.5 5h7z',
+  working: 'M-5 0H5M1-4l4 4-4 4',
+  done: 'M-5 0l3.5 4L5-4',
+  blocked: 'M-4-1h8v6h-8zM-2.5-1v-2a2.5 2.5 0 0 1 5 0v2',
+  crashed: 'M-4-4l8 8m0-8l-8 8',
+}
+/** In a narrower card, a status has no icon. */
+const MIN_WIDTH_FOR_ICON = 150
+
+/** Draws the node's circle, its role and its status. If space is short, the role is left out. */
+function CardHeader({ card, width, y, note }: { card: NodeCard; width: number; y: number; note: string }) {
+  const [word, tone] = card.isDown ? (['Crashed', 'crashed'] as const) : (card.status ?? [note, 'idle'])
+  const radius = y - 3.5
+  const name = shortenCardText(card.node, 0.4 * width, 'ui')
+  const nameWidth = Math.max(2 * radius, measureCardText(name, 'ui') + 8)
+  const [left, right] = [6 + nameWidth + 7, width - padding]
+  const icon = width < MIN_WIDTH_FOR_ICON ? undefined : STATUS_ICONS[tone]
+  const status = shortenCardText(word, right - left - (icon ? 16 : -4), 'ui')
+  const statusLeft = right - measureCardText(status, 'ui') - (icon ? 16 : 0)
+  const role = shortenCardText(card.role ?? '', statusLeft - left - gap, 'ui')
+  return (
+    <>
+      <rect className={styles.body} x={6} y={y - radius + 1} width={nameWidth} height={2 * radius} rx={radius} />
+      <text className={styles.name} x={6 + nameWidth / 2} y={y + 5.5} textAnchor="middle">
+        {name}
+      </text>
+      {(role === card.role || role.length > 6) && (
+        <text className={styles.role} x={left} y={y + 5.5}>
+          {role}
+        </text>
+      )}
+      <g className={styles.status} data-status={tone}>
+        <title>{card.downtime || word}</title>
+        {word && <rect x={statusLeft - 5} y={y - 9.5} width={right - statusLeft + 10} height={21} rx={5} />}
+        {icon && <path d={icon} transform={`translate(${statusLeft + 6} ${y + 1})`} />}
+        <text x={right} y={y + 5.5} textAnchor="end">
+          {status}
+        </text>
+      </g>
+    </>
+  )
+}
+
+interface NodeStateCardProps {
+  card: NodeCard
+  rect: PixelRect
+  colors: ValueColors
+  /** Spreads out the lines. */
+  spacing?: number
+  isChosen?: boolean
+}
+
 /** A node's name, status, fields and timers. If they do not all fit, the timers move to the card's header. */
-export function NodeStateCard({ card, rect }: { card: NodeCard; rect: PixelRect }) {
-  const { node, fields, timers, isDown, isActive } = card
+export function NodeStateCard({ card, rect, colors, spacing = 1, isChosen }: NodeStateCardProps) {
+  const { node, fields, isDown, isActive } = card
+  // A view decides what its cards show, and the State panel lists the timers.
+  const timers = fields[0]?.isWorded ? [] : card.timers
   const right = rect.width - padding
-  const lineCount = Math.floor((rect.height - header - bottom) / line + 0.01)
+  const lineCount = Math.max(0, Math.floor((rect.height / spacing - header - bottom) / line + 0.01))
   const hasTimerRow = timers.length > 0 && lineCount > fields.length
   const rows = layOutFieldRows(fields, right - padding, lineCount - Number(hasTimerRow))
-  const hiddenCount = fields.length - rows.length
-  const name = truncateTextToWidth(node, rect.width * 0.4, font + 1)
-  const statusLeft = padding + estimateTextWidth(name, font + 1) + gap
-  const status = hiddenCount > 0 && !isDown ? `${rows.length} of ${fields.length} fields` : card.status
-  const hasTimerInHeader = timers.length > 0 && !hasTimerRow && hiddenCount === 0
-  const centerOfLine = (index: number) => header + (index + 0.5) * line
+  const isComplete = rows.length === fields.length
+  const topOfLine = (index: number) => spacing * (header + index * line)
+  const headerY = (spacing * header) / 2
   return (
     <g
       className={styles.node}
@@ -52,33 +113,49 @@ export function NodeStateCard({ card, rect }: { card: NodeCard; rect: PixelRect 
       data-down={isDown || undefined}
       data-active={isActive || undefined}
     >
-      <rect className={styles.card} width={rect.width} height={rect.height} rx={8} />
-      <text className={styles.name} x={padding} y={19} fontSize={font + 1}>
-        {name}
-      </text>
-      {hasTimerInHeader ? (
-        <TimerRow timers={timers} left={statusLeft} right={right} y={14.5} />
-      ) : (
-        <text className={isDown ? styles.failed : undefined} x={right} y={19} textAnchor="end">
-          {truncateTextToWidth(status, right - statusLeft, font)}
-        </text>
-      )}
+      {isChosen && <rect className={styles.halo} {...padRect({ ...rect, x: 0, y: 0 }, 3)} rx={13} />}
+      <rect className={styles.card} width={rect.width} height={rect.height} rx={10} />
+      <CardHeader
+        card={card}
+        width={rect.width}
+        y={headerY}
+        note={isComplete ? '' : `${rows.length} of ${fields.length} fields`}
+      />
       {rows.map(({ field, name, lines }, index) => {
         const first = sum(rows.slice(0, index), (row) => row.lines.length)
+        const y = topOfLine(first + 0.5)
         return (
           <g key={field.name} data-field={field.name}>
             <FieldTooltip field={field} />
-            <text className={styles.code} x={padding} y={centerOfLine(first) + 4.5}>
+            {field.oldValue !== undefined && (
+              <ChangedFieldHighlight
+                x={5}
+                y={topOfLine(first)}
+                width={rect.width - 10}
+                height={lines.length * line * spacing}
+              />
+            )}
+            <text className={field.isWorded ? undefined : styles.code} x={padding} y={y + 4.5}>
               {name}
             </text>
-            {field.isDurable && <DurableFieldIcon x={padding + measureCardText(name) + 10} y={centerOfLine(first)} />}
+            {field.isDurable && <DurableFieldIcon x={padding + measureCardText(name) + 10} y={y} />}
             {lines.map((valueLine, offset) => (
-              <FieldValueText key={offset} field={field} line={valueLine} x={right} y={centerOfLine(first + offset)} />
+              <FieldValueText
+                key={offset}
+                field={field}
+                line={valueLine}
+                colors={colors}
+                x={right}
+                y={topOfLine(first + offset + 0.5)}
+              />
             ))}
           </g>
         )
       })}
-      {hasTimerRow && <TimerRow timers={timers} left={padding} right={right} y={centerOfLine(lineCount - 1) + 1} />}
+      {hasTimerRow && <TimerRow timers={timers} left={padding} right={right} y={topOfLine(lineCount - 0.5)} />}
+      {!hasTimerRow && isComplete && !card.status && !card.role && (
+        <TimerRow timers={timers} left={rect.width / 2} right={right} y={headerY + 1} />
+      )}
     </g>
   )
 }

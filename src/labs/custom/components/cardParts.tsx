@@ -1,10 +1,18 @@
-import type { Point } from '../../../scene/graphics/geometry.ts'
-import { type FieldValueLine, measureCardText, OLD_TO_NEW_VALUE_ARROW } from '../layout/cardLines.ts'
+import { sum } from 'd3-array'
+import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
+import {
+  type FieldValueLine,
+  fontOfField,
+  measureCardText,
+  NODE_CARD_SIZES,
+  OLD_TO_NEW_VALUE_ARROW,
+} from '../layout/cardLines.ts'
 import { LOST_FIELD_TEXT, type NodeCardField } from '../model/nodeCards.ts'
+import { type ColoredWord, splitAtColoredWords, styleOfValueColor, type ValueColors } from '../model/valueColors.ts'
 import styles from './figure.module.css'
 
 /** These values are drawn in gray, so that the fields with content are easier to find. */
-const EMPTY_VALUES = ['null', 'undefined', '{}', '[]', "''"]
+const EMPTY_VALUES = ['null', 'undefined', '{}', '[]', "''", 'none', 'unknown']
 /** A tooltip shortens longer values, so that it does not cover the figure. The State pane shows the whole value. */
 const MAX_TOOLTIP_CHARACTERS = 600
 
@@ -30,40 +38,73 @@ export function FieldTooltip({ field: { name, value, oldValue, isDurable, isLost
   )
 }
 
-export const measureFieldValueLineWidth = ({ oldText, text = '' }: FieldValueLine): number =>
-  measureCardText(oldText === undefined ? text : (oldText + OLD_TO_NEW_VALUE_ARROW + text).trimEnd())
+/** A part of a line of text. A part with a color is a chip. */
+interface ValuePart extends ColoredWord {
+  readonly age?: 'old' | 'new'
+  readonly width: number
+}
+
+function splitIntoParts(
+  field: NodeCardField,
+  { oldText, text = '' }: FieldValueLine,
+  colors: ValueColors,
+): ValuePart[] {
+  const split = (value: string, age?: 'old' | 'new') =>
+    splitAtColoredWords(value, field.isWorded ? colors : undefined).map((part) => ({ ...part, age }))
+  const parts = [
+    ...(oldText === undefined ? [] : [...split(oldText, 'old'), { text: OLD_TO_NEW_VALUE_ARROW }]),
+    ...split(text, field.oldValue === undefined ? undefined : 'new'),
+  ]
+  return parts.map((part: Omit<ValuePart, 'width'>) => ({
+    ...part,
+    width: measureCardText(part.text, fontOfField(field)) + (part.color ? 2 * NODE_CARD_SIZES.chipPadding : 0),
+  }))
+}
+
+export const measureFieldValueLineWidth = (field: NodeCardField, line: FieldValueLine, colors: ValueColors): number =>
+  sum(splitIntoParts(field, line, colors), ({ width }) => width)
+
+interface FieldValueProps extends Point {
+  field: NodeCardField
+  line: FieldValueLine
+  colors?: ValueColors
+}
 
 /** Draws one line of a value. The line ends at `x`, and is centered on `y`. */
-export function FieldValueText({ field, line, x, y }: { field: NodeCardField; line: FieldValueLine } & Point) {
-  const { oldText, text = '' } = line
-  const width = measureFieldValueLineWidth(line)
-  const isChanged = field.oldValue !== undefined
-  const tone = field.isLost
-    ? styles.failed
-    : !isChanged && EMPTY_VALUES.includes(text)
-      ? styles.emptyValue
-      : styles.value
-  return (
-    <>
-      {isChanged && (
-        <>
-          <rect className={styles.highlight} x={x - width - 4} y={y - 8.5} width={width + 8} height={17} rx={3} />
-          <path className={styles.underline} d={`M${x - width - 3} ${y + 8}h${width + 6}`} />
-        </>
-      )}
-      <text className={tone} x={x} y={y + 4.5} textAnchor="end">
-        {oldText !== undefined && (
-          <tspan className={styles.oldValue}>
-            <tspan data-value-is="old">{oldText}</tspan>
-            {text === '' ? OLD_TO_NEW_VALUE_ARROW.trimEnd() : OLD_TO_NEW_VALUE_ARROW}
-          </tspan>
+export function FieldValueText({ field, line, colors, x, y }: FieldValueProps) {
+  const parts = splitIntoParts(field, line, colors)
+  return parts.map(({ text, color, age, width }, i) => {
+    const right = x - sum(parts.slice(i + 1), (part) => part.width)
+    const tone = field.isLost
+      ? styles.failed
+      : age === 'old' || EMPTY_VALUES.includes(text)
+        ? styles.emptyValue
+        : styles.value
+    return (
+      <g key={i} className={color && styles.chip} style={styleOfValueColor(color)} data-age={age}>
+        {color && <rect x={right - width} y={y - 9} width={width} height={18} rx={4} />}
+        <text
+          className={`${tone} ${field.isWorded || field.isLost ? '' : styles.code}`}
+          x={right - (color ? width / 2 : measureCardText(/ *$/.exec(text)?.[0] ?? '', fontOfField(field)))}
+          y={y + 4.5}
+          textAnchor={color ? 'middle' : 'end'}
+          data-value-is={age}
+        >
+          {text.trim()}
+        </text>
+        {/* Strike out the old value, except for an empty list or object, which the line would make unreadable. */}
+        {age === 'old' && !['[]', '{}'].includes(text) && (
+          <path className={styles.strike} d={`M${right} ${y}h${-width}`} />
         )}
-        <tspan data-value-is={isChanged && text !== '' ? 'new' : undefined}>{text}</tspan>
-      </text>
-      {/* Strike out the old value, except for an empty list or object, which the line would make unreadable. */}
-      {oldText !== undefined && !['[]', '{}'].includes(oldText) && (
-        <path className={styles.strike} d={`M${x - width} ${y}h${measureCardText(oldText)}`} />
-      )}
-    </>
-  )
+      </g>
+    )
+  })
 }
+
+/** Shades the lines of a field that the step has changed. */
+export const ChangedFieldHighlight = ({ x, y, width, height }: PixelRect) => (
+  <>
+    <rect className={styles.highlight} x={x} y={y} width={width} height={height} rx={3} />
+    <path className={styles.underline} d={`M${x} ${y + height - 0.75}h${width}`} />
+  </>
+)

@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import { propertySuiteOf } from '../../../engine/run/protocol.ts'
 import { useModelCheckStore } from '../../../features/model-check/modelCheckStore.ts'
+import { findUnmetEndCondition } from '../../../narration/custom/story/runHistory.ts'
 import { findFirstInvariantViolations } from '../../../scene/firstViolations.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { jumpToStep } from '../../../store/player/player.ts'
@@ -11,21 +12,14 @@ import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.
 import { useProtocolEditorState } from './editorState.ts'
 import { useHasEditThatHasNotRun } from './editorVisibility.ts'
 import styles from './ProtocolEditor.module.css'
-import { ProtocolEditorMenu } from './ProtocolEditorMenu.tsx'
-
-const CHECK_LABEL = 'Run the model checker'
 
 /** The verdict on the run and the button for the model checker. */
 export function ProtocolInvariantBar({ opened }: { opened: LoadedRun }) {
   const { properties } = propertySuiteOf(opened.protocol, opened.scenario)
-  const items = properties.map(({ name, label }) => ({
-    label,
-    run() {
-      useModelCheckStore.getState().startCheck(name, 'start')
-      revealPane('Checks')
-    },
-  }))
-  const [first, second] = items
+  const check = () => {
+    useModelCheckStore.getState().startCheck(undefined, 'start')
+    revealPane('Checks')
+  }
   const hasUnrunEdit = useHasEditThatHasNotRun()
   // The model checker's button is disabled only if the edited code has an error. If an edit has not run yet, the button
   // stays enabled, because the model checker restarts once the new code runs.
@@ -33,16 +27,10 @@ export function ProtocolInvariantBar({ opened }: { opened: LoadedRun }) {
   return (
     <div className={styles.invariants}>
       {hasUnrunEdit ? <p>{cannotCheck && 'Fix the error to check your code.'}</p> : <RunVerdict opened={opened} />}
-      {cannotCheck ? (
-        <Button disabled>{CHECK_LABEL}</Button>
-      ) : second !== undefined ? (
-        <ProtocolEditorMenu label={CHECK_LABEL} weight="solid" getSections={() => ({ 'Invariant to check': items })} />
-      ) : (
-        first && (
-          <Button weight="solid" onClick={first.run}>
-            {CHECK_LABEL}
-          </Button>
-        )
+      {(cannotCheck || properties.length > 0) && (
+        <Button weight="solid" disabled={cannotCheck} onClick={check}>
+          Run the model checker
+        </Button>
       )}
     </div>
   )
@@ -51,7 +39,10 @@ export function ProtocolInvariantBar({ opened }: { opened: LoadedRun }) {
 function RunVerdict({ opened: { protocol, scenario, recording, isRecording, frame } }: { opened: LoadedRun }) {
   const { properties } = propertySuiteOf(protocol, scenario)
   const violation = useMemo(
-    () => (isRecording ? undefined : findFirstInvariantViolations(recording, properties)[0]),
+    () =>
+      isRecording
+        ? undefined
+        : (findFirstInvariantViolations(recording, properties)[0] ?? findUnmetEndCondition(recording, properties)),
     [recording, properties, isRecording],
   )
   if (properties.length === 0) return <p>Add an invariant to use the model checker.</p>

@@ -1,5 +1,5 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import { customSourceLineNumber } from '../../../protocols/custom/listing.ts'
+import { customSourceLineNumber, isCustomSourceLine } from '../../../protocols/custom/listing.ts'
 import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
 import type { RunningFunctionHighlight } from '../../../ui/code-editor/lineMarks.ts'
 import { protocolSourceOf } from './editorVisibility.ts'
@@ -8,7 +8,7 @@ import { protocolSourceOf } from './editorVisibility.ts'
 export function findHandlerHighlightForLastStep(frame: Frame): RunningFunctionHighlight | undefined {
   const step = frame.last
   const lines = (step?.notes ?? []).flatMap(({ line, value = '' }) =>
-    line === undefined ? [] : [[customSourceLineNumber(line), value] as const],
+    isCustomSourceLine(line) ? [[customSourceLineNumber(line), value] as const] : [],
   )
   const { handlers, commands } = loadProtocolModule(protocolSourceOf(frame))
   // The first line that a step reports is the line where its handler begins, so that line identifies the handler.

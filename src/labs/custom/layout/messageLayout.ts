@@ -1,12 +1,11 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
-import { listCustomMessageFields, shortenWithEllipsis } from '../../../protocols/custom/messages.ts'
-import type { CustomMessage } from '../../../protocols/custom/state.ts'
 import {
   type BezierCurve,
   distance,
   interpolatePoints,
+  type PixelRect,
   type Point,
   padRect,
   pointBeforeEndOfLine,
@@ -19,13 +18,16 @@ import {
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { messagesByImportance, visibleMessages } from '../../../scene/visibleMessages.ts'
+import type { CustomMessageText } from '../model/messageText.ts'
 import { type CustomNodeBox, type CustomProtocolFigureLayout, getNodeBoxRect } from './nodeBoxes.ts'
 
 /**
  * How far a message's path may bend to the right, in pixels and in order of preference. The bend keeps a request and
  * its reply from using the same line.
  */
-const CURVE_OFFSETS = [12, 46, -46, 90, -90, 140, -140]
+const CURVE_OFFSETS = [22, 56, -46, 90, -90, 140, -140]
+/** A message between two cards on one side makes a wide turn through the network. */
+const SAME_SIDE_OFFSETS = [110, -110, 170, -170, 60, -60]
 const PROBES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9]
 /** Messages that share a channel line up from `front` backward over `length`. Both are fractions of the path. */
 const QUEUE = { front: 0.9, length: 0.8 }
@@ -34,8 +36,6 @@ const POSITIONS_IN_SECTION = [0.5, 0.7, 0.3, 0.9, 0.1]
 const MAX_LABELS = 8
 /** A grid of many nodes gets fewer message labels, because each label covers the caption of some node. */
 const MAX_LABELS_IN_GRID = 2
-const MAX_TYPE_CHARACTERS = 18
-const MAX_VALUES_CHARACTERS = 18
 /** If more messages than this are in flight, their labels show no field values, for lack of space. */
 const MAX_MESSAGES_WITH_VALUES = 24
 
@@ -48,19 +48,26 @@ function findPointOnOutline(box: CustomNodeBox, target: Point, gap: number): Poi
 
 /** Returns the path of a message that a node sends to itself: a loop toward the middle of the network. */
 function createLoop(box: CustomNodeBox, { network }: CustomProtocolFigureLayout): BezierCurve {
-  const side = box.x <= network.x + network.width / 2 ? 1 : -1
-  const x = box.x + side * (box.width / 2 + 95)
-  const control = { x, y: box.y - 40 }
-  const control2 = { x, y: box.y + 40 }
+  const { x, y } = box.facing ?? { x: box.x <= network.x + network.width / 2 ? 1 : -1, y: 0 }
+  const reach = x === 0 ? Math.min(95, network.height) : box.width / 2 + 95
+  const [control, control2] = [-40, 40].map((aside) => ({
+    x: box.x + x * reach + y * aside,
+    y: box.y + y * reach + x * x * aside,
+  })) as [Point, Point]
   return { from: findPointOnOutline(box, control, 4), control, control2, to: findPointOnOutline(box, control2, 6) }
 }
 
 /** Returns the paths between two nodes that stay inside the network and pass no other node, straightest first. */
-function findPaths(sender: CustomNodeBox, receiver: CustomNodeBox, layout: CustomProtocolFigureLayout): BezierCurve[] {
+export function findCustomMessagePaths(
+  sender: CustomNodeBox,
+  receiver: CustomNodeBox,
+  layout: CustomProtocolFigureLayout,
+): BezierCurve[] {
   if (sender === receiver) return [createLoop(sender, layout)]
   const middle = interpolatePoints(sender, receiver, 0.5)
   const length = distance(sender, receiver) || 1
-  const paths = CURVE_OFFSETS.map((offset) => {
+  const isSameSide = sender.facing && distance(sender.facing, receiver.facing as Point) === 0
+  const paths = (isSameSide ? SAME_SIDE_OFFSETS : CURVE_OFFSETS).map((offset) => {
     const control = {
       x: middle.x - (offset * (receiver.y - sender.y)) / length,
       y: middle.y + (offset * (receiver.x - sender.x)) / length,
@@ -86,12 +93,6 @@ function findPositionsInQueue(record: MessageRecord, inFlight: readonly MessageR
   return POSITIONS_IN_SECTION.map((offset) => QUEUE.front - (QUEUE.length * (index + offset)) / queue.length)
 }
 
-/** Adds the values of a message's fields to its label, as in: accept(2, 'red'). */
-function appendFieldValues(label: string, message: unknown): string {
-  const values = listCustomMessageFields(message as CustomMessage).map(({ value }) => value)
-  return values.length === 0 ? label : `${label}(${shortenWithEllipsis(values.join(', '), MAX_VALUES_CHARACTERS)})`
-}
-
 const countLabels = (messages: readonly MessageDrawingModel[]): number => messages.filter(({ small }) => !small).length
 
 /**
@@ -101,25 +102,38 @@ const countLabels = (messages: readonly MessageDrawingModel[]): number => messag
 export function layOutCustomProtocolMessages(
   frame: Frame,
   layout: CustomProtocolFigureLayout,
-  formatLabel: (message: unknown) => string,
+  describe: (record: MessageRecord) => CustomMessageText,
+  arrivals: readonly { readonly bubble: PixelRect | undefined }[] = [],
 ): MessageDrawingModel[] {
   const { nodes, network } = layout
   const boxes = new Map<Address, CustomNodeBox>(nodes.map((box) => [box.node, box]))
-  const routes = visibleMessages(frame).map(({ record, look }) => {
+  // A step that shows its causes leaves the messages that it sends to the next step.
+  const shown = visibleMessages(frame).filter(
+    ({ look }) => arrivals.length === 0 || !look.sentNow || look.tone === 'lost',
+  )
+  const routes = shown.map(({ record, look }) => {
     const ends = [boxes.get(record.from), boxes.get(record.to)] as [CustomNodeBox, CustomNodeBox]
+    const { label, labelWithValues } = describe(record)
     return {
       record,
       look,
-      label: shortenWithEllipsis(formatLabel(record.message), MAX_TYPE_CHARACTERS),
+      label,
+      labelWithValues,
       candidates: (isDot: boolean) =>
         candidatePositionsAlongPaths(
-          findPaths(...ends, layout).slice(0, isDot ? 1 : 3),
+          findCustomMessagePaths(...ends, layout).slice(0, isDot ? 1 : 3),
           findPositionsInQueue(record, frame.inFlight),
         ),
     }
   })
   const constraints = {
-    obstacles: nodes.flatMap((box) => [getNodeBoxRect(box), ...(box.caption ? [{ ...box.caption, weight: 1 }] : [])]),
+    obstacles: [
+      ...arrivals.flatMap(({ bubble }) => (bubble ? padRect(bubble, 4) : [])),
+      ...nodes.flatMap((box) => [
+        box.card ?? getNodeBoxRect(box),
+        ...(box.caption ? [{ ...box.caption, weight: 1 }] : []),
+      ]),
+    ],
     area: { left: network.x, right: network.x + network.width, top: network.y, bottom: network.y + network.height },
     maxLabels: nodes.length > MAX_LABELS ? MAX_LABELS_IN_GRID : MAX_LABELS,
   }
@@ -128,9 +142,7 @@ export function layOutCustomProtocolMessages(
   const ranked = messagesByImportance(frame).map(({ record }) => record.id)
   for (let count = countLabels(plain); count > 0; count--) {
     const withValues = routes.map((route) =>
-      ranked.indexOf(route.record.id) < count
-        ? { ...route, label: appendFieldValues(route.label, route.record.message) }
-        : route,
+      ranked.indexOf(route.record.id) < count ? { ...route, label: route.labelWithValues } : route,
     )
     const placed = placeMessages(withValues, constraints)
     if (countLabels(placed) >= countLabels(plain)) return placed

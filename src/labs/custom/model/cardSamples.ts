@@ -1,6 +1,6 @@
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { ProtocolModule, ProtocolNodeState } from '../../../protocols/custom/runtime/types.ts'
-import { listNodeCardFields, type NodeCardField } from './nodeCards.ts'
+import { describeNodeState, type NodeCardContent } from './nodeCards.ts'
 
 /**
  * Everything that a node's card shows during a run. The layout makes the card large enough for all of it, so the card
@@ -8,8 +8,8 @@ import { listNodeCardFields, type NodeCardField } from './nodeCards.ts'
  */
 export interface NodeCardContentsOverRun {
   readonly node: string
-  /** The initial fields, followed by the fields after each step that changed them. */
-  readonly fieldLists: readonly (readonly NodeCardField[])[]
+  /** The initial content, followed by the content after each step that changed the state. */
+  readonly contents: readonly NodeCardContent[]
   readonly hasTimers: boolean
 }
 
@@ -29,11 +29,11 @@ export function collectNodeCardContents(
   return module.nodes.map((node, index) => ({
     node,
     hasTimers: nodesWithTimers.has(node),
-    fieldLists: [
-      listNodeCardFields(module, node, module.initialStates[index] ?? {}),
+    contents: [
+      describeNodeState(module, node, module.initialStates[index] ?? {}),
       ...steps.flatMap(({ node: actor, before, after }) =>
         actor === node && after !== undefined && after !== before
-          ? [listNodeCardFields(module, node, after, before)]
+          ? [describeNodeState(module, node, after, before)]
           : [],
       ),
     ],

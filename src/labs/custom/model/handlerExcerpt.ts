@@ -16,7 +16,7 @@ const HANDLERS_BY_STEP_KIND: Partial<Record<Step['kind'], ProtocolHandlerName>> 
 const MAX_INDENT = 3
 
 /** Returns the handler or command that ran in a step. Undefined if the module does not define one for the step. */
-export function findHandlerOfStep(
+function findHandlerOfStep(
   { kind, input, after }: Step,
   { handlers, commands }: ProtocolModule,
 ): { readonly name: string; readonly lines: SourceLineRange } | undefined {

@@ -5,7 +5,8 @@ import { getOwnPropertyValue } from '../../../protocols/collections.ts'
 import { formatProtocolValue } from '../../../protocols/custom/formatValue.ts'
 import type { ProtocolModule, ProtocolNodeState } from '../../../protocols/custom/runtime/types.ts'
 import type { CustomTimer } from '../../../protocols/custom/state.ts'
-import { findHandlerOfStep } from './handlerExcerpt.ts'
+import { type CustomStatusTone, viewCustomNode } from '../../../protocols/custom/view.ts'
+import { splitAtColoredWords } from './valueColors.ts'
 
 export interface NodeCardField {
   readonly name: string
@@ -15,17 +16,31 @@ export interface NodeCardField {
   readonly isDurable: boolean
   /** Whether the node is down and the field did not survive the crash. */
   readonly isLost: boolean
+  /** Set if the protocol's view has worded the field. Otherwise the field is shown as code. */
+  readonly isWorded?: true
+  /** Whether the value contains a word that is drawn as a chip. */
+  readonly hasChip?: boolean
+}
+
+/** A node's state in the words of the protocol's view, or else its raw fields. */
+export interface NodeCardContent {
+  readonly role?: string | undefined
+  readonly group?: string | undefined
+  readonly status?: readonly [word: string, tone: CustomStatusTone] | undefined
+  readonly fields: readonly NodeCardField[]
+  readonly viewError?: string | undefined
 }
 
 /** The text that the figure, the State pane and the table view show for one node. */
-export interface NodeCard {
+export interface NodeCard extends NodeCardContent {
   readonly node: string
   readonly isDown: boolean
   /** Whether the step ran a handler on this node. */
   readonly isActive: boolean
-  /** For example "ran onTimer" or "crashed at 28 ms". Empty for an idle node. */
-  readonly status: string
-  readonly fields: readonly NodeCardField[]
+  /** For example "crashed at 28 ms". Empty for a running node. */
+  readonly downtime: string
+  /** The state as the code has it, whatever the view shows. */
+  readonly rawFields: readonly NodeCardField[]
   /** The running timers, the next to fire first. */
   readonly timers: readonly { readonly name: string; readonly remaining: string }[]
 }
@@ -38,7 +53,7 @@ export const LOST_FIELD_TEXT = 'lost in the crash'
 const formatMs = (us: number): string => `${Number((us / 1000).toFixed(us < 10_000 ? 1 : 0))} ms`
 
 /** Lists a node's fields in the order in which `init` wrote them. Fields that a handler added come last. */
-export function listNodeCardFields(
+function listRawFields(
   module: ProtocolModule,
   node: string,
   state: ProtocolNodeState,
@@ -56,6 +71,33 @@ export function listNodeCardFields(
   })
 }
 
+export function describeNodeState(
+  module: ProtocolModule,
+  node: string,
+  state: ProtocolNodeState,
+  before = state,
+  isDown = false,
+): NodeCardContent {
+  const { value: { fields, ...heading } = {}, error: viewError } = viewCustomNode(module, state, node)
+  if (fields === undefined) return { ...heading, fields: listRawFields(module, node, state, before, isDown), viewError }
+  const oldFields = (before !== state && viewCustomNode(module, before, node).value?.fields) || fields
+  return {
+    ...heading,
+    fields: Object.entries(fields).map(([name, value]) => {
+      const oldValue = getOwnPropertyValue(oldFields, name)
+      return {
+        name,
+        value,
+        oldValue: oldValue === value ? undefined : oldValue,
+        isDurable: false,
+        isLost: false,
+        isWorded: true,
+        hasChip: splitAtColoredWords(`${oldValue} ${value}`, module.view.colors).some(({ color }) => color),
+      }
+    }),
+  }
+}
+
 function describeCrash({ recording, cursor }: Frame, node: string): string {
   for (let index = cursor; index > 0; index--) {
     const step = recording.step(index)
@@ -69,14 +111,14 @@ export function buildNodeCards(frame: Frame<ProtocolNodeState>, module: Protocol
   return module.nodes.map((node) => {
     const step = last?.node === node ? last : undefined
     const isDown = !isNodeUp(frame, node)
-    const isActive = step?.after !== undefined && !isDown
-    const handler = isActive ? findHandlerOfStep(step, module)?.name : undefined
+    const state = frame.state(node) ?? {}
     return {
+      ...describeNodeState(module, node, state, step?.before, isDown),
       node,
       isDown,
-      isActive,
-      status: isDown ? describeCrash(frame, node) : handler ? `ran ${handler}` : '',
-      fields: listNodeCardFields(module, node, frame.state(node) ?? {}, step?.before, isDown),
+      isActive: step?.after !== undefined && !isDown,
+      downtime: isDown ? describeCrash(frame, node) : '',
+      rawFields: listRawFields(module, node, state, step?.before, isDown),
       timers: timers
         .filter((timer) => timer.node === node)
         .toSorted(ascendingBy('dueAt_us'))

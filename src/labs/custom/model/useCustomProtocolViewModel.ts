@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
-import { outcomeOfVerdict } from '../../../engine/checker/property.ts'
 import { propertySuiteOf } from '../../../engine/run/protocol.ts'
+import { loadPresentedModule } from '../../../narration/custom/story/releasedExamples.ts'
+import { findUnmetEndCondition } from '../../../narration/custom/story/runHistory.ts'
 import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
 import type { ProtocolModule } from '../../../protocols/custom/runtime/types.ts'
 import type { CustomNodeState } from '../../../protocols/custom/state.ts'
@@ -15,7 +16,14 @@ export interface CustomProtocolViewModel extends LoadedRun<CustomNodeState> {
   readonly cards: readonly NodeCard[]
   /** The labels of the invariants that are false in this frame. */
   readonly violatedInvariants: readonly string[]
+  /** The module whose view is shown. For a released example, it is today's version of `module`. */
+  readonly presented: ProtocolModule
   formatLabel(message: unknown): string
+}
+
+export function usePresentedModule(): ProtocolModule | undefined {
+  const source = useCustomProtocolRun()?.scenario.config.source
+  return useMemo(() => (source === undefined ? undefined : loadPresentedModule(source)), [source])
 }
 
 /** Returns the view model of the open run, or undefined if the run belongs to another lab. */
@@ -24,19 +32,24 @@ export function useCustomProtocolViewModel(): CustomProtocolViewModel | undefine
   const hidesVerdicts = useEditorShowsCodeNotYetRun()
   const source = run?.scenario.config.source
   const module = useMemo(() => (source === undefined ? undefined : loadProtocolModule(source)), [source])
+  const presented = usePresentedModule()
   return useMemo(() => {
-    if (run === undefined || module === undefined) return undefined
-    const { frame, protocol } = run
+    if (run === undefined || module === undefined || presented === undefined) return undefined
+    const { frame, protocol, recording } = run
+    const { properties } = propertySuiteOf(protocol, run.scenario)
+    const unmet = frame.cursor === recording.length ? findUnmetEndCondition(recording, properties) : undefined
     return {
       ...run,
       module,
-      cards: buildNodeCards(frame, module),
-      violatedInvariants: frame.verdicts.flatMap((verdict, index) =>
-        !hidesVerdicts && outcomeOfVerdict(verdict) === 'violated'
-          ? (propertySuiteOf(protocol, run.scenario).properties[index]?.label ?? [])
-          : [],
-      ),
+      presented,
+      cards: buildNodeCards(frame, presented),
+      violatedInvariants: properties
+        .filter(
+          (property, i) =>
+            !hidesVerdicts && !frame.verdicts[i]?.holds && (!property.isEndCondition || property === unmet?.property),
+        )
+        .map(({ label }) => label),
       formatLabel: (message) => protocol.label(message),
     }
-  }, [run, module, hidesVerdicts])
+  }, [run, module, presented, hidesVerdicts])
 }

@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import { isCustomSourceLine } from '../../../protocols/custom/listing.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
 import { PseudocodeListing } from '../../../ui/panes/PseudocodeListing.tsx'
@@ -6,7 +7,7 @@ import { extractCodeExecutedInStep } from '../model/handlerExcerpt.ts'
 import { useCustomProtocolViewModel } from '../model/useCustomProtocolViewModel.ts'
 import styles from './panes.module.css'
 
-/** Shows the handler that ran in this step. The editor shows the whole module. */
+/** Shows the protocol's pseudocode, or else the handler that ran in this step. The editor shows the whole module. */
 export function CustomProtocolCodePane() {
   const model = useCustomProtocolViewModel()
   const whole = useSession(({ opened }) => opened?.listing[0])
@@ -22,6 +23,21 @@ export function CustomProtocolCodePane() {
     const others = notes.filter(({ line }) => !isSay(line))
     return { excerpt, step: last && { node: last.node, notes: others.length > 1 ? others : notes } }
   }, [model, whole])
+  const { pseudocode = [] } = model?.module ?? {}
+  const last = model?.frame.last
+  const listedStep = useMemo(
+    () => last && { node: last.node, notes: last.notes.filter(({ line }) => !isCustomSourceLine(line)) },
+    [last],
+  )
+  if (pseudocode[0])
+    return (
+      <PseudocodeListing
+        lastStep={listedStep}
+        listing={pseudocode}
+        idleProcedure={pseudocode[0].name}
+        toneOf={toneOf}
+      />
+    )
   if (shown === undefined) return null
   const { excerpt, step } = shown
   return (

@@ -1,3 +1,4 @@
+import type { CustomFact } from '../../../protocols/custom/facts.ts'
 import { useIsNodeSelected } from '../../../store/view.ts'
 import { BREAKPOINTS } from '../../../ui/breakpoints.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
@@ -20,15 +21,25 @@ export function CustomProtocolStatePane() {
   if (model === undefined) return null
   const card = model.cards.find(({ node }) => node === selected)
   if (card === undefined) return <EmptyInspector hint="Select a node to see its state." />
+  const { node, facts = [] } = model.frame.last ?? {}
+  const logged = (facts as readonly CustomFact[])
+    .flatMap((fact) => (fact.kind === 'handlerRan' ? fact.effects : []))
+    .flatMap((effect) => (effect.kind === 'log' ? effect.text : []))
   return (
     <div className={styles.state}>
+      {logged.length > 0 && (
+        <figure className={styles.console} data-console>
+          <figcaption>Console output of {node} in this step</figcaption>
+          <pre>{logged.join('\n')}</pre>
+        </figure>
+      )}
       <NodeInspector
         address={card.node}
-        statusText={card.status}
+        statusText={card.downtime || (card.status?.[0] ?? '')}
         actions={buildCustomProtocolNodeMenu(card.node, model).slice(-1)}
       >
-        {showsFields &&
-          card.fields.map((field) => (
+        {(showsFields || card.fields[0]?.isWorded) &&
+          card.rawFields.map((field) => (
             <InspectorField key={field.name} title={field.name} name={field.name} wraps>
               <UntruncatedFieldValue field={field} />
               {field.isDurable && <small>durable</small>}

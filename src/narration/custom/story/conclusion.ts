@@ -1,22 +1,32 @@
+import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
 import { type Step, stateChangesOf } from '../../../engine/record/step.ts'
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
 import { catchUserCodeError, UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatProtocolValue } from '../../../protocols/custom/formatValue.ts'
 import { shortenWithEllipsis } from '../../../protocols/custom/messages.ts'
+import { customPropertySuite } from '../../../protocols/custom/properties.ts'
 import { CUSTOM_PROTOCOL_LIMITS } from '../../../protocols/custom/runtime/limits.ts'
-import { loadProtocolModule, runProtocolConclusion } from '../../../protocols/custom/runtime/protocolSandbox.ts'
-import type { ProtocolJsonValue } from '../../../protocols/custom/runtime/types.ts'
+import {
+  findValuesReadByInvariants,
+  loadProtocolModule,
+  runProtocolConclusion,
+} from '../../../protocols/custom/runtime/protocolSandbox.ts'
+import type { ProtocolJsonValue, ProtocolModule } from '../../../protocols/custom/runtime/types.ts'
+import type { CustomNodeState } from '../../../protocols/custom/state.ts'
 import { changedValueInSentence, wrongValueInSentence } from '../../sentence.ts'
 import { serializeRunParameters } from '../../story/editDescription.ts'
 import { parseKeyStepHeadline, stripHeadlineMarkup } from '../../story/keyStepClaims.ts'
 import type { Conclusion } from '../../story/labStory.ts'
 import { explainWhichLimitEndedRun } from '../stoppedRun.ts'
-import { upgradeReleasedExample } from './releasedExamples.ts'
+import { loadPresentedModule } from './releasedExamples.ts'
 import {
   type CustomRunHistory,
   type FinishedCustomRun,
   findFirstViolation,
+  findUnmetEndCondition,
   readCustomRunHistory,
 } from './runHistory.ts'
 
@@ -29,7 +39,7 @@ export const formatShortProtocolValue = (value: unknown): string =>
 export function concludeCustomRun(run: FinishedCustomRun): Conclusion {
   const history = readCustomRunHistory(run)
   const own = catchUserCodeError(() => {
-    const module = loadProtocolModule(upgradeReleasedExample(run.scenario.config.source))
+    const module = loadPresentedModule(run.scenario.config.source)
     return runProtocolConclusion(
       module,
       history.nodes.map((node) => run.end.state(node)),
@@ -41,11 +51,11 @@ export function concludeCustomRun(run: FinishedCustomRun): Conclusion {
     return { kind: 'conclusionFailed', says: [shortenWithEllipsis(text, MAX_CHARACTERS)] }
   }
   const [kind, text] = own ? ['own', own] : describeEnding(run, history)
-  return { kind, says: parseConclusion(text, history) }
+  return { kind, says: parseConclusion(text, history.nodes, kind === 'deadlock' || history.violated.length > 0) }
 }
 
-function parseConclusion(text: string, { nodes, violated }: CustomRunHistory): Sentence {
-  const highlight = violated.length > 0 ? wrongValueInSentence : changedValueInSentence
+function parseConclusion(text: string, nodes: readonly string[], isBad: boolean): Sentence {
+  const highlight = isBad ? wrongValueInSentence : changedValueInSentence
   const says = parseKeyStepHeadline(text.replace(/(?<![.!?]\*?)$/, '.'), nodes).map((segment) =>
     typeof segment === 'object' && 'change' in segment ? highlight(stripHeadlineMarkup(segment.change)) : segment,
   )
@@ -56,22 +66,37 @@ function parseConclusion(text: string, { nodes, violated }: CustomRunHistory): S
 function describeEnding(run: FinishedCustomRun, history: CustomRunHistory): [kind: string, text: string] {
   const { recording, end, scenario } = run
   const { faults, events, lost, isIdle } = history
+  const module = loadProtocolModule(scenario.config.source)
   const firstViolation = findFirstViolation(run)
   const describeStep = (step: Step) => {
     const values = listFieldChanges(step).map(({ field, after }) => `${field} to ${formatShortProtocolValue(after)}`)
     const cause = events.find((event) => event.step === step.index)?.text
-    return `[${step.node}] ${values.length > 0 ? `set ${values.join(' and ')}` : 'changed its state'} when ${cause}`
+    return `[${step.node}] ${values.length > 0 ? `set ${LIST.format(values)}` : 'changed its state'} when ${cause}`
   }
   const [limit] = explainWhichLimitEndedRun(end, scenario)
   if (firstViolation) {
-    const { name, step } = firstViolation
+    const { name, step, index } = firstViolation
     const outcome = `*The invariant ${name} is violated*, because`
     if (step === undefined) return ['violated', `${outcome} it is already false for the states from init.`]
     const earlier = faults.findLast((fault) => fault.step < step.index)
-    const detail = limit ? sentenceToText(limit.says).split('. ')[0] : earlier && `Before that, ${earlier.text}`
+    const detail = limit
+      ? sentenceToText(limit.says).split('. ')[0]
+      : earlier
+        ? `Before that, ${earlier.text}`
+        : describeValuesRead(module, recording.frame(step.index), index)
     return ['violated', `${outcome} ${describeStep(step)}.${detail ? ` ${detail}.` : ''}`]
   }
   if (limit) return ['stopped', sentenceToText(limit.says)]
+  const unmet = findUnmetEndCondition(recording, customPropertySuite(module).properties)
+  if (unmet) {
+    const fault = lost.at(-1) ?? faults.at(-1)
+    const detail = describeValuesRead(module, end, unmet.index)
+    const cause = `no message or timer is pending${fault ? ` after ${fault.text}` : ''}`
+    return [
+      'deadlock',
+      `*The protocol is stuck without reaching ${unmet.property.name}*, because ${cause}.${detail && ` ${detail}.`}`,
+    ]
+  }
   const comparison = compareWithOriginal(run, history)
   if (comparison) return comparison
   const outcome = isIdle
@@ -81,6 +106,35 @@ function describeEnding(run: FinishedCustomRun, history: CustomRunHistory): [kin
   const ending = last ? `In the last change, ${describeStep(last)}` : 'No node has changed its state'
   const loss = lost.at(-1) ?? faults.at(-1)
   return ['ended', `${outcome}. ${loss ? `During the run, ${loss.text}` : ending}.`]
+}
+
+const LIST = new Intl.ListFormat('en-GB')
+const MAX_NAMED_VALUES = 3
+
+/** Lists the values of the fields that an invariant reads, as in "Now [P1] has decided = 'x'". */
+function describeValuesRead(module: ProtocolModule, frame: Frame<CustomNodeState>, index: number): string {
+  const states = module.nodes.map((node) => frame.state(node) ?? {})
+  const fields = distinctItems(
+    (findValuesReadByInvariants(module, states)?.[index] ?? []).flatMap(({ path }) => path[1] ?? []),
+  )
+  const values = fields.flatMap((field) =>
+    module.nodes.flatMap((node, i) => {
+      const value = states[i]?.[field]
+      const isChanged = !areEqualAsJson(value, module.initialStates[i]?.[field])
+      return value === undefined ? [] : { node, isChanged, text: `${field} = ${formatShortProtocolValue(value)}` }
+    }),
+  )
+  // A violation is about the values that have changed, and a deadlock also about those that have not.
+  const named = module.invariants[index]?.isEndCondition ? values : values.filter(({ isChanged }) => isChanged)
+  const clauses = Array.from(
+    groupItemsBy(named, ({ text }) => text),
+    ([text, owners]) => {
+      const names =
+        owners.length > MAX_NAMED_VALUES ? `${owners.length} nodes` : LIST.format(owners.map(({ node }) => `[${node}]`))
+      return `${names} ${owners.length > 1 ? 'have' : 'has'} ${text}`
+    },
+  )
+  return clauses.length === 0 || clauses.length > MAX_NAMED_VALUES ? '' : `Now ${clauses.join(', and ')}`
 }
 
 const listFieldChanges = (step: Step) => stateChangesOf({ ...step, statusAfter: step.statusBefore })

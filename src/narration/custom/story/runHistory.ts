@@ -1,4 +1,6 @@
+import type { Property } from '../../../engine/checker/property.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import type { Recording } from '../../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
 import type { ProtocolRunEvent, ProtocolRunSummary } from '../../../libraryProtocolTypes.ts'
 import { cacheByIdentity } from '../../../protocols/collections.ts'
@@ -29,7 +31,9 @@ export const readCustomRunHistory = cacheByIdentity(
     return {
       nodes,
       crashed: nodes.filter((node) => end.status(node) === 'crashed'),
-      violated: invariants.filter((_, i) => verdicts.some((all) => !all[i]?.holds)).map(({ name }) => name),
+      violated: invariants
+        .filter(({ isEndCondition }, i) => !isEndCondition && verdicts.some((all) => !all[i]?.holds))
+        .map(({ name }) => name),
       isIdle: end.inFlight.length + end.timers.length === 0,
       events,
       lost: events.filter(({ kind }) => kind === 'lost'),
@@ -40,11 +44,21 @@ export const readCustomRunHistory = cacheByIdentity(
 
 /** Returns the invariant that became false first, and its step. There is no step if it is false from the start. */
 export function findFirstViolation({ scenario, recording }: FinishedCustomRun) {
+  const { invariants } = loadProtocolModule(scenario.config.source)
   for (const step of [undefined, ...recording.verdictChanges]) {
-    const index = (step?.verdicts ?? recording.initialVerdicts).findIndex(({ holds }) => !holds)
-    if (index >= 0) return { step, name: loadProtocolModule(scenario.config.source).invariants[index]?.name }
+    const verdicts = step?.verdicts ?? recording.initialVerdicts
+    const index = invariants.findIndex(({ isEndCondition }, i) => !isEndCondition && !verdicts[i]?.holds)
+    if (index >= 0) return { step, index, name: invariants[index]?.name }
   }
   return undefined
+}
+
+/** Returns an end condition that is false although the run has nothing left to do. */
+export function findUnmetEndCondition(recording: Recording, properties: readonly Property[]) {
+  const { inFlight, timers, verdicts } = recording.frame(recording.length)
+  const index = properties.findIndex(({ isEndCondition }, i) => isEndCondition && !verdicts[i]?.holds)
+  const isFinal = recording.complete && inFlight.length + timers.length === 0
+  return isFinal && index >= 0 ? { property: properties[index] as Property, index, step: recording.length } : undefined
 }
 
 function toMessageFields({ from, to, message }: MessageRecord) {

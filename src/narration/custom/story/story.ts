@@ -1,8 +1,11 @@
 import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
+import { shortenWithEllipsis } from '../../../protocols/custom/messages.ts'
 import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
+import { viewCustomNode } from '../../../protocols/custom/view.ts'
 import type { LabStory, RunMeasure } from '../../story/labStory.ts'
 import { concludeCustomRun, formatShortProtocolValue } from './conclusion.ts'
 import { chooseCustomKeySteps } from './keySteps.ts'
+import { loadPresentedModule } from './releasedExamples.ts'
 import { type FinishedCustomRun, readCustomRunHistory } from './runHistory.ts'
 
 export const customProtocolStory: LabStory<FinishedCustomRun> = {
@@ -12,7 +15,7 @@ export const customProtocolStory: LabStory<FinishedCustomRun> = {
     const { violated, crashed, lost } = readCustomRunHistory(run)
     return [
       { label: 'Violated invariants', value: violated.join(', ') || 'None', isBad: violated.length > 0 },
-      ...measureFieldsInInvariants(run),
+      ...(measureViewedFields(run) ?? measureFieldsInInvariants(run)),
       { label: 'Nodes down', value: crashed.join(', ') || 'None', isBad: crashed.length > 0, evidence: crashed },
       { label: 'Lost messages', value: String(lost.length) },
     ]
@@ -43,15 +46,42 @@ function measureFieldsInInvariants({ scenario: { config }, end }: FinishedCustom
   const words = code.join(' ').split(/\W+/)
   return [...new Set(fieldOrders.flat())]
     .filter((field) => words.includes(field) || invariants.length === 0)
-    .map((field) => {
-      const owners = nodes.filter((node) => end.state(node)?.[field] !== undefined)
-      const groups = [...groupItemsBy(owners, (node) => formatShortProtocolValue(end.state(node)?.[field]))]
-      const parts = groups.map(
-        ([value, { length, 0: first }]) => `${value} at ${length > 1 ? `${length} nodes` : first}`,
-      )
-      return {
-        label: field,
-        value: groups.length > 2 ? `${groups.length} different values` : parts.join(', ') || 'None',
-      }
-    })
+    .map((field) =>
+      summarizeField(
+        field,
+        nodes.flatMap((node) => {
+          const value = end.state(node)?.[field]
+          return value === undefined ? [] : { node, value: formatShortProtocolValue(value) }
+        }),
+      ),
+    )
+}
+
+/** Returns the statuses and the fields that the protocol's view shows, or undefined if it shows none. */
+function measureViewedFields({ scenario: { config }, end }: FinishedCustomRun): RunMeasure[] | undefined {
+  const module = loadPresentedModule(config.source)
+  const shown = module.nodes.flatMap((node) => {
+    const { status, fields } = viewCustomNode(module, end.state(node) ?? {}, node).value ?? {}
+    const rows = Object.entries({ ...(status && { Status: status[0] }), ...fields })
+    return rows.map(([label, value]) => ({
+      node,
+      label,
+      value: end.status(node) === 'crashed' && label === 'Status' ? 'Crashed' : shortenWithEllipsis(value, 24),
+    }))
+  })
+  if (shown.length === 0) return undefined
+  return Array.from(
+    groupItemsBy(shown, ({ label }) => label),
+    ([label, values]) => summarizeField(label, values),
+  )
+}
+
+function summarizeField(label: string, values: readonly { node: string; value: string }[]): RunMeasure {
+  const groups = [...groupItemsBy(values, ({ value }) => value)]
+  const parts = groups.map(([value, owners]) =>
+    groups.length === 1
+      ? value
+      : `${owners.length > 3 ? `${owners.length} nodes` : owners.map(({ node }) => node).join(', ')}: ${value}`,
+  )
+  return { label, value: groups.length > 2 ? `${groups.length} different values` : parts.join('; ') || 'None' }
 }

@@ -11,7 +11,15 @@ const currentLine = () => {
   return start < 0 ? null : parseInt(stack.slice(start + FILE.length + 1)) >>> 0 || null
 }
 
-const CONTEXT_MEMBERS = ['self', 'nodes', 'peers', 'send', 'broadcast', 'setTimer', 'clearTimer', 'choose', 'say']
+const formatLoggedValue = (value) => {
+  try {
+    return typeof value === 'object' ? stringify(value) : String(value)
+  } catch {
+    return formatArgument(value)
+  }
+}
+
+const CONTEXT_MEMBERS = ['self', 'nodes', 'peers', 'send', 'broadcast', 'setTimer', 'clearTimer', 'choose', 'say', 'line']
 // Otherwise a test such as ctx.id === 'A' would just be false.
 const CONTEXT_PROTOTYPE = new Proxy(freeze({}), {
   get: (target, key) => typeof key === 'symbol' || key in target || key === 'toJSON'
@@ -41,6 +49,8 @@ const createContext = (self, nodes, choices, effects) => {
     const line = currentLine()
     for (const to of receivers) record('send', '"to":"' + to + '","message":' + json, line)
   }
+  const quoteValues = (items) => stringify(items.map(formatLoggedValue).join(' ').slice(0, LIMITS.sayCharacters))
+  writeLog = (items) => record('log', '"text":' + quoteValues(items), null)
   const timerName = (name) => {
     if (typeof name === 'string' && name !== '' && name.length <= LIMITS.nameCharacters && !(name in Object.prototype))
       return '"name":' + stringify(name)
@@ -73,8 +83,13 @@ const createContext = (self, nodes, choices, effects) => {
       record('clearTimer', timerName(name))
     },
     say(text) {
-      const sentence = typeof text === 'object' ? stringify(copyJson(text, 'text')) : String(text)
+      const sentence = typeof text === 'object' ? serialize(text, 'text', Infinity) : String(text)
       record('say', '"text":' + stringify(sentence.slice(0, LIMITS.sayCharacters)))
+    },
+    line(name, ...shown) {
+      if (!values(protocol.pseudocode ?? {}).some((lines) => lines && Object.hasOwn(lines, name)))
+        refuse('The pseudocode has no line ' + formatArgument(name), 'Name a line as in pseudocode: { procedure: { name: "text" } }.')
+      record('pseudocode', '"name":' + stringify(String(name)) + ',"text":' + quoteValues(shown), null)
     },
     choose(list) {
       refuseExtraArguments(arguments, 1, 'choose([first, second])')

@@ -1,8 +1,17 @@
+import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
-import { createRecord, distinctItems } from '../../../engine/text/collections.ts'
+import { createRecord, distinctItems, namesOfItems } from '../../../engine/text/collections.ts'
+import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { findSpellingCorrections, formatSuggestions } from '../../../engine/text/similarNames.ts'
+import { customPseudocodeLineId } from '../listing.ts'
 import { CUSTOM_PROTOCOL_LIMITS } from './limits.ts'
-import type { ProtocolCommand, ProtocolModule, SourceLineRange } from './types.ts'
+import type {
+  ProtocolCommand,
+  ProtocolInvariant,
+  ProtocolModule,
+  ProtocolViewDescription,
+  SourceLineRange,
+} from './types.ts'
 
 /** The structure of a value in the sandbox, as `outline` in setupScript.ts reports it. */
 export type SandboxValueOutline =
@@ -16,7 +25,18 @@ type Outline = SandboxValueOutline | undefined
 type Description = Omit<ProtocolModule, 'initialStates' | 'fieldOrders' | 'warnings'>
 
 const HANDLER_NAMES = ['init', 'onStart', 'onMessage', 'onTimer', 'onRecover', 'conclusion'] as const
-const PROTOCOL_KEYS = ['nodes', 'durable', ...HANDLER_NAMES, 'commands', 'invariants']
+const PROTOCOL_KEYS = [
+  'nodes',
+  'durable',
+  ...HANDLER_NAMES,
+  'commands',
+  'invariants',
+  'eventually',
+  'pseudocode',
+  'view',
+]
+const VIEW_FUNCTIONS = ['node', 'message', 'sets'] as const
+const VALUE_COLORS = ['value-red', 'value-blue', 'value-green', 'value-plum', 'value-brown']
 const NODE_NAME = new RegExp(`^[A-Za-z0-9][\\w-]{0,${CUSTOM_PROTOCOL_LIMITS.nodeNameCharacters - 1}}$`)
 
 /** A mistake in the object that the user's module exports. The editor marks the error at the property named `key`. */
@@ -64,10 +84,70 @@ function parseDefaultExport(outline: SandboxValueOutline): Omit<Description, 'so
     durable: fields.has('durable') ? parseStrings(fields.get('durable'), 'durable', "['term', 'log']") : [],
     handlers: createRecord(defined, (name) => parseFunction(fields.get(name), name, name)),
     commands: parseNamed(fields.get('commands'), 'commands').map(([name, value]) => parseCommand(name, value, nodes)),
-    invariants: parseNamed(fields.get('invariants'), 'invariants').map(([name, value]) => ({
+    invariants: parseInvariants(fields),
+    pseudocode: parsePseudocode(fields.get('pseudocode')),
+    view: parseView(fields.get('view')),
+  }
+}
+
+function parseInvariants(fields: ReadonlyMap<string, SandboxValueOutline>): ProtocolInvariant[] {
+  const all = (['invariants', 'eventually'] as const).flatMap((key) =>
+    parseNamed(fields.get(key), key).map(([name, value]) => ({
       name,
       lines: parseFunction(value, name, `The invariant "${name}"`),
+      ...(key === 'eventually' && { isEndCondition: true as const }),
     })),
+  )
+  assertNoRepeatedName(namesOfItems(all), 'eventually', 'invariants and eventually')
+  return all
+}
+
+function assertNoRepeatedName(names: readonly string[], key: string, place: string): void {
+  const repeated = names.find((name, i) => names.indexOf(name) < i)
+  if (repeated !== undefined) throw new DescriptionError(key, `The name "${repeated}" appears twice in ${place}.`)
+}
+
+function parseEntries(outline: Outline, key: string, example: string) {
+  if (outline === undefined || outline.type === 'object') return outline?.entries ?? []
+  throw new DescriptionError(key, `${key} must be an object, such as ${example}.`)
+}
+
+function parsePseudocode(outline: Outline): PseudocodeProcedure[] {
+  const example = "{ 'on request': { reply: 'send the reply' } }"
+  const procedures = parseEntries(outline, 'pseudocode', example).map(([name, body]) => ({
+    name,
+    signature: name,
+    lines: parseEntries(body, 'pseudocode', example).map(([line, value]) => {
+      if (value.type !== 'string' || value.text.length > CUSTOM_PROTOCOL_LIMITS.nameCharacters)
+        throw new DescriptionError(
+          line,
+          `A line of pseudocode must be a string of at most ${CUSTOM_PROTOCOL_LIMITS.nameCharacters} characters.`,
+        )
+      const indent = Math.min(3, 1 + Math.ceil(Math.max(0, value.text.search(/\S/)) / 2))
+      return { id: customPseudocodeLineId(line), indent, text: value.text.trim() }
+    }),
+  }))
+  const ids = procedures.flatMap(({ lines }) => lines.map(({ id }) => id.slice(customPseudocodeLineId('').length)))
+  assertNoRepeatedName(ids, 'pseudocode', 'pseudocode')
+  return procedures
+}
+
+function parseView(outline: Outline): ProtocolViewDescription {
+  try {
+    const entries = parseEntries(outline, 'view', '{ node: (state, id) => … }')
+    const fields = parseFields(entries, ['colors', ...VIEW_FUNCTIONS], 'The view')
+    const colors = parseEntries(fields.get('colors'), 'view.colors', "{ red: 'value-red' }").map(([word, color]) => {
+      if (word !== '' && color.type === 'string' && VALUE_COLORS.includes(color.text))
+        return [word, color.text] as const
+      throw new DescriptionError('colors', `In view.colors, "${word}" needs one of ${VALUE_COLORS.join(', ')}.`)
+    })
+    const defined = VIEW_FUNCTIONS.filter((name) => fields.has(name))
+    return {
+      colors: new Map(colors),
+      ...createRecord(defined, (name) => parseFunction(fields.get(name), name, `view.${name}`)),
+    }
+  } catch (error) {
+    return { error: thrownErrorMessage(error) }
   }
 }
 
@@ -111,11 +191,12 @@ function parseFunction(outline: Outline, key: string, subject: string): SourceLi
   throw new UserCodeError(reason, { line: outline.lines.from })
 }
 
-function parseNamed(outline: Outline, key: 'commands' | 'invariants') {
+function parseNamed(outline: Outline, key: 'commands' | 'invariants' | 'eventually') {
   if (outline === undefined) return []
   if (outline.type !== 'object') throw new DescriptionError(key, `${key} must be an object of named functions.`)
-  if (outline.entries.length > CUSTOM_PROTOCOL_LIMITS[key])
-    throw new DescriptionError(key, `A protocol can have at most ${CUSTOM_PROTOCOL_LIMITS[key]} ${key}.`)
+  const noun = key === 'commands' ? key : 'invariants'
+  if (outline.entries.length > CUSTOM_PROTOCOL_LIMITS[noun])
+    throw new DescriptionError(key, `A protocol can have at most ${CUSTOM_PROTOCOL_LIMITS[noun]} ${noun}.`)
   for (const [name] of outline.entries) {
     if (name === '' || name.length > CUSTOM_PROTOCOL_LIMITS.nameCharacters)
       throw new DescriptionError(

@@ -14,7 +14,22 @@ deny(globalThis, ['Date', 'performance'], 'A run must be repeatable: use ctx.set
 deny(globalThis, ['setTimeout', 'setInterval', 'queueMicrotask', 'Promise'], 'Use ctx.setTimer to do something later.')
 deny(globalThis, ['fetch', 'XMLHttpRequest', 'WebSocket', 'EventSource', 'importScripts', 'require', 'process', 'window', 'document', 'localStorage'],
   'A protocol has no access to the network, to files or to the page. Use ctx.send to reach another node.')
-deny(globalThis, ['console'], 'Use ctx.say(text) to show a text.')
+
+// Only a handler has a step that could show the text, so it alone sets this function.
+let writeLog
+globalThis.console = Object.fromEntries(['log', 'info', 'debug', 'warn', 'error'].map((name) => [name, (...items) => { writeLog?.(items) }]))
+const clone = (value, copies) => {
+  if (typeof value === 'function' || typeof value === 'symbol') throw new TypeError('structuredClone cannot copy a ' + typeof value)
+  if (typeof value !== 'object' || value === null) return value
+  if (copies.has(value)) return copies.get(value)
+  const copy = value instanceof Map ? new Map() : value instanceof Set ? new Set() : isArray(value) ? [] : {}
+  copies.set(value, copy)
+  if (value instanceof Map) for (const [key, item] of value) copy.set(clone(key, copies), clone(item, copies))
+  else if (value instanceof Set) for (const item of value) copy.add(clone(item, copies))
+  else for (const key of Object.keys(value)) copy[key] = clone(value[key], copies)
+  return copy
+}
+globalThis.structuredClone = (value) => clone(value, new Map())
 
 // Only the reading of a field that strings do not have reaches this proxy.
 Object.setPrototypeOf(String.prototype, new Proxy(freeze({}), {

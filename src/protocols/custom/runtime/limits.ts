@@ -15,6 +15,8 @@ export const CUSTOM_PROTOCOL_LIMITS = {
   conclusionCharacters: 260,
   /** The maximum length of each list of events that `conclusion` gets, as JSON. */
   historyCharacters: 300_000,
+  /** The maximum length of one result of a view, as JSON. */
+  viewCharacters: 4000,
   timerMs: 3_600_000,
   effectsPerCall: 1000,
   choicesPerCall: 50,
@@ -24,5 +26,7 @@ export const CUSTOM_PROTOCOL_LIMITS = {
   memoryBytes: 16 * 2 ** 20,
   /** The computation that one call of a handler may do, in the units of work that sandbox/metering.ts defines. */
   workPerCall: 10_000_000,
+  /** A view is called for many steps before the figure appears, so it gets less. */
+  workPerViewCall: 200_000,
   workPerRun: 300_000_000,
 } as const

@@ -32,7 +32,7 @@ export interface ProtocolModuleWithSnapshot {
 }
 
 interface SandboxCall {
-  readonly operation: 'init' | 'handle' | 'check' | 'trace' | 'conclude'
+  readonly operation: 'init' | 'handle' | 'check' | 'trace' | 'conclude' | 'view'
   readonly json: string
   /** The remaining units of work. The call subtracts the units that it uses. */
   readonly budget: SandboxWorkBudget

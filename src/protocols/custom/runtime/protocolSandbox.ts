@@ -1,5 +1,6 @@
 import { catchUserCodeError, UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { findByName } from '../../../engine/text/collections.ts'
+import { toJsonWithInfinity } from '../../../sandbox/jsonScript.ts'
 import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
 import { type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
 import { CUSTOM_PROTOCOL_LIMITS } from './limits.ts'
@@ -11,6 +12,7 @@ import type {
   ProtocolJsonValue,
   ProtocolModule,
   ProtocolNodeState,
+  ProtocolViewFunctionName,
   SourceLineRange,
   StatePathReadByInvariant,
 } from './types.ts'
@@ -45,7 +47,7 @@ export function runProtocolHandler(module: ProtocolModule, call: ProtocolHandler
   // and may safely throw or use the sandbox itself.
   const choices: number[] = []
   for (;;) {
-    const json = JSON.stringify(withSortedKeys([node, state, input, choices]))
+    const json = toJsonWithInfinity(withSortedKeys([node, state, input, choices]))
     const reply = withSortedKeys(interpreter.get().call(evaluated, { operation: 'handle', json, budget, toError })) as
       | Omit<ProtocolHandlerResult, 'work'>
       | { readonly options: readonly ProtocolJsonValue[] }
@@ -63,9 +65,10 @@ export function runProtocolHandler(module: ProtocolModule, call: ProtocolHandler
 export function checkProtocolInvariants(
   module: ProtocolModule,
   states: readonly ProtocolNodeState[],
+  crashed: readonly string[] = [],
 ): { readonly results: readonly boolean[]; readonly work: number } {
   if (module.invariants.length === 0) return { results: [], work: 0 }
-  const { reply, work } = callInvariants('check', module, states)
+  const { reply, work } = callInvariants('check', module, states, crashed)
   return { results: reply as boolean[], work }
 }
 
@@ -95,14 +98,19 @@ export function validateProtocolInvariants(module: ProtocolModule): void {
   checkProtocolInvariants(module, module.initialStates)
 }
 
-function callInvariants(operation: 'check' | 'trace', module: ProtocolModule, states: readonly ProtocolNodeState[]) {
+function callInvariants(
+  operation: 'check' | 'trace',
+  module: ProtocolModule,
+  states: readonly ProtocolNodeState[],
+  crashed: readonly string[] = [],
+) {
   const toError = (failure: ProtocolCallFailure) => {
     const invariant = module.invariants[failure.invariant ?? -1]
     const location = invariant === undefined ? 'in an invariant' : `in the invariant "${invariant.name}"`
     return toProtocolCodeError(failure, location, invariant?.lines.from)
   }
   const budget = { remaining: CUSTOM_PROTOCOL_LIMITS.workPerCall }
-  const json = JSON.stringify(withSortedKeys(states))
+  const json = toJsonWithInfinity(withSortedKeys([states, crashed]))
   const reply = interpreter.get().call(getEvaluated(module.source), { operation, json, budget, toError })
   return { reply, work: CUSTOM_PROTOCOL_LIMITS.workPerCall - budget.remaining }
 }
@@ -120,10 +128,25 @@ export function runProtocolConclusion(module: ProtocolModule, states: readonly u
   ])
   return interpreter.get().call(getEvaluated(module.source), {
     operation: 'conclude',
-    json: JSON.stringify([withSortedKeys(states), Object.fromEntries(lists)]),
+    json: toJsonWithInfinity([withSortedKeys(states), Object.fromEntries(lists)]),
     budget: { remaining: CUSTOM_PROTOCOL_LIMITS.workPerCall },
     toError: (failure) => toProtocolCodeError(failure, undefined, lines.from),
   }) as string
+}
+
+/** Calls a function that the module's `view` defines, and returns its unchecked result. Throws a `UserCodeError`. */
+export function runProtocolViewFunction(
+  module: ProtocolModule,
+  name: ProtocolViewFunctionName,
+  args: readonly unknown[],
+): unknown {
+  const reply = interpreter.get().call(getEvaluated(module.source), {
+    operation: 'view',
+    json: toJsonWithInfinity(withSortedKeys([name, ...args])),
+    budget: { remaining: CUSTOM_PROTOCOL_LIMITS.workPerViewCall },
+    toError: (failure) => toProtocolCodeError(failure, undefined, module.view[name]?.from),
+  })
+  return (reply as unknown[])[0]
 }
 
 /** The whole history of a long run would not fit in the sandbox's memory. */

@@ -15,11 +15,11 @@ export const PROTOCOL_SETUP_SCRIPT = `'use strict'
 // The functions that instrument.ts calls from the user's module.
 let __watch, __caught, __replaced, __discarded
 ;(() => {
-const LIMITS = ${JSON.stringify(CUSTOM_PROTOCOL_LIMITS)}
+const LIMITS = ${JSON.stringify({ ...CUSTOM_PROTOCOL_LIMITS, allowsInfinity: true })}
 const FILE = '${PROTOCOL_FILE_NAME}'
 // The index of the invariant that is running.
 let invariant
-let protocol, nodes, invariants, currentInput
+let protocol, nodes, invariants, firstEndCondition, currentInput
 const failureDetails = () => ({ invariant, constants: [...constants] })
 // With its parameters in another order, a handler takes the sender or the timer's name for the message or for ctx.
 const onUnknownStringField = (text, key) => {
@@ -58,6 +58,8 @@ const callHandler = (state, { handler, message, from, name }, ctx) => {
   return protocol.commands[name].run(state, ctx)
 }
 
+const callInvariant = (index, states, crashed) => (0, invariants[index])(...(index < firstEndCondition ? [states] : [states, crashed]))
+
 const operations = {
   rethrow(_, error) {
     throw error
@@ -67,7 +69,9 @@ const operations = {
     protocol = exports.default
     lockWatchedVariables(protocol)
     frozen.clear()
-    invariants = Object.values(protocol?.invariants ?? {}).filter((item) => item !== undefined)
+    const [always, eventually] = [protocol?.invariants, protocol?.eventually].map((all) => values(all ?? {}).filter((item) => item !== undefined))
+    invariants = [...always, ...eventually]
+    firstEndCondition = always.length
     return stringify(outline(protocol, 4))
   },
   setNodes(names) {
@@ -107,12 +111,13 @@ const operations = {
     // Markup does not count toward the limit, so the caller shortens the text.
     return stringify(text.trim().slice(0, 2 * LIMITS.conclusionCharacters))
   },
-  trace: (states) => stringify(invariants.map((check) => traceReads(check, states))),
-  check(states) {
-    freezeJson(states)
+  view: ([name, ...values]) => '[' + serialize(protocol.view[name](...values) ?? null, 'result', LIMITS.viewCharacters) + ']',
+  trace: ([states, crashed]) => stringify(invariants.map((_, i) => traceReads((all) => callInvariant(i, all, crashed), states))),
+  check([states, crashed]) {
+    freezeJson([states, crashed])
     const verdicts = []
     for (invariant = 0; invariant < invariants.length; invariant++) {
-      const holds = (0, invariants[invariant])(states)
+      const holds = callInvariant(invariant, states, crashed)
       if (typeof holds !== 'boolean')
         refuse('The result must be true or false, but it is ' + formatArgument(holds), holds === undefined ? 'Look for a missing return statement or a misspelled field.' : undefined)
       refuseChangedVariables()

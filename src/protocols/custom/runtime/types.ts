@@ -1,3 +1,5 @@
+import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
+
 export type ProtocolJsonValue = null | boolean | number | string | readonly ProtocolJsonValue[] | ProtocolNodeState
 
 /**
@@ -23,6 +25,21 @@ export interface ProtocolCommand {
   readonly lines: SourceLineRange
 }
 
+export interface ProtocolInvariant {
+  readonly name: string
+  readonly lines: SourceLineRange
+  readonly isEndCondition?: true
+}
+
+export type ProtocolViewFunctionName = 'node' | 'message' | 'sets'
+
+/** The members of a module's `view`. If the object is invalid, it has only `error`, and the protocol still runs. */
+export interface ProtocolViewDescription extends Partial<Record<ProtocolViewFunctionName, SourceLineRange>> {
+  /** The color of each word that is drawn as a chip. */
+  readonly colors?: ReadonlyMap<string, string>
+  readonly error?: string
+}
+
 /** The validated description of a user's protocol. It is plain data. */
 export interface ProtocolModule {
   readonly source: string
@@ -35,7 +52,10 @@ export interface ProtocolModule {
   /** The handlers that the module defines. */
   readonly handlers: Readonly<Partial<Record<ProtocolHandlerName, SourceLineRange>>>
   readonly commands: readonly ProtocolCommand[]
-  readonly invariants: readonly { readonly name: string; readonly lines: SourceLineRange }[]
+  /** The members of `invariants`, followed by the end conditions in `eventually`. */
+  readonly invariants: readonly ProtocolInvariant[]
+  readonly pseudocode: readonly PseudocodeProcedure[]
+  readonly view: ProtocolViewDescription
   /** The probable mistakes in the code that do not keep it from running. */
   readonly warnings: readonly string[]
 }
@@ -52,13 +72,14 @@ export type ProtocolHandlerInput =
   | { readonly handler: 'onMessage'; readonly message: ProtocolJsonValue; readonly from: string }
   | { readonly handler: 'onTimer' | 'command'; readonly name: string }
 
-/** One call of a `ctx` method. A broadcast becomes one `send` for each peer. */
+/** One call of a `ctx` method or of `console.log`. A broadcast becomes one `send` for each peer. */
 export type ProtocolEffect = { readonly line: number | null } & (
   | { readonly kind: 'send'; readonly to: string; readonly message: ProtocolJsonValue }
   | { readonly kind: 'setTimer'; readonly name: string; readonly ms: number }
   | { readonly kind: 'clearTimer'; readonly name: string }
   | { readonly kind: 'choose'; readonly options: readonly ProtocolJsonValue[]; readonly index: number }
-  | { readonly kind: 'say'; readonly text: string }
+  | { readonly kind: 'say' | 'log'; readonly text: string }
+  | { readonly kind: 'pseudocode'; readonly name: string; readonly text: string }
 )
 
 export interface ProtocolHandlerCall {

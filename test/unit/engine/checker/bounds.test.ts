@@ -82,7 +82,7 @@ test('every summary states the outcome and the bounds', () => {
     [
       "No violation in the 67 reachable states. The search assumes at most 3 new terms, no crashes, no lost or duplicated messages, one move at a time, no client reads or writes.",
       "The invariant can become false, and it is not known whether it always becomes true again: the search reached its limit on periodic timer events (161 states checked). The search assumes at most 4 new terms, no crashes, no lost or duplicated messages, one move at a time, no client reads or writes.",
-      "ElectionSafety is violated after 2 transitions. The search assumes at most 3 new terms, any number of crashes, no lost or duplicated messages, one move at a time, no client reads or writes.",
+      "ElectionSafety is violated after 2 transitions. The exhaustive search found it. The search assumes at most 3 new terms, any number of crashes, no lost or duplicated messages, one move at a time, no client reads or writes.",
       "The invariant can be temporarily false, but it cannot stay false (3 reachable states). The search assumes no crashes, no lost or duplicated messages, no periodic timer events, one operation at a time.",
       "The result is unknown: the search reached its state limit (50 states checked). The search assumes at most 2 crashes, at most 1 lost message, no duplicated messages, at most 1 periodic timer event.",
       "The result is unknown: the search reached its memory limit (0 states checked). The search assumes no crashes, no lost or duplicated messages, no periodic timer events.",

@@ -34,7 +34,7 @@ describe('a sloppy quorum without faults', () => {
     expect(bounds.timeouts).toBe(1)
     expect([summary, ...rules.filter((rule) => !checkSloppyPut({}).rules.includes(rule))]).toMatchInlineSnapshot(`
       [
-        "EveryPutOnWReplicas is violated after 4 transitions. The search assumes no crashes, no lost or duplicated messages, at most 1 early timeout, no periodic timer events.",
+        "EveryPutOnWReplicas is violated after 4 transitions. The exhaustive search found it. The search assumes no crashes, no lost or duplicated messages, at most 1 early timeout, no periodic timer events.",
         "At most one timer fires early, for example while the reply to a request is still in flight. Any other request times out only when its reply can no longer arrive.",
       ]
     `)

@@ -8,7 +8,7 @@ import { padRect, rectsOverlap } from '../../../../src/scene/graphics/geometry.t
 const field = (name, value, oldValue?) => ({ name, value, oldValue, isDurable: false, isLost: false })
 const NESTED = "{A: [10, 20], B: [], C: [{ballot: 3, value: 'red'}]}"
 const FIELDS = [field('phase', '2'), field('channels', NESTED), field('chosen', "'red'", 'null')]
-const sample = (node, fields = FIELDS) => ({ node, fieldLists: [fields], hasTimers: true })
+const sample = (node, fields = FIELDS) => ({ node, contents: [{ fields }], hasTimers: true })
 const samples = (count, name = 'N') => Array.from({ length: count }, (_, i) => sample(`${name}${i}`))
 
 const SPACES = {
@@ -23,7 +23,7 @@ describe.each(Object.entries(SPACES))('the figure, %s', (_name, [width, height])
     for (const name of ['N', 'participant_']) {
       const { nodes, note, selectedCard } = layOutCustomProtocolFigure(samples(count, name), width, height)
       expect(nodes).toHaveLength(count)
-      const rects = [note, selectedCard, ...nodes.flatMap((box) => [getNodeBoxRect(box), box.card, box.caption])]
+      const rects = [note, selectedCard, ...nodes.flatMap((box) => [box.card ?? getNodeBoxRect(box), box.caption])]
         .filter((rect) => rect !== undefined)
         .map((rect) => padRect(rect, -0.01))
       const isInside = (rect) =>
@@ -35,19 +35,29 @@ describe.each(Object.entries(SPACES))('the figure, %s', (_name, [width, height])
 })
 
 test.each([2, 3, 4, 5, 6, 7])('on a desktop, %i nodes have cards on both sides of the network', (count) => {
-  const { nodes } = layOutCustomProtocolFigure(samples(count), 900, 370)
-  expect(new Set(nodes.map(({ card }) => card.x)).size).toBe(2)
+  const { nodes } = layOutCustomProtocolFigure(samples(count), 1130, 464)
+  expect(new Set(nodes.map(({ facing }) => JSON.stringify(facing))).size).toBe(2)
 })
 
-test('nodes with the same fields share a column', () => {
+const topRowOf = (cluster) =>
+  layOutCustomProtocolFigure(cluster, 1130, 464)
+    .nodes.filter(({ facing }) => facing.y === 1)
+    .map(({ node }) => node)
+
+test('nodes with the same fields share a row', () => {
   const [proposer, acceptor] = [[field('ballot', '1')], [field('maxBal', '0')]]
   const cluster = ['P1', 'A1', 'A2', 'A3', 'P2'].map((node) => sample(node, node[0] === 'P' ? proposer : acceptor))
-  const { nodes } = layOutCustomProtocolFigure(cluster, 900, 370)
-  expect(nodes.filter(({ x }) => x < 450).map(({ node }) => node)).toEqual(['P1', 'P2'])
+  expect(topRowOf(cluster)).toEqual(['P1', 'P2'])
+})
+
+test('the groups of a view stay whole, even if the rows differ in length', () => {
+  const cluster = samples(6).map(({ node }, i) => ({ node, contents: [{ fields: [], group: i === 0 ? 'a' : 'b' }] }))
+  expect(topRowOf(cluster)).toEqual(['N0'])
 })
 
 test('the border of a partition runs between the two sides', () => {
-  const layout = layOutCustomProtocolFigure(samples(4), 900, 370)
+  const layout = layOutCustomProtocolFigure(samples(4), 1130, 464)
+  const { y, height, width } = layout.network
   expect(layOutNetworkPartitionBorder(undefined, layout)).toEqual([])
   const ends = layOutNetworkPartitionBorder(
     [
@@ -56,9 +66,9 @@ test('the border of a partition runs between the two sides', () => {
     ],
     layout,
   ).flat()
-  for (const { x } of ends) expect(x).toBeCloseTo(450)
-  expect(Math.min(...ends.map(({ y }) => y))).toBeCloseTo(0)
-  expect(Math.max(...ends.map(({ y }) => y))).toBeCloseTo(layout.network.height)
+  for (const end of ends) expect(end.y).toBeCloseTo(y + height / 2)
+  expect(Math.min(...ends.map(({ x }) => x))).toBeCloseTo(0)
+  expect(Math.max(...ends.map(({ x }) => x))).toBeCloseTo(width)
 })
 
 describe('the rows of a card', () => {

@@ -5,6 +5,7 @@ import { getNodeBoxRect } from '../../../../src/labs/custom/layout/nodeBoxes.ts'
 import { collectNodeCardContents } from '../../../../src/labs/custom/model/cardSamples.ts'
 import { formatCommandLabel } from '../../../../src/labs/custom/model/commandLabel.ts'
 import { extractCodeExecutedInStep } from '../../../../src/labs/custom/model/handlerExcerpt.ts'
+import { describeCustomMessage } from '../../../../src/labs/custom/model/messageText.ts'
 import { buildNodeCards } from '../../../../src/labs/custom/model/nodeCards.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { formatProtocolValue } from '../../../../src/protocols/custom/formatValue.ts'
@@ -42,26 +43,29 @@ const recording = recorded(
   read({ schema: 'clusterscope/1', lab: 'custom', title: 'Counter', config: { source: SOURCE }, actions }),
 )
 const module = loadProtocolModule(SOURCE)
+const describerOf =
+  ({ config }) =>
+  (record) =>
+    describeCustomMessage(loadProtocolModule(config.source), record)
 
 test('a card shows the changes of the step in the order of init, and the timer that fires next comes first', () => {
   const [a, b] = buildNodeCards(recording.frame(1), module)
   expect(a).toMatchObject({
     isActive: true,
-    status: expect.stringContaining('add'),
     fields: [
       { name: 'total', oldValue: '0', value: '1', isDurable: true },
       { name: 'seen', oldValue: '[]', value: "['x']", isDurable: false },
     ],
     timers: [{ name: 'soon', remaining: expect.stringContaining('40 ms') }, { name: 'late' }],
   })
-  expect(b).toMatchObject({ isActive: false, status: '', timers: [] })
+  expect(b).toMatchObject({ isActive: false, downtime: '', timers: [] })
   expect(b.fields.map(({ oldValue }) => oldValue)).toEqual([undefined, undefined])
 })
 
 test('a crashed node keeps only its durable fields', () => {
   expect(buildNodeCards(recording.frame(2), module)[0]).toMatchObject({
     isDown: true,
-    status: expect.stringContaining('7 ms'),
+    downtime: expect.stringContaining('7 ms'),
     fields: [{ value: '1', isLost: false }, { isLost: true }],
     timers: [],
   })
@@ -105,9 +109,9 @@ test.each(['custom-paxos', 'custom-snapshot', 'custom-two-phase-commit-blocking'
       [366, 380],
     ]) {
       const layout = layOutCustomProtocolFigure(samples, width, height)
-      const shapes = layout.nodes.flatMap((box) => [getNodeBoxRect(box), box.card ?? box.caption])
+      const shapes = layout.nodes.flatMap((box) => box.card ?? [getNodeBoxRect(box), box.caption])
       const frames = run.steps.map(({ index }) =>
-        layOutCustomProtocolMessages(run.frame(index), layout, protocol.label)
+        layOutCustomProtocolMessages(run.frame(index), layout, describerOf(scenario))
           .filter(({ small }) => !small)
           .map((message) => getMessageRectBetweenSteps(message, 1)),
       )
@@ -128,7 +132,7 @@ test('of two messages in one channel, the earlier one is drawn closer to the rec
   )
   // Node A has just sent a transfer to node B, after its marker.
   const frame = run.frame(5)
-  const drawn = layOutCustomProtocolMessages(frame, layout, protocol.label)
+  const drawn = layOutCustomProtocolMessages(frame, layout, describerOf(scenario))
   const [marker, transfer] = frame.inFlight
     .filter(({ from, to }) => from === 'A' && to === 'B')
     .map((record) => drawn.find(({ id }) => id === record.id))

@@ -1,7 +1,7 @@
-import { readdirSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { EXAMPLE_SOURCES, readExampleSource } from '../../../../scripts/example-protocols/sources.ts'
+import { EXAMPLE_SOURCES, readAllExampleSources } from '../../../../scripts/example-protocols/sources.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { upgradeReleasedExample } from '../../../../src/narration/custom/story/releasedExamples.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
@@ -163,7 +163,7 @@ describe('a protocol of one’s own', () => {
     const members = `${HELLO} onMessage(state) { state.log.push(1); state.seen = true },
       invariants: { Fine: () => true, Unseen: ([, b]) => !b.seen }`
     expect(conclude(members)).toBe(
-      'The invariant Unseen is violated, because B set log to [1] and seen to true when the message “hello” from A to B arrived.',
+      'The invariant Unseen is violated, because B set log to [1] and seen to true when the message “hello” from A to B arrived. Now B has seen = true.',
     )
   })
 
@@ -179,13 +179,11 @@ describe('a protocol of one’s own', () => {
 })
 
 describe('an example that was released without a conclusion', () => {
-  /** The upgrade recognizes the result by its SHA-256, so a test passes only if this is the released code. */
-  const toReleased = (source) => source.replace(/^ {2}conclusion,\n/m, '').replace(/\n\/\/ Explains the end.*/s, '')
-  const files = readdirSync('public/protocols').map((file) => [file, { file }] as const)
+  /** The upgrade recognizes this code by its SHA-256, so a test passes only if it is the released code. */
+  const RELEASED = JSON.parse(readFileSync('test/released/exampleProtocols.json', 'utf8'))
 
-  test.each([...files, ...Object.entries(EXAMPLE_SOURCES)])('%s gets today’s code', (_, example) => {
-    const source = readExampleSource(example)
-    const released = toReleased(source)
+  test.each(Object.entries(readAllExampleSources()))('%s gets today’s code', (name, source) => {
+    const released = RELEASED[name]
     expect(released).not.toContain('conclusion')
     expect(upgradeReleasedExample(released)).toBe(source)
     expect(upgradeReleasedExample(released.replaceAll('\n', '\r\n'))).toBe(source)
@@ -194,10 +192,12 @@ describe('an example that was released without a conclusion', () => {
 
   test.each(LESSONS)('%s keeps its result and its steps', async (name) => {
     const [protocol, current] = [getLoadedProtocol('custom'), publicScenario(name)]
-    const source = toReleased(readExampleSource(EXAMPLE_SOURCES[name]))
+    const source = RELEASED[name] ?? RELEASED[EXAMPLE_SOURCES[name].file]
     const stored = { ...current, basedOn: name, config: { source } }
     const explain = (scenario) => explainRecordedRun(protocol, scenario, recorded(protocol, scenario))
-    expect(simulate(protocol, stored)).toEqual(simulate(protocol, current))
+    // Two-phase commit has gained an end condition, which is the only new field.
+    const { SomeNodeDecides: _added, ...properties } = simulate(protocol, current).properties
+    expect(simulate(protocol, stored)).toEqual({ ...simulate(protocol, current), properties })
     expect(explain(stored)).toEqual(explain(current))
     expect((await upgradeExampleCode(stored)).config).toEqual(current.config)
   })

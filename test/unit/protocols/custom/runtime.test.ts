@@ -64,6 +64,8 @@ describe('loading', { tags: ['slow'] }, () => {
         { name: 'reset', nodes: ['B'], lines: { from: 10, to: 10 } },
       ],
       invariants: [{ name: 'Small', lines: { from: 11, to: 12 } }],
+      pseudocode: [],
+      view: { colors: new Map() },
       warnings: [],
     })
   })
@@ -178,7 +180,6 @@ describe('handlers', () => {
     ['Math.random()', /^Math\.random .*ctx\.choose/],
     ['state.at = new Date()', /^Date .*ctx\.choose/],
     ['fetch', /no access to the network/],
-    ['console.log(1)', /ctx\.say/],
     ["throw new Error('boom')", /^Error: boom, at node A in onStart/],
     ["ctx.send('B', 'x'.repeat(10_000))", /message is larger/],
   ])('%s is an error with its line', (body, reason) => {
@@ -204,7 +205,7 @@ describe('JSON', { tags: ['slow'] }, () => {
     ['new Array(2)', 'undefined is not JSON: state.x[0]'],
     ['Object.assign([], { B: 1 })', 'A named field of an array is not JSON: state.x.B'],
     ['0 / 0', 'NaN is not JSON: state.x'],
-    ['Math.max()', '-Infinity is not JSON: state.x'],
+    ['Math.max(NaN)', 'NaN is not JSON: state.x'],
     ['1n', 'BigInt is not JSON: state.x'],
     ['Symbol()', 'A symbol is not JSON: state.x'],
     ['[state]', 'A circular reference is not JSON: state.x[0]'],

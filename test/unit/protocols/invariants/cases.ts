@@ -180,6 +180,8 @@ export const VIOLATION_CASES: readonly ViolationCase[] = [
   ...violates('custom-gossip-broken', 'NoLostUpdate'),
   ...violates('custom-paxos-broken', 'Agreement'),
   ...violates('custom-two-phase-commit-broken', 'Agreement'),
+  // The run stops before the coordinator recovers.
+  ...violates({ ...publicScenario('custom-two-phase-commit-blocking'), until_ms: 150 }, 'SomeNodeDecides'),
   ...violates('custom-primary-backup-broken', 'UniqueTickets'),
   ...violates('custom-snapshot-broken', 'MoneyConserved'),
   ...violates(edited('custom-new', 'state.pongs++', 'state.pongs += 2'), 'NoExtraPongs'),
