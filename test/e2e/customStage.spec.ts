@@ -130,6 +130,6 @@ test('one search checks the invariants and end conditions, and a deadlock replay
   await expect(page.locator('[data-branch]').first()).toHaveAttribute('data-branch', '1')
   await expect(page.locator('[data-run-verdict]')).toContainText('Done')
   await page.locator('[data-back-to-lesson]').click()
-  await expect(page.locator('[data-run-verdict]')).toHaveAttribute('data-run-verdict', 'holds')
+  await expect(page.locator('[data-branch]').first()).toHaveAttribute('data-branch', '0')
   await expect(customStage.card(page, 'C')).toBeVisible()
 })

@@ -35,7 +35,10 @@ export function createFinishedRun(
     end: recording.frame(recording.length),
     changes: before === undefined ? [] : findUserChanges(scenario, before, recording),
     get original() {
-      return before && recordOriginalRun(protocol, before)
+      const original = before && recordOriginalRun(protocol, before)
+      // Code with other nodes is another protocol, which cannot be compared.
+      const hasOtherNodes = `${original?.recording.addressesAt(0)}` !== `${recording.addressesAt(0)}`
+      return original && hasOtherNodes && hasEditedCode(protocol, scenario, original.scenario) ? undefined : original
     },
     facts: facts as FinishedRun['facts'],
   }
@@ -43,7 +46,7 @@ export function createFinishedRun(
 
 /**
  * Returns the scenario before the user's changes, or undefined if it is unchanged. Actions in the user's own code are
- * compared with a run of that code, and a lesson with other nodes is not comparable at all.
+ * compared with a run of that code.
  */
 function findOriginalScenario(
   protocol: AnyProtocol,
@@ -51,10 +54,8 @@ function findOriginalScenario(
   builtIn: Scenario | undefined,
 ): Scenario | undefined {
   if (builtIn?.lab === scenario.lab) {
-    const listNodes = (one: Scenario) => Array.from(protocol.initialNodes(one), ([address]) => address).join()
     const isOwnCode =
-      hasEditedCode(protocol, scenario, builtIn) &&
-      (findActionsAddedByUser(scenario.actions, builtIn).size > 0 || listNodes(scenario) !== listNodes(builtIn))
+      hasEditedCode(protocol, scenario, builtIn) && findActionsAddedByUser(scenario.actions, builtIn).size > 0
     if (!isOwnCode) return producesSameRun(scenario, builtIn) ? undefined : builtIn
   }
   // Key steps without `changed_at_step` were written for the run with all its actions.
