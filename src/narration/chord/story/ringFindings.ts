@@ -134,7 +134,7 @@ export function explainWrongChordPointers(
     const many = 'every node still has a live node in its successor list'
     return createFinding(
       'ringSurvives',
-      `The ring stays connected${bypassing.length > 1 ? '' : ` without node ${dead}`}`,
+      `The successor lists keep the ring connected${bypassing.length > 1 ? '' : ` without node ${dead}`}`,
       bypassing.length > 1
         ? [many]
         : say`${node(id)} can fall back on ${best.get(id) === id ? 'itself' : node(best.get(id) as DhtId)}, the next live entry of its successor list`,

@@ -83,5 +83,11 @@ function summarizeField(label: string, values: readonly { node: string; value: s
       ? value
       : `${owners.length > 3 ? `${owners.length} nodes` : owners.map(({ node }) => node).join(', ')}: ${value}`,
   )
-  return { label, value: groups.length > 2 ? `${groups.length} different values` : parts.join('; ') || 'None' }
+  return {
+    label,
+    value:
+      groups.length > 2
+        ? shortenWithEllipsis(groups.map(([value]) => value).join('; '), 40)
+        : parts.join('; ') || 'None',
+  }
 }

@@ -123,6 +123,8 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
   }
   if (!request.ok && verb !== 'get') {
     const responsible = rules.findOwner(frame, key)
+    if (verb === 'put' && lossClause && responsible !== undefined && loss?.to === responsible)
+      return report('wrongOwner', `reaches node ${owner} but not node ${responsible}`, lossClause)
     const cause = lossClause
       ? say`${lossClause}, so the request went on without that node`
       : say`the nodes on its path did not yet know the right node`

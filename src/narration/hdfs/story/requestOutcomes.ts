@@ -130,7 +130,9 @@ function describeReaction({ recording }: FinishedHdfsRun, timeout: Step, fault: 
     stored: say`ended the pipeline with fewer replicas`,
     appended: say`told ${receiver} to retry`,
   }
-  return say`${nodeAsSentenceObject(timeout.node as Address)} timed out and ${reactions[Object(message).kind] ?? say`asked ${receiver} again`}`
+  // The reader runs on a datanode's machine, but it is not that datanode.
+  const subject = Object(message).kind === 'read' ? 'the reader' : nodeAsSentenceObject(timeout.node as Address)
+  return say`${subject} timed out and ${reactions[Object(message).kind] ?? say`asked ${receiver} again`}`
 }
 
 export interface HdfsRequestTimeout {

@@ -71,6 +71,12 @@ export function explainWastedAttempts(run: FinishedJobRun, wasted: WastedAttempt
     ]
   }
   const isSilent = run.recording.messages.some(({ to, lost }) => to === attempt.worker && lost && lost !== 'dropped')
+  const overtaken = wasted.filter(({ worker, backup }) => worker === attempt.worker && !backup)
+  if (overtaken.length > 1 && !isSilent)
+    return [
+      say`the tasks on ${where} were stragglers`,
+      say`The master started backups, so ${describeReruns(overtaken, 'also ran on')}`,
+    ]
   return [
     isSilent ? silenceOf(attempt.worker) : say`the task on ${where} was a straggler`,
     say`The master started a backup, so ${describeReruns([attempt], 'also ran on')}, and the backup finished first`,

@@ -124,6 +124,9 @@ export function explainOverlayTables(run: FinishedOverlayRun, rules: DhtStoryRul
 
   const problems = [
     outsider === undefined ? undefined : explainFailedDhtJoin(run, rules, outsider),
+    outsider !== undefined && view.violatorsOf('ZonesTile').size > 0 && crashed.length === 0
+      ? createBadFinding('zoneVacant', 'A zone now has no owner', say`its old owner had already given it up`)
+      : undefined,
     explainUnavailableDhtKeys(run),
     explainKeys(),
     explainTables(),

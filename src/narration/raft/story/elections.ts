@@ -50,7 +50,7 @@ export function explainRaftElection(run: FinishedRaftRun, election: RaftServerSt
   const live = configuration.members.filter((name) => isNodeUp(frame, name)).length
   const majority =
     live < configuration.members.length && !frame.networkPartition && !configuration.old
-      ? `the ${live} remaining servers are still a majority of ${configuration.members.length}`
+      ? `the ${live} servers that were up are still a majority of ${configuration.members.length}`
       : `${formatVotesOfElection(run, election)} voted for it`
   return say`${nodeInSentence(node)} ${changedValueInSentence(`becomes the leader of term ${after.currentTerm}`)}, because ${explainElectionTimeout(run, candidacy ?? election)} and ${majority}.`
 }

@@ -97,7 +97,7 @@ function describeStore(run: FinishedStackRun): Finding {
     )
   if (!combinedSystemsProperties.checkProperty(end, 'ResultsStored').holds)
     return bad('countsIncomplete', 'The store lacks some counts or replicas', explainStall(run))
-  const outcome = `Each of the ${available.length} counts has ${formatCount(Math.min(n, live), 'replica')}`
+  const outcome = `Each of the ${available.length} counts has ${live > n && formatCrashes(run) ? 'at least ' : ''}${formatCount(Math.min(n, live), 'replica')}`
   if (live < n) return bad('tooFewMachines', outcome, ` instead of N = ${n}, because no other machine is running`)
   if (formatCrashes(run))
     return good(

@@ -63,6 +63,17 @@ function explainSideEffect(run: FinishedWebTiersRun): Sentence {
     return say` The crash stopped the index rebuild, but no user waits for that job.`
   if (changes.at(-1)?.step.kind === 'crash' && changes.at(-1)?.step.node === BACKGROUND_JOBS_NODE)
     return say` The crashed node runs only background jobs, so no request waits for it.`
+  const cleared = changes.findLast(({ action }) => action.do === 'clear')?.step
+  const refill =
+    cleared &&
+    recording.messages.find(
+      ({ to, lost, endStep, message }) =>
+        to === cleared.node && !lost && endStep > cleared.index && /put|row/.test((message as WebTiersMessage).kind),
+    )
+  if (refill) {
+    const isCured = run.original?.end.operations.some(wasStaleRead) && !end.operations.some(wasStaleRead)
+    return say` The cache of ${nameWebTiersNode(refill.to)} was filled again after you cleared it${isCured ? ', so no read gets its old version' : ''}.`
+  }
   if (!end.operations.every((operation) => endsAsBefore(run, operation))) return []
   const { action, step } = changes.findLast(({ step }) => step.kind !== 'recover' && step.kind !== 'heal') ?? {}
   if (step === undefined || action?.do === 'rebuild') return []

@@ -13,7 +13,7 @@ test.each(LESSONS)('%s has a well-formed explanation', (name) => {
 test('the remaining majority elects a leader after a split vote', () => {
   const { conclusion } = changeLesson('raft-election', { actions: [crash('S5', 26)] })
   expect(conclusion).toMatch(
-    /S2 becomes the leader of term 4, because .* 3 remaining servers are still a majority of 5/,
+    /S2 becomes the leader of term 4, because .* 3 servers that were up are still a majority of 5/,
   )
   expect(conclusion).toMatch(/Term 3 had no leader, because S2 and S3 .* split the vote/)
 })

@@ -30,7 +30,7 @@ describe('the conclusion of a run of all layers', { tags: ['slow'] }, () => {
       const changed = changeLesson('stack-word-count', { actions: crash(step, crashed) })
       expect(findFlawsOfExplanation(changed)).toEqual([])
       const holds = changed.run.end.verdicts.every((verdict) => verdict.holds)
-      if (holds) expect(changed.conclusion).toMatch(/Each of the 13 counts has 3 replicas/)
+      if (holds) expect(changed.conclusion).toMatch(/Each of the 13 counts has (at least )?3 replicas/)
       else expect(changed.kind).not.toBe('countsStored')
     }
     fc.assert(fc.property(fc.integer({ min: 71, max: 1000 }), machines, check), { seed: 50, numRuns: 4 })
