@@ -72,7 +72,11 @@ export function modelCheckScenario(
     onProgress?.(progress)
   })
   if (!isOwnProtocol || report.counterexample === null) return report
-  const conclusion = concludeCounterexample(protocol, { ...scenario, ...report.counterexample } as Scenario)
+  const conclusion = concludeCounterexample(
+    protocol,
+    { ...scenario, ...report.counterexample } as Scenario,
+    report.property,
+  )
   return { ...report, ...(conclusion && { conclusion: sentenceToText(conclusion) }) }
 }
 

@@ -4,6 +4,9 @@ import { FIRST_ACTION_COUNT_SLOT, isSameVector, type StateVector, type Transitio
 /** A run cannot rely on these actions for its progress: a crashed node may stay down, and a fault need not happen. */
 const OPTIONAL_VERBS = ['crash', 'recover', 'partition']
 
+export const NO_FINAL_STATE_WARNING =
+  'The search reached no final state, so it checked no end condition. Raise the bound on timeouts, or let the protocol stop.'
+
 /**
  * Whether only recoveries and new faults can still change a state. The bounds of the search do not matter here, so a
  * state whose timer cannot fire any more is not final.

@@ -5,7 +5,7 @@ import { isNotUndefined, withoutItems } from '../text/collections.ts'
 import type { ModelCheckerActions } from './checkerScript.ts'
 import { UserCodeErrorDuringModelCheck } from './codeError.ts'
 import { EnabledTransitionFinder, type TakenTransition, type TransitionList } from './enabledTransitions.ts'
-import { isFinalState } from './finalStates.ts'
+import { isFinalState, NO_FINAL_STATE_WARNING } from './finalStates.ts'
 import { LivenessGraph } from './livenessGraph.ts'
 import { ESTIMATED_HEAP_BYTES_PER_ITEM, MemoryBudget, MemoryLimitError } from './memoryBudget.ts'
 import type { ModelCheckLimitKind, ModelCheckResult, ModelCheckTrace } from './modelCheckResult.ts'
@@ -108,6 +108,7 @@ export class ModelChecker<S, M, T, C> {
   /** The number of visited states in which some node has not started yet. Results do not count these states. */
   #startupStates = 0
   #wasFalse = false
+  #hasFinalState = false
   #isOutOfMemory = false
 
   /**
@@ -341,7 +342,11 @@ export class ModelChecker<S, M, T, C> {
     const statesByNode = (holds ? nodeTransitions.snapshotsByNode : []).map((snapshots, node) =>
       [start[nodesAt + node] as number, ...snapshots].map((id) => nodeTransitions.snapshots.get(id).state as S),
     )
-    return this.#space.spec.findWarnings?.({ holds, statesByNode }) ?? []
+    const isUnchecked = holds && this.#endVerdicts !== undefined && !this.#hasFinalState
+    return [
+      ...(isUnchecked ? [NO_FINAL_STATE_WARNING] : []),
+      ...(this.#space.spec.findWarnings?.({ holds, statesByNode }) ?? []),
+    ]
   }
 
   /**
@@ -357,7 +362,9 @@ export class ModelChecker<S, M, T, C> {
   #findFalse(row: StateVector): string | null {
     const falseProperty = this.#verdicts.findFalse(row)
     if (falseProperty !== null || this.#endVerdicts === undefined) return falseProperty
-    return isFinalState(this.#space, row) ? this.#endVerdicts.findFalse(row) : null
+    if (!isFinalState(this.#space, row)) return null
+    this.#hasFinalState = true
+    return this.#endVerdicts.findFalse(row)
   }
 
   #setViolation(place: number | readonly TakenTransition[], property: string): void {

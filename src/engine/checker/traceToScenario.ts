@@ -7,11 +7,11 @@ import { areSeparatedByPartition } from '../network/partition.ts'
 import { ScenarioRun } from '../run/run.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { UserCodeError } from '../scenario/userCodeError.ts'
-import { toCanonicalJson } from '../text/canonical.ts'
 import { isObjectOrArray } from '../text/collections.ts'
 import type { ModelCheckTrace, ModelCheckTransition } from './modelCheckResult.ts'
 import { isModelCheckerOperationId, modelCheckerOperationId } from './nodeTransitions.ts'
 import { type ModelCheckQuery, resolveModelCheckSpec } from './stateSpace.ts'
+import { isEqualData } from './storage/plainData.ts'
 
 /**
  * Converts a model checker trace into a scenario. The scenario repeats the original run up to the step where the search
@@ -148,10 +148,10 @@ class TraceTranslator<S, M, T, C> {
       if (event.kind === 'message' && event.from === from && event.to === to) between.push(event)
     })
     if (this.#isFifo) between.sort((a, b) => a.due_us - b.due_us || a.id - b.id)
-    const text = toCanonicalJson(this.#translated(message))
+    const content = this.#translated(message)
     const label = this.#label(message)
     const found =
-      between.find((item) => toCanonicalJson(item.message) === text) ??
+      between.find((item) => isEqualData(item.message, content)) ??
       between.find((item) => this.#label(item.message as M) === label)
     if (found === undefined) throw new Error(`No message ${label} is in flight from ${from} to ${to}`)
     return found.id

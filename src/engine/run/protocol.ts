@@ -153,6 +153,8 @@ interface ProtocolProgress<S, C> {
    * `waited_us` is the time since the scenario's last action.
    */
   shouldStopWaiting?(world: RunningWorld<S>, waited_us: number, scenario: Scenario): boolean
+  /** Whether a timer would only set itself again, so that it does not keep a state from being final. */
+  isTimerIdle?(world: World<S>, node: Address, timer: unknown): boolean
   /** The run ends after this many steps, even if the scenario waits for a later time. */
   readonly maxSteps?: number
   /** Returns the unfinished work at the end of a run, most important first. The list is empty if all work is done. */

@@ -1,4 +1,5 @@
 import type { PropertyOutcome, PropertyVerdict } from '../checker/property.ts'
+import { VERDICT_UNDECIDED } from '../checker/property.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import { sentenceToText } from '../record/stepNote.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
@@ -39,7 +40,19 @@ export function buildRunResult<S, M, T, C>(
 ): SimulationResult {
   const { kernel } = run
   const suite = propertySuiteOf(protocol, scenario)
-  const verdicts = suite.check(kernel)
+  const isFinal = () => {
+    let hasWork = false
+    kernel.eachPending((event) => {
+      hasWork ||= event.kind === 'message' || !protocol.progress?.isTimerIdle?.(kernel, event.to, event.timer)
+    })
+    return !hasWork
+  }
+  // An end condition says nothing about a run that a limit has stopped.
+  const verdicts = suite
+    .check(kernel)
+    .map((verdict, i) =>
+      suite.properties[i]?.isEndCondition && !verdict.holds && !isFinal() ? VERDICT_UNDECIDED : verdict,
+    )
   const outcomes = propertyOutcomesByName(suite, verdicts)
   const isVacuous = (property: string) =>
     verdicts[suite.properties.findIndex(({ name }) => name === property)]?.isVacuous === true

@@ -90,7 +90,7 @@ export class CounterexampleSearch {
     const bounds = describeModelCheckBounds({ ...this.#query, bounds: this.#bounds })
     const found = { ...result, bounds, rules: this.#rules }
     return result.outcome === 'violated' && result.depth > 0
-      ? { ...found, counterexample: this.#buildCounterexample(this.#checker.counterexampleTrace()) }
+      ? { ...found, counterexample: this.#buildCounterexample(this.#checker.counterexampleTrace(), result.property) }
       : found
   }
 
@@ -108,7 +108,7 @@ export class CounterexampleSearch {
     return { ...this.#buildCounterexample(trace), error: { reason, line, column, event } }
   }
 
-  #buildCounterexample(trace: ModelCheckTrace<unknown, unknown>): NarratedCounterexample {
+  #buildCounterexample(trace: ModelCheckTrace<unknown, unknown>, property?: string): NarratedCounterexample {
     const { protocol, run, scenario: original } = this.#query
     const { scenario, steps } = convertTraceToScenario(this.#query, trace)
     const from = run.kernel.steps
@@ -135,7 +135,7 @@ export class CounterexampleSearch {
       origin: { action, ...(later.length > 0 && { later }), way },
       move: this.#move,
       conclusion: resolveModelCheckSpec(this.#query).isFullyAsynchronous
-        ? concludeCounterexample(protocol as AnyProtocol, scenario)
+        ? concludeCounterexample(protocol as AnyProtocol, scenario, property)
         : undefined,
       steps: recording.steps
         .slice(from, steps)

@@ -20,7 +20,8 @@ export interface ExplanationOfRun {
 const MAX_STEPS_OF_COUNTEREXAMPLE = 2_000
 
 /** Says what goes wrong in a counterexample. Returns undefined if its run does not end, or ends with an error. */
-export function concludeCounterexample(protocol: AnyProtocol, scenario: Scenario): Sentence | undefined {
+export function concludeCounterexample(protocol: AnyProtocol, replay: Scenario, property = ''): Sentence | undefined {
+  const scenario: Scenario = { ...replay, expect: [{ property, outcome: 'violated' }] }
   const recorder = new Recorder(protocol, scenario)
   if (catchUserCodeError(() => recorder.advance(MAX_STEPS_OF_COUNTEREXAMPLE)) instanceof UserCodeError) return undefined
   return concludeRun(protocol, createFinishedRun(protocol, scenario, recorder.recording, scenario))?.says

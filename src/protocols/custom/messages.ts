@@ -1,4 +1,5 @@
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import { toJsonWithInfinity } from '../../sandbox/jsonScript.ts'
 import { formatProtocolValue } from './formatValue.ts'
 import type { ProtocolJsonValue } from './runtime/types.ts'
 import type { CustomMessage } from './state.ts'
@@ -23,7 +24,10 @@ export function createCustomMessage(body: ProtocolJsonValue): CustomMessage {
 
 /** Returns a message's type, or the start of its JSON text if it has no type. */
 export function formatCustomMessageLabel({ body }: Pick<CustomMessage, 'body'>): string {
-  return shortenWithEllipsis(typeOfBody(body) ?? JSON.stringify(body), MAX_LABEL_CHARACTERS)
+  return shortenWithEllipsis(
+    typeOfBody(body) ?? toJsonWithInfinity(body).replaceAll('1e999', 'Infinity'),
+    MAX_LABEL_CHARACTERS,
+  )
 }
 
 /** Returns the fields that a message's label does not show, each with its value as a JavaScript literal. */

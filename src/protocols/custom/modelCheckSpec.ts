@@ -61,7 +61,7 @@ function customModelCheckSpec(
       'Every node runs onStart before any other event. The number of states counts only the states after that.',
       ...(hasEndConditions
         ? [
-            'An end condition must hold in every state in which only recoveries and new faults can still happen. A state with a pending timer is not final, even if the bound on timeouts keeps the timer from firing.',
+            'An end condition must hold in every state in which only recoveries and new faults can still happen. A state is not final if a pending timer would change it, even if the bound on timeouts keeps the timer from firing.',
           ]
         : []),
       ...(commands.length > 0 ? [commandRule] : []),
@@ -72,7 +72,7 @@ function customModelCheckSpec(
     ],
     findWarnings: (coverage) => [
       ...findWarningsAboutInvariantResults(module, property, coverage),
-      ...(coverage.holds ? warnOfUnsearchedFaults(scenario, bounds) : []),
+      ...(coverage.holds ? warnOfUnsearchedFaults(scenario, bounds, hasEndConditions) : []),
     ],
     // A message that arrives too early and is ignored can cause a deadlock, so end conditions need that order too.
     reduction: { postponesIgnoredMessages: !isFifo && !hasEndConditions, triesRandomRuns: true },
@@ -83,14 +83,18 @@ function customModelCheckSpec(
  * Warns if the scenario loses or duplicates more messages than the model checker's bounds allow. The model checker does
  * not replay those faults, so it could miss a violation that the scenario shows.
  */
-function warnOfUnsearchedFaults({ actions, network }: Scenario, { losses, duplicates }: ModelCheckBounds): string[] {
+function warnOfUnsearchedFaults(
+  { actions, network }: Scenario,
+  { losses, duplicates }: ModelCheckBounds,
+  hasEndConditions: boolean,
+): string[] {
   const faults = [
     { verb: 'drop', probability: network.loss, bound: losses, does: 'loses', noun: 'lost' },
     { verb: 'duplicate', probability: network.duplication, bound: duplicates, does: 'duplicates', noun: 'duplicated' },
   ]
-  // Without FIFO channels, a loss needs no warning: a lost message has the same effect as one that has not arrived yet.
+  // To an invariant without FIFO channels, a lost message has the same effect as one that has not arrived yet.
   return faults
-    .filter(({ verb }) => verb !== 'drop' || network.fifo)
+    .filter(({ verb }) => verb !== 'drop' || network.fifo || hasEndConditions)
     .filter(
       ({ verb, probability, bound }) =>
         bound < Math.max(Math.ceil(probability), actions.filter((action) => action.do === verb).length),

@@ -4,6 +4,7 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { Protocol } from '../../engine/run/protocol.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
+import { isCustomTimerIdle } from './finalState.ts'
 import { checkCustomInvariants } from './properties.ts'
 import { CUSTOM_PROTOCOL_LIMITS } from './runtime/limits.ts'
 import type { ProtocolModule } from './runtime/types.ts'
@@ -29,6 +30,7 @@ const CUT_OFF_INTERVAL_STEPS = 50
 /** A user's protocol may run forever. These limits end its run. */
 export const customProtocolRunLimits: NonNullable<Protocol<CustomNodeState, never, never, CustomCommand>['progress']> =
   {
+    isTimerIdle: isCustomTimerIdle,
     maxSteps: MAX_CUSTOM_RUN_STEPS,
     shouldStopWaiting: ({ steps }, waited_us) =>
       steps >= MIN_STEPS_BEFORE_STOPPING && waited_us >= secondsToMicroseconds(MAX_RUN_TIME_AFTER_LAST_ACTION_s),

@@ -67,7 +67,11 @@ function describeEnding(run: FinishedCustomRun, history: CustomRunHistory): [kin
   const { recording, end, scenario } = run
   const { faults, events, lost, isIdle } = history
   const module = loadProtocolModule(scenario.config.source)
-  const firstViolation = findFirstViolation(run)
+  // A counterexample expects its property to be violated, and is about that one.
+  const wanted = scenario.expect.find(({ outcome }) => outcome === 'violated')?.property
+  const unmet = findUnmetEndCondition(recording, customPropertySuite(module).properties, wanted)
+  const firstViolation =
+    findFirstViolation(run, wanted) ?? (unmet && unmet.property.name === wanted ? undefined : findFirstViolation(run))
   const describeStep = (step: Step) => {
     const values = listFieldChanges(step).map(({ field, after }) => `${field} to ${formatShortProtocolValue(after)}`)
     const cause = events.find((event) => event.step === step.index)?.text
@@ -86,17 +90,16 @@ function describeEnding(run: FinishedCustomRun, history: CustomRunHistory): [kin
         : describeValuesRead(module, recording.frame(step.index), index)
     return ['violated', `${outcome} ${describeStep(step)}.${detail ? ` ${detail}.` : ''}`]
   }
-  if (limit) return ['stopped', sentenceToText(limit.says)]
-  const unmet = findUnmetEndCondition(recording, customPropertySuite(module).properties)
   if (unmet) {
     const fault = lost.at(-1) ?? faults.at(-1)
     const detail = describeValuesRead(module, end, unmet.index)
-    const cause = `no message or timer is pending${fault ? ` after ${fault.text}` : ''}`
+    const cause = `${isIdle ? 'no message or timer is pending' : 'the remaining timers only set themselves again'}${fault ? ` after ${fault.text}` : ''}`
     return [
       'deadlock',
       `*The protocol is stuck without reaching ${unmet.property.name}*, because ${cause}.${detail && ` ${detail}.`}`,
     ]
   }
+  if (limit) return ['stopped', sentenceToText(limit.says)]
   const comparison = compareWithOriginal(run, history)
   if (comparison) return comparison
   const outcome = isIdle

@@ -2,8 +2,10 @@ import type { Property } from '../../../engine/checker/property.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
+import { findByName } from '../../../engine/text/collections.ts'
 import type { ProtocolRunEvent, ProtocolRunSummary } from '../../../libraryProtocolTypes.ts'
 import { cacheByIdentity } from '../../../protocols/collections.ts'
+import { isCustomTimerIdle } from '../../../protocols/custom/finalState.ts'
 import { formatCustomMessageLabel } from '../../../protocols/custom/messages.ts'
 import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
 import type {
@@ -43,22 +45,26 @@ export const readCustomRunHistory = cacheByIdentity(
 )
 
 /** Returns the invariant that became false first, and its step. There is no step if it is false from the start. */
-export function findFirstViolation({ scenario, recording }: FinishedCustomRun) {
+export function findFirstViolation({ scenario, recording }: FinishedCustomRun, wanted?: string) {
   const { invariants } = loadProtocolModule(scenario.config.source)
   for (const step of [undefined, ...recording.verdictChanges]) {
     const verdicts = step?.verdicts ?? recording.initialVerdicts
-    const index = invariants.findIndex(({ isEndCondition }, i) => !isEndCondition && !verdicts[i]?.holds)
+    const index = invariants.findIndex(
+      ({ name, isEndCondition }, i) => !isEndCondition && name === (wanted ?? name) && !verdicts[i]?.holds,
+    )
     if (index >= 0) return { step, index, name: invariants[index]?.name }
   }
   return undefined
 }
 
-/** Returns an end condition that is false although the run has nothing left to do. */
-export function findUnmetEndCondition(recording: Recording, properties: readonly Property[]) {
-  const { inFlight, timers, verdicts } = recording.frame(recording.length)
-  const index = properties.findIndex(({ isEndCondition }, i) => isEndCondition && !verdicts[i]?.holds)
-  const isFinal = recording.complete && inFlight.length + timers.length === 0
-  return isFinal && index >= 0 ? { property: properties[index] as Property, index, step: recording.length } : undefined
+/** Returns an end condition that is false although the run has nothing left to do. Prefers the one named `wanted`. */
+export function findUnmetEndCondition(recording: Recording, properties: readonly Property[], wanted?: string) {
+  const end = recording.frame(recording.length) as Frame<CustomNodeState>
+  const unmet = properties.filter(({ isEndCondition }, i) => isEndCondition && !end.verdicts[i]?.holds)
+  const property = findByName(unmet, wanted) ?? unmet[0]
+  if (property === undefined || !recording.complete || end.inFlight.length > 0) return undefined
+  const isFinal = end.timers.every(({ node, timer }) => isCustomTimerIdle(end, node, timer))
+  return isFinal ? { property, index: properties.indexOf(property), step: recording.length } : undefined
 }
 
 function toMessageFields({ from, to, message }: MessageRecord) {

@@ -11,9 +11,11 @@ const currentLine = () => {
   return start < 0 ? null : parseInt(stack.slice(start + FILE.length + 1)) >>> 0 || null
 }
 
+const toLoggable = (_, item) =>
+  item instanceof Set || item instanceof Map ? [...item] : typeof item === 'number' && !isFinite(item) ? String(item) : item
 const formatLoggedValue = (value) => {
   try {
-    return typeof value === 'object' ? stringify(value) : String(value)
+    return typeof value === 'object' && !(value instanceof Error) ? stringify(value, toLoggable) : String(value)
   } catch {
     return formatArgument(value)
   }
@@ -50,7 +52,9 @@ const createContext = (self, nodes, choices, effects) => {
     for (const to of receivers) record('send', '"to":"' + to + '","message":' + json, line)
   }
   const quoteValues = (items) => stringify(items.map(formatLoggedValue).join(' ').slice(0, LIMITS.sayCharacters))
-  writeLog = (items) => record('log', '"text":' + quoteValues(items), null)
+  let logCount = 0
+  writeLog = (items) => ++logCount <= LIMITS.logsPerCall + 1 &&
+    record('log', '"text":' + quoteValues(logCount > LIMITS.logsPerCall ? ['(further lines are omitted)'] : items), null)
   const timerName = (name) => {
     if (typeof name === 'string' && name !== '' && name.length <= LIMITS.nameCharacters && !(name in Object.prototype))
       return '"name":' + stringify(name)

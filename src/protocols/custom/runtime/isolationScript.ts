@@ -17,7 +17,7 @@ deny(globalThis, ['fetch', 'XMLHttpRequest', 'WebSocket', 'EventSource', 'import
 
 // Only a handler has a step that could show the text, so it alone sets this function.
 let writeLog
-globalThis.console = Object.fromEntries(['log', 'info', 'debug', 'warn', 'error'].map((name) => [name, (...items) => { writeLog?.(items) }]))
+globalThis.console = Object.fromEntries(['log', 'info', 'debug', 'warn', 'error', 'table', 'dir'].map((name) => [name, (...items) => { writeLog?.(items) }]))
 const clone = (value, copies) => {
   if (typeof value === 'function' || typeof value === 'symbol') throw new TypeError('structuredClone cannot copy a ' + typeof value)
   if (typeof value !== 'object' || value === null) return value

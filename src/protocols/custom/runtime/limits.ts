@@ -19,6 +19,7 @@ export const CUSTOM_PROTOCOL_LIMITS = {
   viewCharacters: 4000,
   timerMs: 3_600_000,
   effectsPerCall: 1000,
+  logsPerCall: 50,
   choicesPerCall: 50,
   optionsPerChoice: 1000,
   /** The size of all messages and other effects of one call. */

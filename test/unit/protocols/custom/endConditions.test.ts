@@ -48,12 +48,16 @@ describe('an end condition', () => {
     expect(await check(customDocument(slow), { timeouts: 0 })).toMatchObject({
       outcome: 'holds',
       reachedTimeoutLimit: true,
+      warnings: expect.arrayContaining([expect.stringContaining('no final state')]),
     })
+    expect((await run(customDocument(slow, { until_ms: 1 }))).properties.Done).toBe('undecided')
   })
 
   test('is violated if a timer only ever sets itself again', async () => {
     const idle = `onStart(s, ctx) { ctx.setTimer('t', 5) }, onTimer(s, name, ctx) { ctx.setTimer('t', 5) }, ${DONE}`
-    expect(await outcomeOf(idle)).toBe('violated')
+    const { conclusion, counterexample } = await check(customDocument(idle))
+    expect(conclusion).toMatch(/stuck without reaching Done.*timers only set themselves again/)
+    expect((await run(counterexample)).properties.Done).toBe('violated')
   })
 
   test('finds a wake-up that is lost because it arrives too early', async () => {
@@ -61,6 +65,16 @@ describe('an end condition', () => {
       onMessage(s, m) { if (m === 'sleep') s.isAsleep = true; else if (s.isAsleep) s.log.push(1) }, ${DONE}`
     expect(await outcomeOf(members)).toBe('violated')
     expect(await outcomeOf(members, {}, { network: { fifo: true } })).toBe('holds')
+  })
+
+  test('warns of a loss in the scenario that the search does not try', async () => {
+    const { warnings } = await check(customDocument(HELLO, { network: { loss: 0.5 } }))
+    expect(warnings).toEqual([expect.stringContaining('loses more messages')])
+  })
+
+  test('is the subject of its own counterexample', async () => {
+    const members = 'invariants: { Inv: () => false }, eventually: { First: () => false, Second: () => false },'
+    expect((await check(customDocument(members), { property: 'Second' })).conclusion).toMatch(/reaching Second/)
   })
 
   test('waits for the remaining commands', async () => {
@@ -119,4 +133,16 @@ test('Infinity survives in states and messages, and results spell it out', async
   const members = `init: () => ({ best: Infinity }), onStart(s, ctx) { ctx.broadcast({ low: -Infinity }) },
     onMessage(s, m) { s.log = [s.best === Infinity, m.low === -Infinity, m.low] },`
   expect((await run(customDocument(members))).nodes.A).toEqual({ best: 'Infinity', log: [true, true, '-Infinity'] })
+})
+
+test('a counterexample tells Infinity from null', async () => {
+  const members = `onStart(s, ctx) { if (ctx.self === 'A') for (const d of [null, Infinity]) ctx.send('B', { type: 'm', d }) },
+    onMessage(s, { d }) { s.log.push(d) }, invariants: { Ordered: ([, b]) => b.log[0] !== Infinity },`
+  const { counterexample } = await check(customDocument(members))
+  expect((await run(counterexample)).properties.Ordered).toBe('violated')
+})
+
+test('a handler may log more lines than it may have effects', async () => {
+  const members = 'onStart(s) { for (let i = 0; i < 1500; i++) console.table(new Set([i])); s.log.push(1) }'
+  expect((await run(customDocument(members))).nodes.A.log).toEqual([1])
 })
