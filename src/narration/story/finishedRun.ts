@@ -37,7 +37,7 @@ export function createFinishedRun(
     get original() {
       const original = before && recordOriginalRun(protocol, before)
       // Code with other nodes is another protocol, which cannot be compared.
-      const hasOtherNodes = `${original?.recording.addressesAt(0)}` !== `${recording.addressesAt(0)}`
+      const hasOtherNodes = original?.recording.addressesAt(0).join() !== recording.addressesAt(0).join()
       return original && hasOtherNodes && hasEditedCode(protocol, scenario, original.scenario) ? undefined : original
     },
     facts: facts as FinishedRun['facts'],

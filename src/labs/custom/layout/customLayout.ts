@@ -74,7 +74,7 @@ function arrangeInRows(samples: Samples, width: number, height: number, margin: 
   const nodes = rows.flatMap((row, side) =>
     row.map(({ node }, index) => {
       const size = { width: widths[side] ?? 0, height: heights[side] ?? 0 }
-      // Peers also send messages within their row, so they stand further apart than the members of a group.
+      // Peers also send messages within their row, so they are further apart than the members of a group.
       const pitch = Math.max(size.width + gap, arePeers ? (0.9 * width) / row.length : 0)
       const x = width / 2 + (index - (row.length - 1) / 2) * Math.min(pitch, 2 * size.width)
       const y = network.y + side * between

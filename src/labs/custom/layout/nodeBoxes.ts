@@ -43,7 +43,7 @@ const PREFERRED_CARD_WIDTH = 210
 /** The width that a card's header needs for the padding, the node's circle, the status's icon and the gaps. */
 const HEADER_EXTRAS = 100
 
-export const getCardHeightForLines = (count: number): number => header + count * line + bottom
+const getCardHeightForLines = (count: number): number => header + count * line + bottom
 
 export function measureCustomNodeShape(
   node: string,

@@ -97,7 +97,7 @@ function findCauses(
   return last.sent.length === 0 || (isKeyStep && earlier.length > 0) ? [...earlier, latest] : []
 }
 
-/** Returns one outline for each run of members that stand next to each other. Nodes never move to form a run. */
+/** Returns one outline for each run of members that are next to each other. Nodes never move to form a run. */
 function outlineNeighbors(members: readonly string[], { nodes }: CustomProtocolFigureLayout): PixelRect[] {
   const runs: PixelRect[][] = []
   for (const [i, box] of nodes.entries()) {

@@ -145,7 +145,7 @@ function findCornerBesideReadQuorum({ participants, layout }: QuorumDrawingConte
 }
 
 /**
- * Names the key and N in the left margin, if it is wide enough. The cards also show the key. The overlap rule stands
+ * Names the key and N in the left margin, if it is wide enough. The cards also show the key. The overlap rule appears
  * beside the read quorum, or else in the margin too.
  */
 function layOutRowCaption(scene: QuorumDrawingContext) {
