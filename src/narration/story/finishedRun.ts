@@ -69,14 +69,22 @@ export function findActionsAddedByUser(
   actions: readonly ScenarioAction[],
   original: Scenario,
 ): Map<number, ScenarioAction> {
-  const unmatched = original.actions.map(serializeScenarioAction)
-  const added = new Map<number, ScenarioAction>()
-  for (const [index, action] of actions.entries()) {
-    const match = unmatched.indexOf(serializeScenarioAction(action))
-    if (match >= 0) unmatched.splice(match, 1)
-    else if (action.do !== 'advance') added.set(index, action)
+  const unmatched = [...original.actions]
+  const added = new Map(actions.entries())
+  const removeMatches = (keyOf: (action: ScenarioAction) => string | undefined) => {
+    const keys = unmatched.map(keyOf)
+    for (const [index, action] of added) {
+      const key = keyOf(action)
+      const match = key === undefined ? -1 : keys.indexOf(key)
+      if (match < 0) continue
+      for (const list of [keys, unmatched]) list.splice(match, 1)
+      added.delete(index)
+    }
   }
-  return added
+  removeMatches(serializeScenarioAction)
+  // A change of settings adapts the scripted actions, such as the groups of a partition.
+  removeMatches((action) => (action.at_step === undefined ? action.do : undefined))
+  return new Map([...added].filter(([, action]) => action.do !== 'advance'))
 }
 
 function findUserChanges({ actions }: Scenario, original: Scenario, recording: Recording): UserChange[] {

@@ -19,6 +19,7 @@ import {
   fitsOnSomeMesosAgent,
   formatMesosSeconds,
   isMesosTaskRemote,
+  listMesosTaskHistories,
   type MesosTaskHistory,
   nameMesosTasks,
   summarizeMesosProgress,
@@ -140,6 +141,16 @@ export function concludeMesosSchedule(run: FinishedMesosRun, all: Tasks): Conclu
       'hadResources',
       say`The new work could start, because ${nodeInSentence(latest.agent as string)} had enough resources, and the master offers them to any framework that wants them`,
     )
+  const startOf = ({ execution }: MesosTaskHistory) => formatMesosSeconds(execution?.operation.invoked_us ?? 0)
+  const oldTasks = run.original && run.changes.length === 0 ? listMesosTaskHistories(run.original) : []
+  for (const old of oldTasks.toSorted((a, b) => (b.execution?.invokedStep ?? 0) - (a.execution?.invokedStep ?? 0))) {
+    const now = tasks.find(({ framework, name }) => framework === old.framework && name === old.name)
+    if (now && old.execution && startOf(now) !== startOf(old) && now.agent !== old.agent)
+      return conclude(
+        'hadResources',
+        say`${nameMesosTasks([now])} got an offer of ${nodeInSentence(now.agent as string)} after ${startOf(now)}, whereas it had waited ${startOf(old)} for ${old.agent ?? ''} before`,
+      )
+  }
   const { scheduler, allocation_interval_s } = run.scenario.config
   const isManual = run.changes.some(({ action }) => action.do === 'accept')
   const turn =

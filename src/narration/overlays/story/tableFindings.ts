@@ -132,5 +132,13 @@ export function explainOverlayTables(run: FinishedOverlayRun, rules: DhtStoryRul
     explainTables(),
   ].filter(isNotUndefined)
   const hasJoined = change?.kind === 'command' && view.members.has(change.node as DhtId)
+  const joiner = listMembershipChanges(run).findLast(({ kind }) => kind === 'command')?.node as DhtId
+  if (problems.length > 0 && !hasJoined && view.members.has(joiner))
+    return [
+      ...problems,
+      createFinding('nodeJoined', `Node ${joiner} has joined all the same`, [
+        REASONS_FOR_JOIN[scenario.config.overlay],
+      ]),
+    ]
   return problems.length === 0 || hasJoined ? [...problems, explainChange()] : problems
 }

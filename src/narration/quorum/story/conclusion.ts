@@ -22,7 +22,7 @@ export function concludeQuorumRun(run: FinishedQuorumRun): Conclusion {
   const state = explainFinalReplicas(run)
   const lead = chooseLead(run, state)
   const first = stateQuorumOutcome(lead)
-  const ending = state && state !== lead && stateQuorumOutcome(state, false)
+  const ending = state && state.kind !== lead.kind && stateQuorumOutcome(state, false)
   // A partition that did not cause the lead shows in the replicas.
   const isPartitionNews = run.end.networkPartition && run.changes.length > 0 && !/partition/.test(sentenceToText(first))
   const seconds = [isPartitionNews && ending, ...listFollowUps(run, lead), ending]

@@ -158,7 +158,12 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
     const afterNewer = `${outcome} after an earlier read returned ${formatShortReplicaValue(seen)}`
     return createBadFinding('newThenOld', afterNewer, explainMiss(seen.version))
   }
-  if (!copy || !source) return createFinding('nothingWritten', outcome, say`no write had succeeded before it began`)
+  if (!copy || !source)
+    return createFinding(
+      'nothingWritten',
+      outcome,
+      say`${puts.length > 0 && !copy ? say`it uses only ${readQuorum}, where no value had arrived` : 'no write had succeeded before it began'}`,
+    )
   if (copy.siblings) {
     const cause = say`neither writer had read the other’s value, so the vector clocks keep them as siblings`
     return createFinding('siblings', outcome, cause)

@@ -122,8 +122,7 @@ function explainLatency({ scenario }: FinishedWebTiersRun, messages: readonly Me
   const answer = messages.find(({ message }) => 'missing' in message && message.missing === 0) as Message
   const last = messages.find(({ endStep }) => endStep === answer.sentStep) as Message
   const replica = nodeInSentence(last.from)
-  const isLate = ({ dueAt_us, sentAt_us }: Message) => (dueAt_us ?? 0) - sentAt_us >= SLOW_REPLY_THRESHOLD_ms * 1000
-  const isSlow = isLate(last)
+  const isSlow = (last.dueAt_us ?? 0) - last.sentAt_us >= SLOW_REPLY_THRESHOLD_ms * 1000
   const delayed = messages.find(
     (record) =>
       record.earlierPlans &&
@@ -146,8 +145,10 @@ function explainLatency({ scenario }: FinishedWebTiersRun, messages: readonly Me
   const first = ofShard[0] as Message
   const describeProblem = ({ to: asked }: Message) => {
     const lost = messages.find(({ lost, to, from }) => lost && (to === asked || from === asked))
-    // The loss of a reply that would have come too late anyway is not the cause.
-    return lost && !isLate(lost) ? explainWebTiersMessageLoss(lost) : say`replica ${nodeInSentence(asked)} was slow`
+    // The loss of a reply that would have come after the page anyway is not the cause.
+    return lost && (lost.dueAt_us ?? 0) <= answer.sentAt_us
+      ? explainWebTiersMessageLoss(lost)
+      : say`replica ${nodeInSentence(asked)} was slow`
   }
   const problem = describeProblem(first)
   if (last.message.kind === 'row') {

@@ -26,7 +26,11 @@ test.each([
     { actions: [{ do: 'crash', node: 'd', at_step: 10 }] },
     /returns NIL instead of 1.*only a and c, which were down.*hint for replica a, because d is down/,
   ],
-  ['read-repair', { config: { read: 'none' } }, /V14 is missing on 1 of 3 replicas, because N3 refused/],
+  [
+    'read-repair',
+    { config: { read: 'none' } },
+    /V14 is missing on 1 of 3 replicas, because N3 refused the write, and with your settings nothing repairs it\.$/,
+  ],
   ['overlap', { config: { r: 1 } }, /returns V1 instead of V2.*only N2, which refused.*does not exceed N = 3/],
   ['lost-update', {}, /returns book instead of book\+pen.*clock of client bob is behind/],
   ['leader-lost', {}, /returns NIL instead of 1.*N1 crashed before it forwarded.*F = 0/],

@@ -29,6 +29,13 @@ describe('the conclusion of a run of the cloud tiers', () => {
     expect(changeLesson('tiers-hedged', { actions }).conclusion).toMatch(/59 ms, because replica 3a was slow/)
   })
 
+  it('blames the loss of a slow reply that the page was waiting for', () => {
+    const { messages } = changeLesson('tiers-fan-out').run.recording
+    const slow = messages.find(({ message, from }) => message.kind === 'part' && from === '3a')
+    const actions = [{ do: 'drop', message: slow.id, at_step: slow.sentStep }]
+    expect(changeLesson('tiers-fan-out', { actions }).conclusion).toMatch(/219 ms, because the message .* was lost/)
+  })
+
   it.each(LESSONS)('is well formed for %s', (name) => {
     expect(findFlawsOfExplanation(changeLesson(name))).toEqual([])
   })
