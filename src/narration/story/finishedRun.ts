@@ -82,8 +82,9 @@ export function findActionsAddedByUser(
     }
   }
   removeMatches(serializeScenarioAction)
-  // A change of settings adapts the scripted actions, such as the groups of a partition.
-  removeMatches((action) => (action.at_step === undefined ? action.do : undefined))
+  // A change of settings adapts the scripted actions, such as the groups of a partition. The page also gives a step
+  // to a scripted action on a message, which keeps its time.
+  removeMatches((action) => (action.at_step === undefined || action.at_ms !== undefined ? action.do : undefined))
   return new Map([...added].filter(([, action]) => action.do !== 'advance'))
 }
 

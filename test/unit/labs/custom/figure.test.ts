@@ -56,7 +56,7 @@ test('the groups of a view stay whole, even if the rows differ in length', () =>
 })
 
 test('the border of a partition runs between the two sides', () => {
-  const layout = layOutCustomProtocolFigure(samples(4), 1130, 464)
+  const layout = layOutCustomProtocolFigure(samples(4), 1130, 520)
   const { y, height, width } = layout.network
   expect(layOutNetworkPartitionBorder(undefined, layout)).toEqual([])
   const ends = layOutNetworkPartitionBorder(
