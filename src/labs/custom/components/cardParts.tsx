@@ -81,7 +81,7 @@ export function FieldValueText({ field, line, colors, x, y }: FieldValueProps) {
         ? styles.emptyValue
         : styles.value
     return (
-      <g key={i} className={color && styles.chip} style={styleOfValueColor(color)} data-age={age}>
+      <g key={`${i} ${color}`} className={color && styles.chip} style={styleOfValueColor(color)} data-age={age}>
         {color && <rect x={right - width} y={y - 9} width={width} height={18} rx={4} />}
         <text
           className={`${tone} ${field.isWorded || field.isLost ? '' : styles.code}`}

@@ -86,7 +86,7 @@ export function RingMeasurementArcs({ measurements, layout }: { measurements: Ri
   return (
     <g transform={translateToCenter(layout)} pointerEvents="none">
       {measurements.arcs.map(({ from, to, offset, tone, opacity, text, previousFrom = from }) => (
-        <g key={`${tone} ${text}`} className={styles[tone]} opacity={opacity}>
+        <g key={`${tone} ${from} ${to}`} className={styles[tone]} opacity={opacity}>
           <AnimatedRingPath
             className={styles.line}
             d={arcPath(layout, from, to, offset)}
