@@ -205,6 +205,7 @@ test('DRF reaches equal dominant shares in five key presses, and strict priority
 test('an answer that blocks MPI misses the goal, and a second try meets it', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await openAsUser(page, '#/mesos/mesos-place-tasks')
+  await page.keyboard.press('ArrowRight')
   await ui.answerButton(page, 'Hadoop').click()
   await ui.placeAutomatically(page).click()
   await ui.sendAnswer(page).click()

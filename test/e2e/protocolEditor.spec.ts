@@ -253,6 +253,8 @@ test('the topic line stops naming the lesson once its code is replaced', async (
 })
 
 test('text that is inserted right after selecting replaces the code without a policy violation', async ({ page }) => {
+  // `fill` selects only the lines that the editor has rendered, so all of them must fit in the window.
+  await page.setViewportSize({ width: 1440, height: 1800 })
   await open(page, `${BLANK}/3`)
   // The fixture fails the test if the console reports a violation.
   await editor.code(page).fill(counting(3))

@@ -16,6 +16,7 @@ const VIOLATIONS = {
   'chord-broken-no-ring': ['AtLeastOneRing'],
   'chord-broken-no-ring-corrected': ['AtLeastOneRing'],
   'chord-challenge-no-ring': ['AtLeastOneRing'],
+  'custom-new': ['NoExtraPongs'],
   'mapreduce-hello-world': ['CountsAddUp'],
   'raft-figure-8': ['HasLeader', 'HasLeader'],
   'raft-figure-8-kept': ['HasLeader', 'HasLeader'],
