@@ -85,7 +85,7 @@ export function RingMeasurementArcs({ measurements, layout }: { measurements: Ri
   const pointAt = (id: DhtId, offset: number) => pointAroundOrigin(ringAngleAtId(layout, id), radius + offset)
   return (
     <g transform={translateToCenter(layout)} pointerEvents="none">
-      {measurements.arcs.map(({ from, to, offset, tone, opacity, text, previousFrom = from }) => (
+      {measurements.arcs.map(({ from, to, offset, tone, opacity, previousFrom = from }) => (
         <g key={`${tone} ${from} ${to}`} className={styles[tone]} opacity={opacity}>
           <AnimatedRingPath
             className={styles.line}
