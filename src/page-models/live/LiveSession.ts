@@ -1,0 +1,182 @@
+import type { Sentence } from '../../engine/record/stepNote.ts'
+import { createRecord, namesOfItems } from '../../engine/text/collections.ts'
+import {
+  describeLiveChange,
+  type LiveChange,
+  type LiveChangeMeasurement,
+  type LiveMetricValues,
+  labelOfLiveChange,
+} from './describeLiveChange.ts'
+import type { LiveIncident, LiveNode, LiveSystem, LiveTrip } from './LiveSystem.ts'
+import {
+  LIVE_CHART_POINTS,
+  type LiveGoal,
+  type LiveNodeCondition,
+  type LiveSettings,
+  type LiveTopic,
+  metricsOfLiveTopic,
+} from './liveTopic.ts'
+import { type LiveSample, MeasurementWindow } from './MeasurementWindow.ts'
+
+/** `pending`: the gauges are within the goal's limit, but not yet for long enough. */
+export type LiveGoalStatus = 'met' | 'pending' | 'missed'
+
+/** Everything that the page shows at one moment. */
+export interface LiveSnapshot<Figure = unknown> {
+  readonly time_s: number
+  readonly settings: LiveSettings
+  readonly nodes: readonly LiveNode[]
+  readonly figure: Figure
+  /** The messages since the previous snapshot. */
+  readonly trips: readonly LiveTrip[]
+  /** The points of each metric's line, oldest first. The last point is the current value. */
+  readonly series: Readonly<Record<string, readonly (number | undefined)[]>>
+  /** The values before the last change. */
+  readonly before: LiveMetricValues
+  /** The changes within the charts, oldest first. A position runs from 0 (left edge) to 1 (now). */
+  readonly marks: readonly { readonly position: number; readonly label: string }[]
+  readonly goals: readonly LiveGoalStatus[]
+  readonly sentence: Sentence
+  readonly incident: LiveIncident | undefined
+}
+
+interface MarkedChange {
+  readonly change: LiveChange
+  /** The number of samples that were taken before the change. */
+  readonly sample: number
+  readonly before: LiveMetricValues
+  /** False if the change closely followed another change. Their effects cannot be told apart, so none is reported. */
+  readonly isAlone: boolean
+  measured?: LiveChangeMeasurement
+}
+
+/** The sentence about a change is updated every half window, for this many windows. */
+const WINDOWS_UNTIL_FINAL = 3
+/** Moves of one slider within this many real seconds, at the default speed, are one change. */
+const DRAG_s = 1.5
+const MAX_MARKS = 20
+
+/** Runs a live system, and turns its measurements into gauges, goals and narration. Its memory use is bounded. */
+export class LiveSession<Figure = unknown> {
+  readonly #topic: LiveTopic
+  readonly #system: LiveSystem<string, Figure>
+  readonly #windowLength: number
+  readonly #start_s: number
+  readonly #samples: LiveSample[] = []
+  readonly #points: LiveMetricValues[] = []
+  #sampleCount = 0
+  #changes: MarkedChange[] = []
+
+  /** Runs the system until the charts are full, so that the page opens on a system that is already busy. */
+  constructor(topic: LiveTopic, system: LiveSystem<string, Figure>) {
+    this.#topic = topic
+    this.#system = system
+    this.#windowLength = Math.round(topic.window_s / topic.sample_s)
+    this.advance(LIVE_CHART_POINTS * topic.sample_s + topic.window_s)
+    this.#start_s = system.now_s
+    system.takeTrips()
+  }
+
+  advance(seconds: number): void {
+    const end_s = this.#system.now_s + seconds
+    for (;;) {
+      const next_s = (this.#sampleCount + 1) * this.#topic.sample_s
+      this.#system.advanceTo(Math.min(next_s, end_s))
+      if (next_s > end_s) return
+      this.#recordSample()
+    }
+  }
+
+  /** Applies new settings. The first setting that differs is the user's change, and the others follow from it. */
+  changeSettings(settings: LiveSettings): void {
+    const old = this.#system.settings
+    const setting = namesOfItems(this.#topic.sliders).find((name) => settings[name] !== old[name])
+    if (setting === undefined) return
+    this.#system.changeSettings(settings)
+    const last = this.#changes.at(-1)
+    const to = settings[setting] as number
+    const isDragged = last !== undefined && this.#ageOf(last) * this.#topic.sample_s <= DRAG_s * this.#topic.speed
+    if (!isDragged || !('setting' in last.change) || last.change.setting !== setting || last.change.from === to)
+      this.#mark({ setting, from: old[setting] as number, to })
+    else {
+      const { before, isAlone } = last
+      this.#changes.splice(-1, 1, { change: { ...last.change, to }, sample: this.#sampleCount, before, isAlone })
+    }
+  }
+
+  /** Changes the condition of a node. Without a node, it picks a random node that is up. */
+  changeNode(to: LiveNodeCondition, node = this.#system.pickNode('up')): void {
+    if (node === undefined) return
+    const from = this.#system.conditionOf(node)
+    this.#system.setCondition(node, to)
+    if (from !== to) this.#mark({ node, from, to })
+  }
+
+  snapshot(): LiveSnapshot<Figure> {
+    const [topic, system] = [this.#topic, this.#system]
+    const last = this.#changes.at(-1)
+    const nodes = system.nodes()
+    return {
+      time_s: system.now_s - this.#start_s,
+      settings: system.settings,
+      nodes,
+      figure: system.figure(),
+      trips: system.takeTrips(),
+      series: createRecord(namesOfItems(metricsOfLiveTopic(topic)), (name) => this.#points.map((point) => point[name])),
+      before: last?.before ?? {},
+      marks: this.#changes
+        .map((marked) => ({
+          position: 1 - this.#ageOf(marked) / (LIVE_CHART_POINTS - 1),
+          label: labelOfLiveChange(topic, marked.change),
+        }))
+        .filter(({ position }) => position >= 0),
+      goals: topic.goals.map((goal) => this.#statusOf(goal, nodes)),
+      sentence: last === undefined ? [topic.introduction] : describeLiveChange(topic, last.change, last.measured),
+      incident: system.incident && { ...system.incident, at_s: system.incident.at_s - this.#start_s },
+    }
+  }
+
+  #ageOf({ sample }: MarkedChange): number {
+    return this.#sampleCount - sample
+  }
+
+  #recordSample(): void {
+    this.#sampleCount++
+    if (this.#samples.push(this.#system.takeSample()) > this.#windowLength) this.#samples.shift()
+    if (this.#points.push(this.#measureLast(this.#windowLength)) > LIVE_CHART_POINTS) this.#points.shift()
+    const last = this.#changes.at(-1)
+    if (!last?.isAlone || last.measured?.isFinal) return
+    const age = this.#ageOf(last)
+    if (age % Math.ceil(this.#windowLength / 2) !== 0) return
+    last.measured = {
+      before: last.before,
+      after: this.#measureLast(Math.min(age, this.#windowLength)),
+      isFinal: age >= WINDOWS_UNTIL_FINAL * this.#windowLength,
+    }
+  }
+
+  #measureLast(sampleCount: number): LiveMetricValues {
+    const window = new MeasurementWindow(this.#samples.slice(-sampleCount), this.#topic.sample_s)
+    return Object.fromEntries(metricsOfLiveTopic(this.#topic).map((metric) => [metric.name, metric.measure(window)]))
+  }
+
+  #mark(change: LiveChange): void {
+    const previous = this.#changes.at(-1)
+    const age = previous === undefined ? Number.POSITIVE_INFINITY : this.#ageOf(previous)
+    const isAlone = previous === undefined || age >= this.#windowLength / 4
+    // The time before the previous change is left out, or that change's effects would be attributed to this one.
+    const before = isAlone ? this.#measureLast(Math.min(age, this.#windowLength)) : previous.before
+    this.#changes = [...this.#changes.slice(1 - MAX_MARKS), { change, sample: this.#sampleCount, before, isAlone }]
+  }
+
+  #statusOf(goal: LiveGoal, nodes: readonly LiveNode[]): LiveGoalStatus {
+    if ('isMetBy' in goal) {
+      const conditions = nodes.map(({ condition }) => condition)
+      return goal.isMetBy(this.#system.settings, conditions) ? 'met' : 'missed'
+    }
+    const isWithinLimit = (point: LiveMetricValues | undefined) =>
+      goal.metrics.every((name) => point?.[name] !== undefined && goal.isWithinLimit(point[name]))
+    if (!isWithinLimit(this.#points.at(-1))) return 'missed'
+    return this.#points.slice(-this.#topic.hold_s / this.#topic.sample_s).every(isWithinLimit) ? 'met' : 'pending'
+  }
+}

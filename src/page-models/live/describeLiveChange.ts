@@ -1,0 +1,93 @@
+import type { Sentence } from '../../engine/record/stepNote.ts'
+import { findByName } from '../../engine/text/collections.ts'
+import { capitalize, LIST_WITHOUT_SERIAL_COMMA } from '../../engine/text/plural.ts'
+import { changedValueInSentence, say } from '../../narration/sentence.ts'
+import {
+  type LiveMetric,
+  type LiveNodeCondition,
+  type LiveSlider,
+  type LiveTopic,
+  metricsOfLiveTopic,
+  type PossibleEffects,
+} from './liveTopic.ts'
+
+export type LiveChange =
+  | { readonly setting: string; readonly from: number; readonly to: number }
+  | { readonly node: string; readonly from: LiveNodeCondition; readonly to: LiveNodeCondition }
+
+/** The value of each metric by name. A value is undefined if nothing was measured. */
+export type LiveMetricValues = Readonly<Record<string, number | undefined>>
+
+/** The gauges before and after a change. `isFinal` is false while the system may still be reacting. */
+export interface LiveChangeMeasurement {
+  readonly before: LiveMetricValues
+  readonly after: LiveMetricValues
+  readonly isFinal: boolean
+}
+
+interface ChangeWording {
+  /** The label of the mark in the charts. */
+  readonly label: string
+  /** The user's action, as the rest of a sentence that starts with "You". */
+  readonly action: string
+  readonly mechanism: string
+  readonly effects: PossibleEffects
+}
+
+const NODE_VERBS = { down: 'crashed', slow: 'slowed down', up: 'recovered' } as const
+
+const reverse = (effects: PossibleEffects): PossibleEffects =>
+  Object.fromEntries(Object.entries(effects).map(([name, direction]) => [name, direction === 1 ? -1 : 1]))
+
+function wordSettingChange(slider: LiveSlider, from: number, to: number): ChangeWording {
+  const { label, noun, unit = '', isSwitch, effects } = slider
+  const cause =
+    to > from ? { mechanism: slider.whenRaised, effects } : { mechanism: slider.whenLowered, effects: reverse(effects) }
+  const position = to > from ? 'on' : 'off'
+  if (isSwitch) return { label: `${label} ${position}`, action: `turned ${position} ${noun}`, ...cause }
+  return {
+    label: `${label}: ${from} → ${to}${unit}`,
+    action: `${to > from ? 'raised' : 'lowered'} ${noun} from ${from}${unit} to ${to}${unit}`,
+    ...cause,
+  }
+}
+
+function wordChange(topic: LiveTopic, change: LiveChange): ChangeWording {
+  if ('setting' in change)
+    return wordSettingChange(findByName(topic.sliders, change.setting) as LiveSlider, change.from, change.to)
+  const { node, from, to } = change
+  const { whenEntered, whenLeft, effects } = topic.conditions[(to === 'up' ? from : to) as 'down' | 'slow']
+  return {
+    label: `${capitalize(topic.nodeNoun)} ${node} ${to}`,
+    action: `${NODE_VERBS[to]} ${topic.nodeNoun} ${node}`,
+    ...(to === 'up' ? { mechanism: whenLeft, effects: reverse(effects) } : { mechanism: whenEntered, effects }),
+  }
+}
+
+export const labelOfLiveChange = (topic: LiveTopic, change: LiveChange): string => wordChange(topic, change).label
+
+/** Returns 1 if the metric has clearly risen, -1 if it has clearly fallen, 0 if neither, and NaN without data. */
+function movementOf({ name, minChange }: LiveMetric, { before, after }: LiveChangeMeasurement): number {
+  const difference = (after[name] ?? Number.NaN) - (before[name] ?? Number.NaN)
+  return Math.abs(difference) < minChange ? 0 : Math.sign(difference)
+}
+
+/** Lists the confirmed effects: first the gains, and then their costs. */
+function describeEffects(topic: LiveTopic, effects: PossibleEffects, measured: LiveChangeMeasurement): string {
+  const metrics = metricsOfLiveTopic(topic)
+  const confirmed = metrics.filter((metric) => movementOf(metric, measured) === effects[metric.name])
+  const isGain = ({ name, isHigherBetter = false }: LiveMetric) => (effects[name] === 1) === isHigherBetter
+  const groups = [confirmed.filter(isGain), confirmed.filter((metric) => !isGain(metric))]
+    .filter((group) => group.length > 0)
+    .map((group) => group.map(({ name, rose, fell }) => (effects[name] === 1 ? rose : fell)))
+  if (groups.length > 0) return `, so ${groups.map((group) => LIST_WITHOUT_SERIAL_COMMA.format(group)).join(', but ')}`
+  const isSteady = metrics.every((metric) => movementOf(metric, measured) === 0)
+  return measured.isFinal && isSteady ? ', but the gauges show no clear change' : ''
+}
+
+/** Says what the user changed, how the protocol behaves differently, and which effects the gauges have measured. */
+export function describeLiveChange(topic: LiveTopic, change: LiveChange, measured?: LiveChangeMeasurement): Sentence {
+  const { action, mechanism, effects } = wordChange(topic, change)
+  const outcome = measured === undefined ? '' : describeEffects(topic, effects, measured)
+  return say`You ${changedValueInSentence(action)}. ${mechanism}${outcome}.`
+}

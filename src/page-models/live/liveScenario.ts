@@ -1,0 +1,27 @@
+import * as v from 'valibot'
+import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
+
+/** A scenario file without its `schema` and `lab`. It may omit the fields that have defaults. */
+export interface LiveScenarioDraft {
+  readonly title: string
+  readonly seed?: number
+  readonly network?: object
+  readonly config: object
+  readonly actions?: readonly object[]
+}
+
+export const toLiveScenarioFile = (lab: string, draft: LiveScenarioDraft) => ({
+  schema: SCENARIO_SCHEMA_VERSION,
+  lab,
+  actions: [],
+  ...draft,
+})
+
+/** Fills in the defaults of a lab's scenario format. */
+export function parseLiveScenario(
+  { lab, format }: { readonly lab: string; readonly format: ScenarioParsingRules },
+  draft: LiveScenarioDraft,
+): Scenario {
+  return v.parse(format.schema, toLiveScenarioFile(lab, draft)) as Scenario
+}

@@ -1,0 +1,121 @@
+import type { MeasurementWindow } from './MeasurementWindow.ts'
+
+export type LiveTopicId = 'quorum' | 'chord' | 'mesos' | 'mapreduce' | 'hdfs'
+export type LiveSettings<Name extends string = string> = Readonly<Record<Name, number>>
+export type LiveNodeCondition = 'up' | 'slow' | 'down'
+
+/**
+ * The metrics that a change can raise (1) or lower (-1), by name. The narration mentions such an effect only after the
+ * gauge has confirmed it, and never blames the change for any other movement.
+ */
+export type PossibleEffects = Readonly<Record<string, 1 | -1>>
+
+export interface LiveSlider<Name extends string = string> {
+  /** The setting's name in the URL. */
+  readonly name: Name
+  readonly label: string
+  readonly meaning: string
+  /** The setting's name in a sentence, such as "the churn". */
+  readonly noun: string
+  /** Follows a value, including any space. */
+  readonly unit?: string
+  readonly stops: readonly number[]
+  readonly initial: number
+  /** An earlier setting that this setting cannot exceed. */
+  readonly limitedBy?: Name
+  /** Whether the setting is only on (1) or off (0). */
+  readonly isSwitch?: true
+  /** The change in the protocol's behavior, as a clause. It must be true whatever the other settings are. */
+  readonly whenRaised: string
+  readonly whenLowered: string
+  /** The effects of raising the setting. Lowering it has the opposite effects. */
+  readonly effects: PossibleEffects
+}
+
+/** One line in a chart. */
+export interface LiveMetric {
+  readonly name: string
+  /** The label of the line, if its chart has two. */
+  readonly lineLabel?: string
+  /** Returns undefined if the window has no data for this metric. */
+  measure(window: MeasurementWindow): number | undefined
+  /** A smaller difference is treated as noise. */
+  readonly minChange: number
+  /** Clauses for the narration, such as "more reads are stale". */
+  readonly rose: string
+  readonly fell: string
+  readonly isHigherBetter?: true
+}
+
+export interface LiveGauge extends LiveMetric {
+  readonly label: string
+  /** Follows a value, including any space. */
+  readonly unit: string
+  readonly axis: readonly [min: number, max: number]
+  /** Whether the gauge counts failures. Its distance from the ideal value is then drawn in red. */
+  readonly showsFailures?: true
+  /** A second, dashed line in the same chart. */
+  readonly companion?: LiveMetric
+}
+
+export type LiveGoal<Name extends string = string> = { readonly label: string } & (
+  | {
+      /** The goal is met when all these metrics have stayed within the limit for the topic's `hold_s`. */
+      readonly metrics: readonly string[]
+      isWithinLimit(value: number): boolean
+    }
+  | { isMetBy(settings: LiveSettings<Name>, conditions: readonly LiveNodeCondition[]): boolean }
+)
+
+/** What a node's condition does to the system. */
+interface ConditionExplanation {
+  /** Clauses for the narration, when a node enters the condition and when it recovers. */
+  readonly whenEntered: string
+  readonly whenLeft: string
+  readonly effects: PossibleEffects
+}
+
+/** The description of a live system. The page needs only this, while the system itself runs in a worker. */
+export interface LiveTopic<Name extends string = string> {
+  readonly id: LiveTopicId
+  /** The sentence before the first change. */
+  readonly introduction: string
+  /** The noun for a node, such as "replica". */
+  readonly nodeNoun: string
+  /** The noun for the event that the user can step through, such as "stale read". */
+  readonly incidentNoun: string
+  /** Says that a setting needs a restart. */
+  readonly restartNote?: string
+  readonly sliders: readonly LiveSlider<Name>[]
+  readonly gauges: readonly [LiveGauge, LiveGauge, LiveGauge]
+  readonly goals: readonly LiveGoal<Name>[]
+  readonly conditions: Readonly<Record<'down' | 'slow', ConditionExplanation>>
+  /** The default number of simulated seconds per real second. */
+  readonly speed: number
+  /** The simulated time between two points of a chart. */
+  readonly sample_s: number
+  /** A gauge summarizes the measurements of this period. */
+  readonly window_s: number
+  readonly hold_s: number
+}
+
+/** The number of points in a chart. */
+export const LIVE_CHART_POINTS = 120
+
+export const metricsOfLiveTopic = ({ gauges }: LiveTopic): LiveMetric[] =>
+  gauges.flatMap((gauge) => (gauge.companion ? [gauge, gauge.companion] : [gauge]))
+
+/** Returns the values that a slider can take with the current settings. */
+export const availableSliderStops = ({ stops, limitedBy }: LiveSlider, settings: LiveSettings): readonly number[] =>
+  limitedBy === undefined ? stops : stops.filter((stop) => stop <= (settings[limitedBy] as number))
+
+/** Changes one setting, and lowers the settings that it limits if necessary. */
+export function withLiveSetting<Settings extends LiveSettings>(
+  { sliders }: LiveTopic,
+  settings: Settings,
+  name: string,
+  value: number,
+): Settings {
+  const limited = sliders.filter((slider) => slider.limitedBy === name && (settings[slider.name] as number) > value)
+  return { ...settings, [name]: value, ...Object.fromEntries(limited.map((slider) => [slider.name, value])) }
+}

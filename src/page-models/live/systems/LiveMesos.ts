@@ -1,0 +1,228 @@
+import { sum } from 'd3-array'
+import type { OperationId } from '../../../engine/kernel/role.ts'
+import { createArray } from '../../../engine/text/collections.ts'
+import type { MesosCommand, MesosMessage, MesosTimer } from '../../../protocols/mesos/messages.ts'
+import { mesosProtocol } from '../../../protocols/mesos/protocol.ts'
+import type { AgentState, FrameworkState, MesosNodeState, MesosTaskAttempt } from '../../../protocols/mesos/state.ts'
+import { LiveKernel } from '../LiveKernel.ts'
+import { LiveSystem } from '../LiveSystem.ts'
+import { toLiveScenarioFile } from '../liveScenario.ts'
+import type { LiveNodeCondition, LiveSettings } from '../liveTopic.ts'
+import { LIVE_MESOS_WAIT_GOAL_s, type LiveMesosSetting } from '../topics/mesos.ts'
+
+export type LiveFrameworkName = 'Hadoop' | 'Spark'
+
+export interface LiveMesosTask {
+  readonly framework: LiveFrameworkName
+  readonly agent: string
+  /** The index of the task's CPU. The protocol only counts CPUs; this keeps a task in its place in the figure. */
+  readonly cpu: number
+  readonly started_s: number
+  readonly ends_s: number
+}
+
+export interface LiveMesosFigureState {
+  readonly now_s: number
+  readonly cpusPerAgent: number
+  readonly tasks: readonly LiveMesosTask[]
+  readonly waitingTasks: Readonly<Record<LiveFrameworkName, number>>
+}
+
+const AGENTS = createArray(6, (i) => `S${i + 1}`)
+const AGENT_SIZE = { cpus: 4, mem_gb: 8 }
+const CPU_COUNT = AGENTS.length * AGENT_SIZE.cpus
+/** Hadoop's dominant resource is CPU, and Spark's is memory. */
+const TASK_SIZES = { Hadoop: { cpus: 1, mem_gb: 1 }, Spark: { cpus: 1, mem_gb: 3 } }
+const FRAMEWORKS = ['Hadoop', 'Spark'] as const
+/** A large job is this many CPU seconds of work, whatever the length of its tasks. */
+const LARGE_JOB_s = 120 * CPU_COUNT
+/** With the initial settings, each large job then arrives between two small jobs, and takes every CPU. */
+const FIRST_LARGE_JOB_s = 128
+const SMALL_JOB = { tasks: 8, task_s: 20 }
+/** Hadoop's part of the load. */
+const LARGE_JOB_FRACTION = 0.75
+/** A framework turns new jobs away while this many CPU seconds of work are waiting, which bounds the memory. */
+const MAX_BACKLOG_s = { Hadoop: LARGE_JOB_s, Spark: 8 * SMALL_JOB.tasks * SMALL_JOB.task_s }
+
+interface WaitingJob {
+  readonly submitted_s: number
+  /** The tasks that ran when the job arrived, if they were all Hadoop's and no other small job was waiting. */
+  readonly obstacles: readonly LiveMesosTask[] | undefined
+}
+
+/** Two frameworks that share a cluster through DRF. A small job's wait ends when its first task starts. */
+export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState> {
+  readonly #kernel: LiveKernel<MesosNodeState, MesosMessage, MesosTimer, MesosCommand>
+  readonly #running = new Map<OperationId, LiveMesosTask>()
+  readonly #waitingJobs = new Map<string, WaitingJob>()
+  #jobCount = 0
+
+  constructor(settings: LiveSettings<LiveMesosSetting>, seed: number) {
+    super(settings, seed)
+    const frameworks = FRAMEWORKS.map((name) => ({ name, tasksPerOffer: 1, refuse_s: 1 }))
+    const config = { agents: { count: AGENTS.length, ...AGENT_SIZE }, frameworks, report_interval_s: 3 }
+    this.#kernel = new LiveKernel(
+      mesosProtocol,
+      { title: 'Live Mesos', seed, config: { ...config, allocation_interval_s: 0.25 } },
+      {
+        delayOfTimer: (timer, node, delay_us) => delay_us * (timer.kind === 'taskEnds' ? this.slowdownOf(node) : 1),
+        onOperationStarted: (id, description) => this.#onStarted(id, description as TaskDescription),
+        onOperationReturned: (id) => this.#running.delete(id),
+      },
+    )
+    this.#kernel.start()
+    const workPerSecond = () => (CPU_COUNT * this.settings.load) / 100
+    this.after(FIRST_LARGE_JOB_s, () => {
+      this.#submitLargeJob()
+      this.atRate(
+        () => (workPerSecond() * LARGE_JOB_FRACTION) / LARGE_JOB_s,
+        () => this.#submitLargeJob(),
+      )
+    })
+    this.atRate(
+      () => (workPerSecond() * (1 - LARGE_JOB_FRACTION)) / (SMALL_JOB.tasks * SMALL_JOB.task_s),
+      () => this.#submitSmallJob(),
+    )
+    this.repeat(
+      () => 1,
+      () => this.#measureShares(),
+    )
+    this.repeat(
+      () => 60,
+      () => this.#forgetEndedTasks(),
+    )
+  }
+
+  figure(): LiveMesosFigureState {
+    return {
+      now_s: this.now_s,
+      cpusPerAgent: AGENT_SIZE.cpus,
+      tasks: [...this.#running.values()],
+      waitingTasks: { Hadoop: this.#framework('Hadoop').queue.length, Spark: this.#framework('Spark').queue.length },
+    }
+  }
+
+  protected nodeIds(): readonly string[] {
+    return AGENTS
+  }
+
+  protected runProtocolUntil(time_s: number): void {
+    this.#kernel.runUntil(time_s)
+  }
+
+  /** The next job reads the settings when it arrives. */
+  protected onSettingsChanged(): void {}
+
+  protected onConditionChanged(node: string, before: LiveNodeCondition): void {
+    const action = this.crashOrRecovery(node, before)
+    if (action !== undefined) this.#kernel.perform({ do: action, node })
+    for (const [id, { agent }] of this.#running) if (action === 'crash' && agent === node) this.#running.delete(id)
+  }
+
+  #framework(name: LiveFrameworkName): FrameworkState {
+    return this.#kernel.state(name) as FrameworkState
+  }
+
+  /** Returns false if the framework turns the job away. Each task's length varies by up to 5%. */
+  #submit(framework: LiveFrameworkName, job: string, taskCount: number, task_s: number): boolean {
+    const { queue, tasks } = this.#framework(framework)
+    if (sum(queue, (name) => tasks[name]?.duration_us) / 1e6 >= MAX_BACKLOG_s[framework]) return false
+    const specs = createArray(taskCount, (i) => ({
+      name: `${job}.${i + 1}`,
+      job,
+      ...TASK_SIZES[framework],
+      duration_us: Math.round(task_s * this.randomBetween(0.95e6, 1.05e6)),
+      prefers: [],
+    }))
+    return this.#kernel.execute({ do: 'command', node: framework, command: { do: 'submit', tasks: specs } })
+  }
+
+  #submitLargeJob(): void {
+    this.#submit('Hadoop', `large ${++this.#jobCount}`, LARGE_JOB_s / this.settings.task, this.settings.task)
+  }
+
+  #submitSmallJob(): void {
+    const job = `small ${++this.#jobCount}`
+    const running = [...this.#running.values()]
+    const isFirstInLine =
+      this.#framework('Spark').queue.length === 0 &&
+      running.filter(({ framework }) => framework === 'Hadoop').length === this.#liveAgents().length * AGENT_SIZE.cpus
+    if (this.#submit('Spark', job, SMALL_JOB.tasks, SMALL_JOB.task_s))
+      this.#waitingJobs.set(job, { submitted_s: this.now_s, obstacles: isFirstInLine ? running : undefined })
+  }
+
+  #liveAgents(): string[] {
+    return AGENTS.filter((agent) => this.conditionOf(agent) !== 'down')
+  }
+
+  #onStarted(id: OperationId, { of, agent, framework, task }: TaskDescription): void {
+    if (of !== 'task') return
+    const { job, duration_us } = this.#framework(framework).tasks[task] ?? {}
+    const started_s = this.#kernel.now_us / 1e6
+    const used = [...this.#running.values()].filter((other) => other.agent === agent).map(({ cpu }) => cpu)
+    const cpu = createArray(used.length + 1, (i) => i).find((i) => !used.includes(i)) as number
+    const ends_s = started_s + ((duration_us ?? 0) / 1e6) * this.slowdownOf(agent)
+    this.#running.set(id, { framework, agent, cpu, started_s, ends_s })
+    const waiting = this.#waitingJobs.get(job ?? '')
+    if (waiting === undefined) return
+    this.#waitingJobs.delete(job ?? '')
+    const wait_s = started_s - waiting.submitted_s
+    this.measure('wait_s', wait_s)
+    if (wait_s > LIVE_MESOS_WAIT_GOAL_s) this.#reportLongWait(waiting, wait_s)
+  }
+
+  #measureShares(): void {
+    const agentCount = Math.max(1, this.#liveAgents().length)
+    const running = [...this.#running.values()]
+    this.measure('utilization', running.length / (agentCount * AGENT_SIZE.cpus))
+    for (const name of FRAMEWORKS) {
+      const { cpus, mem_gb } = TASK_SIZES[name]
+      const sharePerTask = Math.max(cpus / AGENT_SIZE.cpus, mem_gb / AGENT_SIZE.mem_gb) / agentCount
+      this.measure(name, running.filter(({ framework }) => framework === name).length * sharePerTask)
+    }
+  }
+
+  /** The protocol remembers every task for the result of a run. A live system must forget the tasks that have ended. */
+  #forgetEndedTasks(): void {
+    for (const name of FRAMEWORKS) {
+      const framework = this.#framework(name)
+      const isOpen = ([, { state }]: [string, { state: string }]) => state !== 'finished' && state !== 'failed'
+      framework.tasks = Object.fromEntries(Object.entries(framework.tasks).filter(isOpen))
+      for (const agent of AGENTS) {
+        const { started } = this.#kernel.state(agent) as AgentState
+        const attempts = Object.entries(started[name] ?? {}).filter(([task]) => task in framework.tasks)
+        started[name] = Object.fromEntries(attempts)
+      }
+    }
+  }
+
+  /** Rebuilds the cluster as the job found it: full of Hadoop's tasks, each with its remaining time. */
+  #reportLongWait({ submitted_s, obstacles }: WaitingJob, wait_s: number): void {
+    if (!obstacles?.length) return
+    const remaining = obstacles.map(({ ends_s }) => Math.ceil(ends_s - submitted_s) + 1)
+    const job = { name: 'small', job: 'small job', count: SMALL_JOB.tasks, duration_s: SMALL_JOB.task_s }
+    this.incident = {
+      at_s: this.now_s,
+      label: `waited ${Math.round(wait_s)} s`,
+      text: `A small job waited ${Math.round(wait_s)} s, because Hadoop’s tasks held every CPU.`,
+      scenario: toLiveScenarioFile('mesos', {
+        title: 'A long wait from the live system',
+        config: {
+          agents: { count: obstacles.length / AGENT_SIZE.cpus, ...AGENT_SIZE },
+          frameworks: [
+            { name: 'Hadoop', tasks: remaining.map((duration_s) => ({ ...TASK_SIZES.Hadoop, duration_s })) },
+            { name: 'Spark' },
+          ],
+        },
+        actions: [{ do: 'submit', at_ms: 1000, framework: 'Spark', task: { ...job, ...TASK_SIZES.Spark } }],
+      }),
+    }
+  }
+}
+
+/** The description of an operation. The other fields exist only if it is about a task. */
+interface TaskDescription extends MesosTaskAttempt {
+  readonly of: string
+  readonly agent: string
+  readonly framework: LiveFrameworkName
+}

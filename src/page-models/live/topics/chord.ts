@@ -1,0 +1,93 @@
+import type { LiveTopic } from '../liveTopic.ts'
+
+export type LiveChordSetting = 'churn' | 'period'
+
+export const LIVE_CHORD_BITS = 8
+
+export const liveChordTopic: LiveTopic<LiveChordSetting> = {
+  id: 'chord',
+  introduction:
+    'Nodes keep joining and crashing. Find a stabilization period that keeps lookups correct with few messages.',
+  nodeNoun: 'node',
+  incidentNoun: 'wrong lookup',
+  speed: 10,
+  sample_s: 2.5,
+  window_s: 60,
+  hold_s: 60,
+  sliders: [
+    {
+      name: 'churn',
+      label: 'Churn',
+      meaning: 'joins and crashes per minute',
+      noun: 'the churn',
+      stops: [0, 5, 10, 15, 20, 30],
+      initial: 10,
+      whenRaised: 'Pointers now become outdated more often',
+      whenLowered: 'Pointers now stay correct for longer',
+      effects: { correct: -1, hops: 1 },
+    },
+    {
+      name: 'period',
+      label: 'Stabilization period',
+      meaning: 'in seconds',
+      noun: 'the period',
+      unit: ' s',
+      stops: [2, 5, 10, 15, 30, 60],
+      initial: 30,
+      whenRaised: 'New nodes now stay unknown for longer',
+      whenLowered: 'Nodes now discover new neighbors sooner',
+      effects: { correct: -1, hops: 1, maintenance: -1 },
+    },
+  ],
+  gauges: [
+    {
+      name: 'correct',
+      label: 'Correct lookups',
+      unit: '%',
+      axis: [60, 100],
+      showsFailures: true,
+      isHigherBetter: true,
+      measure: (window) => window.percent('correct'),
+      minChange: 3,
+      rose: 'more lookups are correct',
+      fell: 'more lookups go wrong',
+    },
+    {
+      name: 'hops',
+      label: 'Hops per lookup',
+      unit: '',
+      axis: [0, 6],
+      measure: (window) => window.mean('hops'),
+      minChange: 0.4,
+      rose: 'paths are longer',
+      fell: 'paths are shorter',
+    },
+    {
+      name: 'maintenance',
+      label: 'Maintenance',
+      unit: ' messages/s',
+      axis: [0, 150],
+      measure: (window) => window.perSecond('maintenance'),
+      minChange: 3,
+      rose: 'maintenance needs more messages',
+      fell: 'maintenance needs fewer messages',
+    },
+  ],
+  goals: [
+    { label: 'Correct lookups ≥ 95%', metrics: ['correct'], isWithinLimit: (percent) => percent >= 95 },
+    { label: 'Messages ≤ 40 per second', metrics: ['maintenance'], isWithinLimit: (rate) => rate <= 40 },
+    { label: 'Churn ≥ 10 per minute', isMetBy: ({ churn }) => churn >= 10 },
+  ],
+  conditions: {
+    down: {
+      whenEntered: 'Lookups skip it with the help of successor lists',
+      whenLeft: 'It joins the ring as a new node',
+      effects: {},
+    },
+    slow: {
+      whenEntered: 'It now stabilizes 8 times less often',
+      whenLeft: 'It stabilizes as often as the other nodes again',
+      effects: {},
+    },
+  },
+}
