@@ -46,6 +46,8 @@ export interface LabPageEntry {
   readonly title: string
   /** A short description for the scenario picker. */
   readonly hint: string
+  /** Whether the page is a live system. Other pages cannot be embedded. */
+  readonly isLive?: true
   /** Loads the page's component. If omitted, the page shows `runs` side by side. */
   readonly load?: () => Promise<ComponentType<LabPageProps>>
   /**

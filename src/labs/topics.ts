@@ -51,7 +51,7 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
 ]
 
 /** The scenarios and pages of the MapReduce lab that teach HDFS. */
-const HDFS_NAMES = /^mapreduce-(hdfs-|challenge-lost-block)|^(scan|blocks|hdfs-exercise)$/
+const HDFS_NAMES = /^mapreduce-(hdfs-|challenge-lost-block)|^(scan|blocks|hdfs-exercise|hdfs-live)$/
 
 /**
  * Returns the topic of a built-in scenario or page. Without a name, returns the lab's main topic.

@@ -73,6 +73,7 @@ export const importsOnlyLayersBelow =
 
 /** Maps each shared folder to the sibling folders that may import it. */
 const SHARED: Readonly<Record<string, readonly string[]>> = {
+  live: ['quorum', 'chord', 'mesos', 'mapreduce', 'hdfs'],
   dht: ['chord', 'overlays', 'stack'],
   chord: ['stack'],
   quorum: ['stack'],

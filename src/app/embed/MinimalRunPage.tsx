@@ -8,7 +8,7 @@ import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { useIsSteppingByKeySteps, usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
-import { setPresenterMode, useView } from '../../store/view.ts'
+import { mainView, setPresenterMode, useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { StepNarration } from '../../ui/narration/StepNarration.tsx'
@@ -33,7 +33,8 @@ function stepOrNotifyHost(command: AppCommand): void {
   if (command.enabled()) command.run()
   // The target origin is "*", because any site may embed the player. This is safe: the message says only that the run
   // is at its start or end.
-  else if (isRunActive() && command.id in BOUNDARY_BY_COMMAND)
+  // A live system has no steps, so it is always at both.
+  else if ((isRunActive() || mainView.getState().page?.kind === 'lab') && command.id in BOUNDARY_BY_COMMAND)
     parent.postMessage({ type: 'clusterscope', at: BOUNDARY_BY_COMMAND[command.id] }, '*')
 }
 

@@ -1,7 +1,9 @@
 import { Menu, Share } from 'lucide-react'
 import { type Ref, useRef } from 'react'
+import { findById } from '../../engine/text/collections.ts'
 import { setPredictMode, useIsInPredictMode } from '../../features/predict/quizControls.ts'
 import type { Lab } from '../../labs/lab.ts'
+import { findLabById } from '../../labs/registry.ts'
 import { openComparisonPage } from '../../store/compareSide.ts'
 import type { PageRoute } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -11,9 +13,10 @@ import { createDialogOpener, type DialogName } from '../dialogs/dialogStore.ts'
 import { ADD_TO_LECTURE_COMMAND } from '../lecture/editor/editorCommands.ts'
 import { openSpeakerView } from '../lecture/speaker/openSpeakerView.ts'
 import { enterPresenterMode } from '../presenter/presenterMode.ts'
-import { copyEmbedCode, copyLinkToCurrentStep, copyPageLink } from '../routing/links.ts'
+import { copyEmbedCode, copyEmbedCodeOfLiveSystem, copyLinkToCurrentStep, copyPageLink } from '../routing/links.ts'
 import { downloadScenario, openFilePicker } from '../routing/scenarioFiles.ts'
 import { AppMenu, AppMenuItem, AppMenuSeparator } from '../shell/AppMenu.tsx'
+import { useLabWithContents } from '../shell/labLoaders.ts'
 import { toggleTheme } from '../shell/useTheme.ts'
 import styles from './AppHeader.module.css'
 
@@ -65,7 +68,16 @@ const renderSection = (items: readonly MenuItem[]) => (
   </>
 )
 
+function useShareItems(page: PageRoute | undefined): readonly MenuItem[] {
+  const lab = useLabWithContents(page?.kind === 'lab' ? findLabById(page.lab) : undefined)
+  if (page?.kind !== 'lab') return page === undefined ? SHARE_ITEMS : SHARE_PROBLEM_ITEMS
+  const entry = findById(lab?.pages ?? [], page.id)
+  if (!entry?.isLive) return SHARE_PAGE_ITEMS
+  return [...SHARE_PAGE_ITEMS, { label: 'Copy embed code', run: () => void copyEmbedCodeOfLiveSystem(entry.title) }]
+}
+
 export function ShareMenu({ page }: { page: PageRoute | undefined }) {
+  const items = useShareItems(page)
   return (
     <AppMenu
       trigger={
@@ -76,7 +88,7 @@ export function ShareMenu({ page }: { page: PageRoute | undefined }) {
       }
       align="end"
     >
-      {renderItems(page === undefined ? SHARE_ITEMS : page.kind === 'lab' ? SHARE_PAGE_ITEMS : SHARE_PROBLEM_ITEMS)}
+      {renderItems(items)}
     </AppMenu>
   )
 }
@@ -100,6 +112,7 @@ export function MainMenu({ lab, page, foldedMenus, buttonRef }: MainMenuProps) {
     chosenMenu.current?.run()
     chosenMenu.current = undefined
   }
+  const shareItems = useShareItems(page)
   const predicting = useIsInPredictMode()
   return (
     <AppMenu
@@ -123,8 +136,8 @@ export function MainMenu({ lab, page, foldedMenus, buttonRef }: MainMenuProps) {
       ))}
       {foldedMenus.length > 0 && <AppMenuSeparator />}
       {renderItems(PAGE_ITEMS)}
-      {page?.kind === 'practice' && renderSection([PRESENT_ITEM, ...SHARE_PROBLEM_ITEMS])}
-      {page?.kind === 'lab' && renderSection([PRESENT_ITEM, ...SHARE_PAGE_ITEMS, dialogItem('Export…', 'take-along')])}
+      {page?.kind === 'practice' && renderSection([PRESENT_ITEM, ...shareItems])}
+      {page?.kind === 'lab' && renderSection([PRESENT_ITEM, ...shareItems, dialogItem('Export…', 'take-along')])}
       {lab &&
         renderSection([
           dialogItem('About this run', 'run'),

@@ -93,11 +93,19 @@ export function isLocalOnlyLink(link: string): boolean {
 export const copyLinkToCurrentStep = () => copyForCurrentStep('link', (link) => link)
 
 /** Copies an iframe tag that embeds the current step to the clipboard and shows a confirmation. */
-export const copyEmbedCode = () => copyForCurrentStep('embed code', formatEmbedCode)
+export const copyEmbedCode = () =>
+  copyForCurrentStep('embed code', (link, { scenario }) => formatEmbedCode(link, scenario.title))
 
-function formatEmbedCode(link: string, { scenario }: LoadedRun): string {
+export const copyEmbedCodeOfLiveSystem = (name: string) =>
+  copyToClipboardAndNotify(
+    'embed code',
+    formatEmbedCode(getCurrentLink() ?? location.href, name),
+    'this live system with these settings',
+  )
+
+function formatEmbedCode(link: string, name: string): string {
   const url = link.replace(/(\?[^#]*)?#/, (_, query) => `${query ? `${query}&` : '?'}embed#`)
-  const [src, title] = [url, `Clusterscope: ${scenario.title}`].map((text) =>
+  const [src, title] = [url, `Clusterscope: ${name}`].map((text) =>
     text.replaceAll('&', '&amp;').replaceAll('"', '&quot;'),
   )
   return `<iframe src="${src}" title="${title}" width="800" height="500" style="border: 0"></iframe>`

@@ -28,6 +28,13 @@ export const chordTableOfContents: LabContentsDefinition = {
       load: async () => (await import('./pages/exercise/ChordExercisePage.tsx')).ChordExercisePage,
     },
     {
+      id: 'live',
+      title: 'Live system',
+      hint: 'Trade maintenance messages for correct lookups under churn',
+      isLive: true,
+      load: async () => (await import('./pages/live/LiveChordPage.tsx')).LiveChordPage,
+    },
+    {
       id: 'directory',
       title: 'Which node has the key?',
       hint: 'From a central directory to consistent hashing',

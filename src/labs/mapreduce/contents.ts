@@ -48,11 +48,25 @@ export const mapReduceContents: LabContentsDefinition = {
       load: async () => (await import('./pages/word-count-exercise/WordCountExercisePage.tsx')).WordCountExercisePage,
     },
     {
+      id: 'live',
+      title: 'Live system',
+      hint: 'Add workers, crashes and backup tasks, and watch the job time',
+      isLive: true,
+      load: async () => (await import('./pages/live/LiveMapReducePage.tsx')).LiveMapReducePage,
+    },
+    {
       id: 'scale-out',
       title: 'Scale out',
       hint: 'The same job on 1 to 16 machines',
       load: async () => (await import('./pages/scale-out/ScaleOutPage.tsx')).ScaleOutPage,
       loadThumbnail: async () => (await import('./pages/barThumbnails.tsx')).drawScaleOutThumbnail,
+    },
+    {
+      id: 'hdfs-live',
+      title: 'Live HDFS cluster',
+      hint: 'Trade storage and repair traffic for fewer lost blocks',
+      isLive: true,
+      load: async () => (await import('../hdfs/live/LiveHdfsPage.tsx')).LiveHdfsPage,
     },
     {
       id: 'blocks',

@@ -26,6 +26,13 @@ export const mesosContents: LabContentsDefinition = {
       load: async () => (await import('./pages/exercise/DrfExercisePage.tsx')).DrfExercisePage,
     },
     {
+      id: 'live',
+      title: 'Live system',
+      hint: 'Change the load and the task length, and watch jobs wait',
+      isLive: true,
+      load: async () => (await import('./pages/live/LiveMesosPage.tsx')).LiveMesosPage,
+    },
+    {
       id: 'design',
       title: 'The design of Mesos',
       hint: 'Why frameworks share a cluster, and why through offers',

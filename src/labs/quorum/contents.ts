@@ -27,6 +27,13 @@ export const quorumContents: LabContentsDefinition = {
       load: async () => (await import('./pages/exercise/QuorumExercisePage.tsx')).QuorumExercisePage,
     },
     {
+      id: 'live',
+      title: 'Live system',
+      hint: 'Move W and R, and watch stale reads, latency and failures',
+      isLive: true,
+      load: async () => (await import('./pages/live/LiveQuorumPage.tsx')).LiveQuorumPage,
+    },
+    {
       id: 'explore',
       title: 'Explore N, W and R',
       hint: 'Calculate overlap, staleness and availability',

@@ -35,7 +35,7 @@ export interface LiveSlider<Name extends string = string> {
 /** One line in a chart. */
 export interface LiveMetric {
   readonly name: string
-  /** The label of the line, if its chart has two. */
+  /** Tells the two lines of a chart apart. It follows the value, as in "13 ms to write". */
   readonly lineLabel?: string
   /** Returns undefined if the window has no data for this metric. */
   measure(window: MeasurementWindow): number | undefined
@@ -44,7 +44,7 @@ export interface LiveMetric {
   /** Clauses for the narration, such as "more reads are stale". */
   readonly rose: string
   readonly fell: string
-  readonly isHigherBetter?: true
+  readonly isHigherBetter?: boolean
 }
 
 export interface LiveGauge extends LiveMetric {

@@ -1,6 +1,6 @@
-/** The practice problem or the exercise that opened a run. */
-interface RunOrigin {
-  readonly kind: 'problem' | 'exercise'
+/** The practice problem, the exercise or the live system that opened a run. */
+export interface RunOrigin {
+  readonly kind: 'problem' | 'exercise' | 'live'
   /** The URL fragment of the page, including its inputs. */
   readonly hash: string
 }

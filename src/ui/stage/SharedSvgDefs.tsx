@@ -42,6 +42,7 @@ const ARROW_HEADS = {
   wrong: { color: 'fail' },
   recomputed: { color: 'join', size: 10 },
   changed: { color: 'chg-line', size: 14 },
+  outdated: { color: 'chg-line', size: 9 },
   jump: { color: 'key', size: 14 },
   new: { color: 'chg-line', isOpen: true },
 } as const

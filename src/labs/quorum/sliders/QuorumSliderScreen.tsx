@@ -1,15 +1,17 @@
 import { Play } from 'lucide-react'
 import { type MouseEvent, type ReactNode, useState } from 'react'
+import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
+import { MAX_LIVE_REPLICAS } from '../../../page-models/live/topics/quorum.ts'
 import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
 import { lectureKeyStepsOf } from '../../../store/player/lectureKeySteps.ts'
 import { useIsPresenting } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { LargeSlider } from '../../../ui/controls/LargeSlider.tsx'
 import { Narration } from '../../../ui/narration/Narration.tsx'
 import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import { QuorumPairFigure } from '../components/QuorumPairFigure.tsx'
 import { useQuorumRun } from '../typedRun.ts'
-import { LargeQuorumSlider } from './LargeSlider.tsx'
 import { QuorumOverlapRulePanel } from './OverlapRule.tsx'
 import { QuorumSizeConsequencesPanel } from './QuorumSizeConsequencesPanel.tsx'
 import styles from './QuorumSliderScreen.module.css'
@@ -24,6 +26,10 @@ const SLIDERS = [
 ] as const
 
 const choose = (change: Partial<ReplicaCountAndQuorumSizes>) => rerunWorstCaseWithQuorumSizes(change, 0)
+
+function liveSystemLink({ n, w, r }: ReplicaCountAndQuorumSizes): string {
+  return n > MAX_LIVE_REPLICAS ? '#/quorum/live' : `#/quorum/live/n=${n}&w=${w}&r=${r}`
+}
 
 function watch({ currentTarget }: MouseEvent<HTMLElement>): void {
   // This button is about to disappear, so move the keyboard focus to the main area.
@@ -66,12 +72,12 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
           <div className={styles.controls}>
             <div className={styles.sliders} role="group" aria-label="Quorum sizes" data-key-object data-control>
               {SLIDERS.map(([name, meaning]) => (
-                <LargeQuorumSlider
+                <LargeSlider
                   key={name}
-                  letter={name.toUpperCase()}
+                  label={name.toUpperCase()}
                   meaning={meaning}
                   value={sizes[name]}
-                  max={name === 'n' ? MAX_REPLICAS_ON_SLIDER : sizes.n}
+                  stops={inclusiveIntegerRange(1, name === 'n' ? Math.max(sizes.n, MAX_REPLICAS_ON_SLIDER) : sizes.n)}
                   onChange={(to) => choose({ [name]: to })}
                 />
               ))}
@@ -89,6 +95,9 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
               <Button weight="quiet" aria-expanded={showsDetails} onClick={() => setShowsDetails(!showsDetails)}>
                 {showsDetails ? 'Hide details' : 'Show details'}
               </Button>
+              <a href={liveSystemLink(sizes)} title="Measure stale reads, latency and failures in a running system">
+                Try it live
+              </a>
             </div>
           </div>
         </section>

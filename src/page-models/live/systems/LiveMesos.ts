@@ -25,6 +25,8 @@ export interface LiveMesosFigureState {
   readonly now_s: number
   readonly cpusPerAgent: number
   readonly tasks: readonly LiveMesosTask[]
+  /** The agents with too little free memory for a task of Spark. */
+  readonly shortOfMemory: readonly string[]
   readonly waitingTasks: Readonly<Record<LiveFrameworkName, number>>
 }
 
@@ -94,10 +96,14 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
   }
 
   figure(): LiveMesosFigureState {
+    const tasks = [...this.#running.values()]
+    const usedMemory = (name: string) =>
+      sum(tasks, ({ agent, framework }) => (agent === name ? TASK_SIZES[framework].mem_gb : 0))
     return {
       now_s: this.now_s,
       cpusPerAgent: AGENT_SIZE.cpus,
-      tasks: [...this.#running.values()],
+      tasks,
+      shortOfMemory: AGENTS.filter((name) => usedMemory(name) + TASK_SIZES.Spark.mem_gb > AGENT_SIZE.mem_gb),
       waitingTasks: { Hadoop: this.#framework('Hadoop').queue.length, Spark: this.#framework('Spark').queue.length },
     }
   }

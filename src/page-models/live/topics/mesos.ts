@@ -66,7 +66,7 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
     {
       name: 'hadoopShare',
       label: 'Dominant shares',
-      lineLabel: 'Hadoop',
+      lineLabel: 'for Hadoop',
       unit: '%',
       axis: [0, 100],
       isHigherBetter: true,
@@ -76,7 +76,7 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
       fell: 'Hadoop’s share is smaller',
       companion: {
         name: 'sparkShare',
-        lineLabel: 'Spark',
+        lineLabel: 'for Spark',
         isHigherBetter: true,
         measure: (window) => window.percent('Spark'),
         minChange: 8,

@@ -1,0 +1,69 @@
+import type { CSSProperties } from 'react'
+import type { LiveHdfsBlock, LiveHdfsFigureState } from '../../../page-models/live/systems/LiveHdfs.ts'
+import { liveHdfsTopic } from '../../../page-models/live/topics/hdfs.ts'
+import type { LabPageProps } from '../../lab.ts'
+import { LiveLegend } from '../../live/LiveControls.tsx'
+import { LiveNodeRows } from '../../live/LiveNodes.tsx'
+import { type LiveFigureProps, LivePage } from '../../live/LivePage.tsx'
+import styles from './LiveHdfsPage.module.css'
+
+type Props = LiveFigureProps<LiveHdfsFigureState>
+
+export function LiveHdfsPage(props: LabPageProps) {
+  return <LivePage {...props} title="Live cluster" topic={liveHdfsTopic} Figure={Datanodes} Legend={Replicas} />
+}
+
+function Replicas() {
+  return (
+    <LiveLegend
+      items={[
+        [styles.replica, 'Replica of a block'],
+        [styles.single, 'Its only replica'],
+        [styles.incoming, 'Replica in flight'],
+        [styles.lost, 'Lost block'],
+      ]}
+    />
+  )
+}
+
+function markOf({ holders, receivers, isLost }: LiveHdfsBlock, datanode: string): string | undefined {
+  if (isLost) return styles.lost
+  if (holders.includes(datanode)) return holders.length === 1 ? styles.single : styles.replica
+  return receivers.includes(datanode) ? styles.incoming : undefined
+}
+
+function Datanodes({ snapshot: { nodes, figure }, incidentLabel }: Props) {
+  const { blocks, restarting } = figure
+  const header = (
+    <>
+      <p>
+        <b>{blocks.length} blocks</b>, one in each column
+      </p>
+      {incidentLabel}
+    </>
+  )
+  const footer = (
+    <div className={styles.axis}>
+      <span>Block 1</span>
+      <span>Block {blocks.length}</span>
+    </div>
+  )
+  return (
+    <LiveNodeRows
+      nodes={nodes}
+      header={header}
+      footer={footer}
+      style={{ '--columns': blocks.length } as CSSProperties}
+      statusOf={({ id }) => (restarting.includes(id) ? 'restart' : undefined)}
+    >
+      {({ id, condition }) => (
+        <div className={styles.disk} data-disk={condition}>
+          {blocks.map((block, i) => {
+            const mark = markOf(block, id)
+            return mark && <i key={i} className={mark} style={{ gridColumn: i + 1 }} />
+          })}
+        </div>
+      )}
+    </LiveNodeRows>
+  )
+}

@@ -1,0 +1,46 @@
+import { createStore } from 'zustand'
+import type { LiveSnapshot } from '../../page-models/live/LiveSession.ts'
+import type { LiveTopicId } from '../../page-models/live/liveTopic.ts'
+import type { LiveUrlState } from '../../page-models/live/liveUrlState.ts'
+import type { LiveRequest, LiveResponse } from './liveWorker.ts'
+
+export interface LiveConnectionState {
+  readonly latest?: LiveSnapshot
+  /** The snapshot that answered the user's last action. Under reduced motion, the figure shows only this snapshot. */
+  readonly afterAction?: LiveSnapshot
+  readonly error?: string
+}
+
+/** The page's side of a live system. The worker has no clock of its own, so it is idle unless the page asks for more. */
+export class LiveConnection {
+  readonly store = createStore<LiveConnectionState>(() => ({}))
+  readonly #worker = new Worker(new URL('./liveWorker.ts', import.meta.url), { type: 'module' })
+  #unansweredCount = 0
+
+  constructor(topic: LiveTopicId, state: LiveUrlState) {
+    this.#worker.addEventListener('message', ({ data }: MessageEvent<LiveResponse>) => this.#receive(data))
+    this.#worker.addEventListener('error', () => this.#receive({ error: 'Its code could not be loaded' }))
+    this.send({ do: 'start', topic, state })
+  }
+
+  send(request: LiveRequest): void {
+    this.#unansweredCount++
+    this.#worker.postMessage(request)
+  }
+
+  /** Skips the step while the worker is busy. A slow computer then runs more slowly, and builds up no backlog. */
+  advance(seconds: number): void {
+    if (this.#unansweredCount === 0) this.send({ do: 'advance', seconds })
+  }
+
+  close(): void {
+    this.#worker.terminate()
+  }
+
+  #receive(response: LiveResponse): void {
+    if ('error' in response) return this.store.setState(response)
+    this.#unansweredCount--
+    const { to, snapshot } = response
+    this.store.setState(to === 'advance' ? { latest: snapshot } : { latest: snapshot, afterAction: snapshot })
+  }
+}

@@ -1,0 +1,90 @@
+import { Check } from 'lucide-react'
+import type { ReactNode } from 'react'
+import type { LiveGoalStatus } from '../../page-models/live/LiveSession.ts'
+import type { LiveSettings, LiveTopic } from '../../page-models/live/liveTopic.ts'
+import { LabeledCheckbox } from '../../ui/controls/LabeledCheckbox.tsx'
+import { LargeSlider } from '../../ui/controls/LargeSlider.tsx'
+import styles from './LiveControls.module.css'
+
+interface LiveSlidersProps {
+  readonly topic: LiveTopic
+  readonly settings: LiveSettings
+  onChange(name: string, value: number): void
+}
+
+export function LiveSliders({ topic, settings, onChange }: LiveSlidersProps) {
+  return (
+    <div className={styles.sliders} role="group" aria-label="Settings">
+      {topic.sliders.map(({ name, label, meaning, stops, limitedBy, isSwitch }) =>
+        isSwitch ? (
+          <LabeledCheckbox
+            key={name}
+            className={styles.switch}
+            label={label}
+            checked={settings[name] === 1}
+            onChange={(isOn) => onChange(name, Number(isOn))}
+          />
+        ) : (
+          <LargeSlider
+            key={name}
+            label={label}
+            meaning={meaning}
+            stops={stops}
+            limit={limitedBy === undefined ? undefined : settings[limitedBy]}
+            value={settings[name] as number}
+            onChange={(value) => onChange(name, value)}
+          />
+        ),
+      )}
+      {topic.restartNote && <p className={styles.note}>{topic.restartNote}</p>}
+    </div>
+  )
+}
+
+const STATUS_TEXT: Readonly<Record<LiveGoalStatus, string>> = {
+  met: 'Met',
+  pending: 'Met, but not yet for long enough',
+  missed: 'Not met',
+}
+
+export function LiveGoals({ topic, statuses }: { topic: LiveTopic; statuses: readonly LiveGoalStatus[] | undefined }) {
+  const areAllMet = statuses?.every((status) => status === 'met')
+  return (
+    <section className={styles.goals} aria-label="Goals">
+      <h2 aria-live="polite" data-complete={areAllMet || undefined}>
+        {areAllMet ? 'All goals are met' : 'Goals'}
+      </h2>
+      <ul>
+        {topic.goals.map(({ label }, i) => {
+          const status = statuses?.[i] ?? 'missed'
+          return (
+            <li key={label} data-goal={status}>
+              <span role="img" aria-label={STATUS_TEXT[status]} title={STATUS_TEXT[status]}>
+                {status === 'met' && <Check strokeWidth={3} />}
+              </span>
+              {label}
+            </li>
+          )
+        })}
+      </ul>
+    </section>
+  )
+}
+
+/** The kinds of mark in a figure. Each item has the class that draws its mark, and a text that may hold a live count. */
+export function LiveLegend({
+  items,
+}: {
+  items: readonly (readonly [className: string | undefined, text: ReactNode])[]
+}) {
+  return (
+    <ul className={styles.legend} aria-label="Legend">
+      {items.map(([className, text]) => (
+        <li key={className}>
+          <i className={className} />
+          <span>{text}</span>
+        </li>
+      ))}
+    </ul>
+  )
+}

@@ -1,0 +1,124 @@
+import { type ComponentType, type CSSProperties, type ReactNode, useCallback, useMemo, useState } from 'react'
+import type { LiveSnapshot } from '../../page-models/live/LiveSession.ts'
+import type { LiveIncident } from '../../page-models/live/LiveSystem.ts'
+import { type LiveSettings, type LiveTopic, withLiveSetting } from '../../page-models/live/liveTopic.ts'
+import { createLiveUrlCodec } from '../../page-models/live/liveUrlState.ts'
+import { openExerciseAsRun } from '../../store/url/openExerciseAsRun.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import { LabeledSelect } from '../../ui/controls/LabeledSelect.tsx'
+import { PlayButton } from '../../ui/controls/PlayButton.tsx'
+import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
+import { NarrationOrLectureHeadline } from '../../ui/narration/Narration.tsx'
+import { LabPageFooter, LabPageFrame } from '../../ui/page/LabPageFrame.tsx'
+import { usePageState } from '../../ui/page/usePageState.ts'
+import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
+import { flushUrlState } from '../../ui/page/useUrlState.ts'
+import type { LabPageProps } from '../lab.ts'
+import { LiveGoals, LiveSliders } from './LiveControls.tsx'
+import { formatLiveDuration, LiveGauges } from './LiveGauges.tsx'
+import { LiveIncidentCard, LiveIncidentLabel } from './LiveIncident.tsx'
+import { type LiveNodeChangeHandler, LiveNodeGroup } from './LiveNodes.tsx'
+import styles from './LivePage.module.css'
+import { LIVE_UPDATE_INTERVAL_ms, parkLiveSystem, useLiveSystem } from './useLiveSystem.ts'
+
+export interface LiveFigureProps<Figure> {
+  readonly snapshot: LiveSnapshot<Figure>
+  /** The red label of a recent incident. The figure chooses its place. */
+  readonly incidentLabel?: ReactNode
+}
+
+interface LivePageProps<Figure> extends LabPageProps {
+  readonly topic: LiveTopic
+  readonly title?: string
+  readonly Figure: ComponentType<LiveFigureProps<Figure>>
+  readonly Legend: ComponentType<LiveFigureProps<Figure>>
+}
+
+const SPEED_FACTORS = [1, 2, 4]
+
+/** The page of every live system: its controls, its figure and its gauges, from left to right. */
+export function LivePage<State>({ topic, title = 'Live system', Figure, Legend, ...page }: LivePageProps<State>) {
+  const codec = useMemo(() => createLiveUrlCodec(topic), [topic])
+  const [state, updateState] = usePageState(page, codec)
+  const [isPlaying, setPlaying] = useState(true)
+  const [speed, setSpeed] = useState(topic.speed)
+  const { connection, latest, afterAction, error, restart } = useLiveSystem(topic.id, state, isPlaying ? speed : 0)
+  const isStill = useMediaQuery('(prefers-reduced-motion: reduce)')
+  const shown = (isStill ? afterAction : latest) as LiveSnapshot<State> | undefined
+  const keys = useMemo(() => ({ play: () => setPlaying((old) => !old) }), [])
+  useTimelineKeyboardShortcuts(keys)
+  const changeNode = useCallback<LiveNodeChangeHandler>(
+    (to, node) => connection?.send({ do: 'changeNode', to, node }),
+    [connection],
+  )
+  const changeSetting = (name: string, value: number) =>
+    updateState((old): LiveSettings => withLiveSetting(topic, old, name, value))
+  const reset = () => {
+    updateState({ ...codec.read(''), seed: state.seed })
+    restart()
+  }
+  const stepThrough = ({ scenario }: LiveIncident) => {
+    flushUrlState()
+    if (connection) parkLiveSystem(connection)
+    void openExerciseAsRun(() => scenario, 'live')
+  }
+  const failure = error && [`The live system has stopped. ${error}. Reset starts it again.`]
+  const speeds = [topic.speed / 5, ...SPEED_FACTORS.map((factor) => factor * topic.speed)]
+  const nodeAction = (label: string, to: 'down' | 'slow') => (
+    <Button disabled={!latest?.nodes.some(({ condition }) => condition === 'up')} onClick={() => changeNode(to)}>
+      {label}
+    </Button>
+  )
+  return (
+    <LabPageFrame
+      title={title}
+      className={styles.page}
+      narration={<NarrationOrLectureHeadline sentence={failure || (latest?.sentence ?? [topic.introduction])} />}
+      actions={
+        <>
+          {nodeAction('Crash a node', 'down')}
+          {nodeAction('Slow down a node', 'slow')}
+          <Button weight="quiet" onClick={reset}>
+            Reset
+          </Button>
+        </>
+      }
+      footer={
+        <LabPageFooter className={styles.footer} aria-label="Playback">
+          <PlayButton playing={isPlaying} onClick={keys.play} />
+          <LabeledSelect
+            label="Speed"
+            options={Object.fromEntries(speeds.map((option) => [`${option}×`, `${option}×`]))}
+            value={`${speed}×`}
+            onChange={(option) => setSpeed(Number.parseFloat(option))}
+          />
+          <span data-live-time={latest?.time_s}>
+            {latest ? `${formatLiveDuration(latest.time_s)} of simulated time` : 'Starting…'}
+          </span>
+        </LabPageFooter>
+      }
+    >
+      <div className={styles.container}>
+        <div className={styles.board} style={{ '--update-interval': `${LIVE_UPDATE_INTERVAL_ms}ms` } as CSSProperties}>
+          <div className={styles.controls}>
+            <LiveSliders topic={topic} settings={state} onChange={changeSetting} />
+            <div className={styles.legend}>{shown && <Legend snapshot={shown} />}</div>
+            <LiveGoals topic={topic} statuses={latest?.goals} />
+          </div>
+          <LiveNodeGroup className={styles.figure} noun={topic.nodeNoun} isPaused={!isPlaying} onChange={changeNode}>
+            {shown && (
+              <Figure
+                snapshot={isStill ? { ...shown, trips: [] } : shown}
+                incidentLabel={!isStill && <LiveIncidentLabel topic={topic} snapshot={shown} onOpen={stepThrough} />}
+              />
+            )}
+          </LiveNodeGroup>
+          <section className={styles.gauges} aria-label="Gauges">
+            <LiveGauges topic={topic} snapshot={latest} />
+            {latest && <LiveIncidentCard topic={topic} snapshot={latest} onOpen={stepThrough} />}
+          </section>
+        </div>
+      </div>
+    </LabPageFrame>
+  )
+}

@@ -1,0 +1,53 @@
+import { useEffect, useEffectEvent, useState } from 'react'
+import { createStore, useStore } from 'zustand'
+import type { LiveTopicId } from '../../page-models/live/liveTopic.ts'
+import type { LiveUrlState } from '../../page-models/live/liveUrlState.ts'
+import { LiveConnection, type LiveConnectionState } from './LiveConnection.ts'
+
+/** The page asks for a new snapshot at this interval. CSS transitions fill the time in between. */
+export const LIVE_UPDATE_INTERVAL_ms = 250
+
+const NOT_CONNECTED = createStore<LiveConnectionState>(() => ({}))
+
+/** The system that waits while the user steps through one of its incidents, and the URL that resumes it. */
+let parked: { readonly connection: LiveConnection; readonly hash: string } | undefined
+
+export function parkLiveSystem(connection: LiveConnection): void {
+  parked = { connection, hash: location.hash }
+}
+
+function resumeOrStart(topic: LiveTopicId, state: LiveUrlState): LiveConnection {
+  const waiting = parked
+  parked = undefined
+  if (waiting?.hash === location.hash) return waiting.connection
+  waiting?.connection.close()
+  return new LiveConnection(topic, state)
+}
+
+/**
+ * Runs a live system while the component is mounted. A new seed starts it again, and other settings change it as it
+ * runs.
+ *
+ * @param speed The number of simulated seconds per real second, or 0 to pause.
+ */
+export function useLiveSystem(topic: LiveTopicId, state: LiveUrlState, speed: number) {
+  const [connection, setConnection] = useState<LiveConnection>()
+  const [restartCount, setRestartCount] = useState(0)
+  const connect = useEffectEvent((_seed: number, _restartCount: number) => resumeOrStart(topic, state))
+  useEffect(() => {
+    const started = connect(state.seed, restartCount)
+    setConnection(started)
+    return () => {
+      if (parked?.connection !== started) started.close()
+    }
+  }, [state.seed, restartCount])
+  useEffect(() => connection?.send({ do: 'changeSettings', settings: state }), [connection, state])
+  useEffect(() => {
+    if (speed === 0) return
+    const advance = () => document.hidden || connection?.advance((speed * LIVE_UPDATE_INTERVAL_ms) / 1000)
+    const timer = setInterval(advance, LIVE_UPDATE_INTERVAL_ms)
+    return () => clearInterval(timer)
+  }, [connection, speed])
+  const snapshots = useStore(connection?.store ?? NOT_CONNECTED)
+  return { ...snapshots, connection, restart: () => setRestartCount(restartCount + 1) }
+}

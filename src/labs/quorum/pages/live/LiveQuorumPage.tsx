@@ -1,0 +1,94 @@
+import type { CSSProperties } from 'react'
+import type { LiveQuorumFigureState } from '../../../../page-models/live/systems/LiveQuorum.ts'
+import { LIVE_QUORUM_WORKLOAD, liveQuorumTopic } from '../../../../page-models/live/topics/quorum.ts'
+import { type BezierCurve, clamp, curveToSvgPath, type Point } from '../../../../scene/graphics/geometry.ts'
+import { type ElementSize, useMeasuredSize } from '../../../../ui/hooks/useElementSize.ts'
+import type { LabPageProps } from '../../../lab.ts'
+import { LiveNodeButton } from '../../../live/LiveNodes.tsx'
+import { type LiveFigureProps, LivePage } from '../../../live/LivePage.tsx'
+import { LiveTrips } from '../../../live/LiveTrips.tsx'
+import styles from './LiveQuorumPage.module.css'
+
+type Props = LiveFigureProps<LiveQuorumFigureState>
+
+export function LiveQuorumPage(props: LabPageProps) {
+  return <LivePage {...props} topic={liveQuorumTopic} Figure={Replicas} Legend={OverlapRule} />
+}
+
+function OverlapRule({ snapshot }: Props) {
+  const { n = 0, w = 0, r = 0 } = snapshot.settings
+  const sign = w + r > n ? '>' : '≤'
+  return (
+    <p className={styles.rule}>
+      <b>W + R {sign} N</b> {w} + {r} {sign} {n}
+      <br />
+      {w + r > n ? 'Reads see the latest write.' : 'A read can miss a write.'}
+    </p>
+  )
+}
+
+const NAME_HEIGHT = 20
+
+function link(from: Point, to: Point): BezierCurve {
+  const x = (from.x + to.x) / 2
+  return { from, control: { x, y: from.y }, control2: { x, y: to.y }, to }
+}
+
+/** The writers are on the left, the replicas in a column, and the readers on the right. */
+function layOutReplicas({ width, height }: ElementSize, count: number) {
+  const spacing = Math.min(height / count, 150)
+  const radius = clamp((spacing - NAME_HEIGHT - 8) / 2, 11, height / 17)
+  const clientWidth = clamp(width / 6.5, 76, 120)
+  const reach = Math.max(radius, 26) + 4
+  const replicas = Array.from({ length: count }, (_, i) => {
+    const offset = i - (count - 1) / 2
+    const [x, y] = [width / 2, (height - NAME_HEIGHT) / 2 + offset * spacing]
+    const clientY = (height - NAME_HEIGHT) / 2 + offset * 8
+    const write = link({ x: clientWidth, y: clientY }, { x: x - reach, y })
+    return { x, y, write, read: link({ x: x + reach, y }, { x: width - clientWidth, y: clientY }) }
+  })
+  const sizes = { '--radius': radius, '--client-width': clientWidth, '--middle': (height - NAME_HEIGHT) / 2 }
+  return { replicas, style: Object.fromEntries(Object.entries(sizes).map(([name, px]) => [name, `${px}px`])) }
+}
+
+function Replicas({ snapshot: { nodes, figure, trips }, incidentLabel }: Props) {
+  const [box, size = { width: 0, height: 0 }] = useMeasuredSize()
+  const layout = layOutReplicas(size, nodes.length)
+  const replicas = layout.replicas.flatMap((place, i) => (nodes[i] ? { ...nodes[i], ...place } : []))
+  return (
+    <div ref={box} className={styles.figure} style={layout.style as CSSProperties}>
+      <svg {...size} aria-hidden="true">
+        {replicas.map(({ id, condition, write, read }) => (
+          <path key={id} d={curveToSvgPath(write) + curveToSvgPath(read)} data-link={condition} />
+        ))}
+      </svg>
+      <LiveTrips
+        trips={trips}
+        curveOf={({ from, to }) =>
+          replicas.find(({ id }) => id === to)?.write ?? replicas.find(({ id }) => id === from)?.read
+        }
+      />
+      <p className={styles.writers}>
+        <b>Writers</b>
+        <span>{LIVE_QUORUM_WORKLOAD.writes}/s</span>
+      </p>
+      <p className={styles.readers}>
+        <b>Readers</b>
+        <span>{LIVE_QUORUM_WORKLOAD.reads}/s</span>
+      </p>
+      <div className={styles.incident}>{incidentLabel}</div>
+      {replicas.map(({ id, condition, x, y }) => (
+        <div key={id}>
+          <LiveNodeButton
+            {...{ id, condition, x, y }}
+            className={styles.replica}
+            text={condition === 'down' ? '✕' : figure.versions[id] ? `v${figure.versions[id]}` : 'empty'}
+          />
+          <span className={styles.name} style={{ left: x, top: y }} data-name={condition} aria-hidden="true">
+            <b>{id}</b> {condition !== 'up' && condition}
+          </span>
+        </div>
+      ))}
+    </div>
+  )
+}
