@@ -99,16 +99,16 @@ export const copyEmbedCode = () =>
 export const copyEmbedCodeOfLiveSystem = (name: string) =>
   copyToClipboardAndNotify(
     'embed code',
-    formatEmbedCode(getCurrentLink() ?? location.href, name),
+    formatEmbedCode(getCurrentLink() ?? location.href, name, 1000, 600),
     'this live system with these settings',
   )
 
-function formatEmbedCode(link: string, name: string): string {
+function formatEmbedCode(link: string, name: string, width = 800, height = 500): string {
   const url = link.replace(/(\?[^#]*)?#/, (_, query) => `${query ? `${query}&` : '?'}embed#`)
   const [src, title] = [url, `Clusterscope: ${name}`].map((text) =>
     text.replaceAll('&', '&amp;').replaceAll('"', '&quot;'),
   )
-  return `<iframe src="${src}" title="${title}" width="800" height="500" style="border: 0"></iframe>`
+  return `<iframe src="${src}" title="${title}" width="${width}" height="${height}" style="border: 0"></iframe>`
 }
 
 async function copyForCurrentStep(

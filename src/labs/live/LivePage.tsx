@@ -4,6 +4,7 @@ import type { LiveIncident } from '../../page-models/live/LiveSystem.ts'
 import { type LiveSettings, type LiveTopic, withLiveSetting } from '../../page-models/live/liveTopic.ts'
 import { createLiveUrlCodec } from '../../page-models/live/liveUrlState.ts'
 import { openExerciseAsRun } from '../../store/url/openExerciseAsRun.ts'
+import { BREAKPOINTS } from '../../ui/breakpoints.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { LabeledSelect } from '../../ui/controls/LabeledSelect.tsx'
 import { PlayButton } from '../../ui/controls/PlayButton.tsx'
@@ -44,6 +45,8 @@ export function LivePage<State>({ topic, title = 'Live system', Figure, Legend, 
   const [speed, setSpeed] = useState(topic.speed)
   const { connection, latest, afterAction, error, restart } = useLiveSystem(topic.id, state, isPlaying ? speed : 0)
   const isStill = useMediaQuery('(prefers-reduced-motion: reduce)')
+  // In a small window, the sentence needs the whole width.
+  const isSmall = useMediaQuery(BREAKPOINTS.medium)
   const shown = (isStill ? afterAction : latest) as LiveSnapshot<State> | undefined
   const keys = useMemo(() => ({ play: () => setPlaying((old) => !old) }), [])
   useTimelineKeyboardShortcuts(keys)
@@ -69,20 +72,21 @@ export function LivePage<State>({ topic, title = 'Live system', Figure, Legend, 
       {label}
     </Button>
   )
+  const actions = (
+    <>
+      {nodeAction('Crash a node', 'down')}
+      {nodeAction('Slow down a node', 'slow')}
+      <Button weight="quiet" onClick={reset}>
+        Reset
+      </Button>
+    </>
+  )
   return (
     <LabPageFrame
       title={title}
       className={styles.page}
       narration={<NarrationOrLectureHeadline sentence={failure || (latest?.sentence ?? [topic.introduction])} />}
-      actions={
-        <>
-          {nodeAction('Crash a node', 'down')}
-          {nodeAction('Slow down a node', 'slow')}
-          <Button weight="quiet" onClick={reset}>
-            Reset
-          </Button>
-        </>
-      }
+      actions={!isSmall && actions}
       footer={
         <LabPageFooter className={styles.footer} aria-label="Playback">
           <PlayButton playing={isPlaying} onClick={keys.play} />
@@ -92,6 +96,7 @@ export function LivePage<State>({ topic, title = 'Live system', Figure, Legend, 
             value={`${speed}×`}
             onChange={(option) => setSpeed(Number.parseFloat(option))}
           />
+          {isSmall && actions}
           <span data-live-time={latest?.time_s}>
             {latest ? `${formatLiveDuration(latest.time_s)} of simulated time` : 'Starting…'}
           </span>

@@ -246,7 +246,11 @@ export class LiveChord extends LiveSystem<LiveChordSetting, LiveChordFigureState
 
   /** Rebuilds the lookup on a smaller ring, in which the key's owner has joined but its predecessor does not know yet. */
   #reportWrongLookup(key: DhtId, owner: DhtId, predecessor: DhtId, reached: DhtId): void {
-    const others = this.#members().filter((id) => inOpenInterval(id, reached, predecessor))
+    // Leave space around the three nodes that matter.
+    const [after, before] = [(reached + ID_COUNT / 8) % ID_COUNT, (predecessor + (7 * ID_COUNT) / 8) % ID_COUNT]
+    const others = this.#members().filter(
+      (id) => inOpenInterval(id, reached, predecessor) && inOpenInterval(id, after, before),
+    )
     const nodes = sortIdsAscending(distinctItems([predecessor, reached, ...sampleEvenly(others, 5)]))
     if (findKeyOwner(key, nodes) !== reached) return
     this.incident = {

@@ -18,7 +18,7 @@ export const liveChordTopic: LiveTopic<LiveChordSetting> = {
     {
       name: 'churn',
       label: 'Churn',
-      meaning: 'joins and crashes per minute',
+      meaning: 'joins or crashes/min',
       noun: 'the churn',
       stops: [0, 5, 10, 15, 20, 30],
       initial: 10,
@@ -75,7 +75,7 @@ export const liveChordTopic: LiveTopic<LiveChordSetting> = {
   ],
   goals: [
     { label: 'Correct lookups ≥ 95%', metrics: ['correct'], isWithinLimit: (percent) => percent >= 95 },
-    { label: 'Messages ≤ 40 per second', metrics: ['maintenance'], isWithinLimit: (rate) => rate <= 40 },
+    { label: 'Maintenance ≤ 40/s', metrics: ['maintenance'], isWithinLimit: (rate) => rate <= 40 },
     { label: 'Churn ≥ 10 per minute', isMetBy: ({ churn }) => churn >= 10 },
   ],
   conditions: {

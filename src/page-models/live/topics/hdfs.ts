@@ -74,7 +74,7 @@ export const liveHdfsTopic: LiveTopic<LiveHdfsSetting> = {
   ],
   goals: [
     { label: 'No block is lost', metrics: ['lost'], isWithinLimit: (blocks) => blocks === 0 },
-    { label: 'At most 3 replicas per block', isMetBy: ({ replicas }) => replicas <= 3 },
+    { label: 'At most 3 replicas', isMetBy: ({ replicas }) => replicas <= 3 },
     { label: 'Repair traffic ≤ 35 MB/s', metrics: ['repair'], isWithinLimit: (rate) => rate <= 35 },
   ],
   conditions: {

@@ -1,5 +1,4 @@
 import { createArray } from '../../../../engine/text/collections.ts'
-import { formatCount } from '../../../../engine/text/plural.ts'
 import type { LiveMesosFigureState } from '../../../../page-models/live/systems/LiveMesos.ts'
 import { liveMesosTopic } from '../../../../page-models/live/topics/mesos.ts'
 import type { LabPageProps } from '../../../lab.ts'
@@ -33,14 +32,14 @@ function Cluster({ snapshot: { nodes, figure }, incidentLabel }: Props) {
   const queues = (['Hadoop', 'Spark'] as const).map((name) => (
     <div key={name} className={styles.queue}>
       <p>
-        <b>{name}</b> {formatCount(figure.waitingTasks[name], 'task')} waiting
+        <b>{name}:</b> {figure.waitingTasks[name]} waiting
       </p>
       {createArray(Math.min(figure.waitingTasks[name], MAX_DRAWN_WAITING_TASKS), (i) => (
         <i key={i} className={FRAMEWORK_CLASSES[name]} />
       ))}
     </div>
   ))
-  const footer = <div className={styles.caption}>Each box is a CPU. A task shrinks as it runs. {incidentLabel}</div>
+  const footer = <div className={styles.caption}>Each box is a CPU. {incidentLabel}</div>
   return (
     <LiveNodeRows nodes={nodes} header={queues} footer={footer}>
       {({ id, condition }) => (
