@@ -7,7 +7,7 @@
  * this machine at this moment.
  *
  * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, spin, problems, spark,
- * wordcount, streaming, trace, page, phone. By default, all parts run. The last two need `npm run build`.
+ * wordcount, streaming, trace, page, phone, live. By default, all parts run. The last three need `npm run build`.
  */
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
@@ -25,6 +25,7 @@ import {
   runEngineLookups,
 } from './fingers.ts'
 import { measureEventCost, RING_WORKLOADS } from './growth.ts'
+import { benchmarkLiveSystems } from './live.ts'
 import { compareWithBaseline, heapUsed, median, type Ratio } from './measure.ts'
 import { benchmarkTimeToVerdict } from './modelChecker.ts'
 import { benchProtocol, benchScenario, createSimulationLoop, type Model } from './models.ts'
@@ -363,6 +364,7 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   trace,
   page,
   phone,
+  live: () => benchmarkLiveSystems(note),
 }
 const { values, positionals } = parseArgs({ options: { json: { type: 'string' } }, allowPositionals: true })
 for (const name of positionals.length > 0 ? positionals : Object.keys(parts)) {

@@ -86,7 +86,7 @@ export interface PageFigures {
 }
 
 /** Serves the built page and starts Chromium for the duration of `measure`. */
-async function withBuiltPage(measure: (browser: Browser, url: string) => Promise<void>): Promise<void> {
+export async function withBuiltPage(measure: (browser: Browser, url: string) => Promise<void>): Promise<void> {
   if (!existsSync(builtWebAppFolder)) throw new Error('The app is not built. Run npm run build first.')
   const handleRequest = createStaticFileHandler(builtWebAppFolder)
   const server = createServer((request, response) => void handleRequest(request, response)).listen(0, '127.0.0.1')
@@ -130,7 +130,7 @@ const CORE_LESSONS = [
   'mapreduce-word-count',
   'mapreduce-hdfs-write',
 ]
-const PHONE_CPU_SLOWDOWN = 4
+export const PHONE_CPU_SLOWDOWN = 4
 
 /** The player's animation to a key step takes 1.5 seconds, and longer on a slow device. */
 const KEY_STEP_ANIMATION_ms = 1800
@@ -228,7 +228,7 @@ async function createMainThreadClock(page: Page): Promise<() => Promise<number>>
 }
 
 /** Returns the frames per second, averaged over two seconds. */
-function measureFrameRate(page: Page): Promise<number> {
+export function measureFrameRate(page: Page): Promise<number> {
   return page.evaluate(
     () =>
       new Promise<number>((resolve) => {

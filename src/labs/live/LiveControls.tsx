@@ -43,7 +43,7 @@ export function LiveSliders({ topic, settings, onChange }: LiveSlidersProps) {
 
 const STATUS_TEXT: Readonly<Record<LiveGoalStatus, string>> = {
   met: 'Met',
-  pending: 'Met, but not yet for long enough',
+  pending: 'Not yet confirmed by the gauges',
   missed: 'Not met',
 }
 
@@ -52,7 +52,7 @@ export function LiveGoals({ topic, statuses }: { topic: LiveTopic; statuses: rea
   return (
     <section className={styles.goals} aria-label="Goals">
       <h2 aria-live="polite" data-complete={areAllMet || undefined}>
-        {areAllMet ? 'All goals are met' : 'Goals'}
+        {areAllMet ? 'All goals are met' : statuses?.includes('missed') === false ? 'Goals: still measuring…' : 'Goals'}
       </h2>
       <ul>
         {topic.goals.map(({ label }, i) => {

@@ -25,6 +25,7 @@ export function LiveGauges({ topic, snapshot }: { topic: LiveTopic; snapshot: Li
   const latestMark = marks.at(-1)
   return (
     <div className={styles.gauges}>
+      <small className={styles.window}>Over the last {formatLiveDuration(topic.window_s)}</small>
       {topic.gauges.map((gauge, i) => (
         <Gauge key={gauge.name} topic={topic} gauge={gauge} row={i + 2} snapshot={snapshot} />
       ))}
@@ -59,9 +60,13 @@ function Gauge({ topic, gauge, row, snapshot }: GaugeProps) {
   const second = companion && (snapshot?.series[companion.name] ?? [])
   const [value, before] = [series.at(-1), snapshot?.before[name]]
   const ideal = axis[isHigherBetter ? 1 : 0]
-  const isAcceptable = (point: number) =>
-    point === ideal ||
-    topic.goals.some((goal) => 'metrics' in goal && goal.metrics.includes(name) && goal.isWithinLimit(point))
+  const limit = topic.goals.find((goal) => goal.limit?.metrics.includes(name))?.limit
+  const isFailing = value !== undefined && limit?.allows(value) === false
+  // Rounding must not move a value to the other side of a goal's limit.
+  const text =
+    value !== undefined && value >= 10 && limit?.allows(Math.round(value)) === isFailing
+      ? value.toFixed(1)
+      : formatValue(value)
   const yOf = (point: number | undefined) => 100 * (1 - clamp(((point ?? 0) - axis[0]) / (axis[1] - axis[0]), 0, 1))
   const isDefined = (point: number | undefined) => point !== undefined
   const lineOf = (points: Series) => line<number | undefined>((_, i) => i, yOf).defined(isDefined)(points) ?? ''
@@ -72,8 +77,8 @@ function Gauge({ topic, gauge, row, snapshot }: GaugeProps) {
       <div className={styles.reading}>
         <b>{label}</b>
         <p>
-          <strong data-failing={(showsFailures && value !== undefined && !isAcceptable(value)) || undefined}>
-            {formatValue(value)}
+          <strong data-failing={isFailing || undefined}>
+            {text}
             {suffix}
           </strong>
           {word} {lineLabel}

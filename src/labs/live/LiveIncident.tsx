@@ -34,7 +34,7 @@ export function LiveIncidentCard(props: LiveIncidentProps) {
   return (
     <div className={styles.card} role="group" aria-label={`Latest ${incidentNoun}`} {...handlers}>
       {incident === undefined ? (
-        <p>When a {incidentNoun} occurs, you can step through it from here.</p>
+        <p>No {incidentNoun} to step through yet.</p>
       ) : (
         <>
           <b data-recent={isRecent || undefined}>

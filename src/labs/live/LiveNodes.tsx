@@ -35,6 +35,14 @@ const NEXT_CONDITIONS: Readonly<Record<LiveNodeCondition, readonly LiveNodeCondi
   down: ['up'],
 }
 
+/** A Chord node can leave the figure at any time. The keyboard focus then stays in the figure. */
+function passFocusOnRemoval(node: HTMLElement | null): () => void {
+  const figure = node?.closest<HTMLElement>('[data-live-figure]')
+  return () => {
+    if (document.activeElement === node) setTimeout(() => node?.isConnected || figure?.focus())
+  }
+}
+
 interface LiveNodeButtonProps extends LiveNode {
   readonly className?: string | undefined
   /** The center of a node that is not part of a row. */
@@ -53,6 +61,7 @@ export const LiveNodeButton = memo(function LiveNodeButton(props: LiveNodeButton
     <DropdownMenu.Root modal={false}>
       <Toolbar.Button asChild>
         <DropdownMenu.Trigger
+          ref={passFocusOnRemoval}
           className={`${x === undefined ? styles.node : styles.placed} ${className}`}
           style={{ left: x, top: y }}
           aria-label={condition === 'up' ? name : `${name}, ${condition}`}

@@ -1,4 +1,4 @@
-import { type ComponentType, type CSSProperties, type ReactNode, useCallback, useMemo, useState } from 'react'
+import { type ComponentType, type CSSProperties, type ReactNode, useCallback, useMemo } from 'react'
 import type { LiveSnapshot } from '../../page-models/live/LiveSession.ts'
 import type { LiveIncident } from '../../page-models/live/LiveSystem.ts'
 import { type LiveSettings, type LiveTopic, withLiveSetting } from '../../page-models/live/liveTopic.ts'
@@ -20,7 +20,7 @@ import { formatLiveDuration, LiveGauges } from './LiveGauges.tsx'
 import { LiveIncidentCard, LiveIncidentLabel } from './LiveIncident.tsx'
 import { type LiveNodeChangeHandler, LiveNodeGroup } from './LiveNodes.tsx'
 import styles from './LivePage.module.css'
-import { LIVE_UPDATE_INTERVAL_ms, parkLiveSystem, useLiveSystem } from './useLiveSystem.ts'
+import { LIVE_UPDATE_INTERVAL_ms, useLiveSystem } from './useLiveSystem.ts'
 
 export interface LiveFigureProps<Figure> {
   readonly snapshot: LiveSnapshot<Figure>
@@ -41,14 +41,18 @@ const SPEED_FACTORS = [1, 2, 4]
 export function LivePage<State>({ topic, title = 'Live system', Figure, Legend, ...page }: LivePageProps<State>) {
   const codec = useMemo(() => createLiveUrlCodec(topic), [topic])
   const [state, updateState] = usePageState(page, codec)
-  const [isPlaying, setPlaying] = useState(true)
-  const [speed, setSpeed] = useState(topic.speed)
-  const { connection, latest, afterAction, error, restart } = useLiveSystem(topic.id, state, isPlaying ? speed : 0)
+  const { connection, latest, afterAction, error, isPlaying, speed, setPlayback, park, restart } = useLiveSystem(
+    topic,
+    state,
+  )
   const isStill = useMediaQuery('(prefers-reduced-motion: reduce)')
   // In a small window, the sentence needs the whole width.
   const isSmall = useMediaQuery(BREAKPOINTS.medium)
   const shown = (isStill ? afterAction : latest) as LiveSnapshot<State> | undefined
-  const keys = useMemo(() => ({ play: () => setPlaying((old) => !old) }), [])
+  const keys = useMemo(
+    () => ({ play: () => setPlayback((old) => ({ ...old, isPlaying: !old.isPlaying })) }),
+    [setPlayback],
+  )
   useTimelineKeyboardShortcuts(keys)
   const changeNode = useCallback<LiveNodeChangeHandler>(
     (to, node) => connection?.send({ do: 'changeNode', to, node }),
@@ -62,7 +66,7 @@ export function LivePage<State>({ topic, title = 'Live system', Figure, Legend, 
   }
   const stepThrough = ({ scenario }: LiveIncident) => {
     flushUrlState()
-    if (connection) parkLiveSystem(connection)
+    park()
     void openExerciseAsRun(() => scenario, 'live')
   }
   const failure = error && [`The live system has stopped. ${error}. Reset starts it again.`]
@@ -94,7 +98,7 @@ export function LivePage<State>({ topic, title = 'Live system', Figure, Legend, 
             label="Speed"
             options={Object.fromEntries(speeds.map((option) => [`${option}×`, `${option}×`]))}
             value={`${speed}×`}
-            onChange={(option) => setSpeed(Number.parseFloat(option))}
+            onChange={(option) => setPlayback({ isPlaying, speed: Number.parseFloat(option) })}
           />
           {isSmall && actions}
           <span data-live-time={latest?.time_s}>

@@ -1,20 +1,22 @@
 import { useEffect, useEffectEvent, useState } from 'react'
 import { createStore, useStore } from 'zustand'
-import type { LiveTopicId } from '../../page-models/live/liveTopic.ts'
+import type { LiveTopic, LiveTopicId } from '../../page-models/live/liveTopic.ts'
 import type { LiveUrlState } from '../../page-models/live/liveUrlState.ts'
 import { LiveConnection, type LiveConnectionState } from './LiveConnection.ts'
 
 /** The page asks for a new snapshot at this interval. CSS transitions fill the time in between. */
 export const LIVE_UPDATE_INTERVAL_ms = 250
 
+interface Playback {
+  readonly isPlaying: boolean
+  /** The number of simulated seconds per real second. */
+  readonly speed: number
+}
+
 const NOT_CONNECTED = createStore<LiveConnectionState>(() => ({}))
 
 /** The system that waits while the user steps through one of its incidents, and the URL that resumes it. */
-let parked: { readonly connection: LiveConnection; readonly hash: string } | undefined
-
-export function parkLiveSystem(connection: LiveConnection): void {
-  parked = { connection, hash: location.hash }
-}
+let parked: { readonly connection: LiveConnection; readonly playback: Playback; readonly hash: string } | undefined
 
 function resumeOrStart(topic: LiveTopicId, state: LiveUrlState): LiveConnection {
   const waiting = parked
@@ -27,13 +29,15 @@ function resumeOrStart(topic: LiveTopicId, state: LiveUrlState): LiveConnection 
 /**
  * Runs a live system while the component is mounted. A new seed starts it again, and other settings change it as it
  * runs.
- *
- * @param speed The number of simulated seconds per real second, or 0 to pause.
  */
-export function useLiveSystem(topic: LiveTopicId, state: LiveUrlState, speed: number) {
+export function useLiveSystem(topic: LiveTopic, state: LiveUrlState) {
+  const [playback, setPlayback] = useState<Playback>(
+    parked?.hash === location.hash ? parked.playback : { isPlaying: true, speed: topic.speed },
+  )
+  const { isPlaying, speed } = playback
   const [connection, setConnection] = useState<LiveConnection>()
   const [restartCount, setRestartCount] = useState(0)
-  const connect = useEffectEvent((_seed: number, _restartCount: number) => resumeOrStart(topic, state))
+  const connect = useEffectEvent((_seed: number, _restartCount: number) => resumeOrStart(topic.id, state))
   useEffect(() => {
     const started = connect(state.seed, restartCount)
     setConnection(started)
@@ -43,11 +47,14 @@ export function useLiveSystem(topic: LiveTopicId, state: LiveUrlState, speed: nu
   }, [state.seed, restartCount])
   useEffect(() => connection?.send({ do: 'changeSettings', settings: state }), [connection, state])
   useEffect(() => {
-    if (speed === 0) return
+    if (!isPlaying) return
     const advance = () => document.hidden || connection?.advance((speed * LIVE_UPDATE_INTERVAL_ms) / 1000)
     const timer = setInterval(advance, LIVE_UPDATE_INTERVAL_ms)
     return () => clearInterval(timer)
-  }, [connection, speed])
+  }, [connection, isPlaying, speed])
   const snapshots = useStore(connection?.store ?? NOT_CONNECTED)
-  return { ...snapshots, connection, restart: () => setRestartCount(restartCount + 1) }
+  const park = () => {
+    parked = connection && { connection, playback, hash: location.hash }
+  }
+  return { ...snapshots, ...playback, connection, setPlayback, park, restart: () => setRestartCount(restartCount + 1) }
 }

@@ -18,7 +18,7 @@ import {
 } from './liveTopic.ts'
 import { type LiveSample, MeasurementWindow } from './MeasurementWindow.ts'
 
-/** `pending`: the gauges are within the goal's limit, but not yet for long enough. */
+/** `pending`: the gauges have not yet confirmed the goal for long enough. */
 export type LiveGoalStatus = 'met' | 'pending' | 'missed'
 
 /** Everything that the page shows at one moment. */
@@ -45,7 +45,7 @@ interface MarkedChange {
   /** The number of samples that were taken before the change. */
   readonly sample: number
   readonly before: LiveMetricValues
-  /** False if the change closely followed another change. Their effects cannot be told apart, so none is reported. */
+  /** False if the change closely followed another change. Their effects cannot be told apart. */
   readonly isAlone: boolean
   measured?: LiveChangeMeasurement
 }
@@ -96,8 +96,9 @@ export class LiveSession<Figure = unknown> {
     const last = this.#changes.at(-1)
     const to = settings[setting] as number
     const isDragged = last !== undefined && this.#ageOf(last) * this.#topic.sample_s <= DRAG_s * this.#topic.speed
-    if (!isDragged || !('setting' in last.change) || last.change.setting !== setting || last.change.from === to)
+    if (!isDragged || !('setting' in last.change) || last.change.setting !== setting)
       this.#mark({ setting, from: old[setting] as number, to })
+    else if (last.change.from === to) this.#changes.pop()
     else {
       const { before, isAlone } = last
       this.#changes.splice(-1, 1, { change: { ...last.change, to }, sample: this.#sampleCount, before, isAlone })
@@ -108,8 +109,10 @@ export class LiveSession<Figure = unknown> {
   changeNode(to: LiveNodeCondition, node = this.#system.pickNode('up')): void {
     if (node === undefined) return
     const from = this.#system.conditionOf(node)
+    // The node may have crashed while its menu was open.
+    if (from === to || (from === 'down' && to === 'slow')) return
     this.#system.setCondition(node, to)
-    if (from !== to) this.#mark({ node, from, to })
+    this.#mark({ node, from, to })
   }
 
   snapshot(): LiveSnapshot<Figure> {
@@ -145,11 +148,12 @@ export class LiveSession<Figure = unknown> {
     if (this.#samples.push(this.#system.takeSample()) > this.#windowLength) this.#samples.shift()
     if (this.#points.push(this.#measureLast(this.#windowLength)) > LIVE_CHART_POINTS) this.#points.shift()
     const last = this.#changes.at(-1)
-    if (!last?.isAlone || last.measured?.isFinal) return
+    if (last === undefined || last.measured?.isFinal) return
     const age = this.#ageOf(last)
     if (age % Math.ceil(this.#windowLength / 2) !== 0) return
     last.measured = {
       before: last.before,
+      isAlone: last.isAlone,
       after: this.#measureLast(Math.min(age, this.#windowLength)),
       isFinal: age >= WINDOWS_UNTIL_FINAL * this.#windowLength,
     }
@@ -170,13 +174,18 @@ export class LiveSession<Figure = unknown> {
   }
 
   #statusOf(goal: LiveGoal, nodes: readonly LiveNode[]): LiveGoalStatus {
-    if ('isMetBy' in goal) {
-      const conditions = nodes.map(({ condition }) => condition)
-      return goal.isMetBy(this.#system.settings, conditions) ? 'met' : 'missed'
-    }
-    const isWithinLimit = (point: LiveMetricValues | undefined) =>
-      goal.metrics.every((name) => point?.[name] !== undefined && goal.isWithinLimit(point[name]))
-    if (!isWithinLimit(this.#points.at(-1))) return 'missed'
-    return this.#points.slice(-this.#topic.hold_s / this.#topic.sample_s).every(isWithinLimit) ? 'met' : 'pending'
+    const { limit } = goal
+    const isSet = goal.isMetBy?.(
+      this.#system.settings,
+      nodes.map(({ condition }) => condition),
+    )
+    if (isSet === false) return 'missed'
+    if (limit === undefined) return 'met'
+    const isAllowed = (point: LiveMetricValues | undefined) =>
+      limit.metrics.every((name) => point?.[name] !== undefined && limit.allows(point[name]))
+    if (!isAllowed(this.#points.at(-1))) return isSet ? 'pending' : 'missed'
+    const length = this.#topic.hold_s / this.#topic.sample_s
+    const isSettled = this.#changes.every((change) => this.#ageOf(change) >= length)
+    return isSettled && this.#points.slice(-length).every(isAllowed) ? 'met' : 'pending'
   }
 }

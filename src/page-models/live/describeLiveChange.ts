@@ -23,6 +23,8 @@ export interface LiveChangeMeasurement {
   readonly before: LiveMetricValues
   readonly after: LiveMetricValues
   readonly isFinal: boolean
+  /** If false, the gauges also show the effects of earlier changes, so the sentence names no cause. */
+  readonly isAlone: boolean
 }
 
 interface ChangeWording {
@@ -75,12 +77,22 @@ function movementOf({ name, minChange }: LiveMetric, { before, after }: LiveChan
 /** Lists the confirmed effects: first the gains, and then their costs. */
 function describeEffects(topic: LiveTopic, effects: PossibleEffects, measured: LiveChangeMeasurement): string {
   const metrics = metricsOfLiveTopic(topic)
-  const confirmed = metrics.filter((metric) => movementOf(metric, measured) === effects[metric.name])
-  const isGain = ({ name, isHigherBetter = false }: LiveMetric) => (effects[name] === 1) === isHigherBetter
-  const groups = [confirmed.filter(isGain), confirmed.filter((metric) => !isGain(metric))]
+  const isReported = (metric: LiveMetric) =>
+    measured.isAlone
+      ? movementOf(metric, measured) === effects[metric.name]
+      : Math.abs(movementOf(metric, measured)) === 1
+  const hasRisen = (metric: LiveMetric) => movementOf(metric, measured) === 1
+  const groups = [true, false]
+    .map((isGain) =>
+      metrics.filter(
+        (metric) => isReported(metric) && (hasRisen(metric) === Boolean(metric.isHigherBetter)) === isGain,
+      ),
+    )
     .filter((group) => group.length > 0)
-    .map((group) => group.map(({ name, rose, fell }) => (effects[name] === 1 ? rose : fell)))
-  if (groups.length > 0) return `, so ${groups.map((group) => LIST_WITHOUT_SERIAL_COMMA.format(group)).join(', but ')}`
+    .map((group) =>
+      LIST_WITHOUT_SERIAL_COMMA.format(group.map((metric) => (hasRisen(metric) ? metric.rose : metric.fell))),
+    )
+  if (groups.length > 0) return `${measured.isAlone ? ', so' : '. After your last changes,'} ${groups.join(', but ')}`
   const isSteady = metrics.every((metric) => movementOf(metric, measured) === 0)
   return measured.isFinal && isSteady ? ', but the gauges show no clear change' : ''
 }

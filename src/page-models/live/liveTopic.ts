@@ -58,14 +58,13 @@ export interface LiveGauge extends LiveMetric {
   readonly companion?: LiveMetric
 }
 
-export type LiveGoal<Name extends string = string> = { readonly label: string } & (
-  | {
-      /** The goal is met when all these metrics have stayed within the limit for the topic's `hold_s`. */
-      readonly metrics: readonly string[]
-      isWithinLimit(value: number): boolean
-    }
-  | { isMetBy(settings: LiveSettings<Name>, conditions: readonly LiveNodeCondition[]): boolean }
-)
+/** A goal has a condition on the settings, a limit for some gauges, or both. */
+export interface LiveGoal<Name extends string = string> {
+  readonly label: string
+  isMetBy?(settings: LiveSettings<Name>, conditions: readonly LiveNodeCondition[]): boolean
+  /** These metrics must have stayed within the limit for the topic's `hold_s`, without any change by the user. */
+  readonly limit?: { readonly metrics: readonly string[]; allows(value: number): boolean }
+}
 
 /** What a node's condition does to the system. */
 interface ConditionExplanation {

@@ -20,7 +20,7 @@ function Replicas() {
         [styles.replica, 'Replica of a block'],
         [styles.single, 'Its only replica'],
         [styles.incoming, 'Replica in flight'],
-        [styles.lost, 'Lost block'],
+        [styles.lost, 'Lost, to be written again'],
       ]}
     />
   )

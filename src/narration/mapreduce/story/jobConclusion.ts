@@ -18,6 +18,7 @@ import {
 import type { Conclusion } from '../../story/labStory.ts'
 import { explainWastedAttempts, JOB_MESSAGE_RECOVERIES } from './jobRecovery.ts'
 import { describeEffectOfJobSetting, describeJobResult } from './jobResult.ts'
+import { explainStragglerOfJob } from './jobStraggler.ts'
 import { type FinishedJobRun, summarizeJobRun } from './jobSummary.ts'
 import { concludeUnfinishedJob } from './unfinishedJob.ts'
 
@@ -104,5 +105,5 @@ function explainCorrectJob(run: FinishedJobRun): Sentence {
   if (fault) return say`${outcome('The')}. ${explainFaultAbsorbedByJob(run, fault, JOB_MESSAGE_RECOVERIES)}`
   return slowdown
     ? say`${outcome('The')}. The new speed of ${nodeInSentence(slowdown)} affects only the tasks that it starts afterward, and a job ends when its slowest task is done.`
-    : (setting ?? describeJobResult(run))
+    : (setting ?? explainStragglerOfJob(run)?.conclusion ?? describeJobResult(run))
 }

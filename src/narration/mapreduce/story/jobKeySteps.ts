@@ -9,6 +9,7 @@ import { formatMapReduceTask } from '../../../protocols/mapreduce/text/taskNames
 import { changedValueInSentence as mark, nodeInSentence, say } from '../../sentence.ts'
 import { explainSilenceOfNode } from '../../story/jobFaults.ts'
 import type { StoryStep } from '../../story/labStory.ts'
+import { explainStragglerOfJob } from './jobStraggler.ts'
 import { type FinishedJobRun, formatReducedKey, formatReducedValues, summarizeJobRun } from './jobSummary.ts'
 
 /** More key steps than this leave no space for their labels on the timeline. */
@@ -20,7 +21,8 @@ export function chooseKeyStepsOfJob(run: FinishedJobRun): StoryStep[] {
   const firstOf = (kind: string) => filterByKind(milestones, kind).slice(0, 1)
   const ends = filterByKind(milestones, 'chainedJobDone')
   const stride = Math.ceil(ends.length / MAX_CHAINED_JOB_STEPS)
-  const phases = ends.length === 0 ? followKeyThroughJob(run) : []
+  const straggler = explainStragglerOfJob(run)?.step
+  const phases = ends.length > 0 ? [] : straggler ? [straggler] : followKeyThroughJob(run)
   const chosen = [
     ...filterByKind(milestones, 'workerFailed').slice(-2),
     ...['backupTask', 'mapsDoneAgain', 'jobFailed', 'rerunJob', 'mapsDone'].flatMap(firstOf),

@@ -1,4 +1,4 @@
-import { range } from 'd3-array'
+import { range, sort } from 'd3-array'
 import type { Address, OperationId } from '../../../engine/kernel/role.ts'
 import { type Microseconds, secondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
@@ -31,7 +31,7 @@ export interface LiveChordFigureState {
 }
 
 export const LIVE_CHORD_NODE_COUNT = 36
-const SUCCESSOR_COUNT = 6
+export const LIVE_CHORD_SUCCESSOR_COUNT = 6
 const ID_COUNT = 2 ** LIVE_CHORD_BITS
 const LOOKUPS_PER_SECOND = 10
 /** The figure shows one in this many hops. */
@@ -136,7 +136,7 @@ export class LiveChord extends LiveSystem<LiveChordSetting, LiveChordFigureState
       config: {
         bits: LIVE_CHORD_BITS,
         nodes: { count: LIVE_CHORD_NODE_COUNT, placement: 'random' },
-        successors: SUCCESSOR_COUNT,
+        successors: LIVE_CHORD_SUCCESSOR_COUNT,
         variant: 'corrected',
         routing: 'finger',
         maintenance: { stabilize_ms: period_ms, fixFingers_ms: period_ms },
@@ -241,18 +241,18 @@ export class LiveChord extends LiveSystem<LiveChordSetting, LiveChordFigureState
     this.measure('hops', path.length - 1)
     const predecessor = path.at(-2)
     if (!isCorrect && owner !== undefined && predecessor !== undefined && inOpenInterval(owner, predecessor, reached))
-      this.#reportWrongLookup(lookup.key, owner, predecessor, reached)
+      this.#reportWrongLookup(lookup.key, owner, reached)
   }
 
   /** Rebuilds the lookup on a smaller ring, in which the key's owner has joined but its predecessor does not know yet. */
-  #reportWrongLookup(key: DhtId, owner: DhtId, predecessor: DhtId, reached: DhtId): void {
-    // Leave space around the three nodes that matter.
-    const [after, before] = [(reached + ID_COUNT / 8) % ID_COUNT, (predecessor + (7 * ID_COUNT) / 8) % ID_COUNT]
-    const others = this.#members().filter(
-      (id) => inOpenInterval(id, reached, predecessor) && inOpenInterval(id, after, before),
-    )
-    const nodes = sortIdsAscending(distinctItems([predecessor, reached, ...sampleEvenly(others, 5)]))
-    if (findKeyOwner(key, nodes) !== reached) return
+  #reportWrongLookup(key: DhtId, owner: DhtId, reached: DhtId): void {
+    // Leave out the nodes near the key, so that the figure has room for the nodes that matter.
+    const distanceToKey = (id: DhtId) => (key - id + ID_COUNT) % ID_COUNT
+    const distant = this.#members().filter((id) => inOpenInterval(distanceToKey(id), ID_COUNT / 10, (3 * ID_COUNT) / 4))
+    const others = sampleEvenly(sort(distant, distanceToKey), 5)
+    const [predecessor] = others
+    const nodes = sortIdsAscending(distinctItems([reached, ...others]))
+    if (predecessor === undefined || nodes.includes(owner) || findKeyOwner(key, nodes) !== reached) return
     this.incident = {
       at_s: this.now_s,
       label: `wrong: key ${key}`,

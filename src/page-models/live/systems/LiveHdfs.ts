@@ -185,6 +185,8 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
       if (file.isLost || file.holders.length > 0 || busy.has(file.name)) continue
       file.isLost = true
       if (file.name in namenode.files) this.#reportLostBlock(file, index)
+      // Without any datanode, the client cannot even replace the block.
+      else if (DATANODES.every((node) => this.conditionOf(node) === 'down')) this.measure('lost', 1)
       this.#kernel.perform({ do: 'delete', file: file.name })
       this.after(REWRITE_DELAY_s, () => this.#files.splice(index, 1, this.#writeFile()))
     }
@@ -199,17 +201,17 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     if (this.now_s - first_s > this.settings.timeout) return
     const nodes = failures.map(({ node }) => node)
     const workers = [...nodes, ...withoutItems(DATANODES, nodes).slice(0, 2)].map((name) => ({ name }))
-    const file = `block${index + 1}`
+    const file = 'data'
     this.incident = {
       at_s: this.now_s,
       label: `lost: block ${index + 1}`,
-      text: `Block ${index + 1} was only on ${LIST_WITHOUT_SERIAL_COMMA.format(nodes)}, which failed before any repair.`,
+      text: `Block ${index + 1} was only on datanode${nodes.length > 1 ? 's' : ''} ${LIST_WITHOUT_SERIAL_COMMA.format(nodes)}, which failed before a repair.`,
       scenario: toLiveScenarioFile('mapreduce', {
         title: 'A lost block from the live system',
         config: { workers, replication: nodes.length, timeout_s: this.settings.timeout },
         actions: [
-          { do: 'write', file, bytes: 64 },
-          ...failures.map(({ node, at_s }) => ({ do: 'crash', node, at_ms: Math.round(1000 * (1 + at_s - first_s)) })),
+          { do: 'write', file, bytes: BLOCK_mb * 2 ** 20 },
+          ...failures.map(({ node, at_s }) => ({ do: 'crash', node, at_ms: Math.round(1000 * (10 + at_s - first_s)) })),
           { do: 'read', file, length: 64 },
         ],
       }),

@@ -65,7 +65,8 @@ export class LiveMapReduce extends LiveSystem<LiveMapReduceSetting, LiveMapReduc
   #jobNumber = 0
   /** The time since which the user has been waiting for a result. A failed job runs again and keeps this time. */
   #submitted_s = 0
-  #lastResult: Readonly<Record<'job_s' | 'repeated' | 'idle', number>> | undefined
+  #lastJob_s = 0
+  #lastShares: Readonly<Record<'repeated' | 'idle', number>> | undefined
   /** The workers that have crashed at random, and will recover without the user. */
   readonly #restarting = new Set<string>()
 
@@ -133,18 +134,17 @@ export class LiveMapReduce extends LiveSystem<LiveMapReduceSetting, LiveMapReduc
 
   #tick(): void {
     const ended_s = this.#job === undefined ? Number.NEGATIVE_INFINITY : this.#job.ended_s
-    if (ended_s === undefined ? this.#elapsed_s() >= MAX_JOB_s : this.now_s >= ended_s + PAUSE_s) this.#startJob()
-    if (this.#lastResult === undefined) return
-    const { job_s, repeated, idle } = this.#lastResult
+    if (this.#job && ended_s === undefined && this.#elapsed_s() >= MAX_JOB_s) this.#endJob(this.#job, false)
+    if (ended_s !== undefined && this.now_s >= ended_s + PAUSE_s) this.#startJob()
     // A job that has already run for longer than the previous job counts before it ends.
-    this.measure('job_s', Math.max(job_s, this.now_s - this.#submitted_s))
-    this.measure('repeated', repeated)
-    this.measure('idle', idle)
+    this.measure('job_s', Math.max(this.#lastJob_s, this.now_s - this.#submitted_s))
+    for (const [name, share] of Object.entries(this.#lastShares ?? {})) this.measure(name, share)
   }
 
   #startJob(): void {
     const workers = this.nodeIds().filter((name) => this.conditionOf(name) !== 'down')
     this.#job = undefined
+    this.#submitted_s = Math.min(this.#submitted_s, this.now_s)
     if (workers.length === 0) return
     const slow = workers.filter((name) => this.conditionOf(name) === 'slow')
     const draft = {
@@ -160,22 +160,21 @@ export class LiveMapReduce extends LiveSystem<LiveMapReduceSetting, LiveMapReduc
     }
     const run = new ScenarioRun(mapReduceProtocol, parseLiveScenario(mapReduceProtocol, draft))
     this.#job = { run, draft, workers, started_s: this.now_s }
-    this.#submitted_s = Math.min(this.#submitted_s, this.now_s)
     this.runProtocolUntil(this.now_s)
   }
 
   #endJob(job: RunningJob, hasSucceeded: boolean): void {
     const elapsed_s = job.run.kernel.now_us / 1e6
     job.ended_s = job.started_s + elapsed_s
-    if (!hasSucceeded) return
     const attempts = this.#attempts()
     const timeOf = (some: readonly LiveTaskAttempt[]) => sum(some, ({ from_s, to_s }) => to_s - from_s)
-    const job_s = job.ended_s - this.#submitted_s
-    this.#lastResult = {
-      job_s,
-      repeated: timeOf(attempts.filter(({ state }) => state === 'wasted')) / timeOf(attempts),
-      idle: Math.max(0, 1 - timeOf(attempts) / (elapsed_s * job.workers.length)),
-    }
+    if (timeOf(attempts) > 0)
+      this.#lastShares = {
+        repeated: timeOf(attempts.filter(({ state }) => state === 'wasted')) / timeOf(attempts),
+        idle: Math.max(0, 1 - timeOf(attempts) / (elapsed_s * job.workers.length)),
+      }
+    if (!hasSucceeded) return
+    this.#lastJob_s = job.ended_s - this.#submitted_s
     this.#submitted_s = Number.POSITIVE_INFINITY
     if (elapsed_s <= LIVE_JOB_TIME_GOAL_s) return
     this.incident = {

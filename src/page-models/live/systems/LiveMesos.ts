@@ -1,4 +1,4 @@
-import { sum } from 'd3-array'
+import { sort, sum } from 'd3-array'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { createArray } from '../../../engine/text/collections.ts'
 import type { MesosCommand, MesosMessage, MesosTimer } from '../../../protocols/mesos/messages.ts'
@@ -37,22 +37,21 @@ const CPU_COUNT = AGENTS.length * AGENT_SIZE.cpus
 const TASK_SIZES = { Hadoop: { cpus: 1, mem_gb: 1 }, Spark: { cpus: 1, mem_gb: 3 } }
 const FRAMEWORKS = ['Hadoop', 'Spark'] as const
 /** A large job is this many CPU seconds of work, whatever the length of its tasks. */
-const LARGE_JOB_s = 120 * CPU_COUNT
-/** With the initial settings, each large job then arrives between two small jobs, and takes every CPU. */
-const FIRST_LARGE_JOB_s = 128
+const LARGE_JOB_s = 480
+const ALLOCATION_INTERVAL_s = 0.25
 const SMALL_JOB = { tasks: 8, task_s: 20 }
-/** Hadoop's part of the load. */
-const LARGE_JOB_FRACTION = 0.75
+const SMALL_JOBS_PER_MINUTE = { normal: 1, burst: 8 }
 /** A framework turns new jobs away while this many CPU seconds of work are waiting, which bounds the memory. */
-const MAX_BACKLOG_s = { Hadoop: LARGE_JOB_s, Spark: 8 * SMALL_JOB.tasks * SMALL_JOB.task_s }
+const MAX_BACKLOG_s = { Hadoop: 2 * LARGE_JOB_s, Spark: 3 * SMALL_JOB.tasks * SMALL_JOB.task_s }
 
 interface WaitingJob {
   readonly submitted_s: number
+  startedCount: number
   /** The tasks that ran when the job arrived, if they were all Hadoop's and no other small job was waiting. */
   readonly obstacles: readonly LiveMesosTask[] | undefined
 }
 
-/** Two frameworks that share a cluster through DRF. A small job's wait ends when its first task starts. */
+/** Two frameworks that share a cluster through DRF. A small job's wait is the mean wait of its tasks. */
 export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState> {
   readonly #kernel: LiveKernel<MesosNodeState, MesosMessage, MesosTimer, MesosCommand>
   readonly #running = new Map<OperationId, LiveMesosTask>()
@@ -65,7 +64,7 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
     const config = { agents: { count: AGENTS.length, ...AGENT_SIZE }, frameworks, report_interval_s: 3 }
     this.#kernel = new LiveKernel(
       mesosProtocol,
-      { title: 'Live Mesos', seed, config: { ...config, allocation_interval_s: 0.25 } },
+      { title: 'Live Mesos', seed, config: { ...config, allocation_interval_s: ALLOCATION_INTERVAL_s } },
       {
         delayOfTimer: (timer, node, delay_us) => delay_us * (timer.kind === 'taskEnds' ? this.slowdownOf(node) : 1),
         onOperationStarted: (id, description) => this.#onStarted(id, description as TaskDescription),
@@ -73,16 +72,12 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
       },
     )
     this.#kernel.start()
-    const workPerSecond = () => (CPU_COUNT * this.settings.load) / 100
-    this.after(FIRST_LARGE_JOB_s, () => {
-      this.#submitLargeJob()
-      this.atRate(
-        () => (workPerSecond() * LARGE_JOB_FRACTION) / LARGE_JOB_s,
-        () => this.#submitLargeJob(),
-      )
-    })
     this.atRate(
-      () => (workPerSecond() * (1 - LARGE_JOB_FRACTION)) / (SMALL_JOB.tasks * SMALL_JOB.task_s),
+      () => (CPU_COUNT * this.settings.load) / 100 / LARGE_JOB_s,
+      () => this.#submitLargeJob(),
+    )
+    this.atRate(
+      () => SMALL_JOBS_PER_MINUTE[this.settings.burst ? 'burst' : 'normal'] / 60,
       () => this.#submitSmallJob(),
     )
     this.repeat(
@@ -149,12 +144,15 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
 
   #submitSmallJob(): void {
     const job = `small ${++this.#jobCount}`
-    const running = [...this.#running.values()]
+    const running = sort(this.#running.values(), ({ agent }) => agent)
     const isFirstInLine =
-      this.#framework('Spark').queue.length === 0 &&
-      running.filter(({ framework }) => framework === 'Hadoop').length === this.#liveAgents().length * AGENT_SIZE.cpus
+      this.#framework('Spark').queue.length === 0 && running.every(({ framework }) => framework === 'Hadoop')
     if (this.#submit('Spark', job, SMALL_JOB.tasks, SMALL_JOB.task_s))
-      this.#waitingJobs.set(job, { submitted_s: this.now_s, obstacles: isFirstInLine ? running : undefined })
+      this.#waitingJobs.set(job, {
+        submitted_s: this.now_s,
+        startedCount: 0,
+        obstacles: isFirstInLine ? running : undefined,
+      })
   }
 
   #liveAgents(): string[] {
@@ -171,10 +169,11 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
     this.#running.set(id, { framework, agent, cpu, started_s, ends_s })
     const waiting = this.#waitingJobs.get(job ?? '')
     if (waiting === undefined) return
-    this.#waitingJobs.delete(job ?? '')
+    if (++waiting.startedCount === SMALL_JOB.tasks) this.#waitingJobs.delete(job ?? '')
     const wait_s = started_s - waiting.submitted_s
     this.measure('wait_s', wait_s)
-    if (wait_s > LIVE_MESOS_WAIT_GOAL_s) this.#reportLongWait(waiting, wait_s)
+    if (waiting.startedCount === SMALL_JOB.tasks && wait_s > 2 * LIVE_MESOS_WAIT_GOAL_s)
+      this.#reportLongWait(waiting, wait_s)
   }
 
   #measureShares(): void {
@@ -202,19 +201,24 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
     }
   }
 
-  /** Rebuilds the cluster as the job found it: full of Hadoop's tasks, each with its remaining time. */
+  /** Rebuilds the cluster as the job found it, with the remaining time of each of Hadoop's tasks. */
   #reportLongWait({ submitted_s, obstacles }: WaitingJob, wait_s: number): void {
     if (!obstacles?.length) return
-    const remaining = obstacles.map(({ ends_s }) => Math.ceil(ends_s - submitted_s) + 1)
-    const job = { name: 'small', job: 'small job', count: SMALL_JOB.tasks, duration_s: SMALL_JOB.task_s }
+    const remaining = obstacles.map(({ ends_s }) => Math.ceil(ends_s - submitted_s))
+    const job = { name: 'task', job: 'small job', count: SMALL_JOB.tasks, duration_s: SMALL_JOB.task_s }
     this.incident = {
       at_s: this.now_s,
       label: `waited ${Math.round(wait_s)} s`,
-      text: `A small job waited ${Math.round(wait_s)} s, because Hadoop’s tasks held every CPU.`,
+      text: `The last task of a small job waited ${Math.round(wait_s)} s for a CPU.`,
       scenario: toLiveScenarioFile('mesos', {
         title: 'A long wait from the live system',
         config: {
-          agents: { count: obstacles.length / AGENT_SIZE.cpus, ...AGENT_SIZE },
+          registration: 'together',
+          allocation_interval_s: ALLOCATION_INTERVAL_s,
+          agents: {
+            count: Math.max(this.#liveAgents().length, Math.ceil(obstacles.length / AGENT_SIZE.cpus)),
+            ...AGENT_SIZE,
+          },
           frameworks: [
             { name: 'Hadoop', tasks: remaining.map((duration_s) => ({ ...TASK_SIZES.Hadoop, duration_s })) },
             { name: 'Spark' },

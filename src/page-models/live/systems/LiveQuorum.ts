@@ -17,7 +17,12 @@ import { LiveKernel } from '../LiveKernel.ts'
 import { LiveSystem } from '../LiveSystem.ts'
 import { type LiveScenarioDraft, toLiveScenarioFile } from '../liveScenario.ts'
 import type { LiveNodeCondition, LiveSettings } from '../liveTopic.ts'
-import { LIVE_QUORUM_WORKLOAD, type LiveQuorumSetting, MAX_LIVE_REPLICAS } from '../topics/quorum.ts'
+import {
+  LIVE_QUORUM_TIMEOUT_ms,
+  LIVE_QUORUM_WORKLOAD,
+  type LiveQuorumSetting,
+  MAX_LIVE_REPLICAS,
+} from '../topics/quorum.ts'
 
 export interface LiveQuorumFigureState {
   /** The number of the write that each replica stores, or 0 if it stores none. */
@@ -29,7 +34,6 @@ const REPLICAS = createArray(MAX_LIVE_REPLICAS, (i) => `N${i + 1}`)
 const FAST = { kind: 'exponential', mean: 5 } as const
 /** The delays of a write, its acknowledgment, a read and its response, in milliseconds. */
 export const LIVE_QUORUM_DELAYS = { W: { kind: 'exponential', mean: 30 }, A: FAST, R: FAST, S: FAST } as const
-const TIMEOUT_ms = 500
 /** The figure shows the messages of one write and one read in each such period. */
 const TRACE_INTERVAL_us = 600_000
 
@@ -100,7 +104,7 @@ export class LiveQuorum extends LiveSystem<LiveQuorumSetting, LiveQuorumFigureSt
   #scenario(): LiveScenarioDraft {
     const { n, w, r } = this.settings
     const placement = { [KEY]: this.nodeIds() }
-    const config = { nodes: REPLICAS, n, w, r, placement, legs: LIVE_QUORUM_DELAYS, timeout_ms: TIMEOUT_ms }
+    const config = { nodes: REPLICAS, n, w, r, placement, legs: LIVE_QUORUM_DELAYS, timeout_ms: LIVE_QUORUM_TIMEOUT_ms }
     return { title: 'Live quorums', seed: this.seed, config }
   }
 
@@ -156,7 +160,7 @@ export class LiveQuorum extends LiveSystem<LiveQuorumSetting, LiveQuorumFigureSt
     this.incident = {
       at_s: this.now_s,
       label: `stale: v${returned}`,
-      text: `It returned v${returned} after the write of v${version} had succeeded.`,
+      text: `A read returned v${returned} after the write of v${version} had succeeded.`,
       scenario: toLiveScenarioFile('quorum', {
         title: 'A stale read from the live system',
         config: { nodes: replicas, n, w: acks.length, r: readQuorum.length, placement: { [KEY]: replicas } },

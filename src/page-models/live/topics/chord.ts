@@ -33,9 +33,9 @@ export const liveChordTopic: LiveTopic<LiveChordSetting> = {
       noun: 'the period',
       unit: ' s',
       stops: [2, 5, 10, 15, 30, 60],
-      initial: 30,
-      whenRaised: 'New nodes now stay unknown for longer',
-      whenLowered: 'Nodes now discover new neighbors sooner',
+      initial: 60,
+      whenRaised: 'Nodes now check for new neighbors less often',
+      whenLowered: 'Nodes now check for new neighbors more often',
       effects: { correct: -1, hops: 1, maintenance: -1 },
     },
   ],
@@ -44,7 +44,7 @@ export const liveChordTopic: LiveTopic<LiveChordSetting> = {
       name: 'correct',
       label: 'Correct lookups',
       unit: '%',
-      axis: [60, 100],
+      axis: [50, 100],
       showsFailures: true,
       isHigherBetter: true,
       measure: (window) => window.percent('correct'),
@@ -74,13 +74,17 @@ export const liveChordTopic: LiveTopic<LiveChordSetting> = {
     },
   ],
   goals: [
-    { label: 'Correct lookups ≥ 95%', metrics: ['correct'], isWithinLimit: (percent) => percent >= 95 },
-    { label: 'Maintenance ≤ 40/s', metrics: ['maintenance'], isWithinLimit: (rate) => rate <= 40 },
-    { label: 'Churn ≥ 10 per minute', isMetBy: ({ churn }) => churn >= 10 },
+    { label: 'Correct lookups ≥ 95%', limit: { metrics: ['correct'], allows: (percent) => percent >= 95 } },
+    { label: 'At most 40 messages/s', limit: { metrics: ['maintenance'], allows: (rate) => rate <= 40 } },
+    {
+      label: 'Churn ≥ 10 on 30+ nodes',
+      isMetBy: ({ churn }, conditions) =>
+        churn >= 10 && conditions.filter((condition) => condition !== 'down').length >= 30,
+    },
   ],
   conditions: {
     down: {
-      whenEntered: 'Lookups skip it with the help of successor lists',
+      whenEntered: 'Its predecessor must now use the next node in its successor list',
       whenLeft: 'It joins the ring as a new node',
       effects: {},
     },

@@ -7,7 +7,7 @@ const WINDOW_s = 300
 export const liveHdfsTopic: LiveTopic<LiveHdfsSetting> = {
   id: 'hdfs',
   introduction:
-    'Datanodes keep losing their disks, and some only restart. Lose no block, with little storage and little repair traffic.',
+    'Disks keep failing, and datanodes keep restarting. Lose no block, with little storage and little repair traffic.',
   nodeNoun: 'datanode',
   incidentNoun: 'lost block',
   speed: 30,
@@ -73,14 +73,14 @@ export const liveHdfsTopic: LiveTopic<LiveHdfsSetting> = {
     },
   ],
   goals: [
-    { label: 'No block is lost', metrics: ['lost'], isWithinLimit: (blocks) => blocks === 0 },
+    { label: 'No block is lost', limit: { metrics: ['lost'], allows: (blocks) => blocks === 0 } },
     { label: 'At most 3 replicas', isMetBy: ({ replicas }) => replicas <= 3 },
-    { label: 'Repair traffic ≤ 35 MB/s', metrics: ['repair'], isWithinLimit: (rate) => rate <= 35 },
+    { label: 'Repair traffic ≤ 35 MB/s', limit: { metrics: ['repair'], allows: (rate) => rate <= 35 } },
   ],
   conditions: {
     down: {
       whenEntered: 'Every replica on its disk is gone',
-      whenLeft: 'It returns with an empty disk',
+      whenLeft: 'It can store replicas again',
       effects: { single: 1, lost: 1 },
     },
     slow: {

@@ -15,17 +15,17 @@ export const liveMapReduceTopic: LiveTopic<LiveMapReduceSetting> = {
   speed: 15,
   sample_s: 5,
   window_s: 40,
-  hold_s: 40,
+  hold_s: 80,
   sliders: [
     {
       name: 'workers',
       label: 'Workers',
-      meaning: 'for 24 map tasks',
+      meaning: 'for the same job',
       noun: 'the number of workers',
       stops: [4, 6, 8, 10, 12],
       initial: 8,
-      whenRaised: 'More tasks now run at once',
-      whenLowered: 'Fewer tasks now run at once',
+      whenRaised: 'The same tasks are now spread over more workers',
+      whenLowered: 'The same tasks are now spread over fewer workers',
       effects: { jobTime: -1, idle: 1 },
     },
     {
@@ -87,10 +87,9 @@ export const liveMapReduceTopic: LiveTopic<LiveMapReduceSetting> = {
   goals: [
     {
       label: `Job time ≤ ${LIVE_JOB_TIME_GOAL_s} s`,
-      metrics: ['jobTime'],
-      isWithinLimit: (job_s) => job_s <= LIVE_JOB_TIME_GOAL_s,
+      limit: { metrics: ['jobTime'], allows: (job_s) => job_s <= LIVE_JOB_TIME_GOAL_s },
     },
-    { label: 'A worker is still slow', isMetBy: (_, conditions) => conditions.includes('slow') },
+    { label: 'Keep a slow worker', isMetBy: (_, conditions) => conditions.includes('slow') },
   ],
   conditions: {
     down: {

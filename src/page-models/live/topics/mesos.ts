@@ -1,16 +1,16 @@
 import type { LiveTopic } from '../liveTopic.ts'
 
-export type LiveMesosSetting = 'load' | 'task'
+export type LiveMesosSetting = 'load' | 'task' | 'burst'
 
-/** The goal for the waiting time of a small job. A longer wait is an incident. */
-export const LIVE_MESOS_WAIT_GOAL_s = 12
+/** The goal for the mean waiting time of a small job's tasks. A task that waits twice as long is an incident. */
+export const LIVE_MESOS_WAIT_GOAL_s = 6
 
 export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
   id: 'mesos',
   introduction:
     'Hadoop’s large jobs fill the cluster, so Spark’s small jobs must wait. Shorten their wait without lowering the load.',
   nodeNoun: 'agent',
-  incidentNoun: 'long wait',
+  incidentNoun: 'job blocked by Hadoop',
   speed: 30,
   sample_s: 10,
   window_s: 200,
@@ -18,27 +18,39 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
   sliders: [
     {
       name: 'load',
-      label: 'Load',
+      label: 'Hadoop’s load',
       meaning: 'in % of all CPUs',
-      noun: 'the load',
+      noun: 'Hadoop’s load',
       unit: '%',
-      stops: [20, 50, 80, 100, 150, 200],
-      initial: 80,
-      whenRaised: 'Jobs now arrive more often',
-      whenLowered: 'Jobs now arrive less often',
-      effects: { utilization: 1, wait: 1 },
+      stops: [25, 50, 75, 100],
+      initial: 100,
+      whenRaised: 'Its jobs now arrive more often',
+      whenLowered: 'Its jobs now arrive less often',
+      effects: { utilization: 1, wait: 1, hadoopShare: 1 },
     },
     {
       name: 'task',
-      label: 'Task length',
-      meaning: 'of Hadoop, in seconds',
+      label: 'Hadoop’s tasks',
+      meaning: 'length in seconds',
       noun: 'the task length',
       unit: ' s',
-      stops: [5, 15, 30, 60, 120],
-      initial: 120,
+      stops: [15, 30, 60, 120, 240],
+      initial: 240,
       whenRaised: 'CPUs now become free less often',
       whenLowered: 'CPUs now become free more often',
-      effects: { utilization: 1, wait: 1 },
+      effects: { wait: 1 },
+    },
+    {
+      name: 'burst',
+      label: 'Many Spark jobs',
+      meaning: 'more than the cluster can run',
+      noun: 'the many Spark jobs',
+      stops: [0, 1],
+      initial: 0,
+      isSwitch: true,
+      whenRaised: 'DRF offers each free CPU to the framework with the lower share',
+      whenLowered: 'Spark submits one job per minute again',
+      effects: { sparkShare: 1, hadoopShare: -1 },
     },
   ],
   gauges: [
@@ -57,9 +69,9 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
       name: 'wait',
       label: 'Wait of small jobs',
       unit: ' s',
-      axis: [0, 120],
+      axis: [0, 60],
       measure: (window) => window.mean('wait_s'),
-      minChange: 8,
+      minChange: 4,
       rose: 'small jobs wait longer',
       fell: 'small jobs start sooner',
     },
@@ -88,10 +100,9 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
   goals: [
     {
       label: `Small jobs wait ≤ ${LIVE_MESOS_WAIT_GOAL_s} s`,
-      metrics: ['wait'],
-      isWithinLimit: (wait_s) => wait_s <= LIVE_MESOS_WAIT_GOAL_s,
+      limit: { metrics: ['wait'], allows: (wait_s) => wait_s <= LIVE_MESOS_WAIT_GOAL_s },
     },
-    { label: 'Load ≥ 80%', isMetBy: ({ load }) => load >= 80 },
+    { label: 'Keep the load at 100%', isMetBy: ({ load }) => load === 100 },
   ],
   conditions: {
     down: {

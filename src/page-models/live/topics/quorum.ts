@@ -4,6 +4,7 @@ import type { LiveTopic } from '../liveTopic.ts'
 export type LiveQuorumSetting = 'n' | 'w' | 'r'
 
 export const MAX_LIVE_REPLICAS = 7
+export const LIVE_QUORUM_TIMEOUT_ms = 500
 /** Requests per second. */
 export const LIVE_QUORUM_WORKLOAD = { writes: 20, reads: 80 }
 
@@ -100,10 +101,14 @@ export const liveQuorumTopic: LiveTopic<LiveQuorumSetting> = {
     },
   ],
   goals: [
-    // The gauge cannot decide this goal: without overlap, it may show 0% for a long time.
-    { label: 'Stale reads are impossible', isMetBy: ({ n, w, r }) => w + r > n },
-    { label: 'Latency is below 80 ms', metrics: ['writeLatency', 'readLatency'], isWithinLimit: (ms) => ms < 80 },
-    { label: 'No request fails', metrics: ['failed'], isWithinLimit: (percent) => percent === 0 },
+    // The gauge alone cannot decide this goal: without overlap, it may show 0% for a long time.
+    {
+      label: 'Stale reads are impossible',
+      isMetBy: ({ n, w, r }) => w + r > n,
+      limit: { metrics: ['stale'], allows: (percent) => percent === 0 },
+    },
+    { label: 'Both latencies < 80 ms', limit: { metrics: ['writeLatency', 'readLatency'], allows: (ms) => ms < 80 } },
+    { label: 'No request fails', limit: { metrics: ['failed'], allows: (percent) => percent === 0 } },
   ],
   conditions: {
     down: {

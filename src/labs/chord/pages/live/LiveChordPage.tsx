@@ -30,7 +30,7 @@ function Counts({ snapshot: { nodes, figure } }: Props) {
     [styles.member, nodes.length - crashed - figure.joining.length, 'in the ring'],
     [styles.joining, figure.joining.length, 'still joining'],
     [styles.crashed, crashed, 'crashed'],
-    [styles.pointer, figure.outdated.length, 'with an old successor'],
+    [styles.pointer, figure.outdated.length, 'outdated successors'],
   ] as const
   const items = counts.map(
     ([mark, count, text]) =>

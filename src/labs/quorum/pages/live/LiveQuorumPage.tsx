@@ -1,6 +1,10 @@
 import type { CSSProperties } from 'react'
 import type { LiveQuorumFigureState } from '../../../../page-models/live/systems/LiveQuorum.ts'
-import { LIVE_QUORUM_WORKLOAD, liveQuorumTopic } from '../../../../page-models/live/topics/quorum.ts'
+import {
+  LIVE_QUORUM_TIMEOUT_ms,
+  LIVE_QUORUM_WORKLOAD,
+  liveQuorumTopic,
+} from '../../../../page-models/live/topics/quorum.ts'
 import { type BezierCurve, clamp, curveToSvgPath, type Point } from '../../../../scene/graphics/geometry.ts'
 import { type ElementSize, useMeasuredSize } from '../../../../ui/hooks/useElementSize.ts'
 import type { LabPageProps } from '../../../lab.ts'
@@ -23,6 +27,7 @@ function OverlapRule({ snapshot }: Props) {
       <b>W + R {sign} N</b> {w} + {r} {sign} {n}
       <br />
       {w + r > n ? 'Reads see the latest write.' : 'A read can miss a write.'}
+      <span>A request fails after {LIVE_QUORUM_TIMEOUT_ms} ms. A red dot is a lost message.</span>
     </p>
   )
 }

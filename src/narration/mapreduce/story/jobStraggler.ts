@@ -1,0 +1,37 @@
+import { findOperationById } from '../../../engine/kernel/world.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { descendingBy } from '../../../engine/text/collections.ts'
+import { formatMapReduceTask } from '../../../protocols/mapreduce/text/taskNames.ts'
+import { changedValueInSentence as mark, nodeInSentence, say } from '../../sentence.ts'
+import type { StoryStep } from '../../story/labStory.ts'
+import { type FinishedJobRun, summarizeJobRun } from './jobSummary.ts'
+
+/** A slow worker holds up the job only if its map task ends this many times later than those of the other workers. */
+const MIN_DELAY_FACTOR = 1.25
+
+const formatTime = (time_us: number) => `${Math.round(time_us / 1e5) / 10} s`
+
+/** Explains a job that had to wait for a map task on a slow worker, because backup tasks are off. */
+export function explainStragglerOfJob(run: FinishedJobRun): { step: StoryStep; conclusion: Sentence } | undefined {
+  const { job, isDone, workers } = summarizeJobRun(run)
+  if (!job || !isDone || run.scenario.config.speculative) return undefined
+  const finished = job.maps
+    .flatMap(({ id, attempts }) =>
+      attempts.filter(({ state }) => state === 'done').map((attempt) => ({ id, ...attempt })),
+    )
+    .map((map) => ({ ...map, end_us: findOperationById(run.end.operations, map.operation)?.returned_us ?? 0 }))
+    .sort(descendingBy('end_us'))
+  const isSlow = (worker: string) => workers.some(({ name, state }) => name === worker && state.slow > 1)
+  const [last, lastNormal] = [finished[0], finished.find(({ worker }) => !isSlow(worker))]
+  if (!last || !lastNormal || last.end_us < MIN_DELAY_FACTOR * lastNormal.end_us) return undefined
+  const [task, worker] = [formatMapReduceTask(last.id), nodeInSentence(last.worker)]
+  const hasNormalMapEnded = ({ time_us }: { time_us: number }) => time_us >= lastNormal.end_us
+  return {
+    step: {
+      step: run.recording.steps.find(hasNormalMapEnded)?.index ?? 0,
+      label: 'Straggler',
+      headline: say`After ${formatTime(lastNormal.end_us)}, the fast workers have no map task left. They must ${mark(`wait for ${task}`)}, because it runs on the slow worker ${worker}.`,
+    },
+    conclusion: say`${mark(`The map phase takes ${formatTime(last.end_us)}`)}, because ${task} runs on the slow worker ${worker}. The fast workers are done after ${formatTime(lastNormal.end_us)}, but without backup tasks they cannot help.`,
+  }
+}

@@ -1,0 +1,119 @@
+/** @module-tag slow */
+import { mean } from 'd3-array'
+import { describe, expect, test } from 'vitest'
+import { simulate } from '../../../src/engine/run/simulation.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
+import { explainRecordedRun } from '../../../src/narration/story/explainRun.ts'
+import { LIVE_TOPICS } from '../../../src/page-models/live/startLiveSession.ts'
+import { changeLiveSettings, startLive, watchLive } from '../../support/liveSystems.ts'
+import { read, recorded } from '../../support/scenarios.ts'
+
+const SOLUTIONS = {
+  quorum: { w: 3, r: 3 },
+  chord: { period: 10 },
+  mesos: { task: 15 },
+  mapreduce: { backups: 1 },
+  hdfs: { replicas: 3, timeout: 24 },
+}
+const areGoalsMet = ({ goals }) => goals.every((status) => status === 'met')
+
+describe.each(Object.keys(LIVE_TOPICS))('%s', (id) => {
+  test.each([1, 2, 3])(
+    'with seed %i, the starting settings miss the goals and the solution meets them',
+    async (seed) => {
+      const session = await startLive(id, `seed=${seed}`)
+      expect(watchLive(id, session, 120).filter(areGoalsMet)).toEqual([])
+      changeLiveSettings(session, SOLUTIONS[id])
+      watchLive(id, session, 60)
+      expect(mean(watchLive(id, session, 120), areGoalsMet)).toBeGreaterThan(0.5)
+    },
+  )
+
+  test('it works again after every node has crashed and recovered', async () => {
+    const session = await startLive(id)
+    changeLiveSettings(session, SOLUTIONS[id])
+    const { nodes } = session.snapshot()
+    for (const node of nodes) session.changeNode('down', node.id)
+    expect(watchLive(id, session, 100).filter(areGoalsMet)).toEqual([])
+    // MapReduce has the goal that a worker stays slow.
+    for (const node of nodes) session.changeNode(id === 'mapreduce' ? node.condition : 'up', node.id)
+    expect(watchLive(id, session, 300).some(areGoalsMet)).toBe(true)
+  })
+})
+
+test('in Mesos, the wait grows with the load and with the task length', async () => {
+  const waitAt = async (url) => mean((await startLive('mesos', url)).snapshot().series.wait)
+  for (const urls of [
+    ['load=25', 'load=75', 'load=100'],
+    ['task=15', 'task=60', 'task=240'],
+  ]) {
+    const waits = await Promise.all(urls.map(waitAt))
+    expect(waits).toEqual(waits.toSorted((a, b) => a - b))
+  }
+})
+
+test('the run of a slow job names the straggler', async () => {
+  const scenario = read((await startLive('mapreduce')).snapshot().incident.scenario)
+  const protocol = getLoadedProtocol(scenario.lab)
+  const { keySteps } = explainRecordedRun(protocol, scenario, recorded(protocol, scenario))
+  expect(keySteps.at(-1).headline).toContain('w3')
+  expect(keySteps.map(({ headline }) => headline)).toMatchSnapshot()
+})
+
+test('the MapReduce gauges have values even if no job ever finishes', async () => {
+  const { series } = (await startLive('mapreduce', 'workers=4&crashes=4')).snapshot()
+  expect(series.jobTime.at(-1)).toBeGreaterThan(300)
+  expect(series.repeated.at(-1)).toBeGreaterThan(20)
+})
+
+const numbersIn = (text) => text.match(/\d+/g).map(Number)
+
+/** For each topic: settings that cause incidents, and a check that a run's result has the failure in the text. */
+const INCIDENTS = {
+  quorum: [
+    'w=1',
+    (text, { operations }) => {
+      const [returned, written] = numbersIn(text)
+      expect(operations.at(-2)).toMatchObject({ do: 'put', value: `v${written}`, status: 'ok' })
+      expect(operations.at(-1)).toMatchObject({ do: 'get', value: `v${returned}`, outcome: 'stale' })
+    },
+  ],
+  chord: [
+    '',
+    (text, { operations, nodes }) => {
+      const [key, owner, reached] = numbersIn(text)
+      expect(operations.at(-1)).toMatchObject({ key, owner: reached, value: null })
+      expect(nodes.find(({ id }) => id === owner).keys).toHaveProperty(String(key))
+    },
+  ],
+  mesos: [
+    '',
+    (text, { tasks }) => {
+      const starts = tasks.filter(({ framework }) => framework === 'Spark').map(({ started_us }) => started_us / 1e6)
+      // The job arrives after 1 s, and the run's offers take up to one allocation interval.
+      expect(Math.abs(Math.max(...starts) - 1 - numbersIn(text)[0])).toBeLessThan(2.5)
+    },
+  ],
+  mapreduce: [
+    'crashes=1',
+    (text, { makespan_us }) => expect(Math.abs(makespan_us / 1e6 - numbersIn(text)[1])).toBeLessThan(0.6),
+  ],
+  hdfs: ['', (_text, { reads }) => expect(reads).toMatchObject([{ why: expect.any(String) }])],
+}
+
+test.each(Object.entries(INCIDENTS))(
+  '%s: an incident opens as a run with the same failure',
+  async (id, [url, check]) => {
+    const snapshots = watchLive(id, await startLive(id, url), 200)
+    const incidents = new Map(
+      snapshots.flatMap(({ incident }) => (incident ? [[incident.text, incident.scenario]] : [])),
+    )
+    expect(incidents.size).toBeGreaterThan(1)
+    for (const [text, document] of [...incidents].slice(0, 8)) {
+      const scenario = read(document)
+      const protocol = getLoadedProtocol(scenario.lab)
+      check(text, simulate(protocol, scenario))
+      expect(explainRecordedRun(protocol, scenario, recorded(protocol, scenario)).keySteps.length).toBeGreaterThan(2)
+    }
+  },
+)

@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest'
+import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
+import { describeLiveChange } from '../../../src/page-models/live/describeLiveChange.ts'
+import { LIVE_CHART_POINTS, withLiveSetting } from '../../../src/page-models/live/liveTopic.ts'
+import { createLiveUrlCodec } from '../../../src/page-models/live/liveUrlState.ts'
+import { liveQuorumTopic } from '../../../src/page-models/live/topics/quorum.ts'
+import { changeLiveSettings, startLive } from '../../support/liveSystems.ts'
+
+test('a slider changes the running system, and the gauges keep their history with one mark for a drag', async () => {
+  const session = await startLive('quorum')
+  const before = session.snapshot().series
+  for (const w of [3, 2, 1]) changeLiveSettings(session, { w })
+  session.advance(10)
+  const { series, marks, sentence, before: was } = session.snapshot()
+  expect(series.writeLatency).toHaveLength(LIVE_CHART_POINTS)
+  expect(series.writeLatency.slice(0, -20)).toEqual(before.writeLatency.slice(20))
+  expect(series.writeLatency.at(-1)).toBeLessThan(was.writeLatency / 5)
+  expect([was.stale, series.stale.at(-1) > 0]).toEqual([0, true])
+  expect(marks.map(({ position }) => position)).toEqual([1 - 20 / (LIVE_CHART_POINTS - 1)])
+  expect([marks[0].label, sentenceToText(sentence)]).toMatchSnapshot()
+})
+
+test('the seed decides the history, and the size of the time steps does not', async () => {
+  const [whole, divided, other] = await Promise.all(
+    ['seed=5', 'seed=5', 'seed=6'].map((url) => startLive('quorum', url)),
+  )
+  whole.advance(4)
+  other.advance(4)
+  for (let i = 0; i < 32; i++) divided.advance(0.125)
+  expect(divided.snapshot().series).toEqual(whole.snapshot().series)
+  expect(other.snapshot().series).not.toEqual(whole.snapshot().series)
+})
+
+test('the sentence names only effects that the change can have and that a gauge has confirmed', () => {
+  const before = { stale: 0, writeLatency: 200, readLatency: 8, failed: 3 }
+  const describe = (after?) =>
+    sentenceToText(
+      describeLiveChange(
+        liveQuorumTopic,
+        { setting: 'w', from: 4, to: 1 },
+        after && { before, after: { ...before, ...after }, isFinal: true, isAlone: true },
+      ),
+    )
+  expect(describe({ readLatency: 80, writeLatency: 400 })).toBe(describe())
+  expect([describe(), describe({}), describe({ stale: 5, writeLatency: 15, failed: 0 })]).toMatchSnapshot()
+})
+
+test('a link holds the settings and the seed, and W and R never exceed N', () => {
+  const codec = createLiveUrlCodec(liveQuorumTopic)
+  const state = withLiveSetting(liveQuorumTopic, { ...codec.read('r=3'), seed: 42 }, 'n', 2)
+  expect(state).toEqual({ n: 2, w: 2, r: 2, seed: 42 })
+  expect(codec.read(codec.format(state))).toEqual(state)
+  expect(codec.parse('n=3&w=4&seed=-1').errors).toHaveLength(2)
+  expect(codec.read('n=3&w=4&seed=-1')).toEqual({ n: 3, w: 3, r: 2, seed: 1 })
+})
+
+test('two quick changes are described together, and a drag back to the start leaves no mark', async () => {
+  const session = await startLive('quorum')
+  for (const r of [3, 4, 2]) changeLiveSettings(session, { r })
+  expect(session.snapshot().marks).toEqual([])
+  changeLiveSettings(session, { w: 3 })
+  changeLiveSettings(session, { r: 3 })
+  expect(session.snapshot().goals[0]).toBe('pending')
+  session.advance(10)
+  expect(session.snapshot().goals).toEqual(['met', 'met', 'met'])
+  expect(sentenceToText(session.snapshot().sentence)).toMatchSnapshot()
+})
