@@ -33,10 +33,14 @@ describe.each(Object.keys(LIVE_TOPICS))('%s', (id) => {
     const session = await startLive(id)
     changeLiveSettings(session, SOLUTIONS[id])
     const { nodes } = session.snapshot()
-    for (const node of nodes) session.changeNode('down', node.id)
-    expect(watchLive(id, session, 100).filter(areGoalsMet)).toEqual([])
+    for (let i = 0; i < 100; i++) {
+      // Some nodes join or recover on their own.
+      for (const node of session.snapshot().nodes) session.changeNode('down', node.id)
+      expect(watchLive(id, session, 1).some(areGoalsMet)).toBe(false)
+    }
+    for (const node of nodes) session.changeNode('up', node.id)
     // MapReduce has the goal that a worker stays slow.
-    for (const node of nodes) session.changeNode(id === 'mapreduce' ? node.condition : 'up', node.id)
+    if (id === 'mapreduce') session.changeNode('slow')
     expect(watchLive(id, session, 300).some(areGoalsMet)).toBe(true)
   })
 })
@@ -96,7 +100,8 @@ const INCIDENTS = {
   ],
   mapreduce: [
     'crashes=1',
-    (text, { makespan_us }) => expect(Math.abs(makespan_us / 1e6 - numbersIn(text)[1])).toBeLessThan(0.6),
+    // The live system also counts the time to write the input.
+    (text, { makespan_us }) => expect(Math.abs(makespan_us / 1e6 - numbersIn(text)[1])).toBeLessThan(1.5),
   ],
   hdfs: ['', (_text, { reads }) => expect(reads).toMatchObject([{ why: expect.any(String) }])],
 }

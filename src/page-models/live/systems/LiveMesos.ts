@@ -1,4 +1,4 @@
-import { sort, sum } from 'd3-array'
+import { sum } from 'd3-array'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { createArray } from '../../../engine/text/collections.ts'
 import type { MesosCommand, MesosMessage, MesosTimer } from '../../../protocols/mesos/messages.ts'
@@ -144,7 +144,7 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
 
   #submitSmallJob(): void {
     const job = `small ${++this.#jobCount}`
-    const running = sort(this.#running.values(), ({ agent }) => agent)
+    const running = [...this.#running.values()]
     const isFirstInLine =
       this.#framework('Spark').queue.length === 0 && running.every(({ framework }) => framework === 'Hadoop')
     if (this.#submit('Spark', job, SMALL_JOB.tasks, SMALL_JOB.task_s))
@@ -204,7 +204,16 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
   /** Rebuilds the cluster as the job found it, with the remaining time of each of Hadoop's tasks. */
   #reportLongWait({ submitted_s, obstacles }: WaitingJob, wait_s: number): void {
     if (!obstacles?.length) return
-    const remaining = obstacles.map(({ ends_s }) => Math.ceil(ends_s - submitted_s))
+    const agents = AGENTS.filter(
+      (name) => this.conditionOf(name) !== 'down' || obstacles.some(({ agent }) => agent === name),
+    )
+    // The job arrives after 1 s. A task that ends before then leaves a free CPU in the right place.
+    const remaining = agents.flatMap((name) =>
+      createArray(AGENT_SIZE.cpus, (i) => {
+        const task = obstacles.find(({ agent, cpu }) => agent === name && cpu === i)
+        return task === undefined ? 0.5 : 1 + Math.round(10 * (task.ends_s - submitted_s)) / 10
+      }),
+    )
     const job = { name: 'task', job: 'small job', count: SMALL_JOB.tasks, duration_s: SMALL_JOB.task_s }
     this.incident = {
       at_s: this.now_s,
@@ -216,7 +225,7 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
           registration: 'together',
           allocation_interval_s: ALLOCATION_INTERVAL_s,
           agents: {
-            count: Math.max(this.#liveAgents().length, Math.ceil(obstacles.length / AGENT_SIZE.cpus)),
+            count: agents.length,
             ...AGENT_SIZE,
           },
           frameworks: [

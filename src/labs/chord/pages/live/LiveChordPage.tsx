@@ -50,9 +50,11 @@ const MARGIN = 30
 function layOutRing({ width, height }: ElementSize, ids: readonly string[]) {
   const center = { x: width / 2, y: height / 2 }
   const radius = Math.max(1, Math.min(width, height) / 2 - MARGIN)
-  const nodeSize = clamp(radius / 14, 13, 22)
+  const nodeSize = Math.min(clamp(radius / 14, 13, 22), (4 * radius) / ids.length)
   const wanted = ids.map((id) => (2 * Math.PI * Number(id)) / 2 ** LIVE_CHORD_BITS)
-  const angles = new Map(spreadAnglesApart(wanted, (nodeSize + 4) / radius).map((angle, i) => [Number(ids[i]), angle]))
+  const angles = new Map(
+    spreadAnglesApart(wanted, (1.5 * nodeSize) / radius).map((angle, i) => [Number(ids[i]), angle]),
+  )
   const at = (angle: number, outside = 0): Point => ({
     x: Math.round(center.x + (radius + outside) * Math.sin(angle)),
     y: Math.round(center.y - (radius + outside) * Math.cos(angle)),
