@@ -1,6 +1,6 @@
-import { LIVE_TOPICS } from '../../src/page-models/live/startLiveSession.ts'
-import { LIVE_PAGES, startLive } from '../support/liveSystems.ts'
-import { heapUsed, median, type NoteFigure } from './measure.ts'
+import type { CDPSession, Page } from '@playwright/test'
+import { LIVE_PAGES } from '../support/liveSystems.ts'
+import { median, type NoteFigure } from './measure.ts'
 import { measureFrameRate, PHONE_CPU_SLOWDOWN, withBuiltPage } from './page.ts'
 
 /** Targets: 55 frames per second, a slider that answers within 100 ms, and less than 10% growth in memory. */
@@ -28,30 +28,43 @@ export async function benchmarkLiveSystems(note: NoteFigure): Promise<void> {
         { part: 'live', topic, ...figures },
         `${topic.padEnd(10)} ${figures.framesPerSecond.toFixed(0)} frames per second, slider: median ${figures.slider_ms.toFixed(0)} ms, slowest ${figures.slowest_ms.toFixed(0)} ms`,
       )
+      await devTools.send('Emulation.setCPUThrottlingRate', { rate: 1 })
+      await page.goto('about:blank')
+      await page.goto(`${url}${route}`)
+      await page.locator('[data-live-node]').first().waitFor()
+      const [early, late] = await measureWorkerHeap(page, devTools)
+      note(
+        { part: 'live', topic, early, late },
+        `${''.padEnd(10)} worker's heap: ${(early / 1e6).toFixed(2)} MB after 10 minutes, ${(late / 1e6).toFixed(2)} MB after 2 hours, ${(100 * (late / early - 1)).toFixed(1)}% growth`,
+      )
       await page.close()
     }
   })
-  console.log('\nMemory that a live system retains after 10 minutes and after 2 hours of simulated time')
-  for (const topic of Object.keys(LIVE_TOPICS)) {
-    // A first run compiles the code, which would otherwise count as growth.
-    await runFor(topic, 2400)
-    const empty = heapUsed()
-    // Several sessions at once make the result large compared with the noise of the heap.
-    const sessions = await Promise.all([1, 2, 3].map((seed) => runFor(topic, 600, seed)))
-    const early = (heapUsed() - empty) / sessions.length
-    for (const session of sessions) session.advance(7200 - 600)
-    const late = (heapUsed() - empty) / sessions.length
-    note(
-      { part: 'live', topic, early, late },
-      `${topic.padEnd(10)} ${(early / 1000).toFixed(0)} kB, then ${(late / 1000).toFixed(0)} kB: ${(100 * (late / early - 1)).toFixed(1)}% growth`,
-    )
-  }
 }
 
-async function runFor(topic: string, seconds: number, seed = 9) {
-  const session = await startLive(topic, `seed=${seed}`)
-  session.advance(seconds)
-  return session
+/** Returns the size of the worker's heap after a garbage collection, at 10 minutes and at 2 hours of simulated time. */
+async function measureWorkerHeap(page: Page, devTools: CDPSession): Promise<number[]> {
+  const { targetInfos } = await devTools.send('Target.getTargets')
+  const { targetId } = targetInfos.find(({ url }) => url.includes('liveWorker'))
+  const { sessionId } = await devTools.send('Target.attachToTarget', { targetId, flatten: false })
+  const call = async (method: string) => {
+    const answered = new Promise((resolve) => devTools.once('Target.receivedMessageFromTarget', resolve))
+    await devTools.send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id: 1, method }) })
+    return JSON.parse((await answered).message).result
+  }
+  const sizes = []
+  for (const time_s of [600, 7200]) {
+    const seconds = time_s - Number(await page.locator('[data-live-time]').getAttribute('data-live-time'))
+    const advance = (data) => dispatchEvent(new MessageEvent('message', { data }))
+    await page.workers()[0].evaluate(advance, { do: 'advance', seconds })
+    await page.waitForFunction(
+      (min) => Number(document.querySelector('[data-live-time]').dataset.liveTime) >= min,
+      time_s - 1,
+    )
+    await call('HeapProfiler.collectGarbage')
+    sizes.push((await call('Runtime.getHeapUsage')).usedSize)
+  }
+  return sizes
 }
 
 /** Runs in the browser. Resolves with the time until the worker has applied the change and its mark is painted. */

@@ -12,7 +12,7 @@ async function openLive(page, route) {
   await page.locator('[data-live-node]').first().waitFor()
 }
 
-/** Waits until four intervals of the page's update timer have passed. */
+/** Waits until two intervals of the page's update timer have passed. */
 const waitForUpdateTimer = (page) => page.clock.runFor(1000)
 
 test('a student goes from the sliders to the live system, and meets its goals', async ({ page }) => {
@@ -100,9 +100,10 @@ test.describe('with a controlled clock', () => {
 
 test('under reduced motion, only the gauges change', async ({ page }) => {
   await openLive(page, LIVE_PAGES.quorum)
-  await live.dots(page).first().waitFor({ state: 'attached' })
+  const countMovingDots = () => live.figure(page).evaluate((figure) => figure.getAnimations({ subtree: true }).length)
+  await expect.poll(countMovingDots).toBeGreaterThan(0)
   await page.emulateMedia({ reducedMotion: 'reduce' })
-  await expect(live.dots(page)).toHaveCount(0)
+  await expect.poll(countMovingDots).toBe(0)
   const [figure, latency] = [await live.figure(page).innerHTML(), await live.gauge(page, 'writeLatency').textContent()]
   await expect(live.gauge(page, 'writeLatency')).not.toHaveText(latency)
   expect(await live.figure(page).innerHTML()).toBe(figure)

@@ -3,6 +3,7 @@ import { type CSSProperties, createContext, memo, type ReactNode, useContext, us
 import { capitalize } from '../../engine/text/plural.ts'
 import type { LiveNode } from '../../page-models/live/LiveSystem.ts'
 import type { LiveNodeCondition } from '../../page-models/live/liveTopic.ts'
+import { useMeasuredWidth } from '../../ui/hooks/useElementSize.ts'
 import { MenuContent, MenuItemRows } from '../../ui/menus/ContextMenu.tsx'
 import styles from './LiveNodes.module.css'
 
@@ -20,9 +21,17 @@ export const LiveNodeGroupContext = createContext<LiveNodeGroupSettings>({ noun:
 /** The box of a figure. All its nodes are one tab stop, and the arrow keys move between them. */
 export function LiveNodeGroup(props: LiveNodeGroupSettings & { className: string | undefined; children: ReactNode }) {
   const { noun, isPaused, onChange, className, children } = props
+  const [box, width] = useMeasuredWidth()
   const settings = useMemo(() => ({ noun, isPaused, onChange }), [noun, isPaused, onChange])
   return (
-    <Toolbar.Root className={className} aria-label={`${capitalize(noun)}s`} data-own-keys data-live-figure>
+    <Toolbar.Root
+      ref={box}
+      data-live-narrow={width <= 335 ? 'figure' : undefined}
+      className={className}
+      aria-label={`${capitalize(noun)}s`}
+      data-own-keys
+      data-live-figure
+    >
       <LiveNodeGroupContext value={settings}>{children}</LiveNodeGroupContext>
     </Toolbar.Root>
   )

@@ -8,6 +8,7 @@ import { BREAKPOINTS } from '../../ui/breakpoints.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { LabeledSelect } from '../../ui/controls/LabeledSelect.tsx'
 import { PlayButton } from '../../ui/controls/PlayButton.tsx'
+import { useMeasuredSize } from '../../ui/hooks/useElementSize.ts'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { NarrationOrLectureHeadline } from '../../ui/narration/Narration.tsx'
 import { LabPageFooter, LabPageFrame } from '../../ui/page/LabPageFrame.tsx'
@@ -107,27 +108,56 @@ export function LivePage<State>({ topic, title = 'Live system', Figure, Legend, 
         </LabPageFooter>
       }
     >
-      <div className={styles.container}>
-        <div className={styles.board} style={{ '--update-interval': `${LIVE_UPDATE_INTERVAL_ms}ms` } as CSSProperties}>
-          <div className={styles.controls}>
-            <LiveSliders topic={topic} settings={state} onChange={changeSetting} />
-            <div className={styles.legend}>{shown && <Legend snapshot={shown} />}</div>
-            <LiveGoals topic={topic} statuses={latest?.goals} />
-          </div>
-          <LiveNodeGroup className={styles.figure} noun={topic.nodeNoun} isPaused={!isPlaying} onChange={changeNode}>
-            {shown && (
-              <Figure
-                snapshot={isStill ? { ...shown, trips: [] } : shown}
-                incidentLabel={!isStill && <LiveIncidentLabel topic={topic} snapshot={shown} onOpen={stepThrough} />}
-              />
-            )}
-          </LiveNodeGroup>
+      <Board>
+        <div className={styles.controls}>
+          <LiveSliders topic={topic} settings={state} onChange={changeSetting} />
+          <div className={styles.legend}>{shown && <Legend snapshot={shown} />}</div>
+          <LiveGoals topic={topic} statuses={latest?.goals} />
+        </div>
+        <LiveNodeGroup className={styles.figure} noun={topic.nodeNoun} isPaused={!isPlaying} onChange={changeNode}>
+          {shown && (
+            <Figure
+              snapshot={isStill ? { ...shown, trips: [] } : shown}
+              incidentLabel={!isStill && <LiveIncidentLabel topic={topic} snapshot={shown} onOpen={stepThrough} />}
+            />
+          )}
+        </LiveNodeGroup>
+        <div className={styles.panel}>
           <section className={styles.gauges} aria-label="Gauges">
             <LiveGauges topic={topic} snapshot={latest} />
             {latest && <LiveIncidentCard topic={topic} snapshot={latest} onOpen={stepThrough} />}
           </section>
         </div>
-      </div>
+      </Board>
     </LabPageFrame>
+  )
+}
+
+const STACKED_MEDIA_QUERY = `${BREAKPOINTS.phone}, ${BREAKPOINTS.narrow} and ${BREAKPOINTS['not-short']}`
+
+/**
+ * Measures its box and passes the size to the style sheets. With container queries, the browser would compute every
+ * style twice at each update.
+ */
+function Board({ children }: { children: ReactNode }) {
+  const [box, { width, height } = { width: 0, height: 0 }] = useMeasuredSize()
+  const isStacked = useMediaQuery(STACKED_MEDIA_QUERY)
+  const variables = {
+    '--board-width': `${width}px`,
+    '--board-height': `${height}px`,
+    '--unit': `${isStacked ? 4.5 : height / 100}px`,
+    '--update-interval': `${LIVE_UPDATE_INTERVAL_ms}ms`,
+  }
+  return (
+    <div
+      ref={box}
+      className={styles.container}
+      data-live-height={isStacked ? 'stacked' : height <= 480 ? 'short' : height >= 680 ? 'tall' : 'normal'}
+      data-live-narrow={!isStacked && width <= 820 ? 'board' : undefined}
+    >
+      <div className={styles.board} style={variables as CSSProperties}>
+        {children}
+      </div>
+    </div>
   )
 }

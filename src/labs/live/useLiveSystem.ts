@@ -1,19 +1,16 @@
-import { useEffect, useEffectEvent, useState } from 'react'
-import { createStore, useStore } from 'zustand'
+import { startTransition, useEffect, useEffectEvent, useState } from 'react'
 import type { LiveTopic, LiveTopicId } from '../../page-models/live/liveTopic.ts'
 import type { LiveUrlState } from '../../page-models/live/liveUrlState.ts'
 import { LiveConnection, type LiveConnectionState } from './LiveConnection.ts'
 
 /** The page asks for a new snapshot at this interval. CSS transitions fill the time in between. */
-export const LIVE_UPDATE_INTERVAL_ms = 250
+export const LIVE_UPDATE_INTERVAL_ms = 500
 
 interface Playback {
   readonly isPlaying: boolean
   /** The number of simulated seconds per real second. */
   readonly speed: number
 }
-
-const NOT_CONNECTED = createStore<LiveConnectionState>(() => ({}))
 
 /** The system that waits while the user steps through one of its incidents, and the URL that resumes it. */
 let parked: { readonly connection: LiveConnection; readonly playback: Playback; readonly hash: string } | undefined
@@ -36,12 +33,19 @@ export function useLiveSystem(topic: LiveTopic, state: LiveUrlState) {
   )
   const { isPlaying, speed } = playback
   const [connection, setConnection] = useState<LiveConnection>()
+  const [snapshots, setSnapshots] = useState<LiveConnectionState>({})
   const [restartCount, setRestartCount] = useState(0)
   const connect = useEffectEvent((_seed: number, _restartCount: number) => resumeOrStart(topic.id, state))
   useEffect(() => {
     const started = connect(state.seed, restartCount)
     setConnection(started)
+    setSnapshots(started.store.getState())
+    // React renders a transition in short slices, so that the regular updates do not delay a frame.
+    const unsubscribe = started.store.subscribe((next) =>
+      next.latest === next.afterAction ? setSnapshots(next) : startTransition(() => setSnapshots(next)),
+    )
     return () => {
+      unsubscribe()
       if (parked?.connection !== started) started.close()
     }
   }, [state.seed, restartCount])
@@ -52,7 +56,6 @@ export function useLiveSystem(topic: LiveTopic, state: LiveUrlState) {
     const timer = setInterval(advance, LIVE_UPDATE_INTERVAL_ms)
     return () => clearInterval(timer)
   }, [connection, isPlaying, speed])
-  const snapshots = useStore(connection?.store ?? NOT_CONNECTED)
   const park = () => {
     parked = connection && { connection, playback, hash: location.hash }
   }

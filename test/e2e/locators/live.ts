@@ -8,7 +8,6 @@ export const live = {
   gauge: (scope: Scope, name: string) => scope.locator(`[data-gauge="${name}"] strong`),
   unmetGoals: (scope: Scope) => scope.locator('[data-goal]:not([data-goal="met"])'),
   mark: (scope: Scope) => scope.locator('[data-live-mark]'),
-  dots: (scope: Scope) => scope.locator('[data-trip]'),
   figure: (scope: Scope) => scope.locator('[data-live-figure]'),
   clock: (scope: Scope) => scope.locator('[data-live-time]'),
   speed: byRole('combobox', 'Speed'),

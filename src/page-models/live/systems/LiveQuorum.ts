@@ -35,7 +35,7 @@ const FAST = { kind: 'exponential', mean: 5 } as const
 /** The delays of a write, its acknowledgment, a read and its response, in milliseconds. */
 export const LIVE_QUORUM_DELAYS = { W: { kind: 'exponential', mean: 30 }, A: FAST, R: FAST, S: FAST } as const
 /** The figure shows the messages of one write and one read in each such period. */
-const TRACE_INTERVAL_us = 600_000
+const TRACE_INTERVAL_us = 1_000_000
 
 interface CompletedWrite {
   readonly version: number
@@ -110,7 +110,7 @@ export class LiveQuorum extends LiveSystem<LiveQuorumSetting, LiveQuorumFigureSt
 
   #delayOf({ kind, operation }: QuorumMessage, from: Address, to: Address, normal_us: Microseconds): Microseconds {
     const delay_us = normal_us * this.slowdownOf(from) * this.slowdownOf(to)
-    const trip = { from: String(from), to: String(to), duration_ms: Math.min(4000, 700 + delay_us / 100) }
+    const trip = { from: String(from), to: String(to), duration_ms: Math.min(4000, 900 + delay_us / 100) }
     if (kind === 'write' && operation === this.#traced.put.id)
       this.showTrip({ ...trip, kind: this.conditionOf(trip.to) === 'down' ? 'lost' : 'request' })
     if (kind === 'answer' && operation === this.#traced.get.id) this.showTrip({ ...trip, kind: 'reply' })

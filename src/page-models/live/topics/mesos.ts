@@ -11,7 +11,7 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
     'Hadoop’s large jobs fill the cluster, so Spark’s small jobs must wait. Shorten their wait without lowering the load.',
   nodeNoun: 'agent',
   incidentNoun: 'job blocked by Hadoop',
-  speed: 30,
+  speed: 20,
   sample_s: 10,
   window_s: 200,
   hold_s: 100,
