@@ -1,11 +1,13 @@
 import type { CDPSession, Page } from '@playwright/test'
+import { createLiveUrlCodec } from '../../src/page-models/live/liveUrlState.ts'
+import { LIVE_TOPICS } from '../../src/page-models/live/startLiveSession.ts'
 import { LIVE_PAGES } from '../support/liveSystems.ts'
 import { median, type NoteFigure } from './measure.ts'
 import { measureFrameRate, PHONE_CPU_SLOWDOWN, withBuiltPage } from './page.ts'
 
 /** Targets: 55 frames per second, a slider that answers within 100 ms, and less than 10% growth in memory. */
 export async function benchmarkLiveSystems(note: NoteFigure): Promise<void> {
-  console.log('\nLive systems at 1366 × 768 pixels, with the CPU slowed four times')
+  console.log('\nLive systems at 1366 × 768 pixels')
   await withBuiltPage(async (browser, url) => {
     for (const [topic, route] of Object.entries(LIVE_PAGES)) {
       const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, serviceWorkers: 'block' })
@@ -14,25 +16,22 @@ export async function benchmarkLiveSystems(note: NoteFigure): Promise<void> {
       await page.goto(`${url}${route}`)
       await page.locator('[data-live-node]').first().waitFor()
       const devTools = await page.context().newCDPSession(page)
-      await devTools.send('Emulation.setCPUThrottlingRate', { rate: PHONE_CPU_SLOWDOWN })
-      const rates = []
-      for (let i = 0; i < 5; i++) rates.push(await measureFrameRate(page))
-      const answers_ms = []
-      for (let i = 0; i < 12; i++) answers_ms.push(await page.evaluate(moveSliderAndWait, 1 + (i % 3)))
-      const figures = {
-        framesPerSecond: median(rates),
-        slider_ms: median(answers_ms),
-        slowest_ms: Math.max(...answers_ms),
+      for (const slowdown of [PHONE_CPU_SLOWDOWN, 1]) {
+        await devTools.send('Emulation.setCPUThrottlingRate', { rate: slowdown })
+        const rates = []
+        for (let i = 0; i < 5; i++) rates.push(await measureFrameRate(page))
+        const answers_ms = []
+        for (let i = 0; i < 12; i++) answers_ms.push(await page.evaluate(moveSliderAndWait, 1 + (i % 3)))
+        const [framesPerSecond, slider_ms, slowest_ms] = [median(rates), median(answers_ms), Math.max(...answers_ms)]
+        note(
+          { part: 'live', topic, slowdown, framesPerSecond, slider_ms, slowest_ms },
+          `${topic.padEnd(10)} CPU slowed ${slowdown} ×: ${framesPerSecond.toFixed(0)} frames per second, slider: median ${slider_ms.toFixed(0)} ms, slowest ${slowest_ms.toFixed(0)} ms`,
+        )
       }
-      note(
-        { part: 'live', topic, ...figures },
-        `${topic.padEnd(10)} ${figures.framesPerSecond.toFixed(0)} frames per second, slider: median ${figures.slider_ms.toFixed(0)} ms, slowest ${figures.slowest_ms.toFixed(0)} ms`,
-      )
-      await devTools.send('Emulation.setCPUThrottlingRate', { rate: 1 })
       await page.goto('about:blank')
       await page.goto(`${url}${route}`)
       await page.locator('[data-live-node]').first().waitFor()
-      const [early, late] = await measureWorkerHeap(page, devTools)
+      const [early, late] = await measureWorkerHeap(page, devTools, topic)
       note(
         { part: 'live', topic, early, late },
         `${''.padEnd(10)} worker's heap: ${(early / 1e6).toFixed(2)} MB after 10 minutes, ${(late / 1e6).toFixed(2)} MB after 2 hours, ${(100 * (late / early - 1)).toFixed(1)}% growth`,
@@ -43,7 +42,7 @@ export async function benchmarkLiveSystems(note: NoteFigure): Promise<void> {
 }
 
 /** Returns the size of the worker's heap after a garbage collection, at 10 minutes and at 2 hours of simulated time. */
-async function measureWorkerHeap(page: Page, devTools: CDPSession): Promise<number[]> {
+async function measureWorkerHeap(page: Page, devTools: CDPSession, topic: string): Promise<number[]> {
   const { targetInfos } = await devTools.send('Target.getTargets')
   const { targetId } = targetInfos.find(({ url }) => url.includes('liveWorker'))
   const { sessionId } = await devTools.send('Target.attachToTarget', { targetId, flatten: false })
@@ -52,15 +51,28 @@ async function measureWorkerHeap(page: Page, devTools: CDPSession): Promise<numb
     await devTools.send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id: 1, method }) })
     return JSON.parse((await answered).message).result
   }
+  const send = (request) =>
+    page.workers()[0].evaluate((data) => dispatchEvent(new MessageEvent('message', { data })), request)
+  const waitForTime = (min: number, max = Number.MAX_VALUE) =>
+    page.waitForFunction(
+      ([from, to]) => {
+        const time_s = Number(document.querySelector('[data-live-time]').getAttribute('data-live-time'))
+        return time_s >= from && time_s < to
+      },
+      [min, max],
+      { timeout: 0 },
+    )
+  await page.keyboard.press('Space')
+  // A first session makes the browser optimize the code, which would otherwise count as growth.
+  await send({ do: 'advance', seconds: 3600 })
+  await waitForTime(3600)
+  await send({ do: 'start', topic, state: createLiveUrlCodec(LIVE_TOPICS[topic]).read('') })
+  await waitForTime(0, 600)
   const sizes = []
   for (const time_s of [600, 7200]) {
     const seconds = time_s - Number(await page.locator('[data-live-time]').getAttribute('data-live-time'))
-    const advance = (data) => dispatchEvent(new MessageEvent('message', { data }))
-    await page.workers()[0].evaluate(advance, { do: 'advance', seconds })
-    await page.waitForFunction(
-      (min) => Number(document.querySelector('[data-live-time]').dataset.liveTime) >= min,
-      time_s - 1,
-    )
+    await send({ do: 'advance', seconds })
+    await waitForTime(time_s - 1)
     await call('HeapProfiler.collectGarbage')
     sizes.push((await call('Runtime.getHeapUsage')).usedSize)
   }
@@ -78,8 +90,9 @@ async function moveSliderAndWait(position: number): Promise<number> {
   const [before, start] = [mark(), performance.now()]
   setValue.call(slider, String(position + 1))
   slider.dispatchEvent(new Event('input', { bubbles: true }))
-  while (mark() === before) await frame()
-  // The next frame begins only after this frame has been painted.
-  await frame()
+  do await frame()
+  while (mark() === before)
+  // A task that is queued during a frame runs after that frame has been painted.
+  await new Promise((painted) => setTimeout(painted))
   return performance.now() - start
 }

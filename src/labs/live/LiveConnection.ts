@@ -1,6 +1,7 @@
 import { createStore } from 'zustand'
+import { shallow } from 'zustand/shallow'
 import type { LiveSnapshot } from '../../page-models/live/LiveSession.ts'
-import type { LiveTopicId } from '../../page-models/live/liveTopic.ts'
+import type { LiveSettings, LiveTopicId } from '../../page-models/live/liveTopic.ts'
 import type { LiveUrlState } from '../../page-models/live/liveUrlState.ts'
 import type { LiveRequest, LiveResponse } from './liveWorker.ts'
 
@@ -16,16 +17,23 @@ export class LiveConnection {
   readonly store = createStore<LiveConnectionState>(() => ({}))
   readonly #worker = new Worker(new URL('./liveWorker.ts', import.meta.url), { type: 'module' })
   #unansweredCount = 0
+  #settings: LiveSettings
 
   constructor(topic: LiveTopicId, state: LiveUrlState) {
     this.#worker.addEventListener('message', ({ data }: MessageEvent<LiveResponse>) => this.#receive(data))
     this.#worker.addEventListener('error', () => this.#receive({ error: 'Its code could not be loaded' }))
+    this.#settings = state
     this.send({ do: 'start', topic, state })
   }
 
   send(request: LiveRequest): void {
     this.#unansweredCount++
     this.#worker.postMessage(request)
+  }
+
+  changeSettings(settings: LiveSettings): void {
+    if (!shallow(settings, this.#settings)) this.send({ do: 'changeSettings', settings })
+    this.#settings = settings
   }
 
   /** Skips the step while the worker is busy. A slow computer then runs more slowly, and builds up no backlog. */

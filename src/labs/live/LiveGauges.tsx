@@ -1,5 +1,5 @@
 import { area, line } from 'd3-shape'
-import type { CSSProperties } from 'react'
+import { type CSSProperties, memo } from 'react'
 import type { LiveSnapshot } from '../../page-models/live/LiveSession.ts'
 import { LIVE_CHART_POINTS, type LiveGauge, type LiveTopic } from '../../page-models/live/liveTopic.ts'
 import { clamp } from '../../scene/graphics/geometry.ts'
@@ -20,7 +20,7 @@ function formatValue(value: number | undefined): string {
 }
 
 /** Three gauges with their recent history. One mark crosses all three charts at each change. */
-export function LiveGauges({ topic, snapshot }: { topic: LiveTopic; snapshot: LiveSnapshot | undefined }) {
+export const LiveGauges = memo(function LiveGauges({ topic, snapshot }: Pick<GaugeProps, 'topic' | 'snapshot'>) {
   const marks = snapshot?.marks ?? []
   const latestMark = marks.at(-1)
   return (
@@ -45,7 +45,7 @@ export function LiveGauges({ topic, snapshot }: { topic: LiveTopic; snapshot: Li
       </div>
     </div>
   )
-}
+})
 
 interface GaugeProps {
   readonly topic: LiveTopic

@@ -1,7 +1,7 @@
 import { type ComponentType, type CSSProperties, type ReactNode, useCallback, useMemo } from 'react'
 import type { LiveSnapshot } from '../../page-models/live/LiveSession.ts'
 import type { LiveIncident } from '../../page-models/live/LiveSystem.ts'
-import { type LiveSettings, type LiveTopic, withLiveSetting } from '../../page-models/live/liveTopic.ts'
+import { type LiveTopic, withLiveSetting } from '../../page-models/live/liveTopic.ts'
 import { createLiveUrlCodec } from '../../page-models/live/liveUrlState.ts'
 import { openExerciseAsRun } from '../../store/url/openExerciseAsRun.ts'
 import { BREAKPOINTS } from '../../ui/breakpoints.ts'
@@ -59,17 +59,34 @@ export function LivePage<State>({ topic, title = 'Live system', Figure, Legend, 
     (to, node) => connection?.send({ do: 'changeNode', to, node }),
     [connection],
   )
-  const changeSetting = (name: string, value: number) =>
-    updateState((old): LiveSettings => withLiveSetting(topic, old, name, value))
+  const changeSetting = (name: string, value: number) => {
+    const changed = withLiveSetting(topic, state, name, value)
+    // The worker can then apply the change while the page draws the slider.
+    connection?.changeSettings(changed)
+    updateState(changed)
+  }
   const reset = () => {
     updateState({ ...codec.read(''), seed: state.seed })
     restart()
   }
-  const stepThrough = ({ scenario }: LiveIncident) => {
-    flushUrlState()
-    park()
-    void openExerciseAsRun(() => scenario, 'live')
-  }
+  const stepThrough = useCallback(
+    ({ scenario }: LiveIncident) => {
+      flushUrlState()
+      park()
+      void openExerciseAsRun(() => scenario, 'live')
+    },
+    [park],
+  )
+  const figure = useMemo(
+    () =>
+      shown && (
+        <Figure
+          snapshot={isStill ? { ...shown, trips: [] } : shown}
+          incidentLabel={!isStill && <LiveIncidentLabel topic={topic} snapshot={shown} onOpen={stepThrough} />}
+        />
+      ),
+    [Figure, shown, isStill, topic, stepThrough],
+  )
   const failure = error && [`The live system has stopped. ${error}. Reset starts it again.`]
   const speeds = [topic.speed / 5, ...SPEED_FACTORS.map((factor) => factor * topic.speed)]
   const nodeAction = (label: string, to: 'down' | 'slow') => (
@@ -115,12 +132,7 @@ export function LivePage<State>({ topic, title = 'Live system', Figure, Legend, 
           <LiveGoals topic={topic} statuses={latest?.goals} />
         </div>
         <LiveNodeGroup className={styles.figure} noun={topic.nodeNoun} isPaused={!isPlaying} onChange={changeNode}>
-          {shown && (
-            <Figure
-              snapshot={isStill ? { ...shown, trips: [] } : shown}
-              incidentLabel={!isStill && <LiveIncidentLabel topic={topic} snapshot={shown} onOpen={stepThrough} />}
-            />
-          )}
+          {figure}
         </LiveNodeGroup>
         <div className={styles.panel}>
           <section className={styles.gauges} aria-label="Gauges">

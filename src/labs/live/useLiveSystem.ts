@@ -1,4 +1,4 @@
-import { startTransition, useEffect, useEffectEvent, useState } from 'react'
+import { startTransition, useCallback, useEffect, useEffectEvent, useState } from 'react'
 import type { LiveTopic, LiveTopicId } from '../../page-models/live/liveTopic.ts'
 import type { LiveUrlState } from '../../page-models/live/liveUrlState.ts'
 import { LiveConnection, type LiveConnectionState } from './LiveConnection.ts'
@@ -49,15 +49,15 @@ export function useLiveSystem(topic: LiveTopic, state: LiveUrlState) {
       if (parked?.connection !== started) started.close()
     }
   }, [state.seed, restartCount])
-  useEffect(() => connection?.send({ do: 'changeSettings', settings: state }), [connection, state])
+  useEffect(() => connection?.changeSettings(state), [connection, state])
   useEffect(() => {
     if (!isPlaying) return
     const advance = () => document.hidden || connection?.advance((speed * LIVE_UPDATE_INTERVAL_ms) / 1000)
     const timer = setInterval(advance, LIVE_UPDATE_INTERVAL_ms)
     return () => clearInterval(timer)
   }, [connection, isPlaying, speed])
-  const park = () => {
+  const park = useCallback(() => {
     parked = connection && { connection, playback, hash: location.hash }
-  }
+  }, [connection, playback])
   return { ...snapshots, ...playback, connection, setPlayback, park, restart: () => setRestartCount(restartCount + 1) }
 }

@@ -1,12 +1,13 @@
-import { sum } from 'd3-array'
+import { range, sum } from 'd3-array'
 import type { OperationId } from '../../../engine/kernel/role.ts'
+import { ScenarioRun } from '../../../engine/run/run.ts'
 import { createArray } from '../../../engine/text/collections.ts'
 import type { MesosCommand, MesosMessage, MesosTimer } from '../../../protocols/mesos/messages.ts'
 import { mesosProtocol } from '../../../protocols/mesos/protocol.ts'
 import type { AgentState, FrameworkState, MesosNodeState, MesosTaskAttempt } from '../../../protocols/mesos/state.ts'
 import { LiveKernel } from '../LiveKernel.ts'
 import { LiveSystem } from '../LiveSystem.ts'
-import { toLiveScenarioFile } from '../liveScenario.ts'
+import { type LiveScenarioDraft, parseLiveScenario, toLiveScenarioFile } from '../liveScenario.ts'
 import type { LiveNodeCondition, LiveSettings } from '../liveTopic.ts'
 import { LIVE_MESOS_WAIT_GOAL_s, type LiveMesosSetting } from '../topics/mesos.ts'
 
@@ -39,6 +40,7 @@ const FRAMEWORKS = ['Hadoop', 'Spark'] as const
 /** A large job is this many CPU seconds of work, whatever the length of its tasks. */
 const LARGE_JOB_s = 480
 const ALLOCATION_INTERVAL_s = 0.25
+const MAX_REBUILT_WAIT_ERROR_s = 1.5
 const SMALL_JOB = { tasks: 8, task_s: 20 }
 const SMALL_JOBS_PER_MINUTE = { normal: 1, burst: 8 }
 /** A framework turns new jobs away while this many CPU seconds of work are waiting, which bounds the memory. */
@@ -207,36 +209,47 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
     const agents = AGENTS.filter(
       (name) => this.conditionOf(name) !== 'down' || obstacles.some(({ agent }) => agent === name),
     )
-    // The job arrives after 1 s. A task that ends before then leaves a free CPU in the right place.
-    const remaining = agents.flatMap((name) =>
-      createArray(AGENT_SIZE.cpus, (i) => {
+    // Hadoop places its tasks round robin. The job arrives after 1 s.
+    // A task that ends before then leaves a free CPU in the right place.
+    const remaining = range(AGENT_SIZE.cpus).flatMap((i) =>
+      agents.map((name) => {
         const task = obstacles.find(({ agent, cpu }) => agent === name && cpu === i)
         return task === undefined ? 0.5 : 1 + Math.round(10 * (task.ends_s - submitted_s)) / 10
       }),
     )
     const job = { name: 'task', job: 'small job', count: SMALL_JOB.tasks, duration_s: SMALL_JOB.task_s }
+    const draft = {
+      title: 'A long wait from the live system',
+      config: {
+        registration: 'together',
+        allocation_interval_s: ALLOCATION_INTERVAL_s,
+        agents: { count: agents.length, ...AGENT_SIZE },
+        frameworks: [
+          { name: 'Hadoop', tasks: remaining.map((duration_s) => ({ ...TASK_SIZES.Hadoop, duration_s })) },
+          { name: 'Spark' },
+        ],
+      },
+      actions: [{ do: 'submit', at_ms: 1000, framework: 'Spark', task: { ...job, ...TASK_SIZES.Spark } }],
+    }
+    // The rebuilt cluster lacks Hadoop's waiting tasks, so its wait can be shorter.
+    if (Math.abs(measureWaitOfSmallJob(draft) - wait_s) > MAX_REBUILT_WAIT_ERROR_s) return
     this.incident = {
       at_s: this.now_s,
       label: `waited ${Math.round(wait_s)} s`,
       text: `The last task of a small job waited ${Math.round(wait_s)} s for a CPU.`,
-      scenario: toLiveScenarioFile('mesos', {
-        title: 'A long wait from the live system',
-        config: {
-          registration: 'together',
-          allocation_interval_s: ALLOCATION_INTERVAL_s,
-          agents: {
-            count: agents.length,
-            ...AGENT_SIZE,
-          },
-          frameworks: [
-            { name: 'Hadoop', tasks: remaining.map((duration_s) => ({ ...TASK_SIZES.Hadoop, duration_s })) },
-            { name: 'Spark' },
-          ],
-        },
-        actions: [{ do: 'submit', at_ms: 1000, framework: 'Spark', task: { ...job, ...TASK_SIZES.Spark } }],
-      }),
+      scenario: toLiveScenarioFile('mesos', draft),
     }
   }
+}
+
+function measureWaitOfSmallJob(draft: LiveScenarioDraft): number {
+  const run = new ScenarioRun(mesosProtocol, parseLiveScenario(mesosProtocol, draft))
+  const hasStartedAll = () => {
+    const { queue, tasks } = run.kernel.state('Spark') as FrameworkState
+    return queue.length === 0 && Object.keys(tasks).length > 0
+  }
+  while (!hasStartedAll() && run.step());
+  return run.kernel.now_us / 1e6 - 1
 }
 
 /** The description of an operation. The other fields exist only if it is about a task. */
