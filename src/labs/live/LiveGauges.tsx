@@ -93,7 +93,8 @@ function Gauge({ topic, gauge, row, snapshot }: GaugeProps) {
         </svg>
         {value !== undefined && <i style={{ top: `${yOf(value)}%` }} />}
         {second && (
-          <small>
+          <small style={{ top: yOf(series[LIVE_CHART_POINTS / 4]) < 30 ? '38%' : 1 }}>
+            <span className={styles.sample} />
             {formatValue(second.at(-1))}
             {unit} {companion.lineLabel}
           </small>

@@ -30,4 +30,7 @@ async function answer(request: LiveRequest): Promise<LiveResponse> {
   }
 }
 
-addEventListener('message', async ({ data }: MessageEvent<LiveRequest>) => postMessage(await answer(data)))
+addEventListener(
+  'message',
+  ({ data }: MessageEvent<LiveRequest>) => void answer(data).then((response) => postMessage(response)),
+)

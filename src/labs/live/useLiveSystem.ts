@@ -32,17 +32,17 @@ export function useLiveSystem(topic: LiveTopic, state: LiveUrlState) {
     parked?.hash === location.hash ? parked.playback : { isPlaying: true, speed: topic.speed },
   )
   const { isPlaying, speed } = playback
-  const [connection, setConnection] = useState<LiveConnection>()
-  const [snapshots, setSnapshots] = useState<LiveConnectionState>({})
+  const [{ connection, ...snapshots }, setShown] = useState<LiveConnectionState & { connection?: LiveConnection }>({})
   const [restartCount, setRestartCount] = useState(0)
   const connect = useEffectEvent((_seed: number, _restartCount: number) => resumeOrStart(topic.id, state))
   useEffect(() => {
     const started = connect(state.seed, restartCount)
-    setConnection(started)
-    setSnapshots(started.store.getState())
+    const show = () => setShown({ ...started.store.getState(), connection: started })
+    // A parked system already has a snapshot, and sends no other while it is paused.
+    queueMicrotask(show)
     // React renders a transition in short slices, so that the regular updates do not delay a frame.
     const unsubscribe = started.store.subscribe((next) =>
-      next.latest === next.afterAction ? setSnapshots(next) : startTransition(() => setSnapshots(next)),
+      next.latest === next.afterAction ? show() : startTransition(show),
     )
     return () => {
       unsubscribe()

@@ -36,7 +36,7 @@ const ID_COUNT = 2 ** LIVE_CHORD_BITS
 const LOOKUPS_PER_SECOND = 10
 /** The figure shows one in this many hops. */
 const HOPS_PER_TRIP = 40
-const SHOWN_HOP_COUNT = 9
+const SHOWN_HOP_COUNT = 16
 /** A node without a live successor joins again after at most this time. */
 const REJOIN_INTERVAL_s = 10
 /** A lookup whose first node has crashed never returns, and is forgotten after this time. */

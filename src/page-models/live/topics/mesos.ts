@@ -42,9 +42,9 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
     },
     {
       name: 'burst',
-      label: 'Many Spark jobs',
+      label: 'Burst of Spark jobs',
       meaning: 'more than the cluster can run',
-      noun: 'the many Spark jobs',
+      noun: 'the burst of Spark jobs',
       stops: [0, 1],
       initial: 0,
       isSwitch: true,

@@ -32,7 +32,7 @@ function Cluster({ snapshot: { nodes, figure }, incidentLabel }: Props) {
   const queues = (['Hadoop', 'Spark'] as const).map((name) => (
     <div key={name} className={styles.queue}>
       <p>
-        <b>{name}</b> tasks waiting: {figure.waitingTasks[name]}
+        <b>{name}</b> tasks waiting:&nbsp;{figure.waitingTasks[name]}
       </p>
       {createArray(Math.min(figure.waitingTasks[name], MAX_DRAWN_WAITING_TASKS), (i) => (
         <i key={i} className={FRAMEWORK_CLASSES[name]} />

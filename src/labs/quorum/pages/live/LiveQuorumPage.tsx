@@ -75,11 +75,17 @@ function Replicas({ snapshot: { nodes, figure, trips }, incidentLabel }: Props) 
       />
       <p className={styles.writers}>
         <b>Writers</b>
-        <span>{LIVE_QUORUM_WORKLOAD.writes}/s</span>
+        <span>
+          <i />
+          {LIVE_QUORUM_WORKLOAD.writes}/s
+        </span>
       </p>
       <p className={styles.readers}>
         <b>Readers</b>
-        <span>{LIVE_QUORUM_WORKLOAD.reads}/s</span>
+        <span>
+          <i />
+          {LIVE_QUORUM_WORKLOAD.reads}/s
+        </span>
       </p>
       <div className={styles.incident}>{incidentLabel}</div>
       {replicas.map(({ id, condition, x, y }) => (
