@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import type { LiveGoalStatus } from '../../page-models/live/LiveSession.ts'
 import type { LiveSettings, LiveTopic } from '../../page-models/live/liveTopic.ts'
 import { LabeledCheckbox } from '../../ui/controls/LabeledCheckbox.tsx'
-import { LargeSlider } from '../../ui/controls/LargeSlider.tsx'
+import { LargeSlider } from '../../ui/page/LargeSlider.tsx'
 import styles from './LiveControls.module.css'
 
 interface LiveSlidersProps {

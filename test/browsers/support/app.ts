@@ -42,6 +42,8 @@ export class App {
   /** Waits until fonts are loaded, animations have ended, and the DOM has not changed for three frames. */
   async settle(): Promise<void> {
     await this.evaluate(async () => {
+      // A live system never comes to rest.
+      if (document.querySelector('[data-live-figure]')) return void (await document.fonts.ready)
       let quietFrames = 0
       const observer = new MutationObserver(() => {
         quietFrames = 0
