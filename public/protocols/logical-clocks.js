@@ -74,7 +74,7 @@ function conclusion(all, run) {
     crash: 'its clocks are durable and never go back',
     duplicate: 'the copy counts only as one more receive event',
   }[fault?.kind] ?? 'every receive event has a later timestamp than its send event'
-  const ending = fault ? `Although ${fault.text}, ${effect}.` : 'Lamport clocks alone cannot show this.'
+  const ending = fault ? `Although ${fault.text}, ${effect}.` : 'Only a chain of messages orders the events of two processes.'
   const pairs = NODES.flatMap((_, i) => NODES.slice(0, i).map((_, j) => [j, i]))
   const [a, b] = pairs.find(([i, j]) => !knows(i, j) && !knows(j, i)) ?? []
   if (a === undefined)

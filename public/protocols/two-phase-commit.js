@@ -161,7 +161,7 @@ function conclusion(all, run) {
   const missed = lost.findLast((m) => m.message.type === decision && blocked.includes(m.node))
   if (missed)
     return `${areBlocked} after voting yes, because the decision never arrived: ${missed.text}. ` +
-      'A blocked participant asks [C] only once, and no answer came.'
+      `The transaction ${decision}s at [C], but a blocked participant asks [C] only once.`
   const decided = decisionAt('C')
   if (!decided || blocked.length > 0) return
 

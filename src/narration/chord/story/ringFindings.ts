@@ -121,7 +121,9 @@ export function explainWrongChordPointers(
       ? (blameEditedChordLine(run, 'stabilize.adopt') ?? lossInStabilize(id, successor) ?? notYet)
       : best.get(skipped) === successor
         ? explainMissingNotify(skipped, successor)
-        : notYet
+        : live[(skipping + 2) % live.length] === successor
+          ? say`it points to ${node(best.get(skipped) as DhtId)} instead of ${node(successor)}. It must run stabilize() and notify ${node(successor)} before ${node(id)} can find it`
+          : notYet
     const outcome =
       isJoiner(skipped) && !timeout ? `Node ${skipped} has not finished joining` : `The ring skips node ${skipped}`
     return createBadFinding('nodeSkipped', outcome, edit ?? suspicion ?? cause)

@@ -56,9 +56,13 @@ function findFlawOfFinishedJob(run: FinishedJobRun): Conclusion | undefined {
   const mismatch = findCombinerOutputMismatch(summary)
   if (mismatch) {
     const [outcome = '', example = ''] = mismatch.change.replace(/\. The result also .*/, '').split(/: (.*)/s)
+    const wasWrong = run.original && findCombinerOutputMismatch(summarizeJobRun(run.original))
+    const cause = wasWrong
+      ? `With your change the job ends ${formatJobDelay(run)}, but reduce still gets partial results instead of the original values`
+      : 'Reduce gets partial results instead of the original values, which works for a sum but not for an average'
     return {
       kind: 'outputWrong',
-      says: say`${wrongValueInSentence(outcome)}: ${example}. Reduce gets partial results instead of the original values, which works for a sum but not for an average.`,
+      says: say`${wrongValueInSentence(outcome)}: ${example}. ${cause}.`,
     }
   }
   const verdict =

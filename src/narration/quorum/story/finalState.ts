@@ -101,8 +101,10 @@ export function describeRemainingQuorums(run: FinishedQuorumRun): Sentence | und
   const subject = say`Now ${clientInSentence(client)} can reach`
   if (reachable.length === 0) return say`${subject} no replica, so its next request would time out.`
   const reach = say`${subject} only ${replicasInSentence(reachable)}`
-  if (scheme === 'leader')
-    return say`${reach}, and a failover needs ${Math.max(n - Math.max(1, ackAfter), Math.min(ackAfter + 1, n))} of the ${n} replicas.`
+  if (scheme === 'leader') {
+    const needed = Math.max(n - Math.max(1, ackAfter), Math.min(ackAfter + 1, n))
+    return say`${reach}, ${reachable.length >= needed ? 'which is enough for a failover' : `but a failover needs ${needed} of the ${n} replicas`}.`
+  }
   if (count >= Math.max(w, r)) return say`${reach}, which is enough for W = ${w} and R = ${r}.`
   const request = count < w ? `write (W = ${w})` : `read (R = ${r})`
   return say`${reach}, so a new ${request} would ${unreachable === 'refuse' ? 'time out' : 'return without a quorum'}.`

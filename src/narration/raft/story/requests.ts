@@ -37,6 +37,26 @@ const MEMBERSHIP_REASONS = {
   direct: 'a majority of the new members stored C(new), although a direct change is not always safe',
 }
 
+/** Returns the log index of a request's entry, or 0 if the server does not have it. */
+function indexOfRequest({ recording }: FinishedRaftRun, request: OperationRecord, server: NamedRaftServer[1]): number {
+  const { node } = request.operation
+  const seq = recording.operationRecords.filter((other) => other.operation.node === node).indexOf(request) + 1
+  return logIncludingSnapshot(server).findIndex(({ serial }) => serial?.client === node && serial.seq === seq) + 1
+}
+
+/** Names the leader that committed a write. A leader commits an entry of an earlier term only indirectly (Figure 8). */
+function explainCommit(run: FinishedRaftRun, request: OperationRecord): Sentence | undefined {
+  for (const { node, after } of findRaftEvents(run, 'commit')) {
+    const index = indexOfRequest(run, request, after)
+    if (index === 0 || index > after.commitIndex) continue
+    const log = logIncludingSnapshot(after)
+    return log[index - 1]?.term !== after.currentTerm && log[after.commitIndex - 1]?.term === after.currentTerm
+      ? say`leader ${nodeInSentence(node)} had it in its log and stored a later entry of its own term on a majority`
+      : say`leader ${nodeInSentence(node)} stored it on a majority of the servers`
+  }
+  return undefined
+}
+
 export function explainAnsweredRaftRequest(
   run: FinishedRaftRun,
   request: OperationRecord,
@@ -51,7 +71,7 @@ export function explainAnsweredRaftRequest(
   }
   const replier = say`leader ${nodeInSentence(run.recording.step(request.returnedStep)?.from ?? leader[0])}`
   if (asked.do === 'put')
-    return say`${changedValueInSentence(`The ${name} is committed`)}, because ${replier} stored it on a majority of the servers.`
+    return say`${changedValueInSentence(`The ${name} is committed`)}, because ${explainCommit(run, request) ?? say`${replier} stored it on a majority of the servers`}.`
   const cause = !config.readIndex
     ? 'ordered it after all committed writes in the log'
     : without?.includes('serve.confirm')
@@ -70,9 +90,7 @@ export function explainUnansweredRaftRequest(
   const { node, result, description } = request.operation
   const asked = description as RaftClientRequest
   const [name, state] = leader
-  const seq = recording.operationRecords.filter((other) => other.operation.node === node).indexOf(request) + 1
-  const findEntry = (server: NamedRaftServer[1]) =>
-    logIncludingSnapshot(server).findIndex(({ serial }) => serial?.client === node && serial.seq === seq) + 1
+  const findEntry = (server: NamedRaftServer[1]) => indexOfRequest(run, request, server)
   const index = findEntry(state)
   const isOverwritten = index === 0 && findRaftEvents(run, 'truncation').some(({ before }) => findEntry(before) > 0)
   const missing =

@@ -115,3 +115,8 @@ test.each([
   const at_step = changeLesson(name).keySteps[keyStep].step
   expect(changeLesson(name, { actions: [{ do: 'crash', node, at_step }] }).conclusion).toMatch(expected)
 })
+
+test('a joining node with an outdated successor must stabilize before its predecessor can find it', () => {
+  const { conclusion } = changeLesson('chord-join-50', { actions: [{ do: 'join', node: 47, via: 58, at_step: 9 }] })
+  expect(conclusion).toMatch(/Node 47 has not finished joining, because it points to node 58 instead of node 50/)
+})

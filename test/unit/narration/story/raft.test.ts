@@ -59,3 +59,10 @@ test('healing a partition makes the old leader step down', () => {
   const { conclusion } = changeLesson('raft-minority', { actions: [{ do: 'heal', at_step }] })
   expect(conclusion).toMatch(/After the partition healed, the old leader S1 saw a higher term and stepped down/)
 })
+
+test('a new leader commits a write of an earlier term only through an entry of its own term', () => {
+  const { run } = changeLesson('raft-request')
+  const sent = run.recording.steps.find(({ node, input }) => node === 'S1' && input?.kind === 'request').index
+  const { conclusion, result } = changeLesson('raft-request', { actions: [crash('S1', sent)] })
+  expect(conclusion).toContain(`leader ${result.leader} had it in its log and stored a later entry of its own term`)
+})
