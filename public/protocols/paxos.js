@@ -199,7 +199,7 @@ function conclusion(all, run) {
   const rival = wins.find((e) => e.message.value !== value)
   if (rival && proposalOf(rival.message.ballot)?.state.highest?.[1] === value)
     return `*Both ${value} and ${rival.message.value} are chosen*, because [${rival.from}] proposed its own value ` +
-      `in ballot ${rival.message.ballot}. It ignored the promise that reported ${value} as accepted.`
+      `in ballot ${rival.message.ballot}. It received a promise that reported ${value}, but ignored it.`
   if (rival || run.violated.length > 0 || !run.isIdle) return
 
   const chosen = `*The value ${value} is chosen*`

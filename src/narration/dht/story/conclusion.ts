@@ -31,7 +31,8 @@ export function concludeDhtRun(
   // Intact pointers are no news after a request, unless nodes have come or gone.
   const isMembershipNews = lastMembershipChange >= stepOfFirstChange(run)
   const others = structure.filter(({ isBad }) => isBad || request === undefined || isMembershipNews)
-  const findings = [request, ...others].filter(isNotUndefined)
+  const laterSuccess = request?.isBad && latest?.isBad === false ? latest : undefined
+  const findings = [request, ...others, laterSuccess].filter(isNotUndefined)
   const absorbed = explainAbsorbedFault(run, rules, findings)
   const [lead, ...rest] = (absorbed ? findings.toSpliced(1, 0, absorbed) : findings) as [RunFinding, ...RunFinding[]]
   const first = say`${outcomeInSentence(lead.outcome, lead.isBad)}, because ${lead.cause}.`
@@ -39,8 +40,10 @@ export function concludeDhtRun(
     .filter(({ cause }) => sentenceToText(cause) !== sentenceToText(lead.cause))
     // A read that finds no value has already named the nodes that stored it.
     .filter(({ kind }) => lead.kind !== 'valueMissing' || kind !== 'keysUnavailable')
-    .flatMap(({ outcome, cause }): Sentence[] => [
+    .flatMap(({ outcome, cause, isBad }): Sentence[] => [
       say`${first} ${outcome}, because ${cause}.`,
+      // If there is room for only one cause, the cause of a failure matters more.
+      ...(isBad && !lead.isBad ? [say`${outcomeInSentence(lead.outcome)}. ${outcome}, because ${cause}.`] : []),
       say`${first} ${outcome}.`,
     ])
     .find((says) => sentenceToText(says).length <= MAX_CONCLUSION_LENGTH)

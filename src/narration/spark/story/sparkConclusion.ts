@@ -94,13 +94,15 @@ function explainFinishedProgram(run: FinishedSparkRun): Sentence {
     .filter(([name]) => isNodeHitByUser(run, name) || !known?.has(name))
     .map(([name, step]) => explainSilenceOfNode(run, name, step))
   const recovery = causes.length > 0 && explainRecovery(run)
-  if (recovery)
+  const count = Object.keys(executors).length
+  const isResized =
+    old && count !== Object.keys(old.executors).length && old.program.source === run.scenario.config.program
+  if (recovery && (fault || !isResized))
     return say`Although ${joinSentences(causes.slice(-2))}, ${changedValueInSentence(`the ${result}`)}. ${recovery}.`
   if (application > 1)
     return say`${outcome}, because it was run again. A new application cannot use the earlier cache or shuffle files, so it computed everything from the input.`
   if (fault) return say`${outcome}. ${explainFaultAbsorbedByJob(run, fault, RECOVERIES)}`
-  const count = Object.keys(executors).length
-  if (old && count !== Object.keys(old.executors).length && old.program.source === run.scenario.config.program)
+  if (isResized)
     return say`${outcome} with ${formatCount(count, 'executor')}. A stage has one task per partition, and each executor runs one task at a time, so the executors limit how many tasks run in parallel.`
   return say`${outcome}. ${explainDataFlow(run)}.`
 }

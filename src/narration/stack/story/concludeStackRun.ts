@@ -133,6 +133,18 @@ function describeRead({ changes, end, scenario }: FinishedStackRun): Finding | u
   )
 }
 
+/** Describes a new replication factor of HDFS, in a run whose job has finished. */
+function describeReplicationChange(run: FinishedStackRun): Finding | undefined {
+  const { replication } = run.scenario.config.parts.mapreduce
+  const before = run.original?.scenario.config.parts.mapreduce.replication ?? replication
+  if (replication === before || run.changes.length > 0) return undefined
+  return good(
+    'replicationSufficed',
+    `A replication factor of ${replication} was enough for HDFS`,
+    `, because the job found a live replica of every block that it read${formatCrashes(run, 'despite')}`,
+  )
+}
+
 export function concludeStackRun(run: FinishedStackRun): Conclusion {
   const job = describeJob(run)
   const store = job.isBad || job.kind === 'noJob' ? undefined : describeStore(run)
@@ -143,7 +155,7 @@ export function concludeStackRun(run: FinishedStackRun): Conclusion {
         'The lost message cost no result',
         ', because the layers repeat periodic messages and retry after a timeout',
       )
-    : describeRead(run)
+    : (describeRead(run) ?? (store?.isBad === false ? describeReplicationChange(run) : undefined))
   const isJobAffected =
     job.kind === 'tasksRepeated' && !store?.isBad && run.changes.every(({ action }) => action.do !== 'recover')
   const findings = job.isBad ? [job] : isJobAffected ? [latest, job, store] : [latest, store, job]
