@@ -145,6 +145,8 @@ export function LivePage<State>({ topic, title = 'Live system', Figure, Legend, 
   )
 }
 
+/** A narrower board has no room for the figure between the controls and the gauges. */
+const MIN_COLUMNS_WIDTH = 720
 const STACKED_MEDIA_QUERY = `${BREAKPOINTS.phone}, ${BREAKPOINTS.narrow} and ${BREAKPOINTS['not-short']}`
 
 /**
@@ -153,7 +155,7 @@ const STACKED_MEDIA_QUERY = `${BREAKPOINTS.phone}, ${BREAKPOINTS.narrow} and ${B
  */
 function Board({ children }: { children: ReactNode }) {
   const [box, { width, height } = { width: 0, height: 0 }] = useMeasuredSize()
-  const isStacked = useMediaQuery(STACKED_MEDIA_QUERY)
+  const isStacked = useMediaQuery(STACKED_MEDIA_QUERY) || (width > 0 && width < MIN_COLUMNS_WIDTH)
   const variables = {
     '--board-width': `${width}px`,
     '--board-height': `${height}px`,
