@@ -158,7 +158,8 @@ function Board({ children }: { children: ReactNode }) {
   const isStacked = useMediaQuery(STACKED_MEDIA_QUERY) || (width > 0 && width < MIN_COLUMNS_WIDTH)
   const variables = {
     '--board-width': `${width}px`,
-    '--board-height': `${height}px`,
+    // The measured height may be rounded up, which would cause a scroll bar.
+    '--board-height': `${height - 1}px`,
     '--unit': `${isStacked ? 4.5 : height / 100}px`,
     '--update-interval': `${LIVE_UPDATE_INTERVAL_ms}ms`,
   }
