@@ -59,7 +59,7 @@ for (const [topic, route] of Object.entries({ ...LIVE_PAGES, quorum: `${LIVE_PAG
     await live.crashItem(page).click()
     const mark = await live.mark(page).textContent()
     await live.stepThrough(page).click()
-    await page.locator('main[data-recording="false"] [data-pace="keySteps"]').waitFor()
+    await page.locator('main[data-recording="false"] [data-pace]').waitFor()
     await page.keyboard.press('End')
     await expect(page.locator('[data-conclusion]')).toBeVisible()
     await live.back(page).click()

@@ -15,12 +15,12 @@ export type LiveResponse =
   | { readonly to: LiveRequest['do']; readonly snapshot: LiveSnapshot }
   | { readonly error: string }
 
-let started: Promise<LiveSession>
+let started: Promise<LiveSession> | undefined
 
 async function answer(request: LiveRequest): Promise<LiveResponse> {
   try {
     if (request.do === 'start') started = startLiveSession(request.topic, request.state)
-    const session = await started
+    const session = (await started) as LiveSession
     if (request.do === 'advance') session.advance(request.seconds)
     if (request.do === 'changeSettings') session.changeSettings(request.settings)
     if (request.do === 'changeNode') session.changeNode(request.to, request.node)
@@ -30,7 +30,7 @@ async function answer(request: LiveRequest): Promise<LiveResponse> {
   }
 }
 
-addEventListener(
-  'message',
-  ({ data }: MessageEvent<LiveRequest>) => void answer(data).then((response) => postMessage(response)),
-)
+addEventListener('message', ({ data }: MessageEvent<LiveRequest>) => {
+  // WebKit runs this module a second time when a lazily loaded system imports from it. That copy must stay silent.
+  if (started !== undefined || data.do === 'start') void answer(data).then((response) => postMessage(response))
+})
