@@ -145,7 +145,7 @@ export function LivePage<State>({ topic, title = 'Live system', Figure, Legend, 
   )
 }
 
-/** A narrower board has no room for the figure between the controls and the gauges. */
+/** A narrower board has no space for the figure between the controls and the gauges. */
 const MIN_COLUMNS_WIDTH = 720
 const STACKED_MEDIA_QUERY = `${BREAKPOINTS.phone}, ${BREAKPOINTS.narrow} and ${BREAKPOINTS['not-short']}`
 

@@ -66,7 +66,7 @@ export interface LiveGoal<Name extends string = string> {
   readonly limit?: { readonly metrics: readonly string[]; allows(value: number): boolean }
 }
 
-/** What a node's condition does to the system. */
+/** The effects of a node's condition on the system. */
 interface ConditionExplanation {
   /** Clauses for the narration, when a node enters the condition and when it recovers. */
   readonly whenEntered: string

@@ -42,7 +42,7 @@ export function concludeDhtRun(
     .filter(({ kind }) => lead.kind !== 'valueMissing' || kind !== 'keysUnavailable')
     .flatMap(({ outcome, cause, isBad }): Sentence[] => [
       say`${first} ${outcome}, because ${cause}.`,
-      // If there is room for only one cause, the cause of a failure matters more.
+      // If only one cause fits, the cause of a failure matters more.
       ...(isBad && !lead.isBad ? [say`${outcomeInSentence(lead.outcome)}. ${outcome}, because ${cause}.`] : []),
       say`${first} ${outcome}.`,
     ])

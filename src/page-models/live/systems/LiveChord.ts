@@ -246,7 +246,7 @@ export class LiveChord extends LiveSystem<LiveChordSetting, LiveChordFigureState
 
   /** Rebuilds the lookup on a smaller ring, in which the key's owner has joined but its predecessor does not know yet. */
   #reportWrongLookup(key: DhtId, owner: DhtId, reached: DhtId): void {
-    // Leave out the nodes near the key, so that the figure has room for the nodes that matter.
+    // Leave out the nodes near the key, so that the figure has space for the nodes that matter.
     const distanceToKey = (id: DhtId) => (key - id + ID_COUNT) % ID_COUNT
     const distant = this.#members().filter((id) => inOpenInterval(distanceToKey(id), ID_COUNT / 10, (3 * ID_COUNT) / 4))
     const others = sampleEvenly(sort(distant, distanceToKey), 5)
