@@ -24,6 +24,8 @@ export function usePresentationConnection(): PresentationConnection {
   const channel = useRef<SpeakerViewChannel>(undefined)
   useEffect(() => {
     let followed: string | undefined
+    // A window can still finish an animation while it closes, and it then sends its state after it has left.
+    const closedWindows = new Set<string>()
     const follow = (next: string | undefined) => {
       followed = next
       // Store the ID in the URL, so that the connection survives a reload.
@@ -31,6 +33,10 @@ export function usePresentationConnection(): PresentationConnection {
       setName(next)
     }
     const newChannel = openSpeakerViewChannel((message) => {
+      if (!('from' in message)) return
+      if (message.kind === 'here') closedWindows.delete(message.from)
+      if (closedWindows.has(message.from)) return
+      if (message.kind === 'left') closedWindows.add(message.from)
       if (message.kind === 'here' && followed === undefined) {
         follow(message.from)
         newChannel.send({ kind: 'present', to: message.from })
