@@ -36,8 +36,8 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
       unit: ' s',
       stops: [15, 30, 60, 120, 240],
       initial: 240,
-      whenRaised: 'CPUs now become free less often',
-      whenLowered: 'CPUs now become free more often',
+      whenRaised: 'New tasks now hold their CPUs for a longer time',
+      whenLowered: 'New tasks now free their CPUs sooner',
       effects: { wait: 1 },
     },
     {
