@@ -2,9 +2,11 @@ import { countNonOptionalLectureStops, type LectureDocument, listLectureScreens 
 import { LECTURE_LIMITS } from '../engine/lecture/lectureSchema.ts'
 import { serializeScenario } from '../engine/scenario/parse.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
+import { idsOfItems } from '../engine/text/collections.ts'
 import { readLecture } from '../loading/readLecture.ts'
 import { checkLectureClaims } from '../page-models/checkLecture.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../page-models/resultCalculators.ts'
+import { PROBLEM_TYPES } from '../problems/problemTypes.ts'
 import { readInputText } from './input.ts'
 import { listBuiltInScenarioNames, resolvePublicFile } from './installation.ts'
 import { writeJsonLine } from './output.ts'
@@ -19,6 +21,7 @@ export async function runLectureCommand(file: string): Promise<number> {
   const read = await readLecture(await readInputText(file, MAX_FILE_BYTES), {
     scenarios: listBuiltInScenarioNames(),
     pages: Object.keys(PAGE_RESULTS_CALCULATOR_LOADERS),
+    problemTypes: idsOfItems(PROBLEM_TYPES),
     loadKeySteps: async (name) => (await loadStopScenario(name)).beats,
     loadScenario: loadStopScenario,
   })
@@ -48,7 +51,7 @@ async function loadStopScenario(scenario: string | Scenario): Promise<Scenario> 
 
 /** Warns about headlines that have no check. They can never fail, so the user might think that they were verified. */
 function warnOfUncheckedClaims({ sections }: LectureDocument): void {
-  const keySteps = sections.flatMap(({ stops }) => stops).flatMap(({ beats }) => beats)
-  const count = keySteps.filter(({ check }) => check.length === 0).length
+  const stopsWithResults = sections.flatMap(({ stops }) => stops).filter(({ scenario, page }) => scenario ?? page)
+  const count = stopsWithResults.flatMap(({ beats }) => beats).filter(({ check }) => check.length === 0).length
   if (count > 0) console.error(`Warning: key steps without a check: ${count}. Their claims were not checked.`)
 }

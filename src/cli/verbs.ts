@@ -135,7 +135,7 @@ export const CLI_SUBCOMMANDS: Readonly<Record<string, CliSubcommand | CliSubcomm
   lecture: {
     ...FILE_OPERAND,
     description: [
-      'checks every claim of a lecture file, or of lecture-1 or lecture-2, and counts its stops and screens;',
+      'checks every claim of a lecture file, or of a built-in one such as lecture-1 or chapter-chord, and counts its stops and screens;',
       'exits with status 1 if a claim fails',
     ],
     run: async (file) => (await import('./lecture.ts')).runLectureCommand(file),

@@ -1,4 +1,5 @@
 import type { LectureDocument, LectureStop } from '../engine/lecture/lecture.ts'
+import type { LectureKeyStep } from '../engine/lecture/lectureKeyStep.ts'
 import type { LectureFile } from '../engine/lecture/lectureSchema.ts'
 import { parseLectureFile } from '../engine/lecture/parseLectureFile.ts'
 import {
@@ -11,6 +12,7 @@ import { duplicateFieldWarnings } from '../engine/scenario/duplicateFields.ts'
 import type { Scenario, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 import type { ScenarioLintWarning } from '../engine/scenario/warning.ts'
 import { upgradeLectureStop } from '../upgrade/upgradeFile.ts'
+import { findAnswersWithoutQuestion, findKeyStepErrors } from './lectureKeyStepErrors.ts'
 import { readScenario } from './readScenario.ts'
 import { findScenarioWarnings } from './scenarioWarnings.ts'
 
@@ -20,6 +22,7 @@ export interface ContentAvailableToLectures {
   readonly scenarios: readonly string[]
   /** The pages whose headlines can be checked, as `LAB/PAGE`. */
   readonly pages: readonly string[]
+  readonly problemTypes: readonly string[]
   loadKeySteps(scenario: string): Promise<readonly ScenarioKeyStep[] | undefined>
   /**
    * Returns a scenario of the lecture, ready to run. If this function is omitted, key steps that were written for an
@@ -45,6 +48,7 @@ export async function readLecture(text: string, catalog: ContentAvailableToLectu
     ),
   )
   const errors = read.flat().flatMap((stop) => (Array.isArray(stop) ? stop : []))
+  errors.push(...findAnswersWithoutQuestion(file))
   if (errors.length > 0) return { ok: false, errors: withSpellingSuggestions(errors) }
   const sections = await Promise.all(
     file.sections.map(async (section, i) => ({
@@ -74,15 +78,23 @@ async function readStop(
   path: string,
   catalog: ContentAvailableToLectures,
 ): Promise<LectureStop | ValidationError[]> {
-  const { scenario, beats, ...rest } = stop
-  const { page } = rest
-  if ((scenario === undefined) === (page === undefined)) {
-    return [{ path, text: 'expected exactly one of the fields "scenario" and "page"' }]
+  const { scenario, beats: written, ...rest } = stop
+  const { page, text, practice } = rest
+  if ([scenario, page, text, practice].filter((source) => source !== undefined).length !== 1) {
+    return [{ path, text: 'expected exactly one of the fields "scenario", "page", "text" and "practice"' }]
   }
-  const withKeySteps = (source: Pick<LectureStop, 'scenario'>, keySteps: readonly ScenarioKeyStep[] | undefined) =>
+  const errors = findKeyStepErrors(stop, path)
+  if (errors.length > 0) return errors
+  const beats = written?.map((keyStep) => ({ ...keyStep, at: keyStep.at ?? '' }))
+  const withKeySteps = (source: Pick<LectureStop, 'scenario'>, keySteps: readonly LectureKeyStep[] | undefined) =>
     keySteps?.length
       ? { ...rest, ...source, beats: keySteps }
       : [createExpectedGotError(`${path}.beats`, 'at least one key step', beats)]
+  if (text) return withKeySteps({}, beats)
+  if (practice !== undefined) {
+    if (catalog.problemTypes.includes(practice)) return withKeySteps({}, beats ?? [DEFAULT_PRACTICE_SCREEN])
+    return [createExpectedGotError(`${path}.practice`, 'a type of practice problem', practice, catalog.problemTypes)]
+  }
   if (page !== undefined) {
     if (catalog.pages.includes(page)) return withKeySteps({}, beats)
     return [createExpectedGotError(`${path}.page`, 'a page that a lecture can show', page, catalog.pages)]
@@ -97,6 +109,8 @@ async function readStop(
   if (read.ok) return withKeySteps({ scenario: read.scenario }, beats ?? read.scenario.beats)
   return inScenarioOfStop(path, read.errors)
 }
+
+const DEFAULT_PRACTICE_SCREEN: LectureKeyStep = { at: '', claim: 'Now solve a problem on your own.', check: [] }
 
 const inScenarioOfStop = <Item extends { readonly path: string }>(stopPath: string, items: readonly Item[]): Item[] =>
   items.map((item) => ({ ...item, path: [`${stopPath}.scenario`, item.path].filter(Boolean).join('.') }))

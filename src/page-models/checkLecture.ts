@@ -1,5 +1,6 @@
 import { PendingEventLimitError } from '../engine/kernel/runLimit.ts'
 import type { LectureDocument, LectureStop } from '../engine/lecture/lecture.ts'
+import type { LectureKeyStep } from '../engine/lecture/lectureKeyStep.ts'
 import { findStepNumbersOfKeySteps } from '../engine/record/keySteps.ts'
 import { Recorder } from '../engine/record/recorder.ts'
 import { recordingStepLimit } from '../engine/record/recordingStepLimit.ts'
@@ -9,6 +10,7 @@ import type { Scenario, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 import { UserCodeError } from '../engine/scenario/userCodeError.ts'
 import { explainWhyScenarioIsTooLarge } from '../loading/pageLimits.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
+import { checkTaskInRun, checkTaskOnPage } from './checkTask.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from './resultCalculators.ts'
 
 export interface FailedLectureClaim {
@@ -48,11 +50,13 @@ export async function checkLectureClaims(
   return failures
 }
 
-const checkStop = async (stop: LectureStop, loadScenario: ScenarioLoader) =>
-  stop.scenario ? checkRun(await loadScenario(stop.scenario), stop.beats) : checkPage(stop)
+async function checkStop(stop: LectureStop, loadScenario: ScenarioLoader): Promise<(string | undefined)[]> {
+  if (stop.scenario !== undefined) return checkRun(await loadScenario(stop.scenario), stop.beats)
+  return stop.page === undefined ? [] : checkPage(stop)
+}
 
 /** Returns, for each key step, the reason why its claim fails, or undefined if the claim holds. */
-function checkRun(scenario: Scenario, keySteps: readonly ScenarioKeyStep[]): (string | undefined)[] {
+function checkRun(scenario: Scenario, keySteps: readonly LectureKeyStep[]): (string | undefined)[] {
   const protocol = getLoadedProtocol(scenario.lab)
   const tooLarge = explainWhyScenarioIsTooLarge(protocol, scenario)
   if (tooLarge !== undefined) return keySteps.map(() => tooLarge)
@@ -65,7 +69,8 @@ function checkRun(scenario: Scenario, keySteps: readonly ScenarioKeyStep[]): (st
   return keySteps.map((keyStep, i) => {
     const step = steps[i]
     if (step === undefined) return `${JSON.stringify(keyStep.at)} does not occur in ${searched}`
-    return describeFailedChecks(keyStep, resultSnapshotOfFrame(protocol, recording.frame(step)))
+    const failure = describeFailedChecks(keyStep, resultSnapshotOfFrame(protocol, recording.frame(step)))
+    return failure ?? (keyStep.task && checkTaskInRun(keyStep.task, scenario, step))
   })
 }
 
@@ -73,7 +78,10 @@ async function checkPage({ page = '', beats }: LectureStop): Promise<(string | u
   const computeResults = await PAGE_RESULTS_CALCULATOR_LOADERS[page]?.()
   if (computeResults === undefined) return beats.map(() => `there is no page ${JSON.stringify(page)}`)
   const reasons: (string | undefined)[] = []
-  for (const keyStep of beats) reasons.push(describeFailedChecks(keyStep, await computeResults(keyStep.at)))
+  for (const keyStep of beats) {
+    const failure = describeFailedChecks(keyStep, await computeResults(keyStep.at))
+    reasons.push(failure ?? (keyStep.task && (await checkTaskOnPage(keyStep.task, keyStep.at, computeResults))))
+  }
   return reasons
 }
 

@@ -1,7 +1,11 @@
 import type { RunResultSnapshot } from '../engine/run/resultSnapshot.ts'
+import type { LiveTopicId } from './live/liveTopic.ts'
 
 /** Computes the results that a page shows for a URL state. A lecture's headlines are checked against these results. */
 export type PageResultsCalculator = (urlState: string) => Promise<RunResultSnapshot>
+
+const loadLiveCalculator = async (topic: LiveTopicId): Promise<PageResultsCalculator> =>
+  (await import('./live/pageResults.ts')).createLivePageResultsCalculator(topic)
 
 /** The pages that a lecture can show, as `LAB/PAGE`. Each loads on demand. */
 export const PAGE_RESULTS_CALCULATOR_LOADERS: Readonly<Record<string, () => Promise<PageResultsCalculator>>> = {
@@ -28,4 +32,11 @@ export const PAGE_RESULTS_CALCULATOR_LOADERS: Readonly<Record<string, () => Prom
   'tiers/deluge': async () => (await import('./tiers/data-growth/pageResults.ts')).computeDataGrowthPageResults,
   'tiers/rent': async () => (await import('./tiers/own-or-rent/pageResults.ts')).computeOwnOrRentPageResults,
   'tiers/stacks': async () => (await import('./tiers/software-stacks/pageResults.ts')).computeSoftwareStacksPageResults,
+
+  // Live systems
+  'chord/live': () => loadLiveCalculator('chord'),
+  'quorum/live': () => loadLiveCalculator('quorum'),
+  'mesos/live': () => loadLiveCalculator('mesos'),
+  'mapreduce/live': () => loadLiveCalculator('mapreduce'),
+  'mapreduce/hdfs-live': () => loadLiveCalculator('hdfs'),
 }

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { readLecture } from '../../src/loading/readLecture.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../src/page-models/resultCalculators.ts'
+import { PROBLEM_TYPES } from '../../src/problems/problemTypes.ts'
 import { publicScenarioNames, publicText } from './scenarios.ts'
 
 const FOLDER = new URL('../../public/lectures/', import.meta.url)
@@ -12,6 +13,7 @@ export async function publicLecture(id: string) {
   const read = await readLecture(readFileSync(new URL(`${id}.json`, FOLDER), 'utf8'), {
     scenarios: publicScenarioNames,
     pages: Object.keys(PAGE_RESULTS_CALCULATOR_LOADERS),
+    problemTypes: PROBLEM_TYPES.map(({ id }) => id),
     loadKeySteps: async (name) => JSON.parse(publicText(name)).beats,
   })
   if (!read.ok) throw new Error(JSON.stringify(read.errors))

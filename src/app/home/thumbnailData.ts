@@ -19,7 +19,10 @@ export const TOPIC_THUMBNAIL_SIZE = { width: 210, height: 128 } as const
 export type ThumbnailsByPath = Readonly<Record<string, string>>
 
 /** For a lecture stop that shows a lab page, returns the URL path of its thumbnail: the page at its middle key step. */
-export function formatUrlPathAtMiddleKeyStep(page: string, keySteps: readonly { readonly at: string }[] = []): string {
+export function formatUrlPathAtMiddleKeyStep(
+  page: string,
+  keySteps: readonly { readonly at?: string | undefined }[] = [],
+): string {
   return `/${page}/${keySteps[keySteps.length >> 1]?.at ?? ''}`
 }
 

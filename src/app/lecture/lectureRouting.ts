@@ -3,7 +3,7 @@ import { LECTURE_POSITION_STORAGE_KEY } from './lectureStore.ts'
 
 /** Connects lectures to the URL. Their code is loaded only when a lecture is needed. */
 export const LECTURE_URL_HANDLERS: LectureUrlHandlers = {
-  isLecturePath: (path) => /^\/lecture(?:-[12])?(?:\/|$)/.test(path),
+  isLecturePath: (path) => /^\/(?:lecture(?:-[12])?|chapter-(?:chord|quorums|mesos|mapreduce|hdfs))(?:\/|$)/.test(path),
   loadPage: (path) =>
     import('./lectureRoute.ts').then(
       ({ loadLectureRoute }) => loadLectureRoute(path),

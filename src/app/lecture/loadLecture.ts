@@ -4,10 +4,11 @@ import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.t
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { keyStepSchema } from '../../engine/scenario/schema.ts'
 import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
-import { namesOfItems } from '../../engine/text/collections.ts'
+import { idsOfItems, namesOfItems } from '../../engine/text/collections.ts'
 import { LABS } from '../../labs/registry.ts'
 import { type LectureReadResult, readLecture } from '../../loading/readLecture.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../page-models/resultCalculators.ts'
+import { PROBLEM_TYPES } from '../../problems/problemTypes.ts'
 import { fetchTextFile } from '../../store/loading/scenarioFiles.ts'
 import { showInfoNotice } from '../../store/notices.ts'
 import { mainView, type PageRoute } from '../../store/view.ts'
@@ -19,6 +20,7 @@ export async function parseLectureFileText(text: string, { isBuiltIn = false } =
   return readLecture(text, {
     scenarios: labs.flatMap(({ scenarios, blankScenario }) => [...namesOfItems(scenarios), blankScenario]),
     pages: Object.keys(PAGE_RESULTS_CALCULATOR_LOADERS),
+    problemTypes: idsOfItems(PROBLEM_TYPES),
     loadKeySteps,
     ...(!isBuiltIn && { loadScenario: loadScenarioOfLectureStop }),
   })
@@ -48,7 +50,7 @@ async function loadKeySteps(scenario: string): Promise<readonly ScenarioKeyStep[
 
 const builtInLectures = new Map<string, LectureDocument>()
 
-/** Loads `lecture-1` or `lecture-2`. Throws an error with a message for the user if that fails. */
+/** Loads a built-in lecture or chapter. Throws an error with a message for the user if that fails. */
 export async function loadBuiltInLecture(id: string): Promise<LectureDocument> {
   const known = builtInLectures.get(id)
   if (known !== undefined) return known

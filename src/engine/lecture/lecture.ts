@@ -1,4 +1,5 @@
-import { type Scenario, type ScenarioKeyStep, toScenarioDocument } from '../scenario/scenario.ts'
+import { type Scenario, toScenarioDocument } from '../scenario/scenario.ts'
+import type { LectureKeyStep } from './lectureKeyStep.ts'
 
 export const LECTURE_SCHEMA_VERSION = 'clusterscope-lecture/1'
 
@@ -17,7 +18,7 @@ export interface LectureSection {
   readonly stops: readonly LectureStop[]
 }
 
-/** One run or page of a lecture. Exactly one of `scenario` and `page` is present. */
+/** One run or page of a lecture. Exactly one of `scenario`, `page`, `text` and `practice` is present. */
 export interface LectureStop {
   /** A short name. Each screen of the stop shows it after the section's title. */
   readonly title: string
@@ -33,8 +34,12 @@ export interface LectureStop {
   readonly scenario?: string | Scenario
   /** A page that is not a run, as `LAB/PAGE`. */
   readonly page?: string
+  /** True if the stop has no figure. Each of its key steps is then a text screen or a question. */
+  readonly text?: true
+  /** The ID of a type of practice problem. */
+  readonly practice?: string
   /** The key steps. If this stop shows a page instead of a run, each key step's `at` holds the page's URL state. */
-  readonly beats: readonly ScenarioKeyStep[]
+  readonly beats: readonly LectureKeyStep[]
 }
 
 /** One projected screen: a section's title, or a key step. The fields are indexes into the lecture's lists. */

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { keyStepSchema, limitedListSchema, runResultCheckListSchema, textSchema } from '../scenario/schema.ts'
+import { limitedListSchema, textSchema } from '../scenario/schema.ts'
 import {
   isObject,
   optionalField,
@@ -7,24 +7,13 @@ import {
   unionSchemaWithOptionSelector,
   withDescription,
 } from '../scenario/schemaHelpers.ts'
+import { lectureKeyStepSchema } from './keyStepSchema.ts'
 import { LECTURE_SCHEMA_VERSION } from './lecture.ts'
 
 /** The limits of a lecture file. `stops` applies to the whole lecture, and `keySteps` to each stop. */
 export const LECTURE_LIMITS = { characters: 5_000_000, sections: 50, stops: 200, keySteps: 100, title: 200 } as const
 
 const title = textSchema(LECTURE_LIMITS.title)
-
-const keyStep = strictObjectSchema({
-  ...keyStepSchema.entries,
-  at: withDescription(
-    'In a run, the step to show, as in the key steps of a scenario. On a page, the part of the URL after the name of the page.',
-    textSchema(2_000),
-  ),
-  check: v.optional(
-    runResultCheckListSchema('Conditions that the run or page must meet for the headline to be true.', 0),
-    [],
-  ),
-})
 
 const scenario = unionSchemaWithOptionSelector(
   [v.pipe(v.string(), v.regex(/^[a-z0-9-]{1,80}$/, 'the name of a built-in scenario')), v.looseObject({})],
@@ -41,14 +30,16 @@ const stop = strictObjectSchema({
     limitedListSchema(textSchema(20), 20, 'figures'),
   ),
   optional: optionalField('If true, presenting and exporting skip this stop.', v.boolean()),
-  scenario: optionalField('The name of a built-in scenario, or a whole scenario. Give this field or "page".', scenario),
+  scenario: optionalField('The name of a built-in scenario, or a whole scenario.', scenario),
   page: optionalField(
-    'A page that is not a run, such as "mesos/sharing". Give this field or "scenario".',
+    'A page that is not a run, such as "mesos/sharing" or the live system "quorum/live".',
     v.pipe(v.string(), v.regex(/^[a-z]{1,40}\/[a-z0-9-]{1,40}$/, 'a page such as "mesos/sharing"')),
   ),
+  text: optionalField('If true, the stop has no figure. Its screens are text or questions.', v.literal(true)),
+  practice: optionalField('A type of practice problem, such as "chord-lookup".', textSchema(40)),
   beats: optionalField(
     "The key steps, one for each screen. The default for a scenario is the scenario's own key steps.",
-    limitedListSchema(keyStep, LECTURE_LIMITS.keySteps, 'key steps'),
+    limitedListSchema(lectureKeyStepSchema, LECTURE_LIMITS.keySteps, 'key steps'),
   ),
 })
 

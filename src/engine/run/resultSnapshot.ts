@@ -71,7 +71,7 @@ export function valueAtResultPath(value: unknown, [part, ...rest]: readonly stri
   if (!isObjectOrArray(value)) return undefined
   if (Array.isArray(value)) {
     if (part === 'length') return valueAtResultPath(value.length, rest)
-    const item = itemOf(value, part)
+    const item = itemOf(value, part) ?? (part === 'last' ? value.at(-1) : undefined)
     // A name may contain a dot, such as the task attempt m2.0.
     return item === undefined && rest.length > 0
       ? valueAtResultPath(itemOf(value, `${part}.${rest[0]}`), rest.slice(1))

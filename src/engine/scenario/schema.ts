@@ -204,7 +204,7 @@ export const runResultCheckListSchema = (meaning: string, minimum = 1) =>
       v.array(
         strictObjectSchema({
           path: withDescription(
-            'The path of a field in the result of the run, such as "nodes.50.successor". List items are selected by id, name or index.',
+            'The path of a field in the result of the run, such as "nodes.50.successor". List items are selected by id, name or index, or by "last".',
             textSchema(200),
           ),
           equals: withDescription(

@@ -5,12 +5,12 @@ import {
   type LectureSection,
   type LectureStop,
 } from '../../../../engine/lecture/lecture.ts'
-import type { ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
+import type { LectureKeyStep } from '../../../../engine/lecture/lectureKeyStep.ts'
 
 /** Identifies a section, stop or key step in the editor, even after reordering. These ids are not saved in files. */
 export type DraftItemId = number
 
-export interface DraftKeyStep extends ScenarioKeyStep {
+export interface DraftKeyStep extends LectureKeyStep {
   readonly id: DraftItemId
   /** The headline that the Reset button restores. */
   readonly originalClaim: string
@@ -47,7 +47,7 @@ export const EMPTY_LECTURE: LectureDocument = {
 
 let lastId = 0
 
-function createDraftKeyStep(keyStep: ScenarioKeyStep, originalClaim = keyStep.claim): DraftKeyStep {
+function createDraftKeyStep(keyStep: LectureKeyStep, originalClaim = keyStep.claim): DraftKeyStep {
   return { ...keyStep, id: ++lastId, originalClaim }
 }
 

@@ -1,0 +1,131 @@
+import * as v from 'valibot'
+import {
+  integerSchema,
+  keyStepSchema,
+  limitedListSchema,
+  runResultCheckListSchema,
+  textSchema,
+} from '../scenario/schema.ts'
+import { optionalField, strictObjectSchema, withDescription } from '../scenario/schemaHelpers.ts'
+
+/** The limits of one screen, in characters and list items. An image of 500,000 characters is a file of about 375 kB. */
+export const LECTURE_SCREEN_LIMITS = {
+  paragraph: 600,
+  listItems: 8,
+  listItem: 200,
+  code: 1_500,
+  image: 500_000,
+  choices: 6,
+  choice: 120,
+  explanation: 300,
+  goals: 10,
+} as const
+
+const limits = LECTURE_SCREEN_LIMITS
+const explanation = textSchema(limits.explanation)
+
+const body = strictObjectSchema({
+  paragraph: optionalField('A paragraph of plain text.', textSchema(limits.paragraph)),
+  list: optionalField(
+    'A list. In an item, `*phrase*` is bold.',
+    limitedListSchema(textSchema(limits.listItem), limits.listItems, 'items'),
+  ),
+  code: optionalField('A program, which is shown but never run.', textSchema(limits.code)),
+  image: optionalField(
+    'An embedded image.',
+    strictObjectSchema({
+      // SVG is left out, because it can contain scripts and links.
+      src: withDescription(
+        'A PNG, JPEG, WebP or GIF image as a `data:` URL.',
+        v.pipe(
+          textSchema(limits.image),
+          v.regex(
+            /^data:image\/(?:png|jpeg|webp|gif);base64,[A-Za-z0-9+/]+={0,2}$/,
+            'a PNG, JPEG, WebP or GIF image as a base64 data: URL',
+          ),
+        ),
+      ),
+      alt: withDescription('A description for readers who cannot see the image.', explanation),
+    }),
+  ),
+})
+
+const choice = strictObjectSchema({
+  text: withDescription('The choice.', textSchema(limits.choice)),
+  correct: optionalField('If true, the choice is correct.', v.boolean()),
+  explanation: withDescription('The reason why the choice is correct or wrong.', explanation),
+})
+
+const goal = strictObjectSchema({
+  says: withDescription('The goal, in one sentence.', textSchema(100)),
+  check: runResultCheckListSchema('The conditions that the page, or the end of the run, must meet.'),
+  ever: optionalField('If true, the goal is met if its conditions hold at any step of the run.', v.boolean()),
+  misses: optionalField(
+    'Reasons for missing the goal, each with `says` and `check`. The first reason whose checks pass is shown.',
+    limitedListSchema(
+      strictObjectSchema({
+        says: withDescription('The reason.', explanation),
+        check: runResultCheckListSchema('The conditions under which the reason is true.', 0),
+      }),
+      10,
+      'reasons',
+    ),
+  ),
+})
+
+const setting = strictObjectSchema({
+  name: withDescription('A field of `config`.', textSchema(40)),
+  label: withDescription('The label of the control.', textSchema(40)),
+  values: withDescription(
+    'The values to choose from.',
+    limitedListSchema(v.union([v.number(), v.boolean(), textSchema(20)], 'a number, a boolean or a text'), 7, 'values'),
+  ),
+})
+
+const task = strictObjectSchema({
+  goals: optionalField(
+    "The goals. The default is the goal of the stop's challenge.",
+    limitedListSchema(goal, limits.goals, 'goals'),
+  ),
+  how: optionalField('One sentence that names the control to use.', textSchema(120)),
+  hints: optionalField('The hints, in order.', limitedListSchema(explanation, 10, 'hints')),
+  success: optionalField('The reason why a solution works, shown when all goals are met.', explanation),
+  moves: optionalField(
+    'The number of actions after which the run continues to its end. The default is 1, or all moves of a challenge.',
+    integerSchema(1, 100),
+  ),
+  settings: optionalField(
+    'Fields of `config` that the student can set in the panel, each with `name`, `label` and `values`.',
+    limitedListSchema(setting, 4, 'settings'),
+  ),
+  solution: optionalField(
+    'A sample solution: `actions` to add or `config` fields to change in a run, or `at` for a page.',
+    strictObjectSchema({
+      actions: optionalField(
+        "The actions to add. Without `at_step`, they happen one after another at the task's step.",
+        limitedListSchema(v.looseObject({}), 100, 'actions'),
+      ),
+      config: optionalField('The fields of `config` to change.', v.looseObject({})),
+      at: optionalField('The settings of the page.', textSchema(2_000)),
+    }),
+  ),
+})
+
+export const lectureKeyStepSchema = strictObjectSchema({
+  ...keyStepSchema.entries,
+  at: optionalField(
+    'In a run, the step to show, as in the key steps of a scenario. On a page, the part of the URL after the name of the page. For a practice problem, its seed (by default, each student gets a new problem).',
+    textSchema(2_000),
+  ),
+  check: v.optional(
+    runResultCheckListSchema('Conditions that the run or page must meet for the headline to be true.', 0),
+    [],
+  ),
+  body: optionalField('The content below the headline. Only the screens of a text stop can have it.', body),
+  choices: optionalField(
+    'Makes the headline a question with these choices.',
+    v.pipe(limitedListSchema(choice, limits.choices, 'choices'), v.minLength(2, 'at least 2 choices')),
+  ),
+  answer: optionalField('If true, the screen shows the answer to the question before it.', v.boolean()),
+  task: optionalField('Makes the headline a task, which the student solves by changing the run or page.', task),
+})

@@ -1,0 +1,58 @@
+import { evaluateChallengeGoal } from '../run/goal.ts'
+import type { Protocol } from '../run/protocol.ts'
+import { doAllResultChecksPass, type RunResultSnapshot } from '../run/resultSnapshot.ts'
+import type { ValidationFailure } from '../scenario/createExpectedGotError.ts'
+import { validateScenario } from '../scenario/parse.ts'
+import { type Scenario, toScenarioDocument, withScenarioFiles } from '../scenario/scenario.ts'
+import type { LectureTask, TaskGoal, TaskSolution } from './lectureKeyStep.ts'
+
+export interface TaskGoalVerdict {
+  readonly says: string
+  readonly met: boolean
+  /** The author's reason for a missed goal, if one of them is true of this attempt. */
+  readonly reason?: string | undefined
+}
+
+/** Fills in the goals, hints and solution from the scenario, if it is a challenge. */
+export function withChallengeDefaults(task: LectureTask, scenario: Scenario | undefined): LectureTask {
+  if (scenario?.goal === undefined) return task
+  const { goal, hints, solution } = scenario
+  const actions = solution?.map((action) => ({ ...action }))
+  return { goals: goal.parts, ...(hints && { hints }), ...(actions && { solution: { actions } }), ...task }
+}
+
+type Condition = Pick<TaskGoal, 'says' | 'check' | 'ever'>
+
+const toVerdicts = (goals: readonly TaskGoal[], holds: (condition: Condition) => boolean): TaskGoalVerdict[] =>
+  goals.map((goal) => ({ says: goal.says, met: holds(goal), reason: goal.misses?.find(holds)?.says }))
+
+export const evaluateTaskOnPage = (goals: readonly TaskGoal[], results: RunResultSnapshot): TaskGoalVerdict[] =>
+  toVerdicts(goals, (condition) => doAllResultChecksPass(condition, results))
+
+/** Runs the scenario once, and evaluates every goal and every reason for a miss. */
+export function evaluateTaskInRun<S, M, T, C>(
+  goals: readonly TaskGoal[],
+  protocol: Protocol<S, M, T, C>,
+  scenario: Scenario,
+  maxSteps: number,
+): TaskGoalVerdict[] {
+  const parts = goals.flatMap((goal): Condition[] => [goal, ...(goal.misses ?? [])])
+  const verdict = evaluateChallengeGoal(protocol, { ...scenario, goal: { says: '', parts } }, maxSteps)
+  return toVerdicts(goals, (condition) => verdict?.parts[parts.indexOf(condition)]?.met === true)
+}
+
+/** Returns the scenario with the changes of a sample solution. `step` is the step at which the task starts. */
+export function applyTaskSolution(
+  scenario: Scenario,
+  { actions = [], config }: TaskSolution,
+  step: number,
+  formats: Parameters<typeof validateScenario>[1],
+): { readonly ok: true; readonly scenario: Scenario } | ValidationFailure {
+  const added = actions.map((action, i) => ({ at_step: step + i, ...action }))
+  const document = toScenarioDocument(scenario)
+  const checked = validateScenario(
+    { ...document, config: { ...Object(document.config), ...config }, actions: [...scenario.actions, ...added] },
+    formats,
+  )
+  return checked.ok ? { ok: true, scenario: withScenarioFiles(checked.scenario, scenario.files) } : checked
+}

@@ -1,0 +1,48 @@
+import type { LectureFile } from '../engine/lecture/lectureSchema.ts'
+import { createExpectedGotError, type ValidationError } from '../engine/scenario/createExpectedGotError.ts'
+
+type FileStop = LectureFile['sections'][number]['stops'][number]
+
+/** Finds the fields of key steps that do not fit their kind of stop. The player would have to ignore them. */
+export function findKeyStepErrors({ scenario, page, text, practice, beats = [] }: FileStop, stopPath: string) {
+  const hasFigure = scenario !== undefined || page !== undefined
+  return beats.flatMap(({ at, check, body, choices, answer, task }, i): ValidationError[] => {
+    const path = `${stopPath}.beats[${i}]`
+    if (hasFigure && at === undefined) return [createExpectedGotError(`${path}.at`, 'a text', at)]
+    const { actions, config, at: solvedPage } = task?.solution ?? {}
+    const rules: readonly (readonly [isBroken: unknown, field: string, text: string])[] = [
+      [body && !text, 'body', 'only a stop with "text": true can have a body'],
+      [text && at, 'at', 'a text screen has no step to show'],
+      [practice && at && !/^\d{1,15}$/.test(at), 'at', 'expected the seed of a problem, such as "4821"'],
+      [!hasFigure && check.length > 0, 'check', 'only a run or a page has results to check'],
+      [!hasFigure && task, 'task', 'a task needs a run or a page'],
+      [practice && choices, 'choices', 'a practice problem cannot also be a question'],
+      [choices && !choices.some(({ correct }) => correct), 'choices', 'expected a choice with "correct": true'],
+      [
+        [choices, answer, task].filter(Boolean).length > 1,
+        '',
+        'expected at most one of "choices", "answer" and "task"',
+      ],
+      [page && task?.settings, 'task.settings', 'only a task in a run can have settings'],
+      [
+        page ? (actions ?? config) : solvedPage,
+        'task.solution',
+        'expected "at" for a page, or "actions" and "config" for a run',
+      ],
+    ]
+    return rules
+      .filter(([isBroken]) => isBroken)
+      .map(([, field, text]) => ({ path: field === '' ? path : `${path}.${field}`, text }))
+  })
+}
+
+export function findAnswersWithoutQuestion({ sections }: Pick<LectureFile, 'sections'>): ValidationError[] {
+  return sections.flatMap(({ stops }, i) => {
+    const screens = stops.flatMap(({ beats = [] }, j) =>
+      beats.map((keyStep, k) => ({ ...keyStep, path: `sections[${i}].stops[${j}].beats[${k}].answer` })),
+    )
+    return screens
+      .filter(({ answer }, k) => answer && !screens[k - 1]?.choices && !screens[k - 1]?.answer)
+      .map(({ path }) => ({ path, text: 'an answer must follow a question in the same section' }))
+  })
+}

@@ -1,0 +1,10 @@
+import type { PageResultsCalculator } from '../resultCalculators.ts'
+import type { LiveTopicId } from './liveTopic.ts'
+import { createLiveUrlCodec } from './liveUrlState.ts'
+import { LIVE_TOPICS } from './startLiveSession.ts'
+
+/** The gauges of a live system never stop changing, so a lecture can check only its settings. */
+export function createLivePageResultsCalculator(topic: LiveTopicId): PageResultsCalculator {
+  const codec = createLiveUrlCodec(LIVE_TOPICS[topic])
+  return async (urlState) => codec.read(urlState)
+}
