@@ -87,8 +87,8 @@ test('the PowerPoint file has one slide for each screen, and opens in LibreOffic
     expect(await textOf(`ppt/slides/slide${i + 1}.xml`)).toContain(headline)
   expect(await textOf('ppt/notesSlides/notesSlide2.xml')).toContain(NOTES)
   expect(Object.keys(parts).filter((name) => name.endsWith('.png'))).toHaveLength(3)
-  // At this size per figure, a lecture of 80 screens stays under 15 MB.
-  expect(content.length / 3).toBeLessThan(15e6 / 80)
+  // At this size per figure, a lecture of 85 screens stays under 15 MB.
+  expect(content.length / 3).toBeLessThan(15e6 / 85)
 
   test.skip(
     !isInstalled('soffice', '--version') || !isInstalled('pdftotext', '-v'),

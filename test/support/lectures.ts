@@ -6,7 +6,11 @@ import { publicScenarioNames, publicText } from './scenarios.ts'
 
 const FOLDER = new URL('../../public/lectures/', import.meta.url)
 
-export const LECTURE_IDS = readdirSync(FOLDER).map((file) => file.replace('.json', ''))
+/** The two lectures of the course. */
+export const LECTURE_IDS = ['lecture-1', 'lecture-2']
+
+/** Every built-in lecture file: the two lectures and the chapters. */
+export const LECTURE_AND_CHAPTER_IDS = readdirSync(FOLDER).map((file) => file.replace('.json', ''))
 
 /** Reads a built-in lecture, with the key steps of every stop. */
 export async function publicLecture(id: string) {

@@ -7,7 +7,7 @@ import { PROBLEM_TYPES } from '../../../src/problems/problemTypes.ts'
 import { findStepByEventHash } from '../../../src/store/url/eventHash.ts'
 import { type ParsedLink, parseLink } from '../../../src/store/url/link.ts'
 import { resolveLink } from '../../../src/store/url/resolveLink.ts'
-import { LECTURE_IDS } from '../../support/lectures.ts'
+import { LECTURE_AND_CHAPTER_IDS } from '../../support/lectures.ts'
 import { publicScenario, withPublicFiles } from '../../support/scenarios.ts'
 import { checkLabPage } from './labPages.ts'
 import { linksOf } from './links.ts'
@@ -36,7 +36,7 @@ export async function checkAppUrls(page: Page): Promise<string[]> {
 
 /** Tries the routes in the app's order: the home page, a lecture, the Practice page, a page of a lab, and a run. */
 async function checkAppPath(path: string): Promise<readonly string[]> {
-  if (path === '/' || LECTURE_IDS.includes(path.slice(1))) return []
+  if (path === '/' || LECTURE_AND_CHAPTER_IDS.includes(path.slice(1))) return []
   const [, labId, pageId = '', ...rest] = path.split('/')
   if (labId === 'practice') {
     const route = parsePracticeRoute(path.slice('/practice'.length), PROBLEM_TYPES)
