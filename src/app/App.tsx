@@ -1,6 +1,7 @@
 import { Suspense } from 'react'
 import { findLabById, LABS } from '../labs/registry.ts'
 import { isEmbedded, isLecturePreviewIframe } from '../store/embedded.ts'
+import { useCurrentLectureStopStore } from '../store/presentedStop.ts'
 import { useSession } from '../store/session/session.ts'
 import { useIsPresenting, useView } from '../store/view.ts'
 import { lazyComponent } from '../ui/lazyComponent.ts'
@@ -56,6 +57,8 @@ const EmbeddedPage = lazyComponent(async () => (await import('./embed/EmbeddedPa
 const LabPage = lazyComponent(async () => (await loadLabRunPage()).LabRunPage)
 const LabPageHost = lazyComponent(async () => (await import('./shell/LabPageHost.tsx')).LabPageHost)
 const LectureBar = lazyComponent(async () => (await import('./lecture/LectureNavigationBar.tsx')).LectureNavigationBar)
+const ActivityPanel = lazyComponent(async () => (await import('./lecture/activity/ActivityPanel.tsx')).ActivityPanel)
+const StudyFooter = lazyComponent(async () => (await import('./lecture/study/StudyFooter.tsx')).StudyFooter)
 const LayerPage = lazyComponent(async () => (await import('./layer/ProtocolLayerPage.tsx')).ProtocolLayerPage)
 
 const ExportDialog = lazyComponent(async () => (await import('./export/ExportDialog.tsx')).ExportDialog)
@@ -87,12 +90,13 @@ function AppShell() {
   const panes = layer?.views.panes.filter(({ id }) => id === 'Checks' || layer.lens.panes.includes(id))
   usePageTitle(page, lab)
   const isChoosingStep = useIsChoosingLectureStep() && page?.kind !== 'editor'
+  const { topic, hasActivity, isStudying } = useCurrentLectureStopStore()
   const dialog = useDialogs((dialogs) => dialogs.open)
   return (
     <div className={`${styles.app} ${presenting ? styles.presenting : ''}`}>
       {!presenting && (
         <div className={styles.top}>
-          <AppHeader lab={lab} page={page} views={views} />
+          <AppHeader lab={isStudying ? undefined : lab} page={page} views={isStudying ? undefined : views} />
           <Suspense>{isChoosingStep && <AddStepToLectureBar />}</Suspense>
         </div>
       )}
@@ -118,10 +122,17 @@ function AppShell() {
       {page?.kind === 'lab' && lab && (
         <Suspense fallback={<LoadingIndicator />}>
           <LabPageHost key={page.id} lab={lab} page={page} />
-          <LectureBar />
         </Suspense>
       )}
-      {!isMirror && <TourOverlay />}
+      <Suspense>{hasActivity && <ActivityPanel />}</Suspense>
+      <Suspense>
+        {isStudying ? (
+          <StudyFooter />
+        ) : (
+          (page?.kind === 'lab' || (page?.kind === 'practice' && topic !== undefined)) && <LectureBar />
+        )}
+      </Suspense>
+      {!isMirror && !isStudying && <TourOverlay />}
       <FileDropZone />
       <KeyboardShortcuts />
       <CommandPalette

@@ -1,12 +1,12 @@
 import { create } from 'zustand'
-import type { ScenarioKeyStep } from '../engine/scenario/scenario.ts'
+import type { LectureKeyStep } from '../engine/lecture/lectureKeyStep.ts'
 
 /**
  * The key steps of a lecture for a page without a run, such as a calculator. Each key step's `at` holds the page's
  * settings.
  */
 interface PresentedPageKeySteps {
-  readonly keySteps: readonly ScenarioKeyStep[]
+  readonly keySteps: readonly LectureKeyStep[]
   readonly currentIndex: number
   /** Opens a key step. Called when the user clicks its dot in the footer. */
   onSelect(index: number): void
@@ -17,7 +17,23 @@ interface PresentedStop {
   readonly topic: string | undefined
   /** The key steps, if the lecture is showing a page such as a calculator. Undefined if it is showing a run. */
   readonly page: PresentedPageKeySteps | undefined
+  /** The key step on screen, if it sets a task. Its headline and View options stay while the student changes the run. */
+  readonly task: LectureKeyStep | undefined
+  /** Whether a question or a task is shown beside the run or page. */
+  readonly hasActivity: boolean
+  /** Whether the page is in self-study mode, which hides the controls that the lecture has not asked for. */
+  readonly isStudying: boolean
 }
 
-/** The stop (one example in a lecture) that is on screen. Both fields are undefined outside a lecture. */
-export const useCurrentLectureStopStore = create<PresentedStop>()(() => ({ topic: undefined, page: undefined }))
+/** The stop (one example in a lecture) that is on screen. Its fields are undefined or false outside a lecture. */
+export const useCurrentLectureStopStore = create<PresentedStop>()(() => ({
+  topic: undefined,
+  page: undefined,
+  task: undefined,
+  hasActivity: false,
+  isStudying: false,
+}))
+
+export const useIsStudying = (): boolean => useCurrentLectureStopStore((stop) => stop.isStudying)
+
+export const useLectureTask = () => useCurrentLectureStopStore((stop) => stop.task)

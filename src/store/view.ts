@@ -2,7 +2,7 @@ import { createContext, use } from 'react'
 import { createStore } from 'zustand'
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address } from '../engine/kernel/role.ts'
-import type { LectureDocument } from '../engine/lecture/lecture.ts'
+import type { LectureDocument, LectureScreen } from '../engine/lecture/lecture.ts'
 import type { Sentence } from '../engine/record/stepNote.ts'
 import type { StackLayerView } from './layerLens.ts'
 import type { PaneId } from './paneId.ts'
@@ -17,8 +17,8 @@ export type PageRoute =
   | { readonly kind: 'practice'; readonly rest: string }
   /** The overview of a lecture. `id` is its URL path without the first slash. */
   | { readonly kind: 'lecture'; readonly id: string; readonly lecture: LectureDocument }
-  /** The title screen of a lecture's section. */
-  | { readonly kind: 'section'; readonly id: string; readonly lecture: LectureDocument; readonly section: number }
+  /** A screen of a lecture that has no figure: the title screen of a section, or a text screen. */
+  | { readonly kind: 'section'; readonly id: string; readonly lecture: LectureDocument; readonly screen: LectureScreen }
   | {
       readonly kind: 'lab'
       readonly lab: string

@@ -3,8 +3,9 @@ import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { getPageNavigationHandlers, type TimelineNavigationAction } from '../../store/player/pageStepHandlers.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { getNextStepForPlayback } from '../../store/player/stops.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { canShowSummary, showSummary } from '../../store/summary.ts'
-import { doesArrowKeyChangeLectureScreen, stepThroughLecture } from '../lecture/lectureStore.ts'
+import { doesArrowKeyChangeLectureScreen, replayLectureScreen, stepThroughLecture } from '../lecture/lectureStore.ts'
 import {
   type AppCommand,
   createActiveRunPredicate,
@@ -64,6 +65,10 @@ function withLectureNavigation(direction: -1 | 1, steps: CommandBehavior): Comma
       (direction > 0 && player().isWaitingForRecording()),
   }
 }
+
+/** In self-study mode, playback would run past the next question and reveal its answer. */
+const togglePlayback = () =>
+  useCurrentLectureStopStore.getState().isStudying ? replayLectureScreen() : player().toggle()
 
 const milestones = () => getActiveRun()?.recording.milestones ?? []
 
@@ -130,7 +135,7 @@ export const stepCommands: readonly AppCommand[] = [
       run: () => player().backInOtherMode(),
       enabled: () => hasKeySteps() && cursor() > 0,
     },
-    play: { title: 'Play or pause', keys: [' '], ...onPageOrRun('play', () => player().toggle(), hasSteps) },
+    play: { title: 'Play or pause', keys: [' '], ...onPageOrRun('play', togglePlayback, hasSteps) },
     'next-event': {
       title: 'Next event, even if it changes nothing',
       keys: ['>'],

@@ -1,4 +1,5 @@
 import { type LectureDocument, listLectureScreens } from '../../engine/lecture/lecture.ts'
+import { listSolutionNotes } from '../lecture/activity/solutionNotes.ts'
 import { findKeyStepOfScreen, formatLectureBreadcrumb } from '../lecture/lectureScreens.ts'
 import { openScreenCaptureIframe } from './captureFrame.ts'
 import type { ExportedScreen } from './exportedScreen.ts'
@@ -33,7 +34,8 @@ export async function captureLecture<Picture>(
         throw new Error(`screen ${i + 1} (“${topic}”) could not be drawn: ${error.message}`)
       })
       const { headline, highlights, picture, altText } = await progress.unlessCanceled(captured)
-      const { question, notes } = keyStep
+      const { question } = keyStep
+      const notes = [keyStep.notes, ...listSolutionNotes(keyStep)].filter(Boolean).join(' ') || undefined
       exported.push({ topic, headline, highlights, question, notes, picture: await convert(picture), altText })
     }
   } finally {

@@ -64,6 +64,8 @@ export async function captureShownScreen(title: string): Promise<CapturedScreen>
   const headline = narration?.nextElementSibling?.textContent || title
   const highlights = findHeadlineHighlights(narration, headline)
   const parts = findContentParts(main, [...main.querySelectorAll(FRAME_SELECTOR), ...(narration ? [narration] : [])])
+  parts.push(...document.querySelectorAll('[data-activity] > div'))
+  if (parts.length === 0 && main.matches('[data-text-screen]')) parts.push(...main.querySelectorAll('[role="group"]'))
   if (parts.length === 0) throw new Error('this page has no figure.')
   const area = unionOfRects(
     parts.map((part) => getElementRectInViewport(part)),
@@ -79,7 +81,7 @@ function findContentParts(element: Element, omitted: readonly Element[]): Elemen
   if (omitted.some((part) => element.contains(part)) || getComputedStyle(element).display === 'contents')
     return [...element.children].flatMap((child) => findContentParts(child, omitted))
   const { width, height } = element.getBoundingClientRect()
-  const hasContent = element.textContent !== '' || element.matches('svg, canvas, :has(svg, canvas)')
+  const hasContent = element.textContent !== '' || element.matches('svg, canvas, img, :has(svg, canvas, img)')
   return width > 1 && height > 1 && hasContent ? [element] : []
 }
 
@@ -93,7 +95,8 @@ function describePicture(main: Element, picture: SvgImage): string {
   const description = figure?.ariaLabel?.replace(/\. Use the .*|\.$/s, '')
   const run = isRunPageOpen() ? getVisibleRun() : undefined
   const details = run === undefined ? [describeText(picture)] : describeRun(main, run)
-  return [description && `${description}.`, ...details].filter(Boolean).join(' ') || 'A figure.'
+  const image = main.querySelector('img')?.alt
+  return [description && `${description}.`, image, ...details].filter(Boolean).join(' ') || 'A figure.'
 }
 
 function describeRun(main: Element, { frame, protocol }: LoadedRun): string[] {

@@ -36,6 +36,8 @@ export function convertDomToSvg(element: Element, origin: Origin): SVGElement {
     group.append(copy)
   } else if (element instanceof HTMLCanvasElement) {
     if (width > 0) group.append(createSvgElement('image', { x, y, width, height, href: element.toDataURL() }))
+  } else if (element instanceof HTMLImageElement) {
+    group.append(createSvgElement('image', { x, y, width, height, href: element.src }))
   } else {
     if (style.visibility === 'visible')
       for (const box of element.getClientRects())

@@ -2,6 +2,7 @@ import { Download, MessageCircleQuestion, Monitor, Settings2 } from 'lucide-reac
 import { Suspense, useRef } from 'react'
 import { setPredictMode, useIsInPredictMode } from '../../features/predict/quizControls.ts'
 import type { LabViews, LabWithContents } from '../../labs/lab.ts'
+import { useIsStudying } from '../../store/presentedStop.ts'
 import { useSession } from '../../store/session/session.ts'
 import type { PageRoute } from '../../store/view.ts'
 import { BREAKPOINTS } from '../../ui/breakpoints.ts'
@@ -26,6 +27,10 @@ const LectureEditorToolbar = lazyComponent(
   async () => (await import('../lecture/editor/components/LectureEditorToolbar.tsx')).LectureEditorToolbar,
 )
 
+const StudiedLectureTitle = lazyComponent(
+  async () => (await import('../lecture/study/StudiedLectureTitle.tsx')).StudiedLectureTitle,
+)
+
 /** The problem type that the Practice button opens, by topic ID. Core topics have several types and are not listed. */
 const PROBLEM_TYPE_OF_TOPIC: Readonly<Record<string, string>> = {
   spark: 'spark-stages',
@@ -43,16 +48,17 @@ interface Props {
 /** The bar at the top of every page: navigation on the left, commands on the right. */
 export function AppHeader({ lab, page, views }: Props) {
   const isRun = lab !== undefined && page === undefined
-  const isLabPage = page?.kind === 'lab'
+  const isStudying = useIsStudying()
+  const isLabPage = page?.kind === 'lab' && !isStudying
   const isPractice = page?.kind === 'practice'
-  const isShareable = isRun || isLabPage || isPractice
+  const isShareable = isRun || isLabPage || isPractice || isStudying
   const topic = useCurrentTopic()
   const problemType = topic && PROBLEM_TYPE_OF_TOPIC[topic.id]
   const offersPractice = lab ? topic?.isCore || problemType !== undefined : page?.kind !== 'editor'
   const isChallenge = useSession(({ opened }) => opened?.scenario.goal !== undefined)
   const hasSettings = views !== undefined && !isChallenge
   // On a phone, the scenario's title needs the whole bar.
-  const isFolded = useMediaQuery(BREAKPOINTS.phone) && lab !== undefined
+  const isFolded = useMediaQuery(BREAKPOINTS.phone) && (lab !== undefined || isStudying)
   const mainMenuButton = useRef<HTMLButtonElement>(null)
   const topicsMenu = useFoldedMenu(mainMenuButton, isFolded)
   const settingsMenu = useFoldedMenu(mainMenuButton, isFolded)
@@ -68,6 +74,7 @@ export function AppHeader({ lab, page, views }: Props) {
       </a>
       <NavigationMenus page={page} topicsMenu={topicsMenu} />
       {lab && <ScenarioPicker lab={lab} page={page} />}
+      <Suspense>{isStudying && <StudiedLectureTitle />}</Suspense>
       {hasSettings && <SettingsMenu views={views} menu={settingsMenu} />}
       <Suspense>{page?.kind === 'editor' && <LectureEditorToolbar placement="header" />}</Suspense>
       <span className={styles.tools}>

@@ -5,6 +5,7 @@ import { setPredictMode, useIsInPredictMode } from '../../features/predict/quizC
 import type { Lab } from '../../labs/lab.ts'
 import { findLabById } from '../../labs/registry.ts'
 import { openComparisonPage } from '../../store/compareSide.ts'
+import { useIsStudying } from '../../store/presentedStop.ts'
 import type { PageRoute } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { userManualUrl } from '../../ui/manualUrl.ts'
@@ -42,6 +43,13 @@ const SHARE_PROBLEM_ITEMS: readonly MenuItem[] = [
   dialogItem('Show a QR code (R)', 'qr'),
 ]
 
+const SHARE_STOP_ITEMS: readonly MenuItem[] = [
+  {
+    label: 'Copy link to this stop',
+    run: () => void import('../lecture/study/studyLecture.ts').then((loaded) => loaded.copyLinkToStudiedStop()),
+  },
+]
+
 const PRESENT_ITEM: MenuItem = { label: 'Present (P)', run: enterPresenterMode }
 
 const PAGE_ITEMS: readonly MenuItem[] = [
@@ -70,6 +78,7 @@ const renderSection = (items: readonly MenuItem[]) => (
 
 function useShareItems(page: PageRoute | undefined): readonly MenuItem[] {
   const lab = useLabWithContents(page?.kind === 'lab' ? findLabById(page.lab) : undefined)
+  if (useIsStudying()) return SHARE_STOP_ITEMS
   if (page?.kind !== 'lab') return page === undefined ? SHARE_ITEMS : SHARE_PROBLEM_ITEMS
   const entry = findById(lab?.pages ?? [], page.id)
   if (!entry?.isLive) return SHARE_PAGE_ITEMS

@@ -1,12 +1,13 @@
-import { Download, Link, Pencil, Play } from 'lucide-react'
-import { useMemo } from 'react'
+import { BookOpen, Download, Link, Pencil, Play } from 'lucide-react'
 import { countNonOptionalLectureStops, type LectureDocument, listLectureScreens } from '../../engine/lecture/lecture.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import { type PageRoute, setPresenterMode } from '../../store/view.ts'
+import { mainView, type PageRoute, setPresenterMode } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { openLectureExport } from '../export/openLectureExport.ts'
+import { findLectureStudyProgress, type LectureStudyProgress, useStudyProgress } from '../progress/studyProgress.ts'
+import { addHistoryEntry } from '../routing/links.ts'
 import { editLecture } from './editor/openDraft.ts'
 import styles from './LecturePage.module.css'
 import { LectureSectionOverview } from './LectureSectionOverview.tsx'
@@ -14,6 +15,9 @@ import { copyLectureLink } from './lectureLink.ts'
 import { countScreensBefore, withLectureStopIncluded } from './lectureScreens.ts'
 import { useLecture } from './lectureStore.ts'
 import { openLectureAt, presentLecture } from './presentLecture.ts'
+import { formatStudyProgressId } from './study/recordStudy.ts'
+import { studyLecture } from './study/studyLecture.ts'
+import { listStudyStops } from './study/studyStops.ts'
 
 /** The overview of a lecture: its sections and stops, and the buttons to present, edit, share and export it. */
 export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lecture' }> }) {
@@ -23,9 +27,23 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
   const current = open.id === id ? open.screen : undefined
   const screens = listLectureScreens(lecture)
   const isStarted = current !== undefined && countScreensBefore(lecture, current) > 0
-  useTimelineKeyboardShortcuts(
-    useMemo(() => ({ forward: () => continueLecture(lecture, current) }), [lecture, current]),
-  )
+  const isChapter = id.startsWith('chapter-')
+  const stops = listStudyStops(lecture)
+  const progress = useStudyProgress((all) => findLectureStudyProgress(all, formatStudyProgressId(id, lecture.title)))
+  const finished = new Set(stops.filter(({ key }) => progress?.finished.includes(key)).map(({ stop }) => stop))
+  const finishedCount = finished.size
+  const study = (stopNumber?: number) => {
+    addHistoryEntry()
+    void studyLecture(id, lecture, stopNumber)
+  }
+  const openStop = (section: number, stop: number) => {
+    const index = stops.findIndex(({ screen }) => screen.section === section && screen.stop === stop)
+    if ((isChapter || progress) && index >= 0) study(index + 1)
+    else openLectureAt(lecture, { section, stop, keyStep: 0 })
+  }
+  useTimelineKeyboardShortcuts({
+    forward: () => (isChapter && !mainView.getState().presenting ? study() : continueLecture(lecture, current)),
+  })
   const setIncluded = (section: number, stop: number, isIncluded: boolean) =>
     useLecture.setState({ id, lecture: withLectureStopIncluded(lecture, section, stop, isIncluded), screen: current })
   return (
@@ -39,13 +57,22 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
             {formatCount(countNonOptionalLectureStops(lecture), 'stop')}, {formatCount(screens.length, 'screen')}. A
             stop is one run or page. Each press of → shows the next screen.
           </p>
+          {progress && <StudyResult lecture={lecture} progress={progress} finishedCount={finishedCount} />}
         </div>
         <div className={styles.actions}>
-          <Button weight="solid" onClick={() => presentLecture(lecture)}>
+          <Button weight={isChapter ? 'solid' : 'plain'} onClick={() => study()}>
+            <BookOpen size={16} />
+            {finishedCount === 0
+              ? 'Study on your own'
+              : finishedCount < stops.length
+                ? 'Continue studying'
+                : 'Study again'}
+          </Button>
+          <Button weight={isChapter ? 'plain' : 'solid'} onClick={() => presentLecture(lecture)}>
             <Play size={16} fill="currentColor" />
             Present
           </Button>
-          {isStarted && (
+          {isStarted && !isChapter && (
             <Button onClick={() => presentLecture(lecture, current)}>
               Continue at screen {Math.min(countScreensBefore(lecture, current) + 1, screens.length)}
             </Button>
@@ -69,13 +96,34 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
           key={i}
           section={section}
           number={i + 1}
+          finished={finished}
           screenCount={screens.filter((screen) => screen.section === i).length}
           currentStop={current?.section === i ? current.stop : undefined}
-          onOpen={(stop) => openLectureAt(lecture, { section: i, stop, keyStep: 0 })}
+          onOpen={(stop) => openStop(i, stop)}
           onInclude={(stop, isIncluded) => setIncluded(i, stop, isIncluded)}
         />
       ))}
     </main>
+  )
+}
+
+function StudyResult(props: { lecture: LectureDocument; progress: LectureStudyProgress; finishedCount: number }) {
+  const stops = listStudyStops(props.lecture)
+  const answers = stops
+    .flatMap(({ stop }) => stop.beats)
+    .flatMap(({ claim, choices = [] }) =>
+      choices.filter(({ text }) =>
+        props.progress.answers.some(({ question, choice }) => question === claim && choice === text),
+      ),
+    )
+  const correctCount = answers.filter(({ correct }) => correct).length
+  return (
+    <p className={styles.result}>
+      You have finished {props.finishedCount} of {formatCount(stops.length, 'stop')}.
+      {answers.length > 0 &&
+        ` Your first answer was correct in ${correctCount} of ${formatCount(answers.length, 'question')}.`}{' '}
+      <a href="#/">All chapters</a>
+    </p>
   )
 }
 

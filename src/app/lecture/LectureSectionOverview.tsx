@@ -1,3 +1,4 @@
+import { Check } from 'lucide-react'
 import { useState } from 'react'
 import type { LectureSection, LectureStop } from '../../engine/lecture/lecture.ts'
 import { formatCount } from '../../engine/text/plural.ts'
@@ -8,6 +9,8 @@ interface LectureSectionOverviewProps {
   readonly section: LectureSection
   readonly number: number
   readonly screenCount: number
+  /** The stops that the student has finished in self-study mode. */
+  readonly finished: ReadonlySet<LectureStop>
   /** The index of the stop that was shown last. */
   readonly currentStop: number | undefined
   onOpen(stop: number): void
@@ -16,7 +19,7 @@ interface LectureSectionOverviewProps {
 
 /** One section in a lecture's overview: a card for each default stop, and a list of the optional stops. */
 export function LectureSectionOverview(props: LectureSectionOverviewProps) {
-  const { section, number, screenCount, currentStop, onOpen, onInclude } = props
+  const { section, number, screenCount, finished, currentStop, onOpen, onInclude } = props
   // Ticking an optional stop includes it in the lecture. The stop still stays in the list of optional stops, so that
   // its checkbox keeps the focus and can be cleared again.
   const [wasOptional] = useState(() => section.stops.map(({ optional }) => optional === true))
@@ -37,7 +40,12 @@ export function LectureSectionOverview(props: LectureSectionOverviewProps) {
             .filter(({ stop }) => !stop.optional)
             .map(({ stop, index }) => (
               <li key={index}>
-                <StopCard stop={stop} isCurrent={index === currentStop} onOpen={() => onOpen(index)} />
+                <StopCard
+                  stop={stop}
+                  isFinished={finished.has(stop)}
+                  isCurrent={index === currentStop}
+                  onOpen={() => onOpen(index)}
+                />
               </li>
             ))}
         </ol>
@@ -72,7 +80,14 @@ export function LectureSectionOverview(props: LectureSectionOverviewProps) {
 const formatStopDetails = ({ beats, slides }: LectureStop): string =>
   [formatCount(beats.length, 'screen'), slides].filter(Boolean).join(' · ')
 
-function StopCard({ stop, isCurrent, onOpen }: { stop: LectureStop; isCurrent: boolean; onOpen: () => void }) {
+interface StopCardProps {
+  readonly stop: LectureStop
+  readonly isCurrent: boolean
+  readonly isFinished: boolean
+  onOpen(): void
+}
+
+function StopCard({ stop, isCurrent, isFinished, onOpen }: StopCardProps) {
   return (
     <button type="button" className={styles.stop} aria-current={isCurrent ? 'step' : undefined} onClick={onOpen}>
       <span className={styles.frame}>
@@ -81,7 +96,12 @@ function StopCard({ stop, isCurrent, onOpen }: { stop: LectureStop; isCurrent: b
           fallback={<span>{stop.page === undefined ? 'Run' : 'Interactive page'}</span>}
         />
       </span>
-      <b>{stop.title}</b>
+      <b>
+        {isFinished && (
+          <Check className={styles.finished} size={15} strokeWidth={3} role="img" aria-label="Finished:" />
+        )}
+        {stop.title}
+      </b>
       {stop.question && <span>{stop.question}</span>}
       <small>{formatStopDetails(stop)}</small>
     </button>

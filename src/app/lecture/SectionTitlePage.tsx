@@ -4,6 +4,7 @@ import { PresenterFooter } from '../presenter/PresenterFooter.tsx'
 import frame from '../presenter/PresenterFrame.module.css'
 import { stepThroughLecture } from './lectureStore.ts'
 import styles from './SectionTitlePage.module.css'
+import { TextScreenPage } from './TextScreenPage.tsx'
 
 /** A longer list of stops is split into two columns. */
 const MAX_STOPS_IN_ONE_COLUMN = 10
@@ -11,16 +12,17 @@ const MAX_STOPS_IN_ONE_COLUMN = 10
 /** A title screen has nothing to play, so Space continues the lecture. */
 const STEP_HANDLERS = { play: () => stepThroughLecture(1) }
 
-/** The title screen of a section. It tells the class the topic and the stops that follow. */
+/** The title screen of a section. It tells the class the topic and the stops that follow. A text screen shares its route. */
 export function SectionTitlePage({ page }: { page: Extract<PageRoute, { kind: 'section' }> }) {
   useTimelineKeyboardShortcuts(STEP_HANDLERS)
-  const { lecture } = page
-  const section = lecture.sections[page.section]
+  const { lecture, screen } = page
+  if (screen.stop !== undefined) return <TextScreenPage lecture={lecture} screen={screen} />
+  const section = lecture.sections[screen.section]
   const presented = lecture.sections.filter((other) => other === section || other.stops.some((stop) => !stop.optional))
   if (section === undefined) return null
   const stops = section.stops.filter(({ optional }) => !optional)
   return (
-    <main className={frame.frame} tabIndex={-1} data-ready="true" data-projected data-section={page.section}>
+    <main className={frame.frame} tabIndex={-1} data-ready="true" data-projected data-section={screen.section}>
       <p className={frame.topic} data-topic-line>
         {[lecture.title, lecture.summary].filter(Boolean).join(' · ')}
       </p>

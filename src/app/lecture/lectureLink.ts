@@ -16,8 +16,8 @@ export function formatLecturePath(lecture: LectureDocument): string {
 }
 
 /** Copies the link to a lecture, unless the link is so long that the app would refuse to open it. */
-export function copyLectureLink(lecture: LectureDocument): void {
-  const path = formatLecturePath(lecture)
+export function copyLectureLink(lecture: LectureDocument, suffix = ''): void {
+  const path = formatLecturePath(lecture) + suffix
   if (path.length > MAX_LINK_LENGTH) {
     showErrorNotice('This lecture is too large for a link', ['Save the lecture as a file and share the file instead.'])
     return

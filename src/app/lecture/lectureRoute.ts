@@ -7,9 +7,12 @@ import { decompressFromUrl } from '../../store/url/urlCompression.ts'
 import type { PageRoute } from '../../store/view.ts'
 import type { LinkOpeningError } from '../routing/linkTarget.ts'
 import { navigateToPath } from '../routing/openPath.ts'
+import { getPathFromUrl } from '../routing/UrlWriter.ts'
 import { formatLecturePath } from './lectureLink.ts'
-import { USER_LECTURE_ID, useLecture } from './lectureStore.ts'
+import { lectureHasScreen } from './lectureScreens.ts'
+import { findLectureStopOfScreen, USER_LECTURE_ID, useLecture } from './lectureStore.ts'
 import { loadBuiltInLecture, parseLectureFileText, showLectureWarnings } from './loadLecture.ts'
+import { studyLecture } from './study/studyLecture.ts'
 import { syncLectureWithPage } from './syncLectureWithPage.ts'
 
 const LINK_PROBLEMS = {
@@ -25,19 +28,27 @@ const refuseLink = (...lines: string[]): LinkOpeningError => ({
 
 /**
  * Loads the page for a lecture's URL path. `/lecture-1` and `/lecture/~DATA` are overviews, and `/lecture-1/section-2`
- * is a title screen. `/lecture` is the user's own lecture that is open in this tab.
+ * is a title screen. `/lecture-1/section-2.3.1` is the first screen of a text stop, and `/lecture-1/study/7` starts
+ * self-study mode at stop 7. `/lecture` is the user's own lecture that is open in this tab.
  */
 export async function loadLectureRoute(path: string): Promise<PageRoute | LinkOpeningError> {
   syncLectureWithPage()
   if (path.length > MAX_LINK_LENGTH) return refuseLink(LINK_PROBLEMS.tooLarge)
-  const [, name = path.slice(1), sectionNumber] = /^\/(.*)\/section-(\d{1,3})$/.exec(path) ?? []
+  const [, name = path.slice(1), position, study, stopNumber] =
+    /^\/(.*)\/(?:section-(\d{1,3}(?:\.\d{1,3}\.\d{1,3})?)|(study)(?:\/(\d{1,3}))?)$/.exec(path) ?? []
   const open = useLecture.getState()
   const isOpen = open.id === name || (name === USER_LECTURE_ID && open.id.startsWith(`${USER_LECTURE_ID}/`))
   const id = isOpen ? open.id : name
   const lecture = (isOpen ? open.lecture : undefined) ?? (await loadLectureByName(name))
   if ('lines' in lecture) return lecture
-  const section = Number(sectionNumber) - 1
-  return section in lecture.sections ? { kind: 'section', id, lecture, section } : { kind: 'lecture', id, lecture }
+  const overview: PageRoute = { kind: 'lecture', id, lecture }
+  // Studying starts its own navigation, so the caller ignores the overview unless the stop does not exist.
+  if (study && getPathFromUrl().startsWith(path))
+    await studyLecture(id, lecture, stopNumber ? Number(stopNumber) : undefined)
+  const [section = -1, stop, keyStep = 0] = position?.split('.').map((number) => Number(number) - 1) ?? []
+  const screen = stop === undefined ? { section } : { section, stop, keyStep }
+  const hasNoFigure = stop === undefined || findLectureStopOfScreen(lecture, screen)?.text
+  return hasNoFigure && lectureHasScreen(lecture, screen) ? { kind: 'section', id, lecture, screen } : overview
 }
 
 async function loadLectureByName(name: string): Promise<LectureDocument | LinkOpeningError> {

@@ -1,8 +1,8 @@
 import { type LectureDocument, type LectureScreen, listLectureScreens } from '../../engine/lecture/lecture.ts'
-import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+import type { LectureKeyStep } from '../../engine/lecture/lectureKeyStep.ts'
 import { findLectureStopOfScreen } from './lectureStore.ts'
 
-export function findKeyStepOfScreen(lecture: LectureDocument, screen: LectureScreen): ScenarioKeyStep | undefined {
+export function findKeyStepOfScreen(lecture: LectureDocument, screen: LectureScreen): LectureKeyStep | undefined {
   return screen.stop === undefined ? undefined : findLectureStopOfScreen(lecture, screen)?.beats[screen.keyStep]
 }
 

@@ -21,6 +21,7 @@ const positionSchema = v.object({
     v.union([v.strictObject({ section: index, stop: index, keyStep: index }), v.strictObject({ section: index })]),
   ),
   isActive: v.boolean(),
+  isStudying: v.optional(v.boolean(), false),
   presenting: v.boolean(),
 })
 
@@ -35,11 +36,11 @@ let isLectureStored = false
 
 /** Stores the open lecture and the position in it for this browser tab, so that both survive a reload. */
 export function saveLecturePosition(): void {
-  const { id, lecture, screen, isActive } = useLecture.getState()
+  const { id, lecture, screen, isActive, isStudying } = useLecture.getState()
   if (lecture === undefined || !canUseStorage() || useImageCaptureStatus.getState().isCapturing) return
   try {
     if (lecture !== savedLecture) saveLecture(lecture)
-    const position = { id, screen, isActive, presenting: mainView.getState().presenting }
+    const position = { id, screen, isActive, isStudying, presenting: mainView.getState().presenting }
     if (isLectureStored) sessionStorage.setItem(LECTURE_POSITION_STORAGE_KEY, JSON.stringify(position))
   } catch {
     isLectureStored = false

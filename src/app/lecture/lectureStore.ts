@@ -5,6 +5,7 @@ import { lectureKeyStepsOf } from '../../store/player/lectureKeySteps.ts'
 import { getPageNavigationHandlers } from '../../store/player/pageStepHandlers.ts'
 import { isSteppingByKeySteps, usePlayer } from '../../store/player/player.ts'
 import { getNextStepForPlayback } from '../../store/player/stops.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
@@ -26,6 +27,8 @@ export interface LectureProgress {
   readonly screen: LectureScreen | undefined
   /** False after the user has left for the home page, an overview or the editor. */
   readonly isActive: boolean
+  /** Whether a student has opened the lecture in self-study mode. Presenter mode suspends that mode. */
+  readonly isStudying: boolean
   /** Whether the run or page of `screen` is still loading. */
   readonly isLoading: boolean
 }
@@ -35,10 +38,11 @@ export const useLecture = create<LectureProgress>()(() => ({
   lecture: undefined,
   screen: undefined,
   isActive: false,
+  isStudying: false,
   isLoading: false,
 }))
 
-export const leaveLecture = (): void => useLecture.setState({ isActive: false })
+export const leaveLecture = (): void => useLecture.setState({ isActive: false, isStudying: false })
 
 /** Returns the stop that a screen belongs to, or undefined for the title screen of a section. */
 export function findLectureStopOfScreen(lecture: LectureDocument, screen: LectureScreen): LectureStop | undefined {
@@ -59,6 +63,7 @@ export function isLectureScreenShown(): boolean {
   const stop = findLectureStopOfScreen(lecture, screen)
   // Return true for any section title screen, because the app also shows one in place of a stop that failed to load.
   if (page?.kind === 'section' || stop === undefined) return page?.kind === 'section'
+  if (page?.kind === 'practice') return stop.practice !== undefined && page.rest.split('/')[1] === stop.practice
   if (page !== undefined) return page.kind === 'lab' && `${page.lab}/${page.id}` === stop.page
   const opened = getRunOfMainSession()
   if (opened === undefined || stop.scenario === undefined) return false
@@ -80,9 +85,14 @@ export function doesArrowKeyChangeLectureScreen(direction: -1 | 1): boolean {
   if (!isInLecture()) return false
   const { page } = mainView.getState()
   const player = usePlayer.getState()
-  if (useLecture.getState().isLoading || page?.kind === 'section') return true
+  const { task, isStudying } = useCurrentLectureStopStore.getState()
+  if (useLecture.getState().isLoading || page?.kind === 'section' || task !== undefined) return true
   if (page !== undefined) {
-    return player.steppingMode === 'keySteps' || !getPageNavigationHandlers()?.[direction > 0 ? 'forward' : 'back']
+    return (
+      isStudying ||
+      player.steppingMode === 'keySteps' ||
+      !getPageNavigationHandlers()?.[direction > 0 ? 'forward' : 'back']
+    )
   }
   const run = getVisibleRun()
   if (run === undefined || isRunFollowingLectureKeySteps(run)) return true
@@ -90,7 +100,7 @@ export function doesArrowKeyChangeLectureScreen(direction: -1 | 1): boolean {
   return !player.isWaitingForRecording() && (getNextStepForPlayback(run) <= run.cursor || player.isPastKeySteps())
 }
 
-let stepper: ((direction: -1 | 0 | 1) => void) | undefined
+let stepper: ((direction: -1 | 0 | 1 | 'replay') => void) | undefined
 
 /** Registers the implementation of `stepThroughLecture`. It is loaded only when the first lecture is opened. */
 export function registerLectureStepHandler(step: typeof stepper): void {
@@ -99,6 +109,9 @@ export function registerLectureStepHandler(step: typeof stepper): void {
 
 /** Goes to the next (1) or previous (-1) screen of the lecture. Shows a notice at the end of the lecture. */
 export const stepThroughLecture = (direction: -1 | 1): void => stepper?.(direction)
+
+/** Animates the current screen's step again. In a task, plays the run to its end. */
+export const replayLectureScreen = (): void => stepper?.('replay')
 
 /** Returns from a changed run to the screen at which the lecturer left the lecture. */
 export const returnToLectureScreen = (): void => stepper?.(0)

@@ -3,6 +3,8 @@ import { showErrorNotice } from '../../store/notices.ts'
 import { mainView, setPresenterMode } from '../../store/view.ts'
 import { enterPresenterMode } from '../presenter/presenterMode.ts'
 import { addHistoryEntry } from '../routing/links.ts'
+import { useQuestionStates } from './activity/questionState.ts'
+import { countScreensBefore } from './lectureScreens.ts'
 import { USER_LECTURE_ID, useLecture } from './lectureStore.ts'
 import { findBuiltInLectureId } from './loadLecture.ts'
 import { showScreenOfOpenLecture } from './showScreenOfOpenLecture.ts'
@@ -25,6 +27,7 @@ function selectLecture(lecture: LectureDocument): void {
 /** Opens a screen of a lecture without switching to presenter mode. The Back button returns to the current page. */
 export function openLectureAt(lecture: LectureDocument, screen: LectureScreen): void {
   selectLecture(lecture)
+  useLecture.setState({ isStudying: false })
   addHistoryEntry()
   void showScreenOfOpenLecture(screen)
 }
@@ -35,6 +38,8 @@ export function presentLecture(lecture: LectureDocument, screen = listLectureScr
     showErrorNotice('This lecture has nothing to present', ['Include at least one stop.'])
     return
   }
+  // Another class must not see the votes of the previous one.
+  if (countScreensBefore(lecture, screen) === 0) useQuestionStates.setState({}, true)
   openLectureAt(lecture, screen)
   enterPresenterMode()
 }

@@ -21,7 +21,7 @@ export async function resumeLectureAfterReload(openUrl: () => Promise<void>): Pr
   const shownSection = page?.kind === 'section' && {
     id: page.id,
     lecture: page.lecture,
-    screen: { section: page.section },
+    screen: page.screen,
   }
   useLecture.setState({ isLoading: false, ...(shownSection && { ...shownSection, isActive: true }) })
   if (!isInLecture()) return

@@ -45,9 +45,11 @@ export async function showScreenOfOpenLecture(screen: LectureScreen): Promise<st
   useLecture.setState({ screen, isActive: true, isLoading: true })
   switchSteppingMode('keySteps')
   await navigateWithoutHistoryEntry(async (isCurrent) => {
-    const showTitle = () => showPageInMainView({ kind: 'section', id, lecture, section: screen.section })
+    const showTitle = () => showPageInMainView({ kind: 'section', id, lecture, screen: { section: screen.section } })
     try {
       if (stop === undefined) showTitle()
+      else if (stop.text) showPageInMainView({ kind: 'section', id, lecture, screen })
+      else if (stop.practice !== undefined) await showProblem(stop.practice, keyStep?.at, isCurrent)
       else if (stop.page === undefined) await showRun(stop, keyStep, isCurrent)
       else await showLabPage(stop.page, keyStep?.at ?? '', isCurrent)
     } catch (error) {
@@ -73,6 +75,12 @@ async function showLabPage(path: string, rest: string, isCurrent: () => boolean)
   // Load the page first, so that the audience does not see an empty screen.
   await findById(pages, id)?.load?.()
   if (isCurrent()) showPageInMainView({ kind: 'lab', lab, id, rest })
+}
+
+/** Without a seed, the student continues their last problem of this type, or gets a new one. */
+async function showProblem(type: string, seed: string | undefined, isCurrent: () => boolean): Promise<void> {
+  const { findSeedToContinue } = await import('../practice/practiceStore.ts')
+  if (isCurrent()) showPageInMainView({ kind: 'practice', rest: `/${type}/${seed || findSeedToContinue(type)}` })
 }
 
 async function showRun(stop: LectureStop, keyStep: ScenarioKeyStep | undefined, isCurrent: () => boolean) {

@@ -1,31 +1,45 @@
 import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
+import type { LectureKeyStep } from '../../engine/lecture/lectureKeyStep.ts'
 import { NOTICE_UNTIL_STEP_CHANGES, showInfoNotice, useNotices } from '../../store/notices.ts'
+import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { lectureKeyStepsOf } from '../../store/player/lectureKeySteps.ts'
 import { jumpToStep, pausePlayback, usePlayer } from '../../store/player/player.ts'
 import { listStepsVisitedInKeyStepMode } from '../../store/player/stops.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
-import { isRunPageOpen } from '../../store/view.ts'
+import { isRunPageOpen, mainView } from '../../store/view.ts'
+import { navigateToPath } from '../routing/openPath.ts'
+import { findQuestionOfScreen, stepThroughPoll } from './activity/questionState.ts'
 import { findAdjacentScreen, findKeyStepOfScreen, findScreenOutsideCurrentStop } from './lectureScreens.ts'
 import { isRunFollowingLectureKeySteps, LECTURE_END_TITLE, useLecture } from './lectureStore.ts'
 import { findStepOfKeyStep, showScreenOfOpenLecture } from './showScreenOfOpenLecture.ts'
 
 /** Goes to the next (1), previous (-1) or current (0) screen of the lecture. This implements `stepThroughLecture`. */
-export function stepToAdjacentScreen(direction: -1 | 0 | 1): void {
+export function stepToAdjacentScreen(direction: -1 | 0 | 1 | 'replay'): void {
   // Finish the animation to the current screen first, so that every key press moves by one screen.
   pausePlayback()
   const { lecture, screen, isLoading } = useLecture.getState()
   if (lecture === undefined || screen === undefined) return
   const run = isLoading || !isRunPageOpen() ? undefined : getRunOfMainSession()
   const isChanged = run !== undefined && (run.branch > 0 || lectureKeyStepsOf(run) === undefined)
-  // After a what-if, the lecturer still wants to show the rest of this stop.
-  if (direction === 0 || isChanged) return void showScreenOfOpenLecture(screen)
-  const target = findTarget(lecture, screen, run, direction)
+  const { task, isStudying } = useCurrentLectureStopStore.getState()
+  if (direction === 'replay') return run && replay(run, findKeyStepOfScreen(lecture, screen))
+  // After a what-if, the lecturer still wants to show the rest of this stop. In a task, changes are expected.
+  if (direction === 0 || (isChanged && !task)) return void showScreenOfOpenLecture(screen)
+  const question = mainView.getState().presenting ? findQuestionOfScreen(lecture, screen) : undefined
+  if (question && stepThroughPoll(question, direction)) return
+  let target = findTarget(lecture, screen, task ? undefined : run, direction)
+  // Self-study mode names the sections in its footer, so it skips their title screens.
+  if (isStudying && target !== undefined && target.stop === undefined)
+    target = findAdjacentScreen(lecture, target, direction)
   if (target === undefined) {
-    if (direction > 0) showInfoNotice(LECTURE_END_TITLE, [], { ...NOTICE_UNTIL_STEP_CHANGES, isBesideTopicLine: true })
+    if (direction > 0 && isStudying) navigateToPath(`/${useLecture.getState().id}`)
+    else if (direction > 0)
+      showInfoNotice(LECTURE_END_TITLE, [], { ...NOTICE_UNTIL_STEP_CHANGES, isBesideTopicLine: true })
     return
   }
-  if (run === undefined || target.section !== screen.section || target.stop !== screen.stop) {
+  if (run === undefined || task || target.section !== screen.section || target.stop !== screen.stop) {
     return void showScreenOfOpenLecture(target)
   }
   useNotices.getState().clearStepNotices()
@@ -34,6 +48,14 @@ export function stepToAdjacentScreen(direction: -1 | 0 | 1): void {
   if (step === undefined) void showScreenOfOpenLecture(target)
   else if (step === listStepsVisitedInKeyStepMode(run).find((next) => next > run.cursor)) usePlayer.getState().forward()
   else jumpToStep(step)
+}
+
+/** Animates from the previous key step to the current one, or from a task's current step to the end of the run. */
+function replay(run: LoadedRun, keyStep: LectureKeyStep | undefined): void {
+  const { cursor, length } = run
+  const { animateTo } = usePlayer.getState()
+  if (keyStep?.task && cursor < length) animateTo(length)
+  else animateTo(cursor, keyStepsOfRun(run).findLast(({ step }) => step < cursor)?.step ?? 0)
 }
 
 function findTarget(

@@ -30,7 +30,7 @@ export function syncLectureWithPage(): void {
 
 /** Tells the run page and the lab pages which key steps and topic line to show. */
 function publishScreen(): void {
-  const { lecture, screen, isLoading } = useLecture.getState()
+  const { lecture, screen, isLoading, isStudying } = useLecture.getState()
   const isShown = lecture !== undefined && screen !== undefined && isLectureScreenShown()
   // The previous screen keeps its headline until the next one replaces it.
   if (isLoading && !isShown) return
@@ -42,25 +42,32 @@ function publishScreen(): void {
   useCurrentLectureStopStore.setState({
     topic: isShown ? formatLectureBreadcrumb(lecture, screen) : undefined,
     page:
-      stop?.page === undefined || screen?.stop === undefined
+      stop === undefined || stop.scenario !== undefined || screen?.stop === undefined
         ? undefined
         : {
             keySteps: stop.beats,
             currentIndex: screen.keyStep,
             onSelect,
           },
+    // While a task loads, the previous run may still be open, and the task must not evaluate it.
+    task: current?.task && (!isLoading || current === useCurrentLectureStopStore.getState().task) ? current : undefined,
+    hasActivity: !stop?.text && Boolean(current?.choices ?? current?.answer ?? current?.task),
+    isStudying: isShown && isStudying && !mainView.getState().presenting,
   })
 }
 
 function onViewChange({ page, presenting }: ViewState, before: ViewState): void {
-  if (presenting !== before.presenting) saveLecturePosition()
+  if (presenting !== before.presenting) {
+    saveLecturePosition()
+    publishScreen()
+  }
   if (page === before.page) return
   const { screen, isLoading } = useLecture.getState()
   if (page?.kind === 'section') {
-    // The user has opened the URL of a title screen.
-    const { id, lecture, section } = page
-    if (!isLoading) useLecture.setState({ id, lecture, screen: { section }, isActive: true })
-  } else if (page !== undefined && page.kind !== 'lab' && screen !== undefined) leaveLecture()
+    // The user has opened the URL of a title screen or a text screen.
+    if (!isLoading) useLecture.setState({ id: page.id, lecture: page.lecture, screen: page.screen, isActive: true })
+  } else if (page !== undefined && page.kind !== 'lab' && screen !== undefined && !isLectureScreenShown())
+    leaveLecture()
   publishScreen()
 }
 
@@ -79,6 +86,7 @@ function followCursor(): void {
   // Ignore the steps that an animation passes through before it reaches a key step.
   if (isLoading || opened.branch > 0 || targetKeyStep !== opened.cursor) return
   const { beats } = keySteps.stop
+  if (beats[screen.keyStep]?.task) return
   const located = keyStepsOfRun(opened)
   const reached = located.findLast(({ step }) => step <= opened.cursor) ?? located[0]
   const keyStep = reached === undefined ? -1 : beats.indexOf(reached.definition)

@@ -3,6 +3,7 @@ import { useMemo } from 'react'
 import { hasEditedCode } from '../../narration/story/editDescription.ts'
 import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { usePlayer } from '../../store/player/player.ts'
+import { useIsStudying, useLectureTask } from '../../store/presentedStop.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { isInLecture, returnToLectureScreen, useLecture } from '../lecture/lectureStore.ts'
@@ -14,10 +15,12 @@ import styles from './WhatIfStrip.module.css'
 /** Shows the user's changes or the question that the screen answers, and leads back to the lesson. */
 export function WhatIfStrip({ opened }: { opened?: LoadedRun }) {
   const asked = useAskedQuestion()
+  const task = useLectureTask()
+  const lectureNoun = useIsStudying() ? 'chapter' : 'lecture'
   const isLecture = useLecture(isInLecture)
   // biome-ignore lint/correctness/useExhaustiveDependencies: the changes do not depend on the cursor
   const changes = useMemo(() => opened && describeChangesOfRun(opened), [opened?.recording, opened?.isRecording]) // oxlint-disable-line react-hooks/exhaustive-deps
-  if (asked === undefined && changes === undefined) return null
+  if (task !== undefined || (asked === undefined && changes === undefined)) return null
   const hasLesson = asked?.lessonPath ?? opened?.source.builtIn ?? (opened && findLessonToReturnTo(opened))
   const goBack = () => {
     forgetAskedQuestion()
@@ -33,7 +36,7 @@ export function WhatIfStrip({ opened }: { opened?: LoadedRun }) {
       </p>
       <button type="button" onClick={goBack} data-back-to-lesson>
         <Undo2 size={15} />
-        Back to the {isLecture ? 'lecture' : hasLesson ? 'lesson' : 'original run'}
+        Back to the {isLecture ? lectureNoun : hasLesson ? 'lesson' : 'original run'}
       </button>
       {/* A run gives the answer at its end. A page has no end. */}
       {opened === undefined && asked?.answer && (

@@ -4,15 +4,15 @@ import { findById } from '../../engine/text/collections.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import type { PracticeProblem, ProblemType } from '../../problems/problem.ts'
 import { PROBLEM_TYPES } from '../../problems/problemTypes.ts'
+import { useIsStudying } from '../../store/presentedStop.ts'
 import { setPresenterMode, useIsPresenting } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { NewProblemButton } from './NewProblemButton.tsx'
 import styles from './PracticePage.module.css'
 import { PracticeProblemView } from './PracticeProblemView.tsx'
 import { ProblemTypeList } from './ProblemTypeList.tsx'
-import { findProblemTypeProgress } from './practiceProgress.ts'
 import { formatProblemPath, parsePracticeRoute } from './practiceRoute.ts'
-import { chooseNewProblemSeed, syncPracticeWithOtherTabs, usePracticeProgress } from './practiceStore.ts'
+import { findSeedToContinue, syncPracticeWithOtherTabs, usePracticeProgress } from './practiceStore.ts'
 
 interface LoadedProblem {
   readonly type: ProblemType
@@ -27,6 +27,7 @@ export function PracticePage({ rest }: { rest: string }) {
   const seed = route.ok ? route.seed : undefined
   const loaded = useLoadedProblem(route.type, seed)
   const presenting = useIsPresenting()
+  const isStudying = useIsStudying()
   useEffect(syncPracticeWithOtherTabs, [])
   useEffect(() => {
     if (route.ok && route.seed === undefined) continuePractice(route.type)
@@ -37,7 +38,7 @@ export function PracticePage({ rest }: { rest: string }) {
   const isReady = !route.ok || (loaded !== undefined && loaded.type === route.type && loaded.seed === seed)
   return (
     <main className={styles.page} tabIndex={-1} data-page="practice" data-ready={isReady || undefined}>
-      {!presenting && <ProblemTypeList current={route.type} />}
+      {!presenting && !isStudying && <ProblemTypeList current={route.type} />}
       {presenting && (
         <Button
           weight="quiet"
@@ -68,9 +69,8 @@ function continuePractice(named: ProblemType | undefined): void {
   const progress = usePracticeProgress.getState()
   const type = named ?? findById(PROBLEM_TYPES, progress.types.at(-1)?.type) ?? PROBLEM_TYPES[0]
   if (type === undefined) return
-  const seed = findProblemTypeProgress(progress, type.id)?.seed ?? chooseNewProblemSeed(type.id)
   // The incomplete URL must not stay in the history, or the Back button would lead here again.
-  location.replace(`#${formatProblemPath(type.id, seed)}`)
+  location.replace(`#${formatProblemPath(type.id, findSeedToContinue(type.id))}`)
 }
 
 /** Loads a problem. Until it is loaded, returns the previous problem, so that the page does not flicker. */

@@ -1,7 +1,8 @@
 import { useEffect, useId, useMemo, useRef } from 'react'
-import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
+import { parseKeyStepHeadline, stripHeadlineMarkup } from '../../narration/story/keyStepClaims.ts'
 import { parseStudentAnswer } from '../../problems/marking.ts'
 import type { PracticeProblem, ProblemPartValue, ProblemType } from '../../problems/problem.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { NarrationWithoutAriaLive } from '../../ui/narration/Narration.tsx'
 import { AnswerForm } from './AnswerForm.tsx'
 import { GradedPracticeAnswer } from './GradedPracticeAnswer.tsx'
@@ -18,6 +19,7 @@ export function PracticeProblemView({ type, problem }: { type: ProblemType; prob
   const submitted = useMemo(() => readSubmittedValues(problem, answer), [problem, answer])
   const figure = useMemo(() => problem.draw(submitted), [problem, submitted])
   const heading = useRef<HTMLHeadingElement>(null)
+  const lectureHeadline = useCurrentLectureStopStore(({ page }) => page?.keySteps[page.currentIndex]?.claim)
   const taskId = useId()
   useEffect(() => {
     updatePracticeProgress((progress) => withLastOpenedProblem(progress, problem))
@@ -32,7 +34,7 @@ export function PracticeProblemView({ type, problem }: { type: ProblemType; prob
     <article className={styles.sheet} data-problem={`${type.id}/${problem.seed}`}>
       <div className={styles.task}>
         <h1 ref={heading} tabIndex={-1} aria-describedby={taskId} data-topic-line>
-          Practice · {type.title} · seed {problem.seed}
+          {lectureHeadline ? stripHeadlineMarkup(lectureHeadline) : `Practice · ${type.title}`} · seed {problem.seed}
         </h1>
         <div id={taskId}>
           <NarrationWithoutAriaLive sentence={parseKeyStepHeadline(headline, nodes)} toneOf={() => 'plain'} />

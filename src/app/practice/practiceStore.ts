@@ -3,6 +3,7 @@ import { DraftStore } from '../../store/drafts/DraftStore.ts'
 import { showInfoNotice } from '../../store/notices.ts'
 import {
   findPracticeAnswer,
+  findProblemTypeProgress,
   NO_PRACTICE_PROGRESS,
   type PracticeProgress,
   parsePracticeProgress,
@@ -41,6 +42,10 @@ export function resetPracticeProgress(): void {
     action: { label: 'Undo', run: () => updatePracticeProgress(() => before) },
   })
 }
+
+/** Returns the seed of the problem of this type that was open last, or else of a new problem. */
+export const findSeedToContinue = (type: string): number =>
+  findProblemTypeProgress(usePracticeProgress.getState(), type)?.seed ?? chooseNewProblemSeed(type)
 
 /** Returns the seed of a problem that is not open and that the student has not worked on. */
 export function chooseNewProblemSeed(type: string, openSeed?: number): number {

@@ -83,6 +83,6 @@ export function PresenterFooter({
 const MAX_LARGE_QUESTION_LENGTH = 60
 
 /** Runs the command of an arrow key, so that the buttons always act like the keys. */
-function runStepKey(key: 'ArrowLeft' | 'ArrowRight'): void {
+export function runStepKey(key: 'ArrowLeft' | 'ArrowRight'): void {
   stepCommands.find(({ keys, enabled }) => keys.includes(key) && enabled())?.run()
 }

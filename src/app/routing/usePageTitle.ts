@@ -34,7 +34,7 @@ function formatDocumentTitle(
   if (shown?.kind === 'practice') return undefined
   if (shown?.kind === 'lecture') return `${shown.lecture.title} · Clusterscope`
   if (shown?.kind === 'section') {
-    return `${shown.lecture.sections[shown.section]?.title} · ${shown.lecture.title} · Clusterscope`
+    return `${shown.lecture.sections[shown.screen.section]?.title} · ${shown.lecture.title} · Clusterscope`
   }
   const page = shown?.kind === 'lab' ? lab?.pages.find(({ id }) => id === shown.id)?.title : scenario
   const names = shown?.kind === 'home' || lab === undefined ? [] : [page, lab.title]

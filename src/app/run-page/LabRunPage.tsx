@@ -6,6 +6,7 @@ import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
 import { currentConclusion } from '../../store/player/keySteps.ts'
 import { useIsSteppingByKeySteps } from '../../store/player/player.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { usePresenterZoom } from '../../store/presenterZoom.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { getRunOfMainSession, useLoadedRun } from '../../store/session/session.ts'
@@ -91,7 +92,11 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   // Skip this warning when only one layer of the run is shown, because the key steps of the other layers would seem to
   // be missing.
   useUnreachedKeyStepWarning(isLayer ? undefined : opened)
-  const summaryTarget = useSummaryCardContainer(isLayer ? undefined : opened)
+  const { isStudying, hasActivity } = useCurrentLectureStopStore()
+  // The lecture explains its own screens, and a notice or summary could give away an answer.
+  const isGuided = isStudying || hasActivity
+  const showsControls = useView((view) => !isStudying || view.toggles.controls === true)
+  const summaryTarget = useSummaryCardContainer(isLayer || isGuided ? undefined : opened)
   const currentLab = useMemo(() => ({ views, scenarios: lab.scenarios ?? [] }), [views, lab.scenarios])
   const { scenario } = opened
   const { panes, open } = useSidePanes(views, scenario)
@@ -115,7 +120,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   const zoom = pageZoom * (isFullWidth ? FULL_WIDTH_ZOOM : presenting && panel ? ZOOM_BESIDE_PANEL : 1)
   const hasIntro = opened.cursor === 0 && revealsFuture && !panel && !logicalTime && views.intro?.isFor(opened)
   const Intro = hasIntro ? views.intro?.Screen : undefined
-  const hasConclusion = currentConclusion(opened) !== undefined
+  const hasConclusion = !hasActivity && currentConclusion(opened) !== undefined
   const editor = presenting ? undefined : views.editor
   const topicLine = (
     <BackToExerciseLink opened={opened}>
@@ -158,11 +163,11 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
                       <div className={styles.sentence}>
                         <StepNarration headline={diagramHeadline} opened={opened} />
                       </div>
-                      {said === undefined && !(presenting && isKeyStepMode) && (
+                      {said === undefined && !isGuided && !(presenting && isKeyStepMode) && (
                         <RunFailureNotice opened={opened} views={views} presenting={presenting} />
                       )}
                     </div>
-                    {!presenting && (
+                    {!presenting && showsControls && (
                       <div ref={setTarget} className={styles.actions} data-control>
                         {editor && <editor.OpenButton />}
                         {logicalTime && <MoreActionsMenu />}
@@ -202,7 +207,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
                 </div>
               )}
             </InvariantPortalTargetsContext>
-            {(presenting || !Intro) && (
+            {(presenting || !Intro) && !isStudying && (
               <div className={styles.timeline} data-part="timeline">
                 {presenting ? (
                   <PresenterBar />

@@ -7,7 +7,7 @@ import type { LabPageProps, LabWithContents } from '../../labs/lab.ts'
 import { findCourseTopic } from '../../labs/topics.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
-import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
+import { useCurrentLectureStopStore, useLectureTask } from '../../store/presentedStop.ts'
 import { type PageRoute, useIsPresenting } from '../../store/view.ts'
 import { LectureHeadlineContext } from '../../ui/narration/lectureClaimContext.ts'
 import { LabPageTopicContext } from '../../ui/page/LabPageFrame.tsx'
@@ -40,6 +40,11 @@ export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPage
   }, [entry])
   const claim = useKeyStepHeadline(page)
   const isKeyStep = useCurrentLectureStopStore((stop) => stop.page !== undefined)
+  const hidesControls = useCurrentLectureStopStore(
+    ({ isStudying, task, page }) =>
+      isStudying && !(page?.keySteps[page.currentIndex]?.show?.controls ?? task ?? entry?.isLive),
+  )
+  const isTask = useLectureTask() !== undefined
   const presenting = useIsPresenting()
   const topic = findCourseTopic(lab.id, page.id)?.title ?? lab.title
   return (
@@ -48,6 +53,8 @@ export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPage
       tabIndex={-1}
       data-page={`${page.lab}/${page.id}`}
       data-key-step={isKeyStep || undefined}
+      data-task={isTask || undefined}
+      data-controls-hidden={hidesControls || undefined}
       data-ready={Content ? 'true' : undefined}
     >
       <SharedSvgDefs />
@@ -72,11 +79,11 @@ export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPage
 
 /**
  * Returns the headline of the lecture's current key step. Returns undefined if the user has changed the page's
- * settings, or if the key step's checks fail. The checks can take seconds, so the headline is shown while they run.
+ * settings outside a task, or if the key step's checks fail. The checks can take seconds, so the headline is shown while they run.
  */
 function useKeyStepHeadline({ lab, id, rest }: LabPageRoute): Sentence | undefined {
   const current = useCurrentLectureStopStore(({ page }) => page?.keySteps[page.currentIndex])
-  const keyStep = current?.at === rest ? current : undefined
+  const keyStep = current?.at === rest || current?.task ? current : undefined
   const [refuted, setRefuted] = useState<ScenarioKeyStep>()
   useEffect(() => {
     if (keyStep === undefined || keyStep.check.length === 0) return

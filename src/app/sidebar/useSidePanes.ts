@@ -5,6 +5,7 @@ import { LOGICAL_TIME_EVENTS_PANE } from '../../features/logical-time/logicalTim
 import { useLogicalTimeSettings } from '../../features/logical-time/settings.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import { usePreferences } from '../../store/preferences.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { toggleOfPane, useSidebar } from '../../store/sidebar.ts'
 import { useIsPresenting, useView } from '../../store/view.ts'
 import { BREAKPOINTS } from '../../ui/breakpoints.ts'
@@ -24,6 +25,7 @@ interface SidePanes {
  */
 export function useSidePanes(views: LabViews, scenario: Scenario): SidePanes {
   const presenting = useIsPresenting()
+  const { hasActivity, isStudying } = useCurrentLectureStopStore()
   const isPrinting = useMediaQuery('print')
   const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
   const paneOfKeyStep = useView((view) => view.pane)
@@ -33,6 +35,8 @@ export function useSidePanes(views: LabViews, scenario: Scenario): SidePanes {
   const panes = useMemo(() => views.panes.filter(({ appliesTo }) => appliesTo?.(scenario) ?? true), [views, scenario])
   const find = (wanted: string | undefined) =>
     findById(panes, wanted) ?? panes.find(({ id }) => toggleOfPane(id) === wanted)
+  if (hasActivity) return { panes, open: undefined }
+  if (isStudying) return { panes, open: paneOfKeyStep === 'Code' ? find('Code') : undefined }
   if (presenting) return { panes, open: panes.find((pane) => pane.id === paneOfKeyStep && pane.showsInPresenterMode) }
   if (isPrinting) return { panes, open: find('State') }
   if (hasChosenEvents && (chosen ?? 'Events') === 'Events') return { panes, open: LOGICAL_TIME_EVENTS_PANE }

@@ -1,23 +1,15 @@
-import { create } from 'zustand'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { PhraseTable } from '../../engine/text/phraseTable.ts'
 import { jumpToStep, pausePlayback, usePlayer } from '../../store/player/player.ts'
 import { describeAllowedChallengeActions } from '../../store/session/allowedMoves.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { mainSession, useLoadedRun, useSession } from '../../store/session/session.ts'
+import { mainSession, useLoadedRun } from '../../store/session/session.ts'
 import { useIsPresenting } from '../../store/view.ts'
-import { Button } from '../../ui/controls/Button.tsx'
-import { InvariantStatusIcon } from '../../ui/invariants/InvariantStatusIcon.tsx'
 import { InFlightMessageList } from '../../ui/panes/InFlightMessageList.tsx'
 import { describeUserAction } from '../../ui/timeline/actionText.ts'
-import styles from './ChallengePane.module.css'
 import { type ChallengeAttempt, evaluateChallengeAttempt, listChallengeAttempts } from './evaluateAttempts.ts'
-
-/**
- * The number of hints revealed for each challenge, keyed by the text of its goal. The counts persist when the student
- * opens another run.
- */
-const useRevealedHints = create<Readonly<Record<string, number>>>()(() => ({}))
+import styles from './TaskPanel.module.css'
+import { TaskPanel } from './TaskPanel.tsx'
 
 /** For each action on a message in flight, the label of its item in the message's menu. */
 const MESSAGE_ACTIONS: PhraseTable = {
@@ -30,63 +22,55 @@ const MESSAGE_ACTIONS: PhraseTable = {
 /** Shows the goal of a challenge, the current branch's progress toward it, the attempts and the hints. */
 export function ChallengePane() {
   const opened = useLoadedRun()
-  const presenting = useIsPresenting()
-  const goal = opened?.scenario.goal
-  if (opened === undefined || goal === undefined) return null
+  if (opened?.scenario.goal === undefined) return null
+  const { scenario } = opened
   const attempt = evaluateChallengeAttempt(opened, opened.branch) as ChallengeAttempt
   const attempts = listChallengeAttempts(opened)
+  const failure = attempt.isOver ? 'This attempt does not reach the goal.' : undefined
   return (
-    <section className={styles.pane} aria-label="Challenge" data-projected={presenting || undefined}>
-      <div className={styles.part}>
-        <h2 className={styles.goal}>{goal.says}</h2>
-        <p className={styles.allowed}>At the end of the run, this must be true:</p>
-        <ul className={styles.conditions} aria-label="Conditions to meet by the end of the run">
-          {attempt.parts.map(({ says, met }) => {
-            const state = met ? 'holds' : attempt.isOver ? 'violated' : 'pending'
-            return (
-              <li key={says} data-met={met} className={styles[state]}>
-                <InvariantStatusIcon state={state} />
-                {says}
-                <b>{STATUS_LABELS[state]}</b>
-              </li>
-            )
-          })}
-        </ul>
-        <p className={styles.outcome} role="status">
-          {attempt.met
-            ? describeSolution(attempt, opened.scenario)
-            : attempt.isOver && 'This attempt does not reach the goal.'}
-        </p>
-        {!attempt.met && !attempt.isOver && <AllowedMoves allowed={opened.scenario.allowed} presenting={presenting} />}
-      </div>
-      {attempts.length > 0 && <ChallengeAttemptList opened={opened} attempts={attempts} />}
-      <ChallengeHelp opened={opened} attempts={attempts} />
+    <section className={styles.challenge} aria-label="Challenge">
+      <TaskPanel
+        task={opened.scenario.goal.says}
+        showsTask
+        goals={attempt.parts}
+        outcome={attempt.met ? describeSolution(attempt, scenario) : failure}
+        hints={scenario.hints}
+        hasAttempted={attempts.length > 0}
+        how={!attempt.met && !attempt.isOver && <AllowedChallengeMoves allowed={scenario.allowed} />}
+        onTryAgain={opened.branch === 0 ? undefined : tryAgain}
+        onShowSolution={scenario.solution && (() => playSolution(scenario, attempts))}
+      >
+        {attempts.length > 0 && <ChallengeAttemptList opened={opened} attempts={attempts} />}
+      </TaskPanel>
     </section>
   )
 }
 
 /** Describes the allowed moves, and lists the in-flight messages so that the user can act on them here. */
-function AllowedMoves({ allowed = [], presenting }: { allowed?: Scenario['allowed']; presenting: boolean }) {
-  if (allowed.length === 0) return null
+export function AllowedChallengeMoves({
+  allowed = [],
+  how,
+}: {
+  allowed?: Scenario['allowed']
+  how?: string | undefined
+}) {
+  const presenting = useIsPresenting()
   const items = allowed.flatMap(({ do: verb }) => MESSAGE_ACTIONS[verb] ?? []).map((item) => `“${item}”`)
+  const offersMessages = items.length > 0 && !presenting
+  const instruction = offersMessages
+    ? ` Step until the message is in flight, then click it and choose ${items.join(' or ')}.`
+    : ''
   return (
     <>
-      <p className={styles.allowed}>You may {describeAllowedChallengeActions(allowed)}.</p>
-      {items.length > 0 && !presenting && (
-        <>
-          <p className={styles.allowed}>
-            Step forward until the message is in flight. Then click the message and choose {items.join(' or ')}.
-          </p>
-          <p className={styles.flying}>
-            In flight: <InFlightMessageList />
-          </p>
-        </>
+      <p>{how ?? (allowed.length > 0 && `You may ${describeAllowedChallengeActions(allowed)}.${instruction}`)}</p>
+      {offersMessages && (
+        <p className={styles.flying}>
+          In flight: <InFlightMessageList />
+        </p>
       )}
     </>
   )
 }
-
-const STATUS_LABELS = { holds: 'met', violated: 'not met', pending: 'needs a move' } as const
 
 /** Describes how many moves the solution took, and whether fewer moves are enough. */
 function describeSolution({ moves, isSampleSolution }: ChallengeAttempt, { solution }: Scenario): string {
@@ -99,58 +83,16 @@ function describeSolution({ moves, isSampleSolution }: ChallengeAttempt, { solut
     : `${solved}, the minimum.`
 }
 
-/** Shows the hints one at a time, and the buttons that restart the challenge or show a solution. */
-function ChallengeHelp({ opened, attempts }: { opened: LoadedRun; attempts: readonly ChallengeAttempt[] }) {
-  const { goal, hints = [], solution } = opened.scenario
-  const name = goal?.says ?? ''
-  const taken = useRevealedHints((counts) => counts[name] ?? 0)
+function playSolution({ solution = [] }: Scenario, attempts: readonly ChallengeAttempt[]): void {
+  const [action, ...later] = solution
+  if (action === undefined) return
   const shown = attempts.find(({ isSampleSolution }) => isSampleSolution)
-  const isSolved = attempts.some(({ met }) => met)
-  const mayShow = solution !== undefined && (attempts.length > 0 || taken >= hints.length)
-  return (
-    <div className={styles.part}>
-      <div aria-live="polite">
-        {taken > 0 && (
-          <>
-            <h3 className={styles.heading}>
-              Hint {taken} of {hints.length}
-            </h3>
-            <p className={styles.hint}>{hints[taken - 1]}</p>
-          </>
-        )}
-      </div>
-      <div className={styles.buttons}>
-        {opened.branch !== 0 && (
-          <Button weight="solid" onClick={tryAgain}>
-            Try again
-          </Button>
-        )}
-        {taken < hints.length && !isSolved && (
-          <Button onClick={() => useRevealedHints.setState({ [name]: taken + 1 })}>
-            {taken === 0 ? 'Hint' : 'Next hint'}
-          </Button>
-        )}
-        {mayShow && (
-          <Button
-            weight="quiet"
-            onClick={() => {
-              const [action, ...later] = solution
-              if (action === undefined) return
-              const { pause, seek, play } = usePlayer.getState()
-              const { addBranch, switchTo } = mainSession.getState()
-              pause()
-              if (shown === undefined) addBranch({ parent: 0, action, later })
-              else switchTo(shown.branch)
-              seek(action.at_step ?? 0)
-              play()
-            }}
-          >
-            Show a solution
-          </Button>
-        )}
-      </div>
-    </div>
-  )
+  const { addBranch, switchTo } = mainSession.getState()
+  pausePlayback()
+  if (shown === undefined) addBranch({ parent: 0, action, later })
+  else switchTo(shown.branch)
+  jumpToStep(action.at_step ?? 0)
+  usePlayer.getState().play()
 }
 
 /** Returns to the start of the original scenario, before any moves. */
@@ -160,42 +102,32 @@ function tryAgain(): void {
   jumpToStep(0)
 }
 
-/**
- * Lists the attempts at a challenge, with a bar for the number of conditions met. Clicking an attempt opens its branch.
- */
+/** Lists the attempts at a challenge, with the number of goals met. Clicking an attempt opens its branch. */
 function ChallengeAttemptList({ opened, attempts }: { opened: LoadedRun; attempts: readonly ChallengeAttempt[] }) {
-  const switchTo = useSession((session) => session.switchTo)
   return (
-    <div className={styles.part}>
-      <h3 className={styles.heading}>Attempts</h3>
-      <ol className={styles.attempts}>
+    <>
+      <h3>Attempts</h3>
+      <ol>
         {attempts.map(({ branch, moves, parts, isSampleSolution }, i) => {
-          const met = parts.filter((part) => part.met).length
           const recording = opened.tree.recording(branch) ?? opened.recording
           const description = moves.map((move) => describeUserAction(move, opened.protocol, recording)).join(', ')
           return (
             <li key={branch}>
               <button
                 type="button"
+                className={styles.attempt}
                 aria-current={branch === opened.branch}
                 title={description}
-                onClick={() => switchTo(branch)}
+                onClick={() => mainSession.getState().switchTo(branch)}
               >
-                <span className={styles.number}>{i + 1}</span>
+                <span>{i + 1}</span>
                 <span className={styles.description}>{isSampleSolution ? 'Sample solution' : description}</span>
-                <meter className="visually-hidden" min={0} max={parts.length} value={met} />
-                <svg className={styles.bar} aria-hidden="true">
-                  <rect width="100%" height="6" y="5" className={styles.track} />
-                  <rect width={`${(100 * met) / parts.length}%`} height="6" y="5" />
-                </svg>
-                <b>
-                  {met} of {parts.length}
-                </b>
+                {parts.filter(({ met }) => met).length} of {parts.length}
               </button>
             </li>
           )
         })}
       </ol>
-    </div>
+    </>
   )
 }

@@ -53,6 +53,8 @@ interface Player {
    * first.
    */
   forward: () => void
+  /** Quickly animates to a later step, by default from the cursor. */
+  animateTo: (step: number, from?: number) => void
   /** Jumps to the previous step or key step, without animation. */
   back: () => void
   /** Moves forward by one key step in All messages mode, and by one ordinary step in Key steps mode. */
@@ -274,6 +276,14 @@ export const usePlayer = create<Player>()((set, get) => {
     setSpeed: (speed) => set({ speed }),
     setSteppingMode: (steppingMode) => set({ steppingMode }),
     forward: () => forwardBy(get().steppingMode),
+    animateTo(step, from = cursor()) {
+      if (from >= step) return
+      stopMotion()
+      // With a target, a lecture does not take the step at which the animation starts for its current screen.
+      if (!shouldSkipAnimation()) set({ playing: false, targetKeyStep: step })
+      commit(shouldSkipAnimation() ? step : from)
+      if (cursor() < step) animateForward(step)
+    },
     back: () => backBy(get().steppingMode),
     forwardInOtherMode: () => forwardBy(otherMode()),
     backInOtherMode: () => backBy(otherMode()),

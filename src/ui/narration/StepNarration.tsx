@@ -1,3 +1,4 @@
+import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { narrationBeforeFirstStep, narrationForFrame } from '../../scene/caption.ts'
 import {
   currentConclusion,
@@ -7,6 +8,7 @@ import {
   getHeadlineForUserCodeError,
 } from '../../store/player/keySteps.ts'
 import { usePlayer, useSteppingMode } from '../../store/player/player.ts'
+import { useLectureTask } from '../../store/presentedStop.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useView } from '../../store/view.ts'
 import { Narration } from './Narration.tsx'
@@ -19,11 +21,12 @@ interface StepNarrationProps {
 
 /**
  * The sentence above the figure. It is the first of these that exists: a preview of the user's pending action, a
- * question to the user, the error of a failed user function, the key step's headline, or a description of the event.
+ * question or task for the user, the error of a failed user function, the key step's headline, or a description of the event.
  */
 export function StepNarration({ opened, headline }: StepNarrationProps) {
   const said = useView((view) => view.narrationOverride)
   const asked = useView((view) => view.narrationPrompt)
+  const task = useLectureTask()
   const isKeyStepMode = useSteppingMode() === 'keySteps'
   // The earlier sentence stays until the figure reaches the key step, so that no result is announced before it shows.
   const heldStep = usePlayer(({ targetKeyStep = opened.cursor, startOfAnimation }) =>
@@ -40,10 +43,11 @@ export function StepNarration({ opened, headline }: StepNarrationProps) {
     : (currentConclusion(shown) ?? (opened.scenario.basedOn ? finalKeyStepHeadline(shown) : undefined))
   return (
     <Narration
-      isOutdated={heldStep !== undefined}
+      isOutdated={heldStep !== undefined && task === undefined}
       sentence={
         said ??
         asked ??
+        (task && parseKeyStepHeadline(task.claim, opened.frame.addresses)) ??
         claim ??
         narrationForFrame(shown.frame, opened.protocol, narrationBeforeFirstStep(opened.scenario))
       }

@@ -1,4 +1,5 @@
 import { type ComponentProps, createContext, type ReactNode, useContext } from 'react'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { useIsPresenting } from '../../store/view.ts'
 import styles from './LabPageFrame.module.css'
 
@@ -35,13 +36,19 @@ export function LabPageFrame(props: LabPageFrameProps) {
   const topic = useContext(LabPageTopicContext)
   // Presenter mode has its own topic line.
   const isPresenting = useIsPresenting()
+  const studiedTopic = useCurrentLectureStopStore((stop) => (stop.isStudying ? stop.topic : undefined))
   return (
     <div className={`${styles.frame} ${className ?? ''}`} data-projected {...rest}>
       <div className={styles.story}>
         <div className={styles.narration}>
           <div className={isPresenting ? 'visually-hidden' : styles.topic}>
-            <b>{topic}</b> · <h1>{title}</h1>
-            {subtitle && ` · ${subtitle}`}
+            {studiedTopic === undefined && (
+              <>
+                <b>{topic}</b> ·{' '}
+              </>
+            )}
+            <h1>{studiedTopic ?? title}</h1>
+            {studiedTopic === undefined && subtitle && ` · ${subtitle}`}
           </div>
           <div className={styles.sentence}>{narration}</div>
         </div>

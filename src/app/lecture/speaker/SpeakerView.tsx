@@ -9,7 +9,10 @@ import { KeyCaps } from '../../commands/KeyCaps.tsx'
 import { findCommandForKeyEvent, trackPointerOrKeyboardUse } from '../../commands/keyEvents.ts'
 import { QrCode } from '../../dialogs/QrCode.tsx'
 import { useApplyTheme } from '../../shell/useTheme.ts'
+import { findQuestionOfScreen } from '../activity/questionState.ts'
+import { listSolutionNotes } from '../activity/solutionNotes.ts'
 import { LectureScreenPreview } from '../LectureScreenPreview.tsx'
+import { findKeyStepOfScreen } from '../lectureScreens.ts'
 import { LECTURE_END_TITLE } from '../lectureStore.ts'
 import {
   buildSpeakerOutline,
@@ -18,6 +21,7 @@ import {
   type PresentationState,
 } from './presentationState.ts'
 import { SpeakerClock } from './SpeakerClock.tsx'
+import { SpeakerPoll } from './SpeakerPoll.tsx'
 import styles from './SpeakerView.module.css'
 import { computeProgressInScreens, type LectureProgressInScreens } from './schedule.ts'
 import { type PresentationConnection, usePresentationConnection } from './usePresentationConnection.ts'
@@ -59,8 +63,10 @@ function PresentationMirror({ name, link, isAhead = false, isInLecture = false }
 /** The speaker view, for a second screen. It shows the audience's view, the notes, the next key step and a timer. */
 export function SpeakerView() {
   useApplyTheme()
-  const { name, shown, lecture, run } = usePresentationConnection()
+  const connection = usePresentationConnection()
+  const { name, shown, lecture, run } = connection
   const progress = lecture && shown?.position && computeProgressInScreens(lecture, shown.position.screen)
+  const question = lecture && shown?.position && findQuestionOfScreen(lecture, shown.position.screen)
   useForwardedKeys(run)
   useEffect(() => {
     document.title = 'Speaker view · Clusterscope'
@@ -85,7 +91,12 @@ export function SpeakerView() {
       <div className={styles.side}>
         <SpeakerClock progress={progress} />
         {shown && <NextPreview shown={shown} lecture={lecture} name={name} />}
-        {shown && <QrSection shown={shown} run={run} />}
+        {shown &&
+          (question ? (
+            <SpeakerPoll question={question} connection={connection} />
+          ) : (
+            <QrSection shown={shown} run={run} />
+          ))}
         <dl className={styles.keys}>
           {SHORTCUT_HINTS.map(({ keys, words }) => (
             <div key={words}>
@@ -175,12 +186,18 @@ function Notes({ shown, lecture }: ShownLectureProps) {
   const screen = shown.position?.screen
   const summary = screen && screen.stop === undefined ? lecture?.sections[screen.section]?.summary : undefined
   const definition = shown.isChanged ? undefined : shown.keySteps[countReachedKeySteps(shown) - 1]?.definition
+  const solution = listSolutionNotes((lecture && screen && findKeyStepOfScreen(lecture, screen)) ?? {})
   return (
     <section className={styles.notes} aria-label="Notes" tabIndex={-1}>
       {definition?.question && <p className={styles.ask}>Ask the class: {definition.question}</p>}
       {shown.claim && <NarrationWithoutAriaLive sentence={shown.claim} toneOf={plainTone} />}
       {summary && <p className={styles.say}>{summary}</p>}
       {definition?.notes && <p className={styles.say}>{definition.notes}</p>}
+      {solution.map((note) => (
+        <p key={note} className={styles.say}>
+          {note}
+        </p>
+      ))}
     </section>
   )
 }

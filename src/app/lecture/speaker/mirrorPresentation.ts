@@ -1,5 +1,6 @@
 import { switchSteppingMode } from '../../../store/player/player.ts'
 import { mainView } from '../../../store/view.ts'
+import { useQuestionStates } from '../activity/questionState.ts'
 import { leaveLecture, useLecture } from '../lectureStore.ts'
 import { showScreenOfOpenLecture } from '../showScreenOfOpenLecture.ts'
 import { syncLectureWithPage } from '../syncLectureWithPage.ts'
@@ -27,6 +28,7 @@ export function mirrorPresentation(windowId: string, isAhead: boolean): () => vo
     else if (hasMoved) useLecture.setState({ id: position.id, screen: position.screen, isActive: true })
     switchSteppingMode(shown.pace)
     mainView.setState(look)
+    useQuestionStates.setState(shown.questions ?? {}, true)
     if (!hasMoved) return
     // Do not add a history entry, because this iframe shares its browser history with the speaker view.
     if (link !== undefined) location.replace(new URL(link).hash)

@@ -3,6 +3,7 @@ import type { Sentence } from '../../../engine/record/stepNote.ts'
 import type { ScenarioKeyStep } from '../../../engine/scenario/scenario.ts'
 import { shortenKeyStepHeadline } from '../../../narration/story/keyStepClaims.ts'
 import type { SteppingMode } from '../../../store/player/stops.ts'
+import type { QuestionState } from '../activity/questionState.ts'
 import { findKeyStepOfScreen, findScreenOutsideCurrentStop } from '../lectureScreens.ts'
 import { findLectureStopOfScreen } from '../lectureStore.ts'
 
@@ -20,6 +21,8 @@ export interface PresentationState {
   readonly link: string | undefined
   /** The absolute URL of the run's next key step. Undefined if the next screen comes from the lecture instead. */
   readonly ahead: string | undefined
+  /** The phases and votes of the lecture's questions. */
+  readonly questions?: Readonly<Record<string, QuestionState>>
   /** Whether the QR code covers the slide. */
   readonly isQrFullScreen: boolean
   /** Whether the audience sees a black screen. */

@@ -20,7 +20,18 @@ import { useDialogs } from '../../dialogs/dialogStore.ts'
 import { useImageCaptureStatus } from '../../export/useImageCaptureStatus.ts'
 import { presentWithoutFullScreen, setScreenBlank, useBlankScreen } from '../../presenter/presenterMode.ts'
 import { getCurrentLink, toAbsoluteLink } from '../../routing/links.ts'
-import { findAdjacentScreen, findScreenOutsideCurrentStop, formatLectureBreadcrumb } from '../lectureScreens.ts'
+import {
+  findQuestionOfScreen,
+  recordVoteCount,
+  useQuestionStates,
+  type VoteCountEntry,
+} from '../activity/questionState.ts'
+import {
+  findAdjacentScreen,
+  findKeyStepOfScreen,
+  findScreenOutsideCurrentStop,
+  formatLectureBreadcrumb,
+} from '../lectureScreens.ts'
 import { findLectureStopOfScreen, isInLecture, useLecture } from '../lectureStore.ts'
 import { BROWSER_WINDOW_ID } from './openSpeakerView.ts'
 import type { PresentationState } from './presentationState.ts'
@@ -55,6 +66,7 @@ export function createPresentationPublisher(channel: SpeakerViewChannel): Presen
   }
   const onRequest = (request: SpeakerViewRequest) => {
     if (request.kind === 'run') return runForwardedCommand(request.command)
+    if (request.kind === 'votes') return recordForwardedVoteCount(request.entry)
     hasSubscriber = true
     sentLecture = undefined
     const { page } = mainView.getState()
@@ -62,8 +74,23 @@ export function createPresentationPublisher(channel: SpeakerViewChannel): Presen
       presentWithoutFullScreen()
     publish()
   }
-  const stores = [mainSession, usePlayer, mainView, useLecture, useDialogs, useImageCaptureStatus, useBlankScreen]
+  const stores = [
+    mainSession,
+    usePlayer,
+    mainView,
+    useLecture,
+    useDialogs,
+    useImageCaptureStatus,
+    useBlankScreen,
+    useQuestionStates,
+  ]
   return { onRequest, stop: combineCleanups(...stores.map((store) => store.subscribe(publish))) }
+}
+
+function recordForwardedVoteCount(entry: VoteCountEntry): void {
+  const { lecture, screen } = useLecture.getState()
+  const question = lecture && screen && findQuestionOfScreen(lecture, screen)
+  if (question !== undefined) recordVoteCount(question, entry)
 }
 
 function runForwardedCommand(id: string): void {
@@ -103,26 +130,29 @@ function getPresentationState(): PresentationState {
     claim: run && (currentKeyStepHeadline(run) ?? currentStoryHeadline(run)),
     isChanged: run !== undefined && run.cursor >= firstStepWithOutdatedHeadlines(run),
     position: undefined,
+    questions: useQuestionStates.getState(),
   }
   const { id, lecture, screen } = useLecture.getState()
   if (lecture === undefined || screen === undefined || !isInLecture()) return state
   const title = formatLectureBreadcrumb(lecture, screen)
   // A run that the lecturer has changed has its own key steps. The lecture continues after the last of them.
-  if (run !== undefined && (run.branch > 0 || lectureKeyStepsOf(run) === undefined)) {
+  const isTask = findKeyStepOfScreen(lecture, screen)?.task !== undefined
+  if (run !== undefined && !isTask && (run.branch > 0 || lectureKeyStepsOf(run) === undefined)) {
     return { ...state, title, position: { id, screen, next: findScreenOutsideCurrentStop(lecture, screen, 1) } }
   }
   const keySteps = findLectureStopOfScreen(lecture, screen)?.beats ?? []
   const cursor = screen.keyStep ?? 0
   const { page } = mainView.getState()
-  const pageKeyStep = page?.kind === 'lab' && keySteps[cursor]?.at === page.rest ? keySteps[cursor] : undefined
+  const isUnchangedPage = page !== undefined && (page.kind !== 'lab' || keySteps[cursor]?.at === page.rest)
+  const pageKeyStep = isUnchangedPage || isTask ? keySteps[cursor] : undefined
   return {
     ...state,
     title,
     ahead: undefined,
     cursor,
-    keySteps: keySteps.map((definition, step) => ({ step, definition })),
-    claim: state.claim ?? (pageKeyStep && parseKeyStepHeadline(pageKeyStep.claim, [])),
-    isChanged: state.isChanged || (page?.kind === 'lab' && pageKeyStep === undefined),
+    keySteps: keySteps.map(({ body: _, ...definition }, step) => ({ step, definition })),
+    claim: pageKeyStep ? parseKeyStepHeadline(pageKeyStep.claim, run?.frame.addresses ?? []) : state.claim,
+    isChanged: pageKeyStep === undefined && (state.isChanged || page?.kind === 'lab'),
     position: { id, screen, next: findAdjacentScreen(lecture, screen, 1) },
   }
 }

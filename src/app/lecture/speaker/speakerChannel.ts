@@ -1,5 +1,6 @@
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import type { ViewState } from '../../../store/view.ts'
+import type { VoteCountEntry } from '../activity/questionState.ts'
 import type { PresentationState } from './presentationState.ts'
 
 /** The fields of the view state that the speaker view's previews copy from the presentation window. */
@@ -36,6 +37,7 @@ export type SpeakerViewMessage =
   /** An empty `to` addresses all windows. */
   | { readonly kind: 'who' | 'present' | 'show'; readonly to: string }
   | { readonly kind: 'run'; readonly to: string; readonly command: string }
+  | { readonly kind: 'votes'; readonly to: string; readonly entry: VoteCountEntry }
 
 /** A message from the speaker view to a presentation window. */
 export type SpeakerViewRequest = Extract<SpeakerViewMessage, { readonly to: string }>

@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { haveSameJsonText } from '../../../engine/text/canonical.ts'
+import type { VoteCountEntry } from '../activity/questionState.ts'
 import type { PresentationState } from './presentationState.ts'
 import { openSpeakerViewChannel, type SpeakerViewChannel } from './speakerChannel.ts'
 
@@ -14,6 +15,7 @@ export interface PresentationConnection {
   readonly lecture: LectureDocument | undefined
   /** Runs the command with this ID in the presentation window. */
   readonly run: (command: string) => void
+  readonly sendVotes: (entry: VoteCountEntry) => void
 }
 
 /** Connects to the window that opened the speaker view. If that window closes, connects to the next one that opens. */
@@ -61,5 +63,6 @@ export function usePresentationConnection(): PresentationConnection {
     },
     [name],
   )
-  return { name, shown, lecture, run }
+  const sendVotes = (entry: VoteCountEntry) => name && channel.current?.send({ kind: 'votes', to: name, entry })
+  return { name, shown, lecture, run, sendVotes }
 }

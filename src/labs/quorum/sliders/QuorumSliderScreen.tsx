@@ -5,6 +5,7 @@ import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/war
 import { MAX_LIVE_REPLICAS } from '../../../page-models/live/topics/quorum.ts'
 import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
 import { lectureKeyStepsOf } from '../../../store/player/lectureKeySteps.ts'
+import { useIsStudying } from '../../../store/presentedStop.ts'
 import { useIsPresenting } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { Narration } from '../../../ui/narration/Narration.tsx'
@@ -44,6 +45,7 @@ function watch({ currentTarget }: MouseEvent<HTMLElement>): void {
 export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
   const opened = useQuorumRun()
   const presenting = useIsPresenting()
+  const isStudying = useIsStudying()
   const [showsDetails, setShowsDetails] = useState(false)
   if (opened === undefined) return null
   const sizes = opened.scenario.config
@@ -82,7 +84,7 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
                 />
               ))}
             </div>
-            <div className={styles.buttons} data-control>
+            <div className={styles.buttons} data-control hidden={isStudying}>
               <Button
                 weight="solid"
                 className={styles.watch}

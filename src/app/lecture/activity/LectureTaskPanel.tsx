@@ -1,0 +1,131 @@
+import { useEffect, useMemo, useState } from 'react'
+import type { LectureStop } from '../../../engine/lecture/lecture.ts'
+import type { LectureKeyStep, LectureTask, TaskSetting } from '../../../engine/lecture/lectureKeyStep.ts'
+import {
+  evaluateTaskInRun,
+  evaluateTaskOnPage,
+  type TaskGoalVerdict,
+  withChallengeDefaults,
+} from '../../../engine/lecture/task.ts'
+import { recordingStepLimit } from '../../../engine/record/recordingStepLimit.ts'
+import { AllowedChallengeMoves } from '../../../features/challenge/ChallengePane.tsx'
+import styles from '../../../features/challenge/TaskPanel.module.css'
+import { TaskPanel } from '../../../features/challenge/TaskPanel.tsx'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/resultCalculators.ts'
+import { editScenarioConfig } from '../../../store/session/editConfig.ts'
+import { type LoadedRun, scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
+import { useLoadedRun } from '../../../store/session/session.ts'
+import { type PageRoute, showPageInMainView, useView } from '../../../store/view.ts'
+import { SegmentedControl } from '../../../ui/controls/SegmentedControl.tsx'
+import { returnToLectureScreen } from '../lectureStore.ts'
+import { recordSolvedTask } from '../study/recordStudy.ts'
+import { describeTaskAttempt, showResultOfAttempt, showTaskSolution } from './taskAttempt.ts'
+
+interface TaskProps {
+  readonly stop: LectureStop
+  readonly keyStep: LectureKeyStep
+  readonly task: LectureTask
+}
+
+/** The task of a lecture's screen. The student solves it in the run or page beside the panel. */
+export function LectureTaskPanel(props: TaskProps) {
+  const opened = useLoadedRun()
+  const page = useView((view) => view.page)
+  if (page?.kind === 'lab') return <TaskOnPage {...props} page={page} />
+  return opened && <TaskInRun {...props} opened={opened} />
+}
+
+/** Returns the outcome to show, and records a solved task. */
+function useTaskOutcome({ success }: LectureTask, goals: readonly TaskGoalVerdict[], isMiss: boolean) {
+  const isSolved = goals.length > 0 && goals.every(({ met }) => met)
+  useEffect(() => {
+    if (isSolved) recordSolvedTask()
+  }, [isSolved])
+  if (isSolved) return success ?? 'You have met every goal.'
+  const hasReason = goals.some(({ met, reason }) => !met && reason)
+  return isMiss && !hasReason ? 'This attempt does not meet every goal yet.' : undefined
+}
+
+function TaskInRun({ stop, keyStep, task: written, opened }: TaskProps & { opened: LoadedRun }) {
+  const { protocol, scenario } = opened
+  const task = useMemo(() => withChallengeDefaults(written, scenario), [written, scenario])
+  const attempt = scenarioOfCurrentBranch(opened)
+  const { isChanged, isFinished, hasMoved } = describeTaskAttempt(opened, stop, keyStep)
+  const verdicts = useMemo(
+    () => evaluateTaskInRun(task.goals ?? [], protocol, attempt, recordingStepLimit(protocol)),
+    [task, protocol, attempt],
+  )
+  // A goal is ticked only when the figure shows the result.
+  const isMiss = isFinished && (isChanged || hasMoved)
+  const goals = verdicts.map(({ says, met, reason }) => ({
+    says,
+    met: met && isFinished,
+    reason: isMiss ? reason : undefined,
+  }))
+  const outcome = useTaskOutcome(task, goals, isMiss)
+  useEffect(() => showResultOfAttempt(attempt, stop, keyStep), [attempt, stop, keyStep])
+  const { settings = [], solution } = task
+  return (
+    <TaskPanel
+      task={keyStep.claim}
+      goals={goals}
+      outcome={outcome}
+      hints={task.hints}
+      hasAttempted={isChanged || opened.tree.branches.length > 1}
+      how={
+        <>
+          {settings.map((setting) => (
+            <TaskSettingControl key={setting.name} setting={setting} opened={opened} />
+          ))}
+          <AllowedChallengeMoves allowed={isFinished ? [] : scenario.allowed} how={task.how} />
+        </>
+      }
+      onTryAgain={isChanged || hasMoved ? returnToLectureScreen : undefined}
+      onShowSolution={solution && (() => void showTaskSolution(solution))}
+    />
+  )
+}
+
+function TaskSettingControl({ setting: { name, label, values }, opened }: { setting: TaskSetting; opened: LoadedRun }) {
+  const labels = values.map((value) => (typeof value === 'boolean' ? (value ? 'On' : 'Off') : String(value)))
+  return (
+    <div className={styles.setting}>
+      <b>{label}</b>
+      <SegmentedControl
+        label={label}
+        options={Object.fromEntries(labels.map((text, i) => [String(i), text]))}
+        value={String(values.indexOf(Object(opened.scenario.config)[name]))}
+        onChange={(i) => editScenarioConfig(label, { [name]: values[Number(i)] }, opened.cursor)}
+      />
+    </div>
+  )
+}
+
+function TaskOnPage({ stop, keyStep, task, page }: TaskProps & { page: Extract<PageRoute, { kind: 'lab' }> }) {
+  const { rest } = page
+  const [verdicts, setVerdicts] = useState<readonly TaskGoalVerdict[]>(() => evaluateTaskOnPage(task.goals ?? [], {}))
+  useEffect(() => {
+    let isCurrent = true
+    void PAGE_RESULTS_CALCULATOR_LOADERS[stop.page ?? '']?.()
+      .then((computeResults) => computeResults(rest))
+      .then((results) => isCurrent && setVerdicts(evaluateTaskOnPage(task.goals ?? [], results)))
+    return () => {
+      isCurrent = false
+    }
+  }, [stop, task, rest])
+  const isChanged = rest !== keyStep.at
+  const goals = isChanged ? verdicts : verdicts.map(({ says, met }) => ({ says, met }))
+  const solved = task.solution?.at
+  return (
+    <TaskPanel
+      task={keyStep.claim}
+      goals={goals}
+      outcome={useTaskOutcome(task, goals, false)}
+      hints={task.hints}
+      hasAttempted={isChanged}
+      how={task.how}
+      onTryAgain={isChanged ? returnToLectureScreen : undefined}
+      onShowSolution={solved === undefined ? undefined : () => showPageInMainView({ ...page, rest: solved })}
+    />
+  )
+}

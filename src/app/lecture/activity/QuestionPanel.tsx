@@ -1,0 +1,83 @@
+import { Check, X } from 'lucide-react'
+import { useState } from 'react'
+import { stripHeadlineMarkup } from '../../../narration/story/keyStepClaims.ts'
+import { useIsPresenting } from '../../../store/view.ts'
+import { stepThroughLecture } from '../lectureStore.ts'
+import { recordStudiedAnswer, useOpenLectureProgress } from '../study/recordStudy.ts'
+import { PresentedQuestion } from './PresentedQuestion.tsx'
+import styles from './QuestionPanel.module.css'
+import { getQuestionState, type LectureQuestion, updateQuestionState, useQuestionStates } from './questionState.ts'
+
+/** The choices of a question. A student answers it directly, and a class goes through peer instruction. */
+export function QuestionPanel({ question }: { question: LectureQuestion }) {
+  return useIsPresenting() ? (
+    <PresentedQuestion question={question} />
+  ) : (
+    <StudiedQuestion key={question.claim} question={question} />
+  )
+}
+
+function StudiedQuestion({ question }: { question: LectureQuestion }) {
+  const { claim, choices, isAnswerScreen, hasAnswerScreen } = question
+  const pickedNow = useQuestionStates((states) => getQuestionState(question, states).picked)
+  const stored = useOpenLectureProgress()?.answers.find((answer) => answer.question === claim)
+  const picked = pickedNow ?? choices.findIndex(({ text }) => text === stored?.choice)
+  const isRevealed = hasAnswerScreen ? isAnswerScreen : pickedNow !== undefined
+  // After the answer, the student can read the explanation of any other choice, one at a time.
+  const [inspected, setInspected] = useState<number>()
+  const choose = (index: number) => {
+    setInspected(isRevealed ? index : undefined)
+    if (isRevealed) return
+    updateQuestionState(question, { picked: index })
+    recordStudiedAnswer(claim, choices[index]?.text ?? '')
+    if (hasAnswerScreen) stepThroughLecture(1)
+  }
+  return (
+    <div className={styles.panel}>
+      <h2 className={styles.heading}>{isAnswerScreen ? findLastSentence(claim) : 'Make a prediction'}</h2>
+      <ol className={styles.choices} aria-label="Choices">
+        {choices.map(({ text, correct, explanation }, i) => {
+          const verdict = isRevealed ? (correct ? 'correct' : i === picked ? 'wrong' : 'other') : undefined
+          const Icon = verdict === 'correct' ? Check : verdict === 'wrong' ? X : undefined
+          const isExplained = isRevealed && (correct || i === (inspected ?? picked))
+          return (
+            <li key={i} data-verdict={verdict}>
+              <button
+                type="button"
+                className={styles.row}
+                aria-expanded={isRevealed ? isExplained : undefined}
+                onClick={() => choose(i)}
+              >
+                <span className={styles.tick}>{Icon && <Icon size={14} strokeWidth={2.6} />}</span>
+                <span className={styles.text}>{text}</span>
+                {verdict && (
+                  <small>
+                    {correct
+                      ? i === picked
+                        ? 'You are right'
+                        : 'Correct'
+                      : i === picked
+                        ? 'Your answer'
+                        : !isExplained && 'Why not?'}
+                  </small>
+                )}
+              </button>
+              {isExplained && <p className={styles.explanation}>{explanation}</p>}
+            </li>
+          )
+        })}
+      </ol>
+      <p className="visually-hidden" role="status">
+        {isRevealed &&
+          choices[picked] &&
+          `${choices[picked].correct ? 'Correct.' : 'Incorrect.'} ${choices[picked].explanation}`}
+      </p>
+    </div>
+  )
+}
+
+/** The question itself usually follows a sentence that describes the situation. */
+const findLastSentence = (claim: string): string =>
+  stripHeadlineMarkup(claim)
+    .split(/(?<=\.”?) (?=\p{Lu})/u)
+    .at(-1) ?? ''

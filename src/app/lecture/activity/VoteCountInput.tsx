@@ -1,0 +1,35 @@
+import type { KeyboardEvent } from 'react'
+import styles from './QuestionPanel.module.css'
+import { formatChoiceLetter, type VoteCountEntry } from './questionState.ts'
+
+interface VoteCountInputProps extends VoteCountEntry {
+  onChange(entry: VoteCountEntry): void
+  /** Called for the keys of a presentation remote, which a text field would otherwise swallow. */
+  onStep(direction: -1 | 1): void
+}
+
+/** A field for the number of raised hands. Enter moves to the next choice of the same vote. */
+export function VoteCountInput({ round, choice, count, onChange, onStep }: VoteCountInputProps) {
+  const onKeyDown = ({ key, currentTarget }: KeyboardEvent<HTMLInputElement>) => {
+    if (!['Enter', 'PageDown', 'PageUp'].includes(key)) return
+    currentTarget.blur()
+    if (key !== 'Enter') onStep(key === 'PageDown' ? 1 : -1)
+    else document.querySelector<HTMLElement>(`[data-votes="${round}/${choice + 1}"]`)?.focus()
+  }
+  return (
+    <input
+      className={styles.count}
+      inputMode="numeric"
+      maxLength={4}
+      placeholder="Hands"
+      aria-label={`Hands for ${formatChoiceLetter(choice)} in the ${round === 0 ? 'first' : 'second'} vote`}
+      data-votes={`${round}/${choice}`}
+      data-control
+      value={count ?? ''}
+      onChange={({ target: { value } }) =>
+        /^\d*$/.test(value) && onChange({ round, choice, count: value === '' ? undefined : Number(value) })
+      }
+      onKeyDown={onKeyDown}
+    />
+  )
+}

@@ -1,0 +1,81 @@
+import { create } from 'zustand'
+import type { LectureDocument, LectureScreen } from '../../../engine/lecture/lecture.ts'
+import type { QuestionChoice } from '../../../engine/lecture/lectureKeyStep.ts'
+import { findAdjacentScreen, findKeyStepOfScreen } from '../lectureScreens.ts'
+
+/** The question that a screen asks or answers. */
+export interface LectureQuestion {
+  readonly claim: string
+  readonly choices: readonly QuestionChoice[]
+  /** Whether the screen comes after the question and shows its answer. */
+  readonly isAnswerScreen: boolean
+  /** Whether the screen after the question shows its answer. */
+  readonly hasAnswerScreen: boolean
+}
+
+export function findQuestionOfScreen(lecture: LectureDocument, screen: LectureScreen): LectureQuestion | undefined {
+  const { claim = '', choices, answer } = findKeyStepOfScreen(lecture, screen) ?? {}
+  if (choices === undefined && !answer) return undefined
+  const neighbor = findAdjacentScreen(lecture, screen, choices ? 1 : -1)
+  if (choices !== undefined) {
+    const hasAnswerScreen = neighbor !== undefined && findKeyStepOfScreen(lecture, neighbor)?.answer === true
+    return { claim, choices, isAnswerScreen: false, hasAnswerScreen }
+  }
+  const question = neighbor && findQuestionOfScreen(lecture, neighbor)
+  return question && { ...question, isAnswerScreen: true }
+}
+
+export const formatChoiceLetter = (index: number): string => String.fromCodePoint(65 + index)
+
+/** The phases of peer instruction, in order. */
+export const POLL_PHASES = ['Vote', 'Discuss', 'Vote again', 'Reveal'] as const
+export const REVEAL_PHASE = POLL_PHASES.length - 1
+
+/** The raised hands for each choice. A count is missing until the lecturer types it. */
+export type VoteCounts = Readonly<Record<number, number | undefined>>
+
+export interface QuestionState {
+  /** An index into `POLL_PHASES`. Only presenter mode uses it. */
+  readonly phase: number
+  readonly votes: readonly [first: VoteCounts, second: VoteCounts]
+  /** The index of the student's choice. */
+  readonly picked?: number
+}
+
+const UNANSWERED: QuestionState = { phase: 0, votes: [{}, {}] }
+
+/** The states of the open lecture's questions, by headline. */
+export const useQuestionStates = create<Readonly<Record<string, QuestionState>>>()(() => ({}))
+
+export const getQuestionState = ({ claim }: LectureQuestion, states = useQuestionStates.getState()): QuestionState =>
+  (Object.hasOwn(states, claim) && states[claim]) || UNANSWERED
+
+export function updateQuestionState(question: LectureQuestion, change: Partial<QuestionState>): void {
+  useQuestionStates.setState({ [question.claim]: { ...getQuestionState(question), ...change } })
+}
+
+/** One count that the lecturer has typed. */
+export interface VoteCountEntry {
+  readonly round: 0 | 1
+  readonly choice: number
+  readonly count: number | undefined
+}
+
+export function recordVoteCount(question: LectureQuestion, { round, choice, count }: VoteCountEntry): void {
+  const [first, second] = getQuestionState(question).votes
+  const votes =
+    round === 0
+      ? ([{ ...first, [choice]: count }, second] as const)
+      : ([first, { ...second, [choice]: count }] as const)
+  updateQuestionState(question, { votes })
+}
+
+/** Moves a presented question to its next (1) or previous (-1) phase. Returns false if there is no such phase. */
+export function stepThroughPoll(question: LectureQuestion, direction: -1 | 1): boolean {
+  const phase = getQuestionState(question).phase + direction
+  // If the answer has its own screen, that screen is the last phase.
+  const lastPhase = REVEAL_PHASE - Number(question.hasAnswerScreen)
+  if (question.isAnswerScreen || phase < 0 || phase > lastPhase) return false
+  updateQuestionState(question, { phase })
+  return true
+}

@@ -1,0 +1,136 @@
+import { ArrowRight, ChevronLeft, ChevronRight, Play } from 'lucide-react'
+import { useEffect } from 'react'
+import type { LectureDocument, LectureScreen } from '../../../engine/lecture/lecture.ts'
+import { showInfoNotice } from '../../../store/notices.ts'
+import { useView } from '../../../store/view.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { IconButton } from '../../../ui/controls/IconButton.tsx'
+import transport from '../../../ui/timeline/controls/PlaybackControls.module.css'
+import { usePracticeProgress } from '../../practice/practiceStore.ts'
+import { runStepKey } from '../../presenter/PresenterFooter.tsx'
+import { navigateToPath } from '../../routing/openPath.ts'
+import { findAdjacentScreen, findKeyStepOfScreen } from '../lectureScreens.ts'
+import { findLectureStopOfScreen, leaveLecture, replayLectureScreen, useLecture } from '../lectureStore.ts'
+import { showScreenOfOpenLecture } from '../showScreenOfOpenLecture.ts'
+import { recordCurrentStop, useOpenLectureProgress, useSolvedTask } from './recordStudy.ts'
+import styles from './StudyFooter.module.css'
+import { estimateStudyMinutes, listStudyStops, type StudyStop } from './studyStops.ts'
+
+/** The footer of self-study mode: the step buttons, and the student's progress through the lecture. */
+export function StudyFooter() {
+  const { lecture, screen } = useLecture()
+  return lecture && screen && <FooterOfScreen lecture={lecture} screen={screen} />
+}
+
+function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen: LectureScreen }) {
+  const stops = listStudyStops(lecture)
+  const stop = findLectureStopOfScreen(lecture, screen)
+  const keyStep = findKeyStepOfScreen(lecture, screen)
+  const index = stops.findIndex((other) => other.stop === stop)
+  const solvedTask = useSolvedTask((solved) => solved.keyStep)
+  const problem = useView(({ page }) => (page?.kind === 'practice' ? page.rest : undefined))
+  const isProblemSubmitted = usePracticeProgress(({ answers }) =>
+    answers.some(({ type, seed, isSubmitted }) => isSubmitted && problem === `/${type}/${seed}`),
+  )
+  const isOpen = stop?.practice ? !isProblemSubmitted : keyStep?.task ? solvedTask !== keyStep : false
+  // A stop with a task is finished only when the task is solved.
+  const isFinished = !isOpen && keyStep === stop?.beats.at(-1) && !stop?.beats.some(({ task }) => task)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each new stop must be recorded
+  useEffect(() => recordCurrentStop(isFinished), [stop, isFinished])
+  const isQuiet = isOpen || keyStep?.choices !== undefined
+  return (
+    <section
+      className={styles.footer}
+      aria-label="Chapter navigation"
+      data-study-screen={`${index + 1}.${screen.keyStep}`}
+    >
+      <div className={transport.transport}>
+        <IconButton
+          className={transport.button}
+          label="Back"
+          shortcut="←"
+          disabled={index === 0 && screen.keyStep === 0}
+          onClick={() => runStepKey('ArrowLeft')}
+        >
+          <ChevronLeft size={18} strokeWidth={2.2} />
+        </IconButton>
+        <IconButton
+          className={transport.button}
+          label={keyStep?.task ? 'Play to the end' : 'Replay this step'}
+          shortcut="Space"
+          disabled={stop?.scenario === undefined}
+          onClick={replayLectureScreen}
+        >
+          <Play size={14} fill="currentColor" className={transport.triangle} />
+        </IconButton>
+        <button
+          type="button"
+          className={`${transport.button} ${transport.next} ${isQuiet ? styles.quiet : ''}`}
+          onClick={() => runStepKey('ArrowRight')}
+        >
+          {findAdjacentScreen(lecture, screen, 1) === undefined ? 'Finish' : isOpen ? 'Skip' : 'Next'}
+          <ChevronRight size={18} strokeWidth={2.2} />
+        </button>
+      </div>
+      <p className={styles.counter}>
+        <b>{index + 1}</b> of {stops.length}
+      </p>
+      <StudyProgressBar lecture={lecture} stops={stops} current={stops[index]} />
+      <p className={styles.remaining}>About {estimateStudyMinutes(stops.slice(index))} min left</p>
+      <Button weight="quiet" className={styles.lab} disabled={stop?.text} onClick={() => openInLab(index + 1)}>
+        Open in the lab
+        <ArrowRight size={15} />
+      </Button>
+    </section>
+  )
+}
+
+interface StudyProgressBarProps {
+  readonly lecture: LectureDocument
+  readonly stops: readonly StudyStop[]
+  readonly current: StudyStop | undefined
+}
+
+/** One group for each section, and one segment for each stop. */
+function StudyProgressBar({ lecture, stops, current }: StudyProgressBarProps) {
+  const finished = useOpenLectureProgress()?.finished ?? []
+  return (
+    <ol className={styles.progress}>
+      {lecture.sections.map(({ title }, i) => {
+        const inSection = stops.filter(({ screen }) => screen.section === i)
+        return (
+          inSection.length > 0 && (
+            <li key={i} style={{ flexGrow: inSection.length }} data-current={current?.screen.section === i}>
+              <div>
+                {inSection.map((item) => (
+                  <button
+                    key={item.screen.stop}
+                    type="button"
+                    // The keyboard reaches every stop through the lecture's title, without a tab stop for each here.
+                    tabIndex={-1}
+                    title={item.stop.title}
+                    aria-current={item === current ? 'step' : undefined}
+                    data-finished={finished.includes(item.key)}
+                    onClick={() => void showScreenOfOpenLecture(item.screen)}
+                  />
+                ))}
+              </div>
+              <p>{title}</p>
+            </li>
+          )
+        )
+      })}
+    </ol>
+  )
+}
+
+/** Leaves the lecture, so that the run or page on screen gets all its controls. The Back button returns to the stop. */
+function openInLab(stopNumber: number): void {
+  const path = `/${useLecture.getState().id}/study/${stopNumber}`
+  const { href } = location
+  history.replaceState(null, '', `#${path}`)
+  history.pushState(null, '', href)
+  leaveLecture()
+  const action = { label: 'Back to the chapter', run: () => navigateToPath(path) }
+  showInfoNotice('You can now use every control', [], { action, isPersistent: true, clearsOnNavigation: true })
+}

@@ -1,0 +1,32 @@
+import type { LectureDocument, LectureScreen, LectureStop } from '../../../engine/lecture/lecture.ts'
+import { formatStopKey } from '../../progress/studyProgress.ts'
+
+export interface StudyStop {
+  readonly stop: LectureStop
+  /** Identifies the stop in the stored progress. */
+  readonly key: string
+  /** The stop's first screen. */
+  readonly screen: LectureScreen
+}
+
+/** Lists the stops that a student goes through. Optional stops are skipped. */
+export function listStudyStops({ sections }: LectureDocument): StudyStop[] {
+  return sections.flatMap((section, i) =>
+    section.stops.flatMap((stop, j) =>
+      stop.optional ? [] : { stop, key: formatStopKey(section, stop), screen: { section: i, stop: j, keyStep: 0 } },
+    ),
+  )
+}
+
+/** Rough allowances for reading and thinking. They are not measured. */
+const ALLOWANCE_s = { screen: 12, question: 30, task: 75, exploration: 120 } as const
+
+export function estimateStudyMinutes(stops: readonly StudyStop[]): number {
+  const times_s = stops.flatMap(({ stop: { beats, practice, page } }) =>
+    beats.map(({ choices, task }) => {
+      if (practice !== undefined || page?.endsWith('live')) return ALLOWANCE_s.exploration
+      return task ? ALLOWANCE_s.task : choices ? ALLOWANCE_s.question : ALLOWANCE_s.screen
+    }),
+  )
+  return Math.ceil(times_s.reduce((sum, time_s) => sum + time_s, 0) / 60)
+}
