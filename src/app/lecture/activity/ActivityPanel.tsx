@@ -12,7 +12,11 @@ export function ActivityPanel() {
   const stop = lecture && screen && findLectureStopOfScreen(lecture, screen)
   const question = lecture && screen && findQuestionOfScreen(lecture, screen)
   return (
-    <aside className={styles.activity} aria-label={question ? 'Question' : 'Task'} data-activity>
+    <aside
+      className={styles.activity}
+      aria-label={question ? 'Question' : 'Task'}
+      data-activity={question?.isAnswerScreen === false ? 'question' : ''}
+    >
       <div>
         {question && <QuestionPanel question={question} />}
         {keyStep?.task && stop?.beats.includes(keyStep) && (
