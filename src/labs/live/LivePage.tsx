@@ -1,14 +1,14 @@
-import { type ComponentType, type CSSProperties, type ReactNode, useCallback, useMemo } from 'react'
+import { type ComponentType, type ReactNode, useCallback, useMemo } from 'react'
 import type { LiveSnapshot } from '../../page-models/live/LiveSession.ts'
 import type { LiveIncident } from '../../page-models/live/LiveSystem.ts'
 import { type LiveTopic, withLiveSetting } from '../../page-models/live/liveTopic.ts'
 import { createLiveUrlCodec } from '../../page-models/live/liveUrlState.ts'
+import { useIsStudying } from '../../store/presentedStop.ts'
 import { openExerciseAsRun } from '../../store/url/openExerciseAsRun.ts'
 import { BREAKPOINTS } from '../../ui/breakpoints.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { LabeledSelect } from '../../ui/controls/LabeledSelect.tsx'
 import { PlayButton } from '../../ui/controls/PlayButton.tsx'
-import { useMeasuredSize } from '../../ui/hooks/useElementSize.ts'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { NarrationOrLectureHeadline } from '../../ui/narration/Narration.tsx'
 import { LabPageFooter, LabPageFrame } from '../../ui/page/LabPageFrame.tsx'
@@ -16,12 +16,13 @@ import { usePageState } from '../../ui/page/usePageState.ts'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { flushUrlState } from '../../ui/page/useUrlState.ts'
 import type { LabPageProps } from '../lab.ts'
+import { LiveBoard } from './LiveBoard.tsx'
 import { LiveGoals, LiveSliders } from './LiveControls.tsx'
 import { formatLiveDuration, LiveGauges } from './LiveGauges.tsx'
 import { LiveIncidentCard, LiveIncidentLabel } from './LiveIncident.tsx'
 import { type LiveNodeChangeHandler, LiveNodeGroup } from './LiveNodes.tsx'
 import styles from './LivePage.module.css'
-import { LIVE_UPDATE_INTERVAL_ms, useLiveSystem } from './useLiveSystem.ts'
+import { useLiveSystem } from './useLiveSystem.ts'
 
 export interface LiveFigureProps<Figure> {
   readonly snapshot: LiveSnapshot<Figure>
@@ -49,6 +50,7 @@ export function LivePage<State>({ topic, title = 'Live system', Figure, Legend, 
   const isStill = useMediaQuery('(prefers-reduced-motion: reduce)')
   // In a small window, the sentence needs the whole width.
   const isSmall = useMediaQuery(BREAKPOINTS.medium)
+  const isStudying = useIsStudying()
   const shown = (isStill ? afterAction : latest) as LiveSnapshot<State> | undefined
   const keys = useMemo(
     () => ({ play: () => setPlayback((old) => ({ ...old, isPlaying: !old.isPlaying })) }),
@@ -108,24 +110,27 @@ export function LivePage<State>({ topic, title = 'Live system', Figure, Legend, 
       title={title}
       className={styles.page}
       narration={<NarrationOrLectureHeadline sentence={failure || (latest?.sentence ?? [topic.introduction])} />}
-      actions={!isSmall && actions}
+      actions={(!isSmall || isStudying) && actions}
       footer={
-        <LabPageFooter className={styles.footer} aria-label="Playback">
-          <PlayButton playing={isPlaying} onClick={keys.play} />
-          <LabeledSelect
-            label="Speed"
-            options={Object.fromEntries(speeds.map((option) => [`${option}×`, `${option}×`]))}
-            value={`${speed}×`}
-            onChange={(option) => setPlayback({ isPlaying, speed: Number.parseFloat(option) })}
-          />
-          {isSmall && actions}
-          <span data-live-time={latest?.time_s}>
-            {latest ? `${formatLiveDuration(latest.time_s)} of simulated time` : 'Starting…'}
-          </span>
-        </LabPageFooter>
+        // Self-study mode has its own footer. Space still pauses the system.
+        !isStudying && (
+          <LabPageFooter className={styles.footer} aria-label="Playback">
+            <PlayButton playing={isPlaying} onClick={keys.play} />
+            <LabeledSelect
+              label="Speed"
+              options={Object.fromEntries(speeds.map((option) => [`${option}×`, `${option}×`]))}
+              value={`${speed}×`}
+              onChange={(option) => setPlayback({ isPlaying, speed: Number.parseFloat(option) })}
+            />
+            {isSmall && actions}
+            <span data-live-time={latest?.time_s}>
+              {latest ? `${formatLiveDuration(latest.time_s)} of simulated time` : 'Starting…'}
+            </span>
+          </LabPageFooter>
+        )
       }
     >
-      <Board>
+      <LiveBoard>
         <div className={styles.controls}>
           <LiveSliders topic={topic} settings={state} onChange={changeSetting} />
           <div className={styles.legend}>{shown && <Legend snapshot={shown} />}</div>
@@ -140,39 +145,7 @@ export function LivePage<State>({ topic, title = 'Live system', Figure, Legend, 
             {latest && <LiveIncidentCard topic={topic} snapshot={latest} onOpen={stepThrough} />}
           </section>
         </div>
-      </Board>
+      </LiveBoard>
     </LabPageFrame>
-  )
-}
-
-/** A narrower board has no space for the figure between the controls and the gauges. */
-const MIN_COLUMNS_WIDTH = 720
-const STACKED_MEDIA_QUERY = `${BREAKPOINTS.phone}, ${BREAKPOINTS.narrow} and ${BREAKPOINTS['not-short']}`
-
-/**
- * Measures its box and passes the size to the style sheets. With container queries, the browser would compute every
- * style twice at each update.
- */
-function Board({ children }: { children: ReactNode }) {
-  const [box, { width, height } = { width: 0, height: 0 }] = useMeasuredSize()
-  const isStacked = useMediaQuery(STACKED_MEDIA_QUERY) || (width > 0 && width < MIN_COLUMNS_WIDTH)
-  const variables = {
-    '--board-width': `${width}px`,
-    // The measured height may be rounded up, which would cause a scroll bar.
-    '--board-height': `${height - 1}px`,
-    '--unit': `${isStacked ? 4.5 : height / 100}px`,
-    '--update-interval': `${LIVE_UPDATE_INTERVAL_ms}ms`,
-  }
-  return (
-    <div
-      ref={box}
-      className={styles.container}
-      data-live-height={isStacked ? 'stacked' : height <= 480 ? 'short' : height >= 680 ? 'tall' : 'normal'}
-      data-live-narrow={!isStacked && width <= 820 ? 'board' : undefined}
-    >
-      <div className={styles.board} style={variables as CSSProperties}>
-        {children}
-      </div>
-    </div>
   )
 }
