@@ -95,7 +95,8 @@ export function doesArrowKeyChangeLectureScreen(direction: -1 | 1): boolean {
     )
   }
   const run = getVisibleRun()
-  if (run === undefined || isRunFollowingLectureKeySteps(run)) return true
+  // After a student has only moved a slider, there is no changed run to watch yet.
+  if (run === undefined || isRunFollowingLectureKeySteps(run) || (isStudying && run.cursor === 0)) return true
   if (direction < 0) return player.isAtStart()
   return !player.isWaitingForRecording() && (getNextStepForPlayback(run) <= run.cursor || player.isPastKeySteps())
 }

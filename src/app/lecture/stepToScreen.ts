@@ -25,11 +25,12 @@ export function stepToAdjacentScreen(direction: -1 | 0 | 1 | 'replay'): void {
   const isChanged = run !== undefined && (run.branch > 0 || lectureKeyStepsOf(run) === undefined)
   const { task, isStudying } = useCurrentLectureStopStore.getState()
   if (direction === 'replay') return run && replay(run, findKeyStepOfScreen(lecture, screen))
-  // After a what-if, the lecturer still wants to show the rest of this stop. In a task, changes are expected.
-  if (direction === 0 || (isChanged && !task)) return void showScreenOfOpenLecture(screen)
+  // After a what-if, a lecturer returns to the same screen. A student who clicks Next expects the next screen.
+  const leavesRun = task !== undefined || (isChanged && isStudying && direction > 0)
+  if (direction === 0 || (isChanged && !leavesRun)) return void showScreenOfOpenLecture(screen)
   const question = mainView.getState().presenting ? findQuestionOfScreen(lecture, screen) : undefined
   if (question && stepThroughPoll(question, direction)) return
-  let target = findTarget(lecture, screen, task ? undefined : run, direction)
+  let target = findTarget(lecture, screen, leavesRun ? undefined : run, direction)
   // Self-study mode names the sections in its footer, so it skips their title screens.
   if (isStudying && target !== undefined && target.stop === undefined)
     target = findAdjacentScreen(lecture, target, direction)
@@ -39,7 +40,7 @@ export function stepToAdjacentScreen(direction: -1 | 0 | 1 | 'replay'): void {
       showInfoNotice(LECTURE_END_TITLE, [], { ...NOTICE_UNTIL_STEP_CHANGES, isBesideTopicLine: true })
     return
   }
-  if (run === undefined || task || target.section !== screen.section || target.stop !== screen.stop) {
+  if (run === undefined || leavesRun || target.section !== screen.section || target.stop !== screen.stop) {
     return void showScreenOfOpenLecture(target)
   }
   useNotices.getState().clearStepNotices()

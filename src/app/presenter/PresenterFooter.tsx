@@ -82,7 +82,7 @@ export function PresenterFooter({
 /** A longer question gets a smaller font, so that it fits on two lines. */
 const MAX_LARGE_QUESTION_LENGTH = 60
 
-/** Runs the command of an arrow key, so that the buttons always act like the keys. */
-export function runStepKey(key: 'ArrowLeft' | 'ArrowRight'): void {
+/** Runs the command of a key, so that the buttons always act like the keys. */
+export function runStepKey(key: 'ArrowLeft' | 'ArrowRight' | ' '): void {
   stepCommands.find(({ keys, enabled }) => keys.includes(key) && enabled())?.run()
 }

@@ -64,9 +64,9 @@ export function AllowedChallengeMoves({
     <>
       <p>{how ?? (allowed.length > 0 && `You may ${describeAllowedChallengeActions(allowed)}.${instruction}`)}</p>
       {offersMessages && (
-        <p className={styles.flying}>
-          In flight: <InFlightMessageList />
-        </p>
+        <div className={styles.flying} role="group" aria-label="Messages in flight">
+          <InFlightMessageList minShown={3} />
+        </div>
       )}
     </>
   )

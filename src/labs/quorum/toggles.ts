@@ -6,6 +6,7 @@ export const QUORUM_TOGGLES = [
   { name: 'ways', label: 'Past messages', on: true },
   { name: 'status', label: 'Status of replicas', on: true },
   { name: 'versions', label: 'Timestamps and vector clocks', on: true },
+  { name: 'timestamps', label: 'Timestamps in every run', on: false },
   { name: 'results', label: 'Results of operations', on: true },
   { name: 'captions', label: 'Captions', on: true },
   { name: 'trees', label: 'Merkle trees', on: true },

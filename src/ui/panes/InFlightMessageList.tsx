@@ -15,7 +15,7 @@ const MAX_ROW_CHARACTERS = 12
  * Lists the messages in flight as buttons, starting with the one that the narration describes. This gives keyboard and
  * screen reader users access to the message menus.
  */
-export function InFlightMessageList() {
+export function InFlightMessageList({ minShown = 1 }: { minShown?: number }) {
   const opened = useLoadedRun()
   const hoverMessage = useView((view) => view.hoverMessage)
   const [isExpanded, setExpanded] = useState(false)
@@ -24,9 +24,9 @@ export function InFlightMessageList() {
   const inFlight = messagesByImportance(opened.frame).filter(({ look }) => look.tone !== 'lost')
   if (inFlight.length === 0) return <span className={styles.none}>no messages</span>
   const firstTwoLabels = inFlight.slice(0, 2).map(({ record }) => opened.protocol.label(record.message))
-  const shown = firstTwoLabels.join('').length <= MAX_ROW_CHARACTERS ? 2 : 1
+  const shown = Math.max(minShown, firstTwoLabels.join('').length <= MAX_ROW_CHARACTERS ? 2 : 1)
   return (
-    <span className={`${styles.list} ${isExpanded ? styles.all : ''}`}>
+    <span className={`${styles.list} ${isExpanded || minShown > 1 ? styles.all : ''}`}>
       {inFlight.slice(0, isExpanded ? inFlight.length : shown).map(({ record, look }) => (
         <button
           key={record.id}

@@ -77,7 +77,9 @@ function TaskInRun({ stop, keyStep, task: written, opened }: TaskProps & { opene
           {settings.map((setting) => (
             <TaskSettingControl key={setting.name} setting={setting} opened={opened} />
           ))}
-          <AllowedChallengeMoves allowed={isFinished ? [] : scenario.allowed} how={task.how} />
+          {!goals.every(({ met }) => met) && (
+            <AllowedChallengeMoves allowed={isFinished ? [] : scenario.allowed} how={task.how} />
+          )}
         </>
       }
       onTryAgain={isChanged || hasMoved ? returnToLectureScreen : undefined}

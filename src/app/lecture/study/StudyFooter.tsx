@@ -1,4 +1,4 @@
-import { ArrowRight, ChevronLeft, ChevronRight, Play } from 'lucide-react'
+import { ArrowRight, ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react'
 import { useEffect } from 'react'
 import type { LectureDocument, LectureScreen } from '../../../engine/lecture/lecture.ts'
 import { showInfoNotice } from '../../../store/notices.ts'
@@ -10,11 +10,11 @@ import { usePracticeProgress } from '../../practice/practiceStore.ts'
 import { runStepKey } from '../../presenter/PresenterFooter.tsx'
 import { navigateToPath } from '../../routing/openPath.ts'
 import { findAdjacentScreen, findKeyStepOfScreen } from '../lectureScreens.ts'
-import { findLectureStopOfScreen, leaveLecture, replayLectureScreen, useLecture } from '../lectureStore.ts'
+import { findLectureStopOfScreen, leaveLecture, useLecture } from '../lectureStore.ts'
 import { showScreenOfOpenLecture } from '../showScreenOfOpenLecture.ts'
 import { recordCurrentStop, useOpenLectureProgress, useSolvedTask } from './recordStudy.ts'
 import styles from './StudyFooter.module.css'
-import { estimateStudyMinutes, listStudyStops, type StudyStop } from './studyStops.ts'
+import { estimateStudyMinutes, isLiveSystemStop, listStudyStops, type StudyStop } from './studyStops.ts'
 
 /** The footer of self-study mode: the step buttons, and the student's progress through the lecture. */
 export function StudyFooter() {
@@ -37,6 +37,7 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
   const isFinished = !isOpen && keyStep === stop?.beats.at(-1) && !stop?.beats.some(({ task }) => task)
   // biome-ignore lint/correctness/useExhaustiveDependencies: each new stop must be recorded
   useEffect(() => recordCurrentStop(isFinished), [stop, isFinished])
+  const isLive = stop !== undefined && isLiveSystemStop(stop)
   const isQuiet = isOpen || keyStep?.choices !== undefined
   return (
     <section
@@ -56,12 +57,16 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
         </IconButton>
         <IconButton
           className={transport.button}
-          label={keyStep?.task ? 'Play to the end' : 'Replay this step'}
+          label={isLive ? 'Pause or resume' : keyStep?.task ? 'Play to the end' : 'Replay this step'}
           shortcut="Space"
-          disabled={stop?.scenario === undefined}
-          onClick={replayLectureScreen}
+          disabled={stop?.scenario === undefined && !isLive}
+          onClick={() => runStepKey(' ')}
         >
-          <Play size={14} fill="currentColor" className={transport.triangle} />
+          {isLive ? (
+            <Pause size={14} fill="currentColor" />
+          ) : (
+            <Play size={14} fill="currentColor" className={transport.triangle} />
+          )}
         </IconButton>
         <button
           type="button"

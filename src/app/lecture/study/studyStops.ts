@@ -18,13 +18,15 @@ export function listStudyStops({ sections }: LectureDocument): StudyStop[] {
   )
 }
 
+export const isLiveSystemStop = ({ page = '' }: LectureStop): boolean => page.endsWith('live')
+
 /** Rough allowances for reading and thinking. They are not measured. */
 const ALLOWANCE_s = { screen: 12, question: 30, task: 75, exploration: 120 } as const
 
 export function estimateStudyMinutes(stops: readonly StudyStop[]): number {
-  const times_s = stops.flatMap(({ stop: { beats, practice, page } }) =>
-    beats.map(({ choices, task }) => {
-      if (practice !== undefined || page?.endsWith('live')) return ALLOWANCE_s.exploration
+  const times_s = stops.flatMap(({ stop }) =>
+    stop.beats.map(({ choices, task }) => {
+      if (stop.practice !== undefined || isLiveSystemStop(stop)) return ALLOWANCE_s.exploration
       return task ? ALLOWANCE_s.task : choices ? ALLOWANCE_s.question : ALLOWANCE_s.screen
     }),
   )

@@ -65,10 +65,10 @@ function Stage({ opened }: { opened: QuorumRun }) {
     const found = displayedOperationsAt(frame)
     return { ...found, key: found.key ?? getInitiallyDisplayedKey(config, scenario.actions) }
   }, [frame, config, scenario])
-  const participants = useMemo(
-    () => quorumParticipantsOf(frame, config, actions, shown.key, toggles.others ? config.nodes : [chosen]),
-    [frame, config, actions, shown, toggles, chosen],
-  )
+  const participants = useMemo(() => {
+    const found = quorumParticipantsOf(frame, config, actions, shown.key, toggles.others ? config.nodes : [chosen])
+    return { ...found, hasVersions: found.hasVersions || toggles.timestamps }
+  }, [frame, config, actions, shown, toggles, chosen])
   const comparison = useMemo(
     () => merkleComparisonAt(frame, selected as QuorumNodeName | undefined, config),
     [frame, config, selected],
