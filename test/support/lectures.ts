@@ -12,6 +12,8 @@ export const LECTURE_IDS = ['lecture-1', 'lecture-2']
 /** Every built-in lecture file: the two lectures and the chapters. */
 export const LECTURE_AND_CHAPTER_IDS = readdirSync(FOLDER).map((file) => file.replace('.json', ''))
 
+export const CHAPTER_IDS = LECTURE_AND_CHAPTER_IDS.filter((id) => id.startsWith('chapter-'))
+
 /** Reads a built-in lecture, with the key steps of every stop. */
 export async function publicLecture(id: string) {
   const read = await readLecture(readFileSync(new URL(`${id}.json`, FOLDER), 'utf8'), {

@@ -7,7 +7,7 @@ export const challenge = {
   nextHint: button('Next hint'),
   tryAgain: button('Try again'),
   showSolution: button('Show a solution'),
-  pendingCondition: byText('needs a move'),
+  pendingCondition: byRole('img', 'Not met:'),
   failed: byText('This attempt does not reach the goal.'),
   solvedInOneMove: byText('Solved in one move, the minimum.'),
   shownSolution: (scope: Scope, moves: number) => scope.getByText(`This sample solution takes ${moves} moves.`),

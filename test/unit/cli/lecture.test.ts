@@ -1,6 +1,7 @@
 /** @module-tag slow */
 import { spawnSync } from 'node:child_process'
 import { describe, expect, inject, test } from 'vitest'
+import { LECTURE_AND_CHAPTER_IDS } from '../../support/lectures.ts'
 
 function lecture(file, stops) {
   const input = JSON.stringify({ schema: 'clusterscope-lecture/1', title: 'T', sections: [{ title: 'S', stops }] })
@@ -14,7 +15,7 @@ function lecture(file, stops) {
 const claim = (at, path, equals) => ({ at, claim: `${path} is ${equals}`, check: [{ path, equals }] })
 
 describe('lecture', { tags: ['slow'] }, () => {
-  test.each(['lecture-1', 'lecture-2'])('%s has at most 85 screens, and every claim is checked and holds', (name) => {
+  test.each(LECTURE_AND_CHAPTER_IDS)('%s has at most 85 screens, and every claim is checked and holds', (name) => {
     const { status, result, stderr } = lecture(name)
     expect({ status, failures: result.failures }).toEqual({ status: 0, failures: [] })
     expect(stderr).not.toContain('Warning')
@@ -34,6 +35,22 @@ describe('lecture', { tags: ['slow'] }, () => {
       'sections[0].stops[0].beats[1]',
       'sections[0].stops[1].beats[0]',
       'sections[0].stops[2].beats[1]',
+    ])
+  })
+
+  test('fails a task that is solved from the start, or that its solution does not solve', () => {
+    const task = (equals, solution) => ({
+      at: 'start',
+      claim: 'Task',
+      task: { goals: [{ says: 'Goal', check: [{ path: 'nodes.44.successor', equals }] }], solution },
+    })
+    const [crash, invalid] = ['crash', 'explode'].map((verb) => ({ actions: [{ do: verb, node: 35 }] }))
+    const beats = [task(50), task(4, crash), task(4, invalid), task(4)]
+    const { result } = lecture('-', [{ title: 'Join', scenario: 'chord-join-50', beats }])
+    expect(result.failures.map(({ reason }) => reason)).toEqual([
+      expect.stringContaining('solved before'),
+      expect.stringContaining('misses the goal "Goal"'),
+      expect.stringContaining('explode'),
     ])
   })
 

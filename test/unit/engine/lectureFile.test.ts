@@ -15,6 +15,7 @@ import { chordDocument, publicText } from '../../support/scenarios.ts'
 const catalog = {
   scenarios: ['chord-join-50'],
   pages: ['mesos/sharing'],
+  problemTypes: ['chord-lookup'],
   loadKeySteps: async (name) => JSON.parse(publicText(name)).beats,
 }
 const keyStep = { at: 'start', claim: 'The ring.' }
@@ -101,5 +102,45 @@ describe('public/lecture.schema.json', () => {
     expect(accepts(schema, publicJson('lectures/lecture-1.json'))).toBe(true)
     expect(accepts(schema, publicJson('lectures/lecture-2.json'))).toBe(true)
     expect(accepts(schema, lectureOf([stop({ optinal: true })]))).toBe(false)
+  })
+})
+
+describe('text, questions, tasks and practice problems', () => {
+  const choices = [
+    { text: 'Yes', correct: true, explanation: 'Because.' },
+    { text: 'No', explanation: 'Because not.' },
+  ]
+  const inRun = (fields) => stop({ beats: [{ ...keyStep, ...fields }] })
+  const inText = (fields) => ({ title: 'Text', text: true, beats: [{ claim: 'A list', ...fields }] })
+  const image = (src) => inText({ body: { image: { src, alt: 'A ring' } } })
+
+  test('are unchanged after saving and reading', async () => {
+    const stops = [
+      image('data:image/png;base64,AAAA'),
+      inText({ choices }),
+      inRun({ answer: true }),
+      inRun({ task: { hints: ['Look.'] } }),
+      { title: 'Practice', practice: 'chord-lookup' },
+    ]
+    const { lecture } = await read(lectureOf(stops))
+    expect(listLectureScreens(lecture)).toHaveLength(6)
+    expect(await read(serializeLecture(lecture))).toEqual({ ok: true, lecture, warnings: [] })
+  })
+
+  test.each([
+    ['a run without a step', inRun({ at: undefined }), '.beats[0].at'],
+    ['a body beside a run', inRun({ body: { code: 'x' } }), '.beats[0].body'],
+    ['a question without a correct choice', inRun({ choices: [choices[1], choices[1]] }), '.beats[0].choices'],
+    ['a question that is also a task', inRun({ choices, task: {} }), '.beats[0]'],
+    ['an answer without a question', inRun({ answer: true }), '.beats[0].answer'],
+    ['a task without a figure', inText({ task: {} }), '.beats[0].task'],
+    ['a check without a figure', inText({ check: [{ path: 'a', equals: 1 }] }), '.beats[0].check'],
+    ['an image from another site', image('https://example.org/a.png'), '.beats[0].body.image.src'],
+    ['an SVG image', image('data:image/svg+xml;base64,AAAA'), '.beats[0].body.image.src'],
+    ['a large image', image(`data:image/png;base64,${'A'.repeat(500_000)}`), '.beats[0].body.image.src'],
+    ['an unknown problem type', { title: 'P', practice: 'chord-lookups' }, '.practice'],
+    ['a run that is also text', stop({ text: true }), ''],
+  ])('%s is refused', async (_, invalid, path) => {
+    expect((await read(lectureOf([invalid]))).errors).toMatchObject([{ path: `sections[0].stops[0]${path}` }])
   })
 })

@@ -1,0 +1,185 @@
+import type { Page } from '@playwright/test'
+import { stripHeadlineMarkup } from '../../src/narration/story/keyStepClaims.ts'
+import { CHAPTER_IDS, publicLecture } from '../support/lectures.ts'
+import { common } from './locators/common.ts'
+import { challenge } from './locators/exercises.ts'
+import { exporting } from './locators/exporting.ts'
+import { lecture, speakerView } from './locators/presenting.ts'
+import { question, study, task } from './locators/study.ts'
+import { expectNoViolations } from './support/accessibility.ts'
+import { downloadExport } from './support/downloadExport.ts'
+import { expect, open, test } from './support/fixtures.ts'
+import { expectScreen, openLectureFile } from './support/lectures.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+const stopsOf = async (id: string) => (await publicLecture(id)).sections.flatMap(({ stops }) => stops)
+const expectPosition = (page: Page, position: string) =>
+  expect(study.footer(page)).toHaveAttribute('data-study-screen', position)
+const expectHeadline = (page: Page, claim: string) =>
+  expect(page.locator('main [data-testid="narration"] + p')).toHaveText(stripHeadlineMarkup(claim))
+
+async function showSolution(page: Page) {
+  const panel = task.panel(page)
+  await expect(task.tryAgain(panel)).toBeVisible()
+  while (await task.showSolution(panel).isHidden()) await task.hint(panel).press('Enter')
+  await expect(task.solved(panel)).toBeHidden()
+  await task.showSolution(panel).press('Enter')
+  await expect(task.solved(panel)).toBeVisible()
+}
+
+for (const id of CHAPTER_IDS) {
+  test(`${id} can be studied to its end by keyboard, and each task can be solved`, async ({ page }) => {
+    test.slow()
+    const stops = await stopsOf(id)
+    await open(page, `#/${id}/study`)
+    for (const [i, stop] of stops.entries()) {
+      for (const [j, keyStep] of stop.beats.entries()) {
+        await expectPosition(page, `${i + 1}.${j}`)
+        if (stop.practice) await expect(page.locator(`[data-problem^="${stop.practice}/"]`)).toBeVisible()
+        else await expectHeadline(page, keyStep.claim)
+        if (keyStep.task) await showSolution(page)
+        if (keyStep.choices) await question.choices(page).getByRole('button').first().press('Enter')
+        else await study.next(study.footer(page)).press('Enter')
+      }
+    }
+    // The practice problem was skipped.
+    await expect(study.result(page, stops.length - 1, stops.length)).toBeVisible()
+    await expect(study.finishedTick(page)).toHaveCount(stops.length - 1)
+  })
+}
+
+for (const [device, viewport] of Object.entries({
+  laptop: { width: 1366, height: 768 },
+  phone: { width: 390, height: 844 },
+})) {
+  test(`on a ${device}, a wrong answer and a missed goal are explained, and a reload keeps the position`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport)
+    const [asked, dropTask] = (await stopsOf('chapter-quorums')).slice(4, 6).map(({ beats }) => beats[0])
+    await open(page, '#/chapter-quorums/study/5')
+    await expect(question.choices(page)).toHaveText(asked.choices.map(({ text }) => text))
+    await question.choices(page).first().click()
+    await expect(question.choices(page).first()).toContainText(asked.choices[0].explanation)
+    await expectNoViolations(page, 'an answered question')
+    await page.reload()
+    await expectPosition(page, '5.1')
+    await expect(question.choices(page).first()).toHaveAttribute('data-verdict', 'wrong')
+
+    await study.next(study.footer(page)).click()
+    const panel = task.panel(page)
+    const drop = async (replica: string) => {
+      await challenge.messageBetween(panel, 'alice', replica).click()
+      await common.dropItem(page).click()
+    }
+    await drop('N1')
+    await expect(panel).toContainText(dropTask.task.goals[1].misses[0].says)
+    await expect(task.metGoals(panel)).toHaveCount(1)
+    await expectNoViolations(page, 'a missed goal')
+    await task.tryAgain(panel).click()
+    await expect(task.metGoals(panel)).toHaveCount(0)
+    await drop('N3')
+    await expect(task.solved(panel)).toHaveText(dropTask.task.success)
+    await expect(study.footer(page)).toBeInViewport({ ratio: 1 })
+
+    await open(page, '#/')
+    await open(page, '#/chapter-quorums/study')
+    await expectPosition(page, '6.0')
+  })
+}
+
+test('a stop opens in the lab with all controls, and leads back to the chapter', async ({ page }) => {
+  await open(page, '#/chapter-quorums/study/2')
+  await expect(page.locator('[data-part="timeline"]')).toBeHidden()
+  await study.openInLab(page).click()
+  await expect(page.locator('[data-part="timeline"]')).toBeVisible()
+  await study.backToChapter(page).click()
+  await expectPosition(page, '2.0')
+})
+
+const PIXEL =
+  'data:image/png;base64,iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg=='
+const TEXT = {
+  claim: 'A text screen',
+  body: { list: ['<img src=x> stays *text*'], code: 'a < b', image: { src: PIXEL, alt: 'One pixel' } },
+}
+const CHOICES = [
+  { text: 'Node 44', explanation: 'Node 44 learns last.' },
+  { text: 'Node 50', correct: true, explanation: 'Node 50 asks first.' },
+]
+const OWN = {
+  schema: 'clusterscope-lecture/1',
+  title: 'Polls',
+  sections: [
+    {
+      title: 'Joining',
+      stops: [
+        { title: 'Text', text: true, beats: [TEXT] },
+        {
+          title: 'Question',
+          scenario: 'chord-join-50',
+          beats: [
+            { at: 'start', claim: 'Which node changes first?', choices: CHOICES },
+            { at: 'adopt(44, 50)', claim: 'The join is complete', answer: true },
+          ],
+        },
+      ],
+    },
+  ],
+}
+
+test('a presented question goes through two votes, and shows both histograms only with the answer', async ({
+  page,
+  context,
+}) => {
+  await openLectureFile(page, OWN)
+  await lecture.start(page).click()
+  await expectScreen(page, 'Joining')
+  await page.keyboard.press('ArrowRight')
+  await expect(page.locator('main li').first()).toHaveText('<img src=x> stays text')
+  await expect(page.locator('main img')).toHaveAttribute('alt', 'One pixel')
+  await page.keyboard.press('ArrowRight')
+  await expectScreen(page, 'Which node changes first?')
+  await question.hands(page, 'A', 1).fill('30')
+  await page.keyboard.press('Enter')
+  await page.keyboard.type('10')
+  await page.keyboard.press('PageDown')
+  await expect(question.phase(page)).toHaveAttribute('data-phase', 'Discuss')
+
+  const opening = context.waitForEvent('page')
+  await page.keyboard.press('s')
+  const speaker = await opening
+  await expect(speakerView.notes(speaker)).toContainText(CHOICES[1].explanation)
+  await speaker.keyboard.press('ArrowRight')
+  await expect(question.phase(speakerView.mirror(speaker))).toHaveAttribute('data-phase', 'Vote again')
+  await question.hands(speaker, 'A', 2).pressSequentially('4')
+  await question.hands(speaker, 'B', 2).pressSequentially('36')
+  await expect(question.hands(page, 'B', 2)).toHaveValue('36')
+  await expect(question.bars(page)).toHaveCount(0)
+  await speaker.keyboard.press('PageDown')
+  await expectScreen(page, 'The join is complete')
+  await expect(question.bars(page)).toHaveText([/30 \(75%\)/, /4 \(10%\)/, /10 \(25%\)/, /36 \(90%\)/])
+  await expectNoViolations(page, 'two histograms')
+})
+
+test('an export has the text, the image and the choices, and the answer in its notes', async ({ page }) => {
+  await openLectureFile(page, OWN)
+  await exporting.openButton(page).click()
+  const html = String((await downloadExport(page, exporting.htmlFile)).content)
+  for (const part of ['a &lt; b', PIXEL, 'Node 44', CHOICES[0].explanation]) expect(html).toContain(part)
+  expect(html).not.toContain('<img src=x>')
+})
+
+test('any lecture can be studied alone, without its title screens', async ({ page }) => {
+  await openLectureFile(page, OWN)
+  await study.start(page).click()
+  await expectHeadline(page, TEXT.claim)
+  await page.reload()
+  await expectHeadline(page, TEXT.claim)
+  await page.keyboard.press('ArrowRight')
+  await question.choices(page).last().click()
+  await expectHeadline(page, 'The join is complete')
+  await study.next(study.footer(page)).click()
+  await expect(study.result(page, 2, 2)).toBeVisible()
+})

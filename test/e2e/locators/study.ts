@@ -1,0 +1,31 @@
+// Controls of self-study mode, questions and tasks.
+import { button, byRole, type Scope } from './common.ts'
+
+export const study = {
+  start: button('Study on your own'),
+  footer: byRole('region', 'Chapter navigation'),
+  next: button(/^(Next|Skip|Finish)$/),
+  back: button('Back'),
+  openInLab: button('Open in the lab'),
+  backToChapter: button('Back to the chapter'),
+  finishedTick: byRole('img', 'Finished:'),
+  result: (scope: Scope, finished: number, stops: number) =>
+    scope.getByText(`You have finished ${finished} of ${stops} stops`),
+}
+
+export const question = {
+  choices: (scope: Scope) => scope.getByRole('list', { name: 'Choices' }).getByRole('listitem'),
+  phase: (scope: Scope) => scope.locator('[data-phase]'),
+  hands: (scope: Scope, letter: string, vote: 1 | 2) =>
+    scope.getByRole('textbox', { name: `Hands for ${letter} in the ${vote === 1 ? 'first' : 'second'} vote` }),
+  bars: (scope: Scope) => scope.locator('[data-round]'),
+}
+
+export const task = {
+  panel: byRole('complementary', 'Task'),
+  hint: button(/^(Hint|Next hint)$/),
+  tryAgain: button('Try again'),
+  showSolution: button('Show a solution'),
+  solved: (scope: Scope) => scope.locator('[data-solved="true"]'),
+  metGoals: (scope: Scope) => scope.locator('[data-met="true"]'),
+}
