@@ -116,7 +116,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
     revealsFuture && !presenting && panes.find((item) => item.id === 'Checks' && item !== shownPane)
   const SidebarWrapper = panel ? WholeRunScope : Fragment
   const hasSidebar = hasSummary || shownPane !== undefined
-  const isFullWidth = presenting && !hasSidebar
+  const isFullWidth = presenting && !hasSidebar && !hasActivity
   const zoom = pageZoom * (isFullWidth ? FULL_WIDTH_ZOOM : presenting && panel ? ZOOM_BESIDE_PANEL : 1)
   const hasIntro = opened.cursor === 0 && revealsFuture && !panel && !logicalTime && views.intro?.isFor(opened)
   const Intro = hasIntro ? views.intro?.Screen : undefined
@@ -138,6 +138,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
             data-ready="true"
             data-lab={lab.id}
             data-presenting={presenting || undefined}
+            data-guided={(isGuided && !presenting) || undefined}
             data-recording={opened.isRecording}
             data-step={opened.cursor}
             data-steps={opened.length}

@@ -34,7 +34,7 @@ export function Sidebar({ panes, open, alertRef, summary }: Props) {
           <open.Content />
         </div>
       )}
-      {toggle === 'State' && <FeatureSlot name="SidebarFooter" />}
+      {toggle === 'State' && open?.id !== 'Goal' && <FeatureSlot name="SidebarFooter" />}
       {toggle && toggle !== 'Checks' && <div ref={alertRef} className={styles.alert} />}
     </aside>
   )

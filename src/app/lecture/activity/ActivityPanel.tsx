@@ -1,3 +1,4 @@
+import { useEffect, useRef } from 'react'
 import { useCurrentLectureStopStore } from '../../../store/presentedStop.ts'
 import { findLectureStopOfScreen, useLecture } from '../lectureStore.ts'
 import styles from './ActivityPanel.module.css'
