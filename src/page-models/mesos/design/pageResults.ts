@@ -4,16 +4,17 @@ import { getSchedulerWorkloadByName } from '../../../experiments/mesos/scheduler
 import { getSchedulerRunResult } from '../schedulers/runs.ts'
 import { countFrameworkComparisonsPerRound } from './allocationCost.ts'
 import { EXAMPLE_HADOOP_JOBS, placeExampleJobs } from './frameworkModel.ts'
-import { getTwoFrameworkRun, getTwoFrameworkStatusAt } from './partitionModel.ts'
-import { ALL_SCHEDULING_INPUTS, MESOS_MASTER_SCHEDULING_INPUTS } from './schedulerInputs.ts'
+import { getPartitionsAt, getTwoFrameworkRun, getTwoFrameworkStatusAt } from './partitionModel.ts'
+import { ALL_SCHEDULING_INPUTS, listPlacementRules, MESOS_MASTER_SCHEDULING_INPUTS } from './schedulerInputs.ts'
 import { mesosDesignUrlCodec } from './urlState.ts'
 
 /** Returns the results that the chosen figure of the page “The design of Mesos” shows. */
 export async function computeMesosDesignPageResults(urlState: string): Promise<RunResultSnapshot> {
-  const { figure, now_s, load } = mesosDesignUrlCodec.read(urlState)
+  const { figure, now_s, load, mpi } = mesosDesignUrlCodec.read(urlState)
   const partition = (...args: Parameters<typeof getTwoFrameworkRun>) => {
     const run = getTwoFrameworkRun(...args)
-    return { ...getTwoFrameworkStatusAt(run, now_s), makespan_s: run.makespan_s, utilization: run.utilization }
+    const { makespan_s, utilization } = run
+    return { ...getTwoFrameworkStatusAt(run, now_s), partitions: getPartitionsAt(run, now_s), makespan_s, utilization }
   }
   const schedule = (scheduler: SchedulerRunResult['scheduler']) => {
     const { figures, tasks } = getSchedulerRunResult({ scheduler, load })
@@ -26,14 +27,19 @@ export async function computeMesosDesignPageResults(urlState: string): Promise<R
       return { jobs: EXAMPLE_HADOOP_JOBS }
     case 'executors':
       return { jobs: EXAMPLE_HADOOP_JOBS, nodes: placeExampleJobs() }
+    case 'demand':
+    case 'queues':
     case 'partition':
       return { static: partition('Pregel', 'static') }
+    case 'pool':
     case 'shared':
       return { static: partition('Pregel', 'static'), mesos: partition('Pregel', 'mesos') }
     case 'multiprogramming':
       return { static: partition('MPI', 'static'), mesos: partition('MPI', 'mesos') }
     case 'scale':
       return { costs: countFrameworkComparisonsPerRound() }
+    case 'rules':
+      return { rules: listPlacementRules(mpi) }
     case 'global':
     case 'global-cost':
       return { inputs: { ...inputs, fromFrameworks: inputs.global - inputs.master }, global: schedule('global') }

@@ -89,6 +89,19 @@ function simulate(second: SecondFramework, scheduler: 'static' | 'mesos'): TwoFr
   return { frameworks, tasks, makespan_s, utilization: work_s / (CPUS_IN_EXAMPLE_CLUSTER * makespan_s) }
 }
 
+/** Returns the tasks of each framework at one time, and the use of the nodes that form its static partition. */
+export function getPartitionsAt(run: TwoFrameworkRun, now_s: number) {
+  const { running, waiting, nodes } = getTwoFrameworkStatusAt(run, now_s)
+  const nodeCount = nodes.length / run.frameworks.length
+  return run.frameworks.map((name, i) => {
+    const own = nodes.slice(i * nodeCount, (i + 1) * nodeCount)
+    const cpus = nodeCount * CPUS_PER_EXAMPLE_NODE
+    const [queued, idle] = [waiting[name] ?? 0, cpus - sum(own, ({ tasks }) => tasks.length)]
+    const tasks = queued + (running[name] ?? 0)
+    return { name, nodes: own, cpus, tasks, waiting: queued, idle, hasWaitingTasks: queued > 0, hasIdleCpus: idle > 0 }
+  })
+}
+
 /** Returns the state of the cluster at one time. `running` and `waiting` count the tasks of each framework. */
 export function getTwoFrameworkStatusAt({ frameworks, tasks }: TwoFrameworkRun, now_s: number) {
   const running = tasks.filter(({ from_s, to_s }) => from_s <= now_s && now_s < to_s)

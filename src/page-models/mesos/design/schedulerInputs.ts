@@ -1,3 +1,5 @@
+import type { NewFrameworkStage } from './urlState.ts'
+
 /** The information that scheduling needs (CS162 slides 54 to 56), and the party that has it. */
 export const ALL_SCHEDULING_INPUTS = [
   { name: 'Organization policies', example: 'fair shares, priorities', source: 'cluster' },
@@ -9,3 +11,13 @@ export const ALL_SCHEDULING_INPUTS = [
 
 /** The inputs of the Mesos master. The other inputs stay in each framework's own scheduler (slide 58). */
 export const MESOS_MASTER_SCHEDULING_INPUTS = ALL_SCHEDULING_INPUTS.filter(({ source }) => source === 'cluster')
+
+/** Returns the placement rule of each framework, and whether the global scheduler implements the rule. */
+export function listPlacementRules(mpi: NewFrameworkStage) {
+  const established = [
+    { name: 'Hadoop', rule: 'Run each task where its input is stored', isNew: false, isSupported: true },
+    { name: 'Pregel', rule: 'Keep the tasks of a job close together', isNew: false, isSupported: true },
+  ]
+  const added = { name: 'MPI', rule: 'Start all tasks of a job at once', isNew: true, isSupported: mpi === 'supported' }
+  return mpi === 'absent' ? established : [...established, added]
+}

@@ -5,10 +5,14 @@ import { SCHEDULER_WORKLOAD_NAMES, type SchedulerWorkloadName } from '../../../e
 const MESOS_DESIGN_FIGURES = [
   'jobs',
   'executors',
+  'demand',
+  'queues',
+  'pool',
   'partition',
   'shared',
   'multiprogramming',
   'scale',
+  'rules',
   'global',
   'global-cost',
   'two-level',
@@ -16,6 +20,10 @@ const MESOS_DESIGN_FIGURES = [
   'offers-vs-static',
 ] as const
 export type MesosDesignFigureName = (typeof MESOS_DESIGN_FIGURES)[number]
+
+/** The stages in which a third framework joins a cluster that has a global scheduler. */
+const NEW_FRAMEWORK_STAGES = ['absent', 'arrived', 'supported'] as const
+export type NewFrameworkStage = (typeof NEW_FRAMEWORK_STAGES)[number]
 
 /** The latest time that the user can choose, in seconds. All runs with a time slider have ended by then. */
 export const MESOS_DESIGN_TIME_SLIDER_MAX_s = 90
@@ -26,6 +34,8 @@ export interface MesosDesignUrlState {
   readonly now_s: number
   /** The workload in the figures that compare two schedules. */
   readonly load: SchedulerWorkloadName
+  /** The stage of MPI in the figure of the placement rules. */
+  readonly mpi: NewFrameworkStage
 }
 
 export const mesosDesignUrlCodec = createUrlCodecFromFields<MesosDesignUrlState>({
@@ -36,4 +46,5 @@ export const mesosDesignUrlCodec = createUrlCodecFromFields<MesosDesignUrlState>
     parse: (text) => (/^\d+$/.test(text) && Number(text) <= MESOS_DESIGN_TIME_SLIDER_MAX_s ? Number(text) : undefined),
   },
   load: urlChoiceField(SCHEDULER_WORKLOAD_NAMES, 'bursts'),
+  mpi: urlChoiceField(NEW_FRAMEWORK_STAGES, 'absent'),
 })

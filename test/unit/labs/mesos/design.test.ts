@@ -5,7 +5,11 @@ import { MESOS_DESIGN_FIGURES_BY_NAME } from '../../../../src/labs/mesos/pages/d
 import { countFrameworkComparisonsPerRound } from '../../../../src/page-models/mesos/design/allocationCost.ts'
 import { placeExampleJobs } from '../../../../src/page-models/mesos/design/frameworkModel.ts'
 import { computeMesosDesignPageResults } from '../../../../src/page-models/mesos/design/pageResults.ts'
-import { getTwoFrameworkRun, getTwoFrameworkStatusAt } from '../../../../src/page-models/mesos/design/partitionModel.ts'
+import {
+  getPartitionsAt,
+  getTwoFrameworkRun,
+  getTwoFrameworkStatusAt,
+} from '../../../../src/page-models/mesos/design/partitionModel.ts'
 import {
   MESOS_DESIGN_TIME_SLIDER_MAX_s,
   mesosDesignUrlCodec,
@@ -25,6 +29,36 @@ test('M1 (slide 50): a partition limits a framework to 50%, and sharing lifts th
   expect(partitioned.utilization).toBeCloseTo(960 / (16 * 85))
   expect(shared.utilization).toBeGreaterThan(partitioned.utilization)
   expect(partitioned.makespan_s).toBeLessThanOrEqual(MESOS_DESIGN_TIME_SLIDER_MAX_s)
+})
+
+test('a partition has idle CPUs while the other framework waits, first for Pregel and later for Hadoop', {
+  tags: ['slow'],
+}, () => {
+  const partitionsAt = (time_s: number) => getPartitionsAt(getTwoFrameworkRun('Pregel', 'static'), time_s)
+  expect(partitionsAt(15)).toMatchObject([
+    { name: 'Hadoop', tasks: 28, waiting: 20, idle: 0, hasWaitingTasks: true, hasIdleCpus: false },
+    { name: 'Pregel', tasks: 4, waiting: 0, idle: 4, hasWaitingTasks: false, hasIdleCpus: true },
+  ])
+  expect(partitionsAt(60)).toMatchObject([
+    { waiting: 0, idle: 4 },
+    { waiting: 12, idle: 0 },
+  ])
+  for (const { name, nodes } of partitionsAt(40))
+    expect(new Set(nodes.flatMap(({ tasks }) => tasks))).toEqual(new Set([name]))
+})
+
+test('the figures for a question do not show its answer', { tags: ['slow'] }, () => {
+  const draw = (urlState: string) => {
+    const state = mesosDesignUrlCodec.read(urlState)
+    return MESOS_DESIGN_FIGURES_BY_NAME[state.figure].build(state)
+  }
+  expect(draw('figure=demand').table.rows).toEqual([
+    ['Hadoop', 28, 28],
+    ['Pregel', 4, 4],
+  ])
+  const schedulerWith = (mpi: string) => renderToStaticMarkup(draw(`figure=rules&mpi=${mpi}`).panels[1])
+  expect(schedulerWith('arrived')).toBe(schedulerWith('absent'))
+  expect(schedulerWith('supported')).toContain('MPI')
 })
 
 test('M2 (slide 51): only with Mesos does a node run tasks of both frameworks', { tags: ['slow'] }, () => {

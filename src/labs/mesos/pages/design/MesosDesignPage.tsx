@@ -15,6 +15,7 @@ import styles from './MesosDesignPage.module.css'
 import { DESIGN_PANEL_SIZE } from './panel.tsx'
 
 const FIGURE_TITLES = mapRecordValues(MESOS_DESIGN_FIGURES_BY_NAME, ({ title }) => title)
+const MPI_STAGE_LABELS = { absent: 'Not in the cluster', arrived: 'Just arrived', supported: 'Supported' }
 
 const VIEW_BOX = `0 0 ${DESIGN_PANEL_SIZE.width} ${DESIGN_PANEL_SIZE.height}`
 
@@ -59,6 +60,9 @@ export function MesosDesignPage(props: LabPageProps) {
               value={state.load}
               onChange={(load) => set({ load })}
             />
+          )}
+          {setting === 'mpi' && (
+            <LabeledSelect label="MPI" options={MPI_STAGE_LABELS} value={state.mpi} onChange={(mpi) => set({ mpi })} />
           )}
           {setting === 'time' && (
             <div className={styles.time}>

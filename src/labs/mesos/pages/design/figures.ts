@@ -3,6 +3,8 @@ import { buildAllocationCostFigure } from './allocationCostFigure.tsx'
 import { buildJobsAndExecutorsFigure } from './frameworkFigure.tsx'
 import { buildMultiprogrammingFigure } from './multiprogrammingFigure.tsx'
 import type { MesosDesignFigure } from './panel.tsx'
+import { buildPlacementRulesFigure } from './placementRulesFigure.tsx'
+import { buildQueueFigure } from './queueFigure.tsx'
 import {
   buildGlobalSchedulerFigure,
   buildScheduleComparisonFigure,
@@ -13,7 +15,7 @@ import { buildUtilizationFigure } from './utilizationFigure.tsx'
 interface FigureEntry {
   readonly title: string
   /** The setting that the user can change in this figure. */
-  readonly setting?: 'time' | 'load'
+  readonly setting?: 'time' | 'load' | 'mpi'
   build(state: MesosDesignUrlState): MesosDesignFigure
 }
 
@@ -21,6 +23,13 @@ interface FigureEntry {
 export const MESOS_DESIGN_FIGURES_BY_NAME: Readonly<Record<MesosDesignFigureName, FigureEntry>> = {
   jobs: { title: 'Frameworks, jobs and tasks', build: () => buildJobsAndExecutorsFigure(false) },
   executors: { title: 'Executors', build: () => buildJobsAndExecutorsFigure(true) },
+  demand: { title: 'Tasks to place', setting: 'time', build: ({ now_s }) => buildQueueFigure('demand', now_s) },
+  queues: {
+    title: 'Waiting tasks, partitioned',
+    setting: 'time',
+    build: ({ now_s }) => buildQueueFigure('queues', now_s),
+  },
+  pool: { title: 'Waiting tasks, shared', setting: 'time', build: ({ now_s }) => buildQueueFigure('pool', now_s) },
   partition: {
     title: 'Static partitioning',
     setting: 'time',
@@ -33,6 +42,7 @@ export const MESOS_DESIGN_FIGURES_BY_NAME: Readonly<Record<MesosDesignFigureName
     build: ({ now_s }) => buildMultiprogrammingFigure(now_s),
   },
   scale: { title: 'Scalability', build: buildAllocationCostFigure },
+  rules: { title: 'Placement rules', setting: 'mpi', build: ({ mpi, now_s }) => buildPlacementRulesFigure(mpi, now_s) },
   global: { title: 'Global scheduler', setting: 'load', build: ({ load }) => buildGlobalSchedulerFigure(load, false) },
   'global-cost': {
     title: 'Cost of a global scheduler',

@@ -1,13 +1,20 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
 import {
   CPUS_IN_EXAMPLE_CLUSTER,
-  CPUS_PER_EXAMPLE_NODE,
   getTwoFrameworkRun,
   getTwoFrameworkStatusAt,
   type TwoFrameworkRun,
 } from '../../../../page-models/mesos/design/partitionModel.ts'
 import styles from './MesosDesignPage.module.css'
-import { type MesosDesignFigure, PanelArrow, PanelCpuGrid, PanelHeading, PanelLegendItem, PanelText } from './panel.tsx'
+import {
+  type MesosDesignFigure,
+  PANEL_NODE_SIZE,
+  PanelArrow,
+  PanelHeading,
+  PanelLegendItem,
+  PanelNode,
+  PanelText,
+} from './panel.tsx'
 
 /**
  * Compares two clusters at one moment: Hadoop and MPI have separate nodes in the first, and share all nodes in the
@@ -30,9 +37,9 @@ export function buildMultiprogrammingFigure(now_s: number): MesosDesignFigure {
   }
 }
 
-const [NODE_WIDTH, NODE_PITCH, NODE_TOP] = [134, 148, 280]
+const [NODE_PITCH, NODE_TOP] = [148, 280]
 const nodeX = (index: number) => 2 + index * NODE_PITCH
-const widthOfNodes = (count: number) => (count - 1) * NODE_PITCH + NODE_WIDTH
+const widthOfNodes = (count: number) => (count - 1) * NODE_PITCH + PANEL_NODE_SIZE
 
 function NodesPanel({ run, now_s, hasMesos }: { run: TwoFrameworkRun; now_s: number; hasMesos: boolean }) {
   const { nodes, waiting, idle } = getTwoFrameworkStatusAt(run, now_s)
@@ -63,10 +70,9 @@ function NodesPanel({ run, now_s, hasMesos }: { run: TwoFrameworkRun; now_s: num
       )}
       {nodes.map(({ name, tasks }, i) => (
         <g key={name} transform={`translate(${nodeX(i)} 0)`}>
-          <PanelArrow x={NODE_WIDTH / 2} y={arrowTop} length={NODE_TOP - arrowTop - 2} down />
-          <rect className={styles.box} y={NODE_TOP} width={NODE_WIDTH} height={NODE_WIDTH} rx={12} />
-          <PanelCpuGrid x={11} y={NODE_TOP + 11} count={CPUS_PER_EXAMPLE_NODE} columns={2} users={tasks} />
-          <PanelText x={NODE_WIDTH / 2} y={NODE_TOP + NODE_WIDTH + 20} anchor="middle">
+          <PanelArrow x={PANEL_NODE_SIZE / 2} y={arrowTop} length={NODE_TOP - arrowTop - 2} down />
+          <PanelNode x={0} y={NODE_TOP} tasks={tasks} />
+          <PanelText x={PANEL_NODE_SIZE / 2} y={NODE_TOP + PANEL_NODE_SIZE + 20} anchor="middle">
             Node {name}
           </PanelText>
         </g>

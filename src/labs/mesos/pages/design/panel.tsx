@@ -1,5 +1,6 @@
 import { range } from 'd3-array'
 import { createContext, type ReactNode, useContext } from 'react'
+import { CPUS_PER_EXAMPLE_NODE } from '../../../../page-models/mesos/design/partitionModel.ts'
 import type { Point } from '../../../../scene/graphics/geometry.ts'
 import { getFillOfExampleFramework } from '../../model/frameworkStyle.ts'
 import styles from './MesosDesignPage.module.css'
@@ -89,6 +90,18 @@ export function PanelCpuGrid({
       {...(users[cpu] === undefined ? { className: styles.empty } : { fill: getFillOfExampleFramework(users[cpu]) })}
     />
   ))
+}
+
+export const PANEL_NODE_SIZE = 134
+
+/** A node with four CPUs. `tasks` has the framework of each running task. */
+export function PanelNode({ x, y, tasks }: Point & { tasks: readonly string[] }) {
+  return (
+    <>
+      <rect className={styles.box} x={x} y={y} width={PANEL_NODE_SIZE} height={PANEL_NODE_SIZE} rx={12} />
+      <PanelCpuGrid x={x + 11} y={y + 11} count={CPUS_PER_EXAMPLE_NODE} columns={2} users={tasks} />
+    </>
+  )
 }
 
 /** A framework's color and name, as in a legend. */
