@@ -12,8 +12,13 @@ export function ActivityPanel() {
   const keyStep = useCurrentLectureStopStore((stop) => stop.task)
   const stop = lecture && screen && findLectureStopOfScreen(lecture, screen)
   const question = lecture && screen && findQuestionOfScreen(lecture, screen)
+  const panel = useRef<HTMLElement>(null)
+  // On a phone, the page scrolls together with the panel, and each new screen starts with its figure.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever the screen changes
+  useEffect(() => void panel.current?.parentElement?.scrollTo(0, 0), [screen])
   return (
     <aside
+      ref={panel}
       className={styles.activity}
       aria-label={question ? 'Question' : 'Task'}
       data-activity={question?.isAnswerScreen === false ? 'question' : ''}
