@@ -1,8 +1,9 @@
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordOperation } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { useLectureTask } from '../../../store/presentedStop.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
-import { choiceField } from '../../../ui/controls/actionFields.ts'
+import { choiceField, integerField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { useStableValue } from '../../../ui/hooks/useStableValue.ts'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
@@ -32,7 +33,22 @@ interface ChordActionBarProps {
 /** The actions that the user can perform on the ring at any step, such as a lookup or a join. */
 export function ChordActionBar({ config, frame, selected }: ChordActionBarProps) {
   const live = useStableValue(listJoinedChordNodes(frame), isShallowEqualList)
-  const routing = (findLatestLookup(frame) as ChordOperation | undefined)?.routing ?? config.routing
+  const latest = findLatestLookup(frame) as ChordOperation | undefined
+  const routing = latest?.routing ?? config.routing
+  // A task about lookups can hide every choice except the key.
+  const isLookupOnly = useLectureTask()?.show?.otherActions === false
+  if (isLookupOnly && latest)
+    return (
+      <ActionBar>
+        <ActionForm
+          label="Look up a key"
+          fields={[integerField('key', 'Key', [0, 2 ** config.bits - 1], latest.key)]}
+          onSubmit={({ key }) =>
+            performActionWithHashedNames({ do: 'lookup', from: latest.from, key: Number(key) }, config.bits)
+          }
+        />
+      </ActionBar>
+    )
   return (
     <ActionBar>
       {live.length === 0 ? (

@@ -7,6 +7,7 @@ import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../sce
 import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
 import { keyStepsOfRun } from '../../../store/player/keySteps.ts'
 import { useSteppingMode } from '../../../store/player/player.ts'
+import { useIsStudying } from '../../../store/presentedStop.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { isAtEndOfRun, SummaryCardContainer } from '../../../ui/stage/SummaryCardContainer.tsx'
@@ -68,7 +69,9 @@ function Stage({ opened }: { opened: ChordRun }) {
   const wrongAnswer = useMemo(() => findCurrentWrongLookupResult(frame), [frame])
   const broken = useMemo(() => frame.addresses.length <= MAX_NODES_FOR_SPLIT_CHECK && isRingBroken(frame), [frame])
 
-  const candidate = useFingerTable(frame, clicked, config.bits)
+  // The table of the node that a lookup is about to reach lets a student choose the next hop before the node does.
+  const receiver = toggles.receiver ? (frame.inFlight[0]?.to as DhtId | undefined) : undefined
+  const candidate = useFingerTable(frame, clicked ?? receiver, config.bits)
   const isSearching = candidate?.table.search !== undefined
   const showsFingers = config.routing === 'finger' ? toggles.fingers : isSearching
   // The side panel shows the first of these that applies:
@@ -81,7 +84,9 @@ function Stage({ opened }: { opened: ChordRun }) {
   const fingers = hasTable ? candidate : undefined
   const hasSidePanel = hasLists || fingers !== undefined || (comparison !== undefined && !toggles.table)
   const asideContent = hasSidePanel ? 'panel' : toggles.cards ? 'cards' : 'none'
-  const isAtEnd = isAtEndOfRun(opened)
+  // A chapter's headline says what to look at, so its last step does not sum up the whole run.
+  const isStudying = useIsStudying()
+  const isAtEnd = isAtEndOfRun(opened) && !isStudying
   const hasDots = areRingNodesDrawnAsDots(frame.addresses.length)
   const stageLayout = useMemo(
     () => size && layOutChordStage(size, stage.zoom, { config, hasDots, aside: asideContent, isAtEnd }),
@@ -145,7 +150,11 @@ function Stage({ opened }: { opened: ChordRun }) {
 
   // On a phone, the notice about crashed nodes and the lookup success rate appears in the State pane instead.
   const showsSuccessRate =
-    !toggles.table && !hasLists && !isAsideFull && frame.addresses.some((id) => isNodeCrashed(frame, id))
+    toggles.successRate &&
+    !toggles.table &&
+    !hasLists &&
+    !isAsideFull &&
+    frame.addresses.some((id) => isNodeCrashed(frame, id))
   const notice = wrongAnswer ? (
     <p className={styles.wrong} role="status" data-wrong-answer={wrongAnswer.key}>
       {describeWrongLookup(wrongAnswer)}
@@ -162,7 +171,8 @@ function Stage({ opened }: { opened: ChordRun }) {
         view={fingers}
         frame={frame}
         panel={aside}
-        canSkip={hasPageControls}
+        canSkip={hasPageControls && !isStudying}
+        hasIntervals={!isStudying}
         notice={notice}
         distances={toggles.distances ? findLookupDistances(frame, 2 ** config.bits) : undefined}
       />

@@ -43,7 +43,11 @@ const STRIP_HEADING_WIDTH = 42
  * Lays out a finger table. If the panel is too narrow, the table omits the calculations of the starts, and then the
  * intervals or the search results. If the panel is too short, consecutive fingers with the same target share one row.
  */
-export function layOutFingerTable(table: FingerTableModel, { width, height }: ElementSize): FingerTableLayout {
+export function layOutFingerTable(
+  table: FingerTableModel,
+  { width, height }: ElementSize,
+  hasIntervals = true,
+): FingerTableLayout {
   const bits = table.rows.length
   const digits = String(2 ** bits - 1).length
   const space = height - FINGER_TABLE_HEADING_HEIGHT
@@ -64,7 +68,7 @@ export function layOutFingerTable(table: FingerTableModel, { width, height }: El
       { name: 'start', width: startWidth + spare / 2 },
       { name: 'node', width: hasChange ? 2 * idWidth + 36 : nodeWidth },
     ]
-    if (hasDetails)
+    if (hasDetails && (hasKey || hasIntervals))
       columns.push(
         hasKey
           ? { name: 'result', width: RESULT_WIDTH }

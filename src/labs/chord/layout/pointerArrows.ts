@@ -94,6 +94,7 @@ export function layOutPointerArrows(
       } else if (isMain || to === id || (isBroken && !dense && isStranded))
         add(kind, isBroken ? 'wrong' : 'plain', id, to)
       else if (kind === 'successor' && isContext) add(kind, isBroken ? 'wrong' : 'background', id, to)
+      else if (kind === 'predecessor' && toggles.predecessors && !usesCanvas) add(kind, 'plain', id, to)
     }
   }
   return pointers

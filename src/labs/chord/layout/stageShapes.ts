@@ -65,7 +65,8 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
   const distances = findLookupDistances(frame, layout.size)
   const interval = toggles.interval ? chooseShadedInterval(inputs) : undefined
   const isAtStart = frame.last === undefined
-  const isAboutFingers = Boolean(fingers?.table.search ?? fingers?.highlight ?? (isAtStart || !(interval ?? distances)))
+  const isAboutFingers =
+    toggles.receiver || Boolean(fingers?.table.search ?? fingers?.highlight ?? (isAtStart || !(interval ?? distances)))
   const shown = {
     ...toggles,
     // Compared lookups have their own numbered paths, so hide the plain arrows of the "Lookup path" toggle.
@@ -79,7 +80,10 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
   // A headline about a new finger or successor says nothing about the next request, which would cover the new arrow.
   const hidesNextRequest = inputs.hasHeadline && shapes.fingers.some(({ tone }) => tone === 'new')
   const messages = shapes.messages.filter(
-    ({ sentNow, isFeatured }) => toggles.messages && (isFeatured || !(sentNow && hidesNextRequest)),
+    ({ sentNow, isFeatured, label }) =>
+      toggles.messages &&
+      !(toggles.acks === false && label === 'ack') &&
+      (isFeatured || !(sentNow && hidesNextRequest)),
   )
   const isLookup = (distances !== undefined && !isAtStart) || shapes.route.length > 0
   // Unchanged pointers would cross the finger arrows and the arcs around the ring.
@@ -90,7 +94,7 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
     if (tone === 'new' || tone === 'old') return tone === 'new' || runChanges === undefined
     if (hidesUnchanged) return false
     // Before the first step, only the successor of the node that acts first says what will happen.
-    if (isAtStart && from !== clicked) return kind === 'successor' && (shown.pointers || !interval)
+    if (isAtStart && from !== clicked) return kind === 'successor' ? shown.pointers || !interval : toggles.predecessors
     if (kind === 'predecessor') return !isLookup
     const isAboutTarget = from === to || to === interval?.to || focus.nodes.includes(to)
     return shown.pointers || tone === 'wrong' || from === clicked || isAboutTarget
@@ -99,7 +103,7 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
     ...shapes,
     pointers: toggles.neighbors || shown.pointers ? shapes.pointers.filter(isPointerShown) : [],
 
-    fingers: fingers ? highlightFingers(shapes, fingers.highlight, isLookup) : shapes.fingers,
+    fingers: fingers ? highlightFingers(shapes, fingers.highlight, isLookup && !toggles.receiver) : shapes.fingers,
     keys: shapes.keys.filter(({ at, tone }) => {
       if (tone === 'identifier' && (hidesNextRequest || !toggles.messages)) return false
       // A key that was moved off the ring to clear a node would collide with that node's replicas, or with the arcs.

@@ -7,6 +7,7 @@ export interface ChordToggleValues {
   readonly ownership: boolean
   /** Show the successor pointers of all nodes, not only of the nodes in the current event. */
   readonly pointers: boolean
+  readonly predecessors?: boolean
   /** Show the path that the message has taken so far. */
   readonly route: boolean
   /** Show the fingers of the selected node, if the ring uses fingers. */
@@ -17,7 +18,8 @@ export interface ChordToggleValues {
 
 /** The toggles of the lab's own stage, which draws more kinds of marks than a thumbnail or a comparison page. */
 export type ChordStageToggleValues = ChordToggleValues &
-  Readonly<Record<'neighbors' | 'interval' | 'distances' | 'starts' | 'messages', boolean>>
+  Readonly<Record<'neighbors' | 'interval' | 'distances' | 'starts' | 'messages', boolean>> &
+  Readonly<Partial<Record<'receiver' | 'acks', boolean>>>
 
 const toggle = <Name extends string>(name: Name, label: string, on: boolean): FigureToggle<Name> => ({
   name,
@@ -36,11 +38,19 @@ export function listChordToggles({ routing, successors }: Pick<ChordConfig, 'rou
     toggle('interval', 'Shaded interval', true),
     toggle('messages', 'Messages in flight', true),
     toggle('cards', 'Node cards', true),
-    ...(routing === 'finger' ? [toggle('fingers', 'Finger table', true), toggle('starts', 'Finger starts', true)] : []),
+    ...(routing === 'finger'
+      ? [
+          toggle('fingers', 'Finger table', true),
+          toggle('starts', 'Finger starts', true),
+          toggle('receiver', 'Fingers of the next node', false),
+        ]
+      : []),
     toggle('distances', 'Distance to the key', true),
+    toggle('successRate', 'Lookup success rate', true),
     toggle('ownership', 'Key ranges', false),
     toggle('route', 'Lookup path', true),
     toggle('pointers', 'All successors', false),
-    ...(successors > 1 ? [toggle('lists', 'Successor lists', false)] : []),
+    toggle('predecessors', 'All predecessors', false),
+    ...(successors > 1 ? [toggle('lists', 'Successor lists', false), toggle('acks', 'Acknowledgments', true)] : []),
   ]
 }

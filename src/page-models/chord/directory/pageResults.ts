@@ -1,5 +1,6 @@
 import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
 import { nodeByModuloHashing } from '../../../protocols/chord/keyAssignment.ts'
+import { findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import { NO_OP_EXPERIMENT_CALLBACKS } from '../../silentComputation.ts'
 import {
   directoryPageUrlCodec,
@@ -18,12 +19,16 @@ export async function computeKeyDirectoryPageResults(urlState: string): Promise<
 }
 
 function keyPlacementFacts(state: KeyPlacementSectionState) {
-  const { keys, after, modulo, hashing } = compareHashingSchemes(state)
+  const { keys, before, after, modulo, hashing } = compareHashingSchemes(state)
   return {
     keys: keys.length,
     nodes: after.length,
-    modulo: { moved: modulo.moved.size, node: nodeByModuloHashing(state.key, after.length) },
-    ring: { moved: hashing.moved.size },
+    modulo: {
+      moved: modulo.moved.size,
+      node: nodeByModuloHashing(state.key, after.length),
+      onNewNode: keys.filter((key) => nodeByModuloHashing(key, after.length) > before.length).length,
+    },
+    ring: { moved: hashing.moved.size, movedKeys: [...hashing.moved], node: findKeyOwner(state.key, after) },
   }
 }
 

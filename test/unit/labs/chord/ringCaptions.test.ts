@@ -134,6 +134,21 @@ test.each([
   expect(count(false)).toBe(0)
 })
 
+test('the show key "predecessors" draws the predecessor of every node that has one', () => {
+  const { pointers } = openChordStage('chord-join-50', BOXES.desktop, { predecessors: true }).shapesAt(12)
+  const targets = pointers.filter(({ kind }) => kind === 'predecessor').map(({ from, to }) => [from, to])
+  expect(Object.fromEntries(targets)).toEqual({ 4: 58, 8: 4, 15: 8, 20: 15, 32: 20, 35: 32, 44: 35, 58: 50 })
+})
+
+test('the show key "acks" hides the acknowledgment, but not the forwarded request', () => {
+  const receivers = (acks: boolean) =>
+    openChordStage('chord-replicas-15', BOXES.desktop, { acks })
+      .shapesAt(3)
+      .messages.map(({ to }) => to)
+  expect(new Set(receivers(true))).toEqual(new Set([4, 15]))
+  expect(receivers(false)).toEqual([15])
+})
+
 describe.each(Object.entries(BOXES))('in the %s box', (_, box) => {
   test('the label of a short hop leaves its arrowhead visible', () => {
     const { ring, shapesAt } = openChordStage('chord-lookup-54', box)

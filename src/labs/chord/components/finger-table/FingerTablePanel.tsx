@@ -28,6 +28,7 @@ interface FingerTablePanelProps {
   notice: ReactNode
   /** Whether to offer a button that skips to the step at which the table is full. */
   canSkip: boolean
+  hasIntervals: boolean
   distances: LookupDistances | undefined
 }
 
@@ -36,13 +37,21 @@ interface FingerTablePanelProps {
  * and
  * a "Skip to the full table" button. The footer's height is the same in every step, so that the rows hold still.
  */
-export function FingerTablePanel({ view, frame, panel, notice, distances, canSkip }: FingerTablePanelProps) {
+export function FingerTablePanel({
+  view,
+  frame,
+  panel,
+  notice,
+  distances,
+  canSkip,
+  hasIntervals,
+}: FingerTablePanelProps) {
   const { owner, rows, stale } = view.table
   const completion = canSkip && frame.revealsFuture ? findStepWhenFingerTableIsFull(frame, view.table) : undefined
   const [width, height] = [panel.width / panel.scale, panel.height / panel.scale]
   const spare = height - FINGER_TABLE_HEADING_HEIGHT - rows.length * COMFORTABLE_ROW_HEIGHT
   const footerHeight = panel.isBelowRing ? 0 : clamp(spare, FOOTER_HEIGHT.min, FOOTER_HEIGHT.max)
-  const layout = layOutFingerTable(view.table, { width, height: height - footerHeight })
+  const layout = layOutFingerTable(view.table, { width, height: height - footerHeight }, hasIntervals)
   const maxBars = Math.floor((footerHeight - DISTANCE_CHART.title) / DISTANCE_CHART.row)
   const isExplained = footerHeight >= MIN_HEIGHT_FOR_EXPLANATION[completion === undefined ? 'alone' : 'withButton']
   const unused = height - footerHeight - FINGER_TABLE_HEADING_HEIGHT - layout.lines.length * layout.rowHeight

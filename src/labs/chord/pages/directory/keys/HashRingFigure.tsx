@@ -27,35 +27,49 @@ import {
   keyDistanceFromRingCenter,
   layOutHashRing,
   layOutHashRingKeys,
+  layOutKeysAtIdentifiers,
   placeHashRingKeyLabels,
   radiusOfEmptyRingCenter,
 } from './hashRingLayout.ts'
 
 interface HashRingFigureProps {
   placement: HashingSchemeComparison
-  selected: DhtId
+  selected: DhtId | undefined
   inMotion: boolean
-  onChange(change: RingMembershipChange): void
+  /** Alone, the figure teaches the rule, so it labels every key and draws it at its own identifier. */
+  isAlone?: boolean
+  /** The change that comes next. A node that is about to join is drawn as an outline. */
+  next?: RingMembershipChange | undefined
+  onChange?(change: RingMembershipChange): void
 }
 
 /**
  * Shows consistent hashing (CS162 slides 9 and 10): a ring of nodes, each with its keys in a row beside it. A click
  * between nodes adds a node there. A click on a node offers to remove it.
  */
-export function HashRingFigure({ placement, selected, inMotion, onChange }: HashRingFigureProps) {
+export function HashRingFigure({ placement, selected, inMotion, isAlone, next, onChange }: HashRingFigureProps) {
   const [box, size] = useMeasuredSize()
   const [menu, setMenu] = useState<{ id: DhtId; x: number; y: number }>()
   const { keys, after, hashing } = placement
-  const owner = findKeyOwner(selected, after) as DhtId
+  const owner = selected === undefined ? undefined : findKeyOwner(selected, after)
   const layout = useMemo(() => size && layOutHashRing(size), [size])
-  const shapes = useMemo(() => layout && buildHashRingShapes(placement, layout, owner), [placement, layout, owner])
-  const ringKeys = useMemo(() => layOutHashRingKeys(keys, after), [keys, after])
+  const shapes = useMemo(
+    () => layout && buildHashRingShapes(placement, layout, owner, next),
+    [placement, layout, owner, next],
+  )
+  const ringKeys = useMemo(
+    () => (isAlone ? layOutKeysAtIdentifiers(keys) : layOutHashRingKeys(keys, after)),
+    [keys, after, isAlone],
+  )
   const labelDepths = useMemo(() => {
     // The selected key's label is placed before the others.
     const sorted = sort(ringKeys, ({ key }) => key !== selected)
-    return layout && placeHashRingKeyLabels(sorted, layout, ({ key }) => key === selected || hashing.moved.has(key))
-  }, [ringKeys, layout, selected, hashing])
-  const range = formatKeyRangeOwnedByNode(owner, after)
+    return (
+      layout &&
+      placeHashRingKeyLabels(sorted, layout, ({ key }) => isAlone || key === selected || hashing.moved.has(key))
+    )
+  }, [ringKeys, layout, selected, hashing, isAlone])
+  const range = owner === undefined ? '' : formatKeyRangeOwnedByNode(owner, after)
   const click = (event: MouseEvent<HTMLDivElement>) => {
     const target = event.target as Element
     if (target.closest('[data-key]') || layout === undefined) return
@@ -66,20 +80,21 @@ export function HashRingFigure({ placement, selected, inMotion, onChange }: Hash
     }
     const at = getPointerPosition(event)
     if (Math.abs(distance(at, layout.centre) - layout.radius) > 22 * layout.zoom) return
-    onChange({ do: 'add', id: Math.round(ringIdAtPoint(layout, at)) % DIRECTORY_PAGE_ID_SPACE_SIZE })
+    onChange?.({ do: 'add', id: Math.round(ringIdAtPoint(layout, at)) % DIRECTORY_PAGE_ID_SPACE_SIZE })
   }
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the bar below the figure offers the same actions to keyboard users
     <div
       ref={box}
-      className={styles.figure}
+      className={`${styles.figure} ${onChange ? styles.editable : ''}`}
       role="img"
-      aria-label={`Ring of ${after.length} nodes with ${keys.length} keys. Node ${owner} is responsible for keys ${range}.`}
-      onClick={click}
+      aria-label={`Ring of ${after.length} nodes with ${keys.length} keys.${range && ` Node ${owner} is responsible for keys ${range}.`}`}
+      onClick={onChange && click}
     >
       {layout && shapes && size && (
         <svg {...size} aria-hidden="true">
-          <RingFigure marks={shapes} />
+          {/* The labels of the ticks could be mistaken for those of the keys. */}
+          <RingFigure marks={isAlone ? { ...shapes, captions: [] } : shapes} />
           <g transform={`translate(${layout.centre.x} ${layout.centre.y})`}>
             {ringKeys.map(({ key, angle }) => (
               <RingKey
@@ -94,7 +109,9 @@ export function HashRingFigure({ placement, selected, inMotion, onChange }: Hash
                 inMotion={inMotion}
               />
             ))}
-            <CenterText space={radiusOfEmptyRingCenter(layout)} selected={selected} owner={owner} range={range} />
+            {selected !== undefined && owner !== undefined && (
+              <CenterText space={radiusOfEmptyRingCenter(layout)} selected={selected} owner={owner} range={range} />
+            )}
           </g>
         </svg>
       )}
@@ -107,7 +124,7 @@ export function HashRingFigure({ placement, selected, inMotion, onChange }: Hash
               label: `Remove node ${menu.id}`,
               hint: `It is responsible for keys ${formatKeyRangeOwnedByNode(menu.id, after)}`,
               disabled: !canApplyMembershipChange(after, { do: 'remove', id: menu.id }),
-              run: () => onChange({ do: 'remove', id: menu.id }),
+              run: () => onChange?.({ do: 'remove', id: menu.id }),
             },
           ]}
           onClose={() => setMenu(undefined)}

@@ -17,11 +17,13 @@ import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifie
 import type { KeyDirectoryPageSectionProps } from '../DirectoryPageLayout.tsx'
 import { DirectoryPageLayout } from '../DirectoryPageLayout.tsx'
 import { DirectoryPageStepBar } from '../DirectoryPageStepBar.tsx'
+import { useIsFigureShown } from '../useIsFigureShown.ts'
 import { HashRingFigure } from './HashRingFigure.tsx'
 import styles from './KeyPlacementSection.module.css'
 import { KeyPlacementTables } from './KeyPlacementTables.tsx'
 import { getMembershipChangeLabels, KeyPlacementToolbar } from './KeyPlacementToolbar.tsx'
 import { ModuloHashingFigure } from './ModuloHashingFigure.tsx'
+import { ModuloMovesFigure } from './ModuloMovesFigure.tsx'
 import { MovedKeyCountMeter } from './MovedKeyCountMeter.tsx'
 
 /**
@@ -59,6 +61,9 @@ export function KeyPlacementSection({
     onState({ ...state, ...fields })
   }
 
+  const [hasModulo, hasRing] = [useIsFigureShown('modulo'), useIsFigureShown('ring')]
+  const exampleKey = useIsFigureShown('rule') ? key : undefined
+  const isAlone = !(hasModulo && hasRing) && !asTable
   const count = after.length
   const schemes = [
     {
@@ -100,34 +105,55 @@ export function KeyPlacementSection({
         />
       }
     >
-      <div className={`${styles.sides} ${asTable ? styles.asTable : ''}`}>
-        {schemes.map(({ id, title, rule, example, figure }) => (
-          <section key={id} className={styles.side} aria-label={title} data-rule={id}>
-            <header>
-              <h2>{title}</h2>
-              <p className={styles.rule}>
-                <code>{rule}</code>
-                <code className={styles.worked}>{example}</code>
-              </p>
-              <MovedKeyCountMeter moves={placement.change && placement[id]} keys={keys.length} rule={id} />
-            </header>
-            {!asTable && (
-              <div className={styles.figure}>
-                {/* biome-ignore lint/a11y/useKeyWithClickEvents: the bar under the figure chooses the key by keyboard */}
-                {/* biome-ignore lint/a11y/noStaticElementInteractions: keyboard users choose the key in the bar */}
-                <div className={styles.clicks} onClick={({ target }) => selectClickedKey(target as Element, edit)}>
-                  {figure}
+      {isAlone ? (
+        <div className={styles.alone}>
+          {hasRing ? (
+            <HashRingFigure
+              placement={placement}
+              selected={exampleKey}
+              inMotion={false}
+              isAlone
+              next={changes[cursor]}
+            />
+          ) : (
+            <ModuloMovesFigure
+              keys={keys}
+              counts={counts.slice(Math.max(0, cursor - 1)).slice(0, 2)}
+              isApplied={cursor > 0}
+              selected={exampleKey}
+            />
+          )}
+        </div>
+      ) : (
+        <div className={`${styles.sides} ${asTable ? styles.asTable : ''}`}>
+          {schemes.map(({ id, title, rule, example, figure }) => (
+            <section key={id} className={styles.side} aria-label={title} data-rule={id}>
+              <header>
+                <h2>{title}</h2>
+                <p className={styles.rule}>
+                  <code>{rule}</code>
+                  <code className={styles.worked}>{example}</code>
+                </p>
+                <MovedKeyCountMeter moves={placement.change && placement[id]} keys={keys.length} rule={id} />
+              </header>
+              {!asTable && (
+                <div className={styles.figure}>
+                  {/* biome-ignore lint/a11y/useKeyWithClickEvents: the bar under the figure chooses the key by keyboard */}
+                  {/* biome-ignore lint/a11y/noStaticElementInteractions: keyboard users choose the key in the bar */}
+                  <div className={styles.clicks} onClick={({ target }) => selectClickedKey(target as Element, edit)}>
+                    {figure}
+                  </div>
                 </div>
-              </div>
-            )}
-          </section>
-        ))}
-        {asTable && (
-          <div className={styles.table}>
-            <KeyPlacementTables placement={placement} />
-          </div>
-        )}
-      </div>
+              )}
+            </section>
+          ))}
+          {asTable && (
+            <div className={styles.table}>
+              <KeyPlacementTables placement={placement} />
+            </div>
+          )}
+        </div>
+      )}
     </DirectoryPageLayout>
   )
 }

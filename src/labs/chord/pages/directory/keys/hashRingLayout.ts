@@ -1,5 +1,8 @@
 import { groups, sort } from 'd3-array'
-import { DIRECTORY_PAGE_ID_SPACE_SIZE } from '../../../../../page-models/chord/directory/directoryState.ts'
+import {
+  DIRECTORY_PAGE_ID_SPACE_SIZE,
+  type RingMembershipChange,
+} from '../../../../../page-models/chord/directory/directoryState.ts'
 import type { HashingSchemeComparison } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
 import { clamp, type Point } from '../../../../../scene/graphics/geometry.ts'
@@ -14,7 +17,7 @@ import {
 import { idFitsInsideNode, ringNodeRadius } from '../../../../dht/ring/ringNodes.ts'
 import { placeRingCaptions } from '../../../layout/captionPlacement.ts'
 import type { KeyRangeArc } from '../../../layout/keyShapes.ts'
-import { layOutRingNodeLabels, type RingNodeShape } from '../../../layout/nodeShapes.ts'
+import { layOutJoiningNode, layOutRingNodeLabels, type RingNodeShape } from '../../../layout/nodeShapes.ts'
 import { createTickCaptions, listNodeObstacles } from '../../../layout/ringCaptions.ts'
 import type { ChordRingShapes } from '../../../layout/ringShapes.ts'
 import { computeRingViewport } from '../../../layout/ringViewport.ts'
@@ -74,6 +77,9 @@ export function layOutHashRingKeys(keys: readonly DhtId[], nodes: readonly DhtId
   )
 }
 
+export const layOutKeysAtIdentifiers = (keys: readonly DhtId[]): HashRingKey[] =>
+  keys.map((key) => ({ key, angle: key * (360 / DIRECTORY_PAGE_ID_SPACE_SIZE) }))
+
 /** The size of a key label and the distance between two rows of labels, in pixels before zoom. */
 const LABEL_SIZE = { width: 17, height: 13, row: 15 } as const
 
@@ -127,7 +133,8 @@ function clockwiseDistance(key: DhtId, owner: DhtId): number {
 export function buildHashRingShapes(
   { after, before, change }: HashingSchemeComparison,
   layout: RingLayout,
-  owner: DhtId,
+  owner: DhtId | undefined,
+  next?: RingMembershipChange,
 ): ChordRingShapes {
   const gone = change?.do === 'remove' ? [change.id] : []
   const drawn = sortIdsAscending([...after, ...gone])
@@ -157,7 +164,8 @@ export function buildHashRingShapes(
   const snapshot = { ids: drawn, statuses, successors: noPointers, predecessors: noPointers, stores }
   const scene = computeRingViewport(snapshot, layout)
   const names = layOutRingNodeLabels(scene, nodes)
-  const obstacles = { rects: listNodeObstacles({ nodes, names }, layout.zoom), lines: [] }
+  const newcomer = next?.do === 'add' ? layOutJoiningNode(scene, next.id) : undefined
+  const obstacles = { rects: listNodeObstacles({ nodes, names, newcomer }, layout.zoom), lines: [] }
   const captions = placeRingCaptions(layout, createTickCaptions(scene, 1), obstacles)
-  return { scene, nodes, captions, names, arcs, keys: [], pointers: [], route: [], fingers: [], messages: [] }
+  return { scene, nodes, captions, names, newcomer, arcs, keys: [], pointers: [], route: [], fingers: [], messages: [] }
 }

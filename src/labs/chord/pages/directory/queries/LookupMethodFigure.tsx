@@ -7,8 +7,14 @@ import { CENTRAL_DIRECTORY_BOX_SIZE, layOutLookupMethodFigure } from './designLa
 import { formatQueryPercentage } from './designSteps.ts'
 import styles from './LookupMethodFigure.module.css'
 
+interface LookupMethodFigureProps {
+  measured: LookupMeasurement | undefined
+  label: string
+  hasBars: boolean
+}
+
 /** Draws a lookup design: its machines, the share of queries that each handles, and the path of one example query. */
-export function LookupMethodFigure({ measured, label }: { measured: LookupMeasurement | undefined; label: string }) {
+export function LookupMethodFigure({ measured, label, hasBars }: LookupMethodFigureProps) {
   const [box, size] = useMeasuredSize()
   const shapes = useMemo(() => size && measured && layOutLookupMethodFigure(measured, size), [measured, size])
   return (
@@ -16,7 +22,7 @@ export function LookupMethodFigure({ measured, label }: { measured: LookupMeasur
       {size && shapes && measured && (
         <svg {...size} aria-hidden="true">
           <CircleAtPoint className={styles.ring} at={shapes.layout.centre} r={shapes.layout.radius} />
-          <path className={styles.bars} strokeWidth={shapes.barWidth} d={shapes.bars} />
+          {hasBars && <path className={styles.bars} strokeWidth={shapes.barWidth} d={shapes.bars} />}
           {shapes.nodes.map((at, i) => (
             <CircleAtPoint key={i} className={styles.node} at={at} r={4} />
           ))}

@@ -12,6 +12,7 @@ import type { KeyDirectoryPageSectionProps } from '../DirectoryPageLayout.tsx'
 import { DirectoryPageLayout } from '../DirectoryPageLayout.tsx'
 import { DirectoryPageStepBar } from '../DirectoryPageStepBar.tsx'
 import bar from '../Toolbar.module.css'
+import { useIsFigureShown } from '../useIsFigureShown.ts'
 import { findLookupMethodTourStep, LOOKUP_METHOD_TOUR_STEPS, narrateLookupMethod } from './designSteps.ts'
 import { LookupFigureLegendIcon, LookupMethodFigure } from './LookupMethodFigure.tsx'
 import styles from './LookupMethodSection.module.css'
@@ -36,6 +37,7 @@ export function LookupMethodSection({
   const { pairs, progress, isCurrent } = useLookupMeasurements(state)
   const pair = isCurrent(design) ? pairs[design] : undefined
   const isMeasured = LOOKUP_METHODS.every(isCurrent)
+  const isCompared = useIsFigureShown('comparison')
   const step = findLookupMethodTourStep(state)
   const edit = (fields: Partial<LookupMethodSectionState>) => onState({ ...state, ...fields })
   const goToStep = (to: number) => {
@@ -90,13 +92,17 @@ export function LookupMethodSection({
         </>
       }
     >
-      <div className={styles.part} data-measured={isMeasured} aria-busy={!isMeasured}>
+      <div
+        className={`${styles.part} ${isCompared ? '' : styles.alone}`}
+        data-measured={isMeasured}
+        aria-busy={!isMeasured}
+      >
         <p className={styles.legend}>
           The blue line is the path of one query, from its start <LookupFigureLegendIcon kind="from" /> to its key{' '}
-          <LookupFigureLegendIcon kind="key" />. Bars show each node’s share of all queries.
+          <LookupFigureLegendIcon kind="key" />.{isCompared && ' Bars show each node’s share of all queries.'}
         </p>
         <div className={styles.figures}>
-          {LOOKUP_METHODS.map((item) => (
+          {(isCompared ? LOOKUP_METHODS : [design]).map((item) => (
             <section
               key={item}
               className={`${styles.design} ${item === design ? styles.selected : ''}`}
@@ -112,11 +118,15 @@ export function LookupMethodSection({
                   {LOOKUP_METHOD_TITLES[item]}
                 </button>
               </h2>
-              <LookupMethodFigure measured={pairs[item]?.now} label={describeFigure(item, 2 ** power, trouble)} />
+              <LookupMethodFigure
+                hasBars={isCompared}
+                measured={pairs[item]?.now}
+                label={describeFigure(item, 2 ** power, trouble)}
+              />
             </section>
           ))}
         </div>
-        <LookupMethodTable pairs={pairs} selected={design} />
+        {isCompared && <LookupMethodTable pairs={pairs} selected={design} />}
       </div>
     </DirectoryPageLayout>
   )
