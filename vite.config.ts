@@ -141,7 +141,7 @@ export default defineConfig({
             // The home page shares these modules with the run page. This group keeps them out of the large `page`.
             {
               name: 'common',
-              test: /\/(?:SharedSvgDefs|exercisePages|useTimelineKeyboardShortcuts)\.|lucide-react/,
+              test: /\/(?:SharedSvgDefs|exercisePages|useTimelineKeyboardShortcuts|readTextFile|studyProgress)\.|lucide-react/,
               minShareCount: 2,
               priority: 3,
             },

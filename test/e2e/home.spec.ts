@@ -9,7 +9,7 @@ test('the home page links to every topic and lecture, and core topics have a thu
   await expect(page.locator('main [data-topic]')).toHaveCount(COURSE_TOPICS.length)
   for (const { id, path, isCore } of COURSE_TOPICS) {
     await expect(home.topic(page, id)).toHaveAttribute('href', `#${path}`)
-    if (isCore) await expect(home.topic(page, id).locator('svg text').first()).toBeVisible()
+    if (isCore) await expect(home.topicCard(page, id).locator('svg text').first()).toBeVisible()
   }
   await page.locator('[data-lecture-card="lecture-2"]').click()
   await expect(page.locator('main')).toHaveAttribute('data-lecture', 'lecture-2')
@@ -17,6 +17,29 @@ test('the home page links to every topic and lecture, and core topics have a thu
   await page.locator('[data-activity="predict"]').click()
   await expect(page.locator('main')).toHaveAttribute('data-lab', 'chord')
   await expect(home.predictButton(page)).toHaveAttribute('aria-pressed', 'true')
+})
+
+/** The targets of the home page's links before it had chapters. Course pages and handouts describe these routes. */
+const ONE_CLICK_PATHS = `
+  lecture-1 lecture-2 practice quorum/quorum-challenge-stale
+  chord quorum mesos mapreduce mapreduce/mapreduce-hdfs-write
+  chord/chord-fingers-80 quorum/quorum-stale-read mesos/mesos-drf-contended
+  mapreduce/mapreduce-worker-crash mapreduce/mapreduce-hdfs-silent
+  chord/exercise chord/hashing-exercise quorum/exercise mesos/exercise mapreduce/exercise mapreduce/hdfs-exercise
+  spark overlays/compare custom/custom-logical-clocks custom/custom-two-phase-commit custom/custom-paxos
+  raft threads tiers/slowest stack custom/custom-new`
+  .trim()
+  .split(/\s+/)
+
+test('every released link of the home page stays one click away for a returning student', async ({ page }) => {
+  await open(page, '#/chord/chord-lookup-54/5')
+  await common.homeLink(page).click()
+  await expect(home.primaryAction(page)).toBeVisible()
+  // A trial click fails if another element, such as the link of a whole card, covers the target.
+  for (const path of ONE_CLICK_PATHS) await page.locator(`main a[href="#/${path}"]`).click({ trial: true })
+  for (const activity of ['predict', 'build', 'open'])
+    await page.locator(`[data-activity=${activity}]`).click({ trial: true })
+  await expect(page.locator('main footer a[href*=manual]')).toHaveCount(2)
 })
 
 test('Start opens join(50), the logo links to the home page, and Back returns to the same step', async ({ page }) => {

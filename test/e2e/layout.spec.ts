@@ -312,7 +312,7 @@ test('the home page and the lab pages other than runs fit every screen', async (
       id !== undefined
         ? `main[data-page="${lab}/${id}"]`
         : lab === undefined
-          ? '[data-topic] svg'
+          ? '[data-topic-card] svg'
           : `main[data-lecture="${lab}"]`
     await expect(page.locator(readySelector).first()).toBeVisible()
     found.push(...(await problemsAt(page, process.env.LAYOUT === 'all' ? SIZES : PAGE_SIZES, route || 'home')))

@@ -42,5 +42,5 @@ test('a step prints on one page, in portrait and landscape, on a white backgroun
 test('no card of the home page is split between two sheets', async ({ page }) => {
   await open(page, '#/')
   await page.emulateMedia({ media: 'print' })
-  await expect(home.topic(page, 'chord').locator('..')).toHaveCSS('break-inside', 'avoid')
+  await expect(home.topicCard(page, 'chord')).toHaveCSS('break-inside', 'avoid')
 })

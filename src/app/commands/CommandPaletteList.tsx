@@ -3,6 +3,7 @@ import { Search } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { distinctItems, typedObjectKeys } from '../../engine/text/collections.ts'
 import type { LabCommand, LabWithContents } from '../../labs/lab.ts'
+import { FinishedLessonTick } from '../progress/FinishedLessonTick.tsx'
 import type { AppCommand } from './appCommand.ts'
 import styles from './CommandPalette.module.css'
 import { COMMAND_GROUP_LABELS, type CommandGroup as GroupName } from './commandGroups.ts'
@@ -62,7 +63,10 @@ export function CommandPaletteList({ labs, labCommands, onDone }: CommandPalette
                   className={styles.item}
                   onSelect={() => choose(command)}
                 >
-                  <span>{command.title}</span>
+                  <span>
+                    {command.title}
+                    {command.lesson && <FinishedLessonTick name={command.lesson} />}
+                  </span>
                   <KeyCaps keys={command.keys} />
                 </CommandItem>
               ))}

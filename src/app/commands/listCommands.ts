@@ -137,6 +137,7 @@ function createOpenCommands(lab: LabWithContents): AppCommand[] {
     defineCommand(name.startsWith(`${lab.id}-challenge-`) ? 'challenges' : 'scenarios', `open-${lab.id}-${name}`, {
       title: openTitle(name, title),
       keywords: `${group} ${keywords}`,
+      lesson: name,
       run: () => openBuiltInScenario(lab.id, name),
     }),
   )

@@ -5,7 +5,7 @@ import { Button } from '../../ui/controls/Button.tsx'
 import menu from '../../ui/menus/ContextMenu.module.css'
 import { listLectureEditorCommands } from '../lecture/editor/editorCommands.ts'
 import { useLecture } from '../lecture/lectureStore.ts'
-import { LECTURE_1, LECTURE_2 } from '../lecture/lectureTitles.ts'
+import { CHAPTER_TITLES, LECTURE_1, LECTURE_2 } from '../lecture/lectureTitles.ts'
 import { AppMenu, AppMenuContent, AppMenuItem, AppMenuRoot, AppMenuSeparator } from '../shell/AppMenu.tsx'
 import styles from './AppHeader.module.css'
 import { useCurrentTopic } from './useCurrentTopic.ts'
@@ -18,13 +18,13 @@ const menuButton = (label: string, className?: string) => (
   </Button>
 )
 
-/** The Lectures and Topics menus. A narrow screen lists the lectures in the Topics menu. */
+/** The Lectures and Topics menus. A narrow screen lists the lectures and chapters in the Topics menu. */
 export function NavigationMenus({ page, topicsMenu }: { page: PageRoute | undefined; topicsMenu: FoldedMenu }) {
   const followedLecture = useLecture(({ id, isActive }) => (isActive ? id : undefined))
   const currentLecture = page?.kind === 'lecture' ? page.id : followedLecture
   const currentTopic = useCurrentTopic()
-  const lectureLinks = (className?: string) =>
-    [LECTURE_1, LECTURE_2].map(({ id, title, about }) => (
+  const linksTo = (lectures: typeof CHAPTER_TITLES, className: string) =>
+    lectures.map(({ id, title, about }) => (
       <MenuLink
         key={id}
         path={`/${id}`}
@@ -34,6 +34,13 @@ export function NavigationMenus({ page, topicsMenu }: { page: PageRoute | undefi
         className={className}
       />
     ))
+  const lectureLinks = (className = '') => (
+    <>
+      {linksTo([LECTURE_1, LECTURE_2], className)}
+      <div className={`${menu.title} ${className}`}>Chapters</div>
+      {linksTo(CHAPTER_TITLES, className)}
+    </>
+  )
   const topicLinks = (isCore: boolean) =>
     COURSE_TOPICS.filter((topic) => topic.isCore === isCore).map((topic) => (
       <MenuLink key={topic.id} path={topic.path} title={topic.title} isCurrent={topic === currentTopic} />
@@ -54,7 +61,7 @@ export function NavigationMenus({ page, topicsMenu }: { page: PageRoute | undefi
           {topicLinks(false)}
           <AppMenuSeparator />
           <MenuLink path="/practice" title="Practice" isCurrent={page?.kind === 'practice'} />
-          <div className={`${menu.title} ${styles.link} ${styles.onlyNarrow}`}>Your lectures</div>
+          <div className={`${menu.title} ${styles.onlyNarrow}`}>Your lectures</div>
           <EditorMenuItems className={styles.onlyNarrow} />
         </AppMenuContent>
       </AppMenuRoot>

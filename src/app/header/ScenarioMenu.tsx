@@ -6,6 +6,8 @@ import menu from '../../ui/menus/ContextMenu.module.css'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
 import { PrerenderedSvg } from '../home/PrerenderedSvg.tsx'
 import type { ThumbnailsByPath } from '../home/thumbnailData.ts'
+import { FinishedLessonTick } from '../progress/FinishedLessonTick.tsx'
+import { studyProgressStore } from '../progress/studyProgress.ts'
 import { openNewScenario } from '../routing/newScenario.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 import { downloadScenario, openFilePicker } from '../routing/scenarioFiles.ts'
@@ -25,6 +27,7 @@ export interface ScenarioMenuProps {
 /** The content of the scenario picker. It starts with the lessons of the current topic. */
 export function ScenarioMenu({ lab, topic, current, isRun }: ScenarioMenuProps) {
   const thumbnails = useThumbnails()
+  useEffect(studyProgressStore.syncWithOtherTabs, [])
   return (
     <AppMenuContent className={`${menu.menu} ${styles.gallery}`}>
       <DropdownMenu.RadioGroup className={styles.sections} value={current ?? ''}>
@@ -43,7 +46,10 @@ export function ScenarioMenu({ lab, topic, current, isRun }: ScenarioMenuProps) 
                   {section === 0 && i < MAX_PICKER_THUMBNAILS && (
                     <MenuThumbnail path={`/${lab.id}/${name}`} thumbnails={thumbnails} />
                   )}
-                  {label}
+                  <span>
+                    {label}
+                    <FinishedLessonTick name={name} />
+                  </span>
                   {hint && <span className={menu.hint}>{hint}</span>}
                 </DropdownMenu.RadioItem>
               ))}

@@ -1,96 +1,101 @@
-import pictures from 'virtual:home-pictures'
-import lectures from 'virtual:lecture-outlines'
-import { Play } from 'lucide-react'
-import { findById } from '../../engine/text/collections.ts'
-import { EXERCISE_PAGES } from '../../labs/exercisePages.ts'
+import outlines from 'virtual:lecture-outlines'
+import { type ReactNode, useEffect } from 'react'
+import { findById, idsOfItems } from '../../engine/text/collections.ts'
 import { COURSE_TOPICS } from '../../labs/topics.ts'
 import { userManualUrl } from '../../ui/manualUrl.ts'
-import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
+import { createDialogOpener } from '../dialogs/dialogStore.ts'
+import { CHAPTER_TITLES, LECTURE_1, LECTURE_2 } from '../lecture/lectureTitles.ts'
+import { practiceProgressStore, usePracticeProgress } from '../practice/practiceStore.ts'
+import { isProgressUnsaved } from '../progress/progressFile.ts'
+import { studyProgressStore, useStudyProgress } from '../progress/studyProgress.ts'
+import { ChapterCard } from './ChapterCard.tsx'
+import { HomeHero } from './HomeHero.tsx'
+import { MoreTopicLinks, ProgressCommands, ToolLinks } from './HomeLinkLists.tsx'
 import styles from './HomePage.module.css'
-import { START_BUTTON_SCENARIO_NAME, TOPIC_CARDS, TOPIC_SUBTITLES } from './homeContent.ts'
-import { LearningActivityLinks } from './LearningActivityLinks.tsx'
+import { TOPIC_CARDS } from './homeContent.ts'
 import { LectureCard } from './LectureCard.tsx'
-import { TopicCard } from './TopicCard.tsx'
+import { chooseLectureToStudy, computeLectureStudyStatus } from './lectureStudyStatus.ts'
+import { PracticeCards } from './PracticeCards.tsx'
 
-const START_URL = `#/chord/${START_BUTTON_SCENARIO_NAME}/0`
+const findOutlines = (titles: readonly { id: string }[]) =>
+  idsOfItems(titles).flatMap((id) => findById(outlines, id) ?? [])
 
-/** On the home page, the → key opens the same run as the Start button. */
-const STEP_HANDLERS = {
-  forward: () => {
-    location.hash = START_URL
-  },
-}
-
-/** The home page. It links to an introductory run, the two lectures, the core topics and all other content. */
+/** The home page: what to study next, then the chapters, the lectures, practice, and all other content. */
 export function HomePage() {
-  useTimelineKeyboardShortcuts(STEP_HANDLERS)
+  useEffect(studyProgressStore.syncWithOtherTabs, [])
+  useEffect(practiceProgressStore.syncWithOtherTabs, [])
+  const study = useStudyProgress()
+  const practice = usePracticeProgress()
+  const hasProgress = [study.lectures, study.lessons, practice.answers].some(({ length }) => length > 0)
+  const chapters = findOutlines(CHAPTER_TITLES).map((outline) => computeLectureStudyStatus(outline, study))
+  const lectures = findOutlines([LECTURE_1, LECTURE_2]).map((outline) => computeLectureStudyStatus(outline, study))
+  const next = chooseLectureToStudy([...chapters, ...lectures.filter(({ action }) => action === 'Continue')])
+  const currentChapter = chooseLectureToStudy(chapters) ?? chapters[0]
+  const cards = Object.entries(TOPIC_CARDS)
+    .map(([id, text]) => {
+      const status = chapters.find(({ lecture }) => lecture.id === text.chapter)
+      return { id, text, status, isCurrent: status !== undefined && status === currentChapter }
+    })
+    // The wide card comes first, because in other positions it could leave a gap in the grid.
+    .sort((a, b) => Number(b.isCurrent) - Number(a.isCurrent))
   return (
     <main className={styles.page} tabIndex={-1} data-ready="true" data-home>
       <SharedSvgDefs />
-      <section className={styles.top}>
-        <div className={styles.hero}>
-          <h1>
-            Step through distributed systems in your browser, <span>one message at a time.</span>
-          </h1>
-          <div className={styles.startRow}>
-            <a className={styles.start} href={START_URL}>
-              <Play size={16} fill="currentColor" />
-              <span>
-                Start with <code>join(50)</code>
-              </span>
-            </a>
-            <p>Node 50 joins a Chord ring in {pictures.startSteps} steps.</p>
-          </div>
-        </div>
-        {lectures.map((lecture) => (
-          <LectureCard key={lecture.id} lecture={lecture} />
-        ))}
-      </section>
-      <section className={styles.core}>
-        <h2>Core topics</h2>
-        <p className={styles.manual}>
-          New here? Follow the <a href={userManualUrl('tutorial')}>tutorial</a> or read the{' '}
-          <a href={userManualUrl()}>manual</a>.
-        </p>
+      <HomeHero isFirstVisit={!hasProgress || (next === undefined && chapters.length === 0)} next={next} />
+      <section className={styles.chapters}>
+        <h2>Core chapters</h2>
         <ul>
-          {Object.entries(TOPIC_CARDS).map(([id, text]) => {
+          {cards.map(({ id, ...card }) => {
             const topic = findById(COURSE_TOPICS, id)
-            return topic && <TopicCard key={id} topic={topic} text={text} cover={pictures.covers[id] ?? ''} />
+            return topic && <ChapterCard key={id} topic={topic} {...card} />
           })}
         </ul>
       </section>
-      <section className={`${styles.strip} ${styles.exercises}`}>
-        <h2>Enter your own exercise</h2>
-        <ul>
-          {EXERCISE_PAGES.map(({ subject, lab, page }) => (
-            <li key={subject}>
-              <a href={`#/${lab}/${page}`} data-exercise={`${lab}/${page}`}>
-                {subject}
-              </a>
-            </li>
-          ))}
-        </ul>
-      </section>
-      <section className={`${styles.strip} ${styles.moreTopics}`}>
-        <h2>More topics</h2>
-        <ul>
-          {COURSE_TOPICS.filter(({ isCore }) => !isCore).map(({ id, title, path }) => (
-            <li key={id}>
-              <a href={`#${path}`} data-topic={id}>
-                <b>{title}</b>
-                <small>{TOPIC_SUBTITLES[id]}</small>
-              </a>
-            </li>
-          ))}
-        </ul>
-      </section>
-      <section className={styles.strip}>
-        <h2>Make it yours</h2>
-        <ul>
-          <LearningActivityLinks />
-        </ul>
-      </section>
+      <Band title="Lectures" intro="Follow the same material in the order of the lecture slides.">
+        {lectures.map((status) => (
+          <LectureCard key={status.lecture.id} status={status} />
+        ))}
+      </Band>
+      <Band title="Practice" intro="Solve exam-style problems with new numbers each time.">
+        <PracticeCards progress={practice} />
+      </Band>
+      <Band title="More topics" intro="Study these topics in any order.">
+        <MoreTopicLinks />
+      </Band>
+      <Band title="Tools" intro="Use your own numbers, files and code.">
+        <ToolLinks />
+      </Band>
+      <Band
+        title="Your progress"
+        intro={
+          isProgressUnsaved()
+            ? 'This browser cannot store your progress. Export it before you close the page.'
+            : 'Your progress is stored only in this browser. Nothing is sent to a server.'
+        }
+      >
+        <ProgressCommands hasProgress={hasProgress} />
+      </Band>
+      <footer className={styles.footer}>
+        <span>Clusterscope</span>
+        <a href={userManualUrl('tutorial')}>Tutorial</a>
+        <a href={userManualUrl()}>Manual</a>
+        <button type="button" onClick={createDialogOpener('help')}>
+          Keyboard shortcuts
+        </button>
+      </footer>
     </main>
+  )
+}
+
+function Band({ title, intro, children }: { title: string; intro: string; children: ReactNode }) {
+  return (
+    <section className={styles.band}>
+      <div className={styles.intro}>
+        <h2>{title}</h2>
+        <p>{intro}</p>
+      </div>
+      {children}
+    </section>
   )
 }

@@ -1,33 +1,33 @@
-import { ArrowRight } from 'lucide-react'
-import styles from './LectureCard.module.css'
-import type { LectureOutline } from './thumbnailData.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
+import styles from './HomeCards.module.css'
+import type { LectureStudyStatus } from './lectureStudyStatus.ts'
+import { StudyProgressBar } from './StudyProgressBar.tsx'
 
-/** The card lists only a few sections, so that their titles fit in one row. */
-const MAX_LISTED_SECTIONS = 4
-
-/** Chooses the section titles for the card. Sections named in the lecture's summary are preferred, then the longest. */
-function listMainSections({ sections, summary = '' }: LectureOutline): string[] {
-  const isNamed = (title: string) => Number(summary.includes(title))
-  const listed = sections
-    .toSorted((a, b) => isNamed(b.title) - isNamed(a.title) || b.stops.length - a.stops.length)
-    .slice(0, MAX_LISTED_SECTIONS)
-  return sections.filter((section) => listed.includes(section)).map(({ title }) => title)
-}
-
-export function LectureCard({ lecture }: { lecture: LectureOutline }) {
+/** A lecture on the home page. The card opens it for self-study, and a second link opens its overview. */
+export function LectureCard({ status }: { status: LectureStudyStatus }) {
+  const { lecture, stops, current } = status
+  const parts = distinctItems(stops.map(({ section }) => section))
   return (
-    <a className={styles.card} href={`#/${lecture.id}`} data-lecture-card={lecture.id}>
-      <p>{lecture.title}</p>
-      <h2>{lecture.summary}</h2>
-      <ol>
-        {listMainSections(lecture).map((title) => (
-          <li key={title}>{title}</li>
-        ))}
-      </ol>
-      <b>
-        Open the lecture
-        <ArrowRight size={18} />
-      </b>
-    </a>
+    <div className={`${styles.card} ${styles.body} ${styles.lecture}`}>
+      <small>
+        {lecture.title}
+        <a
+          className={styles.overview}
+          href={`#/${lecture.id}`}
+          aria-label={`Overview and slides of ${lecture.title}`}
+          data-lecture-card={lecture.id}
+        >
+          Overview and slides
+        </a>
+      </small>
+      <h3>{lecture.summary}</h3>
+      <StudyProgressBar
+        status={status}
+        title={lecture.title}
+        unit="Part"
+        segments={parts.map((part) => stops.every(({ section, isFinished }) => isFinished || section !== part))}
+        current={parts.indexOf(stops[current]?.section ?? '')}
+      />
+    </div>
   )
 }

@@ -12,11 +12,11 @@ import { buildScenarioPickerSections, MAX_PICKER_THUMBNAILS } from '../header/pi
 import { loadLabsWithContents } from '../shell/labLoaders.ts'
 import { chordTopicThumbnail } from './covers/chordCover.tsx'
 import { hdfsTopicThumbnail } from './covers/hdfsCover.tsx'
+import { HERO_FIGURES } from './covers/heroFigure.tsx'
 import { mapReduceTopicThumbnail } from './covers/mapReduceCover.tsx'
 import { mesosTopicThumbnail } from './covers/mesosCover.tsx'
 import { quorumTopicThumbnail } from './covers/quorumCover.tsx'
 import type { TopicThumbnail } from './covers/topicCover.ts'
-import { START_BUTTON_SCENARIO_NAME } from './homeContent.ts'
 import {
   formatUrlPathAtMiddleKeyStep,
   type HomeThumbnails,
@@ -116,15 +116,12 @@ async function renderRunThumbnail({ Drawing }: LabThumbnail, name: string): Prom
 
 /** Renders the thumbnails of the home page. Only the build calls this. */
 export async function renderHomeThumbnails(): Promise<HomeThumbnails> {
-  const covers = Object.entries(COVERS).map(async ([topic, { scenario, step, Drawing }]) => {
+  const covers = Object.entries({ ...COVERS, ...HERO_FIGURES }).map(async ([topic, { scenario, step, Drawing }]) => {
     const { recording } = await record(scenario)
     const frame = recording.frame(Math.min(step, recording.length))
     return [topic, assertNoInlineStyles(renderToStaticMarkup(<Drawing frame={frame} />), scenario)] as const
   })
-  return {
-    covers: Object.fromEntries(await Promise.all(covers)),
-    startSteps: (await record(START_BUTTON_SCENARIO_NAME)).recording.length,
-  }
+  return { covers: Object.fromEntries(await Promise.all(covers)) }
 }
 
 function assertNoInlineStyles(svg: string, name: string): string {

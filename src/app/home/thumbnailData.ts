@@ -7,13 +7,12 @@ export type LectureOutline = LectureFile & { readonly id: string }
 
 /** The data that the build computes for the home page. */
 export interface HomeThumbnails {
-  /** The content of each core topic's SVG, by topic id. */
+  /** The content of each core topic's SVG by topic id, and of the figures `join` and `lookup` at the top. */
   readonly covers: Readonly<Record<string, string>>
-  /** The number of steps in the run that the Start button opens. */
-  readonly startSteps: number
 }
 
 export const TOPIC_THUMBNAIL_SIZE = { width: 210, height: 128 } as const
+export const HERO_FIGURE_SIZE = { width: 368, height: 368 } as const
 
 /** The SVG markup of the thumbnails of runs and pages, keyed by URL path. The build draws them. */
 export type ThumbnailsByPath = Readonly<Record<string, string>>

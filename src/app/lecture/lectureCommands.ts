@@ -1,10 +1,13 @@
 import outlines from 'virtual:lecture-outlines'
 import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
-import { createArray } from '../../engine/text/collections.ts'
+import { createArray, findById } from '../../engine/text/collections.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { type AppCommand, defineCommand } from '../commands/appCommand.ts'
 import { openLectureExport } from '../export/openLectureExport.ts'
+import type { LectureOutline } from '../home/thumbnailData.ts'
+import { navigateToPath } from '../routing/openPath.ts'
 import { useLecture } from './lectureStore.ts'
+import { CHAPTER_TITLES } from './lectureTitles.ts'
 import { loadBuiltInLecture } from './loadLecture.ts'
 import { openLectureAt } from './presentLecture.ts'
 
@@ -17,7 +20,8 @@ function withLecture(id: string, onLoad: (lecture: LectureDocument) => void): vo
 
 /**
  * The palette commands for the built-in lectures: one to export each lecture, and one to open each stop. The user can
- * search for a stop by its title, question, section, slide numbers or scenario name.
+ * search for a stop by its title, question, section, slide numbers or scenario name. A chapter has one command to study
+ * it instead, because its stops repeat the lessons that the palette already lists.
  */
 export const lectureCommands: readonly AppCommand[] = outlines.flatMap(({ id, title, sections }) => [
   defineCommand('lectures', `slides-${id}`, {
@@ -25,7 +29,11 @@ export const lectureCommands: readonly AppCommand[] = outlines.flatMap(({ id, ti
     keywords: 'PowerPoint pptx PDF HTML export download',
     run: () => withLecture(id, openLectureExport),
   }),
-  ...sections.flatMap((section, i) =>
+  ...(findById(CHAPTER_TITLES, id) ? [createStudyCommand(id, title)] : createStopCommands(id, title, sections)),
+])
+
+function createStopCommands(id: string, title: string, sections: LectureOutline['sections']): AppCommand[] {
+  return sections.flatMap((section, i) =>
     section.stops.map((stop, j) => {
       const name = typeof stop.scenario === 'string' ? stop.scenario : (stop.page?.split('/')[1] ?? '')
       const screen: LectureScreen = { section: i, stop: j, keyStep: 0 }
@@ -37,8 +45,15 @@ export const lectureCommands: readonly AppCommand[] = outlines.flatMap(({ id, ti
         run: () => withLecture(id, (lecture) => openLectureAt(lecture, screen)),
       })
     }),
-  ),
-])
+  )
+}
+
+function createStudyCommand(id: string, title: string): AppCommand {
+  return defineCommand('lectures', `study-${id}`, {
+    title: `Study the chapter “${title}”`,
+    run: () => navigateToPath(`/${id}/study`),
+  })
+}
 
 /** Lists every slide number, so that a search for "slide 20" also finds "slides 15 to 28". */
 function formatSlideKeywords(slides = ''): string {

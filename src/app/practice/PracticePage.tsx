@@ -12,7 +12,7 @@ import styles from './PracticePage.module.css'
 import { PracticeProblemView } from './PracticeProblemView.tsx'
 import { ProblemTypeList } from './ProblemTypeList.tsx'
 import { formatProblemPath, parsePracticeRoute } from './practiceRoute.ts'
-import { findSeedToContinue, syncPracticeWithOtherTabs, usePracticeProgress } from './practiceStore.ts'
+import { findSeedToContinue, practiceProgressStore, usePracticeProgress } from './practiceStore.ts'
 
 interface LoadedProblem {
   readonly type: ProblemType
@@ -28,7 +28,7 @@ export function PracticePage({ rest }: { rest: string }) {
   const loaded = useLoadedProblem(route.type, seed)
   const presenting = useIsPresenting()
   const isStudying = useIsStudying()
-  useEffect(syncPracticeWithOtherTabs, [])
+  useEffect(practiceProgressStore.syncWithOtherTabs, [])
   useEffect(() => {
     if (route.ok && route.seed === undefined) continuePractice(route.type)
   }, [route])

@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 import { withoutItem } from '../../engine/text/collections.ts'
+import { keepValidItems, mergeProgressItems } from '../progress/progressItems.ts'
 
 export const PROBLEMS_PER_SET = 5
 export const MAX_ANSWER_FIELD_LENGTH = 200
@@ -30,10 +31,8 @@ export type ProblemSetResults = TypeProgress['results']
 type ProblemId = Pick<PracticeAnswer, 'type' | 'seed'>
 
 /** In both lists, the item that was used last is at the end. */
-export interface PracticeProgress {
-  readonly types: readonly TypeProgress[]
-  readonly answers: readonly PracticeAnswer[]
-}
+export const practiceProgressSchema = v.object({ types: v.array(typeProgressSchema), answers: v.array(answerSchema) })
+export type PracticeProgress = v.InferOutput<typeof practiceProgressSchema>
 
 export const NO_PRACTICE_PROGRESS: PracticeProgress = { types: [], answers: [] }
 
@@ -43,8 +42,23 @@ export function parsePracticeProgress(stored: unknown): PracticeProgress {
   return { types: keepValidItems(typeProgressSchema, types), answers: keepValidItems(answerSchema, answers) }
 }
 
-function keepValidItems<Item>(schema: v.GenericSchema<Item>, items: unknown): Item[] {
-  return Array.isArray(items) ? items.filter((item) => v.is(schema, item)) : []
+/** Keeps the answers and results of both sides, up to the usual limits. A submitted answer replaces a draft. */
+export function mergePracticeProgress(imported: PracticeProgress, local: PracticeProgress): PracticeProgress {
+  const answers = mergeProgressItems(
+    imported.answers,
+    local.answers,
+    ({ type, seed }) => `${type}/${seed}`,
+    (importedAnswer, answer) => (importedAnswer.isSubmitted && !answer.isSubmitted ? importedAnswer : answer),
+  )
+  return {
+    types: mergeProgressItems(imported.types, local.types, ({ type }) => type, mergeTypeProgress),
+    answers: answers.slice(-MAX_STORED_ANSWERS),
+  }
+}
+
+function mergeTypeProgress(imported: TypeProgress, local: TypeProgress): TypeProgress {
+  const results = mergeProgressItems(imported.results, local.results, ({ seed }) => seed)
+  return { ...local, results: results.slice(-PROBLEMS_PER_SET) }
 }
 
 export const findProblemTypeProgress = ({ types }: PracticeProgress, typeId: string): TypeProgress | undefined =>

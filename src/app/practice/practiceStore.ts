@@ -1,6 +1,5 @@
-import { create } from 'zustand'
-import { DraftStore } from '../../store/drafts/DraftStore.ts'
 import { showInfoNotice } from '../../store/notices.ts'
+import { createProgressStore } from '../progress/progressStore.ts'
 import {
   findPracticeAnswer,
   findProblemTypeProgress,
@@ -10,31 +9,16 @@ import {
 } from './practiceProgress.ts'
 import { chooseUnusedSeed } from './practiceRoute.ts'
 
-/** The progress in the browser's storage. It is a single value, stored under the id `''`. */
-const storedProgress = new DraftStore('practice', parsePracticeProgress)
+export const practiceProgressStore = createProgressStore('practice', parsePracticeProgress)
 
-const readProgress = (): PracticeProgress => storedProgress.read('') ?? NO_PRACTICE_PROGRESS
+export const usePracticeProgress = practiceProgressStore.useProgress
 
-export const usePracticeProgress = create<PracticeProgress>(readProgress)
-
-/** Shows the answers that the student types in other tabs, until the returned function is called. */
-export function syncPracticeWithOtherTabs(): () => void {
-  const showStored = () => usePracticeProgress.setState(readProgress())
-  showStored()
-  return storedProgress.watchOtherTabs(showStored)
-}
-
-/** Applies a change to the stored progress, which another tab may have changed since this tab read it. */
 export function updatePracticeProgress(change: (progress: PracticeProgress) => PracticeProgress): void {
-  const progress = change(readProgress())
-  usePracticeProgress.setState(progress)
-  const wasUnsaved = storedProgress.isUnsaved('')
-  if (!storedProgress.write('', progress, false) && !wasUnsaved)
-    showInfoNotice('The browser cannot store your progress', ['You can practice, but a reload clears your answers.'])
+  practiceProgressStore.update(change, 'You can practice, but a reload clears your answers.')
 }
 
 export function resetPracticeProgress(): void {
-  const before = readProgress()
+  const before = practiceProgressStore.read()
   updatePracticeProgress(() => NO_PRACTICE_PROGRESS)
   showInfoNotice('Your progress was reset', ['The scores and answers of all problem types were deleted.'], {
     isPersistent: true,

@@ -1,6 +1,10 @@
 import * as v from 'valibot'
-import { create } from 'zustand'
-import { DraftStore } from '../../store/drafts/DraftStore.ts'
+import { distinctItems, findById } from '../../engine/text/collections.ts'
+import { keepValidItems, mergeProgressItems } from './progressItems.ts'
+import { createProgressStore } from './progressStore.ts'
+
+/** A finished chapter takes about 2,000 characters. The limit leaves most of the browser's storage to the drafts. */
+const MAX_STORED_CHARACTERS = 500_000
 
 const lectureProgressSchema = v.object({
   /** The ID of a built-in lecture, or "lecture:" and the title of the user's own lecture. */
@@ -13,40 +17,64 @@ const lectureProgressSchema = v.object({
   answers: v.array(v.object({ question: v.string(), choice: v.string() })),
 })
 
-const progressSchema = v.object({
+export const studyProgressSchema = v.object({
   /** The lecture that was studied last is at the end. */
   lectures: v.array(lectureProgressSchema),
+  /** The names of the built-in scenarios that the student has finished. */
+  lessons: v.array(v.string()),
 })
 
 export type LectureStudyProgress = v.InferOutput<typeof lectureProgressSchema>
-export type StudyProgress = v.InferOutput<typeof progressSchema>
+export type StudyProgress = v.InferOutput<typeof studyProgressSchema>
 
-const NO_STUDY_PROGRESS: StudyProgress = { lectures: [] }
+export const NO_STUDY_PROGRESS: StudyProgress = { lectures: [], lessons: [] }
 
-const storedProgress = new DraftStore('progress', (stored) => v.parse(progressSchema, stored))
+export const studyProgressStore = createProgressStore('progress', (stored): StudyProgress => {
+  const { lectures, lessons } = Object(stored) as Record<string, unknown>
+  return { lectures: keepValidItems(lectureProgressSchema, lectures), lessons: keepValidItems(v.string(), lessons) }
+})
 
-const readProgress = (): StudyProgress => storedProgress.read('') ?? NO_STUDY_PROGRESS
-
-export const useStudyProgress = create<StudyProgress>(readProgress)
+export const useStudyProgress = studyProgressStore.useProgress
 
 /** A stop is identified by its titles, so that progress survives when an author adds or reorders stops. */
 export const formatStopKey = (section: { readonly title: string }, stop: { readonly title: string }): string =>
   `${section.title}/${stop.title}`
 
 export const findLectureStudyProgress = ({ lectures }: StudyProgress, id: string): LectureStudyProgress | undefined =>
-  lectures.find((lecture) => lecture.id === id)
+  findById(lectures, id)
 
-/** Applies a change to the stored progress, which another tab may have changed since this tab read it. */
+export const isStudyProgressTooLarge = (progress: StudyProgress): boolean =>
+  JSON.stringify(progress).length > MAX_STORED_CHARACTERS
+
+/** Changes the progress of a lecture. If the progress grows too large, the least recent lectures are dropped. */
 export function updateLectureStudyProgress(
   id: string,
   change: (progress: LectureStudyProgress) => Partial<LectureStudyProgress>,
 ): void {
-  const all = readProgress()
-  const before = findLectureStudyProgress(all, id) ?? { id, current: '', finished: [], answers: [] }
-  const progress = {
-    ...all,
-    lectures: [...all.lectures.filter((lecture) => lecture !== before), { ...before, ...change(before) }],
+  studyProgressStore.update((all) => {
+    const before = findLectureStudyProgress(all, id) ?? { id, current: '', finished: [], answers: [] }
+    const lectures = [...all.lectures.filter((lecture) => lecture !== before), { ...before, ...change(before) }]
+    while (lectures.length > 1 && isStudyProgressTooLarge({ ...all, lectures })) lectures.shift()
+    return { ...all, lectures }
+  }, 'You can keep studying, but a reload clears your progress.')
+}
+
+export function markLessonFinished(name: string): void {
+  studyProgressStore.update((all) => ({ ...all, lessons: distinctItems([...all.lessons, name]) }))
+}
+
+/** Keeps everything that is finished on either side. A lecture continues where the student has finished more stops. */
+export function mergeStudyProgress(imported: StudyProgress, local: StudyProgress): StudyProgress {
+  return {
+    lectures: mergeProgressItems(imported.lectures, local.lectures, ({ id }) => id, mergeLectureProgress),
+    lessons: distinctItems([...imported.lessons, ...local.lessons]),
   }
-  useStudyProgress.setState(progress)
-  storedProgress.write('', progress, false)
+}
+
+function mergeLectureProgress(imported: LectureStudyProgress, local: LectureStudyProgress): LectureStudyProgress {
+  return {
+    ...(imported.finished.length > local.finished.length ? imported : local),
+    finished: distinctItems([...imported.finished, ...local.finished]),
+    answers: mergeProgressItems(imported.answers, local.answers, ({ question }) => question),
+  }
 }

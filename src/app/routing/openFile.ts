@@ -20,6 +20,7 @@ import { showRunInDefaultSteppingMode } from '../../store/player/steppingMode.ts
 import { getRunOfMainSession, mainSession } from '../../store/session/session.ts'
 import { isRunPageOpen, mainView } from '../../store/view.ts'
 import { upgradeScenarioFile } from '../../upgrade/upgradeFile.ts'
+import { importProgress, looksLikeProgressFile } from '../progress/progressFile.ts'
 import { loadLabsWithContents, loadLabViews } from '../shell/labLoaders.ts'
 import { openLabPage } from './links.ts'
 import { openScenario, showScenarioWarnings } from './openScenario.ts'
@@ -52,6 +53,10 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
     if (/\.m?js$/i.test(file.name)) {
       const { openProtocolFile } = await import('../../labs/custom/editor/openProtocolFile.ts')
       const errors = isCurrent() ? await openProtocolFile(file.name, text) : []
+      return errors.length > 0 ? showError(errors) : undefined
+    }
+    if (looksLikeProgressFile(text)) {
+      const errors = importProgress(text)
       return errors.length > 0 ? showError(errors) : undefined
     }
     if (looksLikeLectureFile(text)) {

@@ -26,6 +26,7 @@ import { Timeline } from '../../ui/timeline/Timeline.tsx'
 import { RUN_PAGE_FEATURES } from '../features.ts'
 import { WhatIfStrip } from '../outcome/WhatIfStrip.tsx'
 import { KeyStepTogglesProvider, SessionBeforeDeliveryProvider } from '../presenter/KeyStepScope.tsx'
+import { useMarkLessonFinished } from '../progress/useMarkLessonFinished.ts'
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
 import { PanelToggles } from '../sidebar/PanelToggles.tsx'
 import sidebar from '../sidebar/Sidebar.module.css'
@@ -92,6 +93,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   // Skip this warning when only one layer of the run is shown, because the key steps of the other layers would seem to
   // be missing.
   useUnreachedKeyStepWarning(isLayer ? undefined : opened)
+  useMarkLessonFinished(isLayer ? undefined : opened)
   const { isStudying, hasActivity } = useCurrentLectureStopStore()
   // The lecture explains its own screens, and a notice or summary could give away an answer.
   const isGuided = isStudying || hasActivity

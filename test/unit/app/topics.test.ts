@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { buildScenarioPickerSections } from '../../../src/app/header/pickerSections.ts'
 import { TOPIC_CARDS, TOPIC_SUBTITLES } from '../../../src/app/home/homeContent.ts'
+import { CHAPTER_TITLES } from '../../../src/app/lecture/lectureTitles.ts'
 import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { COURSE_TOPICS, findCourseTopic, findCourseTopicOfScenario } from '../../../src/labs/topics.ts'
@@ -49,8 +50,11 @@ describe.each(COURSE_TOPICS)('the topic $id', (topic) => {
   })
 
   test('has a card or a subtitle on the home page', () => {
-    if (topic.isCore) expect(findCourseTopic(...resolve(TOPIC_CARDS[topic.id].secondLesson.path))).toBe(topic)
-    else expect(TOPIC_SUBTITLES).toHaveProperty(topic.id)
+    if (!topic.isCore) return expect(TOPIC_SUBTITLES).toHaveProperty(topic.id)
+    const { chapter, firstLesson, secondLesson } = TOPIC_CARDS[topic.id]
+    expect(resolve(topic.path)).toEqual([topic.lab, firstLesson.name])
+    expect(findCourseTopic(...resolve(`/${topic.lab}/${secondLesson.name}`))).toBe(topic)
+    expect(CHAPTER_TITLES.find(({ id }) => id === chapter).title).toBe(topic.title)
   })
 
   test('comes first in the picker, which lists each of its scenarios and pages once', () => {

@@ -1,0 +1,92 @@
+import pictures from 'virtual:home-pictures'
+import { Check, ChevronDown, ChevronUp, Play } from 'lucide-react'
+import { useState } from 'react'
+import type { CourseTopic } from '../../labs/topics.ts'
+import { FinishedLessonTick } from '../progress/FinishedLessonTick.tsx'
+import styles from './HomeCards.module.css'
+import type { TopicCardText } from './homeContent.ts'
+import type { LectureStudyStatus } from './lectureStudyStatus.ts'
+import { PrerenderedSvg } from './PrerenderedSvg.tsx'
+import { StudyProgressBar } from './StudyProgressBar.tsx'
+import { TOPIC_THUMBNAIL_SIZE } from './thumbnailData.ts'
+
+/** This many stops fit beside the card. */
+const LISTED_STOPS = 7
+
+interface Props {
+  readonly topic: CourseTopic
+  readonly text: TopicCardText
+  /** Undefined if the topic has no chapter. The card then opens the topic's first lesson. */
+  readonly status: LectureStudyStatus | undefined
+  /** The card of the current chapter is wide and lists the stops. */
+  readonly isCurrent: boolean
+}
+
+/** A core topic on the home page: its chapter, and two lessons that can be opened on their own. */
+export function ChapterCard({ topic, text: { description, firstLesson, secondLesson }, status, isCurrent }: Props) {
+  return (
+    <li className={`${styles.card} ${isCurrent ? styles.wide : ''}`} data-topic-card={topic.id}>
+      <div className={styles.chapter}>
+        <div className={styles.art}>
+          <PrerenderedSvg size={TOPIC_THUMBNAIL_SIZE} markup={pictures.covers[topic.id] ?? ''} />
+        </div>
+        <div className={styles.body}>
+          <h3>{topic.title}</h3>
+          <p>{description}</p>
+          {status && (
+            <StudyProgressBar
+              status={status}
+              title={topic.title}
+              unit="Stop"
+              segments={status.stops.map(({ isFinished }) => isFinished)}
+              current={status.current}
+            />
+          )}
+        </div>
+        <p className={styles.lessons}>
+          Also:
+          <a className={status ? undefined : styles.cardLink} href={`#${topic.path}`} data-topic={topic.id}>
+            {firstLesson.title}
+            <FinishedLessonTick name={firstLesson.name} />
+          </a>
+          <a href={`#/${topic.lab}/${secondLesson.name}`} data-second-lesson={topic.id}>
+            {secondLesson.title}
+            <FinishedLessonTick name={secondLesson.name} />
+          </a>
+        </p>
+      </div>
+      {isCurrent && status && <StopList title={topic.title} status={status} />}
+    </li>
+  )
+}
+
+/** The stops around the current stop. A button shows all stops. */
+function StopList({ title, status: { lecture, stops, current } }: { title: string; status: LectureStudyStatus }) {
+  const [isExpanded, setExpanded] = useState(false)
+  const first = Math.min(Math.max(0, current - (LISTED_STOPS >> 1)), stops.length - LISTED_STOPS)
+  const Chevron = isExpanded ? ChevronUp : ChevronDown
+  return (
+    <nav className={styles.stops} aria-label={`Stops of the ${title} chapter`}>
+      <small>Stops in this chapter</small>
+      <ol>
+        {stops.map((stop, i) => (
+          <li key={i} hidden={!isExpanded && (i < first || i >= first + LISTED_STOPS)}>
+            <a href={`#/${lecture.id}/study/${i + 1}`} aria-current={i === current ? 'step' : undefined}>
+              <small>{i + 1}</small>
+              <span>{stop.title}</span>
+              {stop.isFinished ? (
+                <Check size={15} role="img" aria-label="finished" data-finished />
+              ) : (
+                i === current && <Play size={12} fill="currentColor" />
+              )}
+            </a>
+          </li>
+        ))}
+      </ol>
+      <button type="button" className={styles.more} aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+        {isExpanded ? 'Show fewer stops' : `Show all ${stops.length} stops`}
+        <Chevron size={15} />
+      </button>
+    </nav>
+  )
+}

@@ -1,0 +1,40 @@
+import { findLectureStudyProgress, formatStopKey, type StudyProgress } from '../progress/studyProgress.ts'
+import type { LectureOutline } from './thumbnailData.ts'
+
+/** How far the student has come in a built-in lecture or chapter. */
+export interface LectureStudyStatus {
+  readonly lecture: LectureOutline
+  /** The stops that are not optional. */
+  readonly stops: readonly { readonly title: string; readonly section: string; readonly isFinished: boolean }[]
+  /** The index of the stop that `url` opens. */
+  readonly current: number
+  readonly action: 'Start' | 'Continue' | 'Review'
+  readonly url: string
+  /** Higher for a lecture that was studied more recently, and -1 for a lecture that was never opened. */
+  readonly recency: number
+}
+
+export function computeLectureStudyStatus(lecture: LectureOutline, progress: StudyProgress): LectureStudyStatus {
+  const stored = findLectureStudyProgress(progress, lecture.id)
+  const stops = lecture.sections.flatMap((section) =>
+    section.stops
+      .filter(({ optional }) => !optional)
+      .map((stop) => {
+        const key = formatStopKey(section, stop)
+        return { key, title: stop.title, section: section.title, isFinished: stored?.finished.includes(key) ?? false }
+      }),
+  )
+  const firstUnfinished = stops.findIndex(({ isFinished }) => !isFinished)
+  const lastOpened = stops.findIndex(({ key }) => key === stored?.current)
+  const action = stored === undefined ? 'Start' : firstUnfinished < 0 ? 'Review' : 'Continue'
+  // The stop that was open last is missing if its author has renamed it.
+  const current = action !== 'Continue' ? 0 : lastOpened < 0 ? firstUnfinished : lastOpened
+  const isStoredStop = action === 'Start' || (action === 'Continue' && lastOpened >= 0)
+  const url = `#/${lecture.id}/study${isStoredStop ? '' : `/${current + 1}`}`
+  return { lecture, stops, current, action, url, recency: stored ? progress.lectures.indexOf(stored) : -1 }
+}
+
+/** Returns the unfinished lecture that was studied last, or else the first lecture that the student has not started. */
+export function chooseLectureToStudy(statuses: readonly LectureStudyStatus[]): LectureStudyStatus | undefined {
+  return statuses.filter(({ action }) => action !== 'Review').sort((a, b) => b.recency - a.recency)[0]
+}

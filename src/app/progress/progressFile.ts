@@ -1,0 +1,78 @@
+import * as v from 'valibot'
+import { errorsFromSchemaIssues, formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
+import { parseJsonDocument } from '../../engine/scenario/jsonDocument.ts'
+import { formatCount } from '../../engine/text/plural.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showInfoNotice } from '../../store/notices.ts'
+import { downloadFile } from '../../ui/dom/download.ts'
+import { mergePracticeProgress, NO_PRACTICE_PROGRESS, practiceProgressSchema } from '../practice/practiceProgress.ts'
+import { practiceProgressStore } from '../practice/practiceStore.ts'
+import {
+  isStudyProgressTooLarge,
+  mergeStudyProgress,
+  NO_STUDY_PROGRESS,
+  studyProgressSchema,
+  studyProgressStore,
+} from './studyProgress.ts'
+
+const SCHEMA_VERSION = 'clusterscope-progress/1'
+export const MAX_PROGRESS_FILE_SIZE = 2_000_000
+
+const allProgressSchema = v.object({ study: studyProgressSchema, practice: practiceProgressSchema })
+type AllProgress = v.InferOutput<typeof allProgressSchema>
+
+const readAllProgress = (): AllProgress => ({
+  study: studyProgressStore.read(),
+  practice: practiceProgressStore.read(),
+})
+
+function addProgress({ study, practice }: AllProgress): void {
+  studyProgressStore.update((local) => mergeStudyProgress(study, local))
+  practiceProgressStore.update((local) => mergePracticeProgress(practice, local))
+}
+
+export const isProgressUnsaved = (): boolean => studyProgressStore.isUnsaved() || practiceProgressStore.isUnsaved()
+
+/** Whether a file's `schema` field names any version of the progress format. The text need not be valid JSON. */
+export const looksLikeProgressFile = (text: string): boolean => /"schema"\s*:\s*"clusterscope-progress\\?\//.test(text)
+
+export function exportProgress(): void {
+  const text = JSON.stringify({ schema: SCHEMA_VERSION, ...readAllProgress() })
+  downloadFile('clusterscope-progress.json', 'application/json', text)
+}
+
+/** Adds the progress in a file to the progress in this browser. Returns the errors if the file is refused. */
+export function importProgress(text: string): readonly string[] {
+  if (!looksLikeProgressFile(text)) return ['This is not a progress file. Choose a file that “Export progress” saved.']
+  const json = parseJsonDocument(text, 'progress file', MAX_PROGRESS_FILE_SIZE)
+  if (!json.ok) return formatErrorLines([json.error])
+  if (Object(json.document).schema !== SCHEMA_VERSION)
+    return [`The file is from another version of Clusterscope. This version reads "${SCHEMA_VERSION}".`]
+  const parsed = v.safeParse(allProgressSchema, json.document, { abortEarly: true })
+  if (!parsed.success) {
+    const [issue] = parsed.issues
+    if (issue.input === undefined) return [`The field ${v.getDotPath(issue)} is missing.`]
+    return formatErrorLines(errorsFromSchemaIssues([issue]))
+  }
+  const { study, practice } = parsed.output
+  if (isStudyProgressTooLarge(mergeStudyProgress(study, studyProgressStore.read())))
+    return ['The file has more progress than the browser can store.']
+  addProgress(parsed.output)
+  const stops = formatCount(study.lectures.flatMap(({ finished }) => finished).length, 'finished stop')
+  const lessons = formatCount(study.lessons.length, 'finished lesson')
+  const answers = formatCount(practice.answers.length, 'practice answer')
+  showInfoNotice('Your progress was imported', [
+    `The file has ${stops}, ${lessons} and ${answers}.`,
+    isProgressUnsaved() ? 'The browser cannot store it, so a reload clears it.' : 'Your earlier progress was kept.',
+  ])
+  return []
+}
+
+export function resetAllProgress(): void {
+  const before = readAllProgress()
+  studyProgressStore.update(() => NO_STUDY_PROGRESS)
+  practiceProgressStore.update(() => NO_PRACTICE_PROGRESS)
+  showInfoNotice('Your progress was reset', ['All finished stops, lessons and practice scores were deleted.'], {
+    ...NOTICE_UNTIL_PAGE_CHANGES,
+    action: { label: 'Undo', run: () => addProgress(before) },
+  })
+}

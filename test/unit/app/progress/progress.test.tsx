@@ -1,0 +1,193 @@
+import { renderHook, waitFor } from '@testing-library/react'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { chooseLectureToStudy, computeLectureStudyStatus } from '../../../../src/app/home/lectureStudyStatus.ts'
+import { computePracticeScores } from '../../../../src/app/home/practiceScores.ts'
+import { CHAPTER_TITLES } from '../../../../src/app/lecture/lectureTitles.ts'
+import { practiceProgressStore } from '../../../../src/app/practice/practiceStore.ts'
+import { importProgress, isProgressUnsaved, resetAllProgress } from '../../../../src/app/progress/progressFile.ts'
+import {
+  markLessonFinished,
+  studyProgressStore,
+  updateLectureStudyProgress,
+} from '../../../../src/app/progress/studyProgress.ts'
+import { useMarkLessonFinished } from '../../../../src/app/progress/useMarkLessonFinished.ts'
+import { unsavedDrafts } from '../../../../src/store/drafts/DraftStore.ts'
+import { useNotices } from '../../../../src/store/notices.ts'
+import { mainSession } from '../../../../src/store/session/session.ts'
+import { dismissAllNotices, opened, scenarioOf } from '../testLab.ts'
+
+const studied = (id: string, current: string, finished: string[] = [], answers = []) => ({
+  id,
+  current,
+  finished,
+  answers,
+})
+const scored = (type: string, ...results: boolean[]) => ({
+  type,
+  seed: 1,
+  results: results.map((isCorrect, seed) => ({ seed, isCorrect })),
+})
+const fileText = ({ lectures = [], lessons = [], types = [], answers = [], schema = 'clusterscope-progress/1' }) =>
+  JSON.stringify({ schema, study: { lectures, lessons }, practice: { types, answers } })
+const lectureIds = () => studyProgressStore.read().lectures.map(({ id }) => id)
+
+beforeEach(() => {
+  localStorage.clear()
+  unsavedDrafts.clear()
+  dismissAllNotices()
+})
+afterEach(() => vi.unstubAllGlobals())
+
+describe('the stored progress', () => {
+  test('a damaged item does not lose the other items', () => {
+    const lectures = [null, { id: 'a' }, studied('b', 'x')]
+    localStorage.setItem('clusterscope.progress', JSON.stringify({ lectures, lessons: [7, 'raft-election'] }))
+    expect(studyProgressStore.read()).toEqual({ lectures: [studied('b', 'x')], lessons: ['raft-election'] })
+  })
+
+  test('a change keeps what another tab has stored', () => {
+    markLessonFinished('a')
+    localStorage.setItem('clusterscope.progress', JSON.stringify({ lectures: [], lessons: ['a', 'b'] }))
+    markLessonFinished('c')
+    expect(studyProgressStore.read().lessons).toEqual(['a', 'b', 'c'])
+  })
+
+  test('refused storage keeps the progress in memory, and warns once', () => {
+    vi.stubGlobal('localStorage', undefined)
+    updateLectureStudyProgress('a', () => ({ current: 'x' }))
+    expect(useNotices.getState().notices).toHaveLength(1)
+    dismissAllNotices()
+    updateLectureStudyProgress('b', () => ({ current: 'x' }))
+    expect([lectureIds(), isProgressUnsaved(), useNotices.getState().notices]).toEqual([['a', 'b'], true, []])
+  })
+
+  test('the least recent lectures are dropped when the progress grows too large', () => {
+    for (const id of 'abac') updateLectureStudyProgress(id, () => ({ current: 'x'.repeat(200_000) }))
+    expect(lectureIds()).toEqual(['a', 'c'])
+  })
+})
+
+describe('importing', () => {
+  test('keeps the stops, answers, lessons and scores of both sides, and can be repeated', () => {
+    const [mine, theirs] = ['p', 'q'].map((question) => ({ question, choice: 'yes' }))
+    const answer = { type: 'mesos-drf', seed: 0, entries: ['1'], isSubmitted: true }
+    updateLectureStudyProgress('a', () => studied('a', '1', ['9'], [mine]))
+    markLessonFinished('one')
+    practiceProgressStore.update(() => ({
+      types: [{ ...scored('mesos-drf'), results: [{ seed: 7, isCorrect: false }] }],
+      answers: [{ ...answer, isSubmitted: false }],
+    }))
+    const text = fileText({
+      lectures: [studied('a', '3', ['1', '2'], [theirs]), studied('b', '1')],
+      lessons: ['two'],
+      types: [scored('mesos-drf', true)],
+      answers: [answer],
+    })
+    expect([importProgress(text), importProgress(text)]).toEqual([[], []])
+    expect(studyProgressStore.read()).toEqual({
+      lectures: [studied('b', '1'), studied('a', '3', ['1', '2', '9'], [theirs, mine])],
+      lessons: ['two', 'one'],
+    })
+    const { types, answers } = practiceProgressStore.read()
+    expect([types[0].results.map(({ seed }) => seed), answers]).toEqual([[0, 7], [answer]])
+  })
+
+  test('names the cause when it refuses a file, and changes nothing', () => {
+    const texts = [
+      '{"schema": "clusterscope/1"}',
+      '{"schema": "clusterscope-progress/1"}',
+      fileText({ lessons: ['a'] }).slice(0, -9),
+      fileText({ schema: 'clusterscope-progress/2' }),
+      fileText({ lessons: ['a', 7] }),
+      fileText({ lessons: ['x'.repeat(600_000)] }),
+      fileText({ lessons: ['x'.repeat(2_500_000)] }),
+    ]
+    expect(texts.flatMap(importProgress)).toMatchInlineSnapshot(`
+      [
+        "This is not a progress file. Choose a file that “Export progress” saved.",
+        "The field study is missing.",
+        "invalid JSON: line 1, column 105: expected the closing quote, but the input ends here",
+        "The file is from another version of Clusterscope. This version reads "clusterscope-progress/1".",
+        "study.lessons[1]: expected text, got 7",
+        "The file has more progress than the browser can store.",
+        "the progress file has 2.5 million characters, but the limit is 2 million",
+      ]
+    `)
+    expect(localStorage).toHaveLength(0)
+  })
+
+  test('Undo after a reset also keeps the progress made since the reset', () => {
+    markLessonFinished('before')
+    resetAllProgress()
+    expect(studyProgressStore.read().lessons).toEqual([])
+    markLessonFinished('after')
+    useNotices.getState().notices.at(-1).action.run()
+    expect(studyProgressStore.read().lessons).toEqual(['before', 'after'])
+  })
+})
+
+describe('a challenge', () => {
+  const name = 'quorum-challenge-stale'
+
+  test('is finished by an own solution, but not by its end or by the sample solution', async () => {
+    await mainSession.getState().open(scenarioOf(name), { builtIn: name })
+    const { rerender } = renderHook(useMarkLessonFinished, { initialProps: { ...opened(), cursor: opened().length } })
+    const [action, ...later] = opened().scenario.solution
+    mainSession.getState().addBranch({ parent: 0, action, later })
+    rerender(opened())
+    await vi.dynamicImportSettled()
+    expect(studyProgressStore.read().lessons).toEqual([])
+
+    await mainSession.getState().open(scenarioOf(name), { builtIn: name })
+    mainSession.getState().addBranch({ parent: 0, action: { ...action }, later })
+    rerender(opened())
+    await waitFor(() => expect(studyProgressStore.read().lessons).toEqual([name]))
+  })
+})
+
+describe('the home page', () => {
+  const stops = [{ title: '1' }, { title: 'extra', optional: true }, { title: '2' }, { title: '3' }]
+  const statusOf = (id: string, ...lectures) =>
+    computeLectureStudyStatus({ id, title: id, sections: [{ title: 'S', stops }] }, { lectures, lessons: [] })
+
+  test.each([
+    ['a new chapter starts', [], 'Start', 0, '#/a/study'],
+    ['a chapter continues at its stored stop', [studied('a', 'S/3', ['S/1'])], 'Continue', 2, '#/a/study'],
+    ['a renamed stop is replaced', [studied('a', 'S/old', ['S/1'])], 'Continue', 1, '#/a/study/2'],
+    ['a review begins at stop 1', [studied('a', 'S/3', ['S/1', 'S/2', 'S/3'])], 'Review', 0, '#/a/study/1'],
+  ])('%s', (_, lectures, action, current, url) => {
+    expect(statusOf('a', ...lectures)).toMatchObject({ action, current, url })
+  })
+
+  test('suggests the last unfinished chapter, and then the first new chapter', () => {
+    const finished = studied('a', 'S/3', ['S/1', 'S/2', 'S/3'])
+    const suggest = (...lectures) => chooseLectureToStudy([...'abcd'].map((id) => statusOf(id, ...lectures))).lecture.id
+    expect(suggest(studied('c', 'S/1'), studied('d', 'S/1'), finished)).toBe('d')
+    expect(suggest(finished)).toBe('b')
+  })
+
+  test('the weakest topic has the lowest share of correct answers', () => {
+    const practiceOf = (...types) => computePracticeScores({ types, answers: [] })
+    const mixed = practiceOf(
+      scored('chord-owner', true, true, false),
+      scored('hdfs-placement', true),
+      scored('mapreduce-shuffle', false, false),
+    )
+    expect(mixed.weakest.id).toBe('mapreduce-shuffle')
+    expect(mixed.topics.map(({ results }) => results.length)).toEqual([3, 3, 0, 0])
+    expect(practiceOf(scored('chord-owner', true))).toMatchObject({ weakest: undefined, next: { id: 'chord-fingers' } })
+  })
+
+  test('the menus have the title of every chapter file', () => {
+    const files = import.meta.glob('../../../../public/lectures/*.json', {
+      query: '?raw',
+      import: 'default',
+      eager: true,
+    })
+    const titles = Object.entries(files)
+      .filter(([path]) => path.includes('/chapter-'))
+      .map(([, text]) => JSON.parse(text).title.toLowerCase())
+    const listed = CHAPTER_TITLES.map(({ title, about }) => `${title}: ${about}`.toLowerCase())
+    expect(listed).toEqual(expect.arrayContaining(titles))
+  })
+})
