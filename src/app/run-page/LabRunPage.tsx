@@ -103,7 +103,10 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   const { scenario } = opened
   const { panes, open } = useSidePanes(views, scenario)
   const [target, setTarget] = useState<HTMLElement | null>(null)
-  const actions = useMemo(() => ({ target, TryIt: isLayer ? undefined : TryItList }), [target, isLayer])
+  const actions = useMemo(
+    () => ({ target, TryIt: isLayer ? undefined : TryItList, opensMenuOnFirstClick: isStudying && hasActivity }),
+    [target, isLayer, isStudying, hasActivity],
+  )
   const [badge, setBadge] = useState<HTMLElement | null>(null)
   const [alert, setAlert] = useState<HTMLElement | null>(null)
   const invariantTargets = useMemo(() => ({ badge, alert }), [badge, alert])

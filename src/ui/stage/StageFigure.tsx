@@ -109,7 +109,7 @@ export function StageFigure({
   const select = useView((view) => view.select)
   const { box, size, chosen, selected, presenting, toggles } = stage
   const layer = use(NodeMenusInStackLayerContext)
-  const { target } = use(RunPageActionsContext)
+  const { target, opensMenuOnFirstClick } = use(RunPageActionsContext)
   const [menu, setMenu] = useState<OpenMenu>()
   // A click also focuses the figure, but only keyboard users need to see the focus ring.
   const [clicked, setClicked] = useState(false)
@@ -158,7 +158,7 @@ export function StageFigure({
           // A click on the selected node opens its menu. A click on the background clears the selection.
           if (node === undefined) {
             if (!isOnMessage(event.target)) select(undefined)
-          } else if (node === chosen) openNode(node, pointOf(event))
+          } else if (node === chosen || opensMenuOnFirstClick) openNode(node, pointOf(event))
           else select(node)
         }}
         onContextMenu={(event: MouseEvent) => {

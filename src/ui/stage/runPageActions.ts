@@ -6,6 +6,8 @@ export const RunPageActionsContext = createContext<{
   readonly target: HTMLElement | null
   /** The right column of the More menu. */
   readonly TryIt?: ComponentType
+  /** If true, the first click on a node opens its menu, because the page shows no other actions. */
+  readonly opensMenuOnFirstClick?: boolean
 }>({ target: null })
 
 /** The figure's part of the More menu: the checkboxes that show or hide its marks. */
