@@ -72,7 +72,7 @@ function FileBlocks({ file, caption, strip, blockWidth, drawing }: FileStripShap
   const { blockBytes, lastRequest } = drawing.viewModel
   const name = truncateTextToWidth(file.name, caption.width, 14)
   const offset = estimateTextWidth(name, 14) + 8
-  const range = lastRequest?.file === file.name ? lastRequest.range : undefined
+  const range = lastRequest?.file === file.name && !lastRequest.failure ? lastRequest.range : undefined
   const size = file.bytes === undefined ? 'being written' : formatFileSize(file.bytes)
   const blockCount = formatCountWithSeparators(file.pieces.length, 'block')
   const sizes = range ? [lastRequest?.detail ?? ''] : [`${size} in ${blockCount}`, size]

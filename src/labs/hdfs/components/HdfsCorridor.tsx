@@ -42,7 +42,9 @@ export function HdfsCorridor({
       >
         <path d="M0 0 10 5 0 10z" fill="var(--key)" />
       </marker>
-      <path className={styles.link} d={`M${client.x + client.width} ${rectCenter(client).y}H${namenode.x}`} />
+      {layout.hasNamenode && (
+        <path className={styles.link} d={`M${client.x + client.width} ${rectCenter(client).y}H${namenode.x}`} />
+      )}
       {links.map(({ datanode, route, isBroken }) => (
         <g key={datanode}>
           <path className={styles.link} d={pathOf(route)} />

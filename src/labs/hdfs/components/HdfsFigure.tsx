@@ -33,17 +33,18 @@ export const HdfsFigure = memo(function HdfsFigure({
         : findByName(layout.cards, selected)
   return (
     <g className={styles.figure} transform={`scale(${layout.zoom})`} data-key-object>
-      {layout.racks.map(({ name, label, ...box }) => (
-        <g key={name} data-rack={name}>
-          <rect className={styles.rack} {...box} rx={Math.min(14, box.width / 12)} />
-          <CenteredText box={label} className={styles.rackName} fontSize={14}>
-            {firstTextThatFits([formatRackName(name).replace('r', 'R'), name], label.width, 14)}
-          </CenteredText>
-        </g>
-      ))}
+      {drawing.toggles.racks &&
+        layout.racks.map(({ name, label, ...box }) => (
+          <g key={name} data-rack={name}>
+            <rect className={styles.rack} {...box} rx={Math.min(14, box.width / 12)} />
+            <CenteredText box={label} className={styles.rackName} fontSize={14}>
+              {firstTextThatFits([formatRackName(name).replace('r', 'R'), name], label.width, 14)}
+            </CenteredText>
+          </g>
+        ))}
       <HdfsCorridor drawing={drawing} />
       <HdfsClientCard drawing={drawing} />
-      <NamenodeBox drawing={drawing} />
+      {layout.hasNamenode && <NamenodeBox drawing={drawing} />}
       {datanodes.map((mark) => (
         <DatanodeCard key={mark.name} mark={mark} drawing={drawing} />
       ))}

@@ -41,7 +41,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const frameLayout = useMemo(() => {
     if (size === undefined) return undefined
     const block = blocks.find((id) => id === chosen)
-    const layout = layOutHdfsFigure(size, zoom, viewModel.racks)
+    const layout = layOutHdfsFigure(size, zoom, viewModel.racks, toggles.namenode)
     return layOutHdfsFigureAtStep(frame, viewModel, layout, toggles, block, slots)
   }, [frame, viewModel, blocks, chosen, size, zoom, toggles, slots])
   const datanodes = namesOfItems(viewModel.datanodes)

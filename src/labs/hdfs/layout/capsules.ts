@@ -1,7 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { type MapReduceMessage, mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'
-import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { countMonospaceCharsThatFit } from '../../../scene/graphics/fitText.ts'
 import { clamp, interpolatePoints, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import {
@@ -62,6 +62,7 @@ export function layOutHdfsMessages(
     const message = record.message as MapReduceMessage
     const small = ['heartbeat', 'ping', 'pong'].includes(message.kind) && look.tone !== 'told'
     if (small && !hasHeartbeats) return []
+    if (!layout.hasNamenode && [record.from, record.to].includes(NAMENODE)) return []
     const [from, to] = findDrawnEndsOfMessage(record, clientHost)
     // In a pipeline, a block has the same label as on a disk. The client's card shows its size.
     const label = message.kind === 'write' ? message.block : mapReduceMessageLabel(message)

@@ -37,7 +37,7 @@ const TRANSFER_NAMES: Readonly<Record<BlockTransfer['kind'], string>> = {
 
 /** Names each kind of line once, in the first place that is long enough and not covered by a message. */
 export function placeLineCaptions(
-  { client, namenode }: HdfsLayout,
+  { client, namenode, hasNamenode }: HdfsLayout,
   hops: readonly HopShape[],
   links: readonly NamenodeLink[],
   linkName: string,
@@ -60,7 +60,8 @@ export function placeLineCaptions(
     if (box) captions.push({ ...box, text, look })
   }
   const { y } = rectCenter(client)
-  place('metadata only', 'control', [{ out: [{ x: client.x + client.width, y }], into: [{ x: namenode.x, y }] }])
+  if (hasNamenode)
+    place('metadata only', 'control', [{ out: [{ x: client.x + client.width, y }], into: [{ x: namenode.x, y }] }])
   // A message draws its own line along its route, and that line would strike through a caption.
   const isUnused = ({ out, into }: CorridorRoute) => {
     const [a, b] = [out.at(-1), into[0]] as [Point, Point]

@@ -22,7 +22,10 @@ import { type HopShape, layOutTransferHops, routeToNamenode } from './messageRou
 import { layOutMetadataTable, type MetadataTableLayout } from './metadataTable.ts'
 
 type HdfsViewToggles = Readonly<
-  Record<'files' | 'metadata' | 'pipeline' | 'readPath' | 'reasons' | 'disks' | 'heartbeats' | 'daemons', boolean>
+  Record<
+    'files' | 'racks' | 'metadata' | 'pipeline' | 'readPath' | 'reasons' | 'disks' | 'heartbeats' | 'daemons',
+    boolean
+  >
 >
 
 /** Everything that the HDFS figure draws at one step of the run. Only the messages are in screen pixels. */
@@ -78,11 +81,13 @@ export function layOutHdfsFigureAtStep(
   const linked = toggles.heartbeats
     ? datanodes
     : datanodes.filter(({ name }) => toggles.metadata && holders.some(({ datanode }) => datanode === name))
-  const links = (isIdle && linked.length <= MAX_LINKS ? linked : []).map(({ name, isUp, silent_s }) => ({
-    datanode: name,
-    route: routeToNamenode(layout, name),
-    isBroken: !isUp || silent_s > 0,
-  }))
+  const links = (layout.hasNamenode && isIdle && linked.length <= MAX_LINKS ? linked : []).map(
+    ({ name, isUp, silent_s }) => ({
+      datanode: name,
+      route: routeToNamenode(layout, name),
+      isBroken: !isUp || silent_s > 0,
+    }),
+  )
   const linkName = toggles.heartbeats ? 'heartbeats' : `locations of ${shadedBlocks.size > 1 ? 'the blocks' : block}`
 
   const currentFile = findById(blocks, block)?.file ?? lastRequest?.file

@@ -23,6 +23,8 @@ export interface HdfsLayout {
   readonly zoom: number
   readonly client: PixelRect
   readonly namenode: PixelRect
+  /** If false, the namenode and its messages are not drawn, and the client is centered. */
+  readonly hasNamenode: boolean
   /** The padding and the title's height in the cards of the client and the namenode. */
   readonly inset: number
   readonly titleHeight: number
@@ -37,9 +39,15 @@ export interface HdfsLayout {
 /** On a stage that is larger than this, the whole figure grows in proportion. */
 const NOMINAL_SIZE = { width: 1366, height: 552 } as const
 const LANE_HEIGHT = 33
+const MAX_CLIENT_WIDTH = 600
 export const NOTE_LINE_HEIGHT = 15
 
-export function layOutHdfsFigure(stage: ElementSize, textScale: number, racks: readonly RackViewModel[]): HdfsLayout {
+export function layOutHdfsFigure(
+  stage: ElementSize,
+  textScale: number,
+  racks: readonly RackViewModel[],
+  hasNamenode = true,
+): HdfsLayout {
   const zoom = clamp(stage.height / NOMINAL_SIZE.height, textScale, stage.width / NOMINAL_SIZE.width)
   const size = { width: stage.width / zoom, height: stage.height / zoom }
   const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
@@ -52,12 +60,14 @@ export function layOutHdfsFigure(stage: ElementSize, textScale: number, racks: r
   // On a wide stage, the messages between the client and the namenode have their own gap.
   const gap = isWide ? clamp(0.24 * width, 244, 310) : 8
   const client = { ...head, x, width: (isNarrow ? 0.38 : 0.43) * (width - gap) }
+  const aloneWidth = Math.min(width, MAX_CLIENT_WIDTH)
   const top = y + head.height + corridor
   const laneCount = clamp(Math.floor(corridor / LANE_HEIGHT - 0.5), 1, 3)
   return {
     size,
     zoom,
-    client,
+    client: hasNamenode ? client : { ...head, x: (size.width - aloneWidth) / 2, width: aloneWidth },
+    hasNamenode,
     namenode: { ...head, x: x + client.width + gap, width: width - client.width - gap },
     inset: isNarrow ? 7 : 16,
     titleHeight: head.height > 190 && !isNarrow ? 46 : head.height > 150 && !isNarrow ? 38 : 26,

@@ -12,6 +12,7 @@ import { buildMapReduceNodeMenu } from '../controls/nodeActions.ts'
 import { useMapReduceToggles } from '../controls/useMapReduceToggles.ts'
 import { ExecutionOverviewDiagram } from '../diagrams/ExecutionOverviewDiagram.tsx'
 import { findDiagramArea } from '../diagrams/ScaledDiagram.tsx'
+import { TaskScheduleDiagram } from '../diagrams/TaskScheduleDiagram.tsx'
 import { useMarkedJobKey } from '../follow-word/useFollowedWordEvents.ts'
 
 import { layOutJobFigureAtStep } from '../layout/jobFrameLayout.ts'
@@ -47,7 +48,7 @@ function useIsFolding(focus: JobFocus): boolean {
 export function JobStage({ opened }: { opened: MapReduceRun }) {
   const { frame, scenario, recording } = opened
   const stage = useStage(useMapReduceToggles().toggles)
-  const { size, zoom, selected, chosen: selectedByUser, toggles } = stage
+  const { size, selected, chosen: selectedByUser, toggles } = stage
 
   const { config } = scenario
   const { cursor } = frame
@@ -77,15 +78,16 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   const isFolding = useIsFolding(focus)
   const jobs = useMemo(() => plannedJobsOf(config), [config])
   const isChain = jobs.length > 1
-  const layout = useJobLayout(opened, viewModel, { size, zoom, hasNodes: toggles.nodes }, focus)
+  const layout = useJobLayout(opened, viewModel, stage, focus)
   const frameLayout = useMemo(() => {
     // The sentence about a followed word replaces the headline.
     const emphasis = { marked, phase, subjects: marked?.isNarrated ? undefined : subjects }
     return layout && layOutJobFigureAtStep(frame, viewModel, layout, selectedByUser, emphasis)
   }, [frame, viewModel, layout, selectedByUser, marked, phase, subjects])
   const area = findDiagramArea(size)
-  const diagram =
+  const overview =
     area && toggles.overview && !toggles.shuffle ? <ExecutionOverviewDiagram opened={opened} area={area} /> : undefined
+  const diagram = size && toggles.schedule ? <TaskScheduleDiagram frame={frame} size={size} /> : overview
   return (
     <StageFigure
       stage={stage}
@@ -102,7 +104,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
       tableView={<JobTable model={viewModel} />}
       actions={<JobActionBar world={frame} selected={selected} />}
     >
-      {layout?.scale === 'boxes' && reducers > 0 && !toggles.table && !diagram && (
+      {layout?.scale === 'boxes' && reducers > 0 && toggles.reducers && !toggles.table && !diagram && (
         <div className={styles.parts} role="group" aria-label="Phase to show">
           {typedObjectKeys(FOCUS_BUTTON_LABELS).map((name) => (
             <button

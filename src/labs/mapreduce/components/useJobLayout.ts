@@ -1,8 +1,8 @@
 import { sum } from 'd3-array'
 import { useMemo } from 'react'
 import { plannedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
-import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { jobDataKindOf } from '../layout/columnWidths.ts'
+import type { StageState } from '../../../ui/stage/useStage.ts'
+import { jobDataKindOf, listHiddenJobColumns } from '../layout/columnWidths.ts'
 import { countLinesOfJobContent } from '../layout/contentLines.ts'
 import { type JobLayout, layOutJobFigure } from '../layout/jobLayout.ts'
 import { findJobOnMaster, lastStepOfDisplayedJob } from '../model/displayedJob.ts'
@@ -17,7 +17,7 @@ const MAX_MEASURED_PAIRS = 40
 export function useJobLayout(
   { recording, length, cursor, scenario: { config } }: MapReduceRun,
   viewModel: JobViewModel,
-  { size, zoom, hasNodes }: { size: ElementSize | undefined; zoom: number; hasNodes: boolean },
+  { size, zoom, toggles }: StageState<'nodes' | 'mapOutput' | 'reducers'>,
   focus: JobFocus,
 ): JobLayout | undefined {
   const lastStep = lastStepOfDisplayedJob(recording, length, cursor)
@@ -38,9 +38,10 @@ export function useJobLayout(
   const content = jobDataKindOf(config)
   const hasCombiner = viewModel.shape.combiner
   const isChain = useMemo(() => plannedJobsOf(config).length > 1, [config])
-  return useMemo(
-    () =>
-      size && layOutJobFigure(size, zoom, { ...final, maps, reducers, content, hasCombiner, isChain, hasNodes }, focus),
-    [size, zoom, final, maps, reducers, content, hasCombiner, isChain, hasNodes, focus],
-  )
+  const { nodes: hasNodes, mapOutput: showsMapOutput, reducers: showsReducers } = toggles
+  return useMemo(() => {
+    const hidden = listHiddenJobColumns(showsMapOutput, showsReducers)
+    const job = { ...final, maps, reducers, content, hasCombiner, isChain, hasNodes, hidden }
+    return size && layOutJobFigure(size, zoom, job, focus)
+  }, [size, zoom, final, maps, reducers, content, hasCombiner, isChain, hasNodes, showsMapOutput, showsReducers, focus])
 }

@@ -13,6 +13,8 @@ import { useMapReduceScenario } from '../typedRun.ts'
 const JOB_FIGURE_TOGGLES = [
   { name: 'phases', label: 'Phase headings', on: true },
   { name: 'pairs', label: 'Keys and values', on: true },
+  { name: 'mapOutput', label: 'Partitioned map output', on: true },
+  { name: 'reducers', label: 'Reducers and output files', on: true },
   { name: 'lanes', label: 'Shuffle lines', on: true },
   { name: 'progress', label: 'Progress bars and barrier', on: true },
   { name: 'shuffle', label: 'Always enlarge the shuffle', on: false },
@@ -20,6 +22,8 @@ const JOB_FIGURE_TOGGLES = [
 
 const HDFS_FIGURE_TOGGLES = [
   { name: 'files', label: 'Files and their blocks', on: true },
+  { name: 'racks', label: 'Racks', on: true },
+  { name: 'namenode', label: 'Namenode', on: true },
   { name: 'metadata', label: 'Namenode metadata', on: true },
   { name: 'pipeline', label: 'Pipelines and copies', on: true },
   { name: 'readPath', label: 'Read path', on: true },

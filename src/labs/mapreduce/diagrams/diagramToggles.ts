@@ -7,11 +7,13 @@ import { canDrawExecutionOverview } from './executionSteps.ts'
 /** The diagrams that can replace the figure. A key step selects a diagram by naming it in its `show` field. */
 const DIAGRAM_LABELS = {
   overview: 'Execution overview diagram',
+  schedule: 'Task schedule diagram',
   cluster: 'Cluster diagram',
 } as const
 export type DiagramToggleName = keyof typeof DIAGRAM_LABELS
 
 const MAX_MACHINES = 6
+const MAX_SCHEDULE_ROWS = 12
 
 /**
  * Returns the View menu's entries for the diagrams that apply to the scenario and can fit all its tasks or machines.
@@ -26,6 +28,7 @@ export function listDiagramToggles(
   const hasFewMachines = workers.length <= MAX_MACHINES
   const isOffered: Record<DiagramToggleName, boolean> = {
     overview: !showsMachines && canDrawExecutionOverview(config),
+    schedule: !showsMachines && workers.length <= MAX_SCHEDULE_ROWS,
     cluster: showsMachines && hasJob && hasFewMachines,
   }
   return typedObjectKeys(DIAGRAM_LABELS)

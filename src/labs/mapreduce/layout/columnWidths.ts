@@ -71,7 +71,14 @@ const FOLDED_LANES_SHARE = 0.45
 /** Custom functions emit longer keys and values than word count, and a list of pairs has shorter ones. */
 const CONTENT_WIDTH_FACTORS: Readonly<Record<JobDataKind, number>> = { words: 1, pairs: 0.8, custom: 1.4 }
 
+/** Returns the columns that the View menu's toggles remove from the figure. */
+export const listHiddenJobColumns = (showsMapOutput: boolean, showsReducers: boolean): JobColumn[] => [
+  ...(showsMapOutput ? [] : (['combined', 'partition'] as const)),
+  ...(showsReducers ? [] : (['lanes', 'reduce', 'result', 'output'] as const)),
+]
+
 interface ColumnOptions {
+  readonly hidden: readonly JobColumn[]
   readonly plan: keyof typeof PLANS
   readonly content: JobDataKind
   readonly hasCombiner: boolean
@@ -83,17 +90,22 @@ interface ColumnOptions {
 export function layOutJobColumns(
   left: number,
   width: number,
-  { plan, content, hasCombiner, gap, zoom }: ColumnOptions,
+  { plan, hidden, content, hasCombiner, gap, zoom }: ColumnOptions,
 ): Record<JobColumn, JobColumnExtent> {
-  const { open } = PLANS[plan]
+  const open = { ...PLANS[plan].open }
+  for (const column of hidden) delete open[column]
   const neededBy = (column: JobColumn) => {
     const needed = (open[column]?.[0] ?? 0) * zoom
     if (column === 'lanes') return Math.min(needed, width * 0.26)
     // A list of pairs has a large font, so a reducer needs more width for the values of one key.
-    return needed * CONTENT_WIDTH_FACTORS[content === 'pairs' && column === 'reduce' ? 'custom' : content]
+    // Without a combiner, a key also has more values.
+    const hasLongLists = content === 'pairs' || (plan === 'shuffle' && !hasCombiner)
+    return needed * CONTENT_WIDTH_FACTORS[hasLongLists && column === 'reduce' ? 'custom' : content]
   }
   const needed = sum(JOB_COLUMNS, neededBy)
-  const folded = PLANS[plan].folded.filter((column) => column !== 'combined' || (hasCombiner && content !== 'pairs'))
+  const folded = PLANS[plan].folded.filter(
+    (column) => !hidden.includes(column) && (column !== 'combined' || (hasCombiner && content !== 'pairs')),
+  )
   const spaceForOpen = () =>
     width - gap * (Object.keys(open).length - 1) - sum(folded, (column) => FOLDED_WIDTHS[column] * zoom + gap)
   while (folded.length > 0 && spaceForOpen() < needed) folded.shift()
@@ -108,7 +120,7 @@ export function layOutJobColumns(
   let x = left
   for (const column of JOB_COLUMNS) {
     const base = folded.includes(column) ? FOLDED_WIDTHS[column] * zoom : neededBy(column)
-    const own = base + (spare * shareOf(column)) / sum(JOB_COLUMNS, shareOf)
+    const own = base + (spare * shareOf(column)) / (sum(JOB_COLUMNS, shareOf) || 1)
     // A list of pairs is so short that it fits into a folded column.
     columns[column] = { x, width: own, isOpen: column in open || content === 'pairs' }
     if (own > 0) x += own + gap

@@ -70,6 +70,7 @@ interface JobLayoutInputs {
   readonly hasCombiner?: boolean
   readonly isChain?: boolean
   readonly hasNodes?: boolean
+  readonly hidden?: readonly JobColumn[]
 }
 
 /** The figure is designed for a stage of this size. On a larger stage, everything grows in proportion. */
@@ -86,6 +87,8 @@ const ROOMY_LINE_HEIGHT = 1.5
 /** If all lines of a small job fit at this line height, its text grows by `SPARSE_TEXT_FACTOR`. */
 const SPARSE_LINE_HEIGHT_PX = 35
 const SPARSE_TEXT_FACTOR = 1.2
+/** While the reducers are hidden, the other columns are wide enough for larger text. */
+const MAP_SIDE_TEXT_FACTOR = 1.5
 /** On a narrower stage, the text wraps into more lines than `JobContentLines` estimates. */
 const MIN_WIDTH_FOR_ESTIMATE_PX = 860
 /** The height of a reducer's box before the shuffle, when it has no keys to show. */
@@ -108,7 +111,7 @@ export function layOutJobFigure(
   job: JobLayoutInputs,
   focus: JobFocus,
 ): JobLayout {
-  const { maps, reducers, content = 'words', hasCombiner = false, hasNodes = true } = job
+  const { maps, reducers, content = 'words', hasCombiner = false, hasNodes = true, hidden = [] } = job
   const zoom = Math.max(1, textScale, Math.min(size.width / NOMINAL_SIZE.width, size.height / NOMINAL_SIZE.height))
   const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
   const isShort = size.height < SHORT_STAGE_PX * zoom
@@ -151,9 +154,10 @@ export function layOutJobFigure(
   const isBeforeShuffle = focus === 'input' || focus === 'map'
   const heightOfReducer = (i: number) =>
     isBeforeShuffle ? FOLDED_REDUCER_HEIGHT_PX * zoom : heightOfLines(needed?.reducers[i])
+  const textFactor = (isSparse ? SPARSE_TEXT_FACTOR : 1) * (hidden.includes('reduce') ? MAP_SIDE_TEXT_FACTOR : 1)
   const mono = Math.min(
     MAX_MONO_FONT_SIZE * zoom,
-    (MONO_FONT_SIZES[content][focus] * (isSparse ? SPARSE_TEXT_FACTOR : 1) * size.width) / NOMINAL_SIZE.width,
+    (MONO_FONT_SIZES[content][focus] * textFactor * size.width) / NOMINAL_SIZE.width,
     (focus === 'output' ? heightPerKey : (row - titleHeight) / (content === 'pairs' ? 2 : 3)) / ROOMY_LINE_HEIGHT || 0,
   )
   // Control messages travel down the gaps between the columns.
@@ -174,7 +178,7 @@ export function layOutJobFigure(
     nodeRow,
     corridorY,
     headings,
-    columns: layOutJobColumns(margin, size.width - 2 * margin, { plan, content, hasCombiner, gap, zoom }),
+    columns: layOutJobColumns(margin, size.width - 2 * margin, { plan, hidden, content, hasCombiner, gap, zoom }),
     rows: rows.map((extent, i) => limitHeight(extent, heightOfLines(needed?.maps[i]))),
     reduceRows: hasTiles || isMapOnly ? rows : reduceRows.map((extent, i) => limitHeight(extent, heightOfReducer(i))),
     top,

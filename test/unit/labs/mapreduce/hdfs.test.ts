@@ -39,6 +39,7 @@ const viewModelAt = ({ recording, config }: RecordedJob, cursor: number) =>
 
 const TOGGLES = {
   files: true,
+  racks: true,
   metadata: true,
   pipeline: true,
   readPath: true,
@@ -53,6 +54,22 @@ function drawingAt(recorded: RecordedJob, cursor: number, size = { width: 1008, 
   const layout = layOutHdfsFigure(size, 1, picture.racks)
   return layOutHdfsFigureAtStep(recorded.recording.frame(cursor), picture, layout, TOGGLES, undefined)
 }
+
+test('without the namenode, the figure has no lines or messages that lead to it', () => {
+  const draw = (cursor: number, hasNamenode: boolean) => {
+    const picture = viewModelAt(silent, cursor)
+    const layout = layOutHdfsFigure({ width: 1008, height: 564 }, 1, picture.racks, hasNamenode)
+    return layOutHdfsFigureAtStep(silent.recording.frame(cursor), picture, layout, TOGGLES, undefined)
+  }
+  const written = milestoneStep(silent, 'fileWritten(log.txt)')
+  for (const [cursor, part] of [
+    [ordered, 'messages'],
+    [written, 'links'],
+  ] as const) {
+    expect(draw(cursor, true)[part]).not.toEqual([])
+    expect(draw(cursor, false)[part]).toEqual([])
+  }
+})
 
 const hopsOf = ({ hops }: HdfsFigureAtStep) => hops.map(({ from, to, status }) => `${from} ${to} ${status}`)
 

@@ -1,0 +1,100 @@
+import { ticks } from 'd3-array'
+import { isNodeUp, type World } from '../../../engine/kernel/world.ts'
+import { maxOverItems } from '../../../engine/text/collections.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
+import { firstTextThatFits } from '../../hdfs/components/HdfsBlockIcon.tsx'
+import { rowOfRect } from '../layout/evenDivision.ts'
+import { listWorkerNames } from '../model/jobViewModel.ts'
+import { buildTaskSchedule } from '../model/taskSchedule.ts'
+import styles from './diagram.module.css'
+import { DiagramBox, DiagramText } from './diagramParts.tsx'
+
+/** The axis grows in steps of this length, so that similar runs share a scale and the axis does not reveal the end. */
+const AXIS_STEP_s = 24
+
+/** Draws each task attempt as a bar in its worker's row. Unlike the timeline, the diagram draws time to scale. */
+export function TaskScheduleDiagram({ frame, size }: { frame: World<MapReduceState>; size: ElementSize }) {
+  const { bars, now_s, isDone } = buildTaskSchedule(frame)
+  const workers = listWorkerNames(frame)
+  const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
+  const [margin, nameWidth, fontSize] = isNarrow ? [12, 84, 13] : [32, 170, Math.max(15, size.width / 90)]
+  const area = { x: margin, y: 44, width: size.width - 2 * margin, height: size.height - 80 }
+  const axis_s = AXIS_STEP_s * Math.max(1, Math.ceil(now_s / AXIS_STEP_s))
+  const xAt = (time_s: number) => margin + nameWidth + 8 + ((area.width - nameWidth - 8) * time_s) / axis_s
+  return (
+    <g className={styles.diagram} data-diagram="schedule" data-key-object>
+      {workers.map((worker, i) => {
+        const row = rowOfRect(area, workers.length, workers.length > 6 ? 4 : 12, i)
+        const node = frame.state(worker)
+        const isSlow = node?.role === 'worker' && node.slow > 1
+        const [note, look] = !isNodeUp(frame, worker)
+          ? [': down', 'failed' as const]
+          : isSlow
+            ? [': slow', 'changed' as const]
+            : ['']
+        const own = bars.filter((bar) => bar.worker === worker)
+        return (
+          <g key={worker} data-node={worker}>
+            <rect className={styles.track} {...row} rx={8} />
+            <DiagramBox
+              box={{ ...row, width: nameWidth }}
+              radius={8}
+              look={look ?? 'plain'}
+              label={`${isNarrow ? '' : 'Worker '}${worker}${note}`}
+              fontSize={fontSize}
+            />
+            {own.map(({ isMap, index, attempt, state, backup, from_s, to_s, slot }, k) => {
+              const lane = rowOfRect(row, maxOverItems(own, (bar) => bar.slot) + 1, 2, slot)
+              const box = { ...lane, x: xAt(from_s), width: xAt(to_s) - xAt(from_s) }
+              const isWasted = state !== 'done' && state !== 'running'
+              const suffix = isWasted ? `, ${state}` : backup ? ', backup' : attempt > 0 ? ', again' : ''
+              const [long, short] = isMap ? ['Map task', 'Map'] : ['Reducer', 'Red.']
+              const labels = [
+                `${long} ${index}${suffix}`,
+                `${short} ${index}${suffix}`,
+                `${short[0]}${index}${suffix}`,
+                `${short[0]}${index}`,
+              ]
+              const isRunning = state === 'running'
+              // A running task has free space after its bar, so it needs no abbreviation.
+              const label = firstTextThatFits(isRunning ? labels.slice(0, 1) : labels, box.width - 4, fontSize)
+              return (
+                <g key={k}>
+                  <DiagramBox
+                    box={box}
+                    radius={4}
+                    look={isWasted ? 'failed' : isRunning ? 'current' : isMap ? 'data' : 'strong'}
+                    label={label}
+                    fontSize={fontSize}
+                  />
+                  {isRunning && !label && (
+                    <DiagramText x={xAt(to_s) + 10} y={box.y + box.height / 2} size={fontSize} tone="current">
+                      {labels[0]}
+                    </DiagramText>
+                  )}
+                </g>
+              )
+            })}
+          </g>
+        )
+      })}
+      {ticks(0, axis_s, 5).map((time_s) => (
+        <DiagramText key={time_s} x={xAt(time_s)} y={size.height - 18} anchor="middle" size={fontSize} tone="faint">
+          {time_s} s
+        </DiagramText>
+      ))}
+      <path className={styles.now} d={`M${xAt(now_s)} 32v${area.height + 16}`} />
+      <DiagramText
+        x={xAt(now_s)}
+        y={18}
+        anchor={now_s > 0.7 * axis_s ? 'end' : 'middle'}
+        size={1.2 * fontSize}
+        tone="strong"
+      >
+        {isDone ? 'Job done' : 'Now'}: {now_s.toFixed(1)} s
+      </DiagramText>
+    </g>
+  )
+}

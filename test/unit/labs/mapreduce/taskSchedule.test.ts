@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest'
+import { JOB_COLUMNS, listHiddenJobColumns } from '../../../../src/labs/mapreduce/layout/columnWidths.ts'
+import { layOutJobFigure } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
+import { buildTaskSchedule } from '../../../../src/labs/mapreduce/model/taskSchedule.ts'
+import { mapReduceResult } from '../../../../src/protocols/mapreduce/result.ts'
+import { milestoneStep, recordJob, runOf } from './support.ts'
+
+test('the schedule ends at the job time, and shows the backup task that replaced the straggler', () => {
+  const { recording } = runOf('mapreduce-slow-worker')
+  const end = recording.frame(recording.length)
+  const { bars, now_s, isDone } = buildTaskSchedule(end)
+  expect([isDone, now_s]).toEqual([true, Number(mapReduceResult(end).makespan_us) / 1e6])
+  expect(bars.filter(({ isMap, index }) => isMap && index === 3)).toMatchObject([
+    { worker: 'w4', state: 'killed', backup: false },
+    { worker: 'w5', state: 'done', backup: true },
+  ])
+})
+
+test('the schedule shows nothing after the current step', () => {
+  const run = runOf('mapreduce-slow-worker')
+  const { bars, now_s, isDone } = buildTaskSchedule(run.recording.frame(milestoneStep(run, 'backupTask(m3)')))
+  expect(isDone).toBe(false)
+  expect(bars.filter(({ state }) => state === 'running').map(({ to_s }) => to_s)).toEqual([now_s, now_s])
+  expect(buildTaskSchedule(run.recording.frame(0))).toEqual({ bars: [], now_s: 0, isDone: false })
+})
+
+test('tasks that run on one worker at the same time get different slots', () => {
+  const { scenario, config } = runOf('mapreduce-word-count')
+  const { recording } = recordJob({ ...scenario, config: { ...config, workers: 1, replication: 1 } })
+  const { bars } = buildTaskSchedule(recording.frame(recording.length))
+  expect(
+    bars
+      .filter(({ isMap }) => isMap)
+      .map(({ slot }) => slot)
+      .sort(),
+  ).toEqual([0, 0, 1, 1])
+})
+
+test('the remaining columns fill the width of the hidden columns', () => {
+  const job = { maps: 4, reducers: 3, hidden: listHiddenJobColumns(false, false) }
+  const { columns, right } = layOutJobFigure({ width: 1366, height: 552 }, 1, job, 'map')
+  expect(JOB_COLUMNS.filter((column) => columns[column].width > 0)).toEqual(['split', 'map'])
+  expect(columns.map.x + columns.map.width).toBeCloseTo(right)
+})
