@@ -37,7 +37,7 @@ export function evaluateTaskInRun<S, M, T, C>(
   maxSteps: number,
 ): TaskGoalVerdict[] {
   const parts = goals.flatMap((goal): Condition[] => [goal, ...(goal.misses ?? [])])
-  const verdict = evaluateChallengeGoal(protocol, { ...scenario, goal: { says: '', parts } }, maxSteps)
+  const verdict = evaluateChallengeGoal(protocol, scenario, maxSteps, parts)
   return toVerdicts(goals, (condition) => verdict?.parts[parts.indexOf(condition)]?.met === true)
 }
 

@@ -16,14 +16,15 @@ export interface ChallengeGoalVerdict {
  * goal.
  *
  * @param maxSteps The step at which the goal is evaluated if the run has not ended by then.
+ * @param conditions Replaces the conditions of the scenario's goal.
  */
 export function evaluateChallengeGoal<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
   maxSteps = Number.POSITIVE_INFINITY,
+  conditions = scenario.goal?.parts,
 ): ChallengeGoalVerdict | undefined {
-  const { goal } = scenario
-  if (goal === undefined) return undefined
+  if (conditions === undefined) return undefined
   const run = new ScenarioRun(protocol, scenario)
   const { kernel } = run
   let last: StepEvent | undefined
@@ -34,14 +35,14 @@ export function evaluateChallengeGoal<S, M, T, C>(
     },
   })
   const facts = () => resultSnapshotOfWorld(protocol, kernel, propertySuiteOf(protocol, scenario).check(kernel), last)
-  const unmetEverParts = new Set(goal.parts.filter(({ ever }) => ever))
+  const unmetEverParts = new Set(conditions.filter(({ ever }) => ever))
   while (kernel.steps < maxSteps && run.step()) {
     if (unmetEverParts.size === 0) continue
     const now = facts()
     for (const part of unmetEverParts) if (doAllResultChecksPass(part, now)) unmetEverParts.delete(part)
   }
   const end = facts()
-  const parts = goal.parts.map((part) => ({
+  const parts = conditions.map((part) => ({
     says: part.says,
     met: part.ever ? !unmetEverParts.has(part) : doAllResultChecksPass(part, end),
   }))

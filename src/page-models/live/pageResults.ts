@@ -1,10 +1,10 @@
-import type { PageResultsCalculator } from '../resultCalculators.ts'
+import type { RunResultSnapshot } from '../../engine/run/resultSnapshot.ts'
 import type { LiveTopicId } from './liveTopic.ts'
 import { createLiveUrlCodec } from './liveUrlState.ts'
 import { LIVE_TOPICS } from './startLiveSession.ts'
 
 /** The gauges of a live system never stop changing, so a lecture can check only its settings. */
-export function createLivePageResultsCalculator(topic: LiveTopicId): PageResultsCalculator {
+export function createLivePageResultsCalculator(topic: LiveTopicId): (urlState: string) => Promise<RunResultSnapshot> {
   const codec = createLiveUrlCodec(LIVE_TOPICS[topic])
   return async (urlState) => codec.read(urlState)
 }
