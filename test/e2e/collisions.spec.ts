@@ -7,6 +7,7 @@ import { lecture } from './locators/presenting.ts'
 import { enterPresenterMode, expect, open, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
 import { labContents } from './support/labContents.ts'
 import { findLayoutProblems } from './support/layoutProblems.ts'
+import { pressToNextScreen } from './support/lectures.ts'
 import { withoutPainting } from './support/painting.ts'
 import { lastStep } from './support/stepping.ts'
 
@@ -80,17 +81,17 @@ for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE }
   for (const id of LECTURE_IDS) {
     test(`nothing collides in the screens of ${id} on a ${device}`, async ({ page }) => {
       test.slow()
-      const screens = listLectureScreens(await publicLecture(id))
+      const file = await publicLecture(id)
       await page.setViewportSize(viewport)
       await open(page, `#/${id}`)
       await lecture.start(page).click()
       const found: string[] = []
       await withoutPainting(page, async () => {
-        for (const number of screens.keys()) {
+        for (const [number, { section, stop, keyStep }] of listLectureScreens(file).entries()) {
           await expect(page.locator('main[inert], [aria-busy=true]')).toHaveCount(0)
           await waitUntilReady(page)
           found.push(...(await findCollisions(page, `screen ${number + 1}`)))
-          await page.keyboard.press('ArrowRight')
+          await pressToNextScreen(page, file.sections[section].stops[stop]?.beats[keyStep])
         }
       })
       expect(found).toEqual([])

@@ -7,7 +7,14 @@ import { common } from './locators/common.ts'
 import { actions } from './locators/manualActions.ts'
 import { keySteps, lecture } from './locators/presenting.ts'
 import { expect, open, setHash, test } from './support/fixtures.ts'
-import { chooseLectureFile, expectScreen, OWN_LECTURE, OWN_SCREENS, openLectureFile } from './support/lectures.ts'
+import {
+  chooseLectureFile,
+  expectScreen,
+  OWN_LECTURE,
+  OWN_SCREENS,
+  openLectureFile,
+  pressToNextScreen,
+} from './support/lectures.ts'
 import { modelOf, plainNarration } from './support/model.ts'
 import { withoutPainting } from './support/painting.ts'
 
@@ -45,7 +52,9 @@ for (const id of LECTURE_IDS) {
         const stop = section.stops[screen.stop]
         await expectScreen(page, stop ? headlinePattern(stop.beats[screen.keyStep].claim) : section.title)
         await expect(lecture.topicLine(page)).toContainText(stop ? `${section.title} · ${stop.title}` : file.title)
-        await page.keyboard.press('ArrowRight')
+        const keyStep = stop?.beats[screen.keyStep]
+        if (stop?.text && keyStep.question) await expect(page.getByText(keyStep.question)).toBeVisible()
+        await pressToNextScreen(page, keyStep)
       }
     })
     await expect(lecture.endNote(page)).toBeVisible()

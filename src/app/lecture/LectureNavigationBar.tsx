@@ -7,9 +7,10 @@ import { PresenterFooter } from '../presenter/PresenterFooter.tsx'
 export function LectureNavigationBar() {
   const page = useCurrentLectureStopStore((stop) => stop.page)
   const presenting = useIsPresenting()
-  const settings = useView(({ page }) => (page?.kind === 'lab' ? page.rest : undefined))
+  const settings = useView(({ page }) => (page?.kind === 'lab' ? page.rest : ''))
   if (page === undefined && !presenting) return null
   // The key step's question is shown only while the page has the settings that the question was written for.
+  // A text screen has no settings, so it always shows its question.
   const keyStep = page?.keySteps[page.currentIndex]
   return (
     <PresenterFooter

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import type { LectureKeyStep } from '../../../src/engine/lecture/lectureKeyStep.ts'
 import { publicLecture } from '../../support/lectures.ts'
 import { publicText } from '../../support/scenarios.ts'
 import type { Scope } from '../locators/common.ts'
@@ -12,6 +13,15 @@ export async function firstStopOnPage(id: string, page: string) {
   const stop = stops.find((candidate) => candidate.page === page && !candidate.optional)
   if (stop === undefined) throw new Error(`${id} has no default stop on ${page}`)
   return stop
+}
+
+/** Presses → until the next screen. A question first goes through its vote, its discussion and its second vote. */
+export async function pressToNextScreen(page: Page, keyStep: LectureKeyStep | undefined) {
+  for (const phase of keyStep?.choices ? ['Discuss', 'Vote again'] : []) {
+    await page.keyboard.press('ArrowRight')
+    await expect(page.locator(`[data-phase="${phase}"]`)).toBeVisible()
+  }
+  await page.keyboard.press('ArrowRight')
 }
 
 const { beats: _, expect: _expectations, ...join } = JSON.parse(publicText('chord-join-50'))

@@ -33,6 +33,36 @@ describe('the built-in lectures', () => {
     expect(numbers).toEqual(numbers.toSorted((a, b) => a - b))
   })
 
+  test('released links to sections, such as /lecture-1/section-2, keep their sections', () => {
+    const [first, second] = lectures.map(({ sections }) => sections.map(({ title }) => title))
+    expect(first.slice(0, 5)).toMatchInlineSnapshot(`
+      [
+        "Quorums",
+        "Directories",
+        "Chord",
+        "Big data",
+        "Mesos",
+      ]
+    `)
+    expect(second.slice(0, 6)).toMatchInlineSnapshot(`
+      [
+        "Cloud",
+        "Replication",
+        "Parallel programming",
+        "MapReduce",
+        "HDFS",
+        "The whole stack",
+      ]
+    `)
+  })
+
+  test.each(lectures)('in $title, a checked screen shows the answer to each question with choices', (lecture) => {
+    const keySteps = defaultStops(lecture).flatMap(({ beats }) => beats)
+    const answers = keySteps.filter((_, i) => keySteps[i - 1]?.choices)
+    expect(answers.length).toBeGreaterThanOrEqual(2)
+    expect(answers.filter(({ answer, check }) => !answer || check.length === 0)).toEqual([])
+  })
+
   test('the Lectures menu has the titles of the files', () => {
     expect([LECTURE_1, LECTURE_2]).toEqual(lectures.map(({ id, title, summary }) => ({ id, title, about: summary })))
   })

@@ -135,15 +135,14 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     const line = addLine(samplePointsOnCurve(curve))
     const captionTone = FINGER_CAPTION_TONES[tone]
     const captions: CaptionRequest[] = captionsOfLine(label, captionTone, line)
-    const heading = ['fingers', 'successor'].find((noun) => label.startsWith(noun))
-    if (heading !== undefined && tone !== 'faint') {
+    if (label.startsWith('fingers') && tone !== 'faint') {
       // Beside a short arrow, the label needs two lines, or has space only for the numbers.
-      const numbers = captionsOfLine(label.replace(`${heading} `, ''), captionTone, line)
-      captions.push(...numbers.map((caption) => ({ ...caption, heading })))
-      if (heading === 'fingers') captions.push(...numbers)
+      const numbers = captionsOfLine(label.replace('fingers ', ''), captionTone, line)
+      captions.push(...numbers.map((caption) => ({ ...caption, heading: 'fingers' })), ...numbers)
     }
     if (label === 'successor 1') {
       // The arrows to the other successors leave no space beside the first, but the outside of the ring is free.
+      // The label of a longer arrow would seem to name a node that the arrow passes.
       const onRing = ringPointAtId(layout, ringIdAtPoint(layout, pointOnCurve(curve, 0.5)))
       captions.push({ text: label, tone: captionTone, anchors: [onRing], gap: 14 })
     }
