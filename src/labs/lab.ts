@@ -56,8 +56,8 @@ export interface LabPageEntry {
    */
   readonly runs?: readonly [string, string]
   /**
-   * Loads the function that draws the page's thumbnail for a URL state, without text or `style` attributes. Only the
-   * build calls it.
+   * Loads the function that draws the page's thumbnail for a URL state, without text or `style` attributes. The build
+   * calls it for the built-in lectures, and the page calls it for other stops.
    */
   readonly loadThumbnail?: () => Promise<(urlState: string, size: ElementSize) => ReactNode | Promise<ReactNode>>
   /**
@@ -242,7 +242,7 @@ export interface LabThumbnailProps<State = unknown, Config = unknown> extends El
   readonly config: Config
 }
 
-/** A small drawing of a frame without text, for lecture pages and the scenario picker. It is rendered at build time. */
+/** A small drawing of a frame without text, for lecture pages and the scenario picker.  */
 export interface LabThumbnail<State = unknown, Config = unknown> {
   readonly lab: string
   /**

@@ -33,6 +33,17 @@ export const PAGE_RESULTS_CALCULATOR_LOADERS: Readonly<Record<string, () => Prom
   'tiers/rent': async () => (await import('./tiers/own-or-rent/pageResults.ts')).computeOwnOrRentPageResults,
   'tiers/stacks': async () => (await import('./tiers/software-stacks/pageResults.ts')).computeSoftwareStacksPageResults,
 
+  // Exercises with the user's own numbers
+  'chord/exercise': async () => (await import('./chord/ring-exercise/pageResults.ts')).computeChordExercisePageResults,
+  'chord/hashing-exercise': async () =>
+    (await import('./chord/hashing-exercise/pageResults.ts')).computeHashingExercisePageResults,
+  'quorum/exercise': async () => (await import('./quorum/exercise/pageResults.ts')).computeQuorumExercisePageResults,
+  'mesos/exercise': async () => (await import('./mesos/drf-exercise/pageResults.ts')).computeDrfExercisePageResults,
+  'mapreduce/exercise': async () =>
+    (await import('./mapreduce/word-count-exercise/pageResults.ts')).computeWordCountExercisePageResults,
+  'mapreduce/hdfs-exercise': async () =>
+    (await import('./hdfs/write-exercise/pageResults.ts')).computeHdfsExercisePageResults,
+
   // Live systems
   'chord/live': () => loadLiveCalculator('chord'),
   'quorum/live': () => loadLiveCalculator('quorum'),

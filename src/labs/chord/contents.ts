@@ -26,6 +26,7 @@ export const chordTableOfContents: LabContentsDefinition = {
       title: 'Enter your own exercise',
       hint: 'Finger tables, lookups, joins and failures on a ring that you type',
       load: async () => (await import('./pages/exercise/ChordExercisePage.tsx')).ChordExercisePage,
+      loadThumbnail: async () => (await import('./pages/exerciseThumbnails.tsx')).drawChordExerciseThumbnail,
     },
     {
       id: 'live',
@@ -62,6 +63,7 @@ export const chordTableOfContents: LabContentsDefinition = {
       title: 'Enter a consistent hashing exercise',
       hint: 'Your servers and keys, compared with mod N',
       load: async () => (await import('./pages/hashing-exercise/HashingExercisePage.tsx')).HashingExercisePage,
+      loadThumbnail: async () => (await import('./pages/exerciseThumbnails.tsx')).drawHashingExerciseThumbnail,
     },
   ],
   experimentsHint: 'Measure path length, load balance, failures and churn',

@@ -46,6 +46,7 @@ export const mapReduceContents: LabContentsDefinition = {
       title: 'Enter your own exercise',
       hint: 'Map output, partitions and counts for your splits',
       load: async () => (await import('./pages/word-count-exercise/WordCountExercisePage.tsx')).WordCountExercisePage,
+      loadThumbnail: async () => (await import('./pages/barThumbnails.tsx')).drawWordCountExerciseThumbnail,
     },
     {
       id: 'live',
@@ -80,6 +81,7 @@ export const mapReduceContents: LabContentsDefinition = {
       title: 'Enter your own exercise',
       hint: 'Blocks, placement and storage for a file of up to 1 TB',
       load: async () => (await import('../hdfs/exercise/HdfsExercisePage.tsx')).HdfsExercisePage,
+      loadThumbnail: async () => (await import('../hdfs/exercise/drawThumbnail.tsx')).drawHdfsExerciseThumbnail,
     },
     {
       id: 'result',

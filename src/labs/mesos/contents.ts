@@ -24,6 +24,7 @@ export const mesosContents: LabContentsDefinition = {
       title: 'Enter your own exercise',
       hint: 'DRF round by round, for your own capacity, demands and weights',
       load: async () => (await import('./pages/exercise/DrfExercisePage.tsx')).DrfExercisePage,
+      loadThumbnail: async () => (await import('./pages/exercise/drawThumbnail.tsx')).drawDrfExerciseThumbnail,
     },
     {
       id: 'live',

@@ -25,6 +25,7 @@ export const quorumContents: LabContentsDefinition = {
       title: 'Enter your own exercise',
       hint: 'Legal R and W, weighted votes, availability and requests',
       load: async () => (await import('./pages/exercise/QuorumExercisePage.tsx')).QuorumExercisePage,
+      loadThumbnail: async () => (await import('./pages/exercise/drawThumbnail.tsx')).drawQuorumExerciseThumbnail,
     },
     {
       id: 'live',

@@ -69,7 +69,7 @@ describe('the built-in lectures', () => {
 
   test('every page that a lecture can show exists and has a thumbnail', () => {
     const drawn = labs.flatMap(({ id, pages }) =>
-      pages.flatMap((page) => (page.loadThumbnail ? `${id}/${page.id}` : [])),
+      pages.flatMap((page) => (page.loadThumbnail || page.isLive ? `${id}/${page.id}` : [])),
     )
     expect(drawn).toEqual(expect.arrayContaining(Object.keys(PAGE_RESULTS_CALCULATOR_LOADERS)))
   })

@@ -1,6 +1,7 @@
 import { groups, rollup, sum } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
+import { formatMachineLabel } from '../../../page-models/chord/machineLabel.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
@@ -107,11 +108,6 @@ export function layOutMachineLabels(ids: readonly DhtId[], machines: ReadonlyMap
     const at = ringPointAtAngle(layout, angle, RING_MACHINE_LABEL_SPACING.outside * zoom)
     return { id, machine: machines.get(id) as number, at, leaderLine }
   })
-}
-
-export function formatMachineLabel(machine: number): string {
-  const rest = Math.floor(machine / 26)
-  return (rest === 0 ? '' : formatMachineLabel(rest - 1)) + String.fromCharCode(65 + (machine % 26))
 }
 
 /** Formats a machine's load, such as "60 keys, 30%". */

@@ -1,6 +1,6 @@
 import { formatExactBinarySize } from '../../../engine/text/binarySize.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { createDatanodesInRacks, placeHdfsFile } from '../../../page-models/hdfs/write-exercise/fileWrite.ts'
+import { solveHdfsExercise } from '../../../page-models/hdfs/write-exercise/pageResults.ts'
 import {
   createFileWriteScenario,
   MAX_SIMULATED_HDFS_BLOCKS,
@@ -22,8 +22,7 @@ import { formatHdfsExerciseHeadline } from './headline.ts'
 /** The exercise page that computes a file's blocks, the placement of their replicas, and the disk space used. */
 export function HdfsExercisePage(props: LabPageProps) {
   const [settings, update] = usePageState(props, hdfsExerciseUrlCodec)
-  const write = { ...settings, datanodes: createDatanodesInRacks(settings.racks, settings.datanodesPerRack) }
-  const placement = placeHdfsFile(write)
+  const { write, placement } = solveHdfsExercise(settings)
   const notes = [
     placement.replicasPerBlock < settings.replication &&
       `A datanode stores at most one replica of a block, so each block gets only ${formatCount(placement.replicasPerBlock, 'replica')}. Add datanodes to get ${settings.replication} replicas.`,

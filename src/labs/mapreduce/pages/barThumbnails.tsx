@@ -5,6 +5,10 @@ import {
   simulateHdfsFileWrite,
 } from '../../../page-models/mapreduce/blocks/storedFile.ts'
 import { scaleOutUrlCodec, simulateScaleOut } from '../../../page-models/mapreduce/scale-out/jobTimes.ts'
+import {
+  solveWordCountExercise,
+  wordCountExerciseUrlCodec,
+} from '../../../page-models/mapreduce/word-count-exercise/wordCountExercise.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 
 /** Draws one horizontal bar for each value. A value of `max` fills the width. */
@@ -35,4 +39,10 @@ export function drawScaleOutThumbnail(urlState: string, size: ElementSize): Reac
 export function drawStoredFileThumbnail(urlState: string, size: ElementSize): ReactNode {
   const sizes = simulateHdfsFileWrite(hdfsFilePageUrlCodec.read(urlState)).blocks.map(({ size_mb }) => size_mb)
   return drawBars(sizes, HDFS_BLOCK_MB, 'var(--key)', size)
+}
+
+/** Draws the number of pairs after map, in the shuffle, and in the output. */
+export function drawWordCountExerciseThumbnail(urlState: string, size: ElementSize): ReactNode {
+  const { totals } = solveWordCountExercise(wordCountExerciseUrlCodec.read(urlState))
+  return drawBars(Object.values(totals), Math.max(1, totals.emitted), 'var(--key)', size)
 }

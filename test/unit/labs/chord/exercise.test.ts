@@ -4,17 +4,17 @@ import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keyStep
 import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { findFailedResultChecks, resultSnapshotOfFrame } from '../../../../src/engine/run/resultSnapshot.ts'
 import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
+import { layOutExerciseRing } from '../../../../src/labs/chord/pages/exercise/exerciseRingLayout.ts'
+import { createChordExerciseScenario } from '../../../../src/labs/chord/pages/exercise/exerciseScenario.ts'
+import { describeChordExerciseAnswer } from '../../../../src/labs/chord/pages/exercise/exerciseText.ts'
+import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import {
   chordExerciseUrlCodec,
   fillChordFormWithExamples,
   findChordExerciseFieldErrors,
   toChordExercise,
-} from '../../../../src/labs/chord/pages/exercise/exerciseForm.ts'
-import { layOutExerciseRing } from '../../../../src/labs/chord/pages/exercise/exerciseRingLayout.ts'
-import { createChordExerciseScenario } from '../../../../src/labs/chord/pages/exercise/exerciseScenario.ts'
-import { describeChordExerciseAnswer } from '../../../../src/labs/chord/pages/exercise/exerciseText.ts'
-import { solveChordExercise } from '../../../../src/labs/chord/pages/exercise/solveExercise.ts'
-import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
+} from '../../../../src/page-models/chord/ring-exercise/exerciseForm.ts'
+import { solveChordExercise } from '../../../../src/page-models/chord/ring-exercise/solveExercise.ts'
 import { distance } from '../../../../src/scene/graphics/geometry.ts'
 import { chordResult, read, recordedChord } from '../../../support/scenarios.ts'
 

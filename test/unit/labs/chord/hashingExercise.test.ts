@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import { RandomStream } from '../../../../src/engine/kernel/random.ts'
+import { createHashingExerciseScenario } from '../../../../src/labs/chord/pages/hashing-exercise/hashingScenario.ts'
+import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import {
   hashingExerciseUrlCodec as codec,
   parseAddedServer,
   parseHashedKeys,
   parseHashRingServers,
-} from '../../../../src/labs/chord/pages/hashing-exercise/hashingInput.ts'
-import { createHashingExerciseScenario } from '../../../../src/labs/chord/pages/hashing-exercise/hashingScenario.ts'
-import { solveHashingExercise } from '../../../../src/labs/chord/pages/hashing-exercise/solveHashing.ts'
-import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
+} from '../../../../src/page-models/chord/hashing-exercise/hashingInput.ts'
+import { solveHashingExercise } from '../../../../src/page-models/chord/hashing-exercise/solveHashing.ts'
 import { pickDistinctRandomIntegers } from '../../../../src/protocols/dht/distinctIntegers.ts'
 import { chordResult, read } from '../../../support/scenarios.ts'
 import { untrueKeySteps } from '../../../support/untrueKeySteps.ts'

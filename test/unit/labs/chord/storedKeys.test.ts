@@ -9,7 +9,6 @@ import { layOutKeysBesideNodes } from '../../../../src/labs/chord/layout/replica
 import { layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import {
   formatMachineKeyCount,
-  formatMachineLabel,
   layOutMachineLabels,
   listPhysicalMachinesOnRing,
 } from '../../../../src/labs/chord/layout/virtualNodeMachines.ts'
@@ -17,6 +16,7 @@ import { formatOwnedKeyRange } from '../../../../src/labs/chord/model/nodeText.t
 import { findPartsOfNewSuccessorList } from '../../../../src/labs/chord/model/successorListSource.ts'
 import { ringLabelPosition } from '../../../../src/labs/dht/ring/ringLabels.ts'
 import { ringNodeRadius } from '../../../../src/labs/dht/ring/ringNodes.ts'
+import { formatMachineLabel } from '../../../../src/page-models/chord/machineLabel.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { mapVirtualNodesToMachines } from '../../../../src/protocols/chord/virtualNodes.ts'
 import { pickRandomNodesToCrash } from '../../../../src/protocols/dht/liveNodes.ts'

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
+import { createWordCountScenario } from '../../../../src/labs/mapreduce/pages/word-count-exercise/wordCountScenario.ts'
+import { narratedMapReduceProtocol } from '../../../../src/narration/mapreduce/protocol.ts'
 import {
   wordCountExerciseUrlCodec as codec,
   parseExerciseSplits,
   solveWordCountExercise,
-} from '../../../../src/labs/mapreduce/pages/word-count-exercise/wordCountExercise.ts'
-import { createWordCountScenario } from '../../../../src/labs/mapreduce/pages/word-count-exercise/wordCountScenario.ts'
-import { narratedMapReduceProtocol } from '../../../../src/narration/mapreduce/protocol.ts'
+} from '../../../../src/page-models/mapreduce/word-count-exercise/wordCountExercise.ts'
 import { read } from '../../../support/scenarios.ts'
 import { untrueKeySteps } from '../../../support/untrueKeySteps.ts'
 

@@ -13,15 +13,15 @@ import {
   simulateWorstCaseQuorumOverlap,
 } from '../../../../src/labs/quorum/pages/exercise/exerciseRuns.ts'
 import {
-  parseFailureProbability,
-  quorumExerciseUrlCodec,
-  quorumSystemOfExercise,
-} from '../../../../src/labs/quorum/pages/exercise/exerciseState.ts'
-import {
   formatLiveSetsProbabilityFormula,
   formatProbabilityAsPercent,
 } from '../../../../src/labs/quorum/pages/exercise/probabilityText.ts'
-import { parseQuorumRequestList } from '../../../../src/labs/quorum/pages/exercise/requestList.ts'
+import {
+  parseFailureProbability,
+  quorumExerciseUrlCodec,
+  quorumSystemOfExercise,
+} from '../../../../src/page-models/quorum/exercise/exerciseState.ts'
+import { parseQuorumRequestList } from '../../../../src/page-models/quorum/exercise/requestList.ts'
 import { read } from '../../../support/scenarios.ts'
 import { put, quorumResult, quorumScenario } from '../../protocols/quorum/support.ts'
 

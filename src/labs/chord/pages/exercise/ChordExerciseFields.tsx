@@ -1,12 +1,4 @@
 import {
-  ExerciseChoiceField,
-  ExerciseInlineField,
-  ExerciseNumberField,
-  ExerciseQuestionFields,
-  ExerciseTextField,
-} from '../../../../ui/exercise/ExerciseFields.tsx'
-import type { PageStateUpdater } from '../../../../ui/page/usePageState.ts'
-import {
   CHORD_EXERCISE_ID_BITS_RANGE,
   type ChordExerciseForm,
   type ChordExerciseInput,
@@ -14,7 +6,15 @@ import {
   parseChordExerciseIdentifier,
   parseExerciseKeys,
   parseExerciseNodes,
-} from './exerciseForm.ts'
+} from '../../../../page-models/chord/ring-exercise/exerciseForm.ts'
+import {
+  ExerciseChoiceField,
+  ExerciseInlineField,
+  ExerciseNumberField,
+  ExerciseQuestionFields,
+  ExerciseTextField,
+} from '../../../../ui/exercise/ExerciseFields.tsx'
+import type { PageStateUpdater } from '../../../../ui/page/usePageState.ts'
 
 const FIRST_FINGERS = { '0': 'from 0', '1': 'from 1' } as const
 const QUESTIONS = { lookup: 'Lookup', join: 'Node joins', fail: 'Node fails' } as const

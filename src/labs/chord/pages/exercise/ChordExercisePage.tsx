@@ -1,16 +1,20 @@
 import { useMemo, useState } from 'react'
 import { toScenarioDocument } from '../../../../engine/scenario/scenario.ts'
+import {
+  chordExerciseUrlCodec,
+  fillChordFormWithExamples,
+  toChordExercise,
+} from '../../../../page-models/chord/ring-exercise/exerciseForm.ts'
+import { solveChordExercise } from '../../../../page-models/chord/ring-exercise/solveExercise.ts'
 import { ExercisePage } from '../../../../ui/exercise/ExercisePage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { ChordExerciseFields } from './ChordExerciseFields.tsx'
 import { ExerciseRing } from './ExerciseRing.tsx'
 import { ExerciseFingerTables, LookupHopTable } from './ExerciseTables.tsx'
-import { chordExerciseUrlCodec, fillChordFormWithExamples, toChordExercise } from './exerciseForm.ts'
 import { chipStyleOfExerciseNode } from './exerciseRingLayout.ts'
 import { createChordExerciseScenario } from './exerciseScenario.ts'
 import { describeChordExerciseAnswer, formatChordQuestion } from './exerciseText.ts'
-import { solveChordExercise } from './solveExercise.ts'
 
 /** The page "Enter your own exercise". The user types a ring and a question, and the page shows the full answer. */
 export function ChordExercisePage(props: LabPageProps) {

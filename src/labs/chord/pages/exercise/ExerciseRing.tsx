@@ -1,10 +1,10 @@
 import { useId } from 'react'
+import type { ChordExerciseSolution } from '../../../../page-models/chord/ring-exercise/solveExercise.ts'
 import { curveToSvgPath, formatSvgPoint, rectCenter } from '../../../../scene/graphics/geometry.ts'
 import { TextAtPoint } from '../../../dht/svgAtPoint.tsx'
 import styles from './ExerciseRing.module.css'
 import { layOutExerciseRing } from './exerciseRingLayout.ts'
 import { formatChordQuestion } from './exerciseText.ts'
-import type { ChordExerciseSolution } from './solveExercise.ts'
 
 const ARROW_TONES = ['changed', 'old', 'hop'] as const
 

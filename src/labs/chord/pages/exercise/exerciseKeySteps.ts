@@ -2,18 +2,18 @@ import type { Recording } from '../../../../engine/record/recording.ts'
 import { stableNamesOfSteps } from '../../../../engine/run/stableNamesOfSteps.ts'
 import type { ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
 import { ascendingBy } from '../../../../engine/text/collections.ts'
-import type { ChordState } from '../../../../protocols/chord/messages.ts'
-import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
-import { formatHopCount } from '../../../../protocols/dht/lookupResults.ts'
-import { formatKeyListOrKeyCount } from '../../model/nodeText.ts'
-import { formatFingerNumbers } from './exerciseText.ts'
 import {
   type ChordExerciseSolution,
   type ChordJoinOrFailureAnswer,
   type ChordLookupAnswer,
   type ChordSolutionNodeRow,
   listChangedFingerIndexes,
-} from './solveExercise.ts'
+} from '../../../../page-models/chord/ring-exercise/solveExercise.ts'
+import type { ChordState } from '../../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
+import { formatHopCount } from '../../../../protocols/dht/lookupResults.ts'
+import { formatKeyListOrKeyCount } from '../../model/nodeText.ts'
+import { formatFingerNumbers } from './exerciseText.ts'
 
 /**
  * A key step that names its step by number. A scenario file needs an event name (`at`) instead, which is added later.

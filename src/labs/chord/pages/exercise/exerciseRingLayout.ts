@@ -1,5 +1,9 @@
 import { range } from 'd3-array'
 import { idsOfItems, maxOverItems } from '../../../../engine/text/collections.ts'
+import {
+  type ChordExerciseSolution,
+  listChangedFingerIndexes,
+} from '../../../../page-models/chord/ring-exercise/solveExercise.ts'
 import { type DhtId, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import {
@@ -19,7 +23,6 @@ import type { NodeChipStyle } from '../../../../ui/narration/NodeChip.tsx'
 import { arcPathAroundOrigin, pointAroundOrigin } from '../../../dht/ring/ringGeometry.ts'
 import { rectsAlongCurve } from '../../layout/captionPlacement.ts'
 import { formatFingerNumberRange } from '../../model/fingerRows.ts'
-import { type ChordExerciseSolution, listChangedFingerIndexes } from './solveExercise.ts'
 import { spreadIdsToAvoidOverlap } from './spreadIdsToAvoidOverlap.ts'
 
 const MIN_RADIUS = 190

@@ -3,10 +3,10 @@ import { formatErrorSentences } from '../../../../engine/scenario/createExpected
 import { validateScenario } from '../../../../engine/scenario/parse.ts'
 import type { Scenario, ScenarioAction } from '../../../../engine/scenario/scenario.ts'
 import { narratedChordProtocol } from '../../../../narration/chord/protocol.ts'
-import { chordConfigOfExercise } from './chordExercise.ts'
+import { chordConfigOfExercise } from '../../../../page-models/chord/ring-exercise/chordExercise.ts'
+import type { ChordExerciseSolution } from '../../../../page-models/chord/ring-exercise/solveExercise.ts'
 import { createChordExerciseKeySteps } from './exerciseKeySteps.ts'
 import { formatChordQuestion } from './exerciseText.ts'
-import type { ChordExerciseSolution } from './solveExercise.ts'
 
 /**
  * Creates the scenario that the "Step through it" button opens. Its run ends with the finger tables of the solution.

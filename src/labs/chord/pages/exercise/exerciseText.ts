@@ -7,11 +7,15 @@ import {
   nodeInSentence,
   say,
 } from '../../../../narration/sentence.ts'
+import type { ChordExercise } from '../../../../page-models/chord/ring-exercise/chordExercise.ts'
+import type {
+  ChordExerciseSolution,
+  ChordJoinOrFailureAnswer,
+  ChordLookupAnswer,
+} from '../../../../page-models/chord/ring-exercise/solveExercise.ts'
+import { listChangedFingerIndexes } from '../../../../page-models/chord/ring-exercise/solveExercise.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { formatHopCount } from '../../../../protocols/dht/lookupResults.ts'
-import type { ChordExercise } from './chordExercise.ts'
-import type { ChordExerciseSolution, ChordJoinOrFailureAnswer, ChordLookupAnswer } from './solveExercise.ts'
-import { listChangedFingerIndexes } from './solveExercise.ts'
 
 /** If there are more nodes or keys than this, the headline gives their count instead of listing them. */
 const MAX_LISTED_NODES = 6

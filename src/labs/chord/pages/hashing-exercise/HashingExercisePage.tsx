@@ -1,14 +1,4 @@
-import {
-  ExerciseChoiceField,
-  ExerciseQuestionFields,
-  ExerciseTextField,
-} from '../../../../ui/exercise/ExerciseFields.tsx'
-import { ExercisePage } from '../../../../ui/exercise/ExercisePage.tsx'
-import { usePageState } from '../../../../ui/page/usePageState.ts'
-import type { LabPageProps } from '../../../lab.ts'
-import { HashingExerciseRing } from './HashingExerciseRing.tsx'
-import { HashingExerciseTables } from './HashingExerciseTables.tsx'
-import type { HashingExercise } from './hashingInput.ts'
+import type { HashingExercise } from '../../../../page-models/chord/hashing-exercise/hashingInput.ts'
 import {
   formatAddedServer,
   formatHashedKey,
@@ -20,10 +10,20 @@ import {
   parseHashRingServers,
   parseHashRingSize,
   parseRemovedServer,
-} from './hashingInput.ts'
+} from '../../../../page-models/chord/hashing-exercise/hashingInput.ts'
+import { solveHashingExercise } from '../../../../page-models/chord/hashing-exercise/solveHashing.ts'
+import {
+  ExerciseChoiceField,
+  ExerciseQuestionFields,
+  ExerciseTextField,
+} from '../../../../ui/exercise/ExerciseFields.tsx'
+import { ExercisePage } from '../../../../ui/exercise/ExercisePage.tsx'
+import { usePageState } from '../../../../ui/page/usePageState.ts'
+import type { LabPageProps } from '../../../lab.ts'
+import { HashingExerciseRing } from './HashingExerciseRing.tsx'
+import { HashingExerciseTables } from './HashingExerciseTables.tsx'
 import { createHashingExerciseScenario } from './hashingScenario.ts'
 import { describeAddedOrRemovedServer, describeHashingExerciseAnswer } from './hashingText.ts'
-import { solveHashingExercise } from './solveHashing.ts'
 
 const QUESTIONS = { owners: 'Owners', add: 'Add a server', remove: 'Remove a server' } as const
 

@@ -1,11 +1,14 @@
+import { formatHashRingServers } from '../../../../page-models/chord/hashing-exercise/hashingInput.ts'
+import {
+  type HashingExerciseAnswer,
+  sortedServerPositions,
+} from '../../../../page-models/chord/hashing-exercise/solveHashing.ts'
 import { getCategoryStyleForIndex } from '../../../../scene/graphics/categoryStyle.ts'
 import { formatSvgPoint } from '../../../../scene/graphics/geometry.ts'
 import { arcPathAroundOrigin, pointAroundOrigin } from '../../../dht/ring/ringGeometry.ts'
 import { CircleAtPoint, TextAtPoint } from '../../../dht/svgAtPoint.tsx'
 import { spreadAnglesApart } from '../../layout/virtualNodeMachines.ts'
 import styles from './HashingExercise.module.css'
-import { formatHashRingServers } from './hashingInput.ts'
-import { type HashingExerciseAnswer, sortedServerPositions } from './solveHashing.ts'
 
 /** Distances from the center of the ring. */
 const RADIUS = { keyLabel: 112, key: 138, band: 152, server: 190, position: 222 } as const

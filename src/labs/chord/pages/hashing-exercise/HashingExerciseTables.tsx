@@ -1,10 +1,13 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
+import type { HashRingServer } from '../../../../page-models/chord/hashing-exercise/hashingInput.ts'
+import type {
+  HashingExerciseAnswer,
+  RingOrModuloServerFieldName,
+} from '../../../../page-models/chord/hashing-exercise/solveHashing.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
 import { renderValueOrDiff } from '../../../../ui/panes/ValueDiff.tsx'
 import styles from './HashingExercise.module.css'
-import type { HashRingServer } from './hashingInput.ts'
-import type { HashingExerciseAnswer, RingOrModuloServerFieldName } from './solveHashing.ts'
 
 const formatChange = (before: number, after: number) => (before === after ? `${after}` : `${before} → ${after}`)
 

@@ -1,16 +1,16 @@
 import { useMemo } from 'react'
-import { ExerciseChoiceField, ExerciseNumberField, ExerciseTextField } from '../../../../ui/exercise/ExerciseFields.tsx'
-import { ExercisePage } from '../../../../ui/exercise/ExercisePage.tsx'
-import { usePageState } from '../../../../ui/page/usePageState.ts'
-import type { LabPageProps } from '../../../lab.ts'
-import { WordCountPhaseTables } from './WordCountPhaseTables.tsx'
 import {
   formatExerciseSplits,
   parseExerciseSplits,
   solveWordCountExercise,
   WORD_COUNT_EXERCISE_LIMITS,
   wordCountExerciseUrlCodec,
-} from './wordCountExercise.ts'
+} from '../../../../page-models/mapreduce/word-count-exercise/wordCountExercise.ts'
+import { ExerciseChoiceField, ExerciseNumberField, ExerciseTextField } from '../../../../ui/exercise/ExerciseFields.tsx'
+import { ExercisePage } from '../../../../ui/exercise/ExercisePage.tsx'
+import { usePageState } from '../../../../ui/page/usePageState.ts'
+import type { LabPageProps } from '../../../lab.ts'
+import { WordCountPhaseTables } from './WordCountPhaseTables.tsx'
 import { createWordCountScenario, formatWordCountHeadline } from './wordCountScenario.ts'
 
 /** Shows the pairs after every phase of a word count on the user's splits. */

@@ -1,10 +1,14 @@
 import { range } from 'd3-array'
 import type { ReactNode } from 'react'
+import type {
+  WordCountAnswer,
+  WordCountExercise,
+  WordCountPair,
+} from '../../../../page-models/mapreduce/word-count-exercise/wordCountExercise.ts'
 import { formatReducerLetterRange } from '../../../../protocols/mapreduce/data/partitioners.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
 import styles from './WordCountPhaseTables.module.css'
-import type { WordCountAnswer, WordCountExercise, WordCountPair } from './wordCountExercise.ts'
 
 /** A cell with a wrapping list. On a phone the cells are stacked, so each repeats its column's title. */
 function ListCell({ title, field, items }: { title: string; field: string; items: readonly ReactNode[] }) {

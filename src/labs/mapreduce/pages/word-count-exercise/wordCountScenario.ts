@@ -1,6 +1,9 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
+import type {
+  WordCountAnswer,
+  WordCountExercise,
+} from '../../../../page-models/mapreduce/word-count-exercise/wordCountExercise.ts'
 import { createScenarioFromText } from '../../textScenario.ts'
-import type { WordCountAnswer, WordCountExercise } from './wordCountExercise.ts'
 
 /** Says how many pairs each phase produces. Text between asterisks is highlighted. */
 export function formatWordCountHeadline({ combiner }: WordCountExercise, { totals }: WordCountAnswer): string {

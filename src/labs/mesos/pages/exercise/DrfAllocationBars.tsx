@@ -34,59 +34,56 @@ export function DrfAllocationBars({ capacity, allocation }: { capacity: Resource
     ({ framework, allocated }) => `${framework} holds ${formatResourcesWithoutBrackets(allocated)}.`,
   )
   return (
-    <>
-      <p className={styles.caption}>Dominant shares are in bold.</p>
-      <svg
-        className={styles.bars}
-        viewBox={`0 0 ${SIZE.width} ${SIZE.height}`}
-        role="img"
-        aria-label={`The cluster has ${formatResourcesWithoutBrackets(capacity)}. ${holdings.join(' ')}`}
-      >
-        {kinds.map((kind, column) => {
-          const total = resourceAmount(capacity, kind)
-          const fractions = shares.map(({ allocated }) => resourceAmount(allocated, kind) / total)
-          const free = resourceAmount(allocation.free, kind)
-          const freeHeight = (free / total) * BAR.height
-          return (
-            <g key={kind} transform={`translate(${1 + column * (width + BAR.gap)} ${BAR.top})`}>
-              <text className={styles.total} x={width / 2} y={-14}>
-                {formatResourceAmount(kind, total)}
+    <svg
+      className={styles.bars}
+      viewBox={`0 0 ${SIZE.width} ${SIZE.height}`}
+      role="img"
+      aria-label={`The cluster has ${formatResourcesWithoutBrackets(capacity)}. ${holdings.join(' ')}`}
+    >
+      {kinds.map((kind, column) => {
+        const total = resourceAmount(capacity, kind)
+        const fractions = shares.map(({ allocated }) => resourceAmount(allocated, kind) / total)
+        const free = resourceAmount(allocation.free, kind)
+        const freeHeight = (free / total) * BAR.height
+        return (
+          <g key={kind} transform={`translate(${1 + column * (width + BAR.gap)} ${BAR.top})`}>
+            <text className={styles.total} x={width / 2} y={-14}>
+              {formatResourceAmount(kind, total)}
+            </text>
+            <rect className={styles.free} width={width} height={BAR.height} />
+            {freeHeight >= MIN_LABELED_HEIGHT && (
+              <text className={styles.muted} x={width / 2} y={freeHeight / 2}>
+                {formatResourceAmount(kind, free)} left
               </text>
-              <rect className={styles.free} width={width} height={BAR.height} />
-              {freeHeight >= MIN_LABELED_HEIGHT && (
-                <text className={styles.muted} x={width / 2} y={freeHeight / 2}>
-                  {formatResourceAmount(kind, free)} left
-                </text>
-              )}
-              {shares.map(({ framework, allocated }, index) => {
-                const fraction = fractions[index] ?? 0
-                const height = fraction * BAR.height
-                const y = BAR.height * (1 - sum(fractions.slice(0, index + 1)))
-                const { colour } = getColorAndPattern(looks[index] ?? 0)
-                return (
-                  <g
-                    key={framework}
-                    className={dominantResourcesOf(allocated, capacity).includes(kind) ? styles.dominant : undefined}
-                  >
-                    <rect
-                      y={y}
-                      width={width}
-                      height={height}
-                      fill={`var(--cat-${colour}-tint)`}
-                      stroke={`var(--cat-${colour})`}
-                    />
-                    {height >= MIN_LABELED_HEIGHT && (
-                      <text x={width / 2} y={y + height / 2}>
-                        {shortenName(framework, width)}: {formatDrfShare(fraction)}
-                      </text>
-                    )}
-                  </g>
-                )
-              })}
-            </g>
-          )
-        })}
-      </svg>
-    </>
+            )}
+            {shares.map(({ framework, allocated }, index) => {
+              const fraction = fractions[index] ?? 0
+              const height = fraction * BAR.height
+              const y = BAR.height * (1 - sum(fractions.slice(0, index + 1)))
+              const { colour } = getColorAndPattern(looks[index] ?? 0)
+              return (
+                <g
+                  key={framework}
+                  className={dominantResourcesOf(allocated, capacity).includes(kind) ? styles.dominant : undefined}
+                >
+                  <rect
+                    y={y}
+                    width={width}
+                    height={height}
+                    fill={`var(--cat-${colour}-tint)`}
+                    stroke={`var(--cat-${colour})`}
+                  />
+                  {height >= MIN_LABELED_HEIGHT && (
+                    <text x={width / 2} y={y + height / 2}>
+                      {shortenName(framework, width)}: {formatDrfShare(fraction)}
+                    </text>
+                  )}
+                </g>
+              )
+            })}
+          </g>
+        )
+      })}
+    </svg>
   )
 }

@@ -14,6 +14,7 @@ import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { DrfAllocationBars } from './DrfAllocationBars.tsx'
 import { DrfFinalAllocationTable, DrfRoundsTable } from './DrfAnswerTables.tsx'
+import styles from './DrfExercise.module.css'
 import { DrfExerciseFields } from './DrfExerciseFields.tsx'
 
 function describeResult({ rounds, final, isComplete }: DrfSolution): string {
@@ -39,7 +40,12 @@ export function DrfExercisePage(props: LabPageProps) {
         `More tasks would fit, but this page stops after ${MAX_DRF_ROUNDS} rounds. Enter a smaller cluster or larger tasks to see the final allocation.`
       }
       scenario={hasRounds ? () => createDrfScenario(exercise, solution, 'Your DRF exercise') : undefined}
-      figure={<DrfAllocationBars capacity={exercise.capacity} allocation={solution.final} />}
+      figure={
+        <>
+          <p className={styles.caption}>Dominant shares are in bold.</p>
+          <DrfAllocationBars capacity={exercise.capacity} allocation={solution.final} />
+        </>
+      }
     >
       <DrfFinalAllocationTable exercise={exercise} solution={solution} />
       {hasRounds && <DrfRoundsTable solution={solution} />}

@@ -1,5 +1,18 @@
 import { useMemo } from 'react'
 import {
+  parseFailureProbability,
+  parseVoteList,
+  QUORUM_EXERCISE_LIMITS,
+  type QuorumExerciseState,
+  type QuorumExerciseSystem,
+  quorumExerciseUrlCodec,
+  quorumSystemOfExercise,
+} from '../../../../page-models/quorum/exercise/exerciseState.ts'
+import {
+  MAX_QUORUM_REQUEST_LINES,
+  parseQuorumRequestList,
+} from '../../../../page-models/quorum/exercise/requestList.ts'
+import {
   ExerciseChoiceField,
   ExerciseNumberField,
   ExerciseQuestionFields,
@@ -9,17 +22,7 @@ import { ExercisePage } from '../../../../ui/exercise/ExercisePage.tsx'
 import { type PageStateUpdater, usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { buildAnswerForQuorumAvailability } from './availabilityAnswer.tsx'
-import {
-  parseFailureProbability,
-  parseVoteList,
-  QUORUM_EXERCISE_LIMITS,
-  type QuorumExerciseState,
-  type QuorumExerciseSystem,
-  quorumExerciseUrlCodec,
-  quorumSystemOfExercise,
-} from './exerciseState.ts'
 import { buildAnswerForLegalQuorumSizes } from './pairsAnswer.tsx'
-import { MAX_QUORUM_REQUEST_LINES, parseQuorumRequestList } from './requestList.ts'
 import { buildAnswerForQuorumRequests } from './requestsAnswer.tsx'
 
 const QUESTIONS = { pairs: 'Legal pairs', availability: 'Availability', requests: 'Requests' } as const

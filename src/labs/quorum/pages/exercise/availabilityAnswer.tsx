@@ -5,11 +5,11 @@ import {
   distributionOfLiveVotes,
   probabilityOfNoQuorum,
 } from '../../../../experiments/quorum/voting.ts'
+import type { QuorumExerciseSystem } from '../../../../page-models/quorum/exercise/exerciseState.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { RowWithHeader, TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
 import type { QuorumExerciseAnswerProps } from './answer.ts'
 import { simulateCrashesUntilNoQuorum } from './exerciseRuns.ts'
-import type { QuorumExerciseSystem } from './exerciseState.ts'
 import {
   formatAvailabilityPercent,
   formatLiveSetsProbabilityFormula,

@@ -12,7 +12,7 @@ import {
   type RequiredQuorumOverlaps,
   worstCaseReplicaFailureOrder,
 } from '../../../../experiments/quorum/voting.ts'
-import type { QuorumExerciseSystem } from './exerciseState.ts'
+import type { QuorumExerciseSystem } from '../../../../page-models/quorum/exercise/exerciseState.ts'
 
 /**
  * Tries the worst case for the chosen W and R: a write reaches only a write quorum, and a read prefers the other

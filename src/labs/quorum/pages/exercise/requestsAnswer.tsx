@@ -1,13 +1,13 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { type QuorumRequestOutcome, runQuorumScript } from '../../../../experiments/quorum/requestRun.ts'
 import { formatQuorumSize } from '../../../../narration/quorum/phrases.ts'
+import type { QuorumExerciseSystem } from '../../../../page-models/quorum/exercise/exerciseState.ts'
+import { parseQuorumRequestList } from '../../../../page-models/quorum/exercise/requestList.ts'
 import { countVotes } from '../../../../protocols/quorum/votes.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
 import type { QuorumExerciseAnswerProps } from './answer.ts'
-import type { QuorumExerciseSystem } from './exerciseState.ts'
 import styles from './QuorumExercisePage.module.css'
-import { parseQuorumRequestList } from './requestList.ts'
 
 const SYNTAX =
   'Write one line for each step: “put v1 QUORUM”, “get ONE”, “get R=2 from N1, N2”, “crash N3” or “recover N3”.'

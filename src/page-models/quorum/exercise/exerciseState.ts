@@ -1,18 +1,18 @@
-import { createRecord } from '../../../../engine/text/collections.ts'
+import { createRecord } from '../../../engine/text/collections.ts'
 import {
   invalidInputResult,
   type ParsedInput,
   quoteUserInput,
   urlFieldFromParser,
   urlListFieldFromParser,
-} from '../../../../engine/text/parsedInput.ts'
-import { parsePastedInteger, parsePastedIntegers } from '../../../../engine/text/pastedList.ts'
-import { parsePastedNumber } from '../../../../engine/text/pastedNumber.ts'
-import type { UrlField } from '../../../../engine/text/urlCodec.ts'
-import { createUrlCodecFromFields, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
-import { numberedReplicaNames, type SingleKeyQuorumSystem } from '../../../../experiments/quorum/requestRun.ts'
-import { type RequiredQuorumOverlaps, sumOfVotes } from '../../../../experiments/quorum/voting.ts'
-import { resolveQuorumLevel } from '../../../../protocols/quorum/votes.ts'
+} from '../../../engine/text/parsedInput.ts'
+import { parsePastedInteger, parsePastedIntegers } from '../../../engine/text/pastedList.ts'
+import { parsePastedNumber } from '../../../engine/text/pastedNumber.ts'
+import type { UrlField } from '../../../engine/text/urlCodec.ts'
+import { createUrlCodecFromFields, urlChoiceField } from '../../../engine/text/urlCodec.ts'
+import { numberedReplicaNames, type SingleKeyQuorumSystem } from '../../../experiments/quorum/requestRun.ts'
+import { type RequiredQuorumOverlaps, sumOfVotes } from '../../../experiments/quorum/voting.ts'
+import { resolveQuorumLevel } from '../../../protocols/quorum/votes.ts'
 import { MAX_QUORUM_REQUEST_CHARACTERS } from './requestList.ts'
 
 export const QUORUM_EXERCISE_LIMITS = { replicas: 25, totalVotes: 100 } as const

@@ -1,12 +1,12 @@
 import { range } from 'd3-array'
-import { decodeUtf8, encodeUtf8 } from '../../../../engine/input/utf8.ts'
-import { withoutItem } from '../../../../engine/text/collections.ts'
-import { invalidInputResult, type ParsedInput, urlFieldFromParser } from '../../../../engine/text/parsedInput.ts'
-import { parsePastedInteger } from '../../../../engine/text/pastedList.ts'
-import { createUrlCodecFromFields, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
-import { parsePairs } from '../../../../protocols/mapreduce/data/pairs.ts'
-import { executeMapTask, executeReduceTask, wordCountMap } from '../../../../protocols/mapreduce/data/taskExecution.ts'
-import type { KeyValuePair } from '../../../../protocols/mapreduce/state.ts'
+import { decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
+import { withoutItem } from '../../../engine/text/collections.ts'
+import { invalidInputResult, type ParsedInput, urlFieldFromParser } from '../../../engine/text/parsedInput.ts'
+import { parsePastedInteger } from '../../../engine/text/pastedList.ts'
+import { createUrlCodecFromFields, urlChoiceField } from '../../../engine/text/urlCodec.ts'
+import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
+import { executeMapTask, executeReduceTask, wordCountMap } from '../../../protocols/mapreduce/data/taskExecution.ts'
+import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
 
 /** The inputs of the MapReduce exercise. */
 export interface WordCountExercise {

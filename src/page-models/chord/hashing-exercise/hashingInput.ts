@@ -1,15 +1,15 @@
 import { range } from 'd3-array'
-import { findByName, namesOfItems } from '../../../../engine/text/collections.ts'
+import { findByName, namesOfItems } from '../../../engine/text/collections.ts'
 import {
   invalidInputResult,
   type ParsedInput,
   quoteUserInput,
   urlFieldFromParser,
   urlListFieldFromParser,
-} from '../../../../engine/text/parsedInput.ts'
-import { parseNamedIntegerLists, parsePastedInteger } from '../../../../engine/text/pastedList.ts'
-import { createUrlCodecFromFields, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
-import { formatMachineLabel } from '../../layout/virtualNodeMachines.ts'
+} from '../../../engine/text/parsedInput.ts'
+import { parseNamedIntegerLists, parsePastedInteger } from '../../../engine/text/pastedList.ts'
+import { createUrlCodecFromFields, urlChoiceField } from '../../../engine/text/urlCodec.ts'
+import { formatMachineLabel } from '../machineLabel.ts'
 
 export interface HashRingServer {
   readonly name: string

@@ -1,7 +1,7 @@
-import { createRecord } from '../../../../engine/text/collections.ts'
-import type { ChordConfig } from '../../../../protocols/chord/config.ts'
-import type { ChordFingerEligibilityRule } from '../../../../protocols/chord/settings.ts'
-import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
+import { createRecord } from '../../../engine/text/collections.ts'
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { ChordFingerEligibilityRule } from '../../../protocols/chord/settings.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 
 export interface ChordLookupQuestion {
   readonly kind: 'lookup'

@@ -1,8 +1,8 @@
-import { distinctItems } from '../../../../engine/text/collections.ts'
-import { invalidInputResult, type ParsedInput, quoteUserInput } from '../../../../engine/text/parsedInput.ts'
-import { parsePastedInteger, splitPastedList } from '../../../../engine/text/pastedList.ts'
-import type { QuorumScriptStep } from '../../../../experiments/quorum/requestRun.ts'
-import { QUORUM_LEVEL_NAMES, type QuorumLevel } from '../../../../protocols/quorum/votes.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
+import { invalidInputResult, type ParsedInput, quoteUserInput } from '../../../engine/text/parsedInput.ts'
+import { parsePastedInteger, splitPastedList } from '../../../engine/text/pastedList.ts'
+import type { QuorumScriptStep } from '../../../experiments/quorum/requestRun.ts'
+import { QUORUM_LEVEL_NAMES, type QuorumLevel } from '../../../protocols/quorum/votes.ts'
 
 export const MAX_QUORUM_REQUEST_LINES = 20
 export const MAX_QUORUM_REQUEST_CHARACTERS = 2000

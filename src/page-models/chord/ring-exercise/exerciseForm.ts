@@ -1,9 +1,9 @@
-import { inclusiveIntegerRange } from '../../../../engine/text/collections.ts'
-import { type ParsedInput, urlListFieldFromParser } from '../../../../engine/text/parsedInput.ts'
-import { parsePastedInteger, parsePastedIntegers } from '../../../../engine/text/pastedList.ts'
-import { createUrlCodecFromFields, type UrlField, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
-import type { ChordFingerEligibilityRule } from '../../../../protocols/chord/settings.ts'
-import { type DhtId, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
+import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
+import { type ParsedInput, urlListFieldFromParser } from '../../../engine/text/parsedInput.ts'
+import { parsePastedInteger, parsePastedIntegers } from '../../../engine/text/pastedList.ts'
+import { createUrlCodecFromFields, type UrlField, urlChoiceField } from '../../../engine/text/urlCodec.ts'
+import type { ChordFingerEligibilityRule } from '../../../protocols/chord/settings.ts'
+import { type DhtId, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import type { ChordExercise } from './chordExercise.ts'
 
 export const CHORD_EXERCISE_ID_BITS_RANGE = { min: 3, max: 16 } as const

@@ -1,12 +1,11 @@
-import { RandomStream } from '../../../../engine/kernel/random.ts'
-import { withoutItem } from '../../../../engine/text/collections.ts'
-import { createChordRouter } from '../../../../protocols/chord/checks/lookupStatistics.ts'
-import { createInitialChordNodes } from '../../../../protocols/chord/initialNodes.ts'
-import { keysMovedByConsistentHashing } from '../../../../protocols/chord/keyAssignment.ts'
-import type { ChordState } from '../../../../protocols/chord/messages.ts'
-import { fingerStart } from '../../../../protocols/chord/node/fixFingers.ts'
-import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
-import type { ChordPointerName } from '../../model/pointerChanges.ts'
+import { RandomStream } from '../../../engine/kernel/random.ts'
+import { withoutItem } from '../../../engine/text/collections.ts'
+import { createChordRouter } from '../../../protocols/chord/checks/lookupStatistics.ts'
+import { createInitialChordNodes } from '../../../protocols/chord/initialNodes.ts'
+import { keysMovedByConsistentHashing } from '../../../protocols/chord/keyAssignment.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
+import { fingerStart } from '../../../protocols/chord/node/fixFingers.ts'
+import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import {
   type ChordExercise,
   type ChordJoinOrFailureQuestion,
@@ -83,7 +82,10 @@ export function solveChordExercise(exercise: ChordExercise): ChordExerciseSoluti
   )
   if (question.kind === 'lookup') return { exercise, rows, answer: followLookup(before, bits, question) }
   const { kind, node } = question
-  const { predecessor, successor } = (kind === 'join' ? after : before).get(node) as Record<ChordPointerName, DhtId>
+  const { predecessor, successor } = (kind === 'join' ? after : before).get(node) as Record<
+    'predecessor' | 'successor',
+    DhtId
+  >
   const answer = {
     ...question,
     predecessor,

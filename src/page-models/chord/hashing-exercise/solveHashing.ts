@@ -1,6 +1,6 @@
 import { sort } from 'd3-array'
-import { withoutItem } from '../../../../engine/text/collections.ts'
-import { findKeyOwner, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
+import { withoutItem } from '../../../engine/text/collections.ts'
+import { findKeyOwner, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import {
   formatAddedServer,
   type HashingExercise,
