@@ -11,6 +11,8 @@ interface Preferences {
    * The arrow keys always work.
    */
   readonly letterKeys: boolean
+  /** Whether the period blanks the screen in presenter mode. Otherwise it steps forward. */
+  readonly periodBlanksScreen: boolean
   /** Whether the introduction for first-time visitors still has to be shown. */
   readonly isNewcomer: boolean
   /** The toggle of the side panel that the user left open. It is untrusted, because it comes from storage. */
@@ -27,6 +29,7 @@ export const usePreferences = create<Preferences>()(
     (set) => ({
       theme: initialTheme,
       letterKeys: true,
+      periodBlanksScreen: false,
       isNewcomer: true,
       showsMessages: false,
       setTheme: (theme) => set({ theme }),

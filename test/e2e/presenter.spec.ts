@@ -147,6 +147,32 @@ test('the speaker view blanks the screen, and P then restores full screen', asyn
   await expect(presenterMode(page)).toHaveCount(1)
 })
 
+test('a setting makes the period blank the screen instead of stepping, also in the speaker view', async ({
+  page,
+  context,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  const { keySteps } = await presentJoin(page)
+  const [speaker] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('s')])
+  await expect(speakerView.notes(speaker)).toBeVisible()
+  await page.keyboard.press('.')
+  await expectStep(page, keySteps[1].step)
+  await page.keyboard.press('?')
+  await expect(presenter.blankKeys(page)).toHaveText(['K'])
+  await presenter.periodSetting(page).check()
+  await expect(presenter.blankKeys(page)).toHaveText(['K', '.'])
+  await expect(page.locator('dialog kbd').getByText('.', { exact: true })).toHaveCount(1)
+  await page.keyboard.press('Escape')
+  await expect(speaker.locator('kbd').getByText('.', { exact: true })).toBeVisible()
+  for (const window of [page, speaker]) {
+    await window.keyboard.press('.')
+    await expect(presenter.blankCover(page)).toBeVisible()
+    await window.keyboard.press('.')
+    await expect(presenter.blankCover(page)).toHaveCount(0)
+    await expectStep(page, keySteps[1].step)
+  }
+})
+
 test('a page that is not a run has Share, Export and Present', async ({ page }) => {
   await open(page, '#/tiers/rent')
   await expect(presenter.exportPage(page)).toBeVisible()

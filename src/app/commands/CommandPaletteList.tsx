@@ -8,6 +8,7 @@ import type { AppCommand } from './appCommand.ts'
 import styles from './CommandPalette.module.css'
 import { COMMAND_GROUP_LABELS, type CommandGroup as GroupName } from './commandGroups.ts'
 import { KeyCaps } from './KeyCaps.tsx'
+import { listKeysOfCommand } from './keyEvents.ts'
 import { listCommands } from './listCommands.ts'
 import { searchCommands } from './searchCommands.ts'
 
@@ -67,7 +68,7 @@ export function CommandPaletteList({ labs, labCommands, onDone }: CommandPalette
                     {command.title}
                     {command.lesson && <FinishedLessonTick name={command.lesson} />}
                   </span>
-                  <KeyCaps keys={command.keys} />
+                  <KeyCaps keys={listKeysOfCommand(command)} />
                 </CommandItem>
               ))}
           </CommandGroup>

@@ -67,8 +67,14 @@ export function findCommandForKeyEvent(event: KeyboardEvent): AppCommand | undef
   return findCommandForKey(key, event)
 }
 
+/** Returns the shortcuts of a command. Many remotes send a period to blank the screen, so the user can reassign it. */
+export function listKeysOfCommand({ id, keys }: AppCommand): readonly string[] {
+  if (!usePreferences.getState().periodBlanksScreen) return keys
+  return id === 'blank' ? [...keys, '.'] : keys.filter((key) => key !== '.')
+}
+
 function findCommandForKey(key: string, event: KeyboardEvent): AppCommand | undefined {
-  const bound = commandsWithShortcuts.filter(({ keys }) => keys.includes(key))
+  const bound = commandsWithShortcuts.filter((command) => listKeysOfCommand(command).includes(key))
   const command = bound.find(({ enabled }) => enabled()) ?? bound[0]
   return event.repeat && command?.repeats !== true ? undefined : command
 }

@@ -4,6 +4,7 @@ import { userManualUrl } from '../../ui/manualUrl.ts'
 import type { CommandGroup } from '../commands/commandGroups.ts'
 import { KeyCaps } from '../commands/KeyCaps.tsx'
 import { commandsWithShortcuts } from '../commands/keyCommands.ts'
+import { listKeysOfCommand } from '../commands/keyEvents.ts'
 import { useCurrentTopic } from '../header/useCurrentTopic.ts'
 import { userManualUrlForTopic } from '../topicManualUrl.ts'
 import { Dialog } from './Dialog.tsx'
@@ -14,6 +15,7 @@ const GROUP_TITLES: Partial<Record<CommandGroup, string>> = { steps: 'Stepping t
 
 /** Shows the keyboard shortcuts, the legend, and help on dragging and files. */
 export function HelpDialog({ legend }: { legend: readonly LegendEntry[] }) {
+  const { letterKeys, setLetterKeys, periodBlanksScreen } = usePreferences()
   return (
     <Dialog title="Shortcuts and legend" className={styles.dialog}>
       <ManualLinks />
@@ -25,11 +27,11 @@ export function HelpDialog({ legend }: { legend: readonly LegendEntry[] }) {
               <dl>
                 {commandsWithShortcuts
                   .filter((command) => command.group === group)
-                  .map(({ id, title: commandTitle, keys }) => (
-                    <div key={id}>
-                      <dt>{commandTitle}</dt>
+                  .map((command) => (
+                    <div key={command.id}>
+                      <dt>{command.title}</dt>
                       <dd>
-                        <KeyCaps keys={keys} />
+                        <KeyCaps keys={listKeysOfCommand(command)} />
                       </dd>
                     </div>
                   ))}
@@ -42,7 +44,17 @@ export function HelpDialog({ legend }: { legend: readonly LegendEntry[] }) {
               )}
             </section>
           ))}
-          <SingleKeyShortcutToggle />
+          <ShortcutSetting label="Enable single-key shortcuts" isOn={letterKeys} onChange={setLetterKeys}>
+            Turn this off if you use voice control and it triggers shortcuts by mistake. The arrow keys, Space and Esc
+            always work.
+          </ShortcutSetting>
+          <ShortcutSetting
+            label="Blank the screen with the period key (.)"
+            isOn={periodBlanksScreen}
+            onChange={(isOn) => usePreferences.setState({ periodBlanksScreen: isOn })}
+          >
+            Turn this on if the blank-screen button of your presentation remote steps forward.
+          </ShortcutSetting>
         </div>
         <div>
           <section className={styles.part}>
@@ -79,17 +91,13 @@ export function HelpDialog({ legend }: { legend: readonly LegendEntry[] }) {
   )
 }
 
-function SingleKeyShortcutToggle() {
-  const { letterKeys, setLetterKeys } = usePreferences()
+function ShortcutSetting(props: { label: string; isOn: boolean; onChange(isOn: boolean): void; children: string }) {
   return (
     <label className={styles.switch}>
-      <input type="checkbox" checked={letterKeys} onChange={(event) => setLetterKeys(event.target.checked)} />
+      <input type="checkbox" checked={props.isOn} onChange={({ target }) => props.onChange(target.checked)} />
       <span>
-        Enable single-key shortcuts
-        <small>
-          Turn this off if you use voice control and it triggers shortcuts by mistake. The arrow keys, Space and Esc
-          always work.
-        </small>
+        {props.label}
+        <small>{props.children}</small>
       </span>
     </label>
   )

@@ -15,6 +15,9 @@ export const presenter = {
   start: button('Present'),
   exit: button('Exit presenter mode'),
   stepBack: button('Step back'),
+  periodSetting: byRole('checkbox', /^Blank the screen with the period/),
+  /** The keys that the shortcut help lists for blanking the screen. */
+  blankKeys: (scope: Scope) => scope.locator('dt:text-is("Blank the screen in presenter mode") + dd kbd'),
   blankCover: button('Show the screen again'),
   exportPage: button('Export'),
   copyPageLink: byRole('menuitem', 'Copy link to this page'),

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { parseKeyStepHeadline } from '../../../narration/story/keyStepClaims.ts'
+import { usePreferences } from '../../../store/preferences.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { combineCleanups, listenToWindow } from '../../../ui/dom/listenToWindow.ts'
 import { useMeasuredWidth } from '../../../ui/hooks/useElementSize.ts'
@@ -67,6 +68,7 @@ export function SpeakerView() {
   const { name, shown, lecture, run } = connection
   const progress = lecture && shown?.position && computeProgressInScreens(lecture, shown.position.screen)
   const question = lecture && shown?.position && findQuestionOfScreen(lecture, shown.position.screen)
+  const { periodBlanksScreen } = usePreferences()
   useForwardedKeys(run)
   useEffect(() => {
     document.title = 'Speaker view · Clusterscope'
@@ -101,7 +103,7 @@ export function SpeakerView() {
           {SHORTCUT_HINTS.map(({ keys, words }) => (
             <div key={words}>
               <dt>
-                <KeyCaps keys={keys} />
+                <KeyCaps keys={keys[0] === 'k' && periodBlanksScreen ? [...keys, '.'] : keys} />
               </dt>
               <dd>{words}</dd>
             </div>
@@ -129,7 +131,9 @@ function useForwardedKeys(run: PresentationConnection['run']): void {
       event.preventDefault()
       run(command.id)
     }
-    return combineCleanups(trackPointerOrKeyboardUse(), listenToWindow({ keydown: press }))
+    // The shortcut settings are changed in the presentation window.
+    const storage = () => void usePreferences.persist.rehydrate()
+    return combineCleanups(trackPointerOrKeyboardUse(), listenToWindow({ keydown: press, storage }))
   }, [run])
 }
 
