@@ -9,6 +9,12 @@ const embedOption = query.get('embed') ?? globalThis.document?.documentElement.d
  */
 export const isEmbedded = embedOption !== undefined
 
+/** Whether the embedded page steps by key steps, which `?embed&steps=key` requests. */
+export const isEmbeddedWithKeySteps = isEmbedded && query.get('steps') === 'key'
+
+/** By default, an embedded page stops at every message. */
+export const isEmbeddedWithAllMessages = isEmbedded && !isEmbeddedWithKeySteps
+
 /** Whether the page runs in an iframe that previews one screen of a lecture (see `LectureScreenPreview`). */
 export const isLecturePreviewIframe = query.has('preview')
 

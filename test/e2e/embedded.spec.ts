@@ -26,7 +26,7 @@ async function openHostPage(page: Page, body: string) {
 const receivedMessages = (page: Page) => page.evaluate('heard')
 
 /** Returns the embed code that the More menu copies for a step of join(50). */
-async function copyEmbedCode(page: Page, step: number): Promise<string> {
+async function copyEmbedCode(page: Page, step: number, item = exporting.copyEmbedCode): Promise<string> {
   await page.addInitScript(() => {
     Object.defineProperty(navigator, 'clipboard', {
       value: { writeText: async (text: string) => Object.assign(window, { copied: text }) },
@@ -35,7 +35,7 @@ async function copyEmbedCode(page: Page, step: number): Promise<string> {
 
   await open(page, `#/chord/chord-join-50/${step}`)
   await common.moreMenu(page).click()
-  await exporting.copyEmbedCode(page).click()
+  await item(page).click()
   await expect(exporting.embedCodeCopied(page)).toBeVisible()
   return page.evaluate('copied')
 }
@@ -80,6 +80,25 @@ test.describe('a run embedded in another page', () => {
       await expect.poll(() => receivedMessages(page)).toContainEqual({ type: 'clusterscope', at: 'start' })
     })
   }
+
+  test('steps by key steps if the embed code asks for it, and reports the first and the last one', async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    const steps = (await modelOf('chord-join-50')).keySteps.map(({ step }) => step)
+    await openHostPage(page, await copyEmbedCode(page, steps[0], exporting.copyKeyStepEmbedCode))
+    const frame = page.frameLocator('iframe')
+    const go = (go: string) =>
+      page.evaluate((go) => window.frames[0].postMessage({ type: 'clusterscope', go }, '*'), go)
+    await expect(keySteps.position(frame, 1, steps.length)).toBeVisible()
+    await expect(exporting.fullAppLink(frame)).toHaveAttribute('href', /^[^?]*#/)
+    await go('back')
+    for (const step of steps) {
+      await expectStep(frame, step)
+      await go('forward')
+    }
+    await expect.poll(() => receivedMessages(page)).toMatchObject([{ at: 'start' }, { at: 'end' }])
+    await expectStep(frame, steps.at(-1))
+    await expect(common.stepForward(frame)).toBeDisabled()
+  })
 
   test('stores nothing, and uses the requested light or dark theme', async ({ page }) => {
     await page.emulateMedia({ colorScheme: 'dark' })

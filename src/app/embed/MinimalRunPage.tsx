@@ -6,6 +6,7 @@ import { useHeadlineIfSelectionChanged } from '../../features/logical-time/setti
 import type { LabViews } from '../../labs/lab.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { useIsSteppingByKeySteps, usePlayer } from '../../store/player/player.ts'
+import { getNextStepForPlayback } from '../../store/player/stops.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
 import { mainView, setPresenterMode, useView } from '../../store/view.ts'
@@ -88,11 +89,11 @@ export function MinimalRunPage({ views, home, children }: Props) {
 }
 
 function RunView({ opened, views, home }: { opened: LoadedRun; views: LabViews; home: ReactNode }) {
-  const { cursor, length, recording, scenario } = opened
-  const { back, forward } = usePlayer.getState()
+  const { cursor, length, scenario } = opened
+  const { back, forward, isAtStart } = usePlayer.getState()
   const isKeyStepMode = useIsSteppingByKeySteps()
   const keySteps = isKeyStepMode ? keyStepsOfRun(opened) : []
-  const isAtEnd = recording.stopAfter(cursor) <= cursor
+  const isAtEnd = getNextStepForPlayback(opened) <= cursor
   const run = useInertWhileNavigating()
   const diagramHeadline = useHeadlineIfSelectionChanged()
   return (
@@ -113,7 +114,7 @@ function RunView({ opened, views, home }: { opened: LoadedRun; views: LabViews; 
           </KeyStepTogglesProvider>
         </div>
         <footer className={styles.bar}>
-          <Button aria-label="Step back" title="Step back (←)" disabled={cursor === 0} onClick={back}>
+          <Button aria-label="Step back" title="Step back (←)" disabled={isAtStart()} onClick={back}>
             <ChevronLeft size={22} strokeWidth={2.4} />
           </Button>
           <Button

@@ -80,6 +80,7 @@ export function toAbsoluteLink(path: string): string {
   const page = new URL(location.href)
   page.hash = ''
   page.searchParams.delete('embed')
+  page.searchParams.delete('steps')
   return `${page.href}#${path}`
 }
 
@@ -93,18 +94,20 @@ export function isLocalOnlyLink(link: string): boolean {
 export const copyLinkToCurrentStep = () => copyForCurrentStep('link', (link) => link)
 
 /** Copies an iframe tag that embeds the current step to the clipboard and shows a confirmation. */
-export const copyEmbedCode = () =>
-  copyForCurrentStep('embed code', (link, { scenario }) => formatEmbedCode(link, scenario.title))
+export const copyEmbedCode = ({ byKeySteps = false } = {}) =>
+  copyForCurrentStep('embed code', (link, { scenario }) =>
+    formatEmbedCode(link, scenario.title, byKeySteps ? 'embed&steps=key' : 'embed'),
+  )
 
 export const copyEmbedCodeOfLiveSystem = (name: string) =>
   copyToClipboardAndNotify(
     'embed code',
-    formatEmbedCode(getCurrentLink() ?? location.href, name, 1000, 600),
+    formatEmbedCode(getCurrentLink() ?? location.href, name, 'embed', 1000, 600),
     'this live system with these settings',
   )
 
-function formatEmbedCode(link: string, name: string, width = 800, height = 500): string {
-  const url = link.replace(/(\?[^#]*)?#/, (_, query) => `${query ? `${query}&` : '?'}embed#`)
+function formatEmbedCode(link: string, name: string, options: string, width = 800, height = 500): string {
+  const url = link.replace(/(\?[^#]*)?#/, (_, query) => `${query ? `${query}&` : '?'}${options}#`)
   const [src, title] = [url, `Clusterscope: ${name}`].map((text) =>
     text.replaceAll('&', '&amp;').replaceAll('"', '&quot;'),
   )

@@ -3,7 +3,7 @@ import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { type KeyStepWithStepNumber, locateKeySteps } from '../../narration/story/keyStepClaims.ts'
 import { describeUserCodeFailure, findWrittenHeadline, tellStoryOfRun } from '../../narration/story/tellStory.ts'
-import { isEmbedded } from '../embedded.ts'
+import { isEmbedded, isEmbeddedWithAllMessages } from '../embedded.ts'
 import { finishedRunOf } from '../session/finishedRunOf.ts'
 import { firstStepChangedByUser, NO_CHANGED_STEP } from '../session/firstStepChangedByUser.ts'
 import type { LoadedRun } from '../session/openRun.ts'
@@ -27,7 +27,7 @@ const cache = new WeakMap<Recording, CacheEntry>()
 
 const NONE: readonly KeyStepWithStepNumber[] = []
 
-const canDerive = ({ scenario }: LoadedRun) => !isEmbedded && scenario.goal === undefined
+const canDerive = ({ scenario }: LoadedRun) => !isEmbeddedWithAllMessages && scenario.goal === undefined
 
 /** Whether the run has key steps, or will have them once it is recorded. */
 export function hasKeySteps(opened: LoadedRun): boolean {

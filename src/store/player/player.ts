@@ -3,7 +3,7 @@ import { createArray } from '../../engine/text/collections.ts'
 import { visibleStateChanges } from '../../scene/frameFocus.ts'
 import { nextArrivingMessage } from '../../scene/visibleMessages.ts'
 import { getVisibleRun } from '../activeLayer.ts'
-import { isEmbedded } from '../embedded.ts'
+import { isEmbeddedWithAllMessages, isEmbeddedWithKeySteps } from '../embedded.ts'
 import type { LoadedRun } from '../session/openRun.ts'
 import { getRunOfMainSession, mainSession } from '../session/session.ts'
 import { findMessageDeliveredOrLostAtStep } from './keyStepDisplay.ts'
@@ -205,7 +205,7 @@ export const usePlayer = create<Player>()((set, get) => {
     }
   }
 
-  const nextKeyStepToPlay = () => (isEmbedded ? undefined : adjacentKeyStep(1, get().steppingMode))
+  const nextKeyStepToPlay = () => (isEmbeddedWithAllMessages ? undefined : adjacentKeyStep(1, get().steppingMode))
 
   /** Animates to a key step, or to the next step if `keyStep` is undefined. */
   function animateForward(keyStep: number | undefined): void {
@@ -255,7 +255,7 @@ export const usePlayer = create<Player>()((set, get) => {
   return {
     playing: false,
     speed: 1,
-    steppingMode: 'events',
+    steppingMode: isEmbeddedWithKeySteps ? 'keySteps' : 'events',
     targetKeyStep: undefined,
     startOfAnimation: 0,
     play() {

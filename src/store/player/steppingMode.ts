@@ -1,4 +1,4 @@
-import { isEmbedded } from '../embedded.ts'
+import { isEmbedded, isEmbeddedWithAllMessages } from '../embedded.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../session/openRun.ts'
 import { getRunOfMainSession, mainSession } from '../session/session.ts'
 import { hasKeySteps, KEY_STEPS_MODE_THRESHOLD_STEPS, keyStepsOfRun } from './keySteps.ts'
@@ -80,7 +80,7 @@ export function applySteppingModeFromLink(named: SteppingMode | undefined): void
  * replaces it.
  */
 export function goToFirstKeyStepWhenReady(replaced?: LoadedRun): Promise<void> {
-  const isWanted = ({ cursor }: LoadedRun) => cursor === 0 && isSteppingByKeySteps() && !isEmbedded
+  const isWanted = ({ cursor }: LoadedRun) => cursor === 0 && isSteppingByKeySteps() && !isEmbeddedWithAllMessages
   const isKnown = (opened: LoadedRun) => {
     const first = keyStepsOfRun(opened)[0]
     return !opened.isRecording || (first !== undefined && first.definition.at === opened.scenario.beats?.[0]?.at)

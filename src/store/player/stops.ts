@@ -1,5 +1,5 @@
 import { distinctItems } from '../../engine/text/collections.ts'
-import { isEmbedded } from '../embedded.ts'
+import { isEmbedded, isEmbeddedWithAllMessages, isEmbeddedWithKeySteps } from '../embedded.ts'
 import type { LoadedRun } from '../session/openRun.ts'
 import { keyStepsOfRun } from './keySteps.ts'
 
@@ -19,9 +19,11 @@ export function listStepsVisitedInKeyStepMode(opened: LoadedRun): number[] {
 /**
  * Returns the step that the → key visits next in All messages mode, or the current step if there is none. The final key
  * press goes to the very end of the run, where the summary appears. An embedded page has no summary, so it stops before
- * that.
+ * that. If it steps by key steps, it stops at the last key step.
  */
-export function getNextStepForPlayback({ recording, cursor, length, isRecording }: LoadedRun): number {
+export function getNextStepForPlayback(opened: LoadedRun): number {
+  const { recording, cursor, length, isRecording } = opened
+  if (isEmbeddedWithKeySteps && !isRecording && cursor >= (keyStepsOfRun(opened).at(-1)?.step ?? length)) return cursor
   const next = recording.stopAfter(cursor)
   return next > cursor || isEmbedded || isRecording ? next : length
 }
@@ -31,6 +33,6 @@ export function getNextStepForPlayback({ recording, cursor, length, isRecording 
  * earlier steps only set up the scenario. If the cursor is already before that step, returns 0.
  */
 export function getEarliestStepToRewindTo(opened: LoadedRun, mode: SteppingMode): number {
-  const first = mode === 'keySteps' && !isEmbedded ? (keyStepsOfRun(opened)[0]?.step ?? 0) : 0
+  const first = mode === 'keySteps' && !isEmbeddedWithAllMessages ? (keyStepsOfRun(opened)[0]?.step ?? 0) : 0
   return first <= opened.cursor ? first : 0
 }

@@ -21,7 +21,8 @@ export const exporting = {
   firstStep: byLabel(/From step/),
   lastStep: byLabel('to'),
   cancel: button('Cancel'),
-  copyEmbedCode: menuItem(/^Copy embed code/),
+  copyEmbedCode: menuItem('Copy embed code'),
+  copyKeyStepEmbedCode: menuItem('Copy embed code with key steps'),
   embedCodeCopied: byText('Copied the embed code'),
   fullAppLink: byRole('link', /Clusterscope/),
 }
