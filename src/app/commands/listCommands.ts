@@ -8,7 +8,11 @@ import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 import { describeBranchOrigin } from '../../ui/timeline/timelineText.ts'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
-import { ADD_TO_LECTURE_COMMAND, listLectureEditorCommands } from '../lecture/editor/editorCommands.ts'
+import {
+  ADD_KEY_STEPS_TO_LECTURE_COMMAND,
+  ADD_TO_LECTURE_COMMAND,
+  listLectureEditorCommands,
+} from '../lecture/editor/editorCommands.ts'
 import { lectureCommands } from '../lecture/lectureCommands.ts'
 import {
   copyEmbedCode,
@@ -66,6 +70,11 @@ const otherCommands: readonly AppCommand[] = [
       title: ADD_TO_LECTURE_COMMAND.label,
       run: ADD_TO_LECTURE_COMMAND.run,
       enabled: () => isRunActive() || mainView.getState().page?.kind === 'lab',
+    },
+    'add-key-steps-to-lecture': {
+      title: ADD_KEY_STEPS_TO_LECTURE_COMMAND.label,
+      run: ADD_KEY_STEPS_TO_LECTURE_COMMAND.run,
+      enabled: isRunActive,
     },
     'take-along': {
       title: 'Export as an image, slides, a handout or a trace',

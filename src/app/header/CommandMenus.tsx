@@ -11,7 +11,7 @@ import { Button } from '../../ui/controls/Button.tsx'
 import { userManualUrl } from '../../ui/manualUrl.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
 import { createDialogOpener, type DialogName } from '../dialogs/dialogStore.ts'
-import { ADD_TO_LECTURE_COMMAND } from '../lecture/editor/editorCommands.ts'
+import { ADD_KEY_STEPS_TO_LECTURE_COMMAND, ADD_TO_LECTURE_COMMAND } from '../lecture/editor/editorCommands.ts'
 import { openSpeakerView } from '../lecture/speaker/openSpeakerView.ts'
 import { enterPresenterMode } from '../presenter/presenterMode.ts'
 import { copyEmbedCode, copyEmbedCodeOfLiveSystem, copyLinkToCurrentStep, copyPageLink } from '../routing/links.ts'
@@ -27,8 +27,10 @@ const SHARE_ITEMS: readonly MenuItem[] = [
   { label: 'Copy link to this step', run: () => void copyLinkToCurrentStep() },
   dialogItem('Show a QR code (R)', 'qr'),
   { label: 'Copy embed code', run: () => void copyEmbedCode() },
+  { label: 'Copy embed code with key steps', run: () => void copyEmbedCode({ byKeySteps: true }) },
   { label: 'Save scenario as a file', run: downloadScenario },
   ADD_TO_LECTURE_COMMAND,
+  ADD_KEY_STEPS_TO_LECTURE_COMMAND,
   dialogItem('Export…', 'take-along'),
 ]
 

@@ -91,10 +91,7 @@ function StopCard({ stop, isCurrent, isFinished, onOpen }: StopCardProps) {
   return (
     <button type="button" className={styles.stop} aria-current={isCurrent ? 'step' : undefined} onClick={onOpen}>
       <span className={styles.frame}>
-        <LectureStopThumbnail
-          stop={stop}
-          fallback={<span>{stop.page === undefined ? 'Run' : 'Interactive page'}</span>}
-        />
+        <LectureStopThumbnail stop={stop} />
       </span>
       <b>
         {isFinished && (

@@ -1,29 +1,61 @@
+import homePictures from 'virtual:home-pictures'
 import pictures from 'virtual:lecture-pictures'
-import type { ReactNode } from 'react'
+import { CircleHelp, PencilLine, Play, Text } from 'lucide-react'
+import { type ReactNode, useEffect, useState } from 'react'
 import type { LectureStop } from '../../engine/lecture/lecture.ts'
+import { findCourseTopic } from '../../labs/topics.ts'
+import { SvgGroupWithHiddenText } from '../../ui/stage/ThumbnailParts.tsx'
 import { PrerenderedSvg } from '../home/PrerenderedSvg.tsx'
-import { formatUrlPathAtMiddleKeyStep } from '../home/thumbnailData.ts'
+import { formatUrlPathAtMiddleKeyStep, RUN_THUMBNAIL_SIZE, TOPIC_THUMBNAIL_SIZE } from '../home/thumbnailData.ts'
+import { ErrorBoundary } from '../shell/ErrorBoundary.tsx'
+import type { FigureOfLectureStop } from './preview/drawStopThumbnail.tsx'
+import styles from './StopThumbnail.module.css'
 
-/** A small picture of a stop's run or page, or `fallback` if there is none. */
-export function LectureStopThumbnail({ stop, fallback }: { stop: LectureStop; fallback: ReactNode }) {
-  const svg = findThumbnailOfStop(stop)
-  return svg === undefined ? fallback : <PrerenderedSvg markup={svg} />
+/** A small picture of a stop: its figure, its image, or an icon for its kind. */
+export function LectureStopThumbnail({ stop }: { stop: LectureStop }) {
+  const { scenario, page, practice, text, beats } = stop
+  if (practice) return <PencilLine className={styles.icon} />
+  if (text) {
+    const image = beats.find(({ body }) => body?.image)?.body?.image
+    if (image) return <img className={styles.image} src={image.src} alt="" />
+    return beats.some(({ choices }) => choices) ? (
+      <CircleHelp className={styles.icon} />
+    ) : (
+      <Text className={styles.icon} />
+    )
+  }
+  const [lab = '', id] = page?.split('/') ?? []
+  // The figure of a live system keeps changing, so its stop gets the picture of its topic.
+  const cover = id?.endsWith('live') && homePictures.covers[findCourseTopic(lab, id)?.id ?? '']
+  if (cover) return <PrerenderedSvg markup={cover} size={TOPIC_THUMBNAIL_SIZE} />
+  const path = page
+    ? formatUrlPathAtMiddleKeyStep(page, beats)
+    : Object.keys(pictures).find((candidate) => candidate.split('/')[2] === scenario)
+  const prerendered = pictures[path ?? '']
+  if (prerendered) return <PrerenderedSvg markup={prerendered} />
+  return <DrawnThumbnail scenario={scenario} page={page} at={beats[beats.length >> 1]?.at ?? ''} />
 }
 
-/**
- * The build draws thumbnails only for built-in scenarios and pages. A scenario that is embedded in the lecture file
- * uses the thumbnail of the built-in scenario that it is based on, or else of another run in the same lab.
- */
-function findThumbnailOfStop({ scenario, page, beats }: LectureStop): string | undefined {
-  const paths = Object.keys(pictures)
-  const findRun = (name: string | undefined) => paths.find((candidate) => candidate.split('/')[2] === name)
-  const path =
-    typeof scenario === 'object'
-      ? (findRun(scenario.basedOn) ??
-        paths.find((candidate) => candidate.startsWith(`/${scenario.lab}/${scenario.lab}-`)))
-      : page === undefined
-        ? findRun(scenario)
-        : (paths.find((candidate) => candidate === formatUrlPathAtMiddleKeyStep(page, beats)) ??
-          paths.find((candidate) => candidate.startsWith(`/${page}/`)))
-  return path === undefined ? undefined : pictures[path]
+/** The build draws only the stops of the built-in lectures. Any other stop is run and drawn here. */
+function DrawnThumbnail({ scenario, page, at }: FigureOfLectureStop) {
+  const [drawing, setDrawing] = useState<ReactNode>()
+  useEffect(() => {
+    const controller = new AbortController()
+    const { signal } = controller
+    void import('./preview/drawStopThumbnail.tsx')
+      .then(({ drawLectureStopThumbnail }) => drawLectureStopThumbnail({ scenario, page, at }, signal))
+      // A stop that cannot run gets the icon. The reason is reported when the stop is opened.
+      .catch(() => undefined)
+      .then((drawn) => signal.aborted || setDrawing(drawn))
+    return () => controller.abort()
+  }, [scenario, page, at])
+  const icon = <Play className={styles.icon} />
+  if (!drawing) return icon
+  return (
+    <ErrorBoundary fallback={icon}>
+      <svg viewBox={`0 0 ${RUN_THUMBNAIL_SIZE.width} ${RUN_THUMBNAIL_SIZE.height}`} aria-hidden="true" data-drawn>
+        <SvgGroupWithHiddenText>{drawing}</SvgGroupWithHiddenText>
+      </svg>
+    </ErrorBoundary>
+  )
 }

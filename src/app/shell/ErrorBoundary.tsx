@@ -12,7 +12,7 @@ interface State {
 /**
  * Catches rendering errors. Shows the error, a link to the current step, and options to reload or go to the start page.
  */
-export class ErrorBoundary extends Component<{ readonly children: ReactNode }, State> {
+export class ErrorBoundary extends Component<{ readonly children: ReactNode; readonly fallback?: ReactNode }, State> {
   override state: State = { error: undefined, copied: 'no' }
 
   static getDerivedStateFromError(error: unknown): Partial<State> {
@@ -23,6 +23,7 @@ export class ErrorBoundary extends Component<{ readonly children: ReactNode }, S
   override render(): ReactNode {
     const { error, copied } = this.state
     if (error === undefined) return this.props.children
+    if (this.props.fallback) return this.props.fallback
     const details = formatErrorDetails(error)
     const copy = () => {
       navigator.clipboard.writeText(details).then(

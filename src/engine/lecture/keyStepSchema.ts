@@ -19,6 +19,8 @@ export const LECTURE_SCREEN_LIMITS = {
   choice: 120,
   explanation: 300,
   goals: 10,
+  goal: 100,
+  how: 120,
 } as const
 
 const limits = LECTURE_SCREEN_LIMITS
@@ -57,7 +59,7 @@ const choice = strictObjectSchema({
 })
 
 const goal = strictObjectSchema({
-  says: withDescription('The goal, in one sentence.', textSchema(100)),
+  says: withDescription('The goal, in one sentence.', textSchema(limits.goal)),
   check: runResultCheckListSchema('The conditions that the page, or the end of the run, must meet.'),
   ever: optionalField('If true, the goal is met if its conditions hold at any step of the run.', v.boolean()),
   misses: optionalField(
@@ -87,7 +89,7 @@ const task = strictObjectSchema({
     "The goals. The default is the goal of the stop's challenge.",
     limitedListSchema(goal, limits.goals, 'goals'),
   ),
-  how: optionalField('One sentence that names the control to use.', textSchema(120)),
+  how: optionalField('One sentence that names the control to use.', textSchema(limits.how)),
   hints: optionalField('The hints, in order.', limitedListSchema(explanation, 10, 'hints')),
   success: optionalField('The reason why a solution works, shown when all goals are met.', explanation),
   moves: optionalField(

@@ -1,18 +1,14 @@
 import type { LectureStop } from '../../../engine/lecture/lecture.ts'
+import type { TaskGoal } from '../../../engine/lecture/lectureKeyStep.ts'
 import { findStepNumbersOfKeySteps } from '../../../engine/record/keySteps.ts'
-import { Recorder } from '../../../engine/record/recorder.ts'
-import { recordingStepLimit } from '../../../engine/record/recordingStepLimit.ts'
 import { propertySuiteOf } from '../../../engine/run/protocol.ts'
-import { remapUserActionsByEventName } from '../../../engine/run/realignActions.ts'
 import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
 import type { RunResultCheck, Scenario } from '../../../engine/scenario/scenario.ts'
 import { findLabById } from '../../../labs/registry.ts'
-import { getLoadedProtocol } from '../../../narration/registry.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/resultCalculators.ts'
-import { recordRunIncrementally } from '../../../store/session/recordInSlices.ts'
 import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
 import { loadLabViews } from '../../shell/labLoaders.ts'
-import { loadScenarioOfLectureStop } from '../loadScenarioOfLectureStop.ts'
+import { recordLectureStop } from '../preview/recordLectureStop.ts'
 import { proposeKeyStepChecks } from './model/proposeKeyStepChecks.ts'
 import { computeRunResultAtStep, proposeChecksAtStep } from './model/runKeyStep.ts'
 
@@ -30,6 +26,9 @@ export interface LectureStopAnalysis {
   readonly keySteps: ReadonlyMap<string, KeyStepAnalysis>
   readonly toggles: readonly FigureToggle[]
   readonly invariantLabels: ReadonlyMap<string, string>
+  /** The result at the end of a run, with which the goals of a task are compared. */
+  readonly finalResult?: RunResultSnapshot
+  readonly challengeGoals?: readonly TaskGoal[]
 }
 
 export async function listFigureTogglesForScenario(scenario: Scenario): Promise<readonly FigureToggle[]> {
@@ -55,21 +54,9 @@ export async function analyzeLectureStop(stop: LectureStop, signal: AbortSignal)
     }
     return { keySteps, toggles: [], invariantLabels: new Map() }
   }
-  const loaded = await loadScenarioOfLectureStop(stop.scenario, { isPreview: true })
-  const toggles = await listFigureTogglesForScenario(loaded)
-  signal.throwIfAborted()
-  const protocol = getLoadedProtocol(loaded.lab)
-  const { scenario } = remapUserActionsByEventName(protocol, loaded)
-  const recorder = new Recorder(protocol, scenario)
-  await new Promise<void>((resolve, onError) => {
-    const onProgress = (inProgress: boolean) => inProgress || resolve()
-    signal.addEventListener(
-      'abort',
-      recordRunIncrementally(recorder, recordingStepLimit(protocol), { onProgress, onError }),
-    )
-  })
-  const { recording } = recorder
-  const run = { scenario, protocol, recording }
+  const run = await recordLectureStop(stop.scenario, signal)
+  const { scenario, protocol, recording } = run
+  const toggles = await listFigureTogglesForScenario(scenario)
   const steps = findStepNumbersOfKeySteps(recording, stop.beats, true)
   for (const [i, { at }] of stop.beats.entries()) {
     const step = steps[i]
@@ -82,6 +69,9 @@ export async function analyzeLectureStop(stop: LectureStop, signal: AbortSignal)
       hasMessage,
     })
   }
-  const invariantLabels = new Map(propertySuiteOf(protocol, loaded).properties.map(({ name, label }) => [name, label]))
-  return { keySteps, toggles, invariantLabels }
+  const invariantLabels = new Map(
+    propertySuiteOf(protocol, scenario).properties.map(({ name, label }) => [name, label]),
+  )
+  const finalResult = computeRunResultAtStep(run, recording.length)
+  return { keySteps, toggles, invariantLabels, finalResult, challengeGoals: scenario.goal?.parts }
 }

@@ -1,4 +1,6 @@
 import type { LectureStop } from '../../../engine/lecture/lecture.ts'
+import { findExercisePage } from '../../../labs/exercisePages.ts'
+import type { LabPageEntry } from '../../../labs/lab.ts'
 import { LABS } from '../../../labs/registry.ts'
 import { findCourseTopic } from '../../../labs/topics.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/resultCalculators.ts'
@@ -19,6 +21,15 @@ export interface AddableLectureStop {
   load(): Promise<LectureStop>
 }
 
+export const LIVE_STOP_HEADLINE = 'Watch the system, and then move a slider or crash a node.'
+
+/** All exercise pages have the same title, and so do most live systems. A stop's title must name the subject. */
+export function formatTitleOfPageStop(lab: string, { id, title, isLive }: LabPageEntry): string {
+  const exercise = findExercisePage(lab, id)
+  if (exercise !== undefined) return `Exercise: ${exercise.subject}`
+  return isLive ? `Live system: ${findCourseTopic(lab, id)?.title}` : title
+}
+
 export async function listAddableLectureStops(): Promise<AddableLectureStop[]> {
   return (await loadLabsWithContents(LABS)).flatMap((lab) => {
     const createChoice = (name: string, title: string, keywords: string, load: AddableLectureStop['load']) => {
@@ -31,7 +42,11 @@ export async function listAddableLectureStops(): Promise<AddableLectureStop[]> {
     )
     const pages = lab.pages
       .filter(({ id }) => Object.hasOwn(PAGE_RESULTS_CALCULATOR_LOADERS, `${lab.id}/${id}`))
-      .map(({ id, title, hint }) => createChoice(id, title, hint, () => loadPageStop(`${lab.id}/${id}`, title)))
+      .map((page) => {
+        const title = formatTitleOfPageStop(lab.id, page)
+        const claim = page.isLive ? LIVE_STOP_HEADLINE : title
+        return createChoice(page.id, title, page.hint, () => loadPageStop(`${lab.id}/${page.id}`, title, claim))
+      })
     return [...scenarios, ...pages]
   })
 }
@@ -47,12 +62,12 @@ async function loadScenarioStop(name: string, title: string): Promise<LectureSto
  * Creates a stop for a lab page. If a built-in lecture shows this page, the stop copies its key steps. Otherwise the
  * stop shows the page with its default settings.
  */
-async function loadPageStop(page: string, title: string): Promise<LectureStop> {
+async function loadPageStop(page: string, title: string, claim: string): Promise<LectureStop> {
   const lectures = await Promise.all([LECTURE_1, LECTURE_2].map(({ id }) => loadBuiltInLecture(id)))
   const stops = lectures.flatMap(({ sections }) => sections).flatMap((section) => section.stops)
   return {
     title,
     page,
-    beats: stops.find((stop) => stop.page === page)?.beats ?? [{ at: '', claim: title, check: [] }],
+    beats: stops.find((stop) => stop.page === page)?.beats ?? [{ at: '', claim, check: [] }],
   }
 }

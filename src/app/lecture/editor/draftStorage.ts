@@ -28,7 +28,7 @@ export function storeDraft(id: string, draft: LectureDraft, isEdited: boolean): 
 /** Returns the text of a draft's lecture file, which is not validated yet. Returns undefined if there is none. */
 export function readStoredDraft(
   id: string,
-): { fileText: string; originalClaims: string[]; longTexts: Record<number, unknown> } | undefined {
+): { fileText: string; originalClaims: string[]; longTexts: Record<string, unknown> } | undefined {
   const { file = null, originalClaims, longTexts } = lectureDraftStore.read(id) ?? {}
   if (!Array.isArray(originalClaims)) return undefined
   return { fileText: JSON.stringify(file), originalClaims: originalClaims.map(String), longTexts: Object(longTexts) }

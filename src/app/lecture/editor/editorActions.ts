@@ -1,4 +1,4 @@
-import { listLectureScreens, serializeLecture } from '../../../engine/lecture/lecture.ts'
+import { type LectureStop, listLectureScreens, serializeLecture } from '../../../engine/lecture/lecture.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../../store/notices.ts'
 import { mainView } from '../../../store/view.ts'
@@ -15,6 +15,7 @@ import { useIsChoosingLectureStep } from './choosingStep.ts'
 import { formatTitleOrUntitled } from './draftList.ts'
 import { showDraftNotice } from './draftNotice.ts'
 import { editDraft, selectDraftItem, undoDraftEdit, useLectureEditor } from './editorStore.ts'
+import { addStopToDraft } from './model/addStop.ts'
 import {
   chooseSelectionAfterRemoval,
   type DraftDropTarget,
@@ -23,8 +24,8 @@ import {
   removeDraftItem,
 } from './model/draftEdits.ts'
 import {
+  createDraftLectureStop,
   type DraftItemId,
-  type DraftLectureStop,
   draftToLecture,
   type LectureDraft,
   locateDraftItem,
@@ -54,6 +55,13 @@ export function moveDraftItemUpOrDown(id: DraftItemId, direction: -1 | 1): void 
   if (target !== undefined) moveDraftItemToTarget(id, target)
 }
 
+/** Adds a stop after the selected stop, and selects it. */
+export function addStopAfterSelection(added: LectureStop): void {
+  const stop = createDraftLectureStop(added)
+  const options = { select: stop.id, announcement: `Added the stop “${stop.title}”.` }
+  editDraft((draft) => addStopToDraft(draft, stop, useLectureEditor.getState().selected), options)
+}
+
 function describeRemovedItem(draft: LectureDraft, id: DraftItemId): string {
   const { section, stop } = locateDraftItem(draft, id) ?? {}
   if (section?.id === id) return `the section “${formatTitleOrUntitled(section)}”`
@@ -70,9 +78,13 @@ export function removeDraftItemWithUndo(id: DraftItemId): void {
 }
 
 /** Leaves the editor so that the user can choose a step. Starts at the selected stop's run or page, if there is one. */
-export async function startChoosingLectureStep(stop: DraftLectureStop | undefined, urlState = ''): Promise<void> {
+export async function startChoosingLectureStep(
+  stop: Pick<LectureStop, 'scenario' | 'page'> | undefined,
+  urlState = '',
+): Promise<void> {
   useIsChoosingLectureStep.setState(true)
-  if (stop?.scenario === undefined) return navigateToPath(`/${[stop?.page, urlState].filter(Boolean).join('/')}`)
+  if (stop?.scenario === undefined)
+    return navigateToPath(`/${[stop?.page, stop?.page && urlState].filter(Boolean).join('/')}`)
   try {
     const scenario = await loadScenarioOfLectureStop(stop.scenario)
     if (typeof stop.scenario === 'string') navigateToPath(`/${scenario.lab}/${stop.scenario}`)
@@ -85,7 +97,7 @@ export async function startChoosingLectureStep(stop: DraftLectureStop | undefine
 
 /** Returns whether the draft is a valid lecture. If not, lists the texts that the user must shorten. */
 function confirmTextsFit(draft: LectureDraft): boolean {
-  const { errors } = truncateOverlongFields(draft)
+  const { errors } = truncateOverlongFields(draftToLecture(draft))
   if (errors.length > 0) showErrorNotice('Shorten these texts first', errors, NOTICE_UNTIL_PAGE_CHANGES)
   return errors.length === 0
 }

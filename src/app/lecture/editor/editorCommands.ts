@@ -1,4 +1,5 @@
 import { showLoadErrorNotice } from '../../../store/notices.ts'
+import type { StepsToAdd } from './addCurrentStepToLecture.ts'
 import { formatTitleOrUntitled, listLectureDrafts } from './draftList.ts'
 
 // This file is part of the initial bundle, so it imports the editor's code on demand.
@@ -11,13 +12,14 @@ function withDraftOpener(action: (opener: typeof import('./openDraft.ts')) => un
   import('./openDraft.ts').then(action).catch(reportLoadError)
 }
 
-export function chooseLectureFile(): void {
-  const input = Object.assign(document.createElement('input'), { type: 'file', accept: '.json,application/json' })
-  input.onchange = () => {
-    const file = input.files?.[0]
-    if (file !== undefined) withDraftOpener(({ editLectureFile }) => editLectureFile(file))
-  }
+export function chooseLocalFile(accept: string, onChoose: (file: File) => unknown): void {
+  const input = Object.assign(document.createElement('input'), { type: 'file', accept })
+  input.onchange = () => input.files?.[0] && onChoose(input.files[0])
   input.click()
+}
+
+export function chooseLectureFile(): void {
+  chooseLocalFile('.json,application/json', (file) => withDraftOpener(({ editLectureFile }) => editLectureFile(file)))
 }
 
 /** The commands that open the editor, for the Lectures menu and the palette. */
@@ -34,11 +36,15 @@ export function listLectureEditorCommands(): { readonly id: string; readonly lab
   ]
 }
 
-export const ADD_TO_LECTURE_COMMAND = {
-  label: 'Add this step to my lecture',
-  run(): void {
-    import('./addCurrentStepToLecture.ts')
-      .then(({ addCurrentStepToLecture }) => addCurrentStepToLecture())
-      .catch(reportLoadError)
-  },
+function addToLecture(steps: StepsToAdd): void {
+  import('./addCurrentStepToLecture.ts')
+    .then(({ addCurrentStepToLecture }) => addCurrentStepToLecture(steps))
+    .catch(reportLoadError)
+}
+
+export const ADD_TO_LECTURE_COMMAND = { label: 'Add this step to my lecture', run: () => addToLecture('current') }
+
+export const ADD_KEY_STEPS_TO_LECTURE_COMMAND = {
+  label: 'Add all key steps to my lecture',
+  run: () => addToLecture('keySteps'),
 }

@@ -1,11 +1,14 @@
 import { create } from 'zustand'
 import { serializeLecture } from '../../../engine/lecture/lecture.ts'
+import type { LectureKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
 import { parseLectureFile } from '../../../engine/lecture/parseLectureFile.ts'
 import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
+import { findKeyStepErrors } from '../../../loading/lectureKeyStepErrors.ts'
 import { createDraftId } from '../../../store/drafts/DraftStore.ts'
 import { showErrorNotice } from '../../../store/notices.ts'
 import { listLectureDrafts } from './draftList.ts'
 import { deleteStoredDraft, rememberOpenDraft, storeDraft } from './draftStorage.ts'
+import { updateDraftKeyStep } from './model/draftEdits.ts'
 import { type DraftItemId, draftToLecture, type LectureDraft, listDraftStops } from './model/lectureDraft.ts'
 import { truncateOverlongFields } from './model/longTexts.ts'
 
@@ -79,8 +82,11 @@ export function editDraft(change: (draft: LectureDraft) => LectureDraft, options
   const changed = change(draft)
   if (changed === draft) return false
   const parsed = parseLectureFile(serializeLecture(truncateOverlongFields(draftToLecture(changed)).lecture))
-  if (!parsed.ok) {
-    showErrorNotice('This change exceeds a limit of lecture files', formatErrorLines(parsed.errors))
+  const errors = parsed.ok
+    ? parsed.file.sections.flatMap(({ stops }) => stops.flatMap((stop) => findKeyStepErrors(stop, stop.title)))
+    : parsed.errors
+  if (errors.length > 0) {
+    showErrorNotice('This change exceeds a limit of lecture files', formatErrorLines(errors))
     return false
   }
   const isStillTyping = typedField !== undefined && typedField === options.typedField
@@ -94,6 +100,11 @@ export function editDraft(change: (draft: LectureDraft) => LectureDraft, options
     },
   )
   return true
+}
+
+/** @param typedField identifies the text field that the user is typing in. */
+export function editKeyStep(id: DraftItemId, fields: Partial<LectureKeyStep>, typedField?: string): boolean {
+  return editDraft((draft) => updateDraftKeyStep(draft, id, fields), { typedField })
 }
 
 export const undoDraftEdit = (): void => restore('undoStack', 'redoStack', 'Undid the last change.')

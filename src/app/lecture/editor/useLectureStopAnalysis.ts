@@ -24,5 +24,7 @@ export function useLectureStopAnalysis(stop: DraftLectureStop | undefined): Lect
     )
     return () => controller.abort()
   }, [key])
-  return state.key === key ? state : {}
+  // The result must not contain `key`. Spread into props, it would remount the form, which loses the focus.
+  const { key: analyzedKey, ...result } = state
+  return analyzedKey === key ? result : {}
 }

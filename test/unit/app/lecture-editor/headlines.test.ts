@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
-import { describeRunResultCheck } from '../../../../src/app/lecture/editor/model/describeRunResultCheck.ts'
+import {
+  describeRunResultCheck,
+  parseValueOfKeyStepCheck,
+} from '../../../../src/app/lecture/editor/model/describeRunResultCheck.ts'
 import {
   MAX_HEADLINE_LENGTH,
   narrationToHeadline,
@@ -71,6 +74,13 @@ test('checks are described in words', () => {
     'counters.MAP_OUTPUT_RECORDS': 26,
     'properties.Ideal': 'holds',
     'event.from': 'S5',
+    'nodes.58.alive': false,
+    'nodes.8.fingers.0': 14,
+    'operations.0.hops': 1,
+    'replicas.x.N1.value': 'v1',
+    'words.be.count': 4,
+    owningIsCheaper: true,
+    block_sizes_mb: [64, 42],
   }
   const labels = new Map([['Ideal', 'Ideal ring']])
   expect(
@@ -84,8 +94,25 @@ test.each([
   ['to node 20.', 5, 5, 'to *node* 20.'],
   ['to *node 20*.', 6, 6, 'to node 20.'],
   ['a  b', 2, 2, 'a  b'],
+  ['to *node* 20.', 9, 12, 'to *node* *20*.'],
 ])('Highlight turns "%s" with the selection %i to %i into "%s"', (headline, start, end, expected) => {
-  expect(toggleHeadlineHighlight(headline, start, end)).toBe(expected)
+  expect(toggleHeadlineHighlight(headline, start, end).text).toBe(expected)
+})
+
+test('a second Highlight applies to the same words', () => {
+  const { text, start, end } = toggleHeadlineHighlight('one two three four', 4, 13)
+  expect(toggleHeadlineHighlight(text, start, end)).toEqual({ text: 'one two three four', start: 4, end: 13 })
+})
+
+test.each([
+  ['0.5', 1, 0.5],
+  ['1', 'v1', '1'],
+  ['false', true, false],
+  ['none', 7, null],
+  ['3, 4,', [1], [3, 4]],
+  ['none', [1], []],
+])('the required value "%s" gets the type of %j', (text, sample, expected) => {
+  expect(parseValueOfKeyStepCheck(text, sample)).toEqual(expected)
 })
 
 test('a headline keeps the highlights of the narration, and only the sentences that fit', () => {

@@ -2,15 +2,13 @@ import { type FormEvent, useEffect, useRef, useState } from 'react'
 import { thrownErrorMessage } from '../../../../engine/text/errorMessage.ts'
 import { Dialog } from '../../../dialogs/Dialog.tsx'
 import { type AddableLectureStop, listAddableLectureStops } from '../builtInStops.ts'
-import { editDraft, useLectureEditor } from '../editorStore.ts'
-import { addStopToDraft } from '../model/addStop.ts'
-import { createDraftLectureStop } from '../model/lectureDraft.ts'
+import { addStopAfterSelection } from '../editorActions.ts'
 import styles from './EditorDialogs.module.css'
 
 /** Lets the user search for a built-in scenario or page, and adds it after the selected stop. */
-export function AddLectureStopDialog({ onClose }: { onClose(): void }) {
+export function AddLectureStopDialog({ initialQuery, onClose }: { initialQuery: string; onClose(): void }) {
   const [choices, setChoices] = useState<readonly AddableLectureStop[]>()
-  const [query, setQuery] = useState('')
+  const [query, setQuery] = useState(initialQuery)
   const [status, setStatus] = useState<string>()
   const search = useRef<HTMLInputElement>(null)
   const isAdding = useRef(false)
@@ -26,9 +24,7 @@ export function AddLectureStopDialog({ onClose }: { onClose(): void }) {
     isAdding.current = true
     setStatus(`Adding “${choice.title}”…`)
     try {
-      const stop = createDraftLectureStop(await choice.load())
-      const options = { select: stop.id, announcement: `Added the stop “${stop.title}”.` }
-      editDraft((draft) => addStopToDraft(draft, stop, useLectureEditor.getState().selected), options)
+      addStopAfterSelection(await choice.load())
       onClose()
     } catch (error) {
       setStatus(thrownErrorMessage(error))

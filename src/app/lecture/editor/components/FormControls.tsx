@@ -1,44 +1,68 @@
-import { ArrowDown, ArrowUp } from 'lucide-react'
-import { type ChangeEvent, type MouseEvent, useId } from 'react'
+import { ArrowDown, ArrowUp, X } from 'lucide-react'
+import { type ChangeEvent, type MouseEvent, type ReactNode, useId } from 'react'
 import { flushSync } from 'react-dom'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { TextTooLongWarning } from '../../../../ui/controls/TextTooLongWarning.tsx'
 import { moveDraftItemUpOrDown, removeDraftItemWithUndo } from '../editorActions.ts'
-import { editDraft, useLectureEditor } from '../editorStore.ts'
+import { useLectureEditor } from '../editorStore.ts'
 import { findAdjacentDropTarget } from '../model/draftEdits.ts'
-import type { DraftItemId, LectureDraft } from '../model/lectureDraft.ts'
+import type { DraftItemId } from '../model/lectureDraft.ts'
 import styles from './EditorForm.module.css'
 
 interface TextFieldProps {
   readonly label: string
-  readonly hint?: string
-  readonly value: string | undefined
+  readonly hint?: ReactNode
+  /** A list has one item per line. */
+  readonly value: string | readonly string[] | undefined
+  /** For a list, the limit of each item. */
   readonly maxLength: number
   /** The number of lines. Without it, the field has one line. */
   readonly rows?: number
-  /** Returns the draft with the new text. */
-  apply(draft: LectureDraft, text: string): LectureDraft
+  /** @param typedField identifies this field, so that Undo reverts all typing in it at once. */
+  onType(text: string, typedField: string): void
 }
 
-export function LectureEditorTextField({ label, hint, value = '', maxLength, rows, apply }: TextFieldProps) {
+export function LectureEditorTextField({ label, hint, value = '', maxLength, rows, onType }: TextFieldProps) {
   const id = useId()
-  const onChange = ({ target }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) =>
-    editDraft((draft) => apply(draft, target.value), { typedField: id })
+  const items = [value].flat()
+  const tooLong = items.find(({ length }) => length > maxLength)
   const props = {
     id,
-    value,
-    'aria-invalid': value.length > maxLength,
-    onChange,
+    value: items.join('\n'),
+    'aria-invalid': tooLong !== undefined,
+    onChange: ({ target }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) => onType(target.value, id),
     className: styles.input,
-    'aria-describedby': hint && `${id}-hint`,
+    'aria-describedby': typeof hint === 'string' ? `${id}-hint` : undefined,
   }
   return (
     <div className={styles.field}>
       <label htmlFor={id}>{label}</label>
       {hint && <small id={`${id}-hint`}>{hint}</small>}
       {rows === undefined ? <input {...props} /> : <textarea {...props} rows={rows} />}
-      <TextTooLongWarning text={value} maxLength={maxLength} />
+      <TextTooLongWarning text={tooLong ?? ''} maxLength={maxLength} />
     </div>
+  )
+}
+
+/** Removes one part of a screen, such as a choice. The focus stays in the group of fields. */
+export function RemovePartButton({ name, onRemove }: { name: string; onRemove(): void }) {
+  const remove = ({ currentTarget }: MouseEvent) => {
+    currentTarget.closest('fieldset')?.focus()
+    onRemove()
+  }
+  return (
+    <button type="button" className={styles.remove} aria-label={`Remove ${name}`} title="Remove" onClick={remove}>
+      <X size={15} />
+    </button>
+  )
+}
+
+export function LectureEditorFieldGroup({ title, children }: { title: string; children: ReactNode }) {
+  return (
+    <fieldset className={styles.group} tabIndex={-1}>
+      <legend>{title}</legend>
+      {children}
+    </fieldset>
   )
 }
 

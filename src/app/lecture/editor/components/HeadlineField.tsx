@@ -1,10 +1,10 @@
 import { Highlighter } from 'lucide-react'
 import { useId, useRef } from 'react'
+import { flushSync } from 'react-dom'
 import { HEADLINE_HIGHLIGHT_MARKUP_REGEX } from '../../../../narration/story/keyStepClaims.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { TextTooLongWarning } from '../../../../ui/controls/TextTooLongWarning.tsx'
-import { editDraft } from '../editorStore.ts'
-import { updateDraftKeyStep } from '../model/draftEdits.ts'
+import { editKeyStep } from '../editorStore.ts'
 import { MAX_HEADLINE_LENGTH, toggleHeadlineHighlight } from '../model/headlineMarkup.ts'
 import type { DraftKeyStep } from '../model/lectureDraft.ts'
 import styles from './EditorForm.module.css'
@@ -17,11 +17,14 @@ export function HeadlineField({ keyStep }: { keyStep: DraftKeyStep }) {
   const input = useRef<HTMLTextAreaElement>(null)
   const { claim, originalClaim } = keyStep
   const setHeadline = (text: string, typedField?: string) =>
-    text !== claim && editDraft((draft) => updateDraftKeyStep(draft, keyStep.id, { claim: text }), { typedField })
+    text !== claim && editKeyStep(keyStep.id, { claim: text }, typedField)
   const toggleHighlight = () => {
     const { selectionStart = 0, selectionEnd = 0 } = input.current ?? {}
-    setHeadline(toggleHeadlineHighlight(claim, selectionStart, selectionEnd))
+    const { text, start, end } = toggleHeadlineHighlight(claim, selectionStart, selectionEnd)
+    // A new text moves the cursor to the end, where the next click would highlight the last word.
+    flushSync(() => setHeadline(text))
     input.current?.focus()
+    input.current?.setSelectionRange(start, end)
   }
   return (
     <div className={styles.field}>
@@ -37,6 +40,7 @@ export function HeadlineField({ keyStep }: { keyStep: DraftKeyStep }) {
           ref={input}
           id={id}
           data-headline
+          placeholder={keyStep.choices && 'Your question'}
           aria-describedby={`${id}-hint`}
           value={claim}
           aria-invalid={claim.length > MAX_HEADLINE_LENGTH}

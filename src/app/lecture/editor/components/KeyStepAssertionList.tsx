@@ -1,9 +1,8 @@
 import { useState } from 'react'
 import type { RunResultCheck } from '../../../../engine/scenario/scenario.ts'
 import { indexItemsBy } from '../../../../engine/text/collections.ts'
-import { editDraft } from '../editorStore.ts'
+import { editKeyStep } from '../editorStore.ts'
 import { describeRunResultCheck, formatValueOfKeyStepCheck } from '../model/describeRunResultCheck.ts'
-import { updateDraftKeyStep } from '../model/draftEdits.ts'
 import type { DraftKeyStep } from '../model/lectureDraft.ts'
 import {
   doesRunResultPassCheck,
@@ -29,7 +28,7 @@ export function KeyStepAssertionList({
   const isFailing = (check: RunResultCheck) => result !== undefined && !doesRunResultPassCheck(check, result)
   const toggle = (key: string, toggled: RunResultCheck) => {
     const check = ticked.has(key) ? keyStep.check.filter((other) => keyOf(other) !== key) : [...keyStep.check, toggled]
-    editDraft((draft) => updateDraftKeyStep(draft, keyStep.id, { check }))
+    editKeyStep(keyStep.id, { check })
   }
   const findWarning = () => {
     if (error !== undefined) return `Could not run this stop. ${error}`

@@ -1,32 +1,56 @@
-import { TriangleAlert } from 'lucide-react'
-import { doAllResultChecksPass } from '../../../../engine/run/resultSnapshot.ts'
+import { Plus, TriangleAlert } from 'lucide-react'
+import { flushSync } from 'react-dom'
 import { idsOfItems } from '../../../../engine/text/collections.ts'
 import { stripHeadlineMarkup } from '../../../../narration/story/keyStepClaims.ts'
+import { Button } from '../../../../ui/controls/Button.tsx'
 import type { LectureStopAnalysis } from '../analyzeLectureStop.ts'
-import type { DraftItemId, DraftKeyStep, DraftLectureStop } from '../model/lectureDraft.ts'
+import { editDraft } from '../editorStore.ts'
+import { describeKeyStepProblem } from '../model/describeKeyStepProblem.ts'
+import { insertDraftKeyStep } from '../model/draftEdits.ts'
+import {
+  createDraftKeyStep,
+  type DraftKeyStep,
+  type DraftLectureStop,
+  type DraftSection,
+} from '../model/lectureDraft.ts'
 import { DragHandle, getSelectRowButtonProps } from './DragHandle.tsx'
 import { MoveAndRemoveButtons } from './FormControls.tsx'
 import styles from './KeyStepListOfLectureStop.module.css'
 
 interface Props {
+  readonly section: DraftSection
   readonly stop: DraftLectureStop
-  readonly selected: DraftItemId | undefined
+  readonly current: DraftKeyStep
   readonly analysis: LectureStopAnalysis | undefined
 }
 
-export function KeyStepListOfLectureStop({ stop, selected, analysis }: Props) {
+export function KeyStepListOfLectureStop({ section, stop, current, analysis }: Props) {
   const ids = idsOfItems(stop.beats)
+  // The new screen shows the same figure, so that a question can be followed by its answer.
+  const addScreen = () => {
+    const { at, check, show } = current
+    const added = createDraftKeyStep({ at, claim: '', check, show, answer: current.choices && true })
+    const options = { select: added.id, announcement: 'Added a screen.' }
+    flushSync(() => editDraft((draft) => insertDraftKeyStep(draft, added, current.id), options))
+    document.querySelector<HTMLElement>('[data-headline]')?.focus()
+  }
   return (
     <>
       <div className={styles.heading}>
         <h2>Key steps of this stop</h2>
+        {!stop.practice && (
+          <Button weight="quiet" onClick={addScreen}>
+            <Plus size={16} />
+            {current.choices ? 'Add an answer screen' : 'Add a screen'}
+          </Button>
+        )}
         <MoveAndRemoveButtons id={stop.id} noun="stop" showsNoun />
       </div>
       <ol aria-label="Key steps of this stop">
         {stop.beats.map((keyStep, i) => {
           const { id } = keyStep
-          const button = getSelectRowButtonProps(ids, id, selected)
-          const problem = analysis && describeProblem(keyStep, analysis)
+          const button = getSelectRowButtonProps(ids, id, current.id)
+          const problem = describeKeyStepProblem(section, keyStep, analysis)
           return (
             <li key={id} className={styles.row} data-item={id} data-key-step-row>
               <button type="button" className={styles.select} {...button}>
@@ -50,10 +74,4 @@ export function KeyStepListOfLectureStop({ stop, selected, analysis }: Props) {
       </ol>
     </>
   )
-}
-
-function describeProblem(keyStep: DraftKeyStep, { keySteps }: LectureStopAnalysis): string | undefined {
-  const result = keySteps.get(keyStep.at)?.result
-  if (result === undefined) return 'Step not found'
-  return doAllResultChecksPass(keyStep, result) ? undefined : 'A check fails'
 }

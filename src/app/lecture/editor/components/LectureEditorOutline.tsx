@@ -1,19 +1,13 @@
-import { ChevronDown, Plus } from 'lucide-react'
-import { type ComponentProps, useEffect, useRef, useState } from 'react'
-import { flushSync } from 'react-dom'
+import { type ComponentProps, useEffect, useRef } from 'react'
 import { countNonOptionalLectureStops, listLectureScreens } from '../../../../engine/lecture/lecture.ts'
 import { idsOfItems } from '../../../../engine/text/collections.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
-import { Button } from '../../../../ui/controls/Button.tsx'
-import { AppMenu, AppMenuItem } from '../../../shell/AppMenu.tsx'
 import { LectureStopThumbnail } from '../../StopThumbnail.tsx'
 import { estimateLectureMinutes, MINUTES_PER_LECTURE_SCREEN } from '../../speaker/schedule.ts'
 import { formatTitleOrUntitled } from '../draftList.ts'
 import { editDraft } from '../editorStore.ts'
-import { NEW_LECTURE_SECTION } from '../model/addStop.ts'
-import { insertDraftSection, listOutlineItems, setDraftSectionIncluded, updateDraftStop } from '../model/draftEdits.ts'
+import { listOutlineItems, setDraftSectionIncluded, updateDraftStop } from '../model/draftEdits.ts'
 import {
-  createDraftSection,
   type DraftItemId,
   type DraftLectureStop,
   type DraftSection,
@@ -21,7 +15,7 @@ import {
   listDraftStops,
 } from '../model/lectureDraft.ts'
 import { LECTURE_TEXT_LIMITS } from '../model/longTexts.ts'
-import { AddLectureStopDialog } from './AddLectureStopDialog.tsx'
+import { AddToLectureMenu } from './AddToLectureMenu.tsx'
 import { DragHandle, getSelectRowButtonProps } from './DragHandle.tsx'
 import { LectureEditorTextField } from './FormControls.tsx'
 import styles from './LectureEditorOutline.module.css'
@@ -47,12 +41,12 @@ export function LectureEditorOutline({ draft, selected }: { draft: LectureDraft;
           hint="on section screens"
           value={draft.summary}
           maxLength={LECTURE_TEXT_LIMITS.lecture.summary}
-          apply={(old, text) => ({ ...old, summary: text || undefined })}
+          onType={(text, typedField) => editDraft((old) => ({ ...old, summary: text || undefined }), { typedField })}
         />
       </div>
       <div className={styles.heading}>
         <h2>Sections and stops</h2>
-        <AddMenu selected={selected} />
+        <AddToLectureMenu selected={selected} />
       </div>
       <p id="outline-keys" hidden>
         The up and down arrow keys select another row.
@@ -138,10 +132,7 @@ function StopRow({
       </label>
       <button type="button" {...button}>
         <span className={styles.thumbnail}>
-          <LectureStopThumbnail
-            stop={stop}
-            fallback={<small aria-hidden="true">{stop.page === undefined ? 'Run' : 'Page'}</small>}
-          />
+          <LectureStopThumbnail stop={stop} />
         </span>
         <span>
           <b>{title}</b>{' '}
@@ -153,42 +144,5 @@ function StopRow({
         </span>
       </button>
     </li>
-  )
-}
-
-function AddMenu({ selected }: { selected: DraftItemId | undefined }) {
-  const [isAddingStop, setIsAddingStop] = useState(false)
-  const trigger = useRef<HTMLButtonElement>(null)
-  const addSection = () => {
-    const section = createDraftSection(NEW_LECTURE_SECTION)
-    const options = { select: section.id, announcement: 'Added a section.' }
-    editDraft((draft) => insertDraftSection(draft, section, selected), options)
-  }
-  const closeDialog = () => {
-    // The menu item that opened the dialog no longer exists, so the dialog cannot return the focus to it.
-    flushSync(() => setIsAddingStop(false))
-    trigger.current?.focus()
-  }
-  return (
-    <>
-      <AppMenu
-        trigger={
-          <Button ref={trigger}>
-            <Plus size={18} />
-            Add
-            <ChevronDown size={15} />
-          </Button>
-        }
-        align="end"
-      >
-        <AppMenuItem hint="A built-in scenario or page" onSelect={() => setIsAddingStop(true)}>
-          Stop…
-        </AppMenuItem>
-        <AppMenuItem hint="A group of stops with a title screen" onSelect={addSection}>
-          Section
-        </AppMenuItem>
-      </AppMenu>
-      {isAddingStop && <AddLectureStopDialog onClose={closeDialog} />}
-    </>
   )
 }

@@ -1,5 +1,6 @@
 import { Plus } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
+import { EXERCISE_PAGES } from '../../../../labs/exercisePages.ts'
 import { showLoadErrorNotice } from '../../../../store/notices.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { combineCleanups, listenToWindow } from '../../../../ui/dom/listenToWindow.ts'
@@ -64,7 +65,7 @@ function EditorColumns({ draft }: { draft: LectureDraft }) {
   const lecture = useMemo(() => truncateOverlongFields(draftToLecture(draft)).lecture, [draft])
   const location = locateDraftItem(draft, selected) ?? locateDraftItem(draft, draft.sections[0]?.id)
   const { section, stop, keyStep } = location ?? {}
-  const analysisState = useLectureStopAnalysis(stop)
+  const analysisState = useLectureStopAnalysis(stop?.text || stop?.practice ? undefined : stop)
   const isEmpty = listDraftStops(draft).length === 0
   return (
     <>
@@ -86,17 +87,29 @@ function EditorColumns({ draft }: { draft: LectureDraft }) {
           </div>
         ) : (
           <div className={styles.empty}>
-            <p>This lecture has no stops yet. A stop is one run or page that you show to the class.</p>
+            <p>
+              This lecture has no stops yet. A stop is a run, a page, a text or a question that you show to the class.
+            </p>
             <p>Choose “Add”, or start from an existing lecture:</p>
             <NewLectureDraftButtons />
           </div>
         )}
-        {stop && <KeyStepListOfLectureStop stop={stop} selected={keyStep?.id} analysis={analysisState.analysis} />}
+        {section && stop && keyStep && (
+          <KeyStepListOfLectureStop section={section} stop={stop} current={keyStep} analysis={analysisState.analysis} />
+        )}
+        <fieldset className={styles.exercises}>
+          <legend>Add an exercise with your own numbers</legend>
+          {EXERCISE_PAGES.map(({ subject, lab, page }) => (
+            <Button key={subject} onClick={() => void startChoosingLectureStep({ page: `${lab}/${page}` })}>
+              {subject}
+            </Button>
+          ))}
+        </fieldset>
       </section>
       <section className={styles.form} aria-label="Selected screen">
         <div className={styles.fields}>
-          {stop && keyStep ? (
-            <KeyStepForm stop={stop} keyStep={keyStep} {...analysisState} />
+          {section && stop && keyStep ? (
+            <KeyStepForm section={section} stop={stop} keyStep={keyStep} {...analysisState} />
           ) : (
             section && <LectureSectionForm draft={draft} section={section} />
           )}
@@ -106,7 +119,6 @@ function EditorColumns({ draft }: { draft: LectureDraft }) {
             <Plus size={18} />
             Add the current step of any run
           </Button>
-          <p>Choose a run and go to any step. That step is inserted after the selection.</p>
         </div>
       </section>
       {showsDrafts && <DraftsDialog onClose={() => setShowsDrafts(false)} />}

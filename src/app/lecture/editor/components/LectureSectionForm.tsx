@@ -1,4 +1,5 @@
 import { LECTURE_LIMITS } from '../../../../engine/lecture/lectureSchema.ts'
+import { editDraft } from '../editorStore.ts'
 import { updateDraftSection } from '../model/draftEdits.ts'
 import type { DraftSection, LectureDraft } from '../model/lectureDraft.ts'
 import { LECTURE_TEXT_LIMITS } from '../model/longTexts.ts'
@@ -6,6 +7,8 @@ import styles from './EditorForm.module.css'
 import { LectureEditorTextField, MoveAndRemoveButtons } from './FormControls.tsx'
 
 export function LectureSectionForm({ draft, section }: { draft: LectureDraft; section: DraftSection }) {
+  const edit = (fields: Partial<DraftSection>, typedField: string) =>
+    editDraft((old) => updateDraftSection(old, section.id, fields), { typedField })
   return (
     <>
       <div className={styles.heading}>
@@ -18,7 +21,7 @@ export function LectureSectionForm({ draft, section }: { draft: LectureDraft; se
         label="Title"
         value={section.title}
         maxLength={LECTURE_LIMITS.title}
-        apply={(old, title) => updateDraftSection(old, section.id, { title })}
+        onType={(title, field) => edit({ title }, field)}
       />
       <LectureEditorTextField
         label="Section summary"
@@ -26,7 +29,7 @@ export function LectureSectionForm({ draft, section }: { draft: LectureDraft; se
         rows={3}
         value={section.summary}
         maxLength={LECTURE_TEXT_LIMITS.section.summary}
-        apply={(old, text) => updateDraftSection(old, section.id, { summary: text || undefined })}
+        onType={(text, field) => edit({ summary: text || undefined }, field)}
       />
     </>
   )

@@ -5,7 +5,6 @@ import { insertDraftKeyStep, insertDraftSection, insertDraftStop } from './draft
 import {
   createDraftSection,
   type DraftItemId,
-  type DraftKeyStep,
   type DraftLectureStop,
   type LectureDraft,
   locateDraftItem,
@@ -31,8 +30,8 @@ export function addStopToDraft(
 }
 
 /**
- * Adds a stop that has one key step. If the selected stop shows the same run or page, the key step joins that stop,
- * after the selected key step.
+ * Adds a stop of a run or page. If the selected stop shows the same run or page, the key steps join that stop, after the
+ * selected key step.
  */
 export function addStepToDraft(
   draft: LectureDraft,
@@ -41,7 +40,8 @@ export function addStepToDraft(
 ): LectureDraft {
   const current = locateDraftItem(draft, selected)
   if (current?.stop && current.keyStep && serializeSource(current.stop) === serializeSource(stop)) {
-    return insertDraftKeyStep(draft, stop.beats[0] as DraftKeyStep, current.keyStep.id)
+    const after = current.keyStep.id
+    return stop.beats.reduceRight((changed, keyStep) => insertDraftKeyStep(changed, keyStep, after), draft)
   }
   return addStopToDraft(draft, stop, selected)
 }

@@ -1,5 +1,5 @@
 import type { LectureSection, LectureStop } from '../../../../engine/lecture/lecture.ts'
-import type { ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
+import type { LectureKeyStep } from '../../../../engine/lecture/lectureKeyStep.ts'
 import {
   type DraftItemId,
   type DraftKeyStep,
@@ -46,7 +46,7 @@ export function updateDraftSection(
 export function updateDraftStop(
   draft: LectureDraft,
   id: DraftItemId,
-  fields: Partial<Pick<LectureStop, 'title' | 'question' | 'slides' | 'optional'>>,
+  fields: Partial<Pick<LectureStop, 'title' | 'question' | 'slides' | 'optional' | 'practice'>>,
 ): LectureDraft {
   return mapStops(draft, (stop) => (stop.id === id ? { ...stop, ...fields } : stop))
 }
@@ -61,7 +61,7 @@ export function setDraftSectionIncluded(draft: LectureDraft, id: DraftItemId, is
 export function updateDraftKeyStep(
   draft: LectureDraft,
   id: DraftItemId,
-  fields: Partial<ScenarioKeyStep>,
+  fields: Partial<LectureKeyStep>,
 ): LectureDraft {
   const update = (keyStep: DraftKeyStep) => (keyStep.id === id ? { ...keyStep, ...fields } : keyStep)
   return mapStops(draft, (stop) => ({ ...stop, beats: stop.beats.map(update) }))

@@ -15,23 +15,27 @@ export function narrationToHeadline(narration: Sentence): string {
 }
 
 /**
- * Highlights the selected text, or else the word at the cursor. If the selection touches a highlight, removes that
- * highlight instead.
+ * Highlights the selected text, or else the word at the cursor. If the selection overlaps a highlight, removes that
+ * highlight instead. Also returns the range of the changed words in the new headline.
  */
-export function toggleHeadlineHighlight(headline: string, selectionStart: number, selectionEnd: number): string {
+export function toggleHeadlineHighlight(headline: string, selectionStart: number, selectionEnd: number) {
+  const replace = (start: number, end: number, words: string) => ({
+    text: headline.slice(0, start) + words + headline.slice(end),
+    start,
+    end: start + words.length,
+  })
+  const isEmpty = selectionStart === selectionEnd
   for (const { 0: marked, index } of headline.matchAll(HEADLINE_HIGHLIGHT_MARKUP_REGEX)) {
     const end = index + marked.length
-    if (selectionStart <= end && selectionEnd >= index) {
-      return headline.slice(0, index) + marked.slice(1, -1) + headline.slice(end)
-    }
+    // A selection that only borders on a highlight means the words beside it.
+    const overlap = Math.min(selectionEnd, end) - Math.max(selectionStart, index)
+    if (overlap >= (isEmpty ? 0 : 1)) return replace(index, end, marked.slice(1, -1))
   }
   let [start, end] = [selectionStart, selectionEnd]
   // A highlight cannot start or end inside a word.
-  const isEmpty = start === end
   const word = isEmpty ? /[\p{L}\p{N}_]/u : LETTER_OR_DIGIT_REGEX
   const isWordAt = (i: number) => word.test(headline.charAt(i))
   if (isEmpty || isWordAt(start)) while (isWordAt(start - 1)) start--
   if (isEmpty || isWordAt(end - 1)) while (isWordAt(end)) end++
-  const marked = headline.slice(start, end).replace(/\S(?:.*\S)?/s, '*$&*')
-  return headline.slice(0, start) + marked + headline.slice(end)
+  return replace(start, end, headline.slice(start, end).replace(/\S(?:.*\S)?/s, '*$&*'))
 }

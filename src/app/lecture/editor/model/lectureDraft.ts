@@ -6,6 +6,7 @@ import {
   type LectureStop,
 } from '../../../../engine/lecture/lecture.ts'
 import type { LectureKeyStep } from '../../../../engine/lecture/lectureKeyStep.ts'
+import { idsOfItems } from '../../../../engine/text/collections.ts'
 
 /** Identifies a section, stop or key step in the editor, even after reordering. These ids are not saved in files. */
 export type DraftItemId = number
@@ -47,7 +48,7 @@ export const EMPTY_LECTURE: LectureDocument = {
 
 let lastId = 0
 
-function createDraftKeyStep(keyStep: LectureKeyStep, originalClaim = keyStep.claim): DraftKeyStep {
+export function createDraftKeyStep(keyStep: LectureKeyStep, originalClaim = keyStep.claim): DraftKeyStep {
   return { ...keyStep, id: ++lastId, originalClaim }
 }
 
@@ -71,11 +72,37 @@ export const listDraftStops = ({ sections }: LectureDraft): DraftLectureStop[] =
 export const listOriginalHeadlines = (draft: LectureDraft): string[] =>
   listDraftStops(draft).flatMap(({ beats }) => beats.map(({ originalClaim }) => originalClaim))
 
-/** Removes the fields that only the editor uses. */
+/** Whether the screens before a key step allow it to be an answer: a question, and then only answers. */
+export function followsQuestion({ stops }: DraftSection, id: DraftItemId): boolean {
+  const keySteps = stops.flatMap(({ beats }) => beats)
+  const earlier = keySteps.slice(0, idsOfItems(keySteps).indexOf(id))
+  return earlier.findLast(({ answer }) => !answer)?.choices !== undefined
+}
+
+function withoutBlankLines(lines: readonly string[] | undefined): string[] | undefined {
+  const filled = lines?.filter((line) => line.trim() !== '')
+  return filled?.length === 0 ? undefined : filled
+}
+
+/**
+ * Removes the fields that only the editor uses, and anything that is only allowed while editing. So the result is valid
+ * even if an answer has been moved away from its question, and the draft remembers the answer until it is moved back.
+ */
 export function draftToLecture(draft: LectureDraft): LectureDocument {
-  const toKeyStep = ({ id: _id, originalClaim: _claim, ...keyStep }: DraftKeyStep) => keyStep
-  const toStop = ({ id: _id, ...stop }: DraftLectureStop) => ({ ...stop, beats: stop.beats.map(toKeyStep) })
-  const toSection = ({ id: _id, ...section }: DraftSection) => ({ ...section, stops: section.stops.map(toStop) })
+  const toSection = (section: DraftSection) => {
+    const toKeyStep = ({ id, originalClaim: _claim, ...keyStep }: DraftKeyStep): LectureKeyStep => {
+      const { answer, body, task } = keyStep
+      return {
+        ...keyStep,
+        ...(answer && !followsQuestion(section, id) && { answer: undefined }),
+        ...(body?.list && { body: { ...body, list: withoutBlankLines(body.list) } }),
+        ...(task?.hints?.length && { task: { ...task, hints: withoutBlankLines(task.hints) } }),
+      }
+    }
+    const toStop = ({ id: _id, ...stop }: DraftLectureStop) => ({ ...stop, beats: stop.beats.map(toKeyStep) })
+    const { id: _id, ...fields } = section
+    return { ...fields, stops: section.stops.map(toStop) }
+  }
   return { ...draft, sections: draft.sections.map(toSection) }
 }
 

@@ -1,3 +1,4 @@
+import { LECTURE_SCREEN_LIMITS } from '../../../../engine/lecture/keyStepSchema.ts'
 import type { LectureDocument } from '../../../../engine/lecture/lecture.ts'
 import { LECTURE_LIMITS } from '../../../../engine/lecture/lectureSchema.ts'
 import { SCENARIO_LIMITS } from '../../../../engine/scenario/schema.ts'
@@ -14,9 +15,23 @@ export const LECTURE_TEXT_LIMITS = {
   keyStep: { claim: MAX_HEADLINE_LENGTH, question: MAX_HEADLINE_LENGTH, notes: SCENARIO_LIMITS.text },
 } as const
 
+type NestedLimits = number | { readonly [field: string]: NestedLimits }
+
+const { paragraph, listItem, code, choice, explanation, goal, how } = LECTURE_SCREEN_LIMITS
+
+/** The limits of the texts inside a key step's objects. The limit of a list applies to each of its items. */
+const NESTED_TEXT_LIMITS: NestedLimits = {
+  body: { paragraph, list: listItem, code, image: { alt: explanation } },
+  choices: { text: choice, explanation },
+  task: { goals: { says: goal }, how, hints: explanation, success: explanation },
+}
+
 interface TextField {
-  /** The position among all text fields of the lecture, including the empty fields. */
-  readonly index: number
+  /**
+   * The position among the fields of `LECTURE_TEXT_LIMITS` in the whole lecture, including the empty fields. Stored
+   * drafts rely on these positions, so a nested text has its label as its key instead.
+   */
+  readonly key: number | string
   readonly maxLength: number
   /** Names the field in an error message, such as "Section 2, stop 1, title". */
   readonly label: string
@@ -28,9 +43,18 @@ function mapTexts(lecture: LectureDocument, change: (text: string, field: TextFi
     const changed = Object.entries(limits).flatMap(([name, maxLength]) => {
       const [text, index] = [(item as Record<string, unknown>)[name], count++]
       const label = `${place}, ${name === 'claim' ? 'headline' : name}`
-      return typeof text === 'string' ? [[name, change(text, { index, maxLength, label })]] : []
+      return typeof text === 'string' ? [[name, change(text, { key: index, maxLength, label })]] : []
     })
     return { ...item, ...Object.fromEntries(changed) }
+  }
+  function mapNested(value: unknown, limits: NestedLimits, label: string): unknown {
+    if (Array.isArray(value)) return value.map((item, i) => mapNested(item, limits, `${label} ${i + 1}`))
+    if (typeof limits === 'number') return change(String(value), { key: label, maxLength: limits, label })
+    const fields = Object.entries(Object(value)).map(([name, field]) => [
+      name,
+      field && limits[name] ? mapNested(field, limits[name], `${label}, ${name}`) : field,
+    ])
+    return Object.fromEntries(fields)
   }
   const limits = LECTURE_TEXT_LIMITS
   return {
@@ -39,9 +63,10 @@ function mapTexts(lecture: LectureDocument, change: (text: string, field: TextFi
       ...mapFields(section, limits.section, `Section ${i + 1}`),
       stops: section.stops.map((stop, j) => ({
         ...mapFields(stop, limits.stop, `Section ${i + 1}, stop ${j + 1}`),
-        beats: stop.beats.map((keyStep, k) =>
-          mapFields(keyStep, limits.keyStep, `Section ${i + 1}, stop ${j + 1}, key step ${k + 1}`),
-        ),
+        beats: stop.beats.map((keyStep, k) => {
+          const place = `Section ${i + 1}, stop ${j + 1}, key step ${k + 1}`
+          return mapNested(mapFields(keyStep, limits.keyStep, place), NESTED_TEXT_LIMITS, place) as typeof keyStep
+        }),
       })),
     })),
   }
@@ -53,14 +78,14 @@ function mapTexts(lecture: LectureDocument, change: (text: string, field: TextFi
  */
 export function truncateOverlongFields(whole: LectureDocument): {
   lecture: LectureDocument
-  longTexts: Record<number, string>
+  longTexts: Record<string, string>
   errors: string[]
 } {
-  const longTexts: Record<number, string> = {}
+  const longTexts: Record<string, string> = {}
   const errors: string[] = []
-  const lecture = mapTexts(whole, (text, { index, maxLength, label }) => {
+  const lecture = mapTexts(whole, (text, { key, maxLength, label }) => {
     if (text.length <= maxLength) return text
-    longTexts[index] = text
+    longTexts[key] = text
     errors.push(
       `${label}: ${formatWithSeparators(text.length)} characters, but the limit is ${formatWithSeparators(maxLength)}.`,
     )
@@ -70,8 +95,8 @@ export function truncateOverlongFields(whole: LectureDocument): {
 }
 
 /** Reverses `truncateOverlongFields`. */
-export const restoreOverlongFields = (lecture: LectureDocument, longTexts: Record<number, unknown>): LectureDocument =>
-  mapTexts(lecture, (text, { index }) => {
-    const long = longTexts[index]
+export const restoreOverlongFields = (lecture: LectureDocument, longTexts: Record<string, unknown>): LectureDocument =>
+  mapTexts(lecture, (text, { key }) => {
+    const long = longTexts[key]
     return typeof long === 'string' ? long : text
   })

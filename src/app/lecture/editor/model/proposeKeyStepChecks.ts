@@ -9,6 +9,7 @@ import { isObjectOrArray } from '../../../../engine/text/collections.ts'
 
 const MAX_PROPOSED_CHECKS = 4
 const MAX_FALLBACK_CHECKS = 2
+const MAX_LISTED_VALUES = 300
 /** A longer value or path would be unreadable in the editor. */
 const MAX_TEXT_LENGTH = 120
 /** Only this many items of a list are searched for changes, so that a very large cluster stays fast. */
@@ -55,6 +56,11 @@ export function proposeKeyStepChecks(
     firstPassing(listChangedValues(state, undefined, []), MAX_FALLBACK_CHECKS),
   ]
   return candidates.find(({ length }) => length > 0) ?? []
+}
+
+/** Lists the first values of a result, each as a check that passes. */
+export function listCheckableValues({ event: _event, ...state }: RunResultSnapshot): RunResultCheck[] {
+  return [...listChangedValues(state, undefined, [])].slice(0, MAX_LISTED_VALUES)
 }
 
 function* listChangedValues(value: unknown, before: unknown, path: readonly string[]): Generator<RunResultCheck> {

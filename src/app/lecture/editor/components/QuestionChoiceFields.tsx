@@ -1,0 +1,68 @@
+import { LECTURE_SCREEN_LIMITS } from '../../../../engine/lecture/keyStepSchema.ts'
+import type { QuestionChoice } from '../../../../engine/lecture/lectureKeyStep.ts'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import { editKeyStep } from '../editorStore.ts'
+import type { DraftItemId } from '../model/lectureDraft.ts'
+import { EMPTY_QUESTION_CHOICE } from '../model/newScreens.ts'
+import styles from './EditorForm.module.css'
+import { LectureEditorFieldGroup, LectureEditorTextField, RemovePartButton } from './FormControls.tsx'
+
+/** The controls offer no way to leave a question with one choice, or without a correct choice. */
+export function QuestionChoiceFields({ id, choices }: { id: DraftItemId; choices: readonly QuestionChoice[] }) {
+  // Only a lecture file can have several correct choices.
+  const hasSeveralCorrect = choices.filter(({ correct }) => correct).length > 1
+  const markCorrect = (index: number, isCorrect: boolean) =>
+    editKeyStep(id, {
+      choices: choices.map((choice, i) => ({
+        ...choice,
+        correct: (i === index ? isCorrect : hasSeveralCorrect && choice.correct) || undefined,
+      })),
+    })
+  return (
+    <LectureEditorFieldGroup title="Choices">
+      {choices.map((choice, i) => {
+        const name = `choice ${i + 1}`
+        const edit = (fields: Partial<QuestionChoice>, typedField: string) =>
+          editKeyStep(id, { choices: choices.with(i, { ...choice, ...fields }) }, typedField)
+        const controls = (
+          <>
+            {choices.length > 2 && (hasSeveralCorrect || !choice.correct) && (
+              <RemovePartButton name={name} onRemove={() => editKeyStep(id, { choices: choices.toSpliced(i, 1) })} />
+            )}
+            <label className={styles.check}>
+              <input
+                type={hasSeveralCorrect ? 'checkbox' : 'radio'}
+                name="correct-choice"
+                aria-label={`Correct: ${name}`}
+                checked={choice.correct === true}
+                onChange={({ target }) => markCorrect(i, target.checked)}
+              />
+              Correct
+            </label>
+          </>
+        )
+        return (
+          <div key={i} className={styles.part}>
+            <LectureEditorTextField
+              label={`Choice ${i + 1}`}
+              hint={controls}
+              value={choice.text}
+              maxLength={LECTURE_SCREEN_LIMITS.choice}
+              onType={(text, field) => edit({ text }, field)}
+            />
+            <LectureEditorTextField
+              label={`Why ${name} is ${choice.correct ? 'correct' : 'wrong'}`}
+              rows={2}
+              value={choice.explanation}
+              maxLength={LECTURE_SCREEN_LIMITS.explanation}
+              onType={(explanation, field) => edit({ explanation }, field)}
+            />
+          </div>
+        )
+      })}
+      {choices.length < LECTURE_SCREEN_LIMITS.choices && (
+        <Button onClick={() => editKeyStep(id, { choices: [...choices, EMPTY_QUESTION_CHOICE] })}>Add a choice</Button>
+      )}
+    </LectureEditorFieldGroup>
+  )
+}

@@ -1,0 +1,247 @@
+import { readFile } from 'node:fs/promises'
+import type { Locator, Page } from '@playwright/test'
+import { LECTURE_SCREEN_LIMITS } from '../../src/engine/lecture/keyStepSchema.ts'
+import { LECTURE_SCHEMA_VERSION } from '../../src/engine/lecture/lecture.ts'
+import { EXERCISE_PAGES } from '../../src/labs/exercisePages.ts'
+import { checkLectureClaims } from '../../src/page-models/checkLecture.ts'
+import { publicText } from '../support/scenarios.ts'
+import { chordExercise, dht } from './locators/chord.ts'
+import { common } from './locators/common.ts'
+import { exercisePages } from './locators/exercisePages.ts'
+import { editor } from './locators/lectureEditor.ts'
+import { hdfsExercise } from './locators/mapreduce.ts'
+import { drfExercise } from './locators/mesos.ts'
+import { quorumExercise } from './locators/quorum.ts'
+import { expectNoViolations } from './support/accessibility.ts'
+import { expect, open, test } from './support/fixtures.ts'
+import { plainNarration } from './support/model.ts'
+
+test.use({
+  fresh: true,
+  actionTimeout: 30_000,
+  viewport: { width: 1366, height: 768 },
+  contextOptions: { reducedMotion: 'reduce' },
+})
+
+const MAX_ACTIONS = 45
+
+async function save(page: Page) {
+  const [file] = await Promise.all([page.waitForEvent('download'), editor.save(page).click()])
+  return JSON.parse(await readFile(await file.path(), 'utf8'))
+}
+
+const savedStops = async (page: Page) => (await save(page)).sections[0].stops
+
+async function add(page: Page, item: (page: Page) => Locator) {
+  await editor.add(page).click()
+  await item(page).click()
+}
+
+async function chooseFile(control: Locator, name: string, mimeType: string, buffer: Buffer) {
+  const [chooser] = await Promise.all([control.page().waitForEvent('filechooser'), control.click()])
+  await chooser.setFiles({ name, mimeType, buffer })
+}
+
+async function openStops(page: Page, ...stops: object[]) {
+  await page.goto('./#/editor')
+  await common.lecturesMenu(page).click()
+  const file = { schema: LECTURE_SCHEMA_VERSION, title: 'Sample', sections: [{ title: 'One', stops }] }
+  await chooseFile(editor.openFileItem(page), 'a.json', 'application/json', Buffer.from(JSON.stringify(file)))
+  await expect(editor.lectureTitle(page)).toHaveValue(file.title)
+}
+
+test(`six stops with one's own numbers, a text screen and a question take at most ${MAX_ACTIONS} actions`, async ({
+  page,
+}) => {
+  test.slow()
+  let actions = 0
+  const click = (control: Locator) => control.click().then(() => actions++)
+  const fill = (field: Locator, text: string) => field.fill(text).then(() => actions++)
+  const numbers: (readonly [Locator, string])[][] = [
+    [
+      [chordExercise.nodes(page), '2, 9, 17, 28'],
+      [chordExercise.joiningNode(page), '13'],
+    ],
+    [[exercisePages.servers(page), 'A: 15; B: 50; C: 85']],
+    [[quorumExercise.replicas(page), '7']],
+    [
+      [drfExercise.totalCpus(page), '12'],
+      [drfExercise.totalMemory(page), '36'],
+    ],
+    [[exercisePages.splits(page), 'a rose is a rose\nis a rose']],
+    [
+      [hdfsExercise.fileSize(page), '300 MB'],
+      [hdfsExercise.blockSize(page), '128 MB'],
+    ],
+  ]
+  await page.goto('./')
+  await click(common.lecturesMenu(page))
+  await click(editor.newLectureItem(page))
+  await fill(editor.lectureTitle(page), 'Week 5')
+  const sentences: string[] = []
+  for (const [i, { subject }] of EXERCISE_PAGES.entries()) {
+    await click(editor.addExercise(page, subject))
+    for (const [field, text] of numbers[i]) await fill(field, text)
+    sentences.push(await plainNarration(page).textContent())
+    await click(editor.addThisStep(page))
+  }
+  await click(editor.add(page))
+  await click(editor.addTextItem(page))
+  await fill(editor.headline(page), 'Summary')
+  await fill(editor.list(page), 'Hashing moves few keys.\nQuorums must overlap.')
+  await click(editor.add(page))
+  await click(editor.addQuestionItem(page))
+  await fill(editor.headline(page), 'How many blocks of 128 MB does a file of 130 MB need?')
+  const choices = [
+    { text: '1', explanation: 'A block holds at most 128 MB.' },
+    { text: '2', explanation: 'The second block holds 2 MB.', correct: true },
+    { text: '6', explanation: 'That is the number of replicas.' },
+  ]
+  for (const [i, { text, explanation }] of choices.entries()) {
+    await fill(editor.choice(page, i + 1), text)
+    await fill(editor.explanation(page, i + 1), explanation)
+  }
+  await click(editor.correct(page, 2))
+  const lecture = await save(page)
+  actions++
+
+  test.info().annotations.push({ type: 'actions', description: String(actions) })
+  expect(actions).toBeLessThanOrEqual(MAX_ACTIONS)
+  const { stops } = lecture.sections[0]
+  expect(stops.map((stop) => stop.page ?? stop.text)).toEqual([
+    ...EXERCISE_PAGES.map(({ lab, page }) => `${lab}/${page}`),
+    true,
+    true,
+  ])
+  for (const [i, sentence] of sentences.entries()) {
+    const [{ at, claim, check }] = stops[i].beats
+    for (const [, text] of numbers[i]) expect(decodeURIComponent(at)).toContain(text.match(/\d+|rose/)[0])
+    expect(claim).toContain('*')
+    expect(claim.replaceAll('*', '')).toBe(sentence)
+    expect(check).not.toEqual([])
+  }
+  expect(stops[6].beats[0].body.list).toHaveLength(2)
+  expect(stops[7].beats[0].choices).toEqual(choices)
+  expect(await checkLectureClaims(lecture, undefined)).toEqual([])
+  await expect(editor.drawnThumbnails(page)).toHaveCount(6)
+  await expectNoViolations(page, 'the form of a question')
+  await editor.row(page, stops[0].title).click()
+  await expect(plainNarration(editor.preview(page))).toHaveText(sentences[0])
+})
+
+test('a text screen gets code and an image, and a large image is scaled down', async ({ page }) => {
+  await page.goto('./#/editor')
+  await add(page, editor.addTextItem)
+  await expect(editor.headline(page)).toBeFocused()
+  await editor.paragraph(page).fill('<b>Text</b>')
+  await editor.code(page).fill('map(k, v):\n  emit(k, 1)')
+  await chooseFile(editor.chooseImage(page), 'notes.png', 'image/png', Buffer.from('no image'))
+  await expect(common.errorNotices(page)).toContainText('notes.png')
+  const noise = await page.evaluate(() => {
+    const canvas = Object.assign(document.createElement('canvas'), { width: 1200, height: 900 })
+    const pixels = new ImageData(1200, 900).data.map((_, i) => Math.imul(i, i * 2654435761) >>> 24)
+    canvas.getContext('2d').putImageData(new ImageData(pixels, 1200), 0, 0)
+    return canvas.toDataURL().split(',')[1]
+  })
+  expect(noise.length).toBeGreaterThan(LECTURE_SCREEN_LIMITS.image)
+  await chooseFile(editor.chooseImage(page), 'noise.png', 'image/png', Buffer.from(noise, 'base64'))
+  await editor.altText(page).fill('Noise')
+  await page.reload()
+  const { body } = (await savedStops(page))[0].beats[0]
+  expect(body).toMatchObject({ paragraph: '<b>Text</b>', code: 'map(k, v):\n  emit(k, 1)', image: { alt: 'Noise' } })
+  expect(body.image.src.length).toBeLessThanOrEqual(LECTURE_SCREEN_LIMITS.image)
+})
+
+test('a key step becomes a question with an answer, and the draft survives their separation', async ({ page }) => {
+  await openStops(page, { title: 'Join', scenario: 'chord-join-50', beats: [{ at: 'start', claim: 'Which?' }] })
+  await editor.makeQuestion(page).click()
+  await expect(editor.removeChoice(page, 1)).toHaveCount(0)
+  await editor.removeChoice(page, 3).click()
+  await expect(editor.removeChoice(page, 2)).toHaveCount(0)
+  await editor.addAnswer(page).click()
+  await page.keyboard.type('This')
+  expect((await savedStops(page))[0].beats).toMatchObject([{ choices: [{ correct: true }, {}] }, { answer: true }])
+  await editor.moveKeyStepUp(page).click()
+  await page.reload()
+  await expect(editor.headline(page)).toHaveValue('This')
+})
+
+test('a task gets a goal from a fact of the run, and keeps the fields that have no form', async ({ page }) => {
+  const goal = {
+    says: 'A',
+    check: [{ path: 'nodes.58.alive', equals: false }],
+    ever: true,
+    misses: [{ says: 'M', check: [] }],
+  }
+  const task = {
+    goals: [goal],
+    moves: 2,
+    settings: [{ name: 'bits', label: 'm', values: [6, 7] }],
+    solution: { config: { bits: 7 } },
+  }
+  const check = [{ path: 'nodes.50.successor', equals: 58 }]
+  const beats = [
+    { at: 'end', claim: 'New', check },
+    { at: 'start', claim: 'Old', task },
+  ]
+  await openStops(page, { title: 'Join', scenario: 'chord-join-50', beats })
+  await editor.makeTask(page).click()
+  await expect(editor.noGoalWarning(page)).toBeVisible()
+  await editor.addGoal(page).click()
+  await expect(editor.solvedWarning(page)).toBeVisible()
+  await editor.requiredValue(page).fill('4')
+  await expect(editor.solvedWarning(page)).toBeHidden()
+  await expect(editor.goal(page)).toHaveValue(/50\D+4$/)
+  await editor.hints(page).fill('First\n\nSecond\n')
+  await expectNoViolations(page, 'the form of a task')
+  await editor.keySteps(page).last().click()
+  await editor.goal(page).fill('B')
+  await editor.success(page).fill('Because')
+  await page.reload()
+  const [created, edited] = (await savedStops(page))[0].beats
+  expect(created.task).toMatchObject({ goals: [{ check: [{ ...check[0], equals: 4 }] }], hints: ['First', 'Second'] })
+  expect(edited.task).toEqual({ ...task, goals: [{ ...goal, says: 'B' }], success: 'Because' })
+})
+
+test('the Add menu adds a practice problem and a live system', async ({ page }) => {
+  await page.goto('./#/editor')
+  await add(page, editor.addPracticeItem)
+  await editor.problemType(page).selectOption('mesos-drf')
+  await editor.seed(page).fill('48x21')
+  await add(page, editor.addLiveItem)
+  await expect(editor.stopChoices(page)).toHaveCount(5)
+  await editor.stopChoices(page).first().getByRole('button').click()
+  await expect(editor.outline(page)).toHaveCount(3)
+  await page.reload()
+  expect(await savedStops(page)).toMatchObject([
+    { practice: 'mesos-drf', beats: [{ at: '4821' }] },
+    { page: expect.stringMatching(/live$/) },
+  ])
+})
+
+test('all key steps of a run are added at once, and an edited run gets its own thumbnail', async ({ page }) => {
+  await open(page, '#/chord/chord-join-50/4')
+  await common.shareMenu(page).click()
+  await editor.addAllKeyStepsItem(page).click()
+  await editor.openEditor(page).click()
+  await editor.chooseStep(page).click()
+  await dht.node(page, 58).click({ button: 'right' })
+  await common.crashItem(page).click()
+  await expect(common.anyBranchMenu(page)).toBeVisible()
+  await editor.addAllKeySteps(page).click()
+  const [original, edited] = await savedStops(page)
+  expect(original.beats).toEqual(JSON.parse(publicText('chord-join-50')).beats)
+  expect(edited.beats.length).toBeGreaterThan(1)
+  await expect(editor.drawnThumbnails(page)).toHaveCount(1)
+  await editor.keySteps(page).last().click()
+  await expect(plainNarration(editor.preview(page))).toHaveText(edited.beats.at(-1).claim.replaceAll('*', ''))
+})
+
+test('Highlight keeps the selection, so that a second click does not mark other words', async ({ page }) => {
+  await openStops(page, { title: 'Text', text: true, beats: [{ claim: 'one two three' }] })
+  await editor.headline(page).evaluate((field: HTMLTextAreaElement) => field.setSelectionRange(4, 7))
+  await editor.highlight(page).click()
+  await expect(editor.headline(page)).toHaveValue('one *two* three')
+  await editor.highlight(page).click()
+  await expect(editor.headline(page)).toHaveValue('one two three')
+})

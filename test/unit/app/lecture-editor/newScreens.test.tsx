@@ -1,0 +1,105 @@
+import { beforeEach, expect, test, vi } from 'vitest'
+import { readStoredDraft } from '../../../../src/app/lecture/editor/draftStorage.ts'
+import { editDraft, editKeyStep, startDraft, useLectureEditor } from '../../../../src/app/lecture/editor/editorStore.ts'
+import { addStepToDraft, addStopToDraft } from '../../../../src/app/lecture/editor/model/addStop.ts'
+import { moveDraftItem, removeDraftItem } from '../../../../src/app/lecture/editor/model/draftEdits.ts'
+import {
+  createDraftLectureStop,
+  createLectureDraft,
+  draftToLecture,
+  EMPTY_LECTURE,
+} from '../../../../src/app/lecture/editor/model/lectureDraft.ts'
+import { restoreOverlongFields } from '../../../../src/app/lecture/editor/model/longTexts.ts'
+import {
+  NEW_PRACTICE_STOP,
+  NEW_QUESTION_CHOICES,
+  NEW_QUESTION_STOP,
+  NEW_TEXT_STOP,
+} from '../../../../src/app/lecture/editor/model/newScreens.ts'
+import { readLecture } from '../../../../src/loading/readLecture.ts'
+import { PROBLEM_TYPES } from '../../../../src/problems/problemTypes.ts'
+import { idOf, outlineOf, sampleDraft, sampleStop } from './sampleDraft.ts'
+
+const editor = useLectureEditor.getState
+const id = (name: string) => idOf(editor().draft, name)
+const screen = (claim: string, fields = {}) => ({ at: '', claim, check: [], ...fields })
+const TASK = { hints: ['Think.'], solution: { at: 'n=3' } }
+
+/** Reads the stored draft as the editor does after a reload. */
+async function reload() {
+  const { fileText, longTexts } = readStoredDraft(editor().draftId)
+  const problemTypes = PROBLEM_TYPES.map((type) => type.id)
+  const read = await readLecture(fileText, { scenarios: [], pages: ['a/b'], problemTypes, loadKeySteps: vi.fn() })
+  if (read.ok === false) throw new Error(JSON.stringify(read.errors))
+  return restoreOverlongFields(read.lecture, longTexts).sections.flatMap(({ stops }) => stops)
+}
+
+const storedAnswers = async () =>
+  (await reload()).flatMap(({ beats }) => beats.filter(({ answer }) => answer).map(({ claim }) => claim))
+
+beforeEach(() => {
+  localStorage.clear()
+  const stops = [
+    { title: 'ask', text: true as const, beats: [screen('Q', { choices: NEW_QUESTION_CHOICES })] },
+    {
+      title: 'show',
+      page: 'a/b',
+      beats: [screen('A1', { answer: true }), screen('A2', { answer: true }), screen('T', { task: TASK })],
+    },
+  ]
+  startDraft(
+    createLectureDraft({
+      ...EMPTY_LECTURE,
+      sections: [
+        { title: 'S', stops },
+        { title: 'Other', stops: [] },
+      ],
+    }),
+  )
+})
+
+test('each new kind of stop can be stored and read again before the user has filled it in', async () => {
+  for (const stop of [NEW_TEXT_STOP, NEW_QUESTION_STOP, NEW_PRACTICE_STOP]) {
+    editDraft((draft) => addStopToDraft(draft, createDraftLectureStop(stop), id('Other')))
+  }
+  expect((await reload()).slice(2)).toEqual([NEW_TEXT_STOP, NEW_QUESTION_STOP, NEW_PRACTICE_STOP])
+})
+
+test('an answer that is moved away from its question is stored as a plain screen until it is moved back', async () => {
+  const move = (name: string, target: string) =>
+    editDraft((draft) => moveDraftItem(draft, id(name), { id: id(target), side: 'after' }))
+  move('show', 'Other')
+  expect(await storedAnswers()).toEqual([])
+  move('show', 'ask')
+  expect(await storedAnswers()).toEqual(['A1', 'A2'])
+  move('A2', 'T')
+  expect(await storedAnswers()).toEqual(['A1'])
+  editDraft((draft) => removeDraftItem(draft, id('Q')))
+  expect(await storedAnswers()).toEqual([])
+})
+
+test('an edit that leaves a question without a correct choice is refused', async () => {
+  expect(editKeyStep(id('Q'), { choices: NEW_QUESTION_CHOICES.slice(1) })).toBe(false)
+  expect((await reload())[0].beats[0].choices).toEqual(NEW_QUESTION_CHOICES)
+})
+
+test('long texts in the new fields survive a reload, and blank lines are not stored', async () => {
+  const long = 'x'.repeat(2000)
+  const choices = NEW_QUESTION_CHOICES.with(1, { text: long, explanation: `${long}y` })
+  editKeyStep(id('Q'), { choices, body: { paragraph: long, code: long, list: ['', 'short', long, ' '] } })
+  editKeyStep(id('T'), { task: { ...TASK, hints: ['', long] } })
+  const [ask, show] = await reload()
+  expect(ask.beats[0]).toMatchObject({ choices, body: { paragraph: long, code: long, list: ['short', long] } })
+  expect(show.beats[2].task).toEqual({ ...TASK, hints: [long] })
+})
+
+test('the long texts of a draft from the previous release keep their fields', () => {
+  const { sections } = restoreOverlongFields(draftToLecture(sampleDraft()), { 10: 'long' })
+  expect(sections[0].stops[0].beats.map(({ claim }) => claim)).toEqual(['1', 'long', '3'])
+})
+
+test('several key steps of the selected run join its stop in their order', () => {
+  const draft = sampleDraft()
+  const added = createDraftLectureStop(sampleStop('a', '8', '9'))
+  expect(outlineOf(addStepToDraft(draft, added, idOf(draft, '1')))).toBe('A a18923 b4 B C c5')
+})
