@@ -36,13 +36,30 @@ export function findKeyStepErrors({ scenario, page, text, practice, beats = [] }
   })
 }
 
-export function findAnswersWithoutQuestion({ sections }: Pick<LectureFile, 'sections'>): ValidationError[] {
-  return sections.flatMap(({ stops }, i) => {
-    const screens = stops.flatMap(({ beats = [] }, j) =>
-      beats.map((keyStep, k) => ({ ...keyStep, path: `sections[${i}].stops[${j}].beats[${k}].answer` })),
-    )
-    return screens
-      .filter(({ answer }, k) => answer && !screens[k - 1]?.choices && !screens[k - 1]?.answer)
-      .map(({ path }) => ({ path, text: 'an answer must follow a question in the same section' }))
+interface StopWithQuestions {
+  readonly optional?: boolean | undefined
+  readonly beats?: readonly { readonly answer?: boolean | undefined; readonly choices?: unknown }[] | undefined
+}
+
+/** Whether a key step follows a question and any other answers. Optional stops may lie between, as they are skipped. */
+export function isKeyStepAfterQuestion(stops: readonly StopWithQuestions[], stop: number, keyStep: number): boolean {
+  const earlier = stops.slice(0, stop)
+  const inStop = stops[stop]?.beats?.slice(0, keyStep) ?? []
+  return [earlier, earlier.filter(({ optional }) => !optional)].some((shown) => {
+    const screens = [...shown.flatMap(({ beats = [] }) => beats), ...inStop]
+    return screens.findLast(({ answer }) => !answer)?.choices !== undefined
   })
+}
+
+export function findAnswersWithoutQuestion({ sections }: Pick<LectureFile, 'sections'>): ValidationError[] {
+  const text = 'an answer must follow a question in the same section'
+  return sections.flatMap(({ stops }, i) =>
+    stops.flatMap(({ beats = [] }, j) =>
+      beats.flatMap(({ answer }, k) =>
+        answer && !isKeyStepAfterQuestion(stops, j, k)
+          ? [{ path: `sections[${i}].stops[${j}].beats[${k}].answer`, text }]
+          : [],
+      ),
+    ),
+  )
 }

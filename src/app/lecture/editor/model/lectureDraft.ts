@@ -7,6 +7,7 @@ import {
 } from '../../../../engine/lecture/lecture.ts'
 import type { LectureKeyStep } from '../../../../engine/lecture/lectureKeyStep.ts'
 import { idsOfItems } from '../../../../engine/text/collections.ts'
+import { isKeyStepAfterQuestion } from '../../../../loading/lectureKeyStepErrors.ts'
 
 /** Identifies a section, stop or key step in the editor, even after reordering. These ids are not saved in files. */
 export type DraftItemId = number
@@ -74,9 +75,8 @@ export const listOriginalHeadlines = (draft: LectureDraft): string[] =>
 
 /** Whether the screens before a key step allow it to be an answer: a question, and then only answers. */
 export function followsQuestion({ stops }: DraftSection, id: DraftItemId): boolean {
-  const keySteps = stops.flatMap(({ beats }) => beats)
-  const earlier = keySteps.slice(0, idsOfItems(keySteps).indexOf(id))
-  return earlier.findLast(({ answer }) => !answer)?.choices !== undefined
+  const index = stops.findIndex(({ beats }) => idsOfItems(beats).includes(id))
+  return isKeyStepAfterQuestion(stops, index, idsOfItems(stops[index]?.beats ?? []).indexOf(id))
 }
 
 function withoutBlankLines(lines: readonly string[] | undefined): string[] | undefined {
