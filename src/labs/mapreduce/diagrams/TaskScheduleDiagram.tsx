@@ -55,6 +55,7 @@ export function TaskScheduleDiagram({ frame, size }: { frame: World<MapReduceSta
                 `${long} ${index}${suffix}`,
                 `${short} ${index}${suffix}`,
                 `${short[0]}${index}${suffix}`,
+                ...(backup ? ['Backup'] : []),
                 `${short[0]}${index}`,
               ]
               const isRunning = state === 'running'
