@@ -1,5 +1,6 @@
 import { parsePracticeRoute } from '../../../src/app/practice/practiceRoute.ts'
 import { loadLabWithContents } from '../../../src/app/shell/labLoaders.ts'
+import { countNonOptionalLectureStops } from '../../../src/engine/lecture/lecture.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import type { LabWithContents } from '../../../src/labs/lab.ts'
 import { LABS } from '../../../src/labs/registry.ts'
@@ -7,7 +8,7 @@ import { PROBLEM_TYPES } from '../../../src/problems/problemTypes.ts'
 import { findStepByEventHash } from '../../../src/store/url/eventHash.ts'
 import { type ParsedLink, parseLink } from '../../../src/store/url/link.ts'
 import { resolveLink } from '../../../src/store/url/resolveLink.ts'
-import { LECTURE_AND_CHAPTER_IDS } from '../../support/lectures.ts'
+import { LECTURE_AND_CHAPTER_IDS, publicLecture } from '../../support/lectures.ts'
 import { publicScenario, withPublicFiles } from '../../support/scenarios.ts'
 import { checkLabPage } from './labPages.ts'
 import { linksOf } from './links.ts'
@@ -38,6 +39,10 @@ export async function checkAppUrls(page: Page): Promise<string[]> {
 async function checkAppPath(path: string): Promise<readonly string[]> {
   if (path === '/' || LECTURE_AND_CHAPTER_IDS.includes(path.slice(1))) return []
   const [, labId, pageId = '', ...rest] = path.split('/')
+  if (LECTURE_AND_CHAPTER_IDS.includes(labId) && pageId === 'study') {
+    const stopCount = countNonOptionalLectureStops(await publicLecture(labId))
+    return Number(rest[0] ?? 1) <= stopCount ? [] : ['no such stop']
+  }
   if (labId === 'practice') {
     const route = parsePracticeRoute(path.slice('/practice'.length), PROBLEM_TYPES)
     return route.ok ? [] : [route.title]

@@ -99,13 +99,15 @@ interface StudyProgressBarProps {
 /** One group for each section, and one segment for each stop. */
 function StudyProgressBar({ lecture, stops, current }: StudyProgressBarProps) {
   const finished = useOpenLectureProgress()?.finished ?? []
+  // A section with few stops still needs space for its title.
+  const minWidth = `min(88px, ${70 / lecture.sections.length}%)`
   return (
     <ol className={styles.progress}>
       {lecture.sections.map(({ title }, i) => {
         const inSection = stops.filter(({ screen }) => screen.section === i)
         return (
           inSection.length > 0 && (
-            <li key={i} style={{ flexGrow: inSection.length }} data-current={current?.screen.section === i}>
+            <li key={i} style={{ flexGrow: inSection.length, minWidth }} data-current={current?.screen.section === i}>
               <div>
                 {inSection.map((item) => (
                   <button
