@@ -81,7 +81,7 @@ function Gauge({ topic, gauge, row, snapshot }: GaugeProps) {
             {text}
             {suffix}
           </strong>
-          {word} {lineLabel}
+          {word} {lineLabel && <span>{lineLabel}</span>}
         </p>
         <small>{before !== undefined && `was ${formatValue(before)}${unit}`}</small>
       </div>

@@ -5,6 +5,7 @@ import { isMesosLeaderUp } from '../../protocols/mesos/leader.ts'
 import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
 import type { MesosWorld } from '../../protocols/mesos/world.ts'
 import { useNotices } from '../../store/notices.ts'
+import { useLectureTask } from '../../store/presentedStop.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { mainView } from '../../store/view.ts'
 import { ActionForm } from '../../ui/controls/ActionForm.tsx'
@@ -22,7 +23,7 @@ import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../ui/stage/ActionBar.tsx'
 import { openOfferAnswerEditor } from './answer/draft.ts'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
-import { getMesosAgentsAndFrameworks } from './model/participants.ts'
+import { findUserControlledFramework, getMesosAgentsAndFrameworks } from './model/participants.ts'
 import { useMesosRun } from './typedRun.ts'
 
 /** The suggested names for frameworks that the user adds. */
@@ -75,8 +76,13 @@ function OfferAnswerButtons({ world }: { world: MesosWorld }) {
 /** The actions that the user can perform on the cluster at any step. The buttons that answer an offer come first. */
 export function MesosActionBar() {
   const opened = useMesosRun()
+  const isTask = useLectureTask() !== undefined
   if (opened === undefined) return null
   const world = opened.frame
+  const answerButtons = <OfferAnswerButtons world={world} />
+  // A task in which the student is a framework's scheduler needs no other action.
+  if (isTask && findUserControlledFramework(world) !== undefined)
+    return <ActionBar primaryActions={answerButtons}>{null}</ActionBar>
   const { agents, frameworks } = getMesosAgentsAndFrameworks(world)
   const live = frameworks.filter((name) => isNodeUp(world, name))
   const names = namesOfItems(agents)
@@ -109,7 +115,7 @@ export function MesosActionBar() {
     </>
   )
   return (
-    <ActionBar primaryActions={<OfferAnswerButtons world={world} />}>
+    <ActionBar primaryActions={answerButtons}>
       {live.length > 0 && (
         <ActionForm
           label="Submit tasks"

@@ -1,6 +1,7 @@
 import { sort } from 'd3-array'
 import { formatTotalResources } from '../../../narration/mesos/phrases.ts'
 import { formatResources, NO_RESOURCES, resourcesEqual } from '../../../protocols/mesos/resources.ts'
+import { useLectureTask } from '../../../store/presentedStop.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import {
@@ -26,6 +27,8 @@ export function OfferAnswerSummary({ answer, draft, labelOf }: OfferAnswerEditor
   const left = [...getUnusedOfferedResources(answer, places)]
   const preview = previewPlacementOfDraggedTask(answer, draft)
   const times = sort(new Set([0, answer.refuse_s, 60]))
+  // A lecture's task is about placing tasks, so it keeps the default time.
+  const isTask = useLectureTask() !== undefined
   return (
     <div className={styles.stub}>
       <h2>Your answer</h2>
@@ -55,19 +58,21 @@ export function OfferAnswerSummary({ answer, draft, labelOf }: OfferAnswerEditor
           )}
         </tbody>
       </table>
-      <fieldset className={styles.refuse}>
-        <legend>Block these resources for</legend>
-        {times.map((seconds) => (
-          <button
-            key={seconds}
-            type="button"
-            aria-pressed={refuse_s === seconds}
-            onClick={() => editUnsentOfferAnswer({ refuse_s: seconds })}
-          >
-            {seconds === 60 ? '1 min' : `${seconds} s`}
-          </button>
-        ))}
-      </fieldset>
+      {!isTask && (
+        <fieldset className={styles.refuse}>
+          <legend>Block these resources for</legend>
+          {times.map((seconds) => (
+            <button
+              key={seconds}
+              type="button"
+              aria-pressed={refuse_s === seconds}
+              onClick={() => editUnsentOfferAnswer({ refuse_s: seconds })}
+            >
+              {seconds === 60 ? '1 min' : `${seconds} s`}
+            </button>
+          ))}
+        </fieldset>
+      )}
       <Button
         weight="solid"
         data-send=""

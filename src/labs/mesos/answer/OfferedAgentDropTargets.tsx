@@ -4,6 +4,7 @@ import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { formatResources, NO_RESOURCES } from '../../../protocols/mesos/resources.ts'
 import type { MesosWorld } from '../../../protocols/mesos/world.ts'
 import { padRect } from '../../../scene/graphics/geometry.ts'
+import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { useMeasuredSize } from '../../../ui/hooks/useElementSize.ts'
 import { MesosAgentCard } from '../components/MesosAgentCard.tsx'
@@ -38,6 +39,7 @@ interface OfferedAgentsProps extends OfferAnswerEditorPartProps {
 /** Draws the offered agents as they would look if the answer were sent now. Each agent is a drop target for tasks. */
 export function OfferedAgentDropTargets({ world, answer, draft, zoom, onPlace, onScale }: OfferedAgentsProps) {
   const [box, size] = useMeasuredSize()
+  const showsExecutors = useView((view) => view.toggles.executors !== false)
   const { offered, framework } = answer
   const names = [...offered.keys()]
   const total = (agent: string) => leadingMasterState(world).agents[agent]?.total ?? NO_RESOURCES
@@ -63,7 +65,7 @@ export function OfferedAgentDropTargets({ world, answer, draft, zoom, onPlace, o
       .map((task) => ({ ...getWaitingTask(answer, task), framework, task, attempt: 0 }))
     const contents = buildAgentContents(world, name, identities, tasks, unused.get(name) ?? NO_RESOURCES)
     const agent = { ...contents, name, place, status: 'member', active: name === over, file: files.get(name) } as const
-    return <MesosAgentCard key={name} agent={agent} />
+    return <MesosAgentCard key={name} agent={showsExecutors ? agent : { ...agent, executors: undefined }} />
   })
   return (
     <div className={styles.offer}>

@@ -46,5 +46,9 @@ export const mesosDesignUrlCodec = createUrlCodecFromFields<MesosDesignUrlState>
     parse: (text) => (/^\d+$/.test(text) && Number(text) <= MESOS_DESIGN_TIME_SLIDER_MAX_s ? Number(text) : undefined),
   },
   load: urlChoiceField(SCHEDULER_WORKLOAD_NAMES, 'bursts'),
-  mpi: urlChoiceField(NEW_FRAMEWORK_STAGES, 'absent'),
+  // Only one figure uses this field, so the URLs of the others leave it out.
+  mpi: {
+    ...urlChoiceField(NEW_FRAMEWORK_STAGES, 'absent'),
+    format: (stage) => (stage === 'absent' ? undefined : stage),
+  },
 })

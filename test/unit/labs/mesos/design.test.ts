@@ -100,6 +100,11 @@ test('every figure has a thumbnail with shapes and without text', { tags: ['slow
   }
 })
 
+test('a link names the stage of MPI only after MPI has arrived', () => {
+  expect(mesosDesignUrlCodec.formatWith({ figure: 'scale' })).toBe('figure=scale&time=15&load=bursts')
+  expect(mesosDesignUrlCodec.read(mesosDesignUrlCodec.formatWith({ mpi: 'arrived' })).mpi).toBe('arrived')
+})
+
 test('invalid settings in a link are reported and replaced by the defaults', () => {
   const { state, errors } = mesosDesignUrlCodec.parse('figure=constructor&time=91&load=none')
   expect(state).toEqual(mesosDesignUrlCodec.defaults)

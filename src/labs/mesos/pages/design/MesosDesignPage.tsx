@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import { MESOS_DESIGN_TIME_SLIDER_MAX_s, mesosDesignUrlCodec } from '../../../../page-models/mesos/design/urlState.ts'
 import { mapRecordValues } from '../../../../protocols/collections.ts'
+import { useLectureTask } from '../../../../store/presentedStop.ts'
 import { BREAKPOINTS } from '../../../../ui/breakpoints.ts'
 import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
@@ -17,14 +18,15 @@ import { DESIGN_PANEL_SIZE } from './panel.tsx'
 const FIGURE_TITLES = mapRecordValues(MESOS_DESIGN_FIGURES_BY_NAME, ({ title }) => title)
 const MPI_STAGE_LABELS = { absent: 'Not in the cluster', arrived: 'Just arrived', supported: 'Supported' }
 
-const VIEW_BOX = `0 0 ${DESIGN_PANEL_SIZE.width} ${DESIGN_PANEL_SIZE.height}`
-
 /** Shows the arguments for sharing a cluster through resource offers, one figure at a time (CS162 slides 49 to 58). */
 export function MesosDesignPage(props: LabPageProps) {
   const [state, set] = usePageState(props, mesosDesignUrlCodec)
   const isPhone = useMediaQuery(BREAKPOINTS.phone)
+  // A task is about one figure, so the student cannot choose another.
+  const isTask = useLectureTask() !== undefined
   const { title, setting, build } = MESOS_DESIGN_FIGURES_BY_NAME[state.figure]
-  const { sentence, panels, table } = useMemo(() => build(state), [build, state])
+  const { sentence, panels, phoneHeights, table } = useMemo(() => build(state, isPhone), [build, state, isPhone])
+  const heights = isPhone ? phoneHeights : undefined
   return (
     <CalculatorPage
       title="The design of Mesos"
@@ -38,7 +40,11 @@ export function MesosDesignPage(props: LabPageProps) {
           data-flows={isPhone || undefined}
         >
           {panels.map((panel, i) => (
-            <svg key={i} viewBox={VIEW_BOX} aria-hidden="true">
+            <svg
+              key={i}
+              viewBox={`0 0 ${DESIGN_PANEL_SIZE.width} ${heights?.[i] ?? DESIGN_PANEL_SIZE.height}`}
+              aria-hidden="true"
+            >
               {panel}
             </svg>
           ))}
@@ -47,12 +53,14 @@ export function MesosDesignPage(props: LabPageProps) {
       table={<DataTable caption={title} {...table} />}
       tools={
         <div className={styles.tools} data-aside>
-          <LabeledSelect
-            label="Figure"
-            options={FIGURE_TITLES}
-            value={state.figure}
-            onChange={(figure) => set({ figure })}
-          />
+          {!isTask && (
+            <LabeledSelect
+              label="Figure"
+              options={FIGURE_TITLES}
+              value={state.figure}
+              onChange={(figure) => set({ figure })}
+            />
+          )}
           {setting === 'load' && (
             <LabeledSelect
               label="Workload"

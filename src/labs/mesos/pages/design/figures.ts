@@ -16,20 +16,28 @@ interface FigureEntry {
   readonly title: string
   /** The setting that the user can change in this figure. */
   readonly setting?: 'time' | 'load' | 'mpi'
-  build(state: MesosDesignUrlState): MesosDesignFigure
+  build(state: MesosDesignUrlState, isPhone?: boolean): MesosDesignFigure
 }
 
 /** The figures in the order of the page's menu. */
 export const MESOS_DESIGN_FIGURES_BY_NAME: Readonly<Record<MesosDesignFigureName, FigureEntry>> = {
   jobs: { title: 'Frameworks, jobs and tasks', build: () => buildJobsAndExecutorsFigure(false) },
   executors: { title: 'Executors', build: () => buildJobsAndExecutorsFigure(true) },
-  demand: { title: 'Tasks to place', setting: 'time', build: ({ now_s }) => buildQueueFigure('demand', now_s) },
+  demand: {
+    title: 'Tasks to place',
+    setting: 'time',
+    build: ({ now_s }, isPhone) => buildQueueFigure('demand', now_s, isPhone),
+  },
   queues: {
     title: 'Waiting tasks, partitioned',
     setting: 'time',
-    build: ({ now_s }) => buildQueueFigure('queues', now_s),
+    build: ({ now_s }, isPhone) => buildQueueFigure('queues', now_s, isPhone),
   },
-  pool: { title: 'Waiting tasks, shared', setting: 'time', build: ({ now_s }) => buildQueueFigure('pool', now_s) },
+  pool: {
+    title: 'Waiting tasks, shared',
+    setting: 'time',
+    build: ({ now_s }, isPhone) => buildQueueFigure('pool', now_s, isPhone),
+  },
   partition: {
     title: 'Static partitioning',
     setting: 'time',

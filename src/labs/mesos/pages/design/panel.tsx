@@ -13,6 +13,8 @@ export interface MesosDesignFigure {
   /** Text between asterisks is highlighted. */
   readonly sentence: string
   readonly panels: readonly [ReactNode, ReactNode]
+  /** The heights that the panels need on a phone, if they are lower than usual. */
+  readonly phoneHeights?: readonly [number, number]
   readonly table: { readonly titles: readonly string[]; readonly rows: readonly (readonly (string | number)[])[] }
 }
 

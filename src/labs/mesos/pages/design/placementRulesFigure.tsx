@@ -3,6 +3,7 @@ import { listPlacementRules } from '../../../../page-models/mesos/design/schedul
 import type { NewFrameworkStage } from '../../../../page-models/mesos/design/urlState.ts'
 import styles from './MesosDesignPage.module.css'
 import {
+  DESIGN_PANEL_SIZE,
   type MesosDesignFigure,
   PANEL_NODE_SIZE,
   PanelArrow,
@@ -31,6 +32,7 @@ export function buildPlacementRulesFigure(mpi: NewFrameworkStage, now_s: number)
       <FrameworksPanel key="frameworks" rules={rules} />,
       <SchedulerPanel key="scheduler" rules={rules} now_s={now_s} />,
     ],
+    phoneHeights: [topOfRow(rules.length), DESIGN_PANEL_SIZE.height],
     table: {
       titles: ['Framework', 'Placement rule', 'In the global scheduler'],
       rows: rules.map(({ name, rule, isSupported }) => [name, rule, isSupported ? 'Yes' : 'No']),

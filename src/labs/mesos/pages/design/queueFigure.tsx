@@ -3,7 +3,7 @@ import { formatCount } from '../../../../engine/text/plural.ts'
 import { getPartitionsAt, getTwoFrameworkRun } from '../../../../page-models/mesos/design/partitionModel.ts'
 import { getFillOfExampleFramework } from '../../model/frameworkStyle.ts'
 import styles from './MesosDesignPage.module.css'
-import { type MesosDesignFigure, PanelHeading, PanelNode, PanelText } from './panel.tsx'
+import { type MesosDesignFigure, PANEL_NODE_SIZE, PanelHeading, PanelNode, PanelText } from './panel.tsx'
 
 /** `demand` shows the tasks before they are placed, `queues` in static partitions, and `pool` in a shared cluster. */
 type QueueView = 'demand' | 'queues' | 'pool'
@@ -13,13 +13,21 @@ const FRAMEWORK_PURPOSES: Readonly<Record<string, string>> = {
   Hadoop: 'A framework that processes large files',
   Pregel: 'A framework that analyzes graphs',
 }
-const [TASKS_PER_ROW, TASK_PITCH] = [14, 42]
+
+/** A phone stacks the two panels, so they must be low enough to stay visible above a question. */
+const LAYOUTS = {
+  wide: { count: { x: 2, y: 104 }, queueTop: 126, tasksPerRow: 14, nodeTop: 286, margin: 20 },
+  phone: { count: { x: 330, y: 16 }, queueTop: 36, tasksPerRow: 20, nodeTop: 104, margin: 6 },
+} as const
+const PANEL_WIDTH = 582
 
 /** Shows each framework's waiting tasks above its half of the cluster, at one time. */
-export function buildQueueFigure(view: QueueView, now_s: number): MesosDesignFigure {
+export function buildQueueFigure(view: QueueView, now_s: number, isPhone = false): MesosDesignFigure {
   const placed = getPartitionsAt(getTwoFrameworkRun('Pregel', view === 'pool' ? 'mesos' : 'static'), now_s)
   const partitions = view === 'demand' ? placed.map(withoutPlacement) : placed
-  const [first, second] = partitions.map((partition) => <QueuePanel key={partition.name} {...partition} view={view} />)
+  const [first, second] = partitions.map((partition) => (
+    <QueuePanel key={partition.name} {...partition} view={view} isPhone={isPhone} />
+  ))
   const [waiting, idle] = [sum(partitions, ({ waiting }) => waiting), sum(partitions, ({ idle }) => idle)]
   const status = `*${formatCount(waiting, 'task waits', 'tasks wait')}* and ${formatCount(idle, 'CPU is', 'CPUs are')} idle`
   const sentences = {
@@ -27,9 +35,11 @@ export function buildQueueFigure(view: QueueView, now_s: number): MesosDesignFig
     queues: `Each framework may use only its own machines. At ${now_s} s, ${status}.`,
     pool: `Each framework may use any machine. At ${now_s} s, ${status}.`,
   }
+  const phoneHeight = LAYOUTS.phone.nodeTop + PANEL_NODE_SIZE + LAYOUTS.phone.margin
   return {
     sentence: sentences[view],
     panels: [first, second],
+    phoneHeights: [phoneHeight, phoneHeight],
     table: {
       titles: ['Framework', 'Tasks', 'Waiting tasks'],
       rows: partitions.map(({ name, tasks, waiting }) => [name, tasks, waiting]),
@@ -44,32 +54,51 @@ const withoutPlacement = (partition: Partition): Partition => ({
   nodes: partition.nodes.map((node) => ({ ...node, tasks: [] })),
 })
 
-function QueuePanel({ name, waiting, nodes, cpus, idle, view }: Partition & { view: QueueView }) {
+function QueuePanel({
+  name,
+  waiting,
+  nodes,
+  cpus,
+  idle,
+  view,
+  isPhone,
+}: Partition & { view: QueueView; isPhone: boolean }) {
+  const { count, queueTop, tasksPerRow, nodeTop, margin } = LAYOUTS[isPhone ? 'phone' : 'wide']
+  const pitch = PANEL_WIDTH / tasksPerRow
   return (
     <>
-      <PanelHeading title={name} subtitle={FRAMEWORK_PURPOSES[name] ?? ''} />
-      <PanelText x={2} y={104} variant="strong">
+      <PanelHeading title={name} subtitle={isPhone ? '' : (FRAMEWORK_PURPOSES[name] ?? '')} />
+      <PanelText {...count} variant="strong">
         {view === 'demand' ? `${formatCount(waiting, 'task')} to run` : formatCount(waiting, 'waiting task')}
       </PanelText>
       {range(waiting).map((task) => (
         <rect
           key={task}
-          x={2 + (task % TASKS_PER_ROW) * TASK_PITCH}
-          y={126 + Math.floor(task / TASKS_PER_ROW) * TASK_PITCH}
-          width={36}
-          height={36}
+          x={2 + (task % tasksPerRow) * pitch}
+          y={queueTop + Math.floor(task / tasksPerRow) * pitch}
+          width={pitch - 5}
+          height={pitch - 5}
           rx={5}
           fill={getFillOfExampleFramework(name)}
         />
       ))}
-      {view !== 'pool' && <rect className={styles.inner} x={2} y={266} width={582} height={174} rx={16} />}
+      {view !== 'pool' && (
+        <rect
+          className={styles.inner}
+          x={2}
+          y={nodeTop - margin}
+          width={PANEL_WIDTH}
+          height={PANEL_NODE_SIZE + 2 * margin}
+          rx={16}
+        />
+      )}
       {nodes.map(({ name: node, tasks }, i) => (
-        <PanelNode key={node} x={22 + i * 150} y={286} tasks={tasks} />
+        <PanelNode key={node} x={22 + i * 150} y={nodeTop} tasks={tasks} />
       ))}
-      <PanelText x={330} y={336} variant="strong">
+      <PanelText x={330} y={nodeTop + 50} variant="strong">
         {view === 'pool' ? `${nodes.length} shared machines` : `${name}’s ${nodes.length} machines`}
       </PanelText>
-      <PanelText x={330} y={370}>
+      <PanelText x={330} y={nodeTop + 84}>
         {view === 'demand' ? `${cpus} CPUs` : `${idle} of ${cpus} CPUs idle`}
       </PanelText>
     </>
