@@ -17,8 +17,10 @@ interface PresentedStop {
   readonly topic: string | undefined
   /** The key steps, if the lecture is showing a page such as a calculator. Undefined if it is showing a run. */
   readonly page: PresentedPageKeySteps | undefined
-  /** The key step on screen, if it sets a task. Its headline and View options stay while the student changes the run. */
+  /** The key step on screen, if it sets a task. Its headline stays while the student changes the run. */
   readonly task: LectureKeyStep | undefined
+  /** The View options of the screen, if they must outlast the student's changes, as in self-study mode or a task. */
+  readonly fixedToggles: LectureKeyStep['show']
   /** Whether a question or a task is shown beside the run or page. */
   readonly hasActivity: boolean
   /** Whether the page is in self-study mode, which hides the controls that the lecture has not asked for. */
@@ -30,6 +32,7 @@ export const useCurrentLectureStopStore = create<PresentedStop>()(() => ({
   topic: undefined,
   page: undefined,
   task: undefined,
+  fixedToggles: undefined,
   hasActivity: false,
   isStudying: false,
 }))

@@ -73,13 +73,13 @@ for (const [device, viewport] of Object.entries({
       await challenge.messageBetween(panel, 'alice', replica).click()
       await common.dropItem(page).click()
     }
-    await drop('N1')
+    await drop('N2')
     await expect(panel).toContainText(dropTask.task.goals[1].misses[0].says)
     await expect(task.metGoals(panel)).toHaveCount(1)
     await expectNoViolations(page, 'a missed goal')
     await task.tryAgain(panel).click()
     await expect(task.metGoals(panel)).toHaveCount(0)
-    await drop('N3')
+    await drop('N1')
     await expect(task.solved(panel)).toHaveText(dropTask.task.success)
     await expect(study.footer(page)).toBeInViewport({ ratio: 1 })
 
@@ -100,9 +100,10 @@ test('a stop opens in the lab with all controls, and leads back to the chapter',
 
 const PIXEL =
   'data:image/png;base64,iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg=='
+const MARKUP = '<img src=x>'
 const TEXT = {
   claim: 'A text screen',
-  body: { list: ['<img src=x> stays *text*'], code: 'a < b', image: { src: PIXEL, alt: 'One pixel' } },
+  body: { list: [`${MARKUP} stays *text*`], code: 'a < b', image: { src: PIXEL, alt: 'One pixel' } },
 }
 const CHOICES = [
   { text: 'Node 44', explanation: 'Node 44 learns last.' },
@@ -137,7 +138,7 @@ test('a presented question goes through two votes, and shows both histograms onl
   await lecture.start(page).click()
   await expectScreen(page, 'Joining')
   await page.keyboard.press('ArrowRight')
-  await expect(page.locator('main li').first()).toHaveText('<img src=x> stays text')
+  await expect(page.locator('main li').first()).toHaveText(TEXT.body.list[0].replaceAll('*', ''))
   await expect(page.locator('main img')).toHaveAttribute('alt', 'One pixel')
   await page.keyboard.press('ArrowRight')
   await expectScreen(page, 'Which node changes first?')
@@ -168,7 +169,7 @@ test('an export has the text, the image and the choices, and the answer in its n
   await exporting.openButton(page).click()
   const html = String((await downloadExport(page, exporting.htmlFile)).content)
   for (const part of ['a &lt; b', PIXEL, 'Node 44', CHOICES[0].explanation]) expect(html).toContain(part)
-  expect(html).not.toContain('<img src=x>')
+  expect(html).not.toContain(MARKUP)
 })
 
 test('any lecture can be studied alone, without its title screens', async ({ page }) => {

@@ -6,7 +6,7 @@ import {
   rewindRunToShowMessageInFlight,
 } from '../../store/player/keyStepDisplay.ts'
 import { useSteppingMode, useTargetKeyStep } from '../../store/player/player.ts'
-import { useLectureTask } from '../../store/presentedStop.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { deriveReadOnlyStore } from '../../store/runStore.ts'
 import { SessionStoreContext, useLoadedRun, useSessionStore } from '../../store/session/session.ts'
 import { useViewStore, ViewStoreContext } from '../../store/view.ts'
@@ -25,7 +25,7 @@ function useDisplayedKeyStep(): KeyStepWithStepNumber | undefined {
 export function KeyStepTogglesProvider({ children }: { children: ReactNode }) {
   const userView = useViewStore()
   const displayed = useDisplayedKeyStep()?.definition
-  const show = (useLectureTask() ?? displayed)?.show
+  const show = useCurrentLectureStopStore((stop) => stop.fixedToggles) ?? displayed?.show
   const view = useMemo(
     () => (show ? deriveReadOnlyStore(userView, (state) => applyViewTogglesOfKeyStep(state, show)) : userView),
     [userView, show],

@@ -2,6 +2,7 @@ import { useRef } from 'react'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { layOutQuorumPair } from '../layout/pairShapes.ts'
 import { getIntactReplicasInOverlap, type WriteAndReadQuorumPair } from '../pages/explore/quorumPair.ts'
+import type { QuorumPairNames } from '../sliders/worstCase.ts'
 import { QuorumFigure } from './QuorumFigure.tsx'
 import styles from './QuorumPairFigure.module.css'
 
@@ -12,6 +13,7 @@ interface QuorumPairFigureProps {
   description: string
   /** The name of the read quorum in the figure. */
   readTitle?: string
+  names?: QuorumPairNames | undefined
   className?: string
 }
 
@@ -21,6 +23,7 @@ export function QuorumPairFigure({
   pair,
   description,
   readTitle = 'Read quorum',
+  names,
   className = '',
   ...attributes
 }: QuorumPairFigureProps) {
@@ -31,7 +34,7 @@ export function QuorumPairFigure({
     <div ref={box} className={`${styles.box} ${className}`} {...attributes}>
       {size && size.width > 0 && (
         <svg {...size} role="img" aria-label={description} data-worst-case={result}>
-          <QuorumFigure shapes={layOutQuorumPair(n, pair, readTitle, size)} zoom={1} />
+          <QuorumFigure shapes={layOutQuorumPair(n, pair, readTitle, size, names)} zoom={1} />
         </svg>
       )}
     </div>

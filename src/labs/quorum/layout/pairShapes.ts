@@ -7,11 +7,7 @@ import {
   replicasInBothQuorums,
   type WriteAndReadQuorumPair,
 } from '../pages/explore/quorumPair.ts'
-import {
-  QUORUM_SLIDER_DEMO_KEY as KEY,
-  QUORUM_SLIDER_DEMO_NEW_VALUE as NEW_VALUE,
-  QUORUM_SLIDER_DEMO_OLD_VALUE as OLD_VALUE,
-} from '../sliders/worstCase.ts'
+import { SLIDER_DEMO_NAMES } from '../sliders/worstCase.ts'
 import { fitClientCard } from './clientShapes.ts'
 import { routeBetweenCardAndReplica } from './messagePath.ts'
 import type { PastMessageArrowShape } from './pastMessages.ts'
@@ -20,9 +16,15 @@ import { fitReplica, SHARED_REPLICA_STATUSES } from './replicaShapes.ts'
 import { type ClientCardBounds, layOutQuorumStage } from './stageLayout.ts'
 
 /** Returns the shapes of a completed write and a later read with the given quorums. No run is needed. */
-export function layOutQuorumPair(n: number, pair: WriteAndReadQuorumPair, readTitle: string, size: ElementSize) {
+export function layOutQuorumPair(
+  n: number,
+  pair: WriteAndReadQuorumPair,
+  readTitle: string,
+  size: ElementSize,
+  { key, oldValue, newValue, ...names } = SLIDER_DEMO_NAMES,
+) {
   const order = range(n).map(replicaIndexToName)
-  const clients = { writers: ['1. Writer'], readers: ['2. Reader'], asked: pair.read.map(replicaIndexToName) }
+  const clients = { writers: [names.writer], readers: [names.reader], asked: pair.read.map(replicaIndexToName) }
   const layout = layOutQuorumStage(
     { ...clients, replicas: order, order, hasNotes: false, sides: [], isPartitioned: false },
     size,
@@ -31,15 +33,15 @@ export function layOutQuorumPair(n: number, pair: WriteAndReadQuorumPair, readTi
   const membersOf = ({ kind }: ClientCardBounds) => pair[kind].map(replicaIndexToName)
   const intact = getIntactReplicasInOverlap(pair)
   const hasOnlyLostReplicas = pair.read.every((i) => pair.lost.includes(i))
-  const result = intact.length > 0 ? `${NEW_VALUE} (fresh)` : `${hasOnlyLostReplicas ? 'NIL' : OLD_VALUE} (stale)`
+  const result = intact.length > 0 ? `${newValue} (fresh)` : `${hasOnlyLostReplicas ? 'NIL' : oldValue} (stale)`
 
   function describeReplica(i: number): Parameters<typeof fitReplica>[1] {
     if (pair.lost.includes(i))
       return { look: 'nil', values: [], statuses: ['lost its disk', 'lost'], statusTone: 'failed' }
     if (intact.includes(i))
-      return { look: 'value', values: [NEW_VALUE], statuses: SHARED_REPLICA_STATUSES, statusTone: 'shared' }
-    if (pair.write.includes(i)) return { look: 'value', values: [NEW_VALUE], statuses: ['new value', 'new'] }
-    return { look: 'value', values: [OLD_VALUE], statuses: ['old value', 'old'], isOutdated: true }
+      return { look: 'value', values: [newValue], statuses: SHARED_REPLICA_STATUSES, statusTone: 'shared' }
+    if (pair.write.includes(i)) return { look: 'value', values: [newValue], statuses: ['new value', 'new'] }
+    return { look: 'value', values: [oldValue], statuses: ['old value', 'old'], isOutdated: true }
   }
 
   return {
@@ -59,9 +61,9 @@ export function layOutQuorumPair(n: number, pair: WriteAndReadQuorumPair, readTi
     overlaps: layOutQuorumOverlaps(replicasInBothQuorums(pair).map(replicaIndexToName), layout),
     replicas: order.map((name, i) => fitReplica(name, describeReplica(i), layout)),
     cards: [
-      fitClientCard(writer, { calls: [`put(${KEY}, ${NEW_VALUE})`], statuses: ['→ ok'], tone: 'plain' }),
+      fitClientCard(writer, { calls: [`put(${key}, ${newValue})`], statuses: ['→ ok'], tone: 'plain' }),
       fitClientCard(reader, {
-        calls: [`get(${KEY})`],
+        calls: [`get(${key})`],
         statuses: [`→ ${result}`],
         tone: intact.length > 0 ? 'plain' : 'failed',
         active: true,

@@ -6,7 +6,7 @@ import { MAX_LIVE_REPLICAS } from '../../../page-models/live/topics/quorum.ts'
 import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
 import { lectureKeyStepsOf } from '../../../store/player/lectureKeySteps.ts'
 import { useIsStudying } from '../../../store/presentedStop.ts'
-import { useIsPresenting } from '../../../store/view.ts'
+import { useIsPresenting, useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { Narration } from '../../../ui/narration/Narration.tsx'
 import { LargeSlider } from '../../../ui/page/LargeSlider.tsx'
@@ -18,7 +18,7 @@ import { QuorumSizeConsequencesPanel } from './QuorumSizeConsequencesPanel.tsx'
 import styles from './QuorumSliderScreen.module.css'
 import { playWorstCaseQuorumRun, rerunWorstCaseWithQuorumSizes } from './sliderRun.ts'
 import { describeLeastQuorumOverlapFigure, formatLeastQuorumOverlapHeadline } from './sliderText.ts'
-import { findLeastOverlappingQuorums } from './worstCase.ts'
+import { findLeastOverlappingQuorums, SHOPPING_CART_NAMES } from './worstCase.ts'
 
 const SLIDERS = [
   ['n', 'replicas of each key'],
@@ -46,6 +46,7 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
   const opened = useQuorumRun()
   const presenting = useIsPresenting()
   const isStudying = useIsStudying()
+  const names = useView(({ toggles }) => (toggles.cart ? SHOPPING_CART_NAMES : undefined))
   const [showsDetails, setShowsDetails] = useState(false)
   if (opened === undefined) return null
   const sizes = opened.scenario.config
@@ -68,7 +69,8 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
             data-arrangement="sliders"
             n={sizes.n}
             pair={findLeastOverlappingQuorums(sizes)}
-            description={describeLeastQuorumOverlapFigure(sizes)}
+            description={describeLeastQuorumOverlapFigure(sizes, names)}
+            names={names}
             readTitle="Worst-case read quorum"
           />
           <div className={styles.controls}>

@@ -4,7 +4,7 @@ import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/war
 import { changedValueInSentence, say, wrongValueInSentence } from '../../../narration/sentence.ts'
 import { binomialCoefficient } from '../../../protocols/quorum/combinatorics.ts'
 import { formatReplicaNamesByIndex } from '../pages/explore/quorumPair.ts'
-import { findLeastOverlappingQuorums, findSizesWithOppositeOverlapResult } from './worstCase.ts'
+import { findLeastOverlappingQuorums, findSizesWithOppositeOverlapResult, SLIDER_DEMO_NAMES } from './worstCase.ts'
 
 export function formatLeastQuorumOverlapHeadline(sizes: ReplicaCountAndQuorumSizes): Sentence {
   const { n, w, r } = sizes
@@ -59,8 +59,9 @@ export const describeWhetherWriteQuorumsOverlap = (sizes: ReplicaCountAndQuorumS
     : 'Two write quorums need not overlap, so both sides of a network partition may accept writes.'
 
 /** Describes the figure for screen readers. */
-export function describeLeastQuorumOverlapFigure(sizes: ReplicaCountAndQuorumSizes): string {
-  const { write, read, overlap, isStale, result } = findLeastOverlappingQuorums(sizes)
+export function describeLeastQuorumOverlapFigure(sizes: ReplicaCountAndQuorumSizes, names = SLIDER_DEMO_NAMES): string {
+  const { write, read, overlap, isStale } = findLeastOverlappingQuorums(sizes)
+  const result = isStale ? names.oldValue : names.newValue
   const outcome = isStale ? 'They do not overlap' : `They overlap in ${formatReplicaNamesByIndex(overlap)}`
   return `${formatCount(sizes.n, 'replica')}. The write quorum is ${formatReplicaNamesByIndex(write)}. The worst-case read quorum is ${formatReplicaNamesByIndex(read)}. ${outcome}, so the read returns ${result}.`
 }

@@ -5,6 +5,25 @@ export const QUORUM_SLIDER_DEMO_KEY = 'k14'
 export const QUORUM_SLIDER_DEMO_OLD_VALUE = 'v1'
 export const QUORUM_SLIDER_DEMO_NEW_VALUE = 'v2'
 
+export type QuorumPairNames = Readonly<Record<'writer' | 'reader' | 'key' | 'oldValue' | 'newValue', string>>
+
+export const SLIDER_DEMO_NAMES: QuorumPairNames = {
+  writer: '1. Writer',
+  reader: '2. Reader',
+  key: QUORUM_SLIDER_DEMO_KEY,
+  oldValue: QUORUM_SLIDER_DEMO_OLD_VALUE,
+  newValue: QUORUM_SLIDER_DEMO_NEW_VALUE,
+}
+
+/** The names in the Quorums chapter. A key step selects them with `"show": { "cart": true }`. */
+export const SHOPPING_CART_NAMES: QuorumPairNames = {
+  writer: 'alice',
+  reader: 'bob',
+  key: 'cart',
+  oldValue: 'book',
+  newValue: 'pen',
+}
+
 /** Returns the write quorum and the read quorum that share the fewest replicas. Replicas are indices from 0. */
 export function findLeastOverlappingQuorums(sizes: ReplicaCountAndQuorumSizes) {
   const pair = quorumPairWithLeastOverlap({ ...sizes, lost: 0 })
