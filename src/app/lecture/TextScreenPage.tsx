@@ -1,3 +1,4 @@
+import type { CSSProperties } from 'react'
 import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
 import type { TextScreenBody } from '../../engine/lecture/lectureKeyStep.ts'
 import { HEADLINE_HIGHLIGHT_MARKUP_REGEX, parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
@@ -56,7 +57,7 @@ function Body({ body: { paragraph, list, code, image } }: { body: TextScreenBody
         </div>
       )}
       {code && (
-        <pre>
+        <pre style={{ '--lines': code.split('\n').length } as CSSProperties}>
           {/* An export draws each text node without its indentation, so each line gets its own element. */}
           {code.split('\n').map((line, i) => (
             <code key={i}>{line || ' '}</code>
