@@ -64,5 +64,7 @@ test('a new leader commits a write of an earlier term only through an entry of i
   const { run } = changeLesson('raft-request')
   const sent = run.recording.steps.find(({ node, input }) => node === 'S1' && input?.kind === 'request').index
   const { conclusion, result } = changeLesson('raft-request', { actions: [crash('S1', sent)] })
-  expect(conclusion).toContain(`leader ${String(result.leader)} had it in its log and stored a later entry of its own term`)
+  expect(conclusion).toContain(
+    `leader ${String(result.leader)} had it in its log and stored a later entry of its own term`,
+  )
 })
