@@ -184,3 +184,31 @@ test('any lecture can be studied alone, without its title screens', async ({ pag
   await study.next(study.footer(page)).click()
   await expect(study.result(page, 2, 2)).toBeVisible()
 })
+
+test('an attempt adds no history entry, and the chapter does not take over another run of its lab', async ({
+  page,
+}) => {
+  await open(page, '#/')
+  await open(page, '#/chapter-quorums/study/6')
+  await showSolution(page)
+  await study.next(study.footer(page)).click()
+  await expectPosition(page, '7.0')
+  await page.goBack()
+  await expect(page).toHaveURL(/#\/$/)
+  await open(page, '#/chapter-quorums/study/7')
+  await open(page, '#/quorum/quorum-sliders')
+  await page.getByRole('slider').first().fill('4')
+  await expect(page).toHaveURL(/~/)
+  await expect(study.footer(page)).toBeHidden()
+})
+
+test('after the last stop, studying continues at the first stop that was skipped', async ({ page }) => {
+  await openLectureFile(page, OWN)
+  const overview = new URL(page.url()).hash
+  await open(page, `${overview}/study/2`)
+  await question.choices(page).last().click()
+  await study.next(study.footer(page)).click()
+  await expect(study.result(page, 1, 2)).toBeVisible()
+  await open(page, `${overview}/study`)
+  await expectPosition(page, '1.0')
+})

@@ -27,7 +27,7 @@ export interface ScenarioMenuProps {
 /** The content of the scenario picker. It starts with the lessons of the current topic. */
 export function ScenarioMenu({ lab, topic, current, isRun }: ScenarioMenuProps) {
   const thumbnails = useThumbnails()
-  useEffect(studyProgressStore.syncWithOtherTabs, [])
+  useEffect(() => studyProgressStore.syncWithOtherTabs(), [])
   return (
     <AppMenuContent className={`${menu.menu} ${styles.gallery}`}>
       <DropdownMenu.RadioGroup className={styles.sections} value={current ?? ''}>

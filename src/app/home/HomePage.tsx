@@ -23,8 +23,8 @@ const findOutlines = (titles: readonly { id: string }[]) =>
 
 /** The home page: what to study next, then the chapters, the lectures, practice, and all other content. */
 export function HomePage() {
-  useEffect(studyProgressStore.syncWithOtherTabs, [])
-  useEffect(practiceProgressStore.syncWithOtherTabs, [])
+  useEffect(() => studyProgressStore.syncWithOtherTabs(), [])
+  useEffect(() => practiceProgressStore.syncWithOtherTabs(), [])
   const study = useStudyProgress()
   const practice = usePracticeProgress()
   const hasProgress = [study.lectures, study.lessons, practice.answers].some(({ length }) => length > 0)

@@ -1,4 +1,9 @@
-import { findLectureStudyProgress, formatStopKey, type StudyProgress } from '../progress/studyProgress.ts'
+import {
+  findLectureStudyProgress,
+  findStopToContinue,
+  formatStopKey,
+  type StudyProgress,
+} from '../progress/studyProgress.ts'
 import type { LectureOutline } from './thumbnailData.ts'
 
 /** How far the student has come in a built-in lecture or chapter. */
@@ -24,12 +29,12 @@ export function computeLectureStudyStatus(lecture: LectureOutline, progress: Stu
         return { key, title: stop.title, section: section.title, isFinished: stored?.finished.includes(key) ?? false }
       }),
   )
-  const firstUnfinished = stops.findIndex(({ isFinished }) => !isFinished)
-  const lastOpened = stops.findIndex(({ key }) => key === stored?.current)
-  const action = stored === undefined ? 'Start' : firstUnfinished < 0 ? 'Review' : 'Continue'
-  // The stop that was open last is missing if its author has renamed it.
-  const current = action !== 'Continue' ? 0 : lastOpened < 0 ? firstUnfinished : lastOpened
-  const isStoredStop = action === 'Start' || (action === 'Continue' && lastOpened >= 0)
+  const action = stored === undefined ? 'Start' : stops.every(({ isFinished }) => isFinished) ? 'Review' : 'Continue'
+  const current = findStopToContinue(
+    stops.map(({ key }) => key),
+    stored,
+  )
+  const isStoredStop = action === 'Start' || (action === 'Continue' && stops[current]?.key === stored?.current)
   const url = `#/${lecture.id}/study${isStoredStop ? '' : `/${current + 1}`}`
   return { lecture, stops, current, action, url, recency: stored ? progress.lectures.indexOf(stored) : -1 }
 }

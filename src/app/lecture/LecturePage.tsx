@@ -38,7 +38,7 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
   }
   const openStop = (section: number, stop: number) => {
     const index = stops.findIndex(({ screen }) => screen.section === section && screen.stop === stop)
-    if ((isChapter || progress) && index >= 0) study(index + 1)
+    if (isChapter && index >= 0) study(index + 1)
     else openLectureAt(lecture, { section, stop, keyStep: 0 })
   }
   useTimelineKeyboardShortcuts({

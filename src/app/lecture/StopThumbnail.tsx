@@ -36,14 +36,20 @@ export function LectureStopThumbnail({ stop }: { stop: LectureStop }) {
   return <DrawnThumbnail scenario={scenario} page={page} at={beats[beats.length >> 1]?.at ?? ''} />
 }
 
+/** A lecture can have 200 stops, so they are simulated one at a time. */
+let thumbnailQueue: Promise<unknown> = Promise.resolve()
+
 /** The build draws only the stops of the built-in lectures. Any other stop is run and drawn here. */
 function DrawnThumbnail({ scenario, page, at }: FigureOfLectureStop) {
   const [drawing, setDrawing] = useState<ReactNode>()
   useEffect(() => {
     const controller = new AbortController()
     const { signal } = controller
-    void import('./preview/drawStopThumbnail.tsx')
-      .then(({ drawLectureStopThumbnail }) => drawLectureStopThumbnail({ scenario, page, at }, signal))
+    thumbnailQueue = thumbnailQueue
+      .then(() => import('./preview/drawStopThumbnail.tsx'))
+      .then(
+        ({ drawLectureStopThumbnail }) => !signal.aborted && drawLectureStopThumbnail({ scenario, page, at }, signal),
+      )
       // A stop that cannot run gets the icon. The reason is reported when the stop is opened.
       .catch(() => undefined)
       .then((drawn) => signal.aborted || setDrawing(drawn))

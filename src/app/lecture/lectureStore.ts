@@ -57,7 +57,7 @@ export function isInLecture(): boolean {
 
 /** Whether the app shows the current section, run or page of a lecture. The lecturer may have changed it. */
 export function isLectureScreenShown(): boolean {
-  const { lecture, screen, isActive } = useLecture.getState()
+  const { lecture, screen, isActive, isStudying } = useLecture.getState()
   if (!isActive || lecture === undefined || screen === undefined) return false
   const { page } = mainView.getState()
   const stop = findLectureStopOfScreen(lecture, screen)
@@ -67,6 +67,9 @@ export function isLectureScreenShown(): boolean {
   if (page !== undefined) return page.kind === 'lab' && `${page.lab}/${page.id}` === stop.page
   const opened = getRunOfMainSession()
   if (opened === undefined || stop.scenario === undefined) return false
+  // An edit keeps the title of the stop's own scenario. Self-study mode must not take over another run of the same lab.
+  if (isStudying && typeof stop.scenario === 'object' && stop.scenario.basedOn === undefined)
+    return opened.scenario.title === stop.scenario.title && opened.source.builtIn === undefined
   return typeof stop.scenario === 'string'
     ? builtInScenarioNameOf(opened) === stop.scenario
     : opened.source.builtIn === undefined && opened.scenario.lab === stop.scenario.lab

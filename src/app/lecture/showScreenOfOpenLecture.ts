@@ -32,14 +32,14 @@ let latestRequestId = 0
  * if the screen cannot be shown. The lecture can then still go on to the next screen.
  */
 export async function showScreenOfOpenLecture(screen: LectureScreen): Promise<string | undefined> {
-  const { id, lecture } = useLecture.getState()
+  const { id, lecture, isStudying } = useLecture.getState()
   if (lecture === undefined) return undefined
   const requestId = ++latestRequestId
   const stop = findLectureStopOfScreen(lecture, screen)
   const keyStep = findKeyStepOfScreen(lecture, screen)
   let problem: string | undefined
   // The Back button must be able to return to a run that the lecturer has changed.
-  if (isRunPageOpen() && mainSession.getState().undoHistory.position > 0) addHistoryEntry()
+  if (!isStudying && isRunPageOpen() && mainSession.getState().undoHistory.position > 0) addHistoryEntry()
   stopPlayback()
   useNotices.getState().clearStepNotices()
   useLecture.setState({ screen, isActive: true, isLoading: true })

@@ -61,6 +61,9 @@ function onViewChange({ page, presenting }: ViewState, before: ViewState): void 
   if (presenting !== before.presenting) {
     saveLecturePosition()
     publishScreen()
+    const { screen, isStudying } = useLecture.getState()
+    // Self-study mode has no title screens.
+    if (!presenting && isStudying && page?.kind === 'section' && screen?.stop === undefined) stepToAdjacentScreen(1)
   }
   if (page === before.page) return
   const { screen, isLoading } = useLecture.getState()

@@ -7,7 +7,7 @@ import { finishAnimations } from '../shell/dom.ts'
  * A screen counts as drawn once its elements have not changed for this long. A lab page needs a longer wait than a run,
  * because it pauses between parts of its computation.
  */
-const QUIET_ms = { run: 60, page: 300 } as const
+const QUIET_ms = { run: 60, page: 300, live: 2_000 } as const
 /** A page that never stops changing must not block an export. */
 const MAX_WAIT_ms = 30_000
 const POLL_INTERVAL_ms = 30
@@ -22,13 +22,16 @@ export async function waitUntilScreenIsDrawn(isWanted: () => boolean): Promise<v
   else if (page.kind === 'lab') await (await PAGE_RESULTS_CALCULATOR_LOADERS[`${page.lab}/${page.id}`]?.())?.(page.rest)
   await document.fonts.ready
   const start_ms = performance.now()
-  const quiet_ms = page?.kind === 'lab' ? QUIET_ms.page : QUIET_ms.run
+  const isLive = page?.kind === 'lab' && page.id.endsWith('live')
+  const quiet_ms = isLive ? QUIET_ms.live : page?.kind === 'lab' ? QUIET_ms.page : QUIET_ms.run
   let lastChange_ms = start_ms
   let lastMarkup: string | undefined
   while (isWanted() && performance.now() - start_ms < MAX_WAIT_ms) {
     await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_ms))
     finishAnimations()
-    const markup = [...document.querySelectorAll('main[data-ready]')].find((main) => main.checkVisibility())?.outerHTML
+    const main = [...document.querySelectorAll('main[data-ready]')].find((element) => element.checkVisibility())
+    // A live system never stands still, so it only has to run for a while.
+    const markup = isLive ? main?.querySelector('[data-live-node]')?.tagName : main?.outerHTML
     if (markup === undefined || markup !== lastMarkup || isComputing()) lastChange_ms = performance.now()
     else if (performance.now() - lastChange_ms >= quiet_ms) return
     lastMarkup = markup

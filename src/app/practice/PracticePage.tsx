@@ -28,7 +28,7 @@ export function PracticePage({ rest }: { rest: string }) {
   const loaded = useLoadedProblem(route.type, seed)
   const presenting = useIsPresenting()
   const isStudying = useIsStudying()
-  useEffect(practiceProgressStore.syncWithOtherTabs, [])
+  useEffect(() => practiceProgressStore.syncWithOtherTabs(), [])
   useEffect(() => {
     if (route.ok && route.seed === undefined) continuePractice(route.type)
   }, [route])

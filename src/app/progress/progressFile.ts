@@ -15,6 +15,7 @@ import {
 } from './studyProgress.ts'
 
 const SCHEMA_VERSION = 'clusterscope-progress/1'
+const MAX_IMPORTED_ITEMS = 1_000
 export const MAX_PROGRESS_FILE_SIZE = 2_000_000
 
 const allProgressSchema = v.object({ study: studyProgressSchema, practice: practiceProgressSchema })
@@ -54,7 +55,13 @@ export function importProgress(text: string): readonly string[] {
     return formatErrorLines(errorsFromSchemaIssues([issue]))
   }
   const { study, practice } = parsed.output
-  if (isStudyProgressTooLarge(mergeStudyProgress(study, studyProgressStore.read())))
+  // Merging is slow for a file that repeats an ID, so the number of items is checked first.
+  const itemCount = study.lectures.length + practice.types.length + practice.answers.length
+  if (
+    itemCount > MAX_IMPORTED_ITEMS ||
+    isStudyProgressTooLarge(study) ||
+    isStudyProgressTooLarge(mergeStudyProgress(study, studyProgressStore.read()))
+  )
     return ['The file has more progress than the browser can store.']
   addProgress(parsed.output)
   const stops = formatCount(study.lectures.flatMap(({ finished }) => finished).length, 'finished stop')

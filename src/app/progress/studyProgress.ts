@@ -36,9 +36,24 @@ export const studyProgressStore = createProgressStore('progress', (stored): Stud
 
 export const useStudyProgress = studyProgressStore.useProgress
 
+type Titled = { readonly title: string }
+
 /** A stop is identified by its titles, so that progress survives when an author adds or reorders stops. */
-export const formatStopKey = (section: { readonly title: string }, stop: { readonly title: string }): string =>
-  `${section.title}/${stop.title}`
+export function formatStopKey(section: Titled & { readonly stops: readonly Titled[] }, stop: Titled): string {
+  const repetition = section.stops.filter(({ title }) => title === stop.title).indexOf(stop)
+  return `${section.title}/${stop.title}${repetition > 0 ? `/${repetition + 1}` : ''}`
+}
+
+/**
+ * Returns the index of the stop at which the student continues: the stop that was open last, or else the first
+ * unfinished stop. After the last stop, this leads back to any stop that was skipped.
+ */
+export function findStopToContinue(keys: readonly string[], progress: LectureStudyProgress | undefined): number {
+  const { current = '', finished = [] } = progress ?? {}
+  const firstUnfinished = keys.findIndex((key) => !finished.includes(key))
+  const lastOpened = current === keys.at(-1) && finished.includes(current) ? -1 : keys.indexOf(current)
+  return firstUnfinished < 0 ? 0 : lastOpened < 0 ? firstUnfinished : lastOpened
+}
 
 export const findLectureStudyProgress = ({ lectures }: StudyProgress, id: string): LectureStudyProgress | undefined =>
   findById(lectures, id)

@@ -1,5 +1,6 @@
 import type { Lab } from '../../labs/lab.ts'
 import { usePlayer } from '../../store/player/player.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { getRunOfMainSession, mainSession } from '../../store/session/session.ts'
 import { isRunPageOpen, mainView } from '../../store/view.ts'
@@ -60,7 +61,9 @@ export class UrlSync {
       writer.flush()
       writer.syncedRun = opened
       const isFirst = before === undefined && writer.writtenPath !== HOME_PATH
-      writer.write(isFirst || writer.isStillEditing() ? 'replace' : 'push', opened)
+      // A chapter is one history entry, because an earlier attempt would not fit the screen that is shown by then.
+      const { isStudying } = useCurrentLectureStopStore.getState()
+      writer.write(isFirst || isStudying || writer.isStillEditing() ? 'replace' : 'push', opened)
     } else {
       writer.syncedRun = opened
       // Write the URL again when the recording ends. The finished run may have more key steps, and the key steps

@@ -95,4 +95,6 @@ export function TaskPanel(props: TaskPanelProps) {
   )
 }
 
-const scrollIntoView = (hint: HTMLElement | null): void => void hint?.scrollIntoView({ block: 'nearest' })
+function scrollIntoView(hint: HTMLElement | null): void {
+  hint?.scrollIntoView({ block: 'nearest' })
+}

@@ -15,7 +15,9 @@ export function ActivityPanel() {
   const panel = useRef<HTMLElement>(null)
   // On a phone, the page scrolls together with the panel, and each new screen starts with its figure.
   // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever the screen changes
-  useEffect(() => void panel.current?.parentElement?.scrollTo(0, 0), [screen])
+  useEffect(() => {
+    panel.current?.parentElement?.scrollTo(0, 0)
+  }, [screen])
   return (
     <aside
       ref={panel}

@@ -6,14 +6,20 @@ import { stepThroughLecture } from '../lectureStore.ts'
 import { recordStudiedAnswer, useOpenLectureProgress } from '../study/recordStudy.ts'
 import { PresentedQuestion } from './PresentedQuestion.tsx'
 import styles from './QuestionPanel.module.css'
-import { getQuestionState, type LectureQuestion, updateQuestionState, useQuestionStates } from './questionState.ts'
+import {
+  formatQuestionKey,
+  getQuestionState,
+  type LectureQuestion,
+  updateQuestionState,
+  useQuestionStates,
+} from './questionState.ts'
 
 /** The choices of a question. A student answers it directly, and a class goes through peer instruction. */
 export function QuestionPanel({ question }: { question: LectureQuestion }) {
   return useIsPresenting() ? (
     <PresentedQuestion question={question} />
   ) : (
-    <StudiedQuestion key={question.claim} question={question} />
+    <StudiedQuestion key={formatQuestionKey(question)} question={question} />
   )
 }
 

@@ -44,14 +44,16 @@ export interface QuestionState {
 
 const UNANSWERED: QuestionState = { phase: 0, votes: [{}, {}] }
 
-/** The states of the open lecture's questions, by headline. */
+/** The states of the open lecture's questions, by their headline and choices. */
 export const useQuestionStates = create<Readonly<Record<string, QuestionState>>>()(() => ({}))
 
-export const getQuestionState = ({ claim }: LectureQuestion, states = useQuestionStates.getState()): QuestionState =>
-  (Object.hasOwn(states, claim) && states[claim]) || UNANSWERED
+export const formatQuestionKey = ({ claim, choices }: LectureQuestion): string => JSON.stringify([claim, choices])
+
+export const getQuestionState = (question: LectureQuestion, states = useQuestionStates.getState()): QuestionState =>
+  states[formatQuestionKey(question)] ?? UNANSWERED
 
 export function updateQuestionState(question: LectureQuestion, change: Partial<QuestionState>): void {
-  useQuestionStates.setState({ [question.claim]: { ...getQuestionState(question), ...change } })
+  useQuestionStates.setState({ [formatQuestionKey(question)]: { ...getQuestionState(question), ...change } })
 }
 
 /** One count that the lecturer has typed. */

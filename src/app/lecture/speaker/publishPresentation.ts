@@ -150,7 +150,7 @@ function getPresentationState(): PresentationState {
     title,
     ahead: undefined,
     cursor,
-    keySteps: keySteps.map(({ body: _, ...definition }, step) => ({ step, definition })),
+    keySteps: keySteps.map(({ claim, question, notes }, step) => ({ step, definition: { claim, question, notes } })),
     claim: pageKeyStep ? parseKeyStepHeadline(pageKeyStep.claim, run?.frame.addresses ?? []) : state.claim,
     isChanged: pageKeyStep === undefined && (state.isChanged || page?.kind === 'lab'),
     position: { id, screen, next: findAdjacentScreen(lecture, screen, 1) },

@@ -1,5 +1,6 @@
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
-import { findLectureStudyProgress, useStudyProgress } from '../../progress/studyProgress.ts'
+import { findLectureStudyProgress, findStopToContinue, useStudyProgress } from '../../progress/studyProgress.ts'
+import { useQuestionStates } from '../activity/questionState.ts'
 import { copyLectureLink } from '../lectureLink.ts'
 import { findLectureStopOfScreen, useLecture } from '../lectureStore.ts'
 import { showScreenOfOpenLecture } from '../showScreenOfOpenLecture.ts'
@@ -7,20 +8,19 @@ import { formatStudyProgressId } from './recordStudy.ts'
 import { listStudyStops } from './studyStops.ts'
 
 /**
- * Opens a lecture in self-study mode. Returns false if it has no such stop.
+ * Opens a lecture in self-study mode. Does nothing if it has no such stop.
  *
  * @param stopNumber counts from 1. By default, the student continues at the stop that was open last.
  */
-export async function studyLecture(id: string, lecture: LectureDocument, stopNumber?: number): Promise<boolean> {
+export async function studyLecture(id: string, lecture: LectureDocument, stopNumber?: number): Promise<void> {
   const stops = listStudyStops(lecture)
   const progress = findLectureStudyProgress(useStudyProgress.getState(), formatStudyProgressId(id, lecture.title))
-  const isAllFinished = stops.every(({ key }) => progress?.finished.includes(key))
-  const last = stops.find(({ key }) => key === progress?.current && !isAllFinished)
-  const start = stopNumber === undefined ? (last ?? stops[0]) : stops[stopNumber - 1]
-  if (start === undefined) return false
+  const keys = stops.map(({ key }) => key)
+  const start = stops[stopNumber === undefined ? findStopToContinue(keys, progress) : stopNumber - 1]
+  if (start === undefined) return
+  useQuestionStates.setState({}, true)
   useLecture.setState({ id, lecture, isStudying: true })
   await showScreenOfOpenLecture(start.screen)
-  return true
 }
 
 export function copyLinkToStudiedStop(): void {

@@ -161,7 +161,8 @@ describe('the home page', () => {
 
   test('suggests the last unfinished chapter, and then the first new chapter', () => {
     const finished = studied('a', 'S/3', ['S/1', 'S/2', 'S/3'])
-    const suggest = (...lectures) => chooseLectureToStudy([...'abcd'].map((id) => statusOf(id, ...lectures))).lecture.id
+    const suggest = (...lectures) =>
+      chooseLectureToStudy(['a', 'b', 'c', 'd'].map((id) => statusOf(id, ...lectures))).lecture.id
     expect(suggest(studied('c', 'S/1'), studied('d', 'S/1'), finished)).toBe('d')
     expect(suggest(finished)).toBe('b')
   })

@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react'
+import { useState } from 'react'
 import { LECTURE_SCREEN_LIMITS } from '../../../../engine/lecture/keyStepSchema.ts'
 import type { LectureTask, TaskGoal } from '../../../../engine/lecture/lectureKeyStep.ts'
 import type { RunResultCheck } from '../../../../engine/scenario/scenario.ts'
@@ -29,7 +29,7 @@ export function TaskFields({ keyStep, task, analysis }: Props) {
   const { goals = [] } = task
   const { result, proposedChecks = [] } = analysis?.keySteps.get(keyStep.at) ?? {}
   const outcome = analysis?.finalResult ?? result
-  const values = useMemo(() => listCheckableValues(outcome ?? {}), [outcome])
+  const values = listCheckableValues(outcome ?? {})
   // An event belongs to one step, so it cannot be a goal.
   const candidates = [...keyStep.check, ...proposedChecks, ...values].filter(({ path }) => !path.startsWith('event.'))
   const offered = indexItemsBy(candidates, ({ path }) => path)

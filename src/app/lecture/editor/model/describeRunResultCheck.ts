@@ -17,7 +17,7 @@ function toWords(name: string): string {
 export function formatValueOfKeyStepCheck(value: unknown): string {
   if (value === null) return 'none'
   if (Array.isArray(value)) return value.length === 0 ? 'none' : value.map(formatValueOfKeyStepCheck).join(', ')
-  return typeof value === 'object' ? 'a group of values' : String(value)
+  return typeof value === 'object' ? 'a group of values' : String(value as string | number | boolean)
 }
 
 /** Reads a value that the user has typed. `sample` is a value of the same field, and tells which type is meant. */
