@@ -209,6 +209,8 @@ test('after the last stop, studying continues at the first stop that was skipped
   await question.choices(page).last().click()
   await study.next(study.footer(page)).click()
   await expect(study.result(page, 1, 2)).toBeVisible()
+  await page.goBack()
+  await expectPosition(page, '2.0')
   await open(page, `${overview}/study`)
   await expectPosition(page, '1.0')
 })

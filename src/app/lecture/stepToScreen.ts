@@ -9,11 +9,11 @@ import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
 import { isRunPageOpen, mainView } from '../../store/view.ts'
-import { navigateToPath } from '../routing/openPath.ts'
 import { findQuestionOfScreen, stepThroughPoll } from './activity/questionState.ts'
 import { findAdjacentScreen, findKeyStepOfScreen, findScreenOutsideCurrentStop } from './lectureScreens.ts'
 import { isRunFollowingLectureKeySteps, LECTURE_END_TITLE, useLecture } from './lectureStore.ts'
 import { findStepOfKeyStep, showScreenOfOpenLecture } from './showScreenOfOpenLecture.ts'
+import { openOverviewOfStudiedLecture } from './study/leaveStudy.ts'
 
 /** Goes to the next (1), previous (-1) or current (0) screen of the lecture. This implements `stepThroughLecture`. */
 export function stepToAdjacentScreen(direction: -1 | 0 | 1 | 'replay'): void {
@@ -35,7 +35,7 @@ export function stepToAdjacentScreen(direction: -1 | 0 | 1 | 'replay'): void {
   if (isStudying && target !== undefined && target.stop === undefined)
     target = findAdjacentScreen(lecture, target, direction)
   if (target === undefined) {
-    if (direction > 0 && isStudying) navigateToPath(`/${useLecture.getState().id}`)
+    if (direction > 0 && isStudying) openOverviewOfStudiedLecture()
     else if (direction > 0)
       showInfoNotice(LECTURE_END_TITLE, [], { ...NOTICE_UNTIL_STEP_CHANGES, isBesideTopicLine: true })
     return

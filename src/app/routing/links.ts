@@ -56,6 +56,12 @@ export function addHistoryEntry(): void {
   if (sync !== undefined) history.pushState(null, '', location.href)
 }
 
+/** Makes the Back button return to `path` instead of the current view, after the next navigation. */
+export function replaceCurrentHistoryEntry(path: string): void {
+  sync?.writer.cancelScheduledWrite()
+  sync?.writer.replace(path)
+}
+
 /** Saves the state of a lab page in the URL without adding a history entry. */
 export function savePageStateInUrl(lab: string, id: string, rest: string): void {
   sync?.writer.savePageState(lab, id, rest)

@@ -1,14 +1,14 @@
 import { List } from 'lucide-react'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { navigateToPath } from '../../routing/openPath.ts'
 import { useLecture } from '../lectureStore.ts'
+import { openOverviewOfStudiedLecture } from './leaveStudy.ts'
 import styles from './StudyFooter.module.css'
 
 /** The title of the lecture that is being studied. It opens the list of stops. */
 export function StudiedLectureTitle() {
-  const { id, lecture } = useLecture()
+  const { lecture } = useLecture()
   return (
-    <Button weight="quiet" className={styles.title} title="Show all stops" onClick={() => navigateToPath(`/${id}`)}>
+    <Button weight="quiet" className={styles.title} title="Show all stops" onClick={openOverviewOfStudiedLecture}>
       <span>{lecture?.title}</span>
       <List size={16} />
     </Button>

@@ -1,17 +1,16 @@
 import { ArrowRight, ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react'
 import { useEffect } from 'react'
 import type { LectureDocument, LectureScreen } from '../../../engine/lecture/lecture.ts'
-import { showInfoNotice } from '../../../store/notices.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { IconButton } from '../../../ui/controls/IconButton.tsx'
 import transport from '../../../ui/timeline/controls/PlaybackControls.module.css'
 import { usePracticeProgress } from '../../practice/practiceStore.ts'
 import { runStepKey } from '../../presenter/PresenterFooter.tsx'
-import { navigateToPath } from '../../routing/openPath.ts'
 import { findAdjacentScreen, findKeyStepOfScreen } from '../lectureScreens.ts'
-import { findLectureStopOfScreen, leaveLecture, useLecture } from '../lectureStore.ts'
+import { findLectureStopOfScreen, useLecture } from '../lectureStore.ts'
 import { showScreenOfOpenLecture } from '../showScreenOfOpenLecture.ts'
+import { openStudiedStopInLab } from './leaveStudy.ts'
 import { recordCurrentStop, useOpenLectureProgress, useSolvedTask } from './recordStudy.ts'
 import styles from './StudyFooter.module.css'
 import { estimateStudyMinutes, isLiveSystemStop, listStudyStops, type StudyStop } from './studyStops.ts'
@@ -82,7 +81,7 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
       </p>
       <StudyProgressBar lecture={lecture} stops={stops} current={stops[index]} />
       <p className={styles.remaining}>About {estimateStudyMinutes(stops.slice(index))} min left</p>
-      <Button weight="quiet" className={styles.lab} disabled={stop?.text} onClick={() => openInLab(index + 1)}>
+      <Button weight="quiet" className={styles.lab} disabled={stop?.text} onClick={openStudiedStopInLab}>
         Open in the lab
         <ArrowRight size={15} />
       </Button>
@@ -129,15 +128,4 @@ function StudyProgressBar({ lecture, stops, current }: StudyProgressBarProps) {
       })}
     </ol>
   )
-}
-
-/** Leaves the lecture, so that the run or page on screen gets all its controls. The Back button returns to the stop. */
-function openInLab(stopNumber: number): void {
-  const path = `/${useLecture.getState().id}/study/${stopNumber}`
-  const { href } = location
-  history.replaceState(null, '', `#${path}`)
-  history.pushState(null, '', href)
-  leaveLecture()
-  const action = { label: 'Back to the chapter', run: () => navigateToPath(path) }
-  showInfoNotice('You can now use every control', [], { action, isPersistent: true, clearsOnNavigation: true })
 }

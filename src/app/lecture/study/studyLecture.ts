@@ -1,8 +1,7 @@
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { findLectureStudyProgress, findStopToContinue, useStudyProgress } from '../../progress/studyProgress.ts'
 import { useQuestionStates } from '../activity/questionState.ts'
-import { copyLectureLink } from '../lectureLink.ts'
-import { findLectureStopOfScreen, useLecture } from '../lectureStore.ts'
+import { useLecture } from '../lectureStore.ts'
 import { showScreenOfOpenLecture } from '../showScreenOfOpenLecture.ts'
 import { formatStudyProgressId } from './recordStudy.ts'
 import { listStudyStops } from './studyStops.ts'
@@ -21,12 +20,4 @@ export async function studyLecture(id: string, lecture: LectureDocument, stopNum
   useQuestionStates.setState({}, true)
   useLecture.setState({ id, lecture, isStudying: true })
   await showScreenOfOpenLecture(start.screen)
-}
-
-export function copyLinkToStudiedStop(): void {
-  const { lecture, screen } = useLecture.getState()
-  if (lecture === undefined || screen === undefined) return
-  const stop = findLectureStopOfScreen(lecture, screen)
-  const stopNumber = listStudyStops(lecture).findIndex((other) => other.stop === stop) + 1
-  copyLectureLink(lecture, `/study/${stopNumber}`)
 }

@@ -32,7 +32,7 @@ test('tasks that run on one worker at the same time get different slots', () => 
     bars
       .filter(({ isMap }) => isMap)
       .map(({ slot }) => slot)
-      .sort(),
+      .sort((a, b) => a - b),
   ).toEqual([0, 0, 1, 1])
 })
 
