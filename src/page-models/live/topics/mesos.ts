@@ -78,7 +78,7 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
     {
       name: 'hadoopShare',
       label: 'Dominant shares',
-      lineLabel: 'for Hadoop',
+      lineLabel: 'CPU, Hadoop',
       unit: '%',
       axis: [0, 100],
       isHigherBetter: true,
@@ -88,7 +88,7 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
       fell: 'Hadoop’s share is smaller',
       companion: {
         name: 'sparkShare',
-        lineLabel: 'for Spark',
+        lineLabel: 'memory, Spark',
         isHigherBetter: true,
         measure: (window) => window.percent('Spark'),
         minChange: 8,

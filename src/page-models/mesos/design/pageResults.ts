@@ -1,16 +1,18 @@
 import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
 import type { SchedulerRunResult } from '../../../experiments/mesos/runScheduler.ts'
 import { getSchedulerWorkloadByName } from '../../../experiments/mesos/schedulerWorkloads.ts'
+import { computeGranularityPageResults } from '../schedulers/pageResults.ts'
 import { getSchedulerRunResult } from '../schedulers/runs.ts'
 import { countFrameworkComparisonsPerRound } from './allocationCost.ts'
 import { EXAMPLE_HADOOP_JOBS, placeExampleJobs } from './frameworkModel.ts'
+import { replayManualOffers } from './manualOffers.ts'
 import { getPartitionsAt, getTwoFrameworkRun, getTwoFrameworkStatusAt } from './partitionModel.ts'
 import { ALL_SCHEDULING_INPUTS, listPlacementRules, MESOS_MASTER_SCHEDULING_INPUTS } from './schedulerInputs.ts'
 import { mesosDesignUrlCodec } from './urlState.ts'
 
 /** Returns the results that the chosen figure of the page “The design of Mesos” shows. */
 export async function computeMesosDesignPageResults(urlState: string): Promise<RunResultSnapshot> {
-  const { figure, now_s, load, mpi } = mesosDesignUrlCodec.read(urlState)
+  const { figure, now_s, load, mpi, offers } = mesosDesignUrlCodec.read(urlState)
   const partition = (...args: Parameters<typeof getTwoFrameworkRun>) => {
     const run = getTwoFrameworkRun(...args)
     const { makespan_s, utilization } = run
@@ -38,6 +40,12 @@ export async function computeMesosDesignPageResults(urlState: string): Promise<R
       return { static: partition('MPI', 'static'), mesos: partition('MPI', 'mesos') }
     case 'scale':
       return { costs: countFrameworkComparisonsPerRound() }
+    case 'master':
+      return replayManualOffers(offers)
+    case 'task-length':
+      return computeGranularityPageResults('')
+    case 'own-rules':
+      return { rules: listPlacementRules('supported') }
     case 'rules':
       return { rules: listPlacementRules(mpi) }
     case 'global':

@@ -18,6 +18,9 @@ const MESOS_DESIGN_FIGURES = [
   'two-level',
   'offers-vs-global',
   'offers-vs-static',
+  'own-rules',
+  'master',
+  'task-length',
 ] as const
 export type MesosDesignFigureName = (typeof MESOS_DESIGN_FIGURES)[number]
 
@@ -36,6 +39,8 @@ export interface MesosDesignUrlState {
   readonly load: SchedulerWorkloadName
   /** The stage of MPI in the figure of the placement rules. */
   readonly mpi: NewFrameworkStage
+  /** The initials of the frameworks to which the user has made offers. */
+  readonly offers: string
 }
 
 export const mesosDesignUrlCodec = createUrlCodecFromFields<MesosDesignUrlState>({
@@ -50,5 +55,10 @@ export const mesosDesignUrlCodec = createUrlCodecFromFields<MesosDesignUrlState>
   mpi: {
     ...urlChoiceField(NEW_FRAMEWORK_STAGES, 'absent'),
     format: (stage) => (stage === 'absent' ? undefined : stage),
+  },
+  offers: {
+    default: '',
+    parse: (text) => (/^[HM]{0,12}$/.test(text) ? text : undefined),
+    format: (text) => text || undefined,
   },
 })

@@ -110,3 +110,19 @@ test('invalid settings in a link are reported and replaced by the defaults', () 
   expect(state).toEqual(mesosDesignUrlCodec.defaults)
   expect(errors).toHaveLength(3)
 })
+
+test.each([
+  { offers: 'HMHHMH', wronglyServed: null, isFull: true },
+  { offers: 'MHHHMH', wronglyServed: null, isFull: true },
+  { offers: 'HMHM', wronglyServed: 'MPI', isFull: false },
+  // Hadoop holds fewer CPUs than MPI before the last offer, but it has the larger dominant share.
+  { offers: 'HMHHH', wronglyServed: 'Hadoop', isFull: false },
+])('the offers $offers are compared with DRF', async ({ offers, ...expected }) => {
+  expect(await computeMesosDesignPageResults(`figure=master&offers=${offers}`)).toMatchObject(expected)
+})
+
+test('an offer starts no task that does not fit', async () => {
+  expect(await computeMesosDesignPageResults('figure=master&offers=MMMMH')).toMatchObject({
+    frameworks: [{ held: { cpus: 0 } }, { held: { cpus: 12 } }],
+  })
+})

@@ -33,10 +33,15 @@ export const DominantShareDiagram = memo(function DominantShareDiagram({
     : master.status === 'down'
       ? ['crashed']
       : ['makes offers', 'offers']
+  const isRowEmpty = brackets.length === 0 && queues.length > 0 && master.status !== 'down'
   return (
     <g data-dominant-shares="" data-equal={isEqual}>
       {agent && <NodeCaption node={agent} box={captions.agent} />}
-      <NodeCaption node={master} box={captions.master} titles={masterTitles} notes={masterNotes} />
+      <NodeCaption
+        node={master}
+        box={captions.master}
+        {...(isRowEmpty ? {} : { titles: masterTitles, notes: masterNotes })}
+      />
       {brackets.map((row) => (
         <ShareBracket key={row.framework.name} row={row} diagram={diagram} />
       ))}

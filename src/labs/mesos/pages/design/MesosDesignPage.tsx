@@ -1,8 +1,10 @@
 import { useMemo } from 'react'
+import { replayManualOffers } from '../../../../page-models/mesos/design/manualOffers.ts'
 import { MESOS_DESIGN_TIME_SLIDER_MAX_s, mesosDesignUrlCodec } from '../../../../page-models/mesos/design/urlState.ts'
 import { mapRecordValues } from '../../../../protocols/collections.ts'
 import { useLectureTask } from '../../../../store/presentedStop.ts'
 import { BREAKPOINTS } from '../../../../ui/breakpoints.ts'
+import { Button } from '../../../../ui/controls/Button.tsx'
 import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
 import { useMediaQuery } from '../../../../ui/hooks/useMediaQuery.ts'
@@ -71,6 +73,16 @@ export function MesosDesignPage(props: LabPageProps) {
           )}
           {setting === 'mpi' && (
             <LabeledSelect label="MPI" options={MPI_STAGE_LABELS} value={state.mpi} onChange={(mpi) => set({ mpi })} />
+          )}
+          {setting === 'offers' && (
+            <>
+              {replayManualOffers(state.offers).frameworks.map(({ name, fits }) => (
+                <Button key={name} disabled={!fits} onClick={() => set({ offers: state.offers + name[0] })}>
+                  Offer to {name}
+                </Button>
+              ))}
+              {!isTask && <Button onClick={() => set({ offers: '' })}>Start over</Button>}
+            </>
           )}
           {setting === 'time' && (
             <div className={styles.time}>

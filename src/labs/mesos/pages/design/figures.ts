@@ -1,6 +1,7 @@
 import type { MesosDesignFigureName, MesosDesignUrlState } from '../../../../page-models/mesos/design/urlState.ts'
 import { buildAllocationCostFigure } from './allocationCostFigure.tsx'
 import { buildJobsAndExecutorsFigure } from './frameworkFigure.tsx'
+import { buildManualOffersFigure } from './manualOffersFigure.tsx'
 import { buildMultiprogrammingFigure } from './multiprogrammingFigure.tsx'
 import type { MesosDesignFigure } from './panel.tsx'
 import { buildPlacementRulesFigure } from './placementRulesFigure.tsx'
@@ -10,12 +11,13 @@ import {
   buildScheduleComparisonFigure,
   buildTwoLevelSchedulingFigure,
 } from './schedulerFigures.tsx'
+import { buildTaskLengthFigure } from './taskLengthFigure.tsx'
 import { buildUtilizationFigure } from './utilizationFigure.tsx'
 
 interface FigureEntry {
   readonly title: string
   /** The setting that the user can change in this figure. */
-  readonly setting?: 'time' | 'load' | 'mpi'
+  readonly setting?: 'time' | 'load' | 'mpi' | 'offers'
   build(state: MesosDesignUrlState, isPhone?: boolean): MesosDesignFigure
 }
 
@@ -72,4 +74,10 @@ export const MESOS_DESIGN_FIGURES_BY_NAME: Readonly<Record<MesosDesignFigureName
     setting: 'load',
     build: ({ load }) => buildScheduleComparisonFigure('static', load),
   },
+  'own-rules': {
+    title: 'Placement rules in Mesos',
+    build: ({ now_s }) => buildPlacementRulesFigure('supported', now_s, true),
+  },
+  master: { title: 'Make the offers', setting: 'offers', build: ({ offers }) => buildManualOffersFigure(offers) },
+  'task-length': { title: 'Long vs. short tasks', build: buildTaskLengthFigure },
 }

@@ -24,18 +24,18 @@ const ROW_HEIGHT = 70
 const topOfRow = (row: number) => 50 + row * (ROW_HEIGHT + 8)
 
 /** Shows why a global scheduler grows with every framework that it supports. */
-export function buildPlacementRulesFigure(mpi: NewFrameworkStage, now_s: number): MesosDesignFigure {
+export function buildPlacementRulesFigure(mpi: NewFrameworkStage, now_s: number, isMesos = false): MesosDesignFigure {
   const rules = listPlacementRules(mpi)
   return {
-    sentence: SENTENCES[mpi],
+    sentence: isMesos ? 'In Mesos, *each framework applies its own rule*.' : SENTENCES[mpi],
     panels: [
       <FrameworksPanel key="frameworks" rules={rules} />,
-      <SchedulerPanel key="scheduler" rules={rules} now_s={now_s} />,
+      <SchedulerPanel key="scheduler" rules={rules} now_s={now_s} isMesos={isMesos} />,
     ],
     phoneHeights: [topOfRow(rules.length), DESIGN_PANEL_SIZE.height],
     table: {
       titles: ['Framework', 'Placement rule', 'In the global scheduler'],
-      rows: rules.map(({ name, rule, isSupported }) => [name, rule, isSupported ? 'Yes' : 'No']),
+      rows: rules.map(({ name, rule, isSupported }) => [name, rule, isSupported && !isMesos ? 'Yes' : 'No']),
     },
   }
 }
@@ -58,17 +58,23 @@ function FrameworksPanel({ rules }: { rules: Rules }) {
   )
 }
 
-function SchedulerPanel({ rules, now_s }: { rules: Rules; now_s: number }) {
+function SchedulerPanel({ rules, now_s, isMesos }: { rules: Rules; now_s: number; isMesos: boolean }) {
   const { nodes } = getTwoFrameworkStatusAt(getTwoFrameworkRun('Pregel', 'mesos'), now_s)
   return (
     <>
       <rect className={styles.box} x={2} y={2} width={578} height={284} rx={14} />
       <PanelText x={291} y={26} variant="title" anchor="middle">
-        Global scheduler
+        {isMesos ? 'Mesos master' : 'Global scheduler'}
       </PanelText>
+      {isMesos && (
+        <PanelText x={291} y={163} anchor="middle">
+          No rules, only a list of free resources
+        </PanelText>
+      )}
       {rules.map(
         ({ name, isNew, isSupported }, row) =>
-          isSupported && (
+          isSupported &&
+          !isMesos && (
             <g key={name} transform={`translate(16 ${topOfRow(row)})`}>
               <rect className={isNew ? styles.marked : styles.inner} width={550} height={ROW_HEIGHT} rx={10} />
               <PanelLegendItem
