@@ -87,7 +87,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   const area = findDiagramArea(size)
   const overview =
     area && toggles.overview && !toggles.shuffle ? <ExecutionOverviewDiagram opened={opened} area={area} /> : undefined
-  const diagram = size && toggles.schedule ? <TaskScheduleDiagram frame={frame} size={size} /> : overview
+  const diagram = size && toggles.schedule ? <TaskScheduleDiagram opened={opened} size={size} /> : overview
   return (
     <StageFigure
       stage={stage}

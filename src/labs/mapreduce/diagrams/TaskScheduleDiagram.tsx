@@ -1,13 +1,14 @@
 import { ticks } from 'd3-array'
-import { isNodeUp, type World } from '../../../engine/kernel/world.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { maxOverItems } from '../../../engine/text/collections.ts'
-import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { firstTextThatFits } from '../../hdfs/components/HdfsBlockIcon.tsx'
 import { rowOfRect } from '../layout/evenDivision.ts'
+import { findJobOnMaster } from '../model/displayedJob.ts'
 import { listWorkerNames } from '../model/jobViewModel.ts'
-import { buildTaskSchedule } from '../model/taskSchedule.ts'
+import { buildTaskSchedule, listFailureDetectionEvents } from '../model/taskSchedule.ts'
+import type { MapReduceRun } from '../typedRun.ts'
 import styles from './diagram.module.css'
 import { DiagramBox, DiagramText } from './diagramParts.tsx'
 
@@ -15,12 +16,20 @@ import { DiagramBox, DiagramText } from './diagramParts.tsx'
 const AXIS_STEP_s = 24
 
 /** Draws each task attempt as a bar in its worker's row. Unlike the timeline, the diagram draws time to scale. */
-export function TaskScheduleDiagram({ frame, size }: { frame: World<MapReduceState>; size: ElementSize }) {
-  const { bars, now_s, isDone } = buildTaskSchedule(frame)
+export function TaskScheduleDiagram({
+  opened: { frame, recording },
+  size,
+}: {
+  opened: MapReduceRun
+  size: ElementSize
+}) {
+  const { bars, barrier_s, now_s, isDone } = buildTaskSchedule(frame)
+  const events = listFailureDetectionEvents(frame, recording).filter(({ time_s }) => time_s <= now_s)
+  const { maps = [], phase } = findJobOnMaster(frame) ?? {}
   const workers = listWorkerNames(frame)
   const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
   const [margin, nameWidth, fontSize] = isNarrow ? [12, 84, 13] : [32, 170, Math.max(15, size.width / 90)]
-  const area = { x: margin, y: 44, width: size.width - 2 * margin, height: size.height - 80 }
+  const area = { x: margin, y: 56, width: size.width - 2 * margin, height: size.height - 96 }
   const axis_s = AXIS_STEP_s * Math.max(1, Math.ceil(now_s / AXIS_STEP_s))
   const xAt = (time_s: number) => margin + nameWidth + 8 + ((area.width - nameWidth - 8) * time_s) / axis_s
   return (
@@ -35,16 +44,30 @@ export function TaskScheduleDiagram({ frame, size }: { frame: World<MapReduceSta
             ? [': slow', 'changed' as const]
             : ['']
         const own = bars.filter((bar) => bar.worker === worker)
+        const splits = maps.flatMap(({ split }, index) => (split.hosts.includes(worker) ? index : []))
+        const stored = `split${splits.length > 1 ? 's' : ''} ${splits.join(', ')}`
+        const hasSplitLabel = splits.length > 0 && row.height > 2.7 * fontSize
+        const splitLabel = hasSplitLabel && firstTextThatFits([`stores ${stored}`, stored], nameWidth, fontSize)
+        const [nameX, middle] = [row.x + nameWidth / 2, row.y + row.height / 2]
+        const nameOffset = splitLabel ? 0.55 * fontSize : 0
         return (
           <g key={worker} data-node={worker}>
             <rect className={styles.track} {...row} rx={8} />
-            <DiagramBox
-              box={{ ...row, width: nameWidth }}
-              radius={8}
-              look={look ?? 'plain'}
-              label={`${isNarrow ? '' : 'Worker '}${worker}${note}`}
-              fontSize={fontSize}
-            />
+            <DiagramBox box={{ ...row, width: nameWidth }} radius={8} look={look ?? 'plain'} />
+            <DiagramText x={nameX} y={middle - nameOffset} anchor="middle" size={fontSize} tone="strong">
+              {`${isNarrow ? '' : 'Worker '}${worker}${note}`}
+            </DiagramText>
+            {splitLabel && (
+              <DiagramText
+                x={nameX}
+                y={middle + nameOffset}
+                anchor="middle"
+                size={Math.max(13, fontSize - 2)}
+                tone="faint"
+              >
+                {splitLabel}
+              </DiagramText>
+            )}
             {own.map(({ isMap, index, attempt, state, backup, from_s, to_s, slot }, k) => {
               const lane = rowOfRect(row, maxOverItems(own, (bar) => bar.slot) + 1, 2, slot)
               const box = { ...lane, x: xAt(from_s), width: xAt(to_s) - xAt(from_s) }
@@ -78,15 +101,50 @@ export function TaskScheduleDiagram({ frame, size }: { frame: World<MapReduceSta
                 </g>
               )
             })}
+            {events.map(({ kind, worker: source, time_s }, k) => {
+              if (source !== worker) return null
+              const [x, bottom] = [xAt(time_s), row.y + row.height]
+              if (kind === 'heartbeat') return <circle key={k} className={styles.heartbeat} cx={x} cy={bottom} r={4} />
+              // The two marks use opposite corners, because they are often close in time.
+              const isCrash = kind === 'crash'
+              const y = isCrash ? row.y + 0.8 * fontSize : bottom - 0.8 * fontSize
+              return (
+                <g key={k} className={styles.failure}>
+                  <path d={`M${x} ${y - fontSize}v${2 * fontSize}`} />
+                  <DiagramText
+                    x={x + (isCrash ? -6 : 6)}
+                    y={y}
+                    anchor={isCrash ? 'end' : 'start'}
+                    size={fontSize}
+                    tone="failed"
+                  >
+                    {isCrash ? row.height > 2.7 * fontSize && 'Crash' : 'Detected'}
+                  </DiagramText>
+                </g>
+              )
+            })}
           </g>
         )
       })}
+      {events.length > 0 && (
+        <DiagramText x={margin} y={40} size={fontSize} tone="current">
+          ● {isNarrow ? 'Heartbeat' : 'Heartbeat to the master'}
+        </DiagramText>
+      )}
+      {barrier_s !== undefined && (
+        <g className={styles.barrier}>
+          <path d={`M${xAt(barrier_s)} 32v${area.height + 28}`} />
+          <DiagramText x={xAt(barrier_s) - 8} y={40} anchor="end" size={fontSize}>
+            Barrier
+          </DiagramText>
+        </g>
+      )}
       {ticks(0, axis_s, 5).map((time_s) => (
         <DiagramText key={time_s} x={xAt(time_s)} y={size.height - 18} anchor="middle" size={fontSize} tone="faint">
           {time_s} s
         </DiagramText>
       ))}
-      <path className={styles.now} d={`M${xAt(now_s)} 32v${area.height + 16}`} />
+      <path className={styles.now} d={`M${xAt(now_s)} 32v${area.height + 28}`} />
       <DiagramText
         x={xAt(now_s)}
         y={18}
@@ -94,7 +152,7 @@ export function TaskScheduleDiagram({ frame, size }: { frame: World<MapReduceSta
         size={1.2 * fontSize}
         tone="strong"
       >
-        {isDone ? 'Job done' : 'Now'}: {now_s.toFixed(1)} s
+        {isDone ? 'Job done' : phase === 'failed' ? 'Job failed' : 'Now'}: {now_s.toFixed(1)} s
       </DiagramText>
     </g>
   )

@@ -1,6 +1,9 @@
-import { sort } from 'd3-array'
+import { max, min, sort } from 'd3-array'
 import { findOperationById, type World } from '../../../engine/kernel/world.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { Recording } from '../../../engine/record/recording.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import { createRecordingScanner } from '../recordingScans.ts'
 import { findJobOnMaster } from './displayedJob.ts'
 
 /** Returns the task attempts of the displayed job, as the master knows them. Times count from the job's start. */
@@ -24,5 +27,39 @@ export function buildTaskSchedule(world: World<MapReduceState>) {
       bar.slot++
     bars.push(bar)
   }
-  return { bars, now_s: toSeconds(jobTimes?.returned_us), isDone: job?.phase === 'done' }
+  const isPastBarrier = job && job.reduces.length > 0 && job.mapsDone === job.maps.length
+  // A map task that runs again after a reducer has finished must not move the barrier behind that reducer.
+  const firstResult_s = min(bars, (bar) => (!bar.isMap && bar.state === 'done' ? bar.to_s : undefined)) ?? Infinity
+  const mapEnds_s = bars.flatMap(({ isMap, to_s }) => (isMap && to_s <= firstResult_s ? to_s : []))
+  const barrier_s = isPastBarrier ? max(mapEnds_s) : undefined
+  return { bars, barrier_s, now_s: toSeconds(jobTimes?.returned_us), isDone: job?.phase === 'done' }
+}
+
+interface WorkerEvent {
+  readonly kind: 'heartbeat' | 'crash' | 'detected'
+  readonly worker: string
+  readonly index: number
+  readonly time_us: number
+}
+
+const scanWorkerEvents = createRecordingScanner<MapReduceState, WorkerEvent[]>(
+  () => [],
+  ({ kind, node, before, after, index, time_us }, events) => {
+    if (kind === 'crash' && node) events.push({ kind, worker: String(node), index, time_us })
+    if (before?.role !== 'master' || after?.role !== 'master' || before.workers === after.workers) return
+    for (const [worker, { alive, heard }] of Object.entries(after.workers)) {
+      const old = before.workers[worker]
+      if (old?.alive && !alive) events.push({ kind: 'detected', worker, index, time_us })
+      else if (old && heard > old.heard) events.push({ kind: 'heartbeat', worker, index, time_us })
+    }
+  },
+)
+
+/** Returns the job's crashes so far, and the heartbeats by which the master detects them. Empty without a crash. */
+export function listFailureDetectionEvents(frame: Frame<MapReduceState>, recording: Recording<MapReduceState>) {
+  const start_us = findOperationById(frame.operations, findJobOnMaster(frame)?.operation ?? -1)?.invoked_us ?? Infinity
+  const events = scanWorkerEvents(recording, frame.cursor)
+    .filter(({ index, time_us }) => index <= frame.cursor && time_us >= start_us)
+    .map(({ kind, worker, time_us }) => ({ kind, worker, time_s: (time_us - start_us) / 1e6 }))
+  return events.some(({ kind }) => kind === 'crash') ? events : []
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { JOB_COLUMNS, listHiddenJobColumns } from '../../../../src/labs/mapreduce/layout/columnWidths.ts'
 import { layOutJobFigure } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
-import { buildTaskSchedule } from '../../../../src/labs/mapreduce/model/taskSchedule.ts'
+import { buildTaskSchedule, listFailureDetectionEvents } from '../../../../src/labs/mapreduce/model/taskSchedule.ts'
 import { mapReduceResult } from '../../../../src/protocols/mapreduce/result.ts'
 import { milestoneStep, recordJob, runOf } from './support.ts'
 
@@ -22,6 +22,22 @@ test('the schedule shows nothing after the current step', () => {
   expect(isDone).toBe(false)
   expect(bars.filter(({ state }) => state === 'running').map(({ to_s }) => to_s)).toEqual([now_s, now_s])
   expect(buildTaskSchedule(run.recording.frame(0))).toEqual({ bars: [], now_s: 0, isDone: false })
+})
+
+test('the barrier is at the end of the last map task, and appears only then', () => {
+  const run = runOf('mapreduce-slow-worker')
+  const { bars, barrier_s } = buildTaskSchedule(run.recording.frame(run.recording.length))
+  expect(barrier_s).toBe(bars.find(({ backup }) => backup)?.to_s)
+  expect(buildTaskSchedule(run.recording.frame(milestoneStep(run, 'backupTask(m3)'))).barrier_s).toBeUndefined()
+})
+
+test('the heartbeats of a worker stop at its crash, and the master detects the crash later', () => {
+  const { recording } = runOf('mapreduce-worker-crash')
+  const events = listFailureDetectionEvents(recording.frame(recording.length), recording)
+  const kinds = events.filter(({ worker }) => worker === 'w3').map(({ kind }) => kind)
+  expect(kinds).toEqual([...Array(4).fill('heartbeat'), 'crash', 'detected'])
+  const crashStep = recording.steps.findIndex(({ kind }) => kind === 'crash') + 1
+  expect(listFailureDetectionEvents(recording.frame(crashStep - 1), recording)).toEqual([])
 })
 
 test('tasks that run on one worker at the same time get different slots', () => {
