@@ -32,7 +32,11 @@ export function HdfsClientCard({ drawing }: { drawing: HdfsFigureAtStep }) {
       : [`Blocks of ${formatBinarySize(blockBytes)}`]
   const hasPadding = viewModel.blocks.some(({ parts }) => parts?.some(({ record }) => record === null))
   const hints = hasPadding ? ['The gray part of a block is padding', 'Gray: padding'] : blockSize
-  const footnote = data || lastRequest?.failure || firstTextThatFits(hints, footer.width, 13) || ''
+  // The card already names the file, so a failure that is too long omits the name.
+  const failure = lastRequest?.failure
+  const isTooLong = estimateTextWidth(failure ?? '', 13) > footer.width
+  const reason = isTooLong ? failure?.replace(` of ${lastRequest?.file}`, '') : failure
+  const footnote = data || reason || firstTextThatFits(hints, footer.width, 13) || ''
   return (
     <g {...nodeCardAttributes(viewModel, MAPREDUCE_CLIENT, clientHost)}>
       <title>{[lastRequest?.words, lastRequest?.detail].filter(Boolean).join(': ')}</title>

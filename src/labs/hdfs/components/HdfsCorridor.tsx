@@ -1,3 +1,4 @@
+import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import {
   clamp,
   createCrossMarkSvgPath,
@@ -21,7 +22,7 @@ const crossNear = ([start, next]: readonly Point[]) =>
 
 /** Draws the lines between the cards: thin lines for metadata, and thick lines for the data of a block. */
 export function HdfsCorridor({
-  drawing: { layout, hops, links, captions, shadedBlocks },
+  drawing: { layout, viewModel, hops, links, captions, shadedBlocks },
 }: {
   drawing: HdfsFigureAtStep
 }) {
@@ -44,6 +45,9 @@ export function HdfsCorridor({
       </marker>
       {layout.hasNamenode && (
         <path className={styles.link} d={`M${client.x + client.width} ${rectCenter(client).y}H${namenode.x}`} />
+      )}
+      {layout.hasNamenode && !viewModel.up.has(NAMENODE) && (
+        <path className={styles.cross} d={createCrossMarkSvgPath({ x: namenode.x - 14, y: rectCenter(client).y }, 6)} />
       )}
       {links.map(({ datanode, route, isBroken }) => (
         <g key={datanode}>

@@ -16,7 +16,7 @@ const HEADINGS: Readonly<Record<MetadataColumn, readonly string[]>> = {
   file: ['File'],
   block: ['Block'],
   locations: ['Datanodes'],
-  count: ['Replicas'],
+  count: ['Replicas', 'Live'],
   queue: ['Re-replication', 'Queue'],
 }
 
@@ -121,6 +121,7 @@ function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }
   const countLook = !isClosed || live === targetReplicas ? 'subtitle' : live < targetReplicas ? 'failure' : 'surplus'
   const position = lacking.findIndex((lack) => lack.block === block.id)
   const copy = lacking[position]?.copy
+  const repair = live === 0 ? 'no source' : `${position + 1}. ${copy ? `${copy.from} → ${copy.to}` : 'waiting'}`
   const isShaded = shadedBlocks.has(block.id)
   const cell = (name: MetadataColumn, look: string, text: string) => {
     const column = columns.get(name)
@@ -151,7 +152,7 @@ function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }
           )
         })}
       {cell('count', countLook, `${live} of ${targetReplicas}`)}
-      {position >= 0 && cell('queue', 'order', `${position + 1}. ${copy ? `${copy.from} → ${copy.to}` : 'waiting'}`)}
+      {position >= 0 && cell('queue', 'order', repair)}
     </g>
   )
 }

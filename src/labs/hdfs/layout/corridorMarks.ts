@@ -29,7 +29,7 @@ export interface LineCaption extends PixelRect {
 export const LINE_CAPTION_FONT_SIZE = 14
 
 const TRANSFER_NAMES: Readonly<Record<BlockTransfer['kind'], string>> = {
-  write: 'data pipeline',
+  write: 'write pipeline',
   push: 'data pipeline',
   read: 'data',
   copy: 'new replica',
@@ -37,7 +37,8 @@ const TRANSFER_NAMES: Readonly<Record<BlockTransfer['kind'], string>> = {
 
 /** Names each kind of line once, in the first place that is long enough and not covered by a message. */
 export function placeLineCaptions(
-  { client, namenode, hasNamenode }: HdfsLayout,
+  { client, namenode }: HdfsLayout,
+  hasWorkingNamenode: boolean,
   hops: readonly HopShape[],
   links: readonly NamenodeLink[],
   linkName: string,
@@ -46,10 +47,11 @@ export function placeLineCaptions(
   const captions: LineCaption[] = []
   const linkRoutes = links.map(({ route }) => route)
   const branches = linkRoutes.map(({ out }) => rectCenteredAt(out.at(-1) as Point, 24))
-  const place = (text: string, look: LineCaption['look'], routes: readonly CorridorRoute[]) => {
+  const place = (text: string, look: LineCaption['look'], routes: readonly CorridorRoute[], lift = 0) => {
     const width = estimateTextWidth(text, LINE_CAPTION_FONT_SIZE) + 10
     const box = routes
       .map(({ out, into }) => [out.at(-1), into[0]] as [Point, Point])
+      .map((ends) => ends.map(({ x, y }) => ({ x, y: y - lift })) as [Point, Point])
       .toSorted(([a, b], [c, d]) => Math.abs(c.x - d.x) - Math.abs(a.x - b.x))
       .flatMap(([a, b]) =>
         POSITIONS_IN_LANE.filter((t) => Math.min(t, 1 - t) * Math.abs(a.x - b.x) >= width / 2 + 8).map((t) =>
@@ -60,7 +62,7 @@ export function placeLineCaptions(
     if (box) captions.push({ ...box, text, look })
   }
   const { y } = rectCenter(client)
-  if (hasNamenode)
+  if (hasWorkingNamenode)
     place('metadata only', 'control', [{ out: [{ x: client.x + client.width, y }], into: [{ x: namenode.x, y }] }])
   // A message draws its own line along its route, and that line would strike through a caption.
   const isUnused = ({ out, into }: CorridorRoute) => {
@@ -72,6 +74,7 @@ export function placeLineCaptions(
   if (first) place(TRANSFER_NAMES[first.transfer.kind], 'data', pipes.filter(isUnused))
   const acknowledgments = hops.flatMap(({ transfer, back }) => (transfer.isAcknowledging ? back : []))
   place('acknowledgments', 'control', acknowledgments.filter(isUnused))
-  place(linkName, 'control', linkRoutes)
+  // Heartbeats travel on the links, so their caption is above the line.
+  place(linkName, 'control', linkRoutes, linkName === 'heartbeats' ? 16 : 0)
   return captions
 }

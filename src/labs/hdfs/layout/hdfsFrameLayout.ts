@@ -2,7 +2,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { findById } from '../../../engine/text/collections.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
-import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import {
   convertMessagesToScreenPixels,
   getMessageRectBetweenSteps,
@@ -81,7 +81,8 @@ export function layOutHdfsFigureAtStep(
   const linked = toggles.heartbeats
     ? datanodes
     : datanodes.filter(({ name }) => toggles.metadata && holders.some(({ datanode }) => datanode === name))
-  const links = (layout.hasNamenode && isIdle && linked.length <= MAX_LINKS ? linked : []).map(
+  const hasWorkingNamenode = layout.hasNamenode && up.has(NAMENODE)
+  const links = (hasWorkingNamenode && isIdle && linked.length <= MAX_LINKS ? linked : []).map(
     ({ name, isUp, silent_s }) => ({
       datanode: name,
       route: routeToNamenode(layout, name),
@@ -106,7 +107,7 @@ export function layOutHdfsFigureAtStep(
     roles: toggles.reasons ? explainDatanodeRoles(frame, viewModel, block, transfers[0]) : new Map(),
     hops,
     links,
-    captions: placeLineCaptions(layout, hops, links, linkName, messageBoxes),
+    captions: placeLineCaptions(layout, hasWorkingNamenode, hops, links, linkName, messageBoxes),
     messages: convertMessagesToScreenPixels(messages, layout.zoom),
   }
 }

@@ -81,8 +81,10 @@ export function layOutTransferHops(layout: HdfsLayout, transfers: readonly Block
   const taken: { lane: number; left: number; right: number }[] = []
   // In the middle lane, a hop leaves a card close to where the previous hop arrived, so the hops read as one route.
   const isRoomy = transfers.length === 1 && layout.lanes.length === 3 && (layout.cards[0]?.width ?? 0) > 100
-  const preferredLanes = isRoomy ? [1, 2, 0] : []
   const routeInFreeLane = (from: Address, to: Address): CorridorRoute => {
+    // The client's hop stays above the rest of its pipeline, which it would otherwise cross.
+    const startsPipeline = from === MAPREDUCE_CLIENT && transfers.length === 1 && transfers[0]?.kind !== 'read'
+    const preferredLanes = startsPipeline ? [layout.lanes.length - 1] : isRoomy ? [1, 2, 0] : []
     for (let attempt = 0; ; attempt++) {
       const lane = preferredLanes[attempt] ?? attempt
       const route = routeThroughCorridor(layout, from, to, lane)

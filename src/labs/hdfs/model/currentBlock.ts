@@ -4,7 +4,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { isRoutineStep, type Step } from '../../../engine/record/step.ts'
 import type { HdfsFact } from '../../../protocols/hdfs/facts.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
-import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import { type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { messagesMentionedInNarration } from '../../../scene/visibleMessages.ts'
 import { findInRecentSteps } from '../../mapreduce/recordingScans.ts'
 import type { HdfsRequestSummary } from './lastRequest.ts'
@@ -39,6 +39,7 @@ function findBlocksOfStep(step: Step, storage: BlockStorage): readonly LocatedBl
     const mostAtRisk = least(storedOn(step.node), (block) => block.locations.filter((at) => up.has(at.datanode)).length)
     return mostAtRisk ? [mostAtRisk] : []
   }
+  if (step.kind === 'lost' && step.node === NAMENODE) return []
   if (step.milestone?.kind === 'inputWritten') return blocks
   for (const fact of step.facts as readonly HdfsFact[]) {
     switch (fact.kind) {
@@ -52,6 +53,10 @@ function findBlocksOfStep(step: Step, storage: BlockStorage): readonly LocatedBl
         const isRead = (index: number) => index * blockBytes < to && (index + 1) * blockBytes > from
         return blocks.filter(({ file, index }) => file === fact.file && isRead(index))
       }
+      case 'timedOut':
+        // Without the namenode's reply, a user knows no block.
+        if (fact.waitingFor === NAMENODE) return []
+        break
       case 'datanodeMarkedAlive':
         return storedOn(fact.datanode)
       case 'fullyReplicated':

@@ -367,3 +367,10 @@ test('the datanodes of a pipeline have a slot for the block as soon as the namen
   const waiting = datanodes.filter(({ blocks }) => blocks.some(({ status }) => status === 'coming'))
   expect(waiting.map(({ name }) => name)).toEqual(['w1', 'w3', 'w4'])
 })
+
+test('the first hop of a write pipeline runs above the next hop, so that they do not cross', () => {
+  for (const width of [700, 1008]) {
+    const { hops } = drawingAt(silent, arrivalStep(silent, 'write'), { width, height: 564 })
+    expect(hops[0].route.into[0].y).toBeLessThan(hops[1].route.into[0].y)
+  }
+})
