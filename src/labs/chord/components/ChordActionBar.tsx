@@ -42,6 +42,7 @@ export function ChordActionBar({ config, frame, selected }: ChordActionBarProps)
       <ActionBar>
         <ActionForm
           label="Look up a key"
+          opensLeft
           fields={[integerField('key', 'Key', [0, 2 ** config.bits - 1], latest.key)]}
           onSubmit={({ key }) =>
             performActionWithHashedNames({ do: 'lookup', from: latest.from, key: Number(key) }, config.bits)

@@ -65,7 +65,10 @@ function Stage({ opened }: { opened: ChordRun }) {
   const clicked = stage.chosen as DhtId | undefined
   const inspected = stage.selected as DhtId | undefined
   const [shownPaths] = useVisibleLookupPaths()
-  const comparison = useMemo(() => findVisibleSameKeyLookupPair(frame, config), [frame, config])
+  const comparison = useMemo(
+    () => (toggles.comparison ? findVisibleSameKeyLookupPair(frame, config) : undefined),
+    [frame, config, toggles.comparison],
+  )
   const wrongAnswer = useMemo(() => findCurrentWrongLookupResult(frame), [frame])
   const broken = useMemo(() => frame.addresses.length <= MAX_NODES_FOR_SPLIT_CHECK && isRingBroken(frame), [frame])
 

@@ -36,24 +36,26 @@ const RING_OFFSET = 37
  */
 const SIDE_ZONE = 0.68
 
-/** Lays out the keys of a ring with replication beside the nodes that store them. */
+/** Lays out the keys beside the nodes that store them. With `showsLost`, a crashed node's keys appear as removed. */
 export function layOutKeysBesideNodes(
   world: World<ChordState>,
   focus: DisplayedStepDetails,
   layout: RingLayout,
   ids: readonly DhtId[],
+  showsLost = false,
 ): StoredKeyShape[] {
   const shapes = ids.flatMap(layOutKeysOfNode)
   return shapes.length > MAX_SHAPES ? shapes.filter(({ tone }) => tone !== 'plain').slice(0, MAX_SHAPES) : shapes
 
   function layOutKeysOfNode(id: DhtId): StoredKeyShape[] {
     const state = world.state(id)
-    if (state === undefined || !isNodeUp(world, id)) return []
+    const isUp = isNodeUp(world, id)
+    if (state === undefined || !(isUp || showsLost)) return []
     const { before, after, all } = getOldAndNewStoredKeys(focus, id, state.keys)
     const moved = findFieldChangeInCurrentStep(focus, id, 'predecessor')
     const oldPredecessor = moved === undefined ? state.predecessor : (moved.before as DhtId | null)
     const shapes = all.map((text): Omit<StoredKeyShape, 'at' | 'side'> => {
-      const tone = text in before ? (text in after ? 'plain' : 'gone') : 'come'
+      const tone = text in before ? (isUp && text in after ? 'plain' : 'gone') : 'come'
       const key = Number(text)
 
       const predecessor = tone === 'gone' ? oldPredecessor : state.predecessor

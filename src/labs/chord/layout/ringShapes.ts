@@ -75,6 +75,8 @@ export interface ChordRingShapes {
   readonly interval?: ShadedInterval | undefined
   readonly measurements?: RingMeasurements
   readonly replicas?: readonly StoredKeyShape[]
+  /** The factor that enlarges `replicas`, if they are the only keys in the figure. */
+  readonly replicaScale?: number
   readonly captions?: readonly RingCaption[]
 }
 

@@ -54,6 +54,8 @@ export interface ChordStageInputs {
 
 /** Around a smaller ring, there is no space for arcs. In pixels. */
 const MIN_RADIUS_FOR_MEASUREMENTS = 100
+/** A smaller ring fills the width of a phone, so larger keys beside it would be cut off. In pixels. */
+const MIN_RADIUS_FOR_LARGE_KEYS = 170
 const LIT_FINGER_TONES: readonly FingerArrow['tone'][] = ['new', 'test', 'selected']
 
 /** Chooses the marks that explain the current step, lays them out and labels them. */
@@ -105,24 +107,34 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
 
     fingers: fingers ? highlightFingers(shapes, fingers.highlight, isLookup && !toggles.receiver) : shapes.fingers,
     keys: shapes.keys.filter(({ at, tone }) => {
+      if (toggles.stores) return false
       if (tone === 'identifier' && (hidesNextRequest || !toggles.messages)) return false
       // A key that was moved off the ring to clear a node would collide with that node's replicas, or with the arcs.
       return distance(at, layout.centre) < layout.radius + 1 || (replicas === 1 && !(fingers && tone === 'faint'))
     }),
     messages,
-    replicas: toggles.keys && replicas > 1 ? layOutKeysBesideNodes(frame, focus, layout, idsOfItems(shapes.nodes)) : [],
+    replicaScale: toggles.stores && layout.radius >= MIN_RADIUS_FOR_LARGE_KEYS ? 1.25 : 1,
+    replicas:
+      toggles.keys && (replicas > 1 || toggles.stores)
+        ? layOutKeysBesideNodes(frame, focus, layout, idsOfItems(shapes.nodes), toggles.stores)
+        : [],
   }
   const isNamedByMark = (id: DhtId) =>
     id === interval?.to ||
     shapes.fingers.some(({ to, tone }) => to === id && (shown.lists || LIT_FINGER_TONES.includes(tone)))
+  // The sender of a hidden message would look like the target of a finger.
+  const hidesSender = shown.fingers && !toggles.messages
   shapes = {
     ...shapes,
-    nodes: shapes.nodes.map((node) => (isNamedByMark(node.id) ? { ...node, active: true } : node)),
+    nodes: shapes.nodes.map((node) => ({ ...node, active: isNamedByMark(node.id) || (node.active && !hidesSender) })),
   }
   if (comparison) shapes = withComparedLookupPaths(shapes, comparison, mode, inputs.shownPaths)
   else if (broken) shapes = withFirstLiveSuccessorArrows(shapes, frame)
   const isMutated = scenario.without !== undefined || scenario.instead !== undefined
-  if (isMutated && !comparison && frame.next === undefined) shapes = withWrongSuccessorArrows(shapes, frame)
+  if (toggles.outdated)
+    shapes = { ...shapes, pointers: shapes.pointers.map((arrow) => ({ ...arrow, tone: 'background' })) }
+  if (toggles.outdated || (isMutated && !comparison && frame.next === undefined))
+    shapes = withWrongSuccessorArrows(shapes, frame)
 
   if (fingers && isSpaceAroundRingFree(shapes)) {
     if (distances && !isPointingAtRow) {
@@ -190,8 +202,8 @@ function isSpaceAroundRingFree({ scene, nodes, pointers, paths = [], replicas = 
 }
 
 /**
- * Highlights the successor pointers that are wrong at the end of a run because the user has changed or disabled a line
- * of the pseudocode. Beside each wrong pointer, a dotted arrow shows the correct successor.
+ * Highlights the successor pointers that are wrong, because they are outdated or because the user has changed the
+ * pseudocode. Beside each wrong pointer, a dotted arrow shows the correct successor.
  */
 function withWrongSuccessorArrows(shapes: ChordRingShapes, frame: ChordFrame): ChordRingShapes {
   const { live, states } = analyzeChordRing(frame)

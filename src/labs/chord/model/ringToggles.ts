@@ -19,7 +19,7 @@ export interface ChordToggleValues {
 /** The toggles of the lab's own stage, which draws more kinds of marks than a thumbnail or a comparison page. */
 export type ChordStageToggleValues = ChordToggleValues &
   Readonly<Record<'neighbors' | 'interval' | 'distances' | 'starts' | 'messages', boolean>> &
-  Readonly<Partial<Record<'receiver' | 'acks', boolean>>>
+  Readonly<Partial<Record<'receiver' | 'acks' | 'stores' | 'outdated', boolean>>>
 
 const toggle = <Name extends string>(name: Name, label: string, on: boolean): FigureToggle<Name> => ({
   name,
@@ -34,6 +34,7 @@ const toggle = <Name extends string>(name: Name, label: string, on: boolean): Fi
 export function listChordToggles({ routing, successors }: Pick<ChordConfig, 'routing' | 'successors'>) {
   return [
     toggle('keys', 'Keys', true),
+    toggle('stores', 'Keys beside their nodes', false),
     toggle('neighbors', 'Successor and predecessor', true),
     toggle('interval', 'Shaded interval', true),
     toggle('messages', 'Messages in flight', true),
@@ -51,6 +52,8 @@ export function listChordToggles({ routing, successors }: Pick<ChordConfig, 'rou
     toggle('route', 'Lookup path', true),
     toggle('pointers', 'All successors', false),
     toggle('predecessors', 'All predecessors', false),
+    toggle('outdated', 'Outdated successors', false),
+    toggle('comparison', 'Comparison of two lookups', true),
     ...(successors > 1 ? [toggle('lists', 'Successor lists', false), toggle('acks', 'Acknowledgments', true)] : []),
   ]
 }

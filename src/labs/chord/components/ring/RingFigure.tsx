@@ -71,7 +71,7 @@ export const RingFigure = memo(function RingFigure({
       <Route route={marks.route} zoom={zoom} />
       <ComparedLookupPaths paths={marks.paths ?? []} zoom={zoom} />
       {!areKeysOnTop && keys}
-      <RingReplicas replicas={marks.replicas ?? []} zoom={zoom} />
+      <RingReplicas replicas={marks.replicas ?? []} zoom={zoom * (marks.replicaScale ?? 1)} />
       {keyTransfer && <AnimatedKeyTransfer handover={keyTransfer} layout={layout} />}
       <Names names={names} zoom={zoom} />
       {newcomer && <Newcomer mark={newcomer} zoom={zoom} />}

@@ -97,7 +97,7 @@ export function LookupMethodSection({
         data-measured={isMeasured}
         aria-busy={!isMeasured}
       >
-        <p className={styles.legend}>
+        <p className={styles.legend} hidden={!isCompared && trouble === 'crashed'}>
           The blue line is the path of one query, from its start <LookupFigureLegendIcon kind="from" /> to its key{' '}
           <LookupFigureLegendIcon kind="key" />.{isCompared && ' Bars show each node’s share of all queries.'}
         </p>
