@@ -1,4 +1,5 @@
-import { parseScenario, type ScenarioParseResult } from '../engine/scenario/parse.ts'
+import type { ScenarioParseResult } from '../engine/scenario/parse.ts'
+import { parseScenario } from '../engine/scenario/parseScenarioText.ts'
 import { loadProtocol, scenarioFormats } from '../narration/registry.ts'
 
 /** Parses a scenario of any lab from JSON text. Rejects if the lab's protocol cannot be loaded. */
