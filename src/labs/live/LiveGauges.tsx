@@ -25,7 +25,7 @@ export const LiveGauges = memo(function LiveGauges({ topic, snapshot }: Pick<Gau
   const latestMark = marks.at(-1)
   return (
     <div className={styles.gauges}>
-      <small className={styles.window}>Over the last {formatLiveDuration(topic.window_s)}</small>
+      <small className={styles.window}>Numbers: the last {formatLiveDuration(topic.window_s)}</small>
       {topic.gauges.map((gauge, i) => (
         <Gauge key={gauge.name} topic={topic} gauge={gauge} row={i + 2} snapshot={snapshot} />
       ))}
