@@ -1,5 +1,4 @@
-import type { ScenarioParseResult } from '../engine/scenario/parse.ts'
-import { parseScenario } from '../engine/scenario/parseScenarioText.ts'
+import { parseScenario, type ScenarioParseResult } from '../engine/scenario/parse.ts'
 import { loadProtocol, scenarioFormats } from '../narration/registry.ts'
 
 /** Parses a scenario of any lab from JSON text. Rejects if the lab's protocol cannot be loaded. */

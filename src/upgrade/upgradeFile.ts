@@ -22,13 +22,6 @@ export async function upgradeScenarioFile(written: Scenario): Promise<{ scenario
   }
 }
 
-/** Gives a changed run of an example protocol today's code of that example, so that the code does not look edited. */
-export async function upgradeExampleCode(scenario: Scenario): Promise<Scenario> {
-  if (scenario.lab !== 'custom' || scenario.basedOn === undefined) return scenario
-  const { upgradeReleasedExample } = await import('../narration/custom/story/releasedExamples.ts')
-  return { ...scenario, config: { source: upgradeReleasedExample((scenario.config as { source: string }).source) } }
-}
-
 /** Replaces old labels in the key steps with milestone ids. The scenario must be ready to run. */
 export async function upgradeKeySteps(scenario: Scenario): Promise<Scenario> {
   return withIds(scenario, await findIds(scenario.beats ?? [], scenario))

@@ -7,8 +7,7 @@ import {
   type ValidationFailure,
   withSpellingSuggestions,
 } from '../scenario/createExpectedGotError.ts'
-import { parseJsonDocument } from '../scenario/jsonDocument.ts'
-import { validateNestingDepth } from '../scenario/nestingDepth.ts'
+import { parseJsonDocument, validateNestingDepth } from '../scenario/jsonDocument.ts'
 import { isObject } from '../scenario/schemaHelpers.ts'
 import { LECTURE_SCHEMA_VERSION } from './lecture.ts'
 import { LECTURE_LIMITS, type LectureFile, lectureSchema } from './lectureSchema.ts'

@@ -4,7 +4,7 @@ import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { loadScenarioDependencies } from '../../loading/loadScenarioDependencies.ts'
 import { assertScenarioFitsInBrowser } from '../../loading/pageLimits.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
-import { upgradeExampleCode } from '../../upgrade/upgradeFile.ts'
+import { upgradeExampleCode } from '../../upgrade/upgradeExampleCode.ts'
 import { precomputeUserFunctionResults } from '../user-code/precompute.ts'
 import { readResponseText } from './readResponseText.ts'
 

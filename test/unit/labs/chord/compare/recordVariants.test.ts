@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { serializeScenario } from '../../../../../src/engine/scenario/parse.ts'
-import { parseScenario } from '../../../../../src/engine/scenario/parseScenarioText.ts'
+import { parseScenario, serializeScenario } from '../../../../../src/engine/scenario/parse.ts'
 import {
   type ChordVariantRun,
   recordChordVariantRuns,
