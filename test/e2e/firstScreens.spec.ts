@@ -68,7 +68,7 @@ for (const topic of COURSE_TOPICS) {
 }
 
 test('the checks detect an extra control, and a key object that a scrolling pane clips', async ({ page }) => {
-  await openAsUser(page, '')
+  await openTopic(page, COURSE_TOPICS[0])
   const controls = await page.evaluate(listControls)
   expect(await page.evaluate(findClippedPanes)).toEqual([])
   await page.evaluate(() => {
