@@ -85,7 +85,9 @@ async function showProblem(type: string, seed: string | undefined, isCurrent: ()
 
 async function showRun(stop: LectureStop, keyStep: ScenarioKeyStep | undefined, isCurrent: () => boolean) {
   const { opened, switchTo } = mainSession.getState()
-  if (opened !== undefined && runsSameScenarioAsLectureStop(opened, stop)) {
+  // Self-study mode recognizes a stop's own scenario by its title, so the same run with another title is opened again.
+  const hasSameTitle = typeof stop.scenario !== 'object' || stop.scenario.title === opened?.scenario.title
+  if (opened !== undefined && hasSameTitle && runsSameScenarioAsLectureStop(opened, stop)) {
     switchTo(0)
     setVisibleStackLayer(undefined)
     showPageInMainView(undefined)

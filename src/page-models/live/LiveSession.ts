@@ -134,7 +134,15 @@ export class LiveSession<Figure = unknown> {
         }))
         .filter(({ position }) => position >= 0),
       goals: topic.goals.map((goal) => this.#statusOf(goal, nodes)),
-      sentence: last === undefined ? [topic.introduction] : describeLiveChange(topic, last.change, last.measured),
+      sentence:
+        last === undefined
+          ? [topic.introduction]
+          : describeLiveChange(
+              topic,
+              last.change,
+              last.measured,
+              last.isAlone ? undefined : this.#changes.at(-2)?.change,
+            ),
       incident: system.incident && { ...system.incident, at_s: system.incident.at_s - this.#start_s },
     }
   }

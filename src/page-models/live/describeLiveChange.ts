@@ -97,9 +97,19 @@ function describeEffects(topic: LiveTopic, effects: PossibleEffects, measured: L
   return measured.isFinal && isSteady ? ', but the gauges show no clear change' : ''
 }
 
-/** Says what the user changed, how the protocol behaves differently, and which effects the gauges have measured. */
-export function describeLiveChange(topic: LiveTopic, change: LiveChange, measured?: LiveChangeMeasurement): Sentence {
+/**
+ * Says what the user changed, how the protocol behaves differently, and which effects the gauges have measured.
+ *
+ * @param recentChange a change just before this one, which may have caused some of the effects.
+ */
+export function describeLiveChange(
+  topic: LiveTopic,
+  change: LiveChange,
+  measured?: LiveChangeMeasurement,
+  recentChange?: LiveChange,
+): Sentence {
   const { action, mechanism, effects } = wordChange(topic, change)
   const outcome = measured === undefined ? '' : describeEffects(topic, effects, measured)
-  return say`You ${changedValueInSentence(action)}. ${mechanism}${outcome}.`
+  const before = recentChange === undefined ? '' : `${wordChange(topic, recentChange).action}, and then `
+  return say`You ${before}${changedValueInSentence(action)}. ${mechanism}${outcome}.`
 }
