@@ -38,7 +38,7 @@ export const TOPIC_CARDS: Readonly<Record<string, TopicCardText>> = {
     chapter: 'chapter-mesos',
     description: 'Share a cluster by offering its resources to frameworks.',
     firstLesson: { title: 'Resource offers', name: 'mesos-two-frameworks' },
-    secondLesson: { title: 'Fair sharing (DRF)', name: 'mesos-drf-contended' },
+    secondLesson: { title: 'Dominant shares', name: 'mesos-drf-contended' },
   },
   mapreduce: {
     chapter: 'chapter-mapreduce',
