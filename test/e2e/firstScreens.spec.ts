@@ -82,7 +82,7 @@ test('the checks detect an extra control, and a key object that a scrolling pane
   })
   expect(await page.evaluate(listControls)).toHaveLength(controls.length + 1)
   expect(await page.evaluate(findClippedPanes)).toEqual(['test hides 300 px'])
-  expect(await page.evaluate(keyObjectVisibility)).toEqual([expect.closeTo(0.25, 1)])
+  expect(await page.evaluate(keyObjectVisibility)).toEqual([1, expect.closeTo(0.25, 1)])
   await page.locator('[data-pane=test]').evaluate((pane) => pane.remove())
 })
 
