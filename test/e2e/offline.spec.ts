@@ -1,9 +1,12 @@
 import { writeFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import type { Page } from '@playwright/test'
+import { countNonOptionalLectureStops } from '../../src/engine/lecture/lecture.ts'
+import { publicLecture } from '../support/lectures.ts'
 import { common } from './locators/common.ts'
 import { exporting } from './locators/exporting.ts'
 import { labPages } from './locators/labPages.ts'
+import { question } from './locators/study.ts'
 import { downloadExport } from './support/downloadExport.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { OWN_LECTURE, OWN_SCREENS, openLectureFile } from './support/lectures.ts'
@@ -63,6 +66,15 @@ test('after one visit, a built-in lecture opens without a network', async ({ pag
   await visitThenGoOffline(page)
   await open(page, '#/lecture-2')
   await expect(page.locator('main')).toHaveAttribute('data-lecture', 'lecture-2')
+})
+
+test('after one visit, a chapter’s question and live system work without a network', async ({ page }) => {
+  await visitThenGoOffline(page)
+  await open(page, '#/chapter-quorums/study/5')
+  await question.choices(page).first().click()
+  await expect(question.choices(page).first()).toHaveAttribute('data-verdict', 'wrong')
+  await open(page, `#/chapter-quorums/study/${countNonOptionalLectureStops(await publicLecture('chapter-quorums'))}`)
+  await expect(page.locator('[data-live-node]').first()).toBeVisible()
 })
 
 test('after one visit, a lecture is exported as one HTML file and presented without a network', async ({
