@@ -30,7 +30,7 @@ export async function waitUntilScreenIsDrawn(isWanted: () => boolean): Promise<v
     await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_ms))
     finishAnimations()
     const main = [...document.querySelectorAll('main[data-ready]')].find((element) => element.checkVisibility())
-    // A live system never stands still, so it only has to run for a while.
+    // A live system never stops changing, so it only has to run for a while.
     const markup = isLive ? main?.querySelector('[data-live-node]')?.tagName : main?.outerHTML
     if (markup === undefined || markup !== lastMarkup || isComputing()) lastChange_ms = performance.now()
     else if (performance.now() - lastChange_ms >= quiet_ms) return
