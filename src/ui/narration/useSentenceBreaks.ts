@@ -13,9 +13,13 @@ export function useSentenceBreaks(text: string): RefObject<HTMLParagraphElement 
     const paragraph = ref.current
     if (!paragraph?.querySelector('br')) return
     chooseBreaks(paragraph)
+    let knownSize = sizeOf(paragraph)
     let frame = 0
     // A resize inside the observer's callback would be reported as an error, so wait for the next frame.
     const observer = new ResizeObserver(() => {
+      // An observer also reports the initial size. Choosing the breaks again would lay out the page several times.
+      if (sizeOf(paragraph) === knownSize) return
+      knownSize = sizeOf(paragraph)
       cancelAnimationFrame(frame)
       frame = requestAnimationFrame(() => chooseBreaks(paragraph))
     })
@@ -27,6 +31,8 @@ export function useSentenceBreaks(text: string): RefObject<HTMLParagraphElement 
   }, [text, fontsLoaded])
   return ref
 }
+
+const sizeOf = ({ clientWidth, clientHeight }: HTMLElement): string => `${clientWidth}x${clientHeight}`
 
 /** Chips and highlights can change the height of a line by a few pixels, which is not an extra line. */
 const HEIGHT_TOLERANCE_PX = 6
