@@ -98,9 +98,10 @@ export function layerConsidersMachineAlive(world: World, layer: CombinedSystemsL
           successorListOf(world.state(ringIdOfMachineOrWord(name)) as ChordState)[0] === ringIdOfMachineOrWord(machine),
       )
     case 'quorum':
+      // With N = 1, a replica shares its keys with no successor, but it still tracks the first one.
       return others.some((name) =>
         getStoreReplicaOnMachine(world, name)
-          .neighbours.successors.slice(0, getStoreClientState(world).copies - 1)
+          .neighbours.successors.slice(0, Math.max(1, getStoreClientState(world).copies - 1))
           .includes(ringIdOfMachineOrWord(machine)),
       )
   }

@@ -151,3 +151,10 @@ test('reducing the number of machines also reduces N and W', () => {
     r: 2,
   })
 })
+
+test('with N = 1, the quorum layer considers a running machine alive', () => {
+  const unreplicated = { ...withSubprotocolConfig(scenario, 'quorum', { n: 1, w: 1, r: 1 }), actions: [] }
+  expect(
+    layerConsidersMachineAlive(recorded(narratedCombinedSystemsProtocol, unreplicated).frame(0), 'quorum', 'w3'),
+  ).toBe(true)
+})
