@@ -4,7 +4,8 @@ import { button, byRole, type Scope } from './common.ts'
 export const study = {
   start: button('Study on your own'),
   footer: byRole('region', 'Chapter navigation'),
-  next: button(/^(Next|Skip|Finish)$/),
+  next: button(/^(Next|Skip|Reveal|Finish)$/),
+  reveal: button('Reveal'),
   back: button('Back'),
   openInLab: button('Open in the lab'),
   backToChapter: button('Back to the chapter'),

@@ -9,6 +9,7 @@ import transport from '../../../ui/timeline/controls/PlaybackControls.module.css
 import { findFinalTry } from '../../practice/practiceProgress.ts'
 import { usePracticeProgress } from '../../practice/practiceStore.ts'
 import { runStepKey } from '../../presenter/PresenterFooter.tsx'
+import { findQuestionOfScreen, getQuestionState, useQuestionStates } from '../activity/questionState.ts'
 import { findAdjacentScreen, findKeyStepOfScreen } from '../lectureScreens.ts'
 import { findLectureStopOfScreen, useLecture } from '../lectureStore.ts'
 import { showScreenOfOpenLecture } from '../showScreenOfOpenLecture.ts'
@@ -39,7 +40,12 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
   // biome-ignore lint/correctness/useExhaustiveDependencies: each new stop must be recorded
   useEffect(() => recordCurrentStop(isFinished), [stop, isFinished])
   const isLive = isLiveSystemPage(stop?.page)
-  const isQuiet = isOpen || keyStep?.choices !== undefined
+  const question = keyStep?.choices && findQuestionOfScreen(lecture, screen)
+  const isUnanswered = useQuestionStates(
+    (states) => question !== undefined && getQuestionState(question, states).picked === undefined,
+  )
+  const isQuiet = isOpen || isUnanswered
+  const skipLabel = question?.hasAnswerScreen ? 'Reveal' : 'Skip'
   return (
     <section
       className={styles.footer}
@@ -74,7 +80,7 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
           className={`${transport.button} ${transport.next} ${isQuiet ? styles.quiet : ''}`}
           onClick={() => runStepKey('ArrowRight')}
         >
-          {findAdjacentScreen(lecture, screen, 1) === undefined ? 'Finish' : isOpen ? 'Skip' : 'Next'}
+          {findAdjacentScreen(lecture, screen, 1) === undefined ? 'Finish' : isQuiet ? skipLabel : 'Next'}
           <ChevronRight size={18} strokeWidth={2.2} />
         </button>
       </div>
