@@ -42,6 +42,8 @@ const FRAMEWORKS = ['Hadoop', 'Spark'] as const
 const LARGE_JOB_s = 480
 const ALLOCATION_INTERVAL_s = 0.25
 const MAX_REBUILT_WAIT_ERROR_s = 1.5
+/** A shorter wait of a job's last task is normal even while the average wait meets its goal. */
+const MIN_INCIDENT_WAIT_s = 5 * LIVE_MESOS_WAIT_GOAL_s
 const SMALL_JOB = { tasks: 8, task_s: 20 }
 const SMALL_JOBS_PER_MINUTE = { normal: 1, burst: 8 }
 /** A framework turns new jobs away while this many CPU seconds of work are waiting, which bounds the memory. */
@@ -179,8 +181,7 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
     if (++waiting.startedCount === SMALL_JOB.tasks) this.#waitingJobs.delete(job ?? '')
     const wait_s = started_s - waiting.submitted_s
     this.measure('wait_s', wait_s)
-    if (waiting.startedCount === SMALL_JOB.tasks && wait_s > 2 * LIVE_MESOS_WAIT_GOAL_s)
-      this.#reportLongWait(waiting, wait_s)
+    if (waiting.startedCount === SMALL_JOB.tasks && wait_s > MIN_INCIDENT_WAIT_s) this.#reportLongWait(waiting, wait_s)
   }
 
   #measureShares(): void {

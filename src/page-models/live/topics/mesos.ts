@@ -2,7 +2,7 @@ import type { LiveTopic } from '../liveTopic.ts'
 
 export type LiveMesosSetting = 'load' | 'task' | 'burst'
 
-/** The goal for the mean waiting time of a small job's tasks. A task that waits twice as long is an incident. */
+/** The goal for the mean waiting time of a small job's tasks. */
 export const LIVE_MESOS_WAIT_GOAL_s = 6
 
 export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
@@ -26,7 +26,7 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
       initial: 100,
       whenRaised: 'Its jobs now arrive more often',
       whenLowered: 'Its jobs now arrive less often',
-      effects: { utilization: 1, wait: 1, hadoopShare: 1 },
+      effects: { utilization: 1, wait: 1 },
     },
     {
       name: 'task',
@@ -56,7 +56,7 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
   gauges: [
     {
       name: 'utilization',
-      label: 'CPU utilization',
+      label: 'Average utilization',
       unit: '%',
       axis: [0, 100],
       isHigherBetter: true,
@@ -67,7 +67,7 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
     },
     {
       name: 'wait',
-      label: 'Wait of small jobs',
+      label: 'Spark’s average wait',
       unit: ' s',
       axis: [0, 60],
       measure: (window) => window.mean('wait_s'),
@@ -100,10 +100,10 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
   ],
   goals: [
     {
-      label: `Small jobs wait ≤ ${LIVE_MESOS_WAIT_GOAL_s} s`,
+      label: `Average wait ≤ ${LIVE_MESOS_WAIT_GOAL_s} s`,
       limits: { wait: LIVE_MESOS_WAIT_GOAL_s },
     },
-    { label: 'CPU utilization ≥ 80%', limits: { utilization: 80 } },
+    { label: 'Utilization ≥ 80%', limits: { utilization: 80 } },
     { label: 'Task length ≥ 30 s', isMetBy: ({ task }) => task >= 30 },
   ],
   conditions: {

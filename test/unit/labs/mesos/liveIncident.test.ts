@@ -9,3 +9,8 @@ test('the replay of a long wait leaves out a crashed agent, and the other agents
   expect(config.agents.map(({ name }) => name)).toEqual(['S2', 'S3', 'S4', 'S5', 'S6'])
   expect(beats[0].claim).toContain('the crashed agent S1')
 })
+
+test('settings that meet the goals cause no incident', async () => {
+  const session = await startLive('mesos', 'load=75&task=30')
+  expect(watchLive('mesos', session, 120).at(-1).incident).toBeUndefined()
+})

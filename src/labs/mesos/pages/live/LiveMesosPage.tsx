@@ -1,4 +1,3 @@
-import { greatest } from 'd3-array'
 import { createArray } from '../../../../engine/text/collections.ts'
 import type { LiveMesosFigureState } from '../../../../page-models/live/systems/LiveMesos.ts'
 import { liveMesosTopic } from '../../../../page-models/live/topics/mesos.ts'
@@ -13,7 +12,7 @@ type Props = LiveFigureProps<LiveMesosFigureState>
 
 const FRAMEWORK_CLASSES = { Hadoop: styles.hadoop, Spark: styles.spark }
 const DOMINANT_RESOURCES = { Hadoop: 'CPUs', Spark: 'memory' }
-const MAX_DRAWN_WAITING_TASKS = 48
+const MAX_DRAWN_WAITING_TASKS = 32
 
 /** A chapter shows only the sliders and gauges that its goals need, and runs faster so that a change shows soon. */
 const CHAPTER_TOPIC = {
@@ -44,32 +43,39 @@ function Tasks() {
 }
 
 function Cluster({ snapshot: { nodes, figure }, incidentLabel }: Props) {
+  // The shares converge only during a burst of Spark jobs, which a chapter leaves out.
+  const isStudying = useIsStudying()
   const queues = (['Hadoop', 'Spark'] as const).map((name) => (
     <div key={name} className={styles.queue}>
       <p>
-        <b>{name}</b> tasks waiting:&nbsp;{figure.waitingTasks[name]}
+        <b>{name}</b> {figure.waitingTasks[name]} waiting
       </p>
-      <p
-        className={`${FRAMEWORK_CLASSES[name]} ${styles.share}`}
-        style={{ backgroundSize: `${100 * figure.dominantShares[name]}%` }}
-      >
-        {Math.round(100 * figure.dominantShares[name])}% of {DOMINANT_RESOURCES[name]}
-      </p>
-      {createArray(Math.min(figure.waitingTasks[name], MAX_DRAWN_WAITING_TASKS), (i) => (
-        <i key={i} className={FRAMEWORK_CLASSES[name]} />
-      ))}
+      {!isStudying && (
+        <p
+          className={`${FRAMEWORK_CLASSES[name]} ${styles.share}`}
+          style={{ backgroundSize: `${100 * figure.dominantShares[name]}%` }}
+        >
+          {Math.round(100 * figure.dominantShares[name])}% of {DOMINANT_RESOURCES[name]}
+        </p>
+      )}
+      <div className={styles.waiting}>
+        {createArray(Math.min(figure.waitingTasks[name], MAX_DRAWN_WAITING_TASKS), (i) => (
+          <i key={i} className={FRAMEWORK_CLASSES[name]} />
+        ))}
+      </div>
     </div>
   ))
-  const newest = greatest(figure.tasks, ({ started_s }) => started_s)
   const header = (
     <div className={styles.schedulers}>
       {queues}
       <p className={styles.master}>
-        <b>Master</b> {newest && `offered ${newest.agent} to ${newest.framework}: accepted`}
+        <b>Master</b> offers free CPUs by DRF, but stops no task
       </p>
     </div>
   )
-  const footer = <div className={styles.caption}>Each box is a CPU. Dark: time left. {incidentLabel}</div>
+  const footer = (
+    <div className={styles.caption}>Each box is a CPU. Dark: time left. {!isStudying && incidentLabel}</div>
+  )
   return (
     <LiveNodeRows nodes={nodes} header={header} footer={footer}>
       {({ id, condition }) => (
@@ -87,11 +93,7 @@ function Cluster({ snapshot: { nodes, figure }, incidentLabel }: Props) {
             const { framework, started_s, ends_s } = task
             const remaining = Math.max(0, ends_s - figure.now_s) / (ends_s - started_s)
             return (
-              <div
-                key={`${cpu} ${started_s}`}
-                className={FRAMEWORK_CLASSES[framework]}
-                data-offered={task === newest || undefined}
-              >
+              <div key={`${cpu} ${started_s}`} className={FRAMEWORK_CLASSES[framework]}>
                 <i style={{ scale: `${remaining} 1` }} />
                 {framework === 'Spark' && <span>{framework}</span>}
               </div>
