@@ -59,7 +59,7 @@ const cluster = (policies: readonly string[]) =>
     .record({
       agents: fc.array(fc.record({ cpus: amount(8), mem_gb: amount(8) }), { minLength: 2, maxLength: 4 }),
       frameworks: fc.array(framework(policies), { minLength: 1, maxLength: 3 }),
-      allocator: fc.constantFrom('drf', 'fair', 'priority'),
+      allocator: fc.constantFrom('drf', 'fair', 'sum', 'priority'),
       registration: fc.constantFrom('inOrder', 'together'),
       allocation_interval_s: fc.constantFrom(0.2, 1, 3),
       offer_timeout_s: fc.option(fc.constantFrom(0.005, 0.5, 4), { nil: undefined, freq: 2 }),

@@ -44,5 +44,6 @@ export const formatNumberOfTasks = (count: number): string => (count === 1 ? '1 
 export const NEXT_OFFER_CRITERION_TEXTS: Readonly<Record<AllocationModuleName, string>> = {
   drf: 'the lowest dominant share',
   fair: 'the lowest CPU share',
+  sum: 'the lowest sum of shares',
   priority: 'the highest priority',
 }

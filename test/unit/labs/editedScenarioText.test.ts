@@ -80,7 +80,7 @@ const CHANGES = {
     ...upTo(5).map((count) => ({ ...old, config: withAgentCount(old.config, count) })),
     ...upTo(4).map((count) => ({ ...old, config: withFrameworkCount(old.config, count) })),
     ...configs([
-      ...['drf', 'fair', 'priority'].map((allocator) => ({ allocator })),
+      ...['drf', 'fair', 'sum', 'priority'].map((allocator) => ({ allocator })),
       ...upTo(3).map((allocation_interval_s) => ({ allocation_interval_s })),
     ])(old),
   ],

@@ -51,6 +51,9 @@ export interface AllocationModule {
 export const shareOfResource = (part: Resources, total: Resources, kind: ResourceKind): number =>
   resourceAmount(total, kind) === 0 ? 0 : resourceAmount(part, kind) / resourceAmount(total, kind)
 
+export const sumOfResourceShares = (part: Resources, total: Resources): number =>
+  RESOURCE_KINDS.reduce((sum, kind) => sum + shareOfResource(part, total, kind), 0)
+
 /** The allocation modules that a scenario can choose. */
 export const ALLOCATION_MODULES: Readonly<Record<AllocationModuleName, AllocationModule>> = {
   /** Dominant Resource Fairness, weighted (Ghodsi et al., NSDI 2011, sections 4.1 and 4.3). */
@@ -68,6 +71,14 @@ export const ALLOCATION_MODULES: Readonly<Record<AllocationModuleName, Allocatio
 
     sortKey: (allocated, weight, _rank, total) =>
       roundForComparison(shareOfResource(allocated, total, 'cpus') / weight),
+    formatSortKey: formatResourceShare,
+  },
+  /** Asset fairness (Ghodsi et al., NSDI 2011, section 5.1). A framework can get less than in an equal partition. */
+  sum: {
+    title: 'sum of shares',
+    line: 'f = lowest sum of shares',
+
+    sortKey: (allocated, weight, _rank, total) => roundForComparison(sumOfResourceShares(allocated, total) / weight),
     formatSortKey: formatResourceShare,
   },
   /** A fixed order, given by the scenario's list of frameworks. */

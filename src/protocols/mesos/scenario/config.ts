@@ -214,8 +214,8 @@ export const mesosConfigSchema = strictObjectSchema({
     limitedListSchema(framework, MESOS_LIMITS.frameworks, 'frameworks'),
   ),
   allocator: optionalField(
-    'How the master picks the framework that gets the next offer. "drf" (dominant resource fairness) takes each framework’s largest share of any resource, and picks the framework for which this share is lowest. "fair" picks the framework with the lowest share of the CPUs. "priority" prefers frameworks that are earlier in the list.',
-    v.picklist(['drf', 'fair', 'priority']),
+    'How the master picks the framework that gets the next offer. "drf" (dominant resource fairness) takes each framework’s largest share of any resource, and picks the framework for which this share is lowest. "fair" picks the framework with the lowest share of the CPUs. "sum" adds up each framework’s shares of all resources, and picks the lowest sum. "priority" prefers frameworks that are earlier in the list.',
+    v.picklist(['drf', 'fair', 'sum', 'priority']),
     'drf',
   ),
   registration: optionalField(

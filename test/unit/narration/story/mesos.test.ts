@@ -86,7 +86,7 @@ describe('the conclusion of a Mesos run', () => {
   it('agrees with the result after random faults and settings', { tags: ['slow'], timeout: 120_000 }, () => {
     const names = fc.constantFrom('mesos-two-frameworks', 'mesos-blue-file', 'mesos-drf-contended', 'mesos-remainder')
     const settings = fc.record({
-      allocator: fc.constantFrom('drf', 'fair', 'priority'),
+      allocator: fc.constantFrom('drf', 'fair', 'sum', 'priority'),
       registration: fc.constantFrom('inOrder', 'together'),
       allocation_interval_s: fc.integer({ min: 1, max: 5 }),
     })

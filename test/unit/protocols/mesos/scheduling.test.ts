@@ -65,6 +65,11 @@ describe('allocation modules', () => {
     expect(order('fair', [claim('A', 2, 1), claim('B', 1, 17)])).toEqual(['B', 'A'])
   })
 
+  test('sum adds up the shares, so it can prefer the larger dominant share', () => {
+    const claims = [claim('A', 3, 6), claim('B', 4, 1)]
+    expect([order('drf', claims)[0], order('sum', claims)[0]]).toEqual(['A', 'B'])
+  })
+
   test('priority follows the order in the scenario, regardless of the current allocations', () => {
     expect(order('priority', [claim('A', 0, 0, 1, 1), claim('B', 9, 18, 1, 0)])).toEqual(['B', 'A'])
   })
