@@ -1,10 +1,11 @@
 import { Fragment } from 'react'
 import { isNodeUp } from '../../engine/kernel/world.ts'
 import { namesOfItems } from '../../engine/text/collections.ts'
-import { isMesosLeaderUp } from '../../protocols/mesos/leader.ts'
+import { hasStandbyMaster, isMesosLeaderUp, leadingMasterState, mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
 import type { MesosWorld } from '../../protocols/mesos/world.ts'
 import { useNotices } from '../../store/notices.ts'
+import { usePlayer } from '../../store/player/player.ts'
 import { useLectureTask } from '../../store/presentedStop.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { mainView } from '../../store/view.ts'
@@ -83,6 +84,17 @@ export function MesosActionBar() {
   // A task in which the student is a framework's scheduler needs no other action.
   if (isTask && findUserControlledFramework(world) !== undefined)
     return <ActionBar primaryActions={answerButtons}>{null}</ActionBar>
+  // A task with several masters is about their failover. It can stop at the crash, which is otherwise too brief to see.
+  if (isTask && leadingMasterState(world).masters.length > 1) {
+    const isUp = isMesosLeaderUp(world)
+    const next = () => (isUp ? performAction({ do: 'failMaster' }) : usePlayer.getState().animateTo(opened.length))
+    const button = hasStandbyMaster(world) && (
+      <Button weight="solid" onClick={next}>
+        {isUp ? `Crash ${mesosLeaderOf(world)}` : 'Continue'}
+      </Button>
+    )
+    return <ActionBar primaryActions={button}>{null}</ActionBar>
+  }
   const { agents, frameworks } = getMesosAgentsAndFrameworks(world)
   const live = frameworks.filter((name) => isNodeUp(world, name))
   const names = namesOfItems(agents)

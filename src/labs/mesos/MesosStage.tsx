@@ -7,11 +7,14 @@ import type { Point } from '../../scene/graphics/geometry.ts'
 import { findDisplayedKeyStep } from '../../store/player/keyStepDisplay.ts'
 import { registerMainMoveSelector } from '../../store/player/mainMoves.ts'
 import { useSteppingMode, useTargetKeyStep } from '../../store/player/player.ts'
+import { useLectureTask } from '../../store/presentedStop.ts'
+import { useView } from '../../store/view.ts'
 import { MessageMenu } from '../../ui/stage/MessageMenu.tsx'
 import { StageFigure } from '../../ui/stage/StageFigure.tsx'
 import { SummaryCardContainer } from '../../ui/stage/SummaryCardContainer.tsx'
 import { useStage } from '../../ui/stage/useStage.ts'
 import { findOfferAnsweredByDraft, openOfferAnswerEditor, useUnsentOfferAnswer } from './answer/draft.ts'
+import { narrateSentOfferAnswers } from './answer/narration.ts'
 import { OfferAnswerEditor } from './answer/OfferAnswerEditor.tsx'
 import { buildAgentMapCells } from './components/agent-map/cells.ts'
 import { AgentMapCanvasLayer, AgentMapOutlines, findMesosNodeAt } from './components/agent-map/stageContents.tsx'
@@ -25,7 +28,11 @@ import { layOutMesosStage } from './layout/stageLayout.ts'
 import { MesosActionBar } from './MesosActionBar.tsx'
 import { selectMovesOfCluster, selectMovesOfShareDiagram } from './model/mainMoves.ts'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
-import { getMesosAgentsAndFrameworks, getMesosTogglesOfWorld } from './model/participants.ts'
+import {
+  findUserControlledFramework,
+  getMesosAgentsAndFrameworks,
+  getMesosTogglesOfWorld,
+} from './model/participants.ts'
 import { getMesosStepFocus } from './model/stepFocus.ts'
 import { getMesosNodeMenuItems } from './nodeActions.ts'
 
@@ -54,9 +61,22 @@ export function MesosStage() {
   )
 }
 
+/** In a task, the result of the student's answer replaces the headline, which would otherwise repeat the task. */
+function useNarrationOfSentAnswers(frame: MesosFrame): void {
+  const isTask = useLectureTask() !== undefined
+  const overrideNarration = useView((view) => view.overrideNarration)
+  useEffect(() => {
+    const framework = isTask && findUserControlledFramework(frame)
+    if (!framework) return
+    overrideNarration(narrateSentOfferAnswers(frame, framework))
+    return () => overrideNarration(undefined)
+  }, [frame, isTask, overrideNarration])
+}
+
 /** Draws the agents, the master, the frameworks, and the messages between them. */
 function ClusterStage({ frame }: { frame: MesosFrame }) {
   const stage = useStage(getMesosTogglesOfWorld(frame))
+  useNarrationOfSentAnswers(frame)
   const { size, zoom, chosen, toggles } = stage
   const [menu, setMenu] = useState<{ message: MessageId; at: Point }>()
   const opened = useMesosRun()
@@ -91,6 +111,7 @@ function ClusterStage({ frame }: { frame: MesosFrame }) {
         size={size}
         showsOffers={toggles.offers}
         showsTasks={toggles.tasks}
+        showsFiles={toggles.files}
         showsUtilization={toggles.utilization}
       />
     ) : undefined

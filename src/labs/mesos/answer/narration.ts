@@ -1,8 +1,12 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../../../narration/sentence.ts'
 import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
-import { RESOURCE_LABELS } from '../../../protocols/mesos/resources.ts'
-import type { OfferAwaitingUser } from '../model/openOffers.ts'
+import { RESOURCE_LABELS, sumOfferedResourcesByAgent, sumResources } from '../../../protocols/mesos/resources.ts'
+import { getMesosOperationsAbout } from '../../../protocols/mesos/result.ts'
+import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
+import { formatMesosTaskLabel, getAllFrameworkStyles } from '../model/frameworkStyle.ts'
+import { getUnansweredOffers, type OfferAwaitingUser } from '../model/openOffers.ts'
 import { formatResourcesInWords } from '../text.ts'
 import {
   findAgentsWithRoomForTask,
@@ -11,6 +15,25 @@ import {
   previewTaskPlacement,
   type UnsentOfferAnswer,
 } from './draft.ts'
+
+/** Says what the user's answers have done so far. Returns undefined before the first answer. */
+export function narrateSentOfferAnswers(world: MesosWorld, framework: string): Sentence | undefined {
+  const offers = getMesosOperationsAbout(world, 'offer').filter(
+    ({ description }) => description.framework === framework,
+  )
+  const identity = getAllFrameworkStyles(world).get(framework)
+  const tasks = Object.entries(frameworkStateOf(world, framework).tasks)
+  const launched = tasks.flatMap(([name, { job, agent }]) =>
+    agent === null ? [] : `${formatMesosTaskLabel(identity, name, job)} on ${agent}`,
+  )
+  if (launched.length === 0 && !offers.some(({ result }) => Object(result).outcome === 'declined')) return undefined
+  const move =
+    launched.length > 0
+      ? say`You launched ${changedValueInSentence(formatTruncatedNameList(launched))}. The rest of the offer returned to the master.`
+      : say`You ${changedValueInSentence('declined the offer')}, so its resources returned to the master.`
+  const { cpus } = sumResources([...sumOfferedResourcesByAgent(getUnansweredOffers(world, framework)).values()])
+  return cpus > 0 ? say`${move} Your new offer has ${formatCount(cpus, 'CPU')}.` : move
+}
 
 /** Returns the narration while the user composes an answer. It previews the effect of the next placement. */
 export function narrateUnsentOfferAnswer(

@@ -25,7 +25,7 @@ export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: A
   const fileWidth = fileName && width > 130 ? estimateTextWidth(fileName, 13) + 20 : 0
   const isDown = status === 'down'
   return (
-    <MesosNodeCard node={agent} box={box}>
+    <MesosNodeCard node={agent} box={box} isFaded={agent.isFaded}>
       <MesosTitle x={x} y={titleY} text={title} size={size} />
       <MesosLabel
         x={x + titleWidth}
@@ -81,7 +81,11 @@ function TaskChips({ x, y, right, cells }: Point & { right: number; cells: Agent
     const left = x + sum(cells.slice(0, i), (cell) => widthOfMesosTaskChip(cell.label ?? '') + EXECUTOR_GAP)
     const box = { x: left, y: y - 11, width: widthOfMesosTaskChip(label), height: 22 }
     return (
-      left + box.width <= right && <MesosTaskChip key={id} {...{ box, label, identity }} isSolid={use === 'task'} />
+      left + box.width <= right && (
+        <g key={id}>
+          <MesosTaskChip {...{ box, label, identity }} isSolid={use === 'task'} />
+        </g>
+      )
     )
   })
 }

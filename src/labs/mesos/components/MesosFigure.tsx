@@ -4,7 +4,7 @@ import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { FrameworkShape } from '../layout/frameworkShape.ts'
-import { heightOfResourceCells, widthOfResourceCells } from '../layout/resourceCells.ts'
+import { fitResourceCells, heightOfResourceCells, widthOfResourceCells } from '../layout/resourceCells.ts'
 import type { AgentLayout, MesosStageLayout } from '../layout/stageLayout.ts'
 import { TASK_CARD_PADDING, type TaskCardShape } from '../layout/taskCards.ts'
 import { getFrameworkColors, getFrameworkFill } from '../model/frameworkStyle.ts'
@@ -80,6 +80,7 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
               place={place}
               hasLabel={!hasTask}
               isHighlighted={isHighlighted}
+              isFaded={place && shapes.agents[i]?.isFaded}
             />
           )
         )
@@ -118,14 +119,15 @@ interface OfferBandProps {
   place: AgentLayout | undefined
   hasLabel: boolean
   isHighlighted: boolean
+  isFaded: boolean | undefined
 }
 
 /** The band that carries an agent's free cells into its part of the offer. */
-function OfferBand({ from, to, place, hasLabel, isHighlighted }: OfferBandProps) {
+function OfferBand({ from, to, place, hasLabel, isHighlighted, isFaded }: OfferBandProps) {
   const [x, y] = [from.x + from.width, place?.middle ?? rectCenter(to).y]
   const [width, height] = [to.x - x, place ? heightOfResourceCells(place.scale) + 8 : 56]
   return (
-    <>
+    <g className={isFaded ? styles.faded : undefined}>
       <rect
         x={x}
         y={y - height / 2}
@@ -145,7 +147,7 @@ function OfferBand({ from, to, place, hasLabel, isHighlighted }: OfferBandProps)
           anchor="middle"
         />
       )}
-    </>
+    </g>
   )
 }
 
@@ -171,6 +173,8 @@ function ReceivedOfferArrow({ framework: { name, box, holdsOffer }, master, task
   )
 }
 
+const MAX_TASK_BLOCK_PITCH = 72
+
 const FrameworkCard = memo(function FrameworkCard({ framework }: { framework: FrameworkShape }) {
   const { name, identity, box, lineHeight, lines, status } = framework
   const padding = box.width > 180 ? 15 : 9
@@ -186,6 +190,13 @@ const FrameworkCard = memo(function FrameworkCard({ framework }: { framework: Fr
     13,
   )
   const highlightWidth = estimateTextWidth(note, 13) + 6
+  // If there is space, a waiting task is a block with the cells that it will fill.
+  const demands = lines.flatMap(({ demand }) => demand ?? [])
+  const blocksTop = y + size - 2
+  const blockPitch = Math.min(MAX_TASK_BLOCK_PITCH, (box.y + box.height - 3 - blocksTop) / lines.length)
+  const scale = fitResourceCells(demands, right - x - 10, 9, blockPitch > 60 ? 16 : 11)
+  const hasBlocks = demands.length > 0 && heightOfResourceCells(scale) + 28 <= blockPitch
+  const { ink, tint } = getFrameworkColors(identity)
   return (
     <MesosNodeCard node={framework} box={box}>
       <rect
@@ -209,8 +220,29 @@ const FrameworkCard = memo(function FrameworkCard({ framework }: { framework: Fr
         fill={isDown ? 'var(--fail-ink)' : 'var(--ink-3)'}
         anchor="end"
       />
-      {lines.map(({ task, texts, isActive }, i) => {
-        const lineY = y + (i + 1) * lineHeight
+      {lines.map(({ task, texts, isActive, demand }, i) => {
+        const lineY = hasBlocks ? blocksTop + i * blockPitch + 13 : y + (i + 1) * lineHeight
+        if (hasBlocks && demand)
+          return (
+            <g key={lineY} data-task-block={task}>
+              <rect x={x} y={lineY - 13} width={right - x} height={blockPitch - 4} rx={8} fill={tint} stroke={ink} />
+              <MesosLabel
+                x={x + 7}
+                y={lineY}
+                text={texts.map((text) => `${task}: ${text}`)}
+                width={right - x - 6}
+                size={13.5}
+                fill={ink}
+                hasBoldPrefix
+              />
+              <ResourceCells
+                x={x + 7}
+                y={lineY + (blockPitch - 8 - heightOfResourceCells(scale)) / 2}
+                groups={[{ id: 'task', use: 'task', amount: demand, identity }]}
+                scale={scale}
+              />
+            </g>
+          )
         const chip = { x, y: lineY - 10, width: task ? widthOfMesosTaskChip(task) : -7, height: 20 }
         return (
           <g key={lineY}>

@@ -84,6 +84,7 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
               key={row.box.y}
               row={row}
               isFirst={i === 0}
+              isFaded={layout.hasRows && shapes.agents[i]?.isFaded}
               capacities={shapes.rowCapacities}
               agentX={layout.agents[i]?.cellsAt.x}
               agentMiddle={layout.hasRows ? layout.agents[i]?.middle : undefined}
@@ -115,6 +116,7 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
 interface TicketRowProps {
   row: OfferTicketRow
   isFirst: boolean
+  isFaded: boolean | undefined
   /** The capacities of all rows, which determine the size of the cells. */
   capacities: readonly Resources[]
   /** Where the agent's own cells start. The cells of a new offer slide in from there. */
@@ -123,7 +125,7 @@ interface TicketRowProps {
   agentMiddle: number | undefined
 }
 
-const TicketRow = memo(function TicketRow({ row, isFirst, capacities, agentX, agentMiddle }: TicketRowProps) {
+const TicketRow = memo(function TicketRow({ row, isFirst, isFaded, capacities, agentX, agentMiddle }: TicketRowProps) {
   const { name, box, amounts, cells, notes, acceptedBy, isOffered, isNewOffer, isHighlighted } = row
   const padding = box.width > 200 ? 14 : 11
   const [x, width] = [box.x + padding, box.width - 2 * padding]
@@ -158,7 +160,7 @@ const TicketRow = memo(function TicketRow({ row, isFirst, capacities, agentX, ag
   const amountX = isWrapped ? x : x + nameWidth
   const amount = pickTextThatFits([...amounts, String(amounts[0]).replace(/,.*/, '')], x + width - amountX, size)
   return (
-    <g data-offered={isOffered ? name : undefined}>
+    <g data-offered={isOffered ? name : undefined} className={isFaded ? styles.faded : undefined}>
       {isHighlighted && amount && (
         <MesosHighlight
           x={amountX - 4}

@@ -6,14 +6,17 @@ import { frameworkStateOf, mesosNodesWithRole } from '../../../protocols/mesos/w
 import { createStatusBarScanner, type TimeChartStatus } from '../../../ui/diagram/statusBars.ts'
 import { TimeChart, type TimeChartBar } from '../../../ui/diagram/TimeChart.tsx'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { getAgentInputFiles } from '../layout/agentShapes.ts'
 import { assignTimeChartSlots } from '../layout/timeChartSlots.ts'
 import { formatMesosTaskLabel, getAllFrameworkStyles, getFrameworkColors } from '../model/frameworkStyle.ts'
 import type { MesosRun } from '../typedRun.ts'
 
 const scanTasks = createStatusBarScanner<MesosNodeState>((frame) =>
-  mesosNodesWithRole(frame, 'framework').map(([name, { tasks }]): [string, TimeChartStatus] => {
+  mesosNodesWithRole(frame, 'framework').map(([name, { tasks, policy, queue }]): [string, TimeChartStatus] => {
     const states = Object.values(tasks).map(({ state }) => state)
-    if (states.includes('staging') || states.includes('running'))
+    // With delay scheduling, the wait of one task matters even while other tasks run.
+    const isDelaying = policy === 'delay' && queue.length > 0
+    if (!isDelaying && (states.includes('staging') || states.includes('running')))
       return [name, { look: 'data', labels: ['Tasks run', 'Run'] }]
     return [
       name,
@@ -29,6 +32,7 @@ const MIN_IDLE_s = 3
 const MAX_AGENT_ROWS = 6
 const MAX_LABELED_TASKS = 12
 const MAX_SLOTS_PER_AGENT = 8
+const INPUT_NOTES = { local: ['reads its local input', 'local'], remote: ['reads over the network', 'remote'] }
 
 const isLong = ({ from_s, to_s }: Pick<TimeChartBar, 'from_s' | 'to_s'>) => to_s - from_s >= MIN_DURATION_s
 const outcomeOf = ({ result }: { result?: unknown }) => (result as { outcome: string } | undefined)?.outcome
@@ -40,6 +44,7 @@ interface OfferTimeChartProps {
   /** Whether each agent has a row with its tasks. Otherwise a framework's row shows when its tasks run. */
   showsTasks?: boolean
   showsUtilization?: boolean
+  showsFiles?: boolean
   /** The framework whose wait is drawn even if it is very short. */
   watchedFramework?: string
 }
@@ -51,6 +56,7 @@ export function OfferTimeChart({
   showsOffers = true,
   showsTasks,
   showsUtilization,
+  showsFiles,
   watchedFramework,
 }: OfferTimeChartProps) {
   const { barsOf, now_s } = scanTasks(frame, recording)
@@ -85,6 +91,7 @@ export function OfferTimeChart({
   }
   const agents = mesosNodesWithRole(frame, 'agent')
   const hasAgentRows = showsTasks && agents.length <= MAX_AGENT_ROWS
+  const files = showsFiles ? getAgentInputFiles(frame) : undefined
   const allTasks = getMesosOperationsAbout(frame, 'task')
   const tasksOn = (agent: string) => allTasks.filter(({ description }) => description.agent === agent)
   // All rows decide alike, so that no single task of a framework keeps a label.
@@ -101,9 +108,13 @@ export function OfferTimeChart({
       total.cpus / MAX_SLOTS_PER_AGENT,
     )
     const bars = tasks.map(({ description: { framework, task, cpus }, invoked_us, returned_us }): TimeChartBar => {
-      const { job } = frameworkStateOf(frame, framework).tasks[task] ?? {}
+      const { job, prefers = [] } = frameworkStateOf(frame, framework).tasks[task] ?? {}
       const label = formatMesosTaskLabel(styles.get(framework), task, job)
-      const labels = crowded.includes(framework) ? [] : [`${label}: ${formatCount(cpus, 'CPU')}`, label]
+      const notes =
+        job && prefers.length > 0
+          ? INPUT_NOTES[prefers.includes(name) ? 'local' : 'remote']
+          : [formatCount(cpus, 'CPU')]
+      const labels = crowded.includes(framework) ? [] : [...notes.map((note) => `${label}: ${note}`), label]
       return {
         from_s: toSeconds(invoked_us),
         to_s: toSeconds(returned_us),
@@ -120,7 +131,7 @@ export function OfferTimeChart({
     return {
       node: name,
       titles: [`Agent ${name}`, name],
-      subtitles: [formatCount(total.cpus, 'CPU')],
+      subtitles: [files?.get(name) ?? formatCount(total.cpus, 'CPU')],
       bars: [...idleBars, ...placed.bars],
     }
   })

@@ -43,7 +43,7 @@ export function ResourceCells({ x, y, groups, scale: { rows, pitch }, capacity }
 }
 
 function paintOf({ use, identity, isHighlighted }: ResourceCellGroup, pitch: number): SVGProps<SVGGElement> {
-  // An offered cell is still empty. Any fill or framework color would make it look taken.
+  // An offered cell is still empty. Any color would make it look taken.
   if (use === 'free' || use === 'offered')
     return { className: styles[isHighlighted && use === 'offered' ? 'highlighted' : use] }
   const { base, ink } = getFrameworkColors(identity)

@@ -118,15 +118,16 @@ interface MesosNodeCardProps {
   box: PixelRect
   /** The outline of the master while it is drawn as a ticket. */
   ticketPath?: string | undefined
+  isFaded?: boolean | undefined
   children: ReactNode
 }
 
 /** A selectable card, whose border shows the node's status. */
-export function MesosNodeCard({ node, box, ticketPath, children }: MesosNodeCardProps) {
+export function MesosNodeCard({ node, box, ticketPath, isFaded, children }: MesosNodeCardProps) {
   const { name, status, active, selected } = node
   const rx = Math.min(12, box.height / 4)
   return (
-    <g className={styles.clickable} data-node={name} data-standing={status}>
+    <g className={`${styles.clickable} ${isFaded ? styles.faded : ''}`} data-node={name} data-standing={status}>
       <title>{name}</title>
       {ticketPath ? (
         <path className={`${styles.frame} ${styles.ticket}`} d={ticketPath} />

@@ -33,6 +33,8 @@ export interface AgentShape extends MesosNodeAppearance {
   readonly executors: readonly ExecutorShape[] | undefined
   /** Whether to name the tasks even if the executors are hidden. */
   readonly showsTasks: boolean
+  /** Whether the sentence is about other agents. */
+  readonly isFaded?: boolean
   /** The name of the input file that this agent stores. */
   readonly file: string | undefined
 }

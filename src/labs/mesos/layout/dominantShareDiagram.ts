@@ -1,7 +1,7 @@
 import { sort } from 'd3-array'
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import { distinctItems, filterByKind } from '../../../engine/text/collections.ts'
-import { dominantShare, shareOfResource } from '../../../protocols/mesos/allocator/modules.ts'
+import { dominantShare, shareOfResource, sumOfResourceShares } from '../../../protocols/mesos/allocator/modules.ts'
 import { leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
 import { activeAgents, totalClusterResources } from '../../../protocols/mesos/master/allocationState.ts'
 import {
@@ -42,6 +42,8 @@ export interface FrameworkInShareDiagram extends MesosNodeAppearance {
   /** The resource by which the master ranks the framework. */
   readonly kind: ResourceKind
   readonly held: number
+  /** The shares that `fraction` adds up, if the master ranks by their sum. */
+  readonly addends?: readonly number[] | undefined
   readonly fraction: number
   readonly fractionBefore: number
   readonly weight: number
@@ -99,10 +101,11 @@ export function layOutDominantShareDiagram(
     registered.cpus > 0 ? registered : sumResources(getMesosAgentsAndFrameworks(frame).agents.map(({ total }) => total))
   const frameworks = shapes.map((shape) => describeFramework(frame, shape, total, launches, toggles))
   const diagram = layOutShareRows(frameworks, total, area)
+  const measures: Record<string, string> = { fair: toggles.dominant ? 'share' : 'CPU share', sum: 'sum' }
   return (
     diagram && {
       ...diagram,
-      measure: master.allocator !== 'fair' ? diagram.measure : toggles.dominant ? 'share' : 'CPU share',
+      measure: measures[master.allocator] ?? diagram.measure,
       ranksByShare: master.allocator !== 'priority',
       brackets: toggles.shares && !toggles.partitions ? diagram.brackets : [],
       partitions: toggles.partitions ? diagram.brackets : [],
@@ -220,6 +223,10 @@ function describeFramework(
     master.allocator === 'fair' && !toggles.dominant
       ? 'cpus'
       : dominantShare(sumResources(allocated.length > 0 ? allocated : all), total).resource
+  const held = sumResources(allocated)
+  const isSummed = master.allocator === 'sum'
+  const measure = (amount: Resources) =>
+    isSummed ? sumOfResourceShares(amount, total) : shareOfResource(amount, total, kind)
   return {
     ...shape,
     tasks: [
@@ -234,9 +241,10 @@ function describeFramework(
     waiting: toggles.tasks ? waiting.map(labelOf) : [],
     demand: first && all.every((task) => resourcesEqual(task, first)) ? first : undefined,
     kind,
-    held: resourceAmount(sumResources(allocated), kind),
-    fraction: shareOfResource(sumResources(allocated), total, kind),
-    fractionBefore: shareOfResource(sumResources(earlier), total, kind),
+    held: resourceAmount(held, kind),
+    addends: isSummed ? nonzeroResourceKinds(total).map((one) => shareOfResource(held, total, one)) : undefined,
+    fraction: measure(held),
+    fractionBefore: measure(sumResources(earlier)),
     weight,
     // The open offers of a crashed master can never be used.
     verdict:

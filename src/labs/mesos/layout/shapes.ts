@@ -58,6 +58,7 @@ export function buildMesosShapes(
 
   const rows = buildOfferTicketRows(frame, offered, identities, layout, focus.highlightedText)
 
+  const isAboutAgents = layout.agents.some(({ name }) => focus.subjects?.includes(name))
   const agents = layout.agents.map((place): AgentShape => {
     const { name } = place
     const arriving = launchesByAgent.get(name) ?? []
@@ -75,6 +76,7 @@ export function buildMesosShapes(
       cells,
       executors: toggles.executors ? executors : undefined,
       showsTasks: toggles.tasks,
+      isFaded: isAboutAgents && !focus.nodes.includes(name) && arriving.length === 0 && isNodeUp(frame, name),
       file,
     }
   })

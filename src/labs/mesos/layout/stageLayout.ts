@@ -106,7 +106,7 @@ export function layOutMesosStage(
   const right = x + width - (isWide ? frameworkWidth + clamp(0.1 * width, 116, 180) : 0)
   const masterWidth = isWide ? clamp(0.44 * width - 229, 168, 312) : clamp(0.3 * width, 132, 254)
 
-  const taskLane = width < 560 ? 26 : clamp(0.1 * width, 120, 190)
+  const taskLane = width < 560 ? 26 : clamp(0.22 * width - 84, 120, 200)
 
   const kindCount = nonzeroResourceKinds(sumResources(agents.map(({ total }) => total))).length
   const hasRows = height / agents.length >= CARD_HEIGHTS.title + kindCount * CARD_HEIGHTS.labeledRow + 10
@@ -128,7 +128,7 @@ export function layOutMesosStage(
   const slotHeight = frameworkBoxes[0]?.height ?? 0
   const frameworkLineHeight = Math.min(slotHeight, slotHeight < 110 ? 24 : slotHeight < 150 ? 32 : 36)
   const taskCount = maxOverItems(tasks, ({ length }) => length, 1)
-  const listHeight = (taskCount + 1.5) * frameworkLineHeight
+  const listHeight = (taskCount + 2.3) * frameworkLineHeight
   // A card that nearly fills its slot keeps the slot's height, so that it lines up with the agent beside it.
   const fitToTasks = (box: PixelRect): PixelRect =>
     isWide && listHeight < 0.8 * box.height ? { ...box, height: listHeight } : box
@@ -182,16 +182,18 @@ export function layOutAgentCards(agents: Agents, area: PixelRect, columns: numbe
   const scale = fitResourceCells(totals, width - indent - padding + 3, minPitch, maxPitch)
   const cellsHeight = heightOfResourceCells(scale)
   const gap = (height - title - cellsHeight - footer) / (footer > 0 ? 4 : 3)
+  // In a single column, small agents get shorter cards, which leaves more space for the tasks that travel to them.
+  const cellsWidth = maxOverItems(totals, (total) => widthOfResourceCells(scale, total), 0)
+  const cardWidth =
+    columns === 1 ? Math.min(width, Math.max(indent + cellsWidth + padding, MIN_SHORTENED_CARD_WIDTH)) : width
   return agents.map(({ name, total }, i) => {
     const slot = slots[i] as PixelRect
     const y = slot.y + (slotHeight - height) / 2
     const cellsY = y + title + 2 * gap
-    // In a single column, a small agent gets a shorter card, which leaves more space for the tasks that travel to it.
-    const ownWidth = clamp(indent + widthOfResourceCells(scale, total) + padding, MIN_SHORTENED_CARD_WIDTH, width)
     return {
       name,
       total,
-      box: { x: slot.x, y, width: columns === 1 ? Math.min(width, ownWidth) : width, height },
+      box: { x: slot.x, y, width: cardWidth, height },
       padding,
       titleY: y + gap + title / 2,
       cellsAt: { x: slot.x + indent, y: cellsY },

@@ -11,6 +11,8 @@ export interface MesosStepFocus extends DisplayedStepDetails {
   readonly messages: readonly VisibleMessage[]
   /** The highlighted words of an author's sentence. */
   readonly highlightedText?: string
+  /** The nodes that an author's statement names. A question has none, because its answer may depend on any node. */
+  readonly subjects?: DisplayedStepDetails['nodes']
 }
 
 /**
@@ -36,5 +38,6 @@ export function getMesosStepFocus(
   const named = marked.flatMap((part) => ('node' in part ? part.node : []))
   const highlightedText = marked.flatMap((part) => ('change' in part ? part.change : [])).join(' ')
   const ends = messages.flatMap(({ record, look }) => (look.tone === 'told' ? [record.from, record.to] : []))
-  return { ...details, nodes: distinctItems(showsMessages ? [...named, ...ends] : named), messages, highlightedText }
+  const nodes = distinctItems(showsMessages ? [...named, ...ends] : named)
+  return { ...details, nodes, messages, highlightedText, subjects: highlightedText.endsWith('?') ? [] : named }
 }

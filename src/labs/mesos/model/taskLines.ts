@@ -1,5 +1,6 @@
 import { groups } from 'd3-array'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { copyResources, type Resources } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkTask } from '../../../protocols/mesos/state.ts'
 import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
 import { formatFrameworkTaskCounts, formatResourcesInWords } from '../text.ts'
@@ -12,6 +13,8 @@ export interface FrameworkTaskLine {
   /** From the longest version to the shortest. */
   readonly texts: readonly string[]
   readonly isActive?: boolean
+  /** The resources of the single task, while it waits. */
+  readonly demand?: Resources | undefined
 }
 
 /**
@@ -36,7 +39,8 @@ export function listFrameworkTaskLines(
         status === 'waiting'
           ? [`needs ${needs}`, needs]
           : [`${status} on ${task.agent}`, isActive ? `on ${task.agent}` : status]
-      return { task: formatMesosTaskLabel(identity, name, task.job), texts: [...texts, status], isActive }
+      const demand = status === 'waiting' ? copyResources(task) : undefined
+      return { task: formatMesosTaskLabel(identity, name, task.job), texts: [...texts, status], isActive, demand }
     })
   const lines = groups(
     Object.values(tasks),

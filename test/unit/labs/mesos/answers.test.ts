@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
+import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
 import {
   convertOfferAnswerToAction,
   findAgentsWithRoomForTask,
@@ -7,9 +8,9 @@ import {
   placeRemainingTasks,
   previewTaskPlacement,
 } from '../../../../src/labs/mesos/answer/draft.ts'
-import { narrateUnsentOfferAnswer } from '../../../../src/labs/mesos/answer/narration.ts'
+import { narrateSentOfferAnswers, narrateUnsentOfferAnswer } from '../../../../src/labs/mesos/answer/narration.ts'
 import { findOffersAwaitingUser } from '../../../../src/labs/mesos/model/openOffers.ts'
-
+import { publicScenario, read } from '../../../support/scenarios.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
 import { layOutMesosFrame, publicRun, recordedMesos, taskLinesOf } from './support.ts'
 
@@ -23,6 +24,21 @@ const draft = (changes = {}) => ({
   over: undefined,
   refuse_s: 5,
   ...changes,
+})
+
+test('the narration says what the user’s answer has done', () => {
+  const narrate = (answer) => {
+    const scenario = publicScenario('mesos-place-tasks')
+    const at_step = publicRun('mesos-place-tasks').length
+    const run = recordedMesos(
+      read({ ...toScenarioDocument(scenario), actions: answer ? [{ at_step, framework: 'Hadoop', ...answer }] : [] }),
+    )
+    const sentence = narrateSentOfferAnswers(run.frame(run.length), 'Hadoop')
+    return sentence && sentenceToText(sentence)
+  }
+  expect(narrate(undefined)).toBeUndefined()
+  expect(narrate({ do: 'decline' })).toMatch(/^You declined the offer.* Your new offer has \d+ CPUs\.$/)
+  expect(narrate({ do: 'accept', launches: [{ task: 'task 1', agent: 'S2' }] })).toMatch(/^You launched H1 on S2\./)
 })
 
 test('the user is not asked for an answer while no offer is open', () => {

@@ -19,15 +19,22 @@ export const publicRun = (name: string) => recordedMesos(publicScenario(name))
 const WIDE_STAGE = { width: 1366, height: 552 }
 
 /** Returns the layout and shapes of a frame on a stage of the given size. */
-export function layOutMesosFrame(recording: Recording<unknown>, cursor: number, size = WIDE_STAGE, show = {}) {
+export function layOutMesosFrame(
+  recording: Recording<unknown>,
+  cursor: number,
+  size = WIDE_STAGE,
+  show = {},
+  claim?: string,
+) {
   const frame = recording.frame(cursor)
   const world = frame as World<MesosNodeState>
   const layout = layOutMesosStage(getMesosAgentsAndFrameworks(world), size, 1)
+  const keyStep = claim === undefined ? undefined : { step: cursor, definition: { at: 'end', claim, check: [] } }
   const defaults = Object.fromEntries(getMesosTogglesOfWorld(world).map(({ name, on }) => [name, on]))
   return {
     frame,
     layout,
-    marks: buildMesosShapes(frame, getMesosStepFocus(frame), layout, undefined, { ...defaults, ...show }),
+    marks: buildMesosShapes(frame, getMesosStepFocus(frame, keyStep), layout, undefined, { ...defaults, ...show }),
   }
 }
 

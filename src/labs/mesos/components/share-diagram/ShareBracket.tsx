@@ -10,21 +10,25 @@ import { MesosHighlight, MesosLabel, MesosMovingShapes, MesosTitle, pickTextThat
 /** Measures a framework's share from the left edge of the bars. */
 export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: DominantShareDiagramLayout }) {
   const { framework, box, side } = row
-  const { name, identity, kind, held, fraction, fractionBefore, weight } = framework
+  const { name, identity, kind, held, addends, fraction, fractionBefore, weight } = framework
   const { ink, tint } = getFrameworkColors(identity)
-  // Two equal shares that face each other meet in one bracket, which the first row draws.
-  const isJoined = diagram.isEqual && diagram.brackets.length === 2 && diagram.brackets.some((one) => one.side !== side)
-  const hasLine = !isJoined || row === diagram.brackets[0]
-  const lineColor = isJoined ? 'var(--ink)' : ink
-  const depth = box.height * (isJoined ? 1 : 0.68)
-  const length = fraction * box.width
+  const depth = box.height * 0.68
+  // A sum has its own scale, on which each resource takes an equal part of the width.
+  const scale = box.width / (addends?.length || 1)
+  const length = fraction * scale
   const capacity = findByKind(diagram.bars, kind)?.capacity ?? 0
-  const amount = `${held} of ${formatAmountInWords(kind, capacity)}${weight === 1 ? '' : `, weight ${weight}`}`
-  const areAllLong = diagram.brackets.every((one) => one.framework.fraction * box.width > 300)
+  const parts = addends?.map(formatResourceShare).join(' + ') ?? `${held} of ${formatAmountInWords(kind, capacity)}`
+  const amount = `${parts}${weight === 1 ? '' : `, weight ${weight}`}`
+  const areAllLong = diagram.brackets.every((one) => one.framework.fraction * scale > 300)
   const labelSize = box.height > 60 && areAllLong ? 17 : box.height > 50 && box.width > 600 ? 15 : 13
   const measure = `${name}’s ${diagram.measure}`
-  const labels = [`${measure}: ${amount}`, `${name}’s share: ${amount}`, `${name}: ${amount}`, amount]
-  const label = pickTextThatFits(labels, length - (fraction > 0.8 ? 70 : 6), labelSize)
+  const labels = [
+    `${measure}: ${amount}`,
+    ...(addends ? [] : [`${name}’s share: ${amount}`]),
+    `${name}: ${amount}`,
+    amount,
+  ]
+  const label = pickTextThatFits(labels, length - (length > 0.8 * box.width ? 70 : 6), labelSize)
 
   const percent = formatResourceShare(fraction)
   const size = clamp(Math.min(box.height / 2, box.width / 12), 16, 44)
@@ -55,13 +59,13 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
           y={side > 0 ? -depth : 2}
           width={Math.max(0, length - 4)}
           height={depth - 2}
-          fill={tint}
+          fill={addends ? 'none' : tint}
           opacity={0.6}
         />
         <path
           d={`M3 ${-tick}V${tick}M3 0H${Math.max(3, length - 3)}m0 ${-tick}V${tick}`}
           fill="none"
-          stroke={hasLine ? lineColor : 'none'}
+          stroke={ink}
           strokeWidth={box.height > 50 ? 4 : 2.5}
           strokeLinecap="round"
           vectorEffect="non-scaling-stroke"
@@ -88,9 +92,9 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
             anchor="end"
           />
         ) : (
-          hasLine && <MesosTitle x={percentX} y={0} text={percent} size={size} fill={lineColor} />
+          <MesosTitle x={percentX} y={0} text={percent} size={size} fill={ink} />
         )}
-        {!label && !verdict && !isJoined && (
+        {!label && !verdict && (
           <MesosLabel
             x={verdictX}
             y={0}

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest'
+import { mesosScenario } from '../../protocols/mesos/support.ts'
+import { layOutMesosFrame, publicRun, recordedMesos } from './support.ts'
+
+test('a statement about one agent fades the others, but a question fades none', () => {
+  const run = publicRun('mesos-two-frameworks')
+  const fadedBy = (claim: string) =>
+    layOutMesosFrame(run, run.length, undefined, { messages: false }, claim)
+      .marks.agents.filter(({ isFaded }) => isFaded)
+      .map(({ name }) => name)
+  expect(fadedBy('Look at [S1].')).toEqual(['S2', 'S3'])
+  expect(fadedBy('Look at [Hadoop].')).toEqual([])
+  expect(fadedBy('Look at [S1]. *Which agent is next?*')).toEqual([])
+})
+
+test('agents of different sizes have cards of the same width', () => {
+  const { agents } = layOutMesosFrame(publicRun('mesos-two-frameworks'), 0).layout
+  expect(new Set(agents.map(({ total }) => total.cpus)).size).toBeGreaterThan(1)
+  expect(new Set(agents.map(({ box }) => box.width)).size).toBe(1)
+})
+
+test('the brackets measure the sum of the shares if the master ranks by it', () => {
+  const frameworks = [2, 3].map((mem_gb) => ({
+    name: `F${mem_gb}`,
+    tasksPerOffer: 1,
+    tasks: [{ cpus: 1, mem_gb, count: 4 }],
+  }))
+  const run = recordedMesos(mesosScenario({ agents: { count: 1, cpus: 10, mem_gb: 20 }, frameworks, allocator: 'sum' }))
+  const { brackets } = layOutMesosFrame(run, run.length).marks.diagram
+  expect(brackets.map(({ framework: { addends, fraction } }) => [addends, fraction])).toEqual([
+    [[0.4, 0.4], 0.8],
+    [[0.4, 0.6], 1],
+  ])
+})
