@@ -16,11 +16,6 @@ export function formatLiveDuration(seconds: number): string {
   return minutes < 120 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`
 }
 
-function formatLiveClock(time_s: number): string {
-  const hasSeconds = time_s >= 120 && time_s < 7200
-  return `${formatLiveDuration(time_s)}${hasSeconds ? ` ${Math.floor(time_s % 60)} s` : ''}`
-}
-
 function formatValue(value: number | undefined): string {
   if (value === undefined) return '–'
   // A rare failure must not be rounded to 0.
@@ -36,8 +31,10 @@ export const LiveGauges = memo(function LiveGauges({ topic, snapshot }: Pick<Gau
   const [earlierMark, latestMark] = [marks.at(-2), marks.at(-1)]
   return (
     <div className={styles.gauges} style={{ '--count': topic.gauges.length } as CSSProperties}>
-      <small className={styles.clock} title="Simulated time" data-live-time={snapshot?.time_s}>
-        {snapshot ? `Time: ${formatLiveClock(snapshot.time_s)}` : 'Starting…'}
+      <small className={styles.window} title="Simulated time" data-live-time={snapshot?.time_s}>
+        {snapshot
+          ? `In the last ${topic.window_s % 60 === 0 ? formatLiveDuration(topic.window_s) : `${topic.window_s} s`}`
+          : 'Starting…'}
       </small>
       {topic.gauges.map((gauge, i) => (
         <Gauge key={gauge.name} topic={topic} gauge={gauge} row={i + 2} snapshot={snapshot} />
@@ -55,7 +52,6 @@ export const LiveGauges = memo(function LiveGauges({ topic, snapshot }: Pick<Gau
           </b>
         )}
       </div>
-      <small className={styles.window}>Window: last {formatLiveDuration(topic.window_s)}</small>
       <div className={styles.time} aria-hidden="true">
         <span>{formatLiveDuration(LIVE_CHART_POINTS * topic.sample_s)} ago</span>
         <span>now</span>

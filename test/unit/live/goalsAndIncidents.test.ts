@@ -2,6 +2,7 @@
 import { mean } from 'd3-array'
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../src/engine/run/simulation.ts'
+import { buildHdfsViewModel } from '../../../src/labs/hdfs/model/hdfsViewModel.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { explainRecordedRun } from '../../../src/narration/story/explainRun.ts'
 import { LIVE_TOPICS } from '../../../src/page-models/live/startLiveSession.ts'
@@ -99,6 +100,24 @@ test('the MapReduce gauges have values even if no job ever finishes', async () =
   const { series } = (await startLive('mapreduce', 'workers=4&crashes=4')).snapshot()
   expect(series.jobTime.at(-1)).toBeGreaterThan(300)
   expect(series.repeated.at(-1)).toBeGreaterThan(20)
+})
+
+test('in the replay of a lost block, the sentence and the figure give the same time between the failures', async () => {
+  const incidents = watchLive('hdfs', await startLive('hdfs'), 200).flatMap(({ incident }) => incident?.scenario ?? [])
+  const gaps = new Map(incidents.map((document) => [document.beats[2].claim.match(/(\d+) s after/)?.[1], document]))
+  gaps.delete(undefined)
+  expect(gaps.size).toBeGreaterThan(1)
+  for (const [gap_s, document] of gaps) {
+    const scenario = read(document)
+    const recording = recorded(getLoadedProtocol(scenario.lab), scenario)
+    const silencesAt = (step: number) =>
+      buildHdfsViewModel(recording.frame(step), scenario.config).datanodes.flatMap(({ isUp, silent_s }) =>
+        isUp ? [] : silent_s,
+      )
+    const [atCrash] = silencesAt(recording.steps.findLast(({ kind }) => kind === 'crash').index)
+    const [first, second] = silencesAt(recording.length)
+    expect([atCrash, first - second]).toEqual([Number(gap_s), Number(gap_s)])
+  }
 })
 
 const numbersIn = (text) => text.match(/\d+/g).map(Number)

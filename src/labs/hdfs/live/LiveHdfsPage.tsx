@@ -32,11 +32,11 @@ function Replicas() {
     <LiveLegend
       items={[
         [styles.replica, 'Replica of a block'],
-        [styles.single, 'Its only replica'],
-        [styles.incoming, 'Replica in flight'],
-        [styles.lost, 'Lost; the simulation then writes a new block'],
-        [styles.failedDisk, 'Down: disk destroyed; returns with an empty disk'],
-        [styles.restartingDisk, 'Restart: back in 18 s with its disk'],
+        [styles.single, 'Last replica of a block'],
+        [styles.incoming, 'Copy in progress'],
+        [styles.lost, 'Lost block'],
+        [styles.failedDisk, 'Failed: disk destroyed'],
+        [styles.restartingDisk, 'Restart: disk intact'],
       ]}
     />
   )
@@ -72,7 +72,9 @@ function Datanodes({ snapshot: { nodes, figure } }: Props) {
       header={header}
       footer={footer}
       style={{ '--columns': blocks.length } as CSSProperties}
-      statusOf={({ id }) => (restarting.includes(id) ? 'restart' : undefined)}
+      statusOf={({ id, condition }) =>
+        condition !== 'down' ? undefined : restarting.includes(id) ? 'restart' : 'failed'
+      }
     >
       {({ id, condition }) => (
         <div className={styles.disk} data-disk={restarting.includes(id) ? 'restart' : condition}>

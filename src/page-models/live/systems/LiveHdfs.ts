@@ -201,10 +201,9 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
       this.#kernel.perform({ do: 'delete', file: file.name })
       this.after(REWRITE_DELAY_s, () => this.#files.splice(index, 1, this.#writeFile()))
     }
-    this.measure('single', this.#files.filter(({ holders }) => holders.length === 1).length / BLOCK_COUNT)
   }
 
-  /** Rebuilds the loss with one block on the same datanodes, which crash at the same intervals. */
+  /** Rebuilds the loss with one block on the same datanodes, which crash at nearly the same intervals. */
   #reportLostBlock({ failures }: StoredFile, index: number): void {
     this.measure('lost', 1)
     const first_s = failures[0]?.at_s ?? Number.NEGATIVE_INFINITY
@@ -215,19 +214,34 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     const nodes = failures.map(({ node }) => node)
     // A spare datanode in any other rack could take a replica from the datanodes of the incident.
     const spares = withoutItems(DATANODES, nodes).filter((node) => rackOf(node) === rackOf(nodes[0] ?? node))
-    const workers = [...nodes, ...spares.slice(0, 2)].map((name) => ({ name, rack: rackOf(name) }))
+    const workers = [...nodes, ...spares.slice(0, nodes.length < 5 ? 2 : 1)].map((name) => ({
+      name,
+      rack: rackOf(name),
+    }))
+    // The figure counts a datanode's silence from its last heartbeat. Each crash directly follows a heartbeat, so that
+    // the labels agree with the sentences.
+    const { heartbeat_s } = HDFS_SETTINGS
+    const crashes = failures.map(({ node, at_s }) => ({
+      node,
+      after_s: heartbeat_s * Math.floor((at_s - first_s) / heartbeat_s),
+    }))
+    const show = { repair: true }
     const bytes = BLOCK_mb * 2 ** 20
     const file = 'log.txt'
     const check = [{ path: 'blocks.0.replicas.length', equals: nodes.length }]
     this.incident = {
       at_s: this.now_s,
-      text: `Block ${index + 1} was only on datanode${nodes.length > 1 ? 's' : ''} ${LIST_WITHOUT_SERIAL_COMMA.format(nodes)}, which failed before a repair.`,
+      text: `Block ${index + 1} was only on ${LIST_WITHOUT_SERIAL_COMMA.format(nodes)}, which failed before a repair.`,
       scenario: toLiveScenarioFile('mapreduce', {
         title: 'A lost block from the live system',
         config: { workers, replication: nodes.length, timeout_s: this.settings.timeout },
         actions: [
           { do: 'write', file, bytes },
-          ...failures.map(({ node, at_s }) => ({ do: 'crash', node, at_ms: Math.round(1000 * (10 + at_s - first_s)) })),
+          ...crashes.map(({ node, after_s }) => ({
+            do: 'crash',
+            node,
+            at_ms: 100 + 1000 * (3 * heartbeat_s + after_s),
+          })),
           { do: 'read', file, length: bytes },
         ],
         beats: [
@@ -237,14 +251,15 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
             claim: `This replay shows block ${index + 1} of the live system as blk_1. With a replication factor of ${nodes.length}, it is *stored on ${LIST_WITHOUT_SERIAL_COMMA.format(nodes)}*.`,
             check,
           },
-          ...failures.map(({ node, at_s }, i) => ({
+          ...crashes.map(({ node, after_s }, i) => ({
             at: `crash @${node}`,
             label: `${node} fails`,
             claim:
               i === 0
                 ? `The disk of [${node}] *fails*. The namenode waits for its timeout of ${this.settings.timeout} s before it orders a copy.`
-                : `The disk of [${node}] *fails ${at_s > first_s ? `${Math.ceil(at_s - first_s)} s after the first disk` : 'at the same moment'}*, before the block has been copied.`,
+                : `The disk of [${node}] *fails ${after_s > 0 ? `${after_s} s after the first disk` : 'at the same moment'}*, before the block has been copied.`,
             check,
+            show,
           })),
           {
             at: 'end',
@@ -253,6 +268,7 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
             notes:
               'A new disk is empty, so it cannot bring the block back. More replicas give the namenode more time to repair a block.',
             check: [{ path: 'reads.0.bytes', equals: null }],
+            show: { repair: false },
           },
         ],
       }),
