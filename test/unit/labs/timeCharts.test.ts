@@ -1,6 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
+import { PipelineRaceChart } from '../../../src/labs/hdfs/diagrams/PipelineRaceChart.tsx'
 import { buildRepairHistory } from '../../../src/labs/hdfs/model/repairHistory.ts'
 import { buildTaskScheduleChart } from '../../../src/labs/mapreduce/diagrams/taskScheduleChart.ts'
 import { OfferTimeChart } from '../../../src/labs/mesos/components/OfferTimeChart.tsx'
@@ -37,6 +38,8 @@ test('the repair chart shows a crash, the wait and the copy, and nothing after t
 test.each([
   [3, ['2 live replicas', '2 live replicas'], 1],
   [5, ['2 live replicas', '2 live replicas'], 1],
+  [8, ['2 live replicas', '2 live replicas'], 1],
+  [30, ['No live replica: lost', '2 live replicas'], 0],
   [20, ['2 live replicas', '2 live replicas'], 0],
   [15, ['2 live replicas', '2 live replicas'], 0],
   [35, ['No live replica: lost', '2 live replicas'], 0],
@@ -52,6 +55,15 @@ test.each([
   // As in the stop before it, the datanode that restarted loses its replica.
   const deleted = blocks[1].replicas.filter((replica) => replica.bars.at(-1).labels.includes('Deleted'))
   expect(deleted.map(({ datanode }) => datanode)).toEqual(wasted ? ['w3'] : [])
+})
+
+test('the hops of a pipeline overlap, so it is almost three times as fast as three transfers by the client', async () => {
+  const stops = (await publicLecture('chapter-hdfs')).sections.flatMap((section) => section.stops)
+  const { recording } = recordJob(stops.find(({ title }) => title === 'Writing three replicas').scenario)
+  const [pipeline, direct] = rowsOf(PipelineRaceChart({ opened: openedAt(recording), size }))
+  expect(pipeline.bars.map(({ labels }) => labels[0])).toEqual(['client → w1', 'w1 → w2', 'w2 → w3'])
+  expect(direct.bars[2].to_s / pipeline.bars[2].to_s).toBeCloseTo(2.9, 1)
+  expect(PipelineRaceChart({ opened: openedAt(recording, 0), size })).toBeNull()
 })
 
 test('a framework’s tasks run from the moment at which it accepts its offer', () => {

@@ -75,7 +75,14 @@ export function RepairTimeChart({ opened, size }: { opened: MapReduceRun; size: 
       ))}
       <path className={styles.now} d={`M${xAt(now_s)} ${TOP - 8}V${axisY - 12}`} />
       {ticks(0, axis_s, isNarrow ? 4 : 7).map((time_s) => (
-        <DiagramText key={time_s} x={xAt(time_s)} y={axisY} anchor="middle" size={fontSize} tone="faint">
+        <DiagramText
+          key={time_s}
+          x={xAt(time_s)}
+          y={axisY}
+          anchor={time_s === axis_s ? 'end' : 'middle'}
+          size={fontSize}
+          tone="faint"
+        >
           {time_s} s
         </DiagramText>
       ))}

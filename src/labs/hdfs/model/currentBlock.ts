@@ -40,6 +40,7 @@ function findBlocksOfStep(step: Step, storage: BlockStorage): readonly LocatedBl
     return mostAtRisk ? [mostAtRisk] : []
   }
   if (step.kind === 'lost' && step.node === NAMENODE) return []
+  if (step.kind === 'recover' && step.node === NAMENODE) return blocks
   if (step.milestone?.kind === 'inputWritten') return blocks
   for (const fact of step.facts as readonly HdfsFact[]) {
     switch (fact.kind) {

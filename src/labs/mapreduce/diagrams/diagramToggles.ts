@@ -10,6 +10,7 @@ const DIAGRAM_LABELS = {
   schedule: 'Task schedule diagram',
   cluster: 'Cluster diagram',
   repair: 'Repair time chart',
+  race: 'Pipeline time chart',
 } as const
 export type DiagramToggleName = keyof typeof DIAGRAM_LABELS
 
@@ -32,6 +33,7 @@ export function listDiagramToggles(
     schedule: !showsMachines && workers.length <= MAX_SCHEDULE_ROWS,
     cluster: showsMachines && hasJob && hasFewMachines,
     repair: !hasJob && hasFewMachines,
+    race: !hasJob && hasFewMachines && scenario.actions[0]?.do === 'write',
   }
   return typedObjectKeys(DIAGRAM_LABELS)
     .filter((name) => isOffered[name])

@@ -1,0 +1,47 @@
+import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
+import { TimeChart, type TimeChartBar } from '../../../ui/diagram/TimeChart.tsx'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
+
+/**
+ * Compares the first block's pipeline with a client that sends every replica itself. The simulator has no such client,
+ * so that row repeats the measured first hop: the replicas would share the client's one link.
+ */
+export function PipelineRaceChart({ opened: { frame, recording }, size }: { opened: MapReduceRun; size: ElementSize }) {
+  const arrivals = recording.steps.slice(0, frame.cursor).flatMap(({ kind, input, node, time_us, causedBy }) => {
+    const message = input as HdfsMessage
+    if (kind !== 'message' || message.kind !== 'write' || message.block !== 'blk_1') return []
+    return { node, route: message.route, time_us, sent_us: recording.step(causedBy ?? 0)?.time_us ?? 0 }
+  })
+  const [first] = arrivals
+  if (first === undefined) return null
+  const hop_s = (first.time_us - first.sent_us) / 1e6
+  const barOf = (from: unknown, to: unknown, to_s: number, slot: number, look: TimeChartBar['look']) => ({
+    from_s: to_s - hop_s,
+    to_s,
+    slot,
+    look,
+    labels: [`${from} → ${to}`, `to ${to}`],
+  })
+  const pipeline = arrivals.map(({ node, route, time_us }, i) =>
+    barOf(route[i], node, (time_us - first.sent_us) / 1e6, i, 'data'),
+  )
+  const direct = arrivals.map(({ node, route }, i) => barOf(route[0], node, (i + 1) * hop_s, i, 'planned'))
+  const endOf = (bars: readonly TimeChartBar[]) => bars.at(-1)?.to_s ?? 0
+  const rowOf = (titles: string[], bars: readonly TimeChartBar[]) => ({
+    titles,
+    subtitles: [`${endOf(bars).toFixed(1)} s`],
+    bars,
+    minSlots: 2,
+  })
+  return (
+    <TimeChart
+      name="race"
+      size={size}
+      rows={[rowOf(['Pipeline'], pipeline), rowOf(['Client sends all', 'Direct'], direct)]}
+      now_s={endOf(pipeline)}
+      nowLabel="Pipeline is done"
+      axisStep_s={endOf(direct)}
+    />
+  )
+}
