@@ -274,7 +274,7 @@ export const TOPIC_PICTURES: readonly Picture[] = [
       },
       {
         target: inFigure('[data-count] > g'),
-        side: 'above',
+        side: 'below',
         legend: 'So far, S5 has only its own vote. It needs a majority, 3 of 5 votes, to become the leader.',
       },
     ],

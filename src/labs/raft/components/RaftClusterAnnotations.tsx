@@ -3,11 +3,14 @@ import { hasLiveRaftNodeWithFrozenTimers } from '../../../protocols/raft/cluster
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, ORIGIN_POINT, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { layOutRaftPartition } from '../layout/partitionLayout.ts'
-import type { RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
+import { isCountedInRow, type RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
+import { isEveryServerAvailable } from '../model/majorities.ts'
 import styles from './figure.module.css'
 import { hueOfRaftTerm } from './RaftLogEntryCell.tsx'
 
 const SAMPLE_WIDTH = 28
+/** The width of all captions that have a sample. */
+const CAPTIONS_WIDTH = 440
 
 /** Draws the annotations for the whole cluster: the network partition, and the captions below the rows. */
 export function RaftClusterAnnotations({
@@ -22,9 +25,10 @@ export function RaftClusterAnnotations({
   const swatch = { y: -8, width: 22, height: 16, rx: 4, stroke: `var(--${hue}-ink)` }
   const hasEntry = (isCommitted: boolean) =>
     logs && servers.some(({ s, log }) => (isCommitted ? s.commitIndex > 0 : log.length > s.commitIndex))
+  const hasCount = majority && !isCountedInRow(majority, layout) && !isEveryServerAvailable(majority)
   // The captions are in order of importance, because the last ones may not fit.
   const captions: [text: string | false | undefined, sample?: ReactNode][] = [
-    [!x.counts && majority && `${majority.count} ${majority.noun}${majority.isReached ? ' ✓' : ''}`],
+    [hasCount && `${majority.count} ${majority.noun}${majority.isReached ? ' ✓' : ''}`],
     [lines.length > 0 && 'partition', <path key="sample" className={styles.partition} d="M0 0h22" />],
     [hasLiveRaftNodeWithFrozenTimers(frame) && 'timers frozen'],
     [hasEntry(true) && 'committed', <rect key="sample" {...swatch} fill={swatch.stroke} />],
@@ -53,7 +57,10 @@ export function RaftClusterAnnotations({
       ))}
       {captions.map(([text, sample]) => {
         if (!text) return null
-        const [start, indent] = [end, sample ? SAMPLE_WIDTH : 0]
+        // The samples start below the logs that they explain, if they fit there.
+        const [start, indent] = sample
+          ? [Math.max(end, layout.width - x.logs > CAPTIONS_WIDTH ? x.logs : 0), SAMPLE_WIDTH]
+          : [end, 0]
         const right = start + indent + estimateTextWidth(text, 13)
         if (right > layout.width) return null
         end = right + 20

@@ -2,7 +2,7 @@ import { greatest } from 'd3-array'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
-import type { RaftLayout, RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
+import { isCountedInRow, type RaftLayout, type RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
 import type { RaftServerViewModel } from '../model/raftViewModel.ts'
 import { formatRaftStateMachine } from '../model/text.ts'
 import styles from './figure.module.css'
@@ -15,14 +15,11 @@ interface RowProps {
 }
 
 /** Draws each server's card and its log, aligned by index. */
-export function RaftLogs({
-  model,
-  layout,
-  indices,
-  majorities: [majority],
-  toggles: { logs },
-}: RaftViewModelAndLayoutProps) {
+export function RaftLogs({ model, layout, indices, majorities, toggles: { logs } }: RaftViewModelAndLayoutProps) {
   const { x, cell, top, rowHeight, cardHeight } = layout
+  const [majority] = majorities
+  const isCounting = (name: string) =>
+    majorities.some((other) => other.collector === name && other.kind === 'entry' && isCountedInRow(other, layout))
   const every = Math.ceil((9 * String(indices.at(-1)).length + 3) / cell.width)
   const leader = greatest(
     model.servers.filter(({ isUp, s }) => isUp && s.role === 'leader'),
@@ -36,11 +33,12 @@ export function RaftLogs({
       {indices.map(
         (index, i) =>
           logs &&
-          index <= Math.max(1, model.longestLogLength) &&
           i % every === 0 && (
             <text
               key={index}
-              className={index === majority?.index ? styles.strong : undefined}
+              className={
+                index === majority?.index ? styles.strong : index > model.longestLogLength ? styles.empty : undefined
+              }
               x={x.logs + (i + 0.5) * cell.width - cell.gap / 2}
               y={top - 9}
               textAnchor="middle"
@@ -67,6 +65,23 @@ export function RaftLogs({
           />
           {logs && (
             <g className={styles.log} transform={`translate(0 ${cell.y})`}>
+              {indices.map(
+                (index, i) =>
+                  index > server.log.length &&
+                  !isCounting(server.name) && (
+                    <rect
+                      key={index}
+                      className={styles.slot}
+                      x={x.logs + i * cell.width}
+                      y={-cell.height / 2}
+                      width={cell.width - cell.gap}
+                      height={cell.height}
+                      rx={Math.min(7, cell.width / 6)}
+                      // The slots fade, because a log has no last index.
+                      opacity={0.62 ** Math.max(0, index - model.longestLogLength - 1)}
+                    />
+                  ),
+              )}
               <Entries server={server} layout={layout} indices={indices} />
             </g>
           )}
@@ -85,7 +100,7 @@ function CommitPointer({ server: { name, s, log, committedBefore }, layout: { x,
   const text = `${name}’s commitIndex`
   const tip = x.logs + (column + 0.5) * cell.width - cell.gap / 2
   const half = estimateTextWidth(text, 15) / 2 + 12
-  const center = { x: Math.min(tip, width - half), y: 11 }
+  const center = { x: clamp(tip, x.cards + half, width - half), y: 11 }
   return (
     <g className={styles.commitPointer} data-new={hasMoved || undefined}>
       <rect {...rectCenteredAt(center, 2 * half, 22)} rx={7} />
@@ -109,11 +124,6 @@ function Entries({
   const savedWidth = endOf(saved) - x.logs - cell.gap
   return (
     <>
-      {log.length === 0 && deleted.length === 0 && endOf(Infinity) - x.logs > 70 && (
-        <text className={styles.empty} x={x.logs + Math.max(0, (cell.width - cell.gap) / 2 - 30)} y={4.5}>
-          empty log
-        </text>
-      )}
       {savedWidth > 0 && (
         <g data-snapshot={saved}>
           <rect className={styles.snapshot} x={x.logs} y={y} width={savedWidth} height={cell.height} rx={5} />

@@ -1,14 +1,16 @@
 import { range } from 'd3-array'
 import { findByName } from '../../../engine/text/collections.ts'
+import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
-import type { RaftNodePositionAndSize, RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
+import { isCountedInRow, type RaftNodePositionAndSize, type RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
 import { isEveryServerAvailable, type RaftMajorityProgress } from '../model/majorities.ts'
 import styles from './figure.module.css'
 import { hueOfRaftTerm } from './RaftLogEntryCell.tsx'
 
-/** Shades the servers or the log entries that count toward each majority, and connects their rows to the count. */
+/** Shades the servers or the log entries that count toward each majority, and shows the count beside them. */
 export function RaftMajorities({ model, layout, majorities, indices, toggles }: RaftViewModelAndLayoutProps) {
-  const { x, top, rowHeight, nodes, cell } = layout
+  const { x, top, rowHeight, nodes, cell, cardHeight } = layout
   const rowOf = (name: string) => (nodes.get(name) as RaftNodePositionAndSize).row
   const margin = layout.isNarrow ? 4 : 8
   // The first majority is the most important, so it is drawn on top.
@@ -21,19 +23,14 @@ export function RaftMajorities({ model, layout, majorities, indices, toggles }: 
     const right = column < 0 ? x.cardsEnd + margin : left + cell.width
     const rows = counted.map(rowOf)
     const kind = majority === majorities[0] ? majority.kind : 'other'
-    // The count is centered on the rows around the collector that no other majority includes.
-    const isOwn = (row: number) =>
-      rows.includes(row) &&
-      majorities.every((other) => other === majority || ![other.collector, ...other.counted].map(rowOf).includes(row))
-    let [first, last] = [rowOf(collector), rowOf(collector)]
-    while (isOwn(first - 1)) first--
-    while (isOwn(last + 1)) last++
-    const height = (last - first + 1) * rowHeight
-    const y = top + first * rowHeight + height / 2
-    // The count of an entry has that entry's color, and its lines start at that entry.
-    const term = kind === 'entry' ? findByName(model.servers, collector)?.log[index - 1]?.term : undefined
+    const log = findByName(model.servers, collector)?.log ?? []
+    // The count of an entry has that entry's color.
+    const term = kind === 'entry' ? log[index - 1]?.term : undefined
     const hue = term === undefined ? undefined : hueOfRaftTerm(term)
-    const armStart = (column < 0 ? right : right - cell.gap / 2) - (x.counts ?? 0)
+    const isInCard = majority.kind === 'votes'
+    const countX = isInCard ? x.roles : x.logs + (toggles.logs ? log.length : 0) * cell.width + 16
+    // In a card, the first line is the server's role.
+    const roleHeight = isInCard ? 17 : 0
     return (
       <g
         key={collector}
@@ -54,13 +51,13 @@ export function RaftMajorities({ model, layout, majorities, indices, toggles }: 
             fill={hue && `var(--${hue}-tint)`}
           />
         ))}
-        {x.counts && (
-          <g transform={`translate(${x.counts} ${y})`}>
-            <path
-              className={styles.brace}
-              d={rows.map((row) => drawBraceArm(armStart, top + (row + 0.5) * rowHeight - y)).join('')}
+        {isCountedInRow(majority, layout) && (
+          <g transform={`translate(${countX} ${top + (rowOf(collector) + 0.5) * rowHeight + roleHeight / 2})`}>
+            <MajorityCount
+              majority={majority}
+              width={(isInCard ? x.cardsEnd - 6 : layout.width) - countX}
+              height={cardHeight - roleHeight}
             />
-            <MajorityCount majority={majority} height={height} />
           </g>
         )}
       </g>
@@ -85,7 +82,7 @@ export function RaftConfirmations({
   const right = column < 0 ? x.cardsEnd : x.logs + (column + 1) * cell.width - cell.gap
   // A small cell has no space beside its text, so the mark moves to its corner.
   const dy =
-    column < 0 ? (layout.isNarrow ? 6 - cardHeight / 2 : 0) : cell.y - (cell.width > 100 ? 0 : cell.height / 2 - 3)
+    column < 0 ? 6 - cardHeight / 2 : cell.y - (cell.width > (layout.isStacked ? 70 : 96) ? 0 : cell.height / 2 - 3)
   return counted.map((name) => (
     <g
       key={name}
@@ -98,44 +95,46 @@ export function RaftConfirmations({
   ))
 }
 
-/** Returns the part of a curly brace from a row, at (x, y), to the count at the origin. */
-function drawBraceArm(x: number, y: number): string {
-  const bend = Math.sign(y) * Math.min(12, Math.abs(y) / 2)
-  return `M${x} ${y}H-34q12 0 12 ${-bend}V${bend}q0 ${-bend} 12 ${-bend}`
-}
-
 /** Shows the count in words and, if there is space, as one dot for each voter, with a line after the last needed dot. */
-function MajorityCount({ majority, height }: { majority: RaftMajorityProgress; height: number }) {
+function MajorityCount({ majority, width, height }: { majority: RaftMajorityProgress; width: number; height: number }) {
   const { count, counted, noun, needed, voterCount, isReached } = majority
-  const size = Math.min(height / 3.4, count.length > 6 ? 18 : 28)
-  const isTall = size >= 15
-  const pitch = Math.min(23, 120 / voterCount)
-  const hasDots = needed !== undefined && height >= 150
+  const isTall = height >= 42
+  const size = count.length > 6 ? 15 : clamp(Math.min(height / 2.3, width / 8), 15, 30)
+  const nounSize = size > 22 ? 15 : 13
+  const pitch = Math.min(size * 0.72, (width - 84) / voterCount)
+  const indent = needed === undefined ? 0 : (voterCount + 0.9) * pitch
+  const verdicts = isReached
+    ? [`✓ Majority, ${needed} needed`, '✓ Majority']
+    : [`No majority, ${needed} needed`, `${needed} needed`]
   return (
-    <g fontSize={size > 22 ? 15 : 13}>
-      <text y={isTall ? -9 : -2} fontSize={Math.max(15, size)} fontWeight={650}>
-        {count}
+    <>
+      <text y={isTall ? size * 0.3 - 8 : size * 0.35} fontSize={nounSize}>
+        <tspan fontSize={size} fontWeight={650}>
+          {count}
+        </tspan>{' '}
+        {firstTextThatFits([noun, noun.split(' ')[0] as string], width - estimateTextWidth(count, size), nounSize)}
+        {!isTall && isReached && ' ✓'}
       </text>
-      <text y={isTall ? size * 0.4 : 14}>{noun}</text>
-      {hasDots && (
-        <g className={styles.dots} transform="translate(0 37)">
-          {range(voterCount).map((i) => (
-            <circle
-              key={i}
-              cx={(i + (i < needed ? 0.35 : 0.75)) * pitch}
-              r={pitch * 0.3}
-              fillOpacity={Number(i < counted.length)}
-            />
-          ))}
-          <path d={`M${(needed + 0.05) * pitch} -11v22`} />
+      {isTall && (
+        <g transform={`translate(0 ${size * 0.7 - 4})`}>
+          {needed !== undefined && (
+            <g className={styles.dots}>
+              {range(voterCount).map((i) => (
+                <circle
+                  key={i}
+                  cx={(i + (i < needed ? 0.35 : 0.75)) * pitch}
+                  r={pitch * 0.3}
+                  fillOpacity={Number(i < counted.length)}
+                />
+              ))}
+              <path d={`M${(needed + 0.05) * pitch} ${-pitch / 2}v${pitch}`} />
+            </g>
+          )}
+          <text x={indent} y={4.5} fontSize={13} fontWeight={650}>
+            {needed ? firstTextThatFits(verdicts, width - indent, 13) : isReached ? '✓ Majority' : 'No majority'}
+          </text>
         </g>
       )}
-      {isTall && (
-        <text y={hasDots ? 66 : 12 + size * 0.75} fontSize={13} fontWeight={650}>
-          {isReached ? '✓ Majority' : 'No majority'}
-          {needed && `, ${needed} needed`}
-        </text>
-      )}
-    </g>
+    </>
   )
 }

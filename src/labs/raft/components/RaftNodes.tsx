@@ -4,7 +4,12 @@ import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, ORIGIN_POINT, padRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
-import type { RaftLayout, RaftNodePositionAndSize, RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
+import {
+  isCountedInRow,
+  type RaftLayout,
+  type RaftNodePositionAndSize,
+  type RaftViewModelAndLayoutProps,
+} from '../layout/raftLayout.ts'
 import { getRaftDisplayedRole, type RaftServerViewModel } from '../model/raftViewModel.ts'
 import { formatRaftRole, listRaftClientRequests } from '../model/text.ts'
 import styles from './figure.module.css'
@@ -28,6 +33,9 @@ export function RaftNodes(props: RaftNodesProps) {
           layout={layout}
           isChosen={server.name === chosen}
           timesOutNext={server === nextToTimeOut}
+          hasCount={majorities.some(
+            (other) => other.collector === server.name && other.kind === 'votes' && isCountedInRow(other, layout),
+          )}
           confirmedIndex={
             majority?.collector !== server.name && majority?.counted.includes(server.name) ? majority.index : undefined
           }
@@ -39,15 +47,20 @@ export function RaftNodes(props: RaftNodesProps) {
 }
 
 function ClientCard({ name, model: { frame }, layout, chosen }: RaftNodesProps & { name: string }) {
-  const { x, y, width, radius } = layout.nodes.get(name) as RaftNodePositionAndSize
+  const { x, y, width, radius: fullRadius } = layout.nodes.get(name) as RaftNodePositionAndSize
   const last = listRaftClientRequests(frame).findLast(({ client }) => client === name)
   const isUp = isNodeUp(frame, name)
+  // A client stays small until it sends a request.
+  const radius = last ? Math.min(fullRadius, 28) : 13
   const isTall = radius >= 20
-  const size = radius >= 30 ? 17 : 13
+  const size = radius >= 26 ? 15 : 13
   const title = truncateTextToWidth(width >= 110 && name.length <= 2 ? `Client ${name}` : name, width - 20, size)
   const statuses = isUp ? (last ? [`${last.asked} ${last.answer}`, last.answer] : ['idle']) : ['crashed']
   const statusWidth = width - 20 - (isTall ? 0 : estimateTextWidth(title, size))
-  const box = rectCenteredAt(ORIGIN_POINT, width, 2 * radius)
+  const box = {
+    ...rectCenteredAt(ORIGIN_POINT, width, 2 * radius),
+    ...(!last && name.length <= 2 && { width: Math.min(width, 136) }),
+  }
   return (
     <g
       className={styles.node}
@@ -55,6 +68,7 @@ function ClientCard({ name, model: { frame }, layout, chosen }: RaftNodesProps &
       fontSize={size}
       data-node={name}
       data-role={isUp ? 'client' : 'crashed'}
+      data-unused={(isUp && !last) || undefined}
       data-idle={(isUp && frame.last?.node !== name && last?.answer !== 'pending') || undefined}
     >
       {name === chosen && <rect className={styles.halo} {...padRect(box, 3)} rx={12} />}
@@ -91,11 +105,13 @@ interface ServerShapeProps {
   isChosen: boolean
   /** Only the timer that fires next is labeled. */
   timesOutNext: boolean
+  /** Whether the count of the server's votes takes the rest of its card. */
+  hasCount: boolean
   /** The index of the entry that is being counted, if the leader knows that this follower stores it. */
   confirmedIndex: number | undefined
 }
 
-function ServerShape({ server, layout, isChosen, timesOutNext, confirmedIndex }: ServerShapeProps) {
+function ServerShape({ server, layout, isChosen, timesOutNext, hasCount, confirmedIndex }: ServerShapeProps) {
   const { name, s, isUp, timeLeft } = server
   const { x, cardHeight, isStacked } = layout
   const box = layout.nodes.get(name) as RaftNodePositionAndSize
@@ -104,7 +120,7 @@ function ServerShape({ server, layout, isChosen, timesOutNext, confirmedIndex }:
   const size = radius >= 18 && name.length < 4 ? 17 : 13
   const corner = radius * 0.74
   const textWidth = x.cardsEnd - x.roles - (layout.isNarrow ? 2 : 6)
-  const lineCount = isStacked || cardHeight < 34 ? 1 : cardHeight < 62 ? 2 : 3
+  const lineCount = hasCount || isStacked || cardHeight < 34 ? 1 : cardHeight < 62 ? 2 : 3
   const term = `term ${s.currentTerm}`
   // A vote matters only until the server knows the leader.
   const hasVoted = role === 'follower' && s.leaderId === null && s.votedFor !== null
@@ -114,7 +130,7 @@ function ServerShape({ server, layout, isChosen, timesOutNext, confirmedIndex }:
     ...(confirmedIndex ? [`confirmed entry ${confirmedIndex}`] : []),
     ...(timesOutNext && timeLeft ? [`timeout in ${timeLeft.ms} ms`] : []),
   ].slice(0, lineCount)
-  const textTop = isStacked ? 2 - cardHeight / 2 : -8.5 * lines.length
+  const textTop = isStacked ? 2 - cardHeight / 2 : hasCount ? (cardHeight < 59 ? -17 : -29) : -8.5 * lines.length
   return (
     <g className={styles.node} transform={`translate(${formatSvgPoint(box)})`} data-node={name} data-role={role}>
       <rect

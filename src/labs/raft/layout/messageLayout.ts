@@ -1,9 +1,8 @@
-import { range } from 'd3-array'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import { formatRaftMessageLabel } from '../../../protocols/raft/labels.ts'
 import type { RaftMessage } from '../../../protocols/raft/state.ts'
-import { clamp, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { clamp, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
   type MessageDrawingModel,
@@ -24,31 +23,18 @@ import type { RaftLayout, RaftNodePositionAndSize } from './raftLayout.ts'
 const REPLY_KINDS: readonly RaftMessage['kind'][] = ['vote', 'preVote', 'appended', 'reply', 'redirect']
 
 const MAX_LABEL_LENGTH = 24
-const SEGMENTS_PER_BEND = 12
-/** A narrow lane has no space for wide arcs, which would run through the labels. */
-const MAX_NARROW_BEND_HEIGHT = 32
-
-/** Returns the points of a quarter ellipse that is horizontal at `level` and vertical at `upright`. */
-function listPointsOfBend(level: Point, upright: Point): Point[] {
-  return range(SEGMENTS_PER_BEND + 1).map((i) => {
-    const angle = (i / SEGMENTS_PER_BEND) * (Math.PI / 2)
-    return {
-      x: level.x + (upright.x - level.x) * Math.sin(angle),
-      y: upright.y + (level.y - upright.y) * Math.cos(angle),
-    }
-  })
-}
 
 /**
- * Routes a message in an arc beside the cards. The arcs of a broadcast are nested, and each request or reply rests in
- * the row of the server that was asked. So the labels of a broadcast never compete for a place.
+ * Routes a message beside the cards. The requests of a broadcast share one vertical line, and so do the replies. Each
+ * message rests in the row of the server that was asked, so the labels of a broadcast never compete for a place.
  *
  * @param barriers the y coordinates of the partition lines that stop the message
  */
 function listPositions(
-  { nodes, x, rowHeight, isNarrow, serverCount }: RaftLayout,
+  { nodes, x, rowHeight, isNarrow }: RaftLayout,
   { from, to, message }: MessageRecord,
   barriers: readonly number[],
+  isDot: boolean,
 ): MessagePositionOnPath<RoundedPolyline>[] {
   const isReply = REPLY_KINDS.includes((message as RaftMessage).kind)
   const [asker, asked] = (isReply ? [to, from] : [from, to]).map((name) => nodes.get(name)) as [
@@ -66,29 +52,18 @@ function listPositions(
     : { x: isClient ? x.lane + 2 : port.x, y: asker.y + offset }
   const laneWidth = x.cards - x.lane
   const halfLabel = messageLabelWidth(formatRaftMessageLabel(message as RaftMessage).slice(0, MAX_LABEL_LENGTH)) / 2
-  const middle = isNarrow ? laneWidth / 2 - 6 : x.cards - Math.max(halfLabel + 14, Math.min(130, laneWidth * 0.36))
+  const middle = isNarrow ? x.cards / 2 - 4 : x.cards - Math.max(halfLabel + 16, laneWidth * 0.4)
+  // Two candidates have separate lines, so that it is clear who asks whom.
+  const inset = isNarrow ? 2 : laneWidth * 0.05 + (isClient ? 0 : 6 + asker.row * 3)
+  const turn = isAboveOrBelow ? start.x : x.lane + inset + (isReply && !isClient ? 8 : 0)
+  const rest = { x: Math.max(middle, turn), y: port.y }
   const barrier = barriers.find((y) => y > asker.y !== y > asked.y)
   if (barrier !== undefined) {
     const origin = isReply ? port : start
-    return [positionAtJoinOfPolylines(listPointsOfBend(origin, { x: middle, y: barrier }), [])]
+    const corners = [origin.y, barrier].map((y) => ({ x: isDot ? turn : rest.x, y }))
+    return [positionAtJoinOfPolylines([origin, ...corners], [])]
   }
-  const rest = { x: isAboveOrBelow ? Math.max(middle, start.x) : middle, y: port.y }
-  const outermost = x.lane + laneWidth * (isNarrow ? 0.01 : 0.06) + (isReply ? 6 : 0)
-  const innermost = Math.max(outermost, middle - halfLabel - 40)
-  const reach = (Math.abs(asker.row - asked.row) - 1) / Math.max(1, serverCount - 2)
-  const apex = isClient ? (start.x + innermost) / 2 : innermost + (outermost - innermost) * reach
-  const drop = port.y - start.y
-  const bend =
-    Math.sign(drop) *
-    Math.min(Math.abs(drop) / 2, isNarrow || middle - halfLabel - outermost < 40 ? MAX_NARROW_BEND_HEIGHT : Infinity)
-  const turn = isAboveOrBelow ? start.x : apex
-  // The arc becomes level just inside the label, so that it enters the label from the side.
-  const level = { ...rest, x: Math.min(rest.x, Math.max(turn + 24, rest.x - halfLabel + 16)) }
-  const arc = [
-    ...(isAboveOrBelow ? [start] : listPointsOfBend(start, { x: apex, y: start.y + bend })),
-    ...listPointsOfBend(level, { x: turn, y: port.y - bend }).reverse(),
-    rest,
-  ]
+  const arc = [start, { x: turn, y: start.y }, { x: turn, y: port.y }, rest]
   const best = isReply
     ? positionAtJoinOfPolylines([port, rest], arc.toReversed())
     : positionAtJoinOfPolylines(arc, [port])
@@ -119,7 +94,7 @@ export function layOutRaftMessages(
           look,
           small,
           label: formatRaftMessageLabel(message),
-          candidates: () => listPositions(layout, record, isPartitioned ? lines : []),
+          candidates: (isDot) => listPositions(layout, record, isPartitioned ? lines : [], isDot),
         },
       ]
     },

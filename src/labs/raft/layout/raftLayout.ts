@@ -17,7 +17,7 @@ export interface MaxLogLengthAndTerm {
   readonly term: number
   /** The run's first network partition, which decides where the clients are drawn. */
   readonly cut?: NetworkPartition | undefined
-  /** Set if no client sends a request. The clients then leave their column to the messages. */
+  /** Set if no client sends a request. The clients then leave their column to the logs. */
   readonly hasIdleClients?: boolean
 }
 
@@ -40,15 +40,14 @@ export interface RaftViewModelAndLayoutProps {
   toggles: RaftToggles
 }
 
-/** A short log leaves its spare width to the messages, so that the count stays beside the entries. */
-const MAX_CELL_WIDTH = 140
-/** An optional column is left out if it would make the log entries narrower than this. */
-const MIN_CELL_WIDTH = 40
+/** A short log is followed by empty slots, so that it still looks like a log. */
+const MAX_CELL_WIDTH = 124
+/** No width is reserved for the count or the clients if that would make the log entries narrower than this. */
+const MIN_CELL_WIDTH = { forCount: 40, forClients: 56 }
 
 /**
- * Gives each server one row: a lane for its messages, a card with its role, its log, and the count toward its
- * majority. One horizontal line can then mark a network partition. The clients have a column on the left, or else
- * are above and below the lane.
+ * Gives each server one row: a lane for its messages, a card with its role, and its log. One horizontal line
+ * can then mark a network partition. The clients have a column on the left, or else are above and below the lane.
  */
 export function layOutRaftStage(
   config: RaftConfig,
@@ -65,32 +64,36 @@ export function layOutRaftStage(
   const height = top + margin + rowHeight * servers.length
   /** Whether the role is above the log instead of beside it. */
   const isStacked = isNarrow && rowHeight >= 40
-  const entries = Math.max(1, extent.entries)
-  const laneWidth = isNarrow ? width * (isStacked ? (entries > 8 ? 0.4 : 0.47) : 0.25) : clamp(width * 0.2, 200, 320)
-  const cardHeight = Math.min(isStacked ? 104 : 80, rowHeight - (rowHeight > 56 ? 14 : 4))
+  const entries = Math.max(isNarrow ? 2 : 1, extent.entries)
+  const laneWidth = isNarrow ? width * (isStacked ? (entries > 8 ? 0.4 : 0.47) : 0.25) : clamp(width * 0.21, 204, 250)
+  const cardHeight = Math.min(isStacked ? 104 : 80, rowHeight - (rowHeight > 56 ? (isStacked ? 8 : 11) : 4))
   const radius = isNarrow ? (isStacked ? 15 : 12) : clamp(cardHeight * 0.35, 10, 26)
   const nodeWidth = 2 * radius + (isNarrow ? 10 : 26)
-  const roleWidth = isStacked ? 0 : isNarrow ? 90 : 158
+  const roleWidth = isStacked ? 0 : isNarrow ? 90 : width < 1000 ? 158 : 176
   let free = width - laneWidth - nodeWidth - roleWidth - (isNarrow ? 6 : 16)
-  const reserve = (wanted: number) => {
-    if (isNarrow || (free - wanted) / entries < MIN_CELL_WIDTH) return 0
+  const reserve = (wanted: number, minCellWidth: number) => {
+    if (isNarrow || (free - wanted) / entries < minCellWidth) return 0
     free -= wanted
     return wanted
   }
-  const countWidth = reserve(clamp(width * 0.17, 184, 210))
-  const clientColumn = clients.length <= servers.length && cardHeight >= 40 ? reserve(clamp(width * 0.14, 124, 170)) : 0
-  const clientWidth = extent.hasIdleClients ? 0 : clientColumn
-  const spare = isNarrow ? 0 : Math.max(0, free - entries * MAX_CELL_WIDTH)
+  const countWidth = reserve(clamp(width * 0.17, 184, 210), MIN_CELL_WIDTH.forCount)
+  const hasClientColumn = !extent.hasIdleClients && clients.length <= servers.length && cardHeight >= 40
+  const clientWidth = hasClientColumn ? reserve(124, MIN_CELL_WIDTH.forClients) : 0
+  // Without clients, the run is about elections, whose messages can use the width that a short log leaves.
+  const spare = extent.hasIdleClients ? clamp(free - entries * MAX_CELL_WIDTH, 0, isNarrow ? 0 : 110) : 0
   free -= spare
-  const columns = clamp(Math.floor(free / (5 + 9 * String(extent.term).length)), 1, entries)
+  const filled = clamp(Math.floor(free / (5 + 9 * String(extent.term).length)), 1, entries)
+  // The slots continue through the space for the count, which needs only one row.
+  const logWidth = free + countWidth
+  const columns = Math.ceil(logWidth / Math.min(MAX_CELL_WIDTH, free / filled) - 1e-6)
   const cell = {
-    width: free / columns,
-    gap: clamp(free / columns / 8, 2, 12),
+    width: logWidth / columns,
+    gap: clamp(logWidth / columns / 10, 2, 9),
     height: isStacked ? Math.min(62, cardHeight - 26) : Math.max(15, cardHeight),
     /** The offset of the cells from the middle of their row. */
     y: isStacked ? 8 : 0,
   }
-  const cards = clientColumn + laneWidth + spare
+  const cards = clientWidth + laneWidth + spare
   const roles = cards + nodeWidth
   const logs = roles + roleWidth
   const logsEnd = logs + columns * cell.width + 6
@@ -127,12 +130,15 @@ export function layOutRaftStage(
     /** The top of the first row. */
     top,
     rowHeight,
-    serverCount: servers.length,
     /** Whether there is space above the log indices to point at the leader's commitIndex. */
     hasCommitPointer,
     cardHeight,
     isNarrow,
     isStacked,
+    /** Whether a leader's count fits after its log. */
+    hasCountAfterLog: countWidth > 0,
+    /** Whether a candidate's count fits into its card. */
+    hasCountInCard: !isNarrow && cardHeight >= 34,
     cell,
     columns,
     x: {
@@ -142,12 +148,13 @@ export function layOutRaftStage(
       logs,
       /** On a phone, a card contains its log. */
       cardsEnd: isStacked ? logsEnd : logs - (isNarrow ? 4 : 14),
-      logsEnd,
-      /** The left edge of the counts, after their braces. */
-      counts: countWidth > 0 ? logsEnd + 46 : undefined,
     },
   }
 }
+
+/** Whether a majority is counted in its collector's row. Otherwise, its count is a caption below the rows. */
+export const isCountedInRow = ({ kind }: RaftMajorityProgress, layout: RaftLayout): boolean =>
+  kind === 'votes' ? layout.hasCountInCard : kind === 'entry' && layout.hasCountAfterLog
 
 /**
  * Returns the log indices to show. If the logs are too long, returns a range that contains `index`. The range moves by

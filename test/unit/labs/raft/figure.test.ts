@@ -38,6 +38,24 @@ test.each([370, 860, 1300])(
   },
 )
 
+test.each([370, 860, 1300])('at a width of %i, a log with one entry is followed by empty slots', (width) => {
+  const { config } = listMajoritiesOfRun('raft-request')[0].model
+  const { columns, cell, x } = layOutRaftStage(config, { entries: 1, term: 1 }, width, 440)
+  expect(columns).toBeGreaterThan(1)
+  expect(x.logs + columns * cell.width).toBeLessThanOrEqual(width)
+})
+
+test('if a count is drawn after the log, the longest log leaves space for it', () => {
+  const { config } = listMajoritiesOfRun('raft-request')[0].model
+  const layouts = range(1, 30).map((entries) => ({
+    entries,
+    ...layOutRaftStage(config, { entries, term: 1 }, 1180, 440),
+  }))
+  const withCount = layouts.filter(({ hasCountAfterLog }) => hasCountAfterLog)
+  expect(withCount.length).toBeGreaterThan(10)
+  for (const { entries, x, cell } of withCount) expect(1180 - x.logs - entries * cell.width).toBeGreaterThan(184)
+})
+
 test('during a partition, only the servers on the leader’s side are available', () => {
   const { majority } = listMajoritiesOfRun('raft-minority').find(({ model }) => model.frame.networkPartition)
   expect(majority).toMatchObject({ kind: 'available', counted: ['S1', 'S2'], isReached: false })
