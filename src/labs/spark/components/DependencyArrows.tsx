@@ -60,7 +60,12 @@ export function DependencyArrows(props: LineageDrawingProps & ReturnType<typeof 
     const isDimmed =
       isPartitionOutsideStep(model, dependency.parent, source) &&
       isPartitionOutsideStep(model, target.rdd, target.partition)
-    return { stroke: colorOf(target.partition), strokeWidth: 4, strokeOpacity: isDimmed ? 0.25 : 1, markerEnd: 'none' }
+    return {
+      stroke: colorOf(target.partition),
+      strokeWidth: 2.5,
+      strokeOpacity: isDimmed ? 0.25 : 1,
+      markerEnd: 'none',
+    }
   }
   return (
     <>
@@ -95,7 +100,7 @@ export function DependencyArrows(props: LineageDrawingProps & ReturnType<typeof 
   )
 }
 
-/** Counts the pairs in a column's open shuffle files, and shades the column and its files when its stage has just ended. */
+/** Counts the pairs in a column's open shuffle files. */
 function OpenFilesColumn({ model, layout, slot }: LineageDrawingProps & { slot: PositionedRddColumnOrPlaceholder }) {
   const { rddId, file, lane } = slot
   if (!file) return null
@@ -105,35 +110,23 @@ function OpenFilesColumn({ model, layout, slot }: LineageDrawingProps & { slot: 
   const written = sum(stored, ({ blocks }) => sum(blocks, ({ count }) => count))
   const computed = sum(stored, ({ task }) => model.partitions.get(rddBlockId(rddId, task.partition))?.records?.count)
   const hasCount = written > 0 && (!layout.hasInlineOperations || layout.hasNotes)
-  const { x, width } = file
+  const { x } = file
   const gap = x - slot.x - slot.width
   // If the lines that merge the pairs are long enough, the count is above them. Otherwise, it is above the files.
   const isCountInGap = layout.hasInlineOperations && layout.hasNotes && gap >= 104
-  const titleY = lane.top + (hasCount && layout.hasInlineOperations && !isCountInGap ? 10 : -8)
-  const top = Math.max(lane.headerTop + 23, Math.min(lane.top - 26, titleY - (isCountInGap ? 0 : 30)))
   return (
     <g>
-      {hasCount && model.focus.rdd === rddId && stored.length === model.driver.rdds[rddId]?.partitions && (
-        <rect
-          className={styles.focus}
-          x={slot.x - 8}
-          y={top}
-          width={x + width - slot.x + 16}
-          height={lane.bottom - top + 1}
-          rx={12}
-        />
-      )}
       {hasCount && (
         <text
           className={styles.shuffleCount}
           {...(isCountInGap
-            ? { x: x - gap / 2 - 8, y: lane.top + 12, fontSize: 19, textAnchor: 'middle' }
-            : { x, y: titleY - 15 })}
+            ? { x: x - gap / 2 - 4, y: lane.top + 10, fontSize: 17, textAnchor: 'middle' }
+            : { x, y: lane.top + (layout.hasInlineOperations ? 10 : -23) })}
         >
           {computed} → {formatCount(written, 'pair')}
         </text>
       )}
-      <text x={x} y={titleY}>
+      <text x={x} y={lane.top - 8}>
         Shuffle files
       </text>
     </g>

@@ -56,8 +56,8 @@ export function LineageGraph(props: LineageGraphProps) {
 }
 
 /** Shades the partitions that the tasks of this step compute or read. Neighbors in one task share a band. */
-function TaskBands({ model, layout: { slots, hasNotes, noteGap } }: LineageDrawingProps) {
-  const above = hasNotes ? noteGap + 14 : 2
+function TaskBands({ model, layout: { slots, hasNotes, hasNotesInBoxes, noteGap } }: LineageDrawingProps) {
+  const above = hasNotesInBoxes ? 6 : hasNotes ? noteGap + 14 : 2
   return slots.flatMap((slot, index) =>
     slot.lane.rows.map(({ partition, y, height }) => {
       const taskOf = ({ rddId }: typeof slot) => model.tasksOfStep.get(rddBlockId(rddId, partition))
@@ -71,7 +71,7 @@ function TaskBands({ model, layout: { slots, hasNotes, noteGap } }: LineageDrawi
             x={slot.x - 6}
             y={y - above}
             width={last.x + last.width - slot.x + 12}
-            height={height + above + noteGap - 1}
+            height={height + above + (hasNotesInBoxes ? above : noteGap - 1)}
             rx={9}
           />
         )

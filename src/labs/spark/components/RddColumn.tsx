@@ -2,6 +2,7 @@ import { maxOverItems } from '../../../engine/text/collections.ts'
 import { rddBlockId, shuffleFileId } from '../../../protocols/spark/state.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { ShuffleFileShape } from '../layout/dependencyArrows.ts'
+import { NOTE_IN_BOX_HEIGHT } from '../layout/lineageLanes.ts'
 import type { LineageDrawingProps, PositionedRddColumnOrPlaceholder } from '../layout/lineageLayout.ts'
 import { choosePartitionCaption } from '../layout/partitionNotes.ts'
 import { RDD_CACHE_BADGE_WIDTH } from '../layout/visibleColumns.ts'
@@ -41,8 +42,10 @@ export function RddColumn({
     (record) => estimateTextWidth(formatRecordForFigure(record), 1, 'code'),
     1,
   )
+  const notes = boxes.map(({ partition }) => locations && choosePartitionCaption(model, layout, index, partition))
+  const noteHeight = layout.hasNotesInBoxes && notes.some(Boolean) ? NOTE_IN_BOX_HEIGHT : 0
   // The boxes of a column share one font size.
-  const lineHeight = ((boxes[0]?.height ?? 0) - 14) / maxOverItems(samples, ({ length }) => length, 1)
+  const lineHeight = ((boxes[0]?.height ?? 0) - 14 - noteHeight) / maxOverItems(samples, ({ length }) => length, 1)
   const maxFontSize =
     layout.hasNotes && layout.slots.length <= MAX_COLUMNS_WITH_LARGE_TEXT
       ? Math.min((width - 32) / widestRecord, lineHeight * 0.7)
@@ -72,7 +75,7 @@ export function RddColumn({
           {truncateTextToWidth(operations, width, 13)}
         </text>
       )}
-      {boxes.map(({ partition: row, ...rect }) => {
+      {boxes.map(({ partition: row, ...rect }, position) => {
         if (!isDefined) return <rect key={row} className={styles.placeholder} {...rect} rx={7} />
         const id = rddBlockId(rdd.id, row)
         const partition = model.partitions.get(id)
@@ -100,7 +103,8 @@ export function RddColumn({
                 !layout.hasNotes &&
                 !layout.slots.some((slot) => slot.file && slot.strip > strip)
               }
-              note={locations && choosePartitionCaption(model, layout, index, row)}
+              note={notes[position]}
+              noteHeight={noteHeight}
               noteGap={layout.noteGap}
               openFile={file}
               isFileStored={file && model.shuffleFiles.get(shuffleFileId(file.shuffle, row))?.status === 'stored'}

@@ -32,6 +32,8 @@ interface PartitionBoxProps {
   /** A dimmed box has no lines from its records to its shuffle file. */
   isDimmed: boolean
   note: string | false | undefined
+  /** The height that the note takes inside the box, or 0 if the note is above the box. */
+  noteHeight: number
   noteGap: number
   /** The partition's shuffle file, if the file shows its records. */
   openFile: ShuffleFileShape | undefined
@@ -50,6 +52,7 @@ export function RddPartitionBox({
   maxFontSize,
   isDimmed,
   note,
+  noteHeight,
   noteGap,
   openFile,
   isFileStored,
@@ -59,7 +62,7 @@ export function RddPartitionBox({
 }: PartitionBoxProps) {
   const status = partition?.status ?? 'pending'
   const sample = partition?.records ?? { count: 0, bytes: 0, sample: [] }
-  const maxLines = showsRecords ? Math.max(1, Math.floor((rect.height - 3) / MIN_LINE_HEIGHT)) : 0
+  const maxLines = showsRecords ? Math.max(1, Math.floor((rect.height - noteHeight - 3) / MIN_LINE_HEIGHT)) : 0
   // Hide the records that a crashed executor computed, because they would look as if they had survived the crash. The
   // input file does survive, so its records stay.
   const hidesRecords = status === 'computed' && partition?.isExecutorLost && !isFile
@@ -87,8 +90,10 @@ export function RddPartitionBox({
   const leftOf = (textWidth: number) => rect.x + clamp((rect.width - textWidth) / 2, 1, RECORD_INSET + 4)
   const left = hasTag ? rect.x + tagWidth : leftOf(linesWidth)
   const lineCount = lines.length + (rest ? 1 : 0)
-  const lineHeight = clamp((rect.height - 14) / lineCount, MIN_LINE_HEIGHT, size * 1.55)
-  const baseline = (line: number) => center.y + size * 0.35 + lineHeight * (line - (lineCount - 1) / 2)
+  const lineHeight = clamp((rect.height - noteHeight - 14) / lineCount, MIN_LINE_HEIGHT, size * 1.55)
+  // A few records stay level with the arrows. Many records move down to make space for the note.
+  const middle = Math.max(center.y, noteHeight && rect.y + noteHeight + 7 + (lineCount * lineHeight) / 2)
+  const baseline = (line: number) => middle + size * 0.35 + lineHeight * (line - (lineCount - 1) / 2)
   const withExecutor = `${partition?.task.executor}: ${rest}`
   const summary =
     rest && namesExecutor && !hasTag && partition && estimateTextWidth(withExecutor, 13) < rect.width - 4
@@ -118,8 +123,8 @@ export function RddPartitionBox({
       {note && (
         <text
           className={styles.note}
-          x={rect.x}
-          y={rect.y - noteGap}
+          x={rect.x + (noteHeight && RECORD_INSET + 4)}
+          y={rect.y + (noteHeight ? noteHeight + 2 : -noteGap)}
           data-tone={isPartitionRecomputed(partition) ? 'recomputed' : partition?.status}
         >
           {note}

@@ -10,6 +10,8 @@ const MIN_BLOCK_PITCH = 8
 const MAX_BLOCK_PITCH = 46
 /** The place of a shuffle file that does not show its records, measured from its partition. */
 const CLOSED_FILE = { gap: 6, width: 9 }
+/** In a narrower gap, the curves of a shuffle would merge into one vertical bundle, so its lines are straight. */
+const MIN_WIDTH_FOR_CURVES = 40
 
 export interface DependencyArrow {
   readonly dependency: RddDependency
@@ -127,7 +129,8 @@ export function layOutDependencyArrows(
         if (childSlot.strip === parentSlot.strip + 1) {
           const origin = blocks[target.partition] ?? blocks[0] ?? box
           const start = { x: (sheet ?? origin).x + (sheet ?? origin).width, y: rectCenter(origin).y }
-          path = `M${formatSvgPoint(start)}${horizontalCurveTo(start, end)}`
+          const isTight = dependency.kind === 'shuffle' && end.x - start.x < MIN_WIDTH_FOR_CURVES
+          path = `M${formatSvgPoint(start)}${isTight ? `L${formatSvgPoint(end)}` : horizontalCurveTo(start, end)}`
         } else {
           const origin = sheet ?? blocks.at(-1) ?? box
           const start = { x: origin.x + origin.width - (hasFile ? 5 : 10), y: origin.y + origin.height }

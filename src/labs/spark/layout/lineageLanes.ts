@@ -14,6 +14,10 @@ const MAX_BOX_HEIGHT = 120
 /** If the records matter more than the notes, a box must fit four records before it gets a note. */
 const MIN_FULL_BOX_HEIGHT = 55
 const MIN_PITCH = MIN_BOX_HEIGHT + BYPASS_HEIGHT
+/** In a row of this height, a box fits a note and four records. */
+const MIN_PITCH_FOR_NOTES_IN_BOXES = 110
+/** The height that a note takes from the records of its box. */
+export const NOTE_IN_BOX_HEIGHT = 18
 
 /** A horizontal band of columns. Row `p` holds partition `p` of each of its RDDs. */
 export interface LineageLane {
@@ -42,13 +46,22 @@ export function layOutLineageLanes(
     focusedRow,
     hasInlineOperations,
     prefersRecords,
-  }: { height: number; focusedRow: number; hasInlineOperations: boolean; prefersRecords: boolean },
+    hasWideBoxes,
+  }: {
+    height: number
+    focusedRow: number
+    hasInlineOperations: boolean
+    prefersRecords: boolean
+    hasWideBoxes: boolean
+  },
 ) {
   const header = HEADER_HEIGHT[hasInlineOperations ? (grid.laneRows.length > 1 ? 'stacked' : 'inline') : 'tall']
   const fullPitch = pitchOf(grid, height, header)
   const minBoxHeight = prefersRecords ? MIN_FULL_BOX_HEIGHT : MIN_BOX_HEIGHT
   const hasNotes = fullPitch >= NOTE_HEIGHT.min + minBoxHeight + BYPASS_HEIGHT
-  const noteHeight = hasNotes ? clamp((fullPitch - minBoxHeight - 1) / 2.5, NOTE_HEIGHT.min, NOTE_HEIGHT.max) : 0
+  const hasNotesInBoxes = hasWideBoxes && fullPitch >= MIN_PITCH_FOR_NOTES_IN_BOXES
+  const maxNoteHeight = hasNotesInBoxes ? NOTE_HEIGHT.min : NOTE_HEIGHT.max
+  const noteHeight = hasNotes ? clamp((fullPitch - minBoxHeight - 1) / 2.5, NOTE_HEIGHT.min, maxNoteHeight) : 0
   const rowsPerPage = Math.max(1, Math.floor((height - header) / MIN_PITCH))
   const pagePitch = fullPitch >= MIN_PITCH ? fullPitch : (height - header) / rowsPerPage
   const pitch = Math.min(pagePitch, noteHeight + MAX_BOX_HEIGHT + BYPASS_HEIGHT)
@@ -70,5 +83,5 @@ export function layOutLineageLanes(
   const mergedHeight = grid.mergedRows * pitch
   const bottom = Math.max(lanes.at(-1)?.bottom ?? 0, header + mergedHeight)
   const merged = createLane(0, (header + bottom - mergedHeight) / 2, grid.mergedRows)
-  return { lanes, merged, bottom, hasNotes, noteGap: Math.max(4, noteHeight / 4) }
+  return { lanes, merged, bottom, hasNotes, hasNotesInBoxes, noteGap: Math.max(4, noteHeight / 4) }
 }

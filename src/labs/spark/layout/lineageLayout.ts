@@ -67,6 +67,8 @@ export interface LineageLayout {
   readonly gutter: number
   /** Whether there is space above each box to name its executor. */
   readonly hasNotes: boolean
+  /** Whether a note is the first line of its box instead, so that it does not crowd the column titles. */
+  readonly hasNotesInBoxes: boolean
   /** The distance from a note's baseline to its box. */
   readonly noteGap: number
   /** One header for each sequence of columns in the same stage. */
@@ -171,6 +173,7 @@ function placeColumns(
     focusedRow: focusRdd === model.focus.rdd ? model.focus.partition : 0,
     hasInlineOperations,
     prefersRecords: isStacked || openFiles.size > 0,
+    hasWideBoxes: hasInlineOperations && openFiles.size === 1,
   })
   const rows = lanes.flatMap((lane) => lane.rows)
 

@@ -31,12 +31,12 @@ function listNoteTexts(model: LineageModel, rdd: number, row: number): string[] 
 }
 
 /**
- * Returns the note above a box, such as "recomputed on E1". One task computes a whole row of its stage, so boxes with
+ * Returns the note of a box, such as "recomputed on E1". One task computes a whole row of its stage, so boxes with
  * the same note share the note of the first box.
  */
 export function choosePartitionCaption(
   model: LineageModel,
-  { slots, width, hasNotes }: LineageLayout,
+  { slots, width, hasNotes, hasNotesInBoxes }: LineageLayout,
   index: number,
   row: number,
 ): string | undefined {
@@ -47,6 +47,7 @@ export function choosePartitionCaption(
     lane === slot.lane && listNoteTexts(model, rddId, row)[0] === texts[0]
   const continuesNote = (strip: number) => slots.some((other) => other.strip === strip && hasSameNote(other))
   if (continuesNote(slot.strip - 1)) return undefined
+  if (hasNotesInBoxes) return firstTextThatFits(texts, slot.width - 20, 13)
   let end = slot.strip + 1
   while (continuesNote(end)) end++
   return firstTextThatFits(

@@ -40,6 +40,14 @@ function recordScenario(scenario) {
 
 const shownColumns = ({ slots }) => slots.filter(({ isFold }) => !isFold).map(({ columns }) => columns[0])
 
+test('a note is inside its box only if the box is large', () => {
+  const { at } = recordScenario(publicScenario('spark-reduce-by-key'))
+  const { model, layout } = at({ width: 1240, height: 500, clusterParts: 'none' })
+  expect(layout.hasNotesInBoxes).toBe(true)
+  expect(choosePartitionCaption(model, layout, 0, 0)).toBe('task 0 ran on E1')
+  expect(at(PHONE).layout.hasNotesInBoxes).toBe(false)
+})
+
 test('a box shows the first records and counts the others', () => {
   const partition = { count: 30, bytes: 0, sample: [['a', 1 / 3], ['b', ['c', 'd']], 'e'] }
   expect(formatRecordsAsLines(partition, 3)).toEqual({
