@@ -160,6 +160,9 @@ export function layOutChordMessages(
       look,
       label: keepsName ? label : truncateLabel(label, maxLabelLength),
       mayOverlap: rank === 0,
+      // A message to a node behind a pointer has to cross that pointer, so it passes over it like a bridge.
+      // In a shaded sector, the casing would show as a white trail.
+      hasCasing: !hasSector,
       obstacles: isLongHop && message.query.operation ? [] : [...arrowObstacles, ...clearances],
       candidates(isDot) {
         const curves = [...(isLongHop ? [hopCurve] : []), ...RING_MESSAGE_CURVATURES.map(curveAt)]

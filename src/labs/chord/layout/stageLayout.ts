@@ -50,7 +50,7 @@ const HEIGHT_BELOW_RING = { oneLine: 88, wrapped: 140, maxBitsInOneLine: 10 } as
 /** The space around the ring: for pointers only, for arcs, for node labels, and for replicas or machine letters. */
 const OUTSIDE_RING = { pointers: 34, arcs: 46, labels: 54, stacks: 62, beside: 76, besideOnPhone: 60 } as const
 /** In a tall box, the arcs get this share of the height, so that they stay clear of the sentence. */
-const ARC_MARGIN_SHARE = 0.122
+const ARC_MARGIN_SHARE = 0.1
 /** In a very short box, the ring matters more than the arrows around it. Node labels always keep their space. */
 const MAX_MARGIN_SHARE = 0.18
 /** A narrow box has space for something below the ring or beside it only if it is at least this high or this wide. */
