@@ -5,6 +5,7 @@ import { stripHeadlineMarkup } from '../../../narration/story/keyStepClaims.ts'
 import { plannedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import { findDisplayedKeyStep } from '../../../store/player/keyStepDisplay.ts'
 import { useSteppingMode, useTargetKeyStep } from '../../../store/player/player.ts'
+import { useLectureTask } from '../../../store/presentedStop.ts'
 import { TimeChart } from '../../../ui/diagram/TimeChart.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
@@ -65,7 +66,8 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
     return end && { last: end.last, viewModel: buildJobViewModel(end, config, false) }
   }, [recording, destination, config])
   const phase = target ? currentJobPhase(target.viewModel, target.last) : currentJobPhase(viewModel, frame.last)
-  const headline = keyStep?.isDerived ? undefined : keyStep?.definition.claim
+  // A task keeps its headline after a change of the settings, although the changed run has other key steps.
+  const headline = useLectureTask()?.claim ?? (keyStep?.isDerived ? undefined : keyStep?.definition.claim)
   const subjects = useMemo(
     () => (headline ? findSubjectsOfHeadline(stripHeadlineMarkup(headline)) : undefined),
     [headline],
