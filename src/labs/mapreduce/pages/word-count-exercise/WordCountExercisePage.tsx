@@ -1,4 +1,5 @@
-import { useMemo } from 'react'
+import { greatest } from 'd3-array'
+import { useMemo, useState } from 'react'
 import {
   formatExerciseSplits,
   parseExerciseSplits,
@@ -7,8 +8,14 @@ import {
   wordCountExerciseUrlCodec,
 } from '../../../../page-models/mapreduce/word-count-exercise/wordCountExercise.ts'
 import { formatProblemExercisePath } from '../../../../problems/exercisePath.ts'
-import { useIsStudying } from '../../../../store/presentedStop.ts'
-import { ExerciseChoiceField, ExerciseNumberField, ExerciseTextField } from '../../../../ui/exercise/ExerciseFields.tsx'
+import { useIsStudying, useLectureTask } from '../../../../store/presentedStop.ts'
+import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
+import {
+  ExerciseChoiceField,
+  ExerciseNumberField,
+  ExerciseQuestionFields,
+  ExerciseTextField,
+} from '../../../../ui/exercise/ExerciseFields.tsx'
 import { ExercisePage } from '../../../../ui/exercise/ExercisePage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
@@ -23,6 +30,10 @@ export function WordCountExercisePage(props: LabPageProps) {
   const key = answer.maps[0]?.emitted[0]?.[0]
   // A chapter leaves out the controls that its screens do not need.
   const isStudying = useIsStudying()
+  const isTask = useLectureTask() !== undefined
+  const [chosenWord, follow] = useState<string>()
+  const counts = answer.reduces.flatMap(({ output }) => output)
+  const [followed] = counts.find(([word]) => word === chosenWord) ?? greatest(counts, ([, count]) => count) ?? []
   return (
     <ExercisePage
       question="Word count"
@@ -78,10 +89,20 @@ export function WordCountExercisePage(props: LabPageProps) {
               onChange={(words) => update({ words })}
             />
           )}
+          {followed !== undefined && !isTask && (
+            <ExerciseQuestionFields>
+              <LabeledSelect
+                label="Follow the word"
+                options={Object.fromEntries(counts.map(([word]) => [word, word]))}
+                value={followed}
+                onChange={follow}
+              />
+            </ExerciseQuestionFields>
+          )}
         </>
       }
     >
-      <WordCountPhaseTables exercise={exercise} answer={answer} />
+      <WordCountPhaseTables exercise={exercise} answer={answer} followed={followed} onFollow={follow} />
     </ExercisePage>
   )
 }

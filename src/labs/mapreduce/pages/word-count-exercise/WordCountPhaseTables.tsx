@@ -1,7 +1,5 @@
 import { range } from 'd3-array'
-import type { ReactNode } from 'react'
 import { formatCount } from '../../../../engine/text/plural.ts'
-import type { ShufflePair } from '../../../../page-models/mapreduce/word-count-exercise/observedReducers.ts'
 import type {
   WordCountAnswer,
   WordCountExercise,
@@ -12,33 +10,43 @@ import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
 import styles from './WordCountPhaseTables.module.css'
 
+interface WordFollowing {
+  readonly followed: string | undefined
+  onFollow(word: string): void
+}
+
+interface ListCellProps extends WordFollowing {
+  readonly title: string
+  readonly field: string
+  /** Pairs, or words with their grouped values. */
+  readonly items: readonly (readonly [word: string, value: number | readonly number[]])[]
+}
+
 /** A cell with a wrapping list. On a phone the cells are stacked, so each repeats its column's title. */
-function ListCell({ title, field, items }: { title: string; field: string; items: readonly ReactNode[] }) {
+function ListCell({ title, field, items, followed, onFollow }: ListCellProps) {
   return (
     <td data-title={title} data-field={field}>
       <div className={styles.list}>
-        {items.length === 0 ? <i>empty</i> : items.map((item, i) => <span key={i}>{item}</span>)}
+        {items.length === 0 && <i>empty</i>}
+        {items.map(([word, value], i) => (
+          // biome-ignore lint/a11y: the click is a shortcut for the page's dropdown, which works with a keyboard
+          <span key={i} data-followed={word === followed} onClick={() => onFollow(word)}>
+            {typeof value === 'number' && '('}
+            <bdi>{word}</bdi>
+            {typeof value === 'number' ? `, ${value})` : ` → [${value.join(', ')}]`}
+          </span>
+        ))}
       </div>
     </td>
   )
 }
 
-const renderPairs = (pairs: readonly ShufflePair[]) =>
-  pairs.map(([word, count]) => (
-    <>
-      (<bdi>{word}</bdi>, {count})
-    </>
-  ))
-
-const renderGroups = (groups: WordCountAnswer['reduces'][number]['groups']) =>
-  groups.map(([word, counts]) => (
-    <>
-      <bdi>{word}</bdi> → [{counts.join(', ')}]
-    </>
-  ))
-
 /** The pairs after each phase of the job: map output, partitions, grouped lists and output. */
-export function WordCountPhaseTables({ exercise, answer }: { exercise: WordCountExercise; answer: WordCountAnswer }) {
+export function WordCountPhaseTables({
+  exercise,
+  answer,
+  ...following
+}: { exercise: WordCountExercise; answer: WordCountAnswer } & WordFollowing) {
   const { reducers, combiner, partitioner } = exercise
   const { emitted, shuffled } = answer.totals
   // A task needs the space of the rules for its own text and the output.
@@ -81,9 +89,15 @@ export function WordCountPhaseTables({ exercise, answer }: { exercise: WordCount
               <th scope="row">
                 Map task {task} <q dir="auto">{split}</q>
               </th>
-              <ListCell title="Map output" field="emitted" items={renderPairs(emitted)} />
+              <ListCell title="Map output" field="emitted" items={emitted} {...following} />
               {partitions.map((pairs, reducer) => (
-                <ListCell key={reducer} title={partitionTitle(reducer)} field="partition" items={renderPairs(pairs)} />
+                <ListCell
+                  key={reducer}
+                  title={partitionTitle(reducer)}
+                  field="partition"
+                  items={pairs}
+                  {...following}
+                />
               ))}
             </tr>
           ))}
@@ -97,8 +111,8 @@ export function WordCountPhaseTables({ exercise, answer }: { exercise: WordCount
                 Reducer {reducer}
                 {letters(reducer)}
               </th>
-              <ListCell title="Values grouped by key" field="grouped" items={renderGroups(groups)} />
-              <ListCell title="Output" field="output" items={renderPairs(output)} />
+              <ListCell title="Values grouped by key" field="grouped" items={groups} {...following} />
+              <ListCell title="Output" field="output" items={output} {...following} />
             </tr>
           ))}
         </TableWithColumnTitles>
