@@ -27,6 +27,7 @@ export function checkTaskInRun(task: LectureTask, scenario: Scenario, step: numb
   return describeFaultyTask(evaluate(scenario), solved && evaluate(solved.scenario))
 }
 
+/** Stricter than the lab's `isJobEditable`: the job editor also edits Python, but the task panel edits only JavaScript. */
 function hasEditableFunctions({ lab, config, goal }: Scenario): boolean {
   const fields: { input?: unknown; job?: unknown } = Object(config)
   return lab === 'mapreduce' && goal === undefined && fields.input !== undefined && !prerecordedJobOf(fields)

@@ -1,9 +1,11 @@
 import { useState } from 'react'
 import { getRunOfMainSession } from '../../../store/session/session.ts'
+import { useIsPresenting } from '../../../store/view.ts'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
 import { useBackgroundCheckOfCodeDraft } from '../../../ui/code-editor/draftCheck.tsx'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { SegmentedControl } from '../../../ui/controls/SegmentedControl.tsx'
 import type { TaskCodeEditorProps } from '../../lab.ts'
 import { editMapReduceScenario, type MapReduceScenario } from '../typedRun.ts'
 import { findErrorInJobDraft, type JobDraftError } from './findErrorInJobDraft.ts'
@@ -16,6 +18,11 @@ export function TaskFunctionsEditor({ opened, functions }: TaskCodeEditorProps) 
   const [draft, setDraft] = useState(() => createJobDraftFromConfig(scenario.config))
   const [error, setError] = useState<JobDraftError>()
   const check = useBackgroundCheckOfCodeDraft()
+  const names = JOB_FUNCTION_NAMES_IN_EDITOR.filter((name) => functions.includes(name))
+  // On a projector the code is so large that only one function fits.
+  const hasTabs = useIsPresenting() && names.length > 1
+  const [tab, setTab] = useState<string>()
+  const openName = names.find((name) => name === tab) ?? names[0]
   const [shown, setShown] = useState(scenario)
   // "Try again" and "Show a solution" replace the scenario. A new key would do this too, but would take the focus.
   if (shown !== scenario) {
@@ -35,6 +42,7 @@ export function TaskFunctionsEditor({ opened, functions }: TaskCodeEditorProps) 
         // The scenario may have been replaced during a slow check.
         if (getRunOfMainSession()?.scenario !== scenario) return
         setError(found)
+        if (found?.kind === 'function') setTab(found.function)
         if (found === undefined) editMapReduceScenario('functions', applyDraft, opened.cursor)
       },
     )
@@ -42,17 +50,29 @@ export function TaskFunctionsEditor({ opened, functions }: TaskCodeEditorProps) 
   return (
     <>
       <div data-task-code>
-        {JOB_FUNCTION_NAMES_IN_EDITOR.filter((name) => functions.includes(name)).map((name) => (
-          <div key={name} className={styles.function}>
-            <b>{name}</b>
-            <CodeEditor
-              label={name}
-              text={draft.jobs[0]?.[name] ?? ''}
-              error={failure?.function === name ? failure : undefined}
-              onChange={(code) => edit(name, code)}
+        {hasTabs && (
+          <div className={styles.labeled}>
+            <SegmentedControl
+              label="Function"
+              options={Object.fromEntries(names.map((name) => [name, name]))}
+              value={openName ?? ''}
+              onChange={setTab}
             />
           </div>
-        ))}
+        )}
+        {names
+          .filter((name) => !hasTabs || name === openName)
+          .map((name) => (
+            <div key={name} className={styles.function}>
+              {!hasTabs && <b>{name}</b>}
+              <CodeEditor
+                label={name}
+                text={draft.jobs[0]?.[name] ?? ''}
+                error={failure?.function === name ? failure : undefined}
+                onChange={(code) => edit(name, code)}
+              />
+            </div>
+          ))}
       </div>
       {error && (
         <div className={styles.error} role="alert">
@@ -60,7 +80,7 @@ export function TaskFunctionsEditor({ opened, functions }: TaskCodeEditorProps) 
         </div>
       )}
       <Button weight="solid" onClick={run}>
-        {check.isChecking ? 'Running your functions…' : 'Run these functions'}
+        {check.isChecking ? 'Running your code…' : names.length > 1 ? 'Run these functions' : 'Run this function'}
       </Button>
     </>
   )
