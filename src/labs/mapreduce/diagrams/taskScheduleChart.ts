@@ -1,7 +1,7 @@
 import { groups, max } from 'd3-array'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { nameOfOutputFile } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_MASTER, nameOfOutputFile } from '../../../protocols/mapreduce/state.ts'
 import {
   TIME_CHART_FILES_PER_LINE,
   type TimeChartBar,
@@ -76,7 +76,7 @@ export function buildTaskScheduleChart({ frame, recording }: Pick<MapReduceRun, 
   )
 
   const silences = groups(
-    events.filter(({ kind }) => kind === 'crash'),
+    events.filter(({ kind, worker }) => kind === 'crash' && names.includes(worker)),
     ({ worker, time_s }) => timesOf('detected', worker, time_s)[0] ?? now_s,
   ).map(([to_s, crashes]): TimeChartBar => {
     const silent = crashes.map(({ worker }) => worker).join(' and ')
@@ -87,11 +87,17 @@ export function buildTaskScheduleChart({ frame, recording }: Pick<MapReduceRun, 
       labels: [`No heartbeat from ${silent}`, 'Silence'],
     }
   })
+  const outages = timesOf('crash', MAPREDUCE_MASTER).map((from_s): TimeChartBar => {
+    const [to_s] = timesOf('recover', MAPREDUCE_MASTER, from_s)
+    const labels =
+      to_s === undefined ? ['Crashed'] : ['Crashes, restarts and aborts the job', 'Aborts the job', 'Crash']
+    return { from_s, to_s: to_s ?? now_s, look: 'failed', labels }
+  })
   const assigned_s = attempts.at(-1)?.from_s ?? 0
   const assigned = attempts.filter(({ isMap, from_s }) => isMap && from_s === assigned_s)
   const orders = assigned.some(({ state }) => state === 'running') ? assigned : []
   const lostSplit = maps.findIndex(({ split }) => !split.hosts.some((host) => isNodeUp(frame, host)))
-  const slot = Math.min(1, silences.length)
+  const slot = Math.min(1, silences.length + outages.length)
   const notes: TimeChartBar[] = []
   if (phase === 'failed' && lostSplit >= 0)
     notes.push({ from_s: now_s, to_s: now_s, look: 'failed', labels: [`No copy of split ${lostSplit} is left`], slot })
@@ -140,7 +146,11 @@ export function buildTaskScheduleChart({ frame, recording }: Pick<MapReduceRun, 
       heartbeats_s: isDetecting ? timesOf('heartbeat', worker) : [],
     }
   })
-  const rows: TimeChartRow[] = [{ titles: ['Master'], look: 'strong', bars: [...silences, ...notes] }, ...workers]
+  const masterLook = isNodeUp(frame, MAPREDUCE_MASTER) ? 'strong' : 'failed'
+  const rows: TimeChartRow[] = [
+    { titles: ['Master'], look: masterLook, bars: [...silences, ...outages, ...notes] },
+    ...workers,
+  ]
   const links = [...shuffle.slice(-MAX_SHUFFLE_LINES), ...arrows]
   const nowLabel = isDone ? 'Job done' : phase === 'failed' ? 'Job failed' : 'Now'
   const legend = isTight && attempts.some(({ isMap }) => !isMap) ? 'R: reducer' : undefined

@@ -9,11 +9,19 @@ import { findJobOnMaster } from './displayedJob.ts'
 /** An attempt that fails or is killed sooner than this would be only a sliver. */
 const MIN_WASTED_s = 0.5
 
+/** A job that was submitted again keeps its earlier attempts, so its chart starts with the first of them. */
+function findChartStart_us(world: World<MapReduceState>): number | undefined {
+  const job = findJobOnMaster(world)
+  const operations = [job, ...(job?.maps ?? []).map(({ attempts }) => attempts[0])]
+  return min(operations, (one) => one && findOperationById(world.operations, one.operation)?.invoked_us)
+}
+
 /** Returns the task attempts of the displayed job, as the master knows them. Times count from the job's start. */
 export function buildTaskSchedule(world: World<MapReduceState>) {
   const job = findJobOnMaster(world)
   const jobTimes = findOperationById(world.operations, job?.operation ?? -1)
-  const toSeconds = (time_us = world.now_us) => (time_us - (jobTimes?.invoked_us ?? time_us)) / 1e6
+  const start_us = findChartStart_us(world)
+  const toSeconds = (time_us = world.now_us) => (time_us - (start_us ?? time_us)) / 1e6
   const attempts = [job?.maps ?? [], job?.reduces ?? []].flatMap((tasks, phase) =>
     tasks.flatMap((task, index) =>
       task.attempts.map(({ attempt, worker, state, backup, operation }) => {
@@ -44,7 +52,7 @@ interface WorkerEvent {
    * A reducer has `fetched` one partition, and its input is `complete` when it has all of them. It then `writes` its
    * result, and `retries` after a timeout.
    */
-  readonly kind: 'heartbeat' | 'crash' | 'detected' | 'fetched' | 'complete' | 'writes' | 'retries'
+  readonly kind: 'heartbeat' | 'crash' | 'recover' | 'detected' | 'fetched' | 'complete' | 'writes' | 'retries'
   readonly worker: string
   readonly reducer?: { readonly task: number; readonly attempt: number }
   readonly source?: { readonly map: number; readonly attempt: number }
@@ -58,7 +66,7 @@ const scanWorkerEvents = createRecordingScanner<MapReduceState, WorkerEvent[]>(
   () => [],
   ({ kind, node, before, after, index, time_us }, events) => {
     const here = { worker: String(node), index, time_us }
-    if (kind === 'crash' && node) events.push({ kind, ...here })
+    if ((kind === 'crash' || kind === 'recover') && node) events.push({ kind, ...here })
     if (before?.role === 'worker' && after?.role === 'worker' && before.reduces !== after.reduces)
       for (const reducer of Object.values(after.reduces)) {
         const old = before.reduces[reducer.id]
@@ -81,7 +89,7 @@ const scanWorkerEvents = createRecordingScanner<MapReduceState, WorkerEvent[]>(
 
 /** Returns the events of the displayed job's workers up to the current step. */
 export function listWorkerEvents(frame: Frame<MapReduceState>, recording: Recording<MapReduceState>) {
-  const start_us = findOperationById(frame.operations, findJobOnMaster(frame)?.operation ?? -1)?.invoked_us ?? Infinity
+  const start_us = findChartStart_us(frame) ?? Infinity
   return scanWorkerEvents(recording, frame.cursor)
     .filter(({ index, time_us }) => index <= frame.cursor && time_us >= start_us)
     .map((event) => ({ ...event, time_s: (event.time_us - start_us) / 1e6 }))
