@@ -13,7 +13,7 @@ const stops = (await publicLecture('chapter-mapreduce')).sections.flatMap(({ sto
 function attempt(title: string, config: object, ...actions: object[]) {
   const { scenario: old, beats } = stops.find((stop) => stop.title === title)
   const scenario = { ...old, config: { ...old.config, ...config }, actions: [...old.actions, ...actions] }
-  const verdicts = evaluateTaskInRun(beats[0].task.goals, getLoadedProtocol('mapreduce'), scenario, 10_000)
+  const verdicts = evaluateTaskInRun(beats.at(-1).task.goals, getLoadedProtocol('mapreduce'), scenario, 10_000)
   return { run: recordJob(scenario), verdicts }
 }
 const chartOf = ({ recording }, cursor = recording.length) =>
@@ -32,13 +32,45 @@ test.each([
 })
 
 test('the skew task is solved exactly if no reducer gets more than 4 pairs', () => {
-  for (const reducers of [2, 3, 4])
+  for (const reducers of [2, 3, 4, 5])
     for (const partitioner of ['firstLetter', 'hash'])
       for (const combiner of [false, true]) {
         const { run, verdicts } = attempt('Even out the load', { reducers, partitioner, combiner })
         const { reduces } = jobViewModelAt(run, run.recording.length)
         expect(verdicts[0].met).toBe(max(reduces, ({ rows }) => sum(rows, ({ values }) => values.length)) <= 4)
       }
+})
+
+test.each([
+  [5, 'hash', '“the” and “ship”'],
+  [5, 'firstLetter', 'nearby letters'],
+  [3, 'hash', 'How many reducers'],
+])('%i reducers with a combiner and the partitioner %s are told why they fail', (reducers, partitioner, reason) => {
+  expect(attempt('Even out the load', { reducers, partitioner, combiner: true }).verdicts[0].reason).toContain(reason)
+})
+
+test.each([
+  ['[sum / n, 1]', 'average of averages'],
+  ['[sum / n, n]', 'Only reduce may divide'],
+  ['[sum, 1]', 'Add the counts too'],
+  ['values[0]', 'their sum and their count'],
+  ['[sum, n]', undefined],
+])('a combiner that emits %s gets the feedback %s', (value, reason) => {
+  const { job } = stops.find(({ title }) => title === 'Repair the combiner').scenario.config
+  const combine = `(city, values) => {
+    const [sum, n] = values.reduce(([a, b], [c, d]) => [a + c, b + d])
+    emit(city, ${value})
+  }`
+  const { verdicts } = attempt('Repair the combiner', { job: { ...job, combine } })
+  expect(verdicts.find(({ met }) => !met)?.reason).toEqual(reason && expect.stringContaining(reason))
+})
+
+test('a job that runs again after a crash of the master has both runs on one time axis', () => {
+  const { rows } = chartOf(recordJob(stops.find(({ title }) => title === 'The master crashes').scenario))
+  expect(rows[0].bars.map(({ labels }) => labels[0])).toEqual(['Crashes, restarts and aborts the job'])
+  const [first, again] = rows[4].bars
+  expect(first.from_s).toBe(0)
+  expect(again.from_s).toBeGreaterThan(rows[0].bars[0].to_s)
 })
 
 test.each(['w1', 'w2', 'w3', 'w4', 'w5', 'w6'])('no result waits for %s if it crashes after the shuffle', (node) => {
