@@ -224,7 +224,7 @@ const FrameworkCard = memo(function FrameworkCard({ framework }: { framework: Fr
         const lineY = hasBlocks ? blocksTop + i * blockPitch + 13 : y + (i + 1) * lineHeight
         if (hasBlocks && demand)
           return (
-            <g key={lineY} data-task-block={task}>
+            <g key={lineY}>
               <rect x={x} y={lineY - 13} width={right - x} height={blockPitch - 4} rx={8} fill={tint} stroke={ink} />
               <MesosLabel
                 x={x + 7}
