@@ -63,11 +63,21 @@ function listPositions(
     const corners = [origin.y, barrier].map((y) => ({ x: isDot ? turn : rest.x, y }))
     return [positionAtJoinOfPolylines([origin, ...corners], [])]
   }
-  const arc = [start, { x: turn, y: start.y }, { x: turn, y: port.y }, rest]
-  const best = isReply
-    ? positionAtJoinOfPolylines([port, rest], arc.toReversed())
-    : positionAtJoinOfPolylines(arc, [port])
-  return [best, ...candidatePositionsAlongPaths([best.curve])]
+  const positionAt = (y: number) => {
+    const arc = [start, { x: turn, y: start.y }, { x: turn, y }, { ...rest, y }]
+    return isReply
+      ? positionAtJoinOfPolylines(
+          [
+            { ...port, y },
+            { ...rest, y },
+          ],
+          arc.toReversed(),
+        )
+      : positionAtJoinOfPolylines(arc, [{ ...port, y }])
+  }
+  const best = positionAt(port.y)
+  // If two candidates ask the same server, the second request takes the place of the reply.
+  return [best, positionAt(asked.y - offset), ...candidatePositionsAlongPaths([best.curve])]
 }
 
 /**
