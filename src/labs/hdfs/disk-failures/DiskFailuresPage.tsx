@@ -40,7 +40,7 @@ export function DiskFailuresPage(props: LabPageProps) {
   const status = failed > 0 ? `Day ${days}: ${failures}, ${losses} lost` : `Day ${days}: all disks work`
   const caption =
     replicas > 1
-      ? `Squares are blocks: ${replicas} replicas (${replicas}× space), ${repair === 'never' ? 'no' : repair} repair`
+      ? `Each block: ${replicas} replicas (${replicas}× space), ${repair === 'never' ? 'no' : repair} repair`
       : 'Squares are blocks, one on each of 1,000 disks'
   return (
     <CalculatorPage
@@ -163,7 +163,7 @@ function BlockGrid({ liveReplicas, replicas, status, caption, lostByRun, run, si
               height: 1.6 * fontSize,
             }
             return (
-              <g key={i}>
+              <g key={i} textAnchor="middle">
                 <rect
                   {...box}
                   rx={5}
