@@ -4,10 +4,10 @@ import { listLectureScreens } from '../../src/engine/lecture/lecture.ts'
 import { LECTURE_IDS, publicLecture } from '../support/lectures.ts'
 import { publicText } from '../support/scenarios.ts'
 import { lecture } from './locators/presenting.ts'
+import { findCollisions } from './support/findCollisions.ts'
 import { enterPresenterMode, expect, open, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
 import { headlinePattern } from './support/headlinePattern.ts'
 import { labContents } from './support/labContents.ts'
-import { findLayoutProblems } from './support/layoutProblems.ts'
 import { expectScreen, pressToNextScreen } from './support/lectures.ts'
 import { withoutPainting } from './support/painting.ts'
 import { lastStep } from './support/stepping.ts'
@@ -17,32 +17,6 @@ const PHONE = { width: 390, height: 844 }
 
 // Opens every key step, and fails on text that overlaps, is cut off or is too small, and on a message over a node.
 test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: 'reduce' } })
-
-/** Runs in the page. Each node is measured by its label, because its group also holds marks that lie far from it. */
-function findMessagesOverNodes(): string[] {
-  const TOLERANCE_PX = 2
-  const visible = (selector: string) =>
-    [...document.querySelectorAll(`main [data-stage] ${selector}`)].filter((item) => item.checkVisibility())
-  return visible('[data-message]:has(text) > :nth-child(2)').flatMap((capsule) => {
-    const a = capsule.getBoundingClientRect()
-    return visible('[data-node] > text')
-      .filter((label) => {
-        const b = label.getBoundingClientRect()
-        const [width, height] = [
-          Math.min(a.right, b.right) - Math.max(a.left, b.left),
-          Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top),
-        ]
-        return width > TOLERANCE_PX && height > TOLERANCE_PX
-      })
-      .map((label) => `the message “${capsule.parentElement.textContent}” covers “${label.textContent}”`)
-  })
-}
-
-async function findCollisions(page: Page, where: string): Promise<string[]> {
-  const problems = [...(await page.evaluate(findLayoutProblems)), ...(await page.evaluate(findMessagesOverNodes))]
-  // layout.spec.ts checks the size of touch targets.
-  return problems.filter((problem) => !problem.startsWith('target of')).map((problem) => `${where}: ${problem}`)
-}
 
 async function walkKeySteps(page: Page, mode: string): Promise<string[]> {
   const found: string[] = []
