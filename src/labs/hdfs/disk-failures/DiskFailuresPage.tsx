@@ -59,7 +59,7 @@ export function DiskFailuresPage(props: LabPageProps) {
         />
       }
       footer={
-        <CalculatorSection title="Settings">
+        <CalculatorSection title="Settings" showInPresenterMode>
           <DiscreteValueSlider
             letter="T"
             description="age of the file"
