@@ -7,6 +7,7 @@ import {
   withChallengeDefaults,
 } from '../engine/lecture/task.ts'
 import { recordingStepLimit } from '../engine/record/recordingStepLimit.ts'
+import { valueAtResultPath } from '../engine/run/resultSnapshot.ts'
 import { formatErrorLines } from '../engine/scenario/createExpectedGotError.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { getLoadedProtocol, scenarioFormats } from '../narration/registry.ts'
@@ -17,7 +18,7 @@ import type { PageResultsCalculator } from './resultCalculators.ts'
 export function checkTaskInRun(task: LectureTask, scenario: Scenario, step: number): string | undefined {
   const { goals = [], solution, settings = [] } = withChallengeDefaults(task, scenario)
   const protocol = getLoadedProtocol(scenario.lab)
-  const unknown = settings.find(({ name }) => !Object.hasOwn(Object(scenario.config), name))
+  const unknown = settings.find(({ name }) => valueAtResultPath(scenario.config, name.split('.')) === undefined)
   if (unknown) return `the scenario's config has no field ${JSON.stringify(unknown.name)} for the task to set`
   if (task.functions && !hasEditableFunctions(scenario))
     return 'the task has "functions", but these need a MapReduce job that is neither a Streaming job nor a challenge'

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { isLiveSystemPage } from '../../src/engine/lecture/lecture.ts'
 import { stripHeadlineMarkup } from '../../src/narration/story/keyStepClaims.ts'
 import { CHAPTER_IDS, publicLecture } from '../support/lectures.ts'
 import { common } from './locators/common.ts'
@@ -8,7 +9,8 @@ import { lecture, speakerView } from './locators/presenting.ts'
 import { question, study, task } from './locators/study.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { downloadExport } from './support/downloadExport.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { findCollisions } from './support/findCollisions.ts'
+import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { expectScreen, openLectureFile } from './support/lectures.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -28,31 +30,41 @@ async function showSolution(page: Page) {
   await expect(task.solved(panel)).toBeVisible()
 }
 
-for (const id of CHAPTER_IDS) {
-  test(`${id} can be studied to its end by keyboard, and each task can be solved`, async ({ page }) => {
-    test.slow()
-    const stops = await stopsOf(id)
-    await open(page, `#/${id}/study`)
-    for (const [i, stop] of stops.entries()) {
-      for (const [j, keyStep] of stop.beats.entries()) {
-        await expectPosition(page, `${i + 1}.${j}`)
-        if (stop.practice) await expect(page.locator(`[data-problem^="${stop.practice}/"]`)).toBeVisible()
-        else await expectHeadline(page, keyStep.claim)
-        if (keyStep.task) await showSolution(page)
-        if (keyStep.choices) await question.choices(page).getByRole('button').first().press('Enter')
-        else await study.next(study.footer(page)).press('Enter')
-      }
-    }
-    // The practice problem was skipped.
-    await expect(study.result(page, stops.length - 1, stops.length)).toBeVisible()
-    await expect(study.finishedTick(page)).toHaveCount(stops.length - 1)
-  })
-}
-
 for (const [device, viewport] of Object.entries({
   laptop: { width: 1366, height: 768 },
   phone: { width: 390, height: 844 },
 })) {
+  for (const id of CHAPTER_IDS) {
+    test(`on a ${device}, ${id} can be studied by keyboard, each task is solved, and nothing collides`, async ({
+      page,
+    }) => {
+      test.slow()
+      await page.setViewportSize(viewport)
+      const collisions: string[] = []
+      const stops = await stopsOf(id)
+      await open(page, `#/${id}/study`)
+      for (const [i, stop] of stops.entries()) {
+        for (const [j, keyStep] of stop.beats.entries()) {
+          await expectPosition(page, `${i + 1}.${j}`)
+          if (stop.practice) await expect(page.locator(`[data-problem^="${stop.practice}/"]`)).toBeVisible()
+          else await expectHeadline(page, keyStep.claim)
+          // A live system and a random problem look different in each run.
+          if (!stop.practice && !isLiveSystemPage(stop.page)) {
+            await waitUntilReady(page)
+            collisions.push(...(await findCollisions(page, `stop ${i + 1}, screen ${j + 1}`)))
+          }
+          if (keyStep.task) await showSolution(page)
+          if (keyStep.choices) await question.choices(page).getByRole('button').first().press('Enter')
+          else await study.next(study.footer(page)).press('Enter')
+        }
+      }
+      // The practice problem was skipped.
+      await expect(study.result(page, stops.length - 1, stops.length)).toBeVisible()
+      await expect(study.finishedTick(page)).toHaveCount(stops.length - 1)
+      expect(collisions).toEqual([])
+    })
+  }
+
   test(`on a ${device}, a wrong answer and a missed goal are explained, and a reload keeps the position`, async ({
     page,
   }) => {
@@ -114,6 +126,19 @@ test('a student edits map and reduce in a task, and sees errors, wrong results a
   await expect(task.solved(panel)).toBeVisible()
   await task.tryAgain(panel).click()
   await expect(task.code(panel, 'map')).toContainText('emit(word, 1)')
+})
+
+test('a task’s slider can be dragged in one motion, and the goals follow it', async ({ page }) => {
+  await open(page, '#/chapter-hdfs/study/13')
+  const panel = task.panel(page)
+  const { x, y, width, height } = await panel.getByRole('slider').boundingBox()
+  await page.mouse.move(x + width - 10, y + height / 2)
+  await page.mouse.down()
+  await page.mouse.move(x + width / 2, y + height / 2, { steps: 4 })
+  await expect(task.solved(panel)).toBeVisible()
+  await page.mouse.move(x + 10, y + height / 2, { steps: 4 })
+  await expect(task.solved(panel)).toBeHidden()
+  await expect(task.metGoals(panel)).toHaveCount(1)
 })
 
 test('a stop opens in the lab with all controls, and leads back to the chapter', async ({ page }) => {

@@ -76,24 +76,25 @@ const goal = strictObjectSchema({
 })
 
 const setting = strictObjectSchema({
-  name: withDescription('A field of `config`.', textSchema(40)),
+  name: withDescription('A field of `config`, or a path such as `frameworks.Hadoop.wait_s`.', textSchema(80)),
   label: withDescription('The label of the control.', textSchema(40)),
   values: withDescription(
-    'The values to choose from.',
+    'The values to choose from. More than 7 values make a slider.',
     limitedListSchema(
       // The list comes first, because the schema of an object would accept a list and turn it into an object.
       v.union(
         [v.number(), v.boolean(), textSchema(20), v.array(v.unknown()), v.looseObject({})],
         'a number, a boolean, a text, a list or an object',
       ),
-      7,
+      100,
       'values',
     ),
   ),
   names: optionalField(
     'The text of each value’s button. A list or an object needs a name.',
-    limitedListSchema(textSchema(20), 7, 'names'),
+    limitedListSchema(textSchema(20), 100, 'names'),
   ),
+  unit: optionalField('The unit that follows each value, such as `s`.', textSchema(8)),
 })
 
 const task = strictObjectSchema({
@@ -123,7 +124,7 @@ const task = strictObjectSchema({
         "The actions to add. Without `at_step`, they happen one after another at the task's step.",
         limitedListSchema(v.looseObject({}), 100, 'actions'),
       ),
-      config: optionalField('The fields of `config` to change.', v.looseObject({})),
+      config: optionalField('The fields or paths of `config` to change.', v.looseObject({})),
       at: optionalField('The settings of the page.', textSchema(2_000)),
     }),
   ),

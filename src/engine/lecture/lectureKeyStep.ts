@@ -56,6 +56,7 @@ export interface TaskSetting {
   readonly values: readonly (number | boolean | string | object)[]
   /** The text of each value's button. */
   readonly names?: readonly string[]
+  readonly unit?: string
 }
 
 export interface TaskSolution {

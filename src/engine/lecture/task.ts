@@ -1,6 +1,6 @@
 import { evaluateChallengeGoal } from '../run/goal.ts'
 import type { Protocol } from '../run/protocol.ts'
-import { doAllResultChecksPass, type RunResultSnapshot } from '../run/resultSnapshot.ts'
+import { doAllResultChecksPass, type RunResultSnapshot, valueAtResultPath } from '../run/resultSnapshot.ts'
 import type { ValidationFailure } from '../scenario/createExpectedGotError.ts'
 import { validateScenario } from '../scenario/parse.ts'
 import { type Scenario, toScenarioDocument, withScenarioFiles } from '../scenario/scenario.ts'
@@ -41,6 +41,19 @@ export function evaluateTaskInRun<S, M, T, C>(
   return toVerdicts(goals, (condition) => verdict?.parts[parts.indexOf(condition)]?.met === true)
 }
 
+function withValueAtPath(container: unknown, [part, ...rest]: readonly string[], value: unknown): unknown {
+  if (part === undefined) return value
+  const old = valueAtResultPath(container, [part])
+  const changed = withValueAtPath(old, rest, value)
+  // A path that names no item of a list turns the list into an object, so that validation reports the path.
+  const index = Array.isArray(container) && typeof old === 'object' ? container.indexOf(old) : -1
+  return index < 0 ? { ...Object(container), [part]: changed } : (container as unknown[]).with(index, changed)
+}
+
+/** Returns `config` with new values. Each key is a field or a path to a field, such as `frameworks.Hadoop.wait_s`. */
+export const withTaskSettings = (config: object, values: Readonly<Record<string, unknown>> = {}): object =>
+  Object.entries(values).reduce((old, [path, value]) => Object(withValueAtPath(old, path.split('.'), value)), config)
+
 /** Returns the scenario with the changes of a sample solution. `step` is the step at which the task starts. */
 export function applyTaskSolution(
   scenario: Scenario,
@@ -51,7 +64,11 @@ export function applyTaskSolution(
   const added = actions.map((action, i) => ({ at_step: step + i, ...action }))
   const document = toScenarioDocument(scenario)
   const checked = validateScenario(
-    { ...document, config: { ...Object(document.config), ...config }, actions: [...scenario.actions, ...added] },
+    {
+      ...document,
+      config: withTaskSettings(Object(document.config), config),
+      actions: [...scenario.actions, ...added],
+    },
     formats,
   )
   return checked.ok ? { ok: true, scenario: withScenarioFiles(checked.scenario, scenario.files) } : checked

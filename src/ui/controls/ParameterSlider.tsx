@@ -15,7 +15,7 @@ export function ParameterSlider({
   text = String(value),
   onChange,
 }: {
-  letter: string
+  letter?: string
   description: string
   value: number
   min?: number
@@ -27,7 +27,7 @@ export function ParameterSlider({
   const steps = Math.max(1, max - min)
   return (
     <label className={styles.slider}>
-      <b>{letter}</b>
+      {letter !== undefined && <b>{letter}</b>}
       <span>{description}</span>
       <span className={styles.control}>
         {max - min < MAX_TICKS && (
@@ -42,7 +42,7 @@ export function ParameterSlider({
           min={min}
           max={max}
           value={value}
-          aria-label={`${letter}, ${description}`}
+          aria-label={letter === undefined ? description : `${letter}, ${description}`}
           aria-valuetext={text}
           style={{ '--filled': `${((value - min) / steps) * 100}%` } as CSSProperties}
           onChange={(event) => onChange(Number(event.target.value))}

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { withChallengeDefaults } from '../../../src/engine/lecture/task.ts'
+import { valueAtResultPath } from '../../../src/engine/run/resultSnapshot.ts'
 import { CHAPTER_IDS, publicLecture } from '../../support/lectures.ts'
 import { publicText } from '../../support/scenarios.ts'
 
@@ -41,7 +42,10 @@ describe.each(CHAPTER_IDS)('%s', async (id) => {
   test('the values of a task’s setting have the type of the field that they replace', () => {
     const mismatched = screens.flatMap(({ task, stop }) =>
       (task?.settings ?? []).filter(({ name, values }) =>
-        values.some((value) => Array.isArray(value) !== Array.isArray(Object(stop.scenario).config?.[name])),
+        values.some(
+          (value) =>
+            Array.isArray(value) !== Array.isArray(valueAtResultPath(Object(stop.scenario).config, name.split('.'))),
+        ),
       ),
     )
     expect(mismatched.map(({ name }) => name)).toEqual([])

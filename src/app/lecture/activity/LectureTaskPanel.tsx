@@ -1,6 +1,6 @@
 import { Suspense, useEffect, useMemo, useState } from 'react'
 import type { LectureStop } from '../../../engine/lecture/lecture.ts'
-import type { LectureKeyStep, LectureTask, TaskSetting } from '../../../engine/lecture/lectureKeyStep.ts'
+import type { LectureKeyStep, LectureTask } from '../../../engine/lecture/lectureKeyStep.ts'
 import {
   evaluateTaskInRun,
   evaluateTaskOnPage,
@@ -9,18 +9,16 @@ import {
 } from '../../../engine/lecture/task.ts'
 import { recordingStepLimit } from '../../../engine/record/recordingStepLimit.ts'
 import { AllowedChallengeMoves } from '../../../features/challenge/ChallengePane.tsx'
-import styles from '../../../features/challenge/TaskPanel.module.css'
 import { TaskPanel } from '../../../features/challenge/TaskPanel.tsx'
 import { findLabById } from '../../../labs/registry.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/resultCalculators.ts'
-import { editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useLoadedRun } from '../../../store/session/session.ts'
 import { type PageRoute, showPageInMainView, useView } from '../../../store/view.ts'
-import { SegmentedControl } from '../../../ui/controls/SegmentedControl.tsx'
 import { useLabViews } from '../../shell/labLoaders.ts'
 import { returnToLectureScreen } from '../lectureStore.ts'
 import { recordSolvedTask } from '../study/recordStudy.ts'
+import { TaskSettingControl } from './TaskSettingControl.tsx'
 import { describeTaskAttempt, showResultOfAttempt, showTaskSolution } from './taskAttempt.ts'
 import { describeUnsolvedAttempt, hasLastingProgress } from './taskProgress.ts'
 
@@ -90,31 +88,6 @@ function TaskInRun({ stop, keyStep, task: written, opened }: TaskProps & { opene
       onTryAgain={isChanged || hasMoved ? returnToLectureScreen : undefined}
       onShowSolution={solution && (() => void showTaskSolution(solution))}
     />
-  )
-}
-
-function TaskSettingControl({
-  setting: { name, label, values, names },
-  opened,
-}: {
-  setting: TaskSetting
-  opened: LoadedRun
-}) {
-  const labels = values.map(
-    (value, i) =>
-      names?.[i] ?? (typeof value === 'boolean' ? (value ? 'On' : 'Off') : JSON.stringify(value).replaceAll('"', '')),
-  )
-  const current = JSON.stringify(Object(opened.scenario.config)[name])
-  return (
-    <div className={styles.setting}>
-      <b>{label}</b>
-      <SegmentedControl
-        label={label}
-        options={Object.fromEntries(labels.map((text, i) => [String(i), text]))}
-        value={String(values.findIndex((value) => JSON.stringify(value) === current))}
-        onChange={(i) => editScenarioConfig(label, { [name]: values[Number(i)] }, opened.cursor)}
-      />
-    </div>
   )
 }
 

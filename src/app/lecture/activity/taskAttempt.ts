@@ -1,6 +1,6 @@
 import type { LectureStop } from '../../../engine/lecture/lecture.ts'
 import type { LectureKeyStep, TaskSolution } from '../../../engine/lecture/lectureKeyStep.ts'
-import { applyTaskSolution } from '../../../engine/lecture/task.ts'
+import { applyTaskSolution, withTaskSettings } from '../../../engine/lecture/task.ts'
 import { findStepNumbersOfKeySteps } from '../../../engine/record/keySteps.ts'
 import { formatErrorSentences } from '../../../engine/scenario/createExpectedGotError.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
@@ -62,7 +62,8 @@ export async function showTaskSolution(solution: TaskSolution): Promise<void> {
     showErrorNotice('The sample solution is invalid', formatErrorSentences(solved.errors), NOTICE_UNTIL_PAGE_CHANGES)
     return
   }
-  if (solution.config) editScenarioConfig('the solution', solution.config, run.cursor)
+  if (solution.config)
+    editScenarioConfig('the solution', (config: object) => withTaskSettings(config, solution.config), run.cursor)
   const [action, ...later] = solved.scenario.actions.slice(run.scenario.actions.length)
   if (action === undefined) return
   mainSession.getState().addBranch({ parent: 0, action, later })
