@@ -1,10 +1,13 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
-import { PipelineRaceChart } from '../../../src/labs/hdfs/diagrams/PipelineRaceChart.tsx'
+import { evaluateTaskInRun } from '../../../src/engine/lecture/task.ts'
+import { hasCompletePipeline, PipelineRaceChart } from '../../../src/labs/hdfs/diagrams/PipelineRaceChart.tsx'
 import { buildRepairHistory } from '../../../src/labs/hdfs/model/repairHistory.ts'
+import { listDiagramToggles } from '../../../src/labs/mapreduce/diagrams/diagramToggles.ts'
 import { buildTaskScheduleChart } from '../../../src/labs/mapreduce/diagrams/taskScheduleChart.ts'
 import { OfferTimeChart } from '../../../src/labs/mesos/components/OfferTimeChart.tsx'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { TimeChart, type TimeChartRow } from '../../../src/ui/diagram/TimeChart.tsx'
 import { publicLecture } from '../../support/lectures.ts'
 import { publicScenario } from '../../support/scenarios.ts'
@@ -55,6 +58,41 @@ test.each([
   // As in the stop before it, the datanode that restarted loses its replica.
   const deleted = blocks[1].replicas.filter((replica) => replica.bars.at(-1).labels.includes('Deleted'))
   expect(deleted.map(({ datanode }) => datanode)).toEqual(wasted ? ['w3'] : [])
+})
+
+test('the goals of the timeout task agree with its chart for every value of the slider', {
+  tags: ['slow'],
+}, async () => {
+  const stops = (await publicLecture('chapter-hdfs')).sections.flatMap((section) => section.stops)
+  const { scenario, beats } = stops.find(({ title }) => title === 'Choose the timeout')
+  const { goals, settings } = beats[0].task
+  for (const timeout_s of settings[0].values) {
+    const attempt = { ...scenario, config: { ...scenario.config, timeout_s } }
+    const { recording } = recordJob(attempt)
+    const chart = JSON.stringify(buildRepairHistory(recording.frame(recording.length), recording, timeout_s))
+    expect(
+      evaluateTaskInRun(goals, getLoadedProtocol('mapreduce'), attempt, 10_000).map(({ met }) => met),
+      `${timeout_s} s`,
+    ).toEqual([!chart.includes('No live replica'), !chart.includes('Wasted copy')])
+  }
+})
+
+test('the pipeline is compared only after a large, remote write without a failure', async () => {
+  const stops = (await publicLecture('chapter-hdfs')).sections.flatMap((section) => section.stops)
+  const { scenario } = stops.find(({ title }) => title === 'Writing three replicas')
+  const isOffered = (run) => listDiagramToggles(run, true).some(({ name }) => name === 'race')
+  expect(
+    [scenario, publicScenario('mapreduce-hdfs-write'), publicScenario('mapreduce-hdfs-read')].map(isOffered),
+  ).toEqual([true, false, false])
+  const { recording } = recordJob(scenario)
+  const firstHop = recording.steps.findIndex(({ input }) => input?.kind === 'write' && input.route) + 1
+  expect([0, firstHop, recording.length].map((step) => hasCompletePipeline(openedAt(recording, step)))).toEqual([
+    false,
+    false,
+    true,
+  ])
+  const crashed = recordJob({ ...scenario, actions: [{ do: 'crash', node: 'w2' }, ...scenario.actions] })
+  expect(hasCompletePipeline(openedAt(crashed.recording))).toBe(false)
 })
 
 test('the hops of a pipeline overlap, so it is almost three times as fast as three transfers by the client', async () => {

@@ -12,7 +12,7 @@ import { HdfsActionBar } from '../controls/HdfsActionBar.tsx'
 import { buildHdfsNodeOrBlockMenu } from '../controls/menuItems.ts'
 
 import { HadoopClusterDiagram } from '../diagrams/HadoopClusterDiagram.tsx'
-import { PipelineRaceChart } from '../diagrams/PipelineRaceChart.tsx'
+import { hasCompletePipeline, PipelineRaceChart } from '../diagrams/PipelineRaceChart.tsx'
 import { RepairTimeChart } from '../diagrams/RepairTimeChart.tsx'
 
 import { layOutHdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
@@ -59,7 +59,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const subjectClass = frameLayout?.hops.some(({ transfer }) => transfer.isAcknowledging)
     ? 'about-message'
     : 'about-key'
-  const Chart = toggles.repair ? RepairTimeChart : toggles.race && PipelineRaceChart
+  const Chart = toggles.repair ? RepairTimeChart : toggles.race && hasCompletePipeline(opened) && PipelineRaceChart
   const diagram = size && Chart ? <Chart opened={opened} size={size} /> : cluster
   return (
     <StageFigure

@@ -16,6 +16,14 @@ export type DiagramToggleName = keyof typeof DIAGRAM_LABELS
 
 const MAX_MACHINES = 6
 const MAX_SCHEDULE_ROWS = 12
+/** A smaller block has too few packets for the hops of its pipeline to overlap. */
+const MIN_RACE_BYTES = 2 ** 20
+
+/** A writer on a datanode stores the first replica locally, so its first hop says nothing about the network. */
+function startsWithLargeRemoteWrite({ config, actions: [first] }: MapReduceScenario): boolean {
+  if (first?.do !== 'write' || workerConfigsOf(config).some(({ name }) => name === first.client)) return false
+  return Math.min(Number(first.bytes ?? 0), config.block_bytes) >= MIN_RACE_BYTES
+}
 
 /**
  * Returns the View menu's entries for the diagrams that apply to the scenario and can fit all its tasks or machines.
@@ -33,7 +41,7 @@ export function listDiagramToggles(
     schedule: !showsMachines && workers.length <= MAX_SCHEDULE_ROWS,
     cluster: showsMachines && hasJob && hasFewMachines,
     repair: !hasJob && hasFewMachines,
-    race: !hasJob && hasFewMachines && scenario.actions[0]?.do === 'write',
+    race: !hasJob && hasFewMachines && startsWithLargeRemoteWrite(scenario),
   }
   return typedObjectKeys(DIAGRAM_LABELS)
     .filter((name) => isOffered[name])

@@ -257,7 +257,7 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
             claim:
               i === 0
                 ? `The disk of [${node}] *fails*. The namenode waits for its timeout of ${this.settings.timeout} s before it orders a copy.`
-                : `The disk of [${node}] *fails ${after_s > 0 ? `${after_s} s after the first disk` : 'at the same moment'}*, before the block has been copied.`,
+                : `The disk of [${node}] *fails ${after_s > 0 ? `${after_s} s after the first disk` : 'at almost the same moment'}*, before the block has been copied.`,
             check,
             show,
           })),

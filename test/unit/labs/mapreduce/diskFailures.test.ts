@@ -30,7 +30,7 @@ test.each([
   expect(new Set(lostByRun).size).toBeGreaterThan(1)
 })
 
-test('three replicas need a weekly repair to survive every run, as the chapter says', () => {
+test('with three replicas, the ten runs of the chapter lose blocks with monthly repair, but not with weekly repair', () => {
   const lostOf = (repair: 'monthly' | 'weekly') => sum(countLostBlocksByRun({ days: 1000, replicas: 3, repair }))
   expect([lostOf('monthly') > 0, lostOf('weekly')]).toEqual([true, 0])
 })
