@@ -17,7 +17,7 @@ export type MesosToggles = Readonly<Record<MesosToggleName, boolean>>
 
 const togglesWithDrf = (isDrfOn: boolean): readonly FigureToggle<MesosToggleName>[] => [
   { name: 'drf', label: 'Dominant share diagram', on: isDrfOn },
-  { name: 'dominant', label: 'Largest shares, whatever the allocator', on: false },
+  { name: 'dominant', label: 'Largest shares instead of CPU shares', on: false },
   { name: 'partitions', label: 'Static partitions, for comparison', on: false },
   { name: 'times', label: 'Time chart', on: false },
   { name: 'utilization', label: 'Utilization in the time chart', on: false },

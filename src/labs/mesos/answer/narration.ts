@@ -26,11 +26,12 @@ export function narrateSentOfferAnswers(world: MesosWorld, framework: string): S
   const launched = tasks.flatMap(([name, { job, agent }]) =>
     agent === null ? [] : `${formatMesosTaskLabel(identity, name, job)} on ${agent}`,
   )
-  if (launched.length === 0 && !offers.some(({ result }) => Object(result).outcome === 'declined')) return undefined
-  const move =
-    launched.length > 0
-      ? say`You launched ${changedValueInSentence(formatTruncatedNameList(launched))}. The rest of the offer returned to the master.`
-      : say`You ${changedValueInSentence('declined the offer')}, so its resources returned to the master.`
+  const outcomes = offers.map(({ result }) => Object(result).outcome)
+  const hasDeclined = outcomes.findLast((outcome) => outcome === 'accepted' || outcome === 'declined') === 'declined'
+  if (launched.length === 0 && !hasDeclined) return undefined
+  const move = hasDeclined
+    ? say`You ${changedValueInSentence('declined the offer')}, so its resources returned to the master.`
+    : say`You launched ${changedValueInSentence(formatTruncatedNameList(launched))}. Any unused resources returned to the master.`
   const { cpus } = sumResources([...sumOfferedResourcesByAgent(getUnansweredOffers(world, framework)).values()])
   return cpus > 0 ? say`${move} Your new offer has ${formatCount(cpus, 'CPU')}.` : move
 }

@@ -88,7 +88,7 @@ export function buildMesosShapes(
       const figure = rankings.get(name)?.figure
       return figure === undefined ? undefined : module.formatSortKey(figure)
     })
-    const noun = master.allocator === 'priority' ? '' : 'share '
+    const noun = master.allocator === 'priority' ? '' : master.allocator === 'sum' ? 'sum ' : 'share '
     return {
       ...appearanceOf(name),
       identity,
