@@ -7,13 +7,13 @@ export const mesosLegend: readonly LegendEntry[] = [
       <>
         <rect x="1" y="9" width="13" height="13" rx="3" fill="var(--cat-1)" />
         <rect x="17" y="9" width="13" height="13" rx="3" fill="none" stroke="var(--cat-1)" strokeDasharray="3 2" />
-        <rect x="33" y="9" width="13" height="13" rx="3" fill="var(--sunken)" stroke="var(--line-2)" />
+        <rect x="33" y="9" width="13" height="13" rx="3" fill="var(--msg-tint)" stroke="var(--msg)" />
         <rect x="49" y="9" width="13" height="13" rx="3" fill="var(--sunken)" />
       </>
     ),
     name: 'Cells',
     meaning:
-      'One cell is 1 CPU or 1 GB. A filled cell runs a task, and a dashed cell waits for a task. A gray cell is free, and an outline means that it is on offer.',
+      'One cell is 1 CPU or 1 GB. A filled cell runs a task, and a dashed cell waits for a task. A pale blue cell with an outline is on offer. A gray cell is free and not on offer.',
   },
   {
     drawing: (

@@ -128,13 +128,7 @@ function OfferBand({ from, to, place, hasLabel, isHighlighted, isFaded }: OfferB
   const [width, height] = [to.x - x, place ? heightOfResourceCells(place.scale) + 8 : 56]
   return (
     <g className={isFaded ? styles.faded : undefined}>
-      <rect
-        x={x}
-        y={y - height / 2}
-        width={width}
-        height={height}
-        fill={isHighlighted ? 'color-mix(in oklab, var(--chg-tint) 55%, var(--paper))' : 'var(--msg-tint)'}
-      />
+      <rect x={x} y={y - height / 2} width={width} height={height} fill="var(--msg-tint)" />
       {hasLabel && (
         <MesosLabel
           x={x + width / 2}
@@ -143,7 +137,7 @@ function OfferBand({ from, to, place, hasLabel, isHighlighted, isFaded }: OfferB
           width={width - (width > 80 ? 20 : 6)}
           size={15}
           weight={isHighlighted ? 600 : 500}
-          fill={isHighlighted ? 'var(--ink)' : 'var(--msg-ink)'}
+          fill="var(--msg-ink)"
           anchor="middle"
         />
       )}
@@ -173,7 +167,7 @@ function ReceivedOfferArrow({ framework: { name, box, holdsOffer }, master, task
   )
 }
 
-const MAX_TASK_BLOCK_PITCH = 72
+const MAX_TASK_BLOCK_PITCH = 80
 
 const FrameworkCard = memo(function FrameworkCard({ framework }: { framework: FrameworkShape }) {
   const { name, identity, box, lineHeight, lines, status } = framework
@@ -192,8 +186,10 @@ const FrameworkCard = memo(function FrameworkCard({ framework }: { framework: Fr
   const highlightWidth = estimateTextWidth(note, 13) + 6
   // If there is space, a waiting task is a block with the cells that it will fill.
   const demands = lines.flatMap(({ demand }) => demand ?? [])
-  const blocksTop = y + size - 2
-  const blockPitch = Math.min(MAX_TASK_BLOCK_PITCH, (box.y + box.height - 3 - blocksTop) / lines.length)
+  const blocksHeight = box.y + box.height - 1 - y - size
+  const blockPitch = Math.min(MAX_TASK_BLOCK_PITCH, blocksHeight / lines.length)
+  const blocksTop = y + size - 2 + Math.min(10, (blocksHeight - blockPitch * lines.length) / 2)
+  const blockPadding = blockPitch > 72 ? 17 : 13
   const scale = fitResourceCells(demands, right - x - 10, 9, blockPitch > 60 ? 16 : 11)
   const hasBlocks = demands.length > 0 && heightOfResourceCells(scale) + 28 <= blockPitch
   const { ink, tint } = getFrameworkColors(identity)
@@ -221,11 +217,19 @@ const FrameworkCard = memo(function FrameworkCard({ framework }: { framework: Fr
         anchor="end"
       />
       {lines.map(({ task, texts, isActive, demand }, i) => {
-        const lineY = hasBlocks ? blocksTop + i * blockPitch + 13 : y + (i + 1) * lineHeight
+        const lineY = hasBlocks ? blocksTop + i * blockPitch + blockPadding : y + (i + 1) * lineHeight
         if (hasBlocks && demand)
           return (
             <g key={lineY}>
-              <rect x={x} y={lineY - 13} width={right - x} height={blockPitch - 4} rx={8} fill={tint} stroke={ink} />
+              <rect
+                x={x}
+                y={lineY - blockPadding}
+                width={right - x}
+                height={blockPitch - 4}
+                rx={8}
+                fill={tint}
+                stroke={ink}
+              />
               <MesosLabel
                 x={x + 7}
                 y={lineY}
@@ -237,7 +241,7 @@ const FrameworkCard = memo(function FrameworkCard({ framework }: { framework: Fr
               />
               <ResourceCells
                 x={x + 7}
-                y={lineY + (blockPitch - 8 - heightOfResourceCells(scale)) / 2}
+                y={lineY + (blockPitch - heightOfResourceCells(scale)) / 2 + 9 - blockPadding}
                 groups={[{ id: 'task', use: 'task', amount: demand, identity }]}
                 scale={scale}
               />

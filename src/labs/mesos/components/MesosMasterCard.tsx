@@ -2,7 +2,7 @@ import { memo } from 'react'
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { RESOURCE_UNITS, type Resources, sumResources } from '../../../protocols/mesos/resources.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { clamp, type PixelRect, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { type PixelRect, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { fitResourceCells, heightOfResourceCells } from '../layout/resourceCells.ts'
 import type { MesosShapes } from '../layout/shapes.ts'
 import type { MesosStageLayout } from '../layout/stageLayout.ts'
@@ -41,6 +41,7 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
   const box = layout.master
   const isTicket = receivers.length > 0
   const cuts = (master.status === 'down' ? [] : rows.slice(1)).map((row) => row.box.y)
+  const subjects = layout.hasRows ? rows.filter((row) => row.isHighlighted || row.acceptedBy) : []
   const title = formatMesosMasterTitle(master.name)
   const offerTitles = [`Offer${receivers.length > 1 ? 's' : ''} to ${receivers.join(', ')}`, `${title}’s offer`]
   const idleTitles =
@@ -84,6 +85,7 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
               key={row.box.y}
               row={row}
               isFirst={i === 0}
+              isOnlySubject={subjects.length === 1 && subjects[0] === row}
               isFaded={layout.hasRows && shapes.agents[i]?.isFaded}
               capacities={shapes.rowCapacities}
               agentX={layout.agents[i]?.cellsAt.x}
@@ -116,6 +118,8 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
 interface TicketRowProps {
   row: OfferTicketRow
   isFirst: boolean
+  /** Whether the step is about this row alone. Its cells can then be larger without distorting a comparison. */
+  isOnlySubject: boolean
   isFaded: boolean | undefined
   /** The capacities of all rows, which determine the size of the cells. */
   capacities: readonly Resources[]
@@ -125,7 +129,15 @@ interface TicketRowProps {
   agentMiddle: number | undefined
 }
 
-const TicketRow = memo(function TicketRow({ row, isFirst, isFaded, capacities, agentX, agentMiddle }: TicketRowProps) {
+const TicketRow = memo(function TicketRow({
+  row,
+  isFirst,
+  isOnlySubject,
+  isFaded,
+  capacities,
+  agentX,
+  agentMiddle,
+}: TicketRowProps) {
   const { name, box, amounts, cells, notes, acceptedBy, isOffered, isNewOffer, isHighlighted } = row
   const padding = box.width > 200 ? 14 : 11
   const [x, width] = [box.x + padding, box.width - 2 * padding]
@@ -135,19 +147,13 @@ const TicketRow = memo(function TicketRow({ row, isFirst, isFaded, capacities, a
   const isWrapped = pickTextThatFits(amounts, width - nameWidth, size) === ''
   const line = size + (box.height > 120 ? 10 : 3)
   const textHeight = (isWrapped ? 3 : 2) * line
-  // In a narrow card, the row that the sentence is about gets its own, larger scale.
-  const isEnlarged = isHighlighted && box.width <= 200
   const hasUnits = width > 95 && textHeight + 2 * UNIT_LABEL.height + 22 <= box.height
   const [unitWidth, minPitch] = hasUnits ? [UNIT_LABEL.width, UNIT_LABEL.height] : [0, 9]
   const cellsWidth = width + 3 - unitWidth
-  const scale = isEnlarged
-    ? fitResourceCells(
-        [sumResources(cells.map(({ amount }) => amount))],
-        cellsWidth,
-        minPitch,
-        clamp((box.height - textHeight - 22) / 2, 9, 22),
-      )
-    : fitResourceCells(capacities, cellsWidth, minPitch, box.height > 140 ? 28 : box.height > 120 ? 22 : 12)
+  const shared = fitResourceCells(capacities, cellsWidth, minPitch, box.height > 140 ? 28 : box.height > 120 ? 22 : 12)
+  const ownPitch = Math.max(shared.pitch, Math.min(22, (box.height - textHeight - 22) / shared.rows.length))
+  const own = fitResourceCells([sumResources(cells.map(({ amount }) => amount))], cellsWidth, minPitch, ownPitch)
+  const scale = isOnlySubject || (isHighlighted && box.width <= 200) ? own : shared
   const cellsHeight =
     textHeight + heightOfResourceCells(scale) + 22 <= box.height ? heightOfResourceCells(scale) + 4 : 0
   const centeredTop = box.y + (box.height - textHeight - cellsHeight) / 2 + 5

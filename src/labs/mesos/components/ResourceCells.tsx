@@ -43,7 +43,6 @@ export function ResourceCells({ x, y, groups, scale: { rows, pitch }, capacity }
 }
 
 function paintOf({ use, identity, isHighlighted }: ResourceCellGroup, pitch: number): SVGProps<SVGGElement> {
-  // An offered cell is still empty. Any color would make it look taken.
   if (use === 'free' || use === 'offered')
     return { className: styles[isHighlighted && use === 'offered' ? 'highlighted' : use] }
   const { base, ink } = getFrameworkColors(identity)

@@ -72,7 +72,8 @@ export function layOutMesosMessages(
     if (path === undefined) return []
     const message = record.message as MesosMessage
     const labels = listShortMesosMessageLabels(message, identities)
-    const label = labels.find((text) => messageLabelWidth(text) + 20 < Math.abs(path.to.x - path.from.x))
+    // A label must leave both ends of its arrow visible.
+    const label = labels.find((text) => messageLabelWidth(text) + 44 < Math.abs(path.to.x - path.from.x))
     const content = { record, look, label: label ?? (labels.at(-1) as string) }
     const card = taskCards.find(({ launches }) => launches.some((one) => one.isForwarded && one.record === record))
     if (card) {

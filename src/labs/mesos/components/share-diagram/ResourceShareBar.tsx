@@ -1,6 +1,5 @@
 import { resourceAmount, roundToThousandths } from '../../../../protocols/mesos/resources.ts'
-import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
-import { clamp, padRect, rectCenter, rectCenteredAt } from '../../../../scene/graphics/geometry.ts'
+import { clamp, padRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
 import type { DominantShareDiagramLayout, ShareDiagramBar, ShareDiagramRow } from '../../layout/dominantShareDiagram.ts'
 import { splitIntoResourceCells } from '../../layout/resourceCells.ts'
 import { getFrameworkColors } from '../../model/frameworkStyle.ts'
@@ -14,7 +13,7 @@ interface ResourceShareBarProps {
   agentName: string | undefined
 }
 
-/** Draws one resource of the cluster, divided into its tasks and its free cells. */
+/** Draws one resource of the cluster, divided into its tasks and its free part. */
 export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarProps) {
   const { area, queues } = diagram
   const { kind, capacity, box, slots, free } = bar
@@ -27,9 +26,11 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
     const gap = Math.min(4, width / 5)
     return { ...box, x: x + gap / 2, width: width - gap, rx: Math.min(7, width / 4) }
   }
-  const freeCells = splitIntoResourceCells(...free, unit / 2).map(([from, to]) =>
-    inset(box.x + from * unit, (to - from) * unit),
-  )
+  // Ticks divide the free part into units, because gaps would cut through its label.
+  const tick = box.height / 6
+  const ticks = splitIntoResourceCells(...free, unit / 2)
+    .slice(1)
+    .map(([from]) => `M${box.x + from * unit} ${box.y}v${tick}m0 ${4 * tick}v${tick}`)
   /** A name, and an amount below it if the amount fits. */
   const caption = (x: number, name: string, notes: string[], width: number, fill: string, anchor?: 'middle') => {
     const note = box.height >= 42 ? pickTextThatFits(notes, width, noteSize) : ''
@@ -55,7 +56,7 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
     )
   }
   const freeAmount = roundToThousandths(free[1] - free[0])
-  const freeCenter = { x: box.x + (free[0] + freeAmount / 2) * unit, y }
+  const freeBox = inset(box.x + free[0] * unit, freeAmount * unit)
   // A dashed task still waits, but the free cells already exclude it.
   const next = slots.findLast(({ state }) => state === 'next')
   const unused = pickTextThatFits(
@@ -74,15 +75,9 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
         </g>
       )}
       {caption(area.x, RESOURCE_TITLES[kind], totals, box.x - area.x, 'var(--ink)')}
-      {freeCells.map((cell) => (
-        <rect key={cell.x} {...cell} fill="var(--sunken)" opacity={0.75} />
-      ))}
-      {unused && (
-        <>
-          <rect {...rectCenteredAt(freeCenter, estimateTextWidth(unused, 14) + 4, 24)} rx={6} fill="var(--paper)" />
-          <MesosLabel {...freeCenter} text={unused} anchor="middle" />
-        </>
-      )}
+      {freeAmount > 0 && <rect {...freeBox} fill="var(--sunken)" opacity={0.75} />}
+      <path d={ticks.join('')} stroke="var(--line-2)" strokeWidth={1.5} />
+      <MesosLabel {...rectCenter(freeBox)} text={unused} anchor="middle" />
       {slots.map(({ framework, label, amount, state, box: slot }) => {
         const { base, ink } = getFrameworkColors(framework.identity)
         const queue = queues.find((row) => row.framework === framework) as ShareDiagramRow
