@@ -16,9 +16,9 @@ import styles from './figure.module.css'
 const PACKET_POSITIONS = [0.76, 0.5, 0.24]
 
 /** Draws a band along each path of data. The cards cover the ends of the bands. */
-export function HdfsDataBands({ drawing: { layout, hops, uplinks } }: { drawing: HdfsFigureAtStep }) {
+export function HdfsDataBands({ drawing: { hops, uplinks } }: { drawing: HdfsFigureAtStep }) {
   return (
-    <g className={styles.corridor} data-bold={layout.hasBoldLines}>
+    <g className={styles.corridor}>
       {hops.map(({ route, status }, i) => (
         <path key={i} className={styles.band} data-status={status} d={curveToSvgPath(route)} />
       ))}
@@ -46,7 +46,7 @@ export function HdfsCorridor({
         viewBox="0 0 10 10"
         refX="8"
         refY="5"
-        markerWidth={hasBoldLines ? 19 : 13}
+        markerWidth={hasBoldLines ? 16 : 13}
         markerHeight={19}
         markerUnits="userSpaceOnUse"
         orient="auto"

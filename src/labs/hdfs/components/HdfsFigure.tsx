@@ -24,7 +24,8 @@ export const HdfsFigure = memo(function HdfsFigure({
   drawing: HdfsFigureAtStep
   selected: Address | undefined
 }) {
-  const { layout, datanodes } = drawing
+  const { layout, datanodes, viewModel, shadedBlocks } = drawing
+  const holders = viewModel.datanodes.filter(({ blocks }) => blocks.some(({ id }) => shadedBlocks.has(id)))
   const chosen =
     selected === MAPREDUCE_CLIENT
       ? layout.client
@@ -36,7 +37,12 @@ export const HdfsFigure = memo(function HdfsFigure({
       {drawing.toggles.racks &&
         layout.racks.map(({ name, label, ...box }) => (
           <g key={name} data-rack={name}>
-            <rect className={styles.rack} {...box} rx={Math.min(14, box.width / 12)} />
+            <rect
+              className={styles.rack}
+              data-unused={holders.length > 0 && holders.every(({ rack }) => rack !== name)}
+              {...box}
+              rx={Math.min(14, box.width / 12)}
+            />
             <CenteredText box={label} className={styles.rackName} fontSize={14}>
               {firstTextThatFits([formatRackName(name).replace('r', 'R'), name], label.width, 14)}
             </CenteredText>

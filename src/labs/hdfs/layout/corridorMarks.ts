@@ -62,16 +62,24 @@ export function placeHopNumbers(
 ): HopNumber[] {
   const transfer = hops[0]?.transfer
   if (transfer?.kind !== 'write' || hops.length < 2 || hops.some((hop) => hop.transfer !== transfer)) return []
-  const side = hasBoldLines ? 26 : 19
+  const side = hasBoldLines ? 24 : 19
   const obstacles = [client, namenode, ...cards, ...messages]
   const numbers = hops.flatMap(({ route }, i) => {
-    const offsets = [-side, side, -2.4 * side].flatMap((d) => [
-      [d, 0],
-      [0, d],
-    ])
+    // The inside of an arc comes first, which leaves the space above the arc to the caption.
+    const offsets = [
+      [0, 1],
+      [0, 1.4],
+      [-1, 0],
+      [0, -1],
+      [1, 0],
+      [-2.4, 0],
+      [0, -2.4],
+    ]
     const box = [0.5, 0.3, 0.7, 0.15, 0.85]
       .map((t) => pointOnCurve(route, t))
-      .flatMap(({ x, y }) => offsets.map(([dx = 0, dy = 0]) => rectCenteredAt({ x: x + dx, y: y + dy }, side)))
+      .flatMap(({ x, y }) =>
+        offsets.map(([dx = 0, dy = 0]) => rectCenteredAt({ x: x + dx * side, y: y + dy * side }, side)),
+      )
       .find((free) => free.x > 0 && isRectClearOfObstacles(free, [...obstacles, ...hops.flatMap(pointsOfLine)]))
     if (!box) return []
     obstacles.push(box)
@@ -89,7 +97,7 @@ export function placeLineCaptions(
   kinds: readonly NamedLines[],
   messages: readonly PixelRect[],
 ): LineCaption[] {
-  const widthOfLine = ({ look }: NamedLines) => (look === 'control' ? 6 : 24)
+  const widthOfLine = ({ look }: NamedLines) => (look === 'control' ? 6 : 14)
   const onLines = kinds.flatMap((kind) =>
     kind.routes.flatMap((route) =>
       ticks(0, 1, 50).map((t) => rectCenteredAt(pointOnCurve(route, t), widthOfLine(kind))),

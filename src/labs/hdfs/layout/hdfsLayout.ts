@@ -38,8 +38,8 @@ export interface HdfsLayout {
 
 /** On a stage that is larger than this, the whole figure grows in proportion. */
 const NOMINAL_SIZE = { width: 1366, height: 552 } as const
-/** The height that datanodes with one row of blocks give up to the corridor. */
-const SHORT_CARD_SAVING = 42
+/** The heights that datanodes with one row of blocks give up to the corridor and to each margin. */
+const SHORT_CARD_SAVING = { corridor: 18, margin: 12 } as const
 const MAX_SINGLE_CARD_WIDTH = 600
 export const NOTE_LINE_HEIGHT = 15
 
@@ -56,16 +56,17 @@ export function layOutHdfsFigure(
   const x = isNarrow ? 8 : 32 / zoom
   const [y, bottomMargin] = size.height > 500 ? [20, 14] : [10, 12]
   const [width, height] = [size.width - 2 * x, Math.max(190, size.height - y - bottomMargin)]
-  const head = { y, height: clamp(0.33 * height, 84, 176) + (size.height > 540 ? 26 : 0) }
   const hasShortCards = hasFewBlocks && size.height > 500 && width > 140 * sum(racks, (rack) => rack.datanodes.length)
-  const corridor = clamp(0.23 * (size.height - 22), 40, 108) + (hasShortCards ? SHORT_CARD_SAVING : 0)
+  const saving = hasShortCards ? SHORT_CARD_SAVING : { corridor: 0, margin: 0 }
+  const head = { y: y + saving.margin, height: clamp(0.33 * height, 84, 176) + (size.height > 540 ? 26 : 0) }
+  const corridor = clamp(0.23 * (size.height - 22), 40, 108) + saving.corridor
   // On a wide stage, the messages between the client and the namenode have their own gap.
   const gap = isWide ? clamp(0.24 * width, 244, 310) : 8
   const client = { ...head, x, width: (isNarrow ? 0.38 : 0.43) * (width - gap) }
   const aloneWidth = Math.min(width, MAX_SINGLE_CARD_WIDTH)
   const alone = { ...head, x: (size.width - aloneWidth) / 2, width: aloneWidth }
   const hasBoth = hasNamenode && hasClient
-  const top = y + head.height + corridor
+  const top = head.y + head.height + corridor
   return {
     size,
     zoom,
@@ -76,7 +77,7 @@ export function layOutHdfsFigure(
     inset: isNarrow ? 7 : 16,
     titleHeight: head.height > 190 && !isNarrow ? 46 : head.height > 150 && !isNarrow ? 38 : 26,
     corridor: { y: top - corridor, height: corridor },
-    ...placeRacks({ x, y: top, width, height: y + height - top }, racks),
+    ...placeRacks({ x, y: top, width, height: y + height - saving.margin - top }, racks),
   }
 }
 
