@@ -183,7 +183,7 @@ export const quorumClientSentences: SentencesByFactKind<QuorumClientFact> = {
     outcome: hasQuorum,
     says: hasQuorum
       ? undefined
-      : say`${clientAtSentenceStart(self)} receives the value ${formatReplicaValue(copy)} from replica ${nodeInSentence(from)}. It has ${changedValueInSentence(formatResponses(op))} for ${quorumCallInSentence(op)} and keeps waiting`,
+      : say`${clientAtSentenceStart(self)} receives ${changedValueInSentence(`the value ${formatReplicaValue(copy)}`)} from replica ${nodeInSentence(from)}. It has ${formatResponses(op)} for ${quorumCallInSentence(op)} and keeps waiting`,
   }),
   // The sentence repeats the get's result, because this step is often the last one that the user sees.
   lateResponseReceived: ({ op, from, copy, result, isNewer }, self) => ({

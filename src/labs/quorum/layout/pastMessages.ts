@@ -27,7 +27,7 @@ export interface PastMessageArrowShape {
    */
   readonly tone: 'plain' | 'ack' | 'response' | 'surplus' | 'handoff' | 'lost' | 'refused'
   readonly crossAt?: Point
-  /** Whether this response carried the value that the get returned. */
+  /** Whether this response carried the value that the get returned or, until then, the value of the put. */
   readonly isResult?: boolean
   /** Whether the arrow only shows an earlier put arriving, while the figure is about a get. */
   readonly isFaded?: boolean
@@ -114,7 +114,9 @@ export function layOutPastMessages(
           isFaded: kind === 'write' && current === 'get' && tone === 'plain',
           isInWriteQuorum: kind === 'write' && tone === 'plain' && writeQuorumOf(put).includes(replica),
           crossAt: hasFailed ? at : undefined,
-          isResult: get?.status === 'ok' && summary.value === formatGetResult(get.status, get.copy),
+          isResult:
+            tone === 'response' &&
+            summary.value === (get?.status === 'pending' ? put?.value : get && formatGetResult(get.status, get.copy)),
           // The partition's line already explains why a message ends there.
           label: stopped ? undefined : placeLabel(summary, at),
         },

@@ -53,6 +53,8 @@ describe('the put and the get in the figure', () => {
       ['read N4', 'response', 'v1'],
       ['read N5', 'response', 'NIL'],
     ])
+    // The get is pending, and the response with the new value has not arrived yet.
+    expect(shapes.pastMessages.filter(({ isResult }) => isResult)).toEqual([])
     expect(shapes.messages.map(({ label, tone }) => [label, tone])).toEqual([['v2', 'next']])
     expect(shapes.cards.map(({ name, call, status, active }) => [name, call, status, active])).toEqual([
       ['writer', 'put(k14, v2)', '→ ok', false],
@@ -88,6 +90,11 @@ describe('the put and the get in the figure', () => {
       .draw(3)
       .replicas.filter(({ changed }) => changed)
     expect(changed.map(({ name, before, lines }) => [name, before, ...lines])).toEqual([['N1', 'NIL', 'V14']])
+  })
+
+  test.each([12, 13, 18])('at step %i, only the response with the new value is emphasized', (step) => {
+    const { pastMessages } = recordQuorumRun('quorum-put-k14').draw(step)
+    expect(pastMessages.filter(({ isResult }) => isResult).map(({ label }) => label?.text)).toEqual(['V14'])
   })
 
   test('a refusal is shown first at the replica and later on its arrow', () => {
