@@ -139,6 +139,9 @@ test('a task’s slider can be dragged in one motion, and the goals follow it', 
   await page.mouse.move(x + 10, y + height / 2, { steps: 4 })
   await expect(task.solved(panel)).toBeHidden()
   await expect(task.metGoals(panel)).toHaveCount(1)
+  await page.mouse.up()
+  await page.keyboard.press('ArrowRight')
+  await expect(panel.getByRole('slider')).toHaveValue('1')
 })
 
 test('a stop opens in the lab with all controls, and leads back to the chapter', async ({ page }) => {

@@ -1,5 +1,6 @@
 import type { PhraseTable } from '../../engine/text/phraseTable.ts'
 import { usePreferences } from '../../store/preferences.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { type AppCommand, isRunActive } from './appCommand.ts'
 import { commandsWithShortcuts } from './keyCommands.ts'
@@ -128,11 +129,13 @@ function isHandledByControl({ key, target }: KeyboardEvent): boolean {
  * Returns whether the element is a slider on which the arrow keys step through the run instead of moving the slider.
  *
  * This is always true for the timeline slider. For a parameter slider (marked with `data-own-keys`), it is true only if
- * a run is open and the user last used the pointer instead of the Tab key.
+ * a run is open and the user last used the pointer instead of the Tab key. In self-study mode, the slider is the
+ * student's task, so it keeps its keys.
  */
 function isSteppingSlider(target: EventTarget | null): boolean {
   if (!(target instanceof Element) || !target.matches('input[type=range]')) return false
-  return !target.matches('[data-own-keys]') || (wasPointerUsedLast && isRunActive())
+  const { isStudying } = useCurrentLectureStopStore.getState()
+  return !target.matches('[data-own-keys]') || (wasPointerUsedLast && isRunActive() && !isStudying)
 }
 
 const SLIDER_KEYS = ['ArrowRight', 'ArrowLeft', 'ArrowUp', 'ArrowDown', 'Home', 'End', 'PageUp', 'PageDown']
