@@ -3,7 +3,7 @@ import { hasLiveRaftNodeWithFrozenTimers } from '../../../protocols/raft/cluster
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, ORIGIN_POINT, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { layOutRaftPartition } from '../layout/partitionLayout.ts'
-import { isCountedInRow, type RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
+import { getCountPosition, type RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
 import { isEveryServerAvailable } from '../model/majorities.ts'
 import styles from './figure.module.css'
 import { hueOfRaftTerm } from './RaftLogEntryCell.tsx'
@@ -25,7 +25,7 @@ export function RaftClusterAnnotations({
   const swatch = { y: -8, width: 22, height: 16, rx: 4, stroke: `var(--${hue}-ink)` }
   const hasEntry = (isCommitted: boolean) =>
     logs && servers.some(({ s, log }) => (isCommitted ? s.commitIndex > 0 : log.length > s.commitIndex))
-  const hasCount = majority && !isCountedInRow(majority, layout) && !isEveryServerAvailable(majority)
+  const hasCount = majority && getCountPosition(majority, layout) === 'caption' && !isEveryServerAvailable(majority)
   // The captions are in order of importance, because the last ones may not fit.
   const captions: [text: string | false | undefined, sample?: ReactNode][] = [
     [hasCount && `${majority.count} ${majority.noun}${majority.isReached ? ' ✓' : ''}`],

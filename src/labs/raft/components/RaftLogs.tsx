@@ -2,7 +2,7 @@ import { greatest } from 'd3-array'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
-import { isCountedInRow, type RaftLayout, type RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
+import type { RaftLayout, RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
 import type { RaftServerViewModel } from '../model/raftViewModel.ts'
 import { formatRaftStateMachine } from '../model/text.ts'
 import styles from './figure.module.css'
@@ -18,8 +18,6 @@ interface RowProps {
 export function RaftLogs({ model, layout, indices, majorities, toggles: { logs } }: RaftViewModelAndLayoutProps) {
   const { x, cell, top, rowHeight, cardHeight } = layout
   const [majority] = majorities
-  const isCounting = (name: string) =>
-    majorities.some((other) => other.collector === name && other.kind === 'entry' && isCountedInRow(other, layout))
   const every = Math.ceil((9 * String(indices.at(-1)).length + 3) / cell.width)
   const leader = greatest(
     model.servers.filter(({ isUp, s }) => isUp && s.role === 'leader'),
@@ -67,8 +65,7 @@ export function RaftLogs({ model, layout, indices, majorities, toggles: { logs }
             <g className={styles.log} transform={`translate(0 ${cell.y})`}>
               {indices.map(
                 (index, i) =>
-                  index > server.log.length &&
-                  !isCounting(server.name) && (
+                  index > server.log.length && (
                     <rect
                       key={index}
                       className={styles.slot}

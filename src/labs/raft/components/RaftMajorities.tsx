@@ -3,10 +3,17 @@ import { findByName } from '../../../engine/text/collections.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
-import { isCountedInRow, type RaftNodePositionAndSize, type RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
+import {
+  getCountPosition,
+  type RaftNodePositionAndSize,
+  type RaftViewModelAndLayoutProps,
+} from '../layout/raftLayout.ts'
 import { isEveryServerAvailable, type RaftMajorityProgress } from '../model/majorities.ts'
 import styles from './figure.module.css'
 import { hueOfRaftTerm } from './RaftLogEntryCell.tsx'
+
+/** The height in which a count has one line each for its number, its noun, its dots and its verdict. */
+const LARGE_COUNT_HEIGHT = 116
 
 /** Shades the servers or the log entries that count toward each majority, and shows the count beside them. */
 export function RaftMajorities({ model, layout, majorities, indices, toggles }: RaftViewModelAndLayoutProps) {
@@ -27,10 +34,27 @@ export function RaftMajorities({ model, layout, majorities, indices, toggles }: 
     // The count of an entry has that entry's color.
     const term = kind === 'entry' ? log[index - 1]?.term : undefined
     const hue = term === undefined ? undefined : hueOfRaftTerm(term)
-    const isInCard = majority.kind === 'votes'
-    const countX = isInCard ? x.roles : x.logs + (toggles.logs ? log.length : 0) * cell.width + 16
+    const position = getCountPosition(majority, layout)
+    const rowY = (row: number) => top + (row + 0.5) * rowHeight
+    const countX = position === 'card' ? x.roles : x.logsEnd + 24
     // In a card, the first line is the server's role.
-    const roleHeight = isInCard ? 17 : 0
+    const roleHeight = position === 'card' ? 17 : 0
+    const rowsHeight = rowHeight * model.servers.length
+    // A count stays in its collector's row if it could meet another count or the line of a partition.
+    const isLarge =
+      position === 'column' &&
+      majorities.length === 1 &&
+      !model.frame.networkPartition &&
+      rowsHeight > LARGE_COUNT_HEIGHT
+    const middle = rowY((Math.min(...rows, rowOf(collector)) + Math.max(...rows, rowOf(collector))) / 2)
+    const countY = isLarge
+      ? clamp(middle, top + LARGE_COUNT_HEIGHT / 2, top + rowsHeight - LARGE_COUNT_HEIGHT / 2)
+      : rowY(rowOf(collector)) + roleHeight / 2
+    const bracket = rows.map((row) => {
+      const [start, end] = [rowY(row) - cardHeight / 2, rowY(row) + cardHeight / 2]
+      const opening = rows.includes(row - 1) ? `M${countX - 15} ${start}` : `M${countX - 23} ${start}h8`
+      return opening + (rows.includes(row + 1) ? `v${rowHeight}` : `V${end}h-8`)
+    })
     return (
       <g
         key={collector}
@@ -51,12 +75,13 @@ export function RaftMajorities({ model, layout, majorities, indices, toggles }: 
             fill={hue && `var(--${hue}-tint)`}
           />
         ))}
-        {isCountedInRow(majority, layout) && (
-          <g transform={`translate(${countX} ${top + (rowOf(collector) + 0.5) * rowHeight + roleHeight / 2})`}>
+        {position === 'column' && <path className={styles.bracket} d={bracket.join('')} />}
+        {position !== 'caption' && (
+          <g transform={`translate(${countX} ${countY})`}>
             <MajorityCount
               majority={majority}
-              width={(isInCard ? x.cardsEnd - 6 : layout.width) - countX}
-              height={cardHeight - roleHeight}
+              width={(position === 'card' ? x.cardsEnd - 6 : layout.width) - countX}
+              height={isLarge ? LARGE_COUNT_HEIGHT : cardHeight - roleHeight}
             />
           </g>
         )}
@@ -78,11 +103,12 @@ export function RaftConfirmations({
   const { collector, counted, index = 0 } = majority
   const column = toggles.logs ? indices.indexOf(index) : -1
   const term = findByName(model.servers, collector)?.log[index - 1]?.term
-  const radius = clamp(Math.min(cardHeight / 5.5, column < 0 ? Infinity : cell.width / 7), 6, 13)
-  const right = column < 0 ? x.cardsEnd : x.logs + (column + 1) * cell.width - cell.gap
-  // A small cell has no space beside its text, so the mark moves to its corner.
-  const dy =
-    column < 0 ? 6 - cardHeight / 2 : cell.y - (cell.width > (layout.isStacked ? 70 : 96) ? 0 : cell.height / 2 - 3)
+  const radius = clamp(Math.min(cardHeight / 6.5, column < 0 ? Infinity : cell.width / 10), 6, 11)
+  // A small cell has no space beside its text, so the mark straddles its corner.
+  const inset = column < 0 || cell.width > 96 ? radius + 3 : 3
+  const right = (column < 0 ? x.cardsEnd : x.logs + (column + 1) * cell.width - cell.gap) - inset
+  // On a phone, the server's role is directly above the cell.
+  const dy = column < 0 ? inset - cardHeight / 2 : cell.y + (layout.isStacked ? radius : inset) - cell.height / 2
   return counted.map((name) => (
     <g
       key={name}
@@ -98,25 +124,29 @@ export function RaftConfirmations({
 /** Shows the count in words and, if there is space, as one dot for each voter, with a line after the last needed dot. */
 function MajorityCount({ majority, width, height }: { majority: RaftMajorityProgress; width: number; height: number }) {
   const { count, counted, noun, needed, voterCount, isReached } = majority
-  const isTall = height >= 42
-  const size = count.length > 6 ? 15 : clamp(Math.min(height / 2.3, width / 8), 15, 30)
-  const nounSize = size > 22 ? 15 : 13
-  const pitch = Math.min(size * 0.72, (width - 84) / voterCount)
-  const indent = needed === undefined ? 0 : (voterCount + 0.9) * pitch
+  const [isTall, isLarge] = [height >= 42, height >= LARGE_COUNT_HEIGHT]
+  const size = count.length > 6 ? 15 : isLarge ? 40 : clamp(Math.min(height / 2.3, width / 8), 15, 30)
+  const nounSize = isLarge ? 17 : size > 22 ? 15 : 13
+  const pitch = isLarge ? Math.min(26, width / (voterCount + 1)) : Math.min(size * 0.72, (width - 84) / voterCount)
+  const indent = needed === undefined || isLarge ? 0 : (voterCount + 0.9) * pitch
+  const nounWidth = width - (isLarge ? 0 : estimateTextWidth(count, size))
+  const verdictSize = isLarge ? 15 : 13
   const verdicts = isReached
     ? [`✓ Majority, ${needed} needed`, '✓ Majority']
     : [`No majority, ${needed} needed`, `${needed} needed`]
   return (
     <>
-      <text y={isTall ? size * 0.3 - 8 : size * 0.35} fontSize={nounSize}>
+      <text y={isLarge ? -24 : isTall ? size * 0.3 - 8 : size * 0.35} fontSize={nounSize}>
         <tspan fontSize={size} fontWeight={650}>
           {count}
         </tspan>{' '}
-        {firstTextThatFits([noun, noun.split(' ')[0] as string], width - estimateTextWidth(count, size), nounSize)}
+        <tspan {...(isLarge && { x: 0, dy: 24 })}>
+          {firstTextThatFits([noun, noun.split(' ')[0] as string], nounWidth, nounSize)}
+        </tspan>
         {!isTall && isReached && ' ✓'}
       </text>
       {isTall && (
-        <g transform={`translate(0 ${size * 0.7 - 4})`}>
+        <g transform={`translate(0 ${isLarge ? 25 : size * 0.7 - 4})`}>
           {needed !== undefined && (
             <g className={styles.dots}>
               {range(voterCount).map((i) => (
@@ -130,8 +160,12 @@ function MajorityCount({ majority, width, height }: { majority: RaftMajorityProg
               <path d={`M${(needed + 0.05) * pitch} ${-pitch / 2}v${pitch}`} />
             </g>
           )}
-          <text x={indent} y={4.5} fontSize={13} fontWeight={650}>
-            {needed ? firstTextThatFits(verdicts, width - indent, 13) : isReached ? '✓ Majority' : 'No majority'}
+          <text x={indent} y={isLarge && needed ? 32 : 4.5} fontSize={verdictSize} fontWeight={650}>
+            {needed
+              ? firstTextThatFits(verdicts, width - indent, verdictSize)
+              : isReached
+                ? '✓ Majority'
+                : 'No majority'}
           </text>
         </g>
       )}

@@ -5,7 +5,7 @@ import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, ORIGIN_POINT, padRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import {
-  isCountedInRow,
+  getCountPosition,
   type RaftLayout,
   type RaftNodePositionAndSize,
   type RaftViewModelAndLayoutProps,
@@ -21,7 +21,6 @@ interface RaftNodesProps extends RaftViewModelAndLayoutProps {
 /** Draws the servers with their roles and election timers, and the clients with their latest request. */
 export function RaftNodes(props: RaftNodesProps) {
   const { model, layout, chosen, toggles, majorities } = props
-  const [majority] = majorities
   const { servers, config } = model
   const nextToTimeOut = least(servers, ({ timeLeft }) => timeLeft?.ms)
   return (
@@ -34,11 +33,8 @@ export function RaftNodes(props: RaftNodesProps) {
           isChosen={server.name === chosen}
           timesOutNext={server === nextToTimeOut}
           hasCount={majorities.some(
-            (other) => other.collector === server.name && other.kind === 'votes' && isCountedInRow(other, layout),
+            (other) => other.collector === server.name && getCountPosition(other, layout) === 'card',
           )}
-          confirmedIndex={
-            majority?.collector !== server.name && majority?.counted.includes(server.name) ? majority.index : undefined
-          }
         />
       ))}
       {toggles.clients && config.clients.map((name) => <ClientCard key={name} name={name} {...props} />)}
@@ -107,11 +103,9 @@ interface ServerShapeProps {
   timesOutNext: boolean
   /** Whether the count of the server's votes takes the rest of its card. */
   hasCount: boolean
-  /** The index of the entry that is being counted, if the leader knows that this follower stores it. */
-  confirmedIndex: number | undefined
 }
 
-function ServerShape({ server, layout, isChosen, timesOutNext, hasCount, confirmedIndex }: ServerShapeProps) {
+function ServerShape({ server, layout, isChosen, timesOutNext, hasCount }: ServerShapeProps) {
   const { name, s, isUp, timeLeft } = server
   const { x, cardHeight, isStacked } = layout
   const box = layout.nodes.get(name) as RaftNodePositionAndSize
@@ -120,16 +114,14 @@ function ServerShape({ server, layout, isChosen, timesOutNext, hasCount, confirm
   const size = radius >= 18 && name.length < 4 ? 17 : 13
   const corner = radius * 0.74
   const textWidth = x.cardsEnd - x.roles - (layout.isNarrow ? 2 : 6)
-  const lineCount = hasCount || isStacked || cardHeight < 34 ? 1 : cardHeight < 62 ? 2 : 3
+  const isOneLine = hasCount || isStacked || cardHeight < 34
   const term = `term ${s.currentTerm}`
   // A vote matters only until the server knows the leader.
   const hasVoted = role === 'follower' && s.leaderId === null && s.votedFor !== null
-  const lines = [
-    lineCount === 1 ? `${formatRaftRole(server)}, ${term}` : formatRaftRole(server),
-    hasVoted ? `${term}, voted for ${s.votedFor}` : term,
-    ...(confirmedIndex ? [`confirmed entry ${confirmedIndex}`] : []),
-    ...(timesOutNext && timeLeft ? [`timeout in ${timeLeft.ms} ms`] : []),
-  ].slice(0, lineCount)
+  const timeouts =
+    timesOutNext && timeLeft ? ['timeout in', 'timeout'].map((words) => `${term}, ${words} ${timeLeft.ms} ms`) : []
+  const status = hasVoted ? `${term}, voted for ${s.votedFor}` : firstTextThatFits(timeouts, textWidth, 13) || term
+  const lines = isOneLine ? [`${formatRaftRole(server)}, ${term}`] : [formatRaftRole(server), status]
   const textTop = isStacked ? 2 - cardHeight / 2 : hasCount ? (cardHeight < 59 ? -17 : -29) : -8.5 * lines.length
   return (
     <g className={styles.node} transform={`translate(${formatSvgPoint(box)})`} data-node={name} data-role={role}>
@@ -147,7 +139,7 @@ function ServerShape({ server, layout, isChosen, timesOutNext, hasCount, confirm
           className={i === 0 ? styles.role : undefined}
           x={x.roles - box.x}
           y={textTop + 17 * i + 13}
-          fontSize={i === 0 && lineCount > 1 ? 15 : 13}
+          fontSize={i === 0 && !isOneLine ? 15 : 13}
         >
           {truncateTextToWidth(line, textWidth, 13)}
         </text>

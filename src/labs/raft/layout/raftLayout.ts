@@ -40,8 +40,9 @@ export interface RaftViewModelAndLayoutProps {
   toggles: RaftToggles
 }
 
-/** A short log is followed by empty slots, so that it still looks like a log. */
 const MAX_CELL_WIDTH = 124
+/** A short log is followed by one or two empty slots, so that it still looks like a log. */
+const SHORT_LOG = { slots: 3, minCellWidth: 84 }
 /** No width is reserved for the count or the clients if that would make the log entries narrower than this. */
 const MIN_CELL_WIDTH = { forCount: 40, forClients: 56 }
 
@@ -64,7 +65,7 @@ export function layOutRaftStage(
   const height = top + margin + rowHeight * servers.length
   /** Whether the role is above the log instead of beside it. */
   const isStacked = isNarrow && rowHeight >= 40
-  const entries = Math.max(isNarrow ? 2 : 1, extent.entries)
+  const entries = Math.max(2, extent.entries)
   const laneWidth = isNarrow ? width * (isStacked ? (entries > 8 ? 0.4 : 0.47) : 0.25) : clamp(width * 0.21, 204, 250)
   const cardHeight = Math.min(isStacked ? 104 : 80, rowHeight - (rowHeight > 56 ? (isStacked ? 8 : 11) : 4))
   const radius = isNarrow ? (isStacked ? 15 : 12) : clamp(cardHeight * 0.35, 10, 26)
@@ -76,16 +77,12 @@ export function layOutRaftStage(
     free -= wanted
     return wanted
   }
-  const countWidth = reserve(clamp(width * 0.17, 184, 210), MIN_CELL_WIDTH.forCount)
+  const countWidth = reserve(clamp(width * 0.19, 196, 230), MIN_CELL_WIDTH.forCount)
   const hasClientColumn = !extent.hasIdleClients && clients.length <= servers.length && cardHeight >= 40
   const clientWidth = hasClientColumn ? reserve(124, MIN_CELL_WIDTH.forClients) : 0
-  // Without clients, the run is about elections, whose messages can use the width that a short log leaves.
-  const spare = extent.hasIdleClients ? clamp(free - entries * MAX_CELL_WIDTH, 0, isNarrow ? 0 : 110) : 0
-  free -= spare
   const filled = clamp(Math.floor(free / (5 + 9 * String(extent.term).length)), 1, entries)
-  // The slots continue through the space for the count, which needs only one row.
-  const logWidth = free + countWidth
-  const columns = Math.ceil(logWidth / Math.min(MAX_CELL_WIDTH, free / filled) - 1e-6)
+  const columns = clamp(Math.floor(free / SHORT_LOG.minCellWidth), filled, Math.max(filled + 1, SHORT_LOG.slots))
+  const logWidth = Math.min(free, columns * MAX_CELL_WIDTH)
   const cell = {
     width: logWidth / columns,
     gap: clamp(logWidth / columns / 10, 2, 9),
@@ -93,7 +90,8 @@ export function layOutRaftStage(
     /** The offset of the cells from the middle of their row. */
     y: isStacked ? 8 : 0,
   }
-  const cards = clientWidth + laneWidth + spare
+  // The messages get the width that a short log leaves.
+  const cards = clientWidth + laneWidth + Math.min(free - logWidth, 110)
   const roles = cards + nodeWidth
   const logs = roles + roleWidth
   const logsEnd = logs + columns * cell.width + 6
@@ -135,7 +133,7 @@ export function layOutRaftStage(
     cardHeight,
     isNarrow,
     isStacked,
-    /** Whether a leader's count fits after its log. */
+    /** Whether the counts of the majorities have a column after the logs. */
     hasCountAfterLog: countWidth > 0,
     /** Whether a candidate's count fits into its card. */
     hasCountInCard: !isNarrow && cardHeight >= 34,
@@ -146,15 +144,18 @@ export function layOutRaftStage(
       cards,
       roles,
       logs,
+      logsEnd,
       /** On a phone, a card contains its log. */
       cardsEnd: isStacked ? logsEnd : logs - (isNarrow ? 4 : 14),
     },
   }
 }
 
-/** Whether a majority is counted in its collector's row. Otherwise, its count is a caption below the rows. */
-export const isCountedInRow = ({ kind }: RaftMajorityProgress, layout: RaftLayout): boolean =>
-  kind === 'votes' ? layout.hasCountInCard : kind === 'entry' && layout.hasCountAfterLog
+/** Returns where the count of a majority is drawn: after the logs, in its collector's card, or below the rows. */
+export function getCountPosition({ kind }: RaftMajorityProgress, layout: RaftLayout) {
+  if (layout.hasCountAfterLog) return 'column'
+  return kind === 'votes' && layout.hasCountInCard ? 'card' : 'caption'
+}
 
 /**
  * Returns the log indices to show. If the logs are too long, returns a range that contains `index`. The range moves by

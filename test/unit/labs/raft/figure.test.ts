@@ -42,6 +42,7 @@ test.each([370, 860, 1300])('at a width of %i, a log with one entry is followed 
   const { config } = listMajoritiesOfRun('raft-request')[0].model
   const { columns, cell, x } = layOutRaftStage(config, { entries: 1, term: 1 }, width, 440)
   expect(columns).toBeGreaterThan(1)
+  expect(columns).toBeLessThanOrEqual(3)
   expect(x.logs + columns * cell.width).toBeLessThanOrEqual(width)
 })
 
