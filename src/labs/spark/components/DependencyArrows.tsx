@@ -112,18 +112,26 @@ function OpenFilesColumn({ model, layout, slot }: LineageDrawingProps & { slot: 
   const hasCount = written > 0 && (!layout.hasInlineOperations || layout.hasNotes)
   const { x } = file
   const gap = x - slot.x - slot.width
-  // If the lines that merge the pairs are long enough, the count is above them. Otherwise, it is above the files.
-  const isCountInGap = layout.hasInlineOperations && layout.hasNotes && gap >= 104
+  const count = `${computed} → ${formatCount(written, 'pair')}`
+  // If the lines that merge the pairs are long enough, the count is a callout above them. Otherwise, it is above the files.
+  const size = Math.min(26, (gap - 44) / estimateTextWidth(count, 1))
+  const isCallout = layout.hasInlineOperations && layout.hasNotes && size >= 15
+  const center = { x: x - gap / 2, y: lane.top - 4 }
+  const callout = rectCenteredAt(center, estimateTextWidth(count, size) + 20, size * 1.45)
   return (
     <g>
-      {hasCount && (
-        <text
-          className={styles.shuffleCount}
-          {...(isCountInGap
-            ? { x: x - gap / 2 - 4, y: lane.top + 10, fontSize: 17, textAnchor: 'middle' }
-            : { x, y: lane.top + (layout.hasInlineOperations ? 10 : -23) })}
-        >
-          {computed} → {formatCount(written, 'pair')}
+      {hasCount && isCallout && (
+        <g className={styles.callout}>
+          <rect {...callout} />
+          <path d={`M${callout.x} ${callout.y + callout.height}h${callout.width}`} />
+          <text x={center.x} y={center.y + size * 0.35} fontSize={size}>
+            {count}
+          </text>
+        </g>
+      )}
+      {hasCount && !isCallout && (
+        <text className={styles.shuffleCount} x={x} y={lane.top + (layout.hasInlineOperations ? 10 : -23)}>
+          {count}
         </text>
       )}
       <text x={x} y={lane.top - 8}>

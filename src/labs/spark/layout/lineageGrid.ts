@@ -6,7 +6,7 @@ const MAX_LANES = 4
 const NARROW_GAP = 16
 /** The gap for arrows that change their row: those of a shuffle, and those between two lanes. */
 const WIDE_GAP = 58
-/** The gap before an open shuffle file, and the gap after it. Both get spare width as if they were `after` wide. */
+/** The gap before an open shuffle file, and the gap after it. */
 export const OPEN_FILE_GAP = { before: 12, after: 28 }
 
 /** A position in the figure. Strips are numbered from left to right, and lanes from top to bottom. */

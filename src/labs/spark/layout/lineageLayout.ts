@@ -21,7 +21,7 @@ const MESSAGES_HEIGHT = { full: 70, compact: 42, none: 8 }
 /** The width that a box needs to name its executor beside its records. */
 const EXECUTOR_TAG_WIDTH = 28
 /** To fill the width, the columns take this share of the spare width, up to a limit. The gaps take the rest. */
-const COLUMN_SHARE_OF_SPARE_WIDTH = 0.35
+const COLUMN_SHARE_OF_SPARE_WIDTH = { default: 0.35, shuffle: 0.22 }
 const MAX_COLUMN_STRETCH = 1.8
 
 export interface PositionedRddColumnOrPlaceholder extends RddColumnOrPlaceholder {
@@ -158,8 +158,10 @@ function placeColumns(
   const isStacked = laneRows.length > 1
   const isRoomy = width >= 1000 && height >= 160 + 80 * sum(laneRows)
   // Columns trade spare width for height.
-  const hasInlineOperations = (isStacked || isRoomy) && fits(visible.map(widenForInlineText))
-  const chosen = hasInlineOperations ? visible.map(widenForInlineText) : visible
+  const hasInlineOperations = (isStacked || isRoomy) && fits(visible.map((slot) => widenForInlineText(slot, true)))
+  // A single shuffle is the subject of its figure, so its lines get the width that the columns do not need.
+  const isAboutShuffle = hasInlineOperations && !isStacked && openFiles.size === 1
+  const chosen = hasInlineOperations ? visible.map((slot) => widenForInlineText(slot, !isAboutShuffle)) : visible
   const grid = arrange(chosen)
 
   // Only the full cards of the executors list their caches.
@@ -177,20 +179,20 @@ function placeColumns(
   })
   const rows = lanes.flatMap((lane) => lane.rows)
 
-  // Beside open shuffle files, only the two sides of the shuffle grow, so that the input does not dominate.
+  // Beside open shuffle files, only the sides of the shuffle grow, so that the input does not dominate.
   const canGrow = (strip: number) =>
-    openFiles.size === 0 || [strip, strip - 1].some((index) => grid.strips[index]?.fileWidth)
+    openFiles.size === 0 || [strip, isAboutShuffle ? strip : strip - 1].some((index) => grid.strips[index]?.fileWidth)
   const growing = sum(grid.strips, ({ width, fileWidth }, index) => (canGrow(index) ? width + fileWidth : 0)) || 1
   const spareWidth = widthForGrid - widthOfLineageGrid(grid)
-  const forColumns = spareWidth > 0 ? spareWidth * COLUMN_SHARE_OF_SPARE_WIDTH : spareWidth
+  const forColumns =
+    spareWidth > 0 ? spareWidth * COLUMN_SHARE_OF_SPARE_WIDTH[isAboutShuffle ? 'shuffle' : 'default'] : spareWidth
   const columnStretch = Math.min(1 + forColumns / growing, MAX_COLUMN_STRETCH)
   // Gaps grow with the square of their width, because the arrows of a shuffle need the most space.
   const weightOf = (gap: number, strip: number) => (isStacked && grid.strips[strip - 1]?.fileWidth ? 2 * gap : gap)
+  // The count of the merged pairs stands in the gap before the files.
+  const mergeWeight = OPEN_FILE_GAP.after * (isAboutShuffle ? 1.35 : 1)
   const weights =
-    sum(
-      grid.strips,
-      ({ gap, fileWidth }, index) => weightOf(gap, index) ** 2 + (fileWidth && OPEN_FILE_GAP.after ** 2),
-    ) || 1
+    sum(grid.strips, ({ gap, fileWidth }, index) => weightOf(gap, index) ** 2 + (fileWidth && mergeWeight ** 2)) || 1
   const widen = (gap: number, weight = gap) =>
     gap + ((spareWidth - growing * (columnStretch - 1)) * weight ** 2) / weights
   let right = gutter
@@ -201,7 +203,7 @@ function placeColumns(
     ]
     const x = right + gap
     const file = {
-      x: x + width + widen(OPEN_FILE_GAP.before, OPEN_FILE_GAP.after),
+      x: x + width + widen(OPEN_FILE_GAP.before, mergeWeight),
       width: strip.fileWidth * columnStretch,
     }
     right = file.width > 0 ? file.x + file.width : x + width
@@ -239,11 +241,14 @@ function placeColumns(
   }
 }
 
-function widenForInlineText(slot: RddColumnOrPlaceholder): RddColumnOrPlaceholder {
+function widenForInlineText(slot: RddColumnOrPlaceholder, hasTag: boolean): RddColumnOrPlaceholder {
   if (slot.isFold) return slot
   const { rdd, operations } = slot.columns[0] as LineageColumn
   const title = estimateTextWidth(formatRddTitle(rdd), 14, 'code') + (rdd.isCached ? RDD_CACHE_BADGE_WIDTH : 0)
-  return { ...slot, width: Math.max(slot.width + EXECUTOR_TAG_WIDTH, title + 10 + estimateTextWidth(operations, 13)) }
+  return {
+    ...slot,
+    width: Math.max(slot.width + (hasTag ? EXECUTOR_TAG_WIDTH : 8), title + 10 + estimateTextWidth(operations, 13)),
+  }
 }
 
 function placeHeaders(slots: readonly PositionedRddColumnOrPlaceholder[], model: LineageModel): StageHeaderShape[] {

@@ -11,7 +11,8 @@ function listNoteTexts(model: LineageModel, rdd: number, row: number): string[] 
   if (task === undefined) return []
   const { executor } = task
   const shortest = `on ${executor}`
-  if (partition === undefined) return [`task ${task.partition} will run on ${executor}`, shortest]
+  if (partition === undefined)
+    return [`task ${task.partition} will run on ${executor}`, `will run on ${executor}`, shortest]
   const { status, wasStored, recomputed } = partition
   if (status === 'computing' && !recomputed) return [`task ${task.partition} runs on ${executor}`, shortest]
   if (status === 'unpersisted') return [`dropped on ${executor}`, shortest]
