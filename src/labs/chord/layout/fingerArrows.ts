@@ -41,6 +41,8 @@ export interface FingerArrow {
 const MIN_FINGER_LENGTH = 26
 /** How far the long fingers on each side of an arriving hop bend, to leave space for it and for the next message. */
 const BEND_AROUND_HOP = { before: 0.1, after: 0.38 } as const
+/** How far the long fingers bend otherwise, to leave space for a caption beside a short finger. */
+const BEND_AROUND_CAPTION = 0.22
 
 /**
  * Lays out the fingers of one node. Fingers with the same target share one arrow, and a finger to the node itself has
@@ -57,8 +59,9 @@ export function layOutFingerArrows(
   if (state === undefined || !isNodeUp(frame, id)) return []
   const bendOf = (to: DhtId) => {
     const angle = clockwiseAngle(layout, id, to)
-    if (previous === undefined || angle < Math.PI / 2) return 0
-    return BEND_AROUND_HOP[angle > clockwiseAngle(layout, id, previous) ? 'after' : 'before']
+    if (angle < 0.49 * Math.PI) return 0
+    if (previous === undefined) return BEND_AROUND_CAPTION
+    return BEND_AROUND_HOP[angle >= clockwiseAngle(layout, id, previous) ? 'after' : 'before']
   }
   const minLength = areRingNodesDrawnAsDots(snapshot.ids.length) ? MIN_FINGER_LENGTH * layout.zoom : 0
   const arrowTo = (to: DhtId, tone: FingerArrow['tone'], range?: FingerIndexRange): FingerArrow[] => {

@@ -124,7 +124,7 @@ const NODE_CLEARANCE = { width: 16, weight: ARROW_WEIGHT / 200 } as const
 const PATH_CLEARANCE = { size: 52, weight: ARROW_WEIGHT / 4 } as const
 
 /** The square that keeps the tip of a shaded sector visible. Enlarged labels need this space, so they ignore it. */
-const TIP_CLEARANCE = { size: 64, weight: 4 * ARROW_WEIGHT } as const
+const TIP_CLEARANCE = { size: 28, weight: 4 * ARROW_WEIGHT } as const
 
 /** Lays out the messages in flight, and places their labels where they cover nothing. */
 export function layOutChordMessages(
@@ -147,6 +147,9 @@ export function layOutChordMessages(
     // still. That matters more than keeping a user's request off the unused fingers.
     const hopCurve = hopCurveAcrossRing(layout, from, to, radiusOf(from), radiusOf(to))
     const isLongHop = message.kind === 'query' && !area && distance(hopCurve.from, hopCurve.to) > layout.radius
+    // A deep curve would double back along the hop that brought the request.
+    const isForwarded = message.kind === 'query' && message.query.operation && message.query.path.length > 1
+    const curvatures = RING_MESSAGE_CURVATURES.slice(0, isForwarded && layout.radius > 200 * zoom ? 2 : undefined)
     const fullLabel = formatChordMessageLabel(message)
     const label = fullLabel.length <= maxLabelLength ? fullLabel : formatShortChordMessageLabel(message)
     const keepsName = message.kind === 'query' && layout.radius >= MIN_RADIUS_FOR_NAMES
@@ -165,7 +168,7 @@ export function layOutChordMessages(
       hasCasing: !hasSector,
       obstacles: isLongHop && message.query.operation ? [] : [...arrowObstacles, ...clearances],
       candidates(isDot) {
-        const curves = [...(isLongHop ? [hopCurve] : []), ...RING_MESSAGE_CURVATURES.map(curveAt)]
+        const curves = [...(isLongHop ? [hopCurve] : []), ...curvatures.map(curveAt)]
         const positions = [...candidatePositionsAlongPaths(isDot ? curves.slice(0, 1) : curves)]
         // A very wide label is allowed to hide its arrowhead. It fits in so few positions that keeping the arrowhead
         // visible could force the label onto a node.

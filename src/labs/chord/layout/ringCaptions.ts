@@ -96,7 +96,9 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     // The background of a caption on a line would be a hole in the sector of a finger's jump.
     if (interval?.tone === 'changed')
       return [
-        { ...beside, anchors: [...(tone === 'changed' ? nearTarget : []), ...beside.anchors] },
+        // The new finger's caption stays near its target, away from the captions of the shorter fingers.
+        ...(tone === 'changed' ? [{ ...beside, anchors: line.slice(-13, -8), gap: 16 }] : []),
+        beside,
         { ...beside, gap: 2 * gap },
       ]
     return isLong && tone !== 'changed' ? [onLine, beside] : [beside, onLine]

@@ -86,16 +86,21 @@ export function layOutChordStage(box: ElementSize, textScale: number, content: C
   const beside = Math.max(OUTSIDE_RING[isNarrow ? 'besideOnPhone' : 'beside'], label) * zoom
   const radius = clamp(height / 2 - above, 44, width / 2 - beside)
   // The arrows that the cards describe often fill the space next to the cards, so the ring leaves more space there.
-  const shift = content.aside === 'cards' && bounds.left > 0 ? clamp(width / 2 - radius - beside, 0, beside / 2) : 0
-  // On a wide stage the ring stands in the middle of the page, instead of in the middle of the space beside the cards.
-  const x = Math.min(bounds.left + width / 2 + shift, Math.max(box.width / 2, bounds.left + 2.4 * beside + radius))
+  const shift = clamp(width / 2 - radius - beside, 0, beside / 2)
+  const hasCardsOnLeft = content.aside === 'cards' && bounds.left > 0
+  // On a wide stage, the cards and the ring are centered together, as far as the summary card on their right allows.
+  const nextToCards = bounds.left + 2.1 * beside + radius
+  const unused = bounds.right - MARGIN.wide - (nextToCards + radius + beside)
+  const inset = clamp(unused / 2, 0, unused >= SUMMARY_WIDTH.min ? unused - SUMMARY_WIDTH.min : Math.max(0, unused))
+  const x = hasCardsOnLeft ? Math.min(bounds.left + width / 2 + shift, nextToCards) + inset : bounds.left + width / 2
+  if (hasCardsOnLeft) bounds.left += inset
   const ring = { centre: { x, y: height / 2 }, radius, size: 2 ** bits, zoom, bounds, lettered }
 
   const spare = bounds.right - MARGIN.wide - (x + radius + beside)
-  const hasSummary = aside?.cardSize === 'full' && !hasLabels && spare >= SUMMARY_WIDTH.min
+  const hasSummary = aside?.cardSize === 'full' && !hasLabels && Math.round(spare) >= SUMMARY_WIDTH.min
   const summaryWidth = hasSummary ? Math.min(spare, SUMMARY_WIDTH.max) : undefined
   if (summaryWidth && content.isAtEnd) bounds.right -= MARGIN.wide + summaryWidth
-  return { ring, aside, summaryWidth }
+  return { ring, aside: aside && hasCardsOnLeft ? { ...aside, x: aside.x + inset } : aside, summaryWidth }
 }
 
 function layOutAside(

@@ -62,7 +62,9 @@ const LIT_FINGER_TONES: readonly FingerArrow['tone'][] = ['new', 'test', 'select
 
 /** Chooses the marks that explain the current step, lays them out and labels them. */
 export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInputs): ChordRingShapes {
-  const { frame, scenario, focus, toggles, comparison, broken, runChanges, fingers, clicked } = inputs
+  const { frame, scenario, focus, toggles, broken, runChanges, fingers, clicked } = inputs
+  // While the first lookup searches a finger table, it has nothing to be compared with, so it is drawn like any lookup.
+  const comparison = fingers?.table.search && inputs.comparison?.lookups.length === 1 ? undefined : inputs.comparison
   const { layout } = scene
   const { mode, replicas } = scenario.config
   const isPointingAtRow = fingers?.highlight?.tone === 'selected'

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { rectsAlongCurve } from '../../../../src/labs/chord/layout/captionPlacement.ts'
 import type { ChordRingShapes } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import {
   distance,
@@ -184,4 +185,17 @@ describe.each(Object.entries(BOXES))('in the %s box', (_, box) => {
   test('the tested interval of join(50) has a caption', () => {
     expect(textsOf(openChordStage('chord-join-50', box).shapesAt(6)).join()).toContain('(44, 58]')
   })
+})
+
+test('the label of a short hop stays off the hop that brought the lookup', () => {
+  const { route, messages } = openChordStage('chord-lookup-42').shapesAt(2)
+  expect([...route, ...messages].map(({ hop }) => hop)).toEqual([1, 2])
+  const label = getMessageRectBetweenSteps(messages[0], 1)
+  expect(isRectClearOfObstacles(label, rectsAlongCurve(route[0].curve, 4))).toBe(true)
+})
+
+test('on a wide stage, the cards move toward the ring, and leave space for the summary', () => {
+  const { aside, summaryWidth } = openChordStage('chord-join-50')
+  expect(aside.x).toBeGreaterThan(120)
+  expect(summaryWidth).toBeCloseTo(264)
 })

@@ -15,7 +15,6 @@ import type { ChordToggleValues } from '../../model/ringToggles.ts'
 
 /** The CSS custom properties that the canvas uses for its colors. */
 export const RING_CANVAS_CSS_COLORS = [
-  '--sunken',
   '--band-a',
   '--band-b',
   '--node',
@@ -72,7 +71,7 @@ function paintTrack({ context, colors, layout: { centre, radius, zoom } }: RingP
   context.beginPath()
   context.arc(centre.x, centre.y, radius, 0, 2 * Math.PI)
   context.lineWidth = KEY_RANGE_BAND_WIDTH * zoom
-  context.strokeStyle = colors['--sunken']
+  context.strokeStyle = colors['--band-a']
   context.stroke()
 }
 
