@@ -41,7 +41,7 @@ export interface FingerArrow {
 const MIN_FINGER_LENGTH = 26
 /** How far the long fingers on each side of an arriving hop bend, to leave space for it and for the next message. */
 const BEND_AROUND_HOP = { before: 0.1, after: 0.38 } as const
-/** How far the long fingers bend otherwise, to leave space for a caption beside a short finger. */
+/** The curvature of the other long fingers, which leaves space for a caption beside a short finger. */
 const BEND_AROUND_CAPTION = 0.22
 
 /**
