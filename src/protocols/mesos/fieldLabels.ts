@@ -14,6 +14,7 @@ export const mesosFieldLabels: FieldLabels = {
   decision_us: 'decision time (µs)',
   doubts: 'tasks unknown to the master',
   duration_us: 'duration (µs)',
+  remoteDuration_us: 'duration with remote input (µs)',
   epoch: 'election number',
   failover: 'failover timer',
   failover_us: 'failover timeout (µs)',

@@ -101,6 +101,8 @@ export interface FrameworkTask extends Resources {
   readonly job: string | null
   /** Null if the task runs until a finish action ends it. */
   readonly duration_us: Microseconds | null
+  /** The duration on an agent that does not store the task's input. */
+  readonly remoteDuration_us?: Microseconds
   /** The agents that store the task's input. Empty if the task has no preference. */
   readonly prefers: readonly string[]
   state: 'waiting' | 'staging' | 'running' | 'finished' | 'killed' | 'failed'

@@ -21,7 +21,9 @@ export function markTaskLaunched(
   task.offer = offer
   task.attempt++
   removeTaskFromQueue(f, name)
-  const { job, attempt, duration_us } = task
+  const { job, attempt, prefers, remoteDuration_us } = task
+  const isRemote = prefers.length > 0 && !prefers.includes(agent)
+  const duration_us = (isRemote && remoteDuration_us) || task.duration_us
   return { framework: String(ctx.self), task: name, job, attempt, agent, ...copyResources(task), duration_us }
 }
 

@@ -148,6 +148,10 @@ const task = strictObjectSchema({
     seconds(0.001),
   ),
   prefers: optionalField('The agents that store the task’s input.', prefers, []),
+  remote_duration_s: optionalField(
+    'Running time in seconds on an agent that does not store the task’s input. If omitted, duration_s applies everywhere.',
+    seconds(0.001),
+  ),
   count: optionalField(
     'Number of identical tasks to create. For example, a count of 3 with the name "task 1" creates task 1, task 2 and task 3.',
     integerSchema(1, MESOS_LIMITS.tasks),

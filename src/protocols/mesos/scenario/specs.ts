@@ -19,6 +19,7 @@ export interface MesosTaskSpec extends Resources {
   readonly name: string
   readonly job: string | null
   readonly duration_us: Microseconds | null
+  readonly remoteDuration_us?: Microseconds
   readonly prefers: readonly string[]
 }
 
@@ -86,10 +87,17 @@ export function schedulerDecisionTimeFromConfig({
  */
 export function toMesosTaskSpecs(tasks: readonly MesosTaskConfig[], before = 0): MesosTaskSpec[] {
   const specs: MesosTaskSpec[] = []
-  for (const { name, job, duration_s, prefers, count, ...needs } of tasks) {
+  for (const { name, job, duration_s, remote_duration_s, prefers, count, ...needs } of tasks) {
     for (const numbered of generateTaskNames(name, count, before + specs.length)) {
       const duration_us = secondsToMicrosecondsOrNull(duration_s)
-      specs.push({ name: numbered, job: job ?? null, ...copyResources(needs), duration_us, prefers: [...prefers] })
+      specs.push({
+        name: numbered,
+        job: job ?? null,
+        ...copyResources(needs),
+        duration_us,
+        ...(remote_duration_s && { remoteDuration_us: secondsToMicroseconds(remote_duration_s) }),
+        prefers: [...prefers],
+      })
     }
   }
   return specs
@@ -150,11 +158,18 @@ export function createFrameworkState({ name: _name, tasks, thinking, ...settings
   }
 }
 
-export function createFrameworkTask({ job, duration_us, prefers, ...needs }: MesosTaskSpec): FrameworkTask {
+export function createFrameworkTask({
+  job,
+  duration_us,
+  remoteDuration_us,
+  prefers,
+  ...needs
+}: MesosTaskSpec): FrameworkTask {
   return {
     job,
     ...copyResources(needs),
     duration_us,
+    ...(remoteDuration_us && { remoteDuration_us }),
     prefers: [...prefers],
     state: 'waiting',
     agent: null,

@@ -267,3 +267,14 @@ describe('task names', () => {
     expect(generateTaskNames('map', 1, 9)).toEqual(['map'])
   })
 })
+
+test('a task takes its remote duration only on an agent without its input', () => {
+  const task = { cpus: 8, mem_gb: 8, duration_s: 10, remote_duration_s: 25 }
+  const tasks = [{ ...task, prefers: ['S1'], count: 2 }, task]
+  const result = run(mesosScenario({ frameworks: [{ name: 'Hadoop', tasks }] }))
+  expect(result.tasks.map(({ local, started_us, ended_us }) => [local, (ended_us - started_us) / 1e6])).toEqual([
+    [true, 10],
+    [false, 25],
+    [null, 10],
+  ])
+})
