@@ -24,6 +24,8 @@ function formatValue(value: number | undefined): string {
 
 /** Two marks that are closer than this share of a chart's width look like one, so one label names both changes. */
 const MAX_SHARED_LABEL_DISTANCE = 0.1
+/** More characters would not fit on the label's two lines, so the label then names only the latest change. */
+const MAX_SHARED_LABEL_LENGTH = 36
 
 /** The gauges with their recent history. One mark crosses all charts at each change. */
 export const LiveGauges = memo(function LiveGauges({ topic, snapshot }: Pick<GaugeProps, 'topic' | 'snapshot'>) {
@@ -33,7 +35,7 @@ export const LiveGauges = memo(function LiveGauges({ topic, snapshot }: Pick<Gau
     <div className={styles.gauges} style={{ '--count': topic.gauges.length } as CSSProperties}>
       <small className={styles.window} title="Simulated time" data-live-time={snapshot?.time_s}>
         {snapshot
-          ? `In the last ${topic.window_s % 60 === 0 ? formatLiveDuration(topic.window_s) : `${topic.window_s} s`}`
+          ? `Values: last ${topic.window_s % 60 === 0 ? formatLiveDuration(topic.window_s) : `${topic.window_s} s`}`
           : 'Starting…'}
       </small>
       {topic.gauges.map((gauge, i) => (
@@ -45,13 +47,20 @@ export const LiveGauges = memo(function LiveGauges({ topic, snapshot }: Pick<Gau
         ))}
         {latestMark && (
           <b style={{ '--position': latestMark.position } as CSSProperties} data-live-mark>
-            {earlierMark && latestMark.position - earlierMark.position < MAX_SHARED_LABEL_DISTANCE && (
-              <span>{earlierMark.label}, </span>
-            )}
+            {earlierMark &&
+              latestMark.position - earlierMark.position < MAX_SHARED_LABEL_DISTANCE &&
+              (earlierMark.label + latestMark.label).length <= MAX_SHARED_LABEL_LENGTH && (
+                <span>{earlierMark.label}, </span>
+              )}
             {latestMark.label}
           </b>
         )}
       </div>
+      {topic.goals.some(({ limits }) => limits) && (
+        <small className={styles.goalKey} aria-hidden="true">
+          Goal
+        </small>
+      )}
       <div className={styles.time} aria-hidden="true">
         <span>{formatLiveDuration(LIVE_CHART_POINTS * topic.sample_s)} ago</span>
         <span>now</span>
@@ -74,6 +83,7 @@ function Gauge({ topic, gauge, row, snapshot }: GaugeProps) {
   const axis = nice(...(extent([...gauge.axis, ...series], (point) => point) as [number, number]), 5)
   const ideal = axis[isHigherBetter ? 1 : 0]
   const limit = topic.goals.find(({ limits }) => limits?.[name] !== undefined)?.limits?.[name]
+  const goal = limit === ideal ? undefined : limit
   const fails = (point: number) => limit !== undefined && !isWithinGaugeLimit(gauge, point, limit)
   const isFailing = value !== undefined && fails(value)
   // Rounding must not move a value to the other side of a goal's limit.
@@ -98,19 +108,12 @@ function Gauge({ topic, gauge, row, snapshot }: GaugeProps) {
         <small>{before !== undefined && `was ${formatValue(before)}${unit}`}</small>
       </div>
       <div className={styles.chart}>
+        {goal !== undefined && <small style={{ top: `${yOf(goal)}%` }} />}
         <svg viewBox={`0 0 ${LIVE_CHART_POINTS - 1} 100`} preserveAspectRatio="none" aria-hidden="true">
           {showsFailures && <path className={styles.shade} d={shade(series) ?? ''} />}
           <path className={styles.line} d={curve(series) ?? ''} />
         </svg>
         {value !== undefined && <i style={{ top: `${yOf(value)}%` }} />}
-        {limit !== undefined && limit !== ideal && (
-          <small style={{ top: `${yOf(limit)}%` }}>
-            <span>
-              Goal: {limit}
-              {suffix}
-            </span>
-          </small>
-        )}
       </div>
       <div className={styles.axis} aria-hidden="true">
         <span>
@@ -121,6 +124,12 @@ function Gauge({ topic, gauge, row, snapshot }: GaugeProps) {
           {axis[0]}
           {axis[0] > 0 && suffix}
         </span>
+        {goal !== undefined && (
+          <b style={{ '--top': yOf(goal) / 100 } as CSSProperties}>
+            {goal}
+            {suffix}
+          </b>
+        )}
       </div>
     </div>
   )

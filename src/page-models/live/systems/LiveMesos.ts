@@ -22,7 +22,14 @@ export interface LiveMesosTask {
   readonly ends_s: number
 }
 
+interface AnsweredOffer {
+  readonly framework: LiveFrameworkName
+  readonly isAccepted: boolean
+}
+
 export interface LiveMesosFigureState {
+  /** The latest offers that a framework has answered, oldest first. */
+  readonly offers: readonly AnsweredOffer[]
   readonly now_s: number
   readonly cpusPerAgent: number
   readonly tasks: readonly LiveMesosTask[]
@@ -41,6 +48,7 @@ const FRAMEWORKS = ['Hadoop', 'Spark'] as const
 /** A large job is this many CPU seconds of work, whatever the length of its tasks. */
 const LARGE_JOB_s = 480
 const ALLOCATION_INTERVAL_s = 0.25
+const MAX_RECENT_OFFERS = 10
 const MAX_REBUILT_WAIT_ERROR_s = 1.5
 /** A shorter wait of a job's last task is normal even while the average wait meets its goal. */
 const MIN_INCIDENT_WAIT_s = 5 * LIVE_MESOS_WAIT_GOAL_s
@@ -63,6 +71,8 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
   readonly #kernel: LiveKernel<MesosNodeState, MesosMessage, MesosTimer, MesosCommand>
   readonly #running = new Map<OperationId, LiveMesosTask>()
   readonly #waitingJobs = new Map<string, WaitingJob>()
+  readonly #openOffers = new Map<OperationId, LiveFrameworkName>()
+  #offers: readonly AnsweredOffer[] = []
   #jobCount = 0
 
   constructor(settings: LiveSettings<LiveMesosSetting>, seed: number) {
@@ -75,7 +85,7 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
       {
         delayOfTimer: (timer, node, delay_us) => delay_us * (timer.kind === 'taskEnds' ? this.slowdownOf(node) : 1),
         onOperationStarted: (id, description) => this.#onStarted(id, description as TaskDescription),
-        onOperationReturned: (id) => this.#running.delete(id),
+        onOperationReturned: (id, result) => this.#onReturned(id, result),
       },
     )
     this.#kernel.start()
@@ -103,6 +113,7 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
       sum(tasks, ({ agent, framework }) => (agent === name ? TASK_SIZES[framework].mem_gb : 0))
     return {
       now_s: this.now_s,
+      offers: this.#offers,
       cpusPerAgent: AGENT_SIZE.cpus,
       tasks,
       shortOfMemory: AGENTS.filter((name) => usedMemory(name) + TASK_SIZES.Spark.mem_gb > AGENT_SIZE.mem_gb),
@@ -119,8 +130,10 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
     this.#kernel.runUntil(time_s)
   }
 
-  /** The next job reads the settings when it arrives. */
-  protected onSettingsChanged(): void {}
+  /** The next job reads the settings when it arrives. An earlier incident says nothing about the new settings. */
+  protected onSettingsChanged(): void {
+    this.incident = undefined
+  }
 
   protected onConditionChanged(node: string, before: LiveNodeCondition): void {
     const action = this.crashOrRecovery(node, before)
@@ -168,7 +181,17 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
     return AGENTS.filter((agent) => this.conditionOf(agent) !== 'down')
   }
 
+  #onReturned(id: OperationId, result: unknown): void {
+    this.#running.delete(id)
+    const framework = this.#openOffers.get(id)
+    this.#openOffers.delete(id)
+    const { outcome } = Object(result) as { outcome?: string }
+    if (framework !== undefined && outcome !== 'rescinded')
+      this.#offers = [...this.#offers, { framework, isAccepted: outcome === 'accepted' }].slice(-MAX_RECENT_OFFERS)
+  }
+
   #onStarted(id: OperationId, { of, agent, framework, task }: TaskDescription): void {
+    if (of === 'offer') this.#openOffers.set(id, framework)
     if (of !== 'task') return
     const { job, duration_us } = this.#framework(framework).tasks[task] ?? {}
     const started_s = this.#kernel.now_us / 1e6
@@ -290,7 +313,7 @@ function measureWaitOfSmallJob(draft: LiveScenarioDraft): number {
   return run.kernel.now_us / 1e6 - 1
 }
 
-/** The description of an operation. The other fields exist only if it is about a task. */
+/** The description of an operation. An offer has only a framework, and a task has all fields. */
 interface TaskDescription extends MesosTaskAttempt {
   readonly of: string
   readonly agent: string

@@ -104,7 +104,7 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
       limits: { wait: LIVE_MESOS_WAIT_GOAL_s },
     },
     { label: 'Utilization ≥ 80%', limits: { utilization: 80 } },
-    { label: 'Task length ≥ 30 s', isMetBy: ({ task }) => task >= 30 },
+    { label: 'Task length ≥ 30 s, to limit startup costs', isMetBy: ({ task }) => task >= 30 },
   ],
   conditions: {
     down: {

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest'
-import { startLive, watchLive } from '../../../support/liveSystems.ts'
+import { changeLiveSettings, startLive, watchLive } from '../../../support/liveSystems.ts'
 
 test('the replay of a long wait leaves out a crashed agent, and the other agents keep their names', async () => {
   const session = await startLive('mesos')
@@ -13,4 +13,16 @@ test('the replay of a long wait leaves out a crashed agent, and the other agents
 test('settings that meet the goals cause no incident', async () => {
   const session = await startLive('mesos', 'load=75&task=30')
   expect(watchLive('mesos', session, 120).at(-1).incident).toBeUndefined()
+})
+
+test('the figure lists accepted and declined offers', async () => {
+  const offers = watchLive('mesos', await startLive('mesos'), 120).flatMap(({ figure }) => figure.offers)
+  expect(new Set(offers.map(({ isAccepted }) => isAccepted))).toEqual(new Set([true, false]))
+})
+
+test('a change of the settings drops the incident of the old settings', async () => {
+  const session = await startLive('mesos')
+  expect(watchLive('mesos', session, 120).at(-1).incident).toBeDefined()
+  changeLiveSettings(session, { task: 30 })
+  expect(session.snapshot().incident).toBeUndefined()
 })

@@ -70,11 +70,19 @@ function Cluster({ snapshot: { nodes, figure }, incidentLabel }: Props) {
       {queues}
       <p className={styles.master}>
         <b>Master</b> offers free CPUs by DRF, but stops no task
+        <span className={styles.offers}>
+          Latest offers
+          {figure.offers.map(({ framework, isAccepted }, i) => (
+            <i key={i} className={FRAMEWORK_CLASSES[framework]}>
+              {isAccepted ? '✓' : '✕'}
+            </i>
+          ))}
+        </span>
       </p>
     </div>
   )
   const footer = (
-    <div className={styles.caption}>Each box is a CPU. Dark: time left. {!isStudying && incidentLabel}</div>
+    <div className={styles.caption}>Box: a CPU. Dark: time left. ✕: declined offer. {!isStudying && incidentLabel}</div>
   )
   return (
     <LiveNodeRows nodes={nodes} header={header} footer={footer}>
