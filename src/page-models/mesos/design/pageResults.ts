@@ -7,7 +7,12 @@ import { getSchedulerRunResult } from '../schedulers/runs.ts'
 import { countFrameworkComparisonsPerRound } from './allocationCost.ts'
 import { EXAMPLE_HADOOP_JOBS, placeExampleJobs } from './frameworkModel.ts'
 import { replayManualOffers } from './manualOffers.ts'
-import { getPartitionsAt, getTwoFrameworkRun, getTwoFrameworkStatusAt } from './partitionModel.ts'
+import {
+  getPartitionsAt,
+  getStatusWithPartlyStartedMpi,
+  getTwoFrameworkRun,
+  getTwoFrameworkStatusAt,
+} from './partitionModel.ts'
 import { ALL_SCHEDULING_INPUTS, listPlacementRules, MESOS_MASTER_SCHEDULING_INPUTS } from './schedulerInputs.ts'
 import { mesosDesignUrlCodec } from './urlState.ts'
 import { getRunWithOfferTimeout, getRunWithTaskLength } from './waitingRuns.ts'
@@ -54,7 +59,7 @@ export async function computeMesosDesignPageResults(urlState: string): Promise<R
     case 'own-rules':
       return { rules: listPlacementRules('supported') }
     case 'rules':
-      return { rules: listPlacementRules(mpi) }
+      return { rules: listPlacementRules(mpi), ...(mpi === 'stuck' && getStatusWithPartlyStartedMpi()) }
     case 'global':
     case 'global-cost':
       return { inputs: { ...inputs, fromFrameworks: inputs.global - inputs.master }, global: schedule('global') }

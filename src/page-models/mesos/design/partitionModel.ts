@@ -33,7 +33,7 @@ interface PartitionTask {
 }
 
 export interface TwoFrameworkRun {
-  readonly frameworks: readonly [string, string]
+  readonly frameworks: readonly [string, string, ...string[]]
   readonly tasks: readonly PartitionTask[]
   readonly makespan_s: number
   /** The fraction of CPU time that tasks use until the last task ends. */
@@ -51,14 +51,37 @@ export function getTwoFrameworkRun(second: SecondFramework, scheduler: 'static' 
   return getOrCompute(runCache, key, () => simulate(second, scheduler))
 }
 
+/** Returns the cluster after some of Hadoop's tasks have ended, if MPI's tasks start whenever a CPU is free. */
+export function getStatusWithPartlyStartedMpi() {
+  const run = getOrCompute(runCache, 'partly started', () =>
+    simulateJobs(['Hadoop', 'Pregel', 'MPI'], 'mesos', [
+      { framework: 'Hadoop', at_s: 0, size: { count: 4, duration_s: 10 } },
+      { framework: 'Hadoop', at_s: 0, size: { count: 8, duration_s: 30 } },
+      { framework: 'Pregel', at_s: 0, size: SMALL_JOBS.Pregel },
+      { framework: 'MPI', at_s: 5, size: { count: 6, duration_s: 30 } },
+    ]),
+  )
+  return getTwoFrameworkStatusAt(run, 15)
+}
+
 function simulate(second: SecondFramework, scheduler: 'static' | 'mesos'): TwoFrameworkRun {
-  const jobs = [
+  return simulateJobs(['Hadoop', second], scheduler, [
     { framework: second, at_s: 0, size: SMALL_JOBS[second] },
     { framework: 'Hadoop', at_s: 0, size: LARGE_JOB },
     { framework: 'Hadoop', at_s: SECOND_ARRIVAL_s, size: SMALL_JOBS[second] },
     { framework: second, at_s: SECOND_ARRIVAL_s, size: LARGE_JOB },
-  ].map(({ size, ...job }, i) => ({ ...job, task: { job: `job ${i + 1}`, cpus: 1, mem_gb: 1, ...size } }))
-  const frameworks = ['Hadoop', second] as const
+  ])
+}
+
+function simulateJobs(
+  frameworks: TwoFrameworkRun['frameworks'],
+  scheduler: 'static' | 'mesos',
+  arrivals: readonly { framework: string; at_s: number; size: typeof LARGE_JOB }[],
+): TwoFrameworkRun {
+  const jobs = arrivals.map(({ size, ...job }, i) => ({
+    ...job,
+    task: { job: `job ${i + 1}`, cpus: 1, mem_gb: 1, ...size },
+  }))
   const size = { cpus: CPUS_PER_EXAMPLE_NODE, mem_gb: CPUS_PER_EXAMPLE_NODE }
   const scenario = createMesosExperimentScenario(
     {

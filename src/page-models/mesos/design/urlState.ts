@@ -25,7 +25,7 @@ const MESOS_DESIGN_FIGURES = [
 export type MesosDesignFigureName = (typeof MESOS_DESIGN_FIGURES)[number]
 
 /** The stages in which a third framework joins a cluster that has a global scheduler. */
-const NEW_FRAMEWORK_STAGES = ['absent', 'arrived', 'supported'] as const
+const NEW_FRAMEWORK_STAGES = ['absent', 'arrived', 'stuck', 'supported'] as const
 export type NewFrameworkStage = (typeof NEW_FRAMEWORK_STAGES)[number]
 
 /** The latest time that the user can choose, in seconds. All runs with a time slider have ended by then. */

@@ -145,3 +145,8 @@ test.each([
 test('a link cannot set a duration outside the range of its slider', () => {
   expect(mesosDesignUrlCodec.parse('figure=timeout&length=0&timeout=16').errors).toHaveLength(2)
 })
+
+test('without code for its rule, MPI holds CPUs while some of its tasks wait', async () => {
+  const results = await computeMesosDesignPageResults('figure=rules&mpi=stuck')
+  expect(results).toMatchObject({ running: { MPI: 4 }, waiting: { MPI: 2 }, idle: 0 })
+})

@@ -23,7 +23,12 @@ import styles from './MesosDesignPage.module.css'
 import { DESIGN_PANEL_SIZE } from './panel.tsx'
 
 const FIGURE_TITLES = mapRecordValues(MESOS_DESIGN_FIGURES_BY_NAME, ({ title }) => title)
-const MPI_STAGE_LABELS = { absent: 'Not in the cluster', arrived: 'Just arrived', supported: 'Supported' }
+const MPI_STAGE_LABELS = {
+  absent: 'Not in the cluster',
+  arrived: 'Just arrived',
+  stuck: 'Partly started',
+  supported: 'Supported',
+}
 const DURATION_LABELS = {
   length_s: { letter: 'L', description: 'task length' },
   timeout_s: { letter: 'T', description: 'offer timeout' },

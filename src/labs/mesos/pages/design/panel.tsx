@@ -1,5 +1,5 @@
 import { range } from 'd3-array'
-import { createContext, type ReactNode, useContext } from 'react'
+import { createContext, Fragment, type ReactNode, useContext } from 'react'
 import { CPUS_PER_EXAMPLE_NODE } from '../../../../page-models/mesos/design/partitionModel.ts'
 import type { Point } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
@@ -76,35 +76,46 @@ export function PanelArrow({ x, y, length, down = false, toNextPanel }: PanelArr
   )
 }
 
-/** Draws CPUs as a grid of squares. Each square has the fill of the framework that uses the CPU, or is empty. */
+/**
+ * Draws CPUs as a grid of squares. Each square has the fill of the framework that uses the CPU, or is empty. The tasks
+ * of the framework `paused` get a pause sign.
+ */
 export function PanelCpuGrid({
   x,
   y,
   count,
   columns,
   users,
-}: Point & { count: number; columns: number; users: readonly string[] }) {
+  paused,
+}: Point & { count: number; columns: number; users: readonly string[]; paused?: string | undefined }) {
   return range(count).map((cpu) => (
-    <rect
-      key={cpu}
-      x={x + (cpu % columns) * 60}
-      y={y + Math.floor(cpu / columns) * 60}
-      width={52}
-      height={52}
-      rx={6}
-      {...(users[cpu] === undefined ? { className: styles.empty } : { fill: getFillOfExampleFramework(users[cpu]) })}
-    />
+    <Fragment key={cpu}>
+      <rect
+        x={x + (cpu % columns) * 60}
+        y={y + Math.floor(cpu / columns) * 60}
+        width={52}
+        height={52}
+        rx={6}
+        {...(users[cpu] === undefined ? { className: styles.empty } : { fill: getFillOfExampleFramework(users[cpu]) })}
+      />
+      {paused && users[cpu] === paused && (
+        <path
+          className={styles.pause}
+          d={`M${x + (cpu % columns) * 60 + 19} ${y + Math.floor(cpu / columns) * 60 + 14}v24m14 0v-24`}
+        />
+      )}
+    </Fragment>
   ))
 }
 
 export const PANEL_NODE_SIZE = 134
 
 /** A node with four CPUs. `tasks` has the framework of each running task. */
-export function PanelNode({ x, y, tasks }: Point & { tasks: readonly string[] }) {
+export function PanelNode({ x, y, tasks, paused }: Point & { tasks: readonly string[]; paused?: string }) {
   return (
     <>
       <rect className={styles.box} x={x} y={y} width={PANEL_NODE_SIZE} height={PANEL_NODE_SIZE} rx={12} />
-      <PanelCpuGrid x={x + 11} y={y + 11} count={CPUS_PER_EXAMPLE_NODE} columns={2} users={tasks} />
+      <PanelCpuGrid x={x + 11} y={y + 11} count={CPUS_PER_EXAMPLE_NODE} columns={2} users={tasks} paused={paused} />
     </>
   )
 }

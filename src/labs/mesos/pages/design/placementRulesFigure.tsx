@@ -1,4 +1,8 @@
-import { getTwoFrameworkRun, getTwoFrameworkStatusAt } from '../../../../page-models/mesos/design/partitionModel.ts'
+import {
+  getStatusWithPartlyStartedMpi,
+  getTwoFrameworkRun,
+  getTwoFrameworkStatusAt,
+} from '../../../../page-models/mesos/design/partitionModel.ts'
 import { listPlacementRules } from '../../../../page-models/mesos/design/schedulerInputs.ts'
 import type { NewFrameworkStage } from '../../../../page-models/mesos/design/urlState.ts'
 import styles from './MesosDesignPage.module.css'
@@ -6,6 +10,7 @@ import {
   DESIGN_PANEL_SIZE,
   type MesosDesignFigure,
   PanelArrow,
+  PanelCpuGrid,
   PanelHeading,
   PanelLegendItem,
   PanelNode,
@@ -13,10 +18,12 @@ import {
 } from './panel.tsx'
 
 type Rules = ReturnType<typeof listPlacementRules>
+type Status = ReturnType<typeof getTwoFrameworkStatusAt>
 
 const SENTENCES: Readonly<Record<NewFrameworkStage, string>> = {
   absent: 'A *global scheduler* places every task, so it implements the placement rule of every framework.',
   arrived: 'MPI has *a new placement rule*, which the global scheduler does not implement.',
+  stuck: 'The scheduler starts only some of MPI’s tasks, so *they hold CPUs but do no work*.',
   supported: 'To support MPI, *the global scheduler must change*, although all frameworks depend on it.',
 }
 const ROW_HEIGHT = 64
@@ -25,13 +32,20 @@ const topOfRow = (row: number) => 46 + row * (ROW_HEIGHT + 6)
 /** Shows why a global scheduler grows with every framework that it supports. */
 export function buildPlacementRulesFigure(mpi: NewFrameworkStage, now_s: number, isMesos = false): MesosDesignFigure {
   const rules = listPlacementRules(mpi)
+  const isStuck = mpi === 'stuck'
+  const status = isStuck
+    ? getStatusWithPartlyStartedMpi()
+    : getTwoFrameworkStatusAt(getTwoFrameworkRun('Pregel', 'mesos'), now_s)
   return {
     sentence: isMesos ? 'In Mesos, *each framework applies its own rule*.' : SENTENCES[mpi],
     panels: [
-      <SchedulerPanel key="scheduler" rules={rules} now_s={now_s} isMesos={isMesos} />,
-      <FrameworksPanel key="frameworks" rules={rules} isMesos={isMesos} />,
+      <SchedulerPanel key="scheduler" rules={rules} nodes={status.nodes} isMesos={isMesos} />,
+      <g key="frameworks">
+        <FrameworksPanel rules={rules} isMesos={isMesos} />
+        {isStuck && <StuckJob {...status} />}
+      </g>,
     ],
-    phoneHeights: [DESIGN_PANEL_SIZE.height, topOfRow(rules.length)],
+    phoneHeights: [DESIGN_PANEL_SIZE.height, isStuck ? DESIGN_PANEL_SIZE.height : topOfRow(rules.length)],
     table: {
       titles: ['Framework', 'Placement rule', 'In the global scheduler'],
       rows: rules.map(({ name, rule, isSupported }) => [name, rule, isSupported && !isMesos ? 'Yes' : 'No']),
@@ -86,8 +100,24 @@ function FrameworksPanel({ rules, isMesos }: { rules: Rules; isMesos: boolean })
   )
 }
 
-function SchedulerPanel({ rules, now_s, isMesos }: { rules: Rules; now_s: number; isMesos: boolean }) {
-  const { nodes } = getTwoFrameworkStatusAt(getTwoFrameworkRun('Pregel', 'mesos'), now_s)
+/** MPI's tasks that have started, and the tasks that they wait for. */
+function StuckJob({ running, waiting }: Status) {
+  const [started = 0, missing = 0] = [running.MPI, waiting.MPI]
+  return (
+    <g transform="translate(102 287)">
+      <PanelText x={0} y={0} variant="strong">
+        {started} tasks hold a CPU, but do no work
+      </PanelText>
+      <PanelCpuGrid x={0} y={18} count={started} columns={started} users={Array(started).fill('MPI')} paused="MPI" />
+      <PanelText x={0} y={92}>
+        They wait for {missing} tasks that have no CPU
+      </PanelText>
+      <PanelCpuGrid x={0} y={110} count={missing} columns={missing} users={Array(missing).fill('MPI')} />
+    </g>
+  )
+}
+
+function SchedulerPanel({ rules, nodes, isMesos }: { rules: Rules; nodes: Status['nodes']; isMesos: boolean }) {
   const left = isMesos ? 330 : 82
   const center = (left + 580) / 2
   return (
@@ -121,7 +151,7 @@ function SchedulerPanel({ rules, now_s, isMesos }: { rules: Rules; now_s: number
         {isMesos ? 'Machines report free resources' : 'It places every task on a machine'}
       </PanelText>
       {nodes.map(({ name, tasks }, i) => (
-        <PanelNode key={name} x={2 + i * 148} y={314} tasks={tasks} />
+        <PanelNode key={name} x={2 + i * 148} y={314} tasks={tasks} paused="MPI" />
       ))}
     </>
   )
