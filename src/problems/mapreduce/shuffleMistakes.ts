@@ -44,17 +44,27 @@ export function explainWrongReducerInputValues(
     : undefined
 }
 
+/** A number that several mistakes give does not show which one the student made, so it gets only the method. */
+function explainOnlyMatchingMistake(candidates: readonly (string | false)[], method: string): string | undefined {
+  const reasons = candidates.filter((reason) => reason !== false)
+  return reasons.length > 1 ? method : reasons[0]
+}
+
 export function explainWrongReduceOutput(
   task: ShuffleQuestion,
   { values }: ShuffleAnswer,
   value: ProblemPartValue,
 ): string | undefined {
   const groups = emittedValuesOfAskedKey(task)
-  if (value === values.length || value === groups.flat().length)
-    return 'Reduce adds up the values. It does not count them.'
-  return groups.some((group) => sumShuffleValues(group) === value)
-    ? `The sum ${String(value)} covers only one map task. Reduce adds up the values from all map tasks.`
-    : undefined
+  return explainOnlyMatchingMistake(
+    [
+      (value === values.length || value === groups.flat().length) &&
+        'Reduce adds up the values. It does not count them.',
+      groups.some((group) => sumShuffleValues(group) === value) &&
+        `The sum ${String(value)} covers only one map task. Reduce adds up the values from all map tasks.`,
+    ],
+    `Add up the values of key ${task.key} from all map tasks.`,
+  )
 }
 
 export function explainWrongShufflePairCount(
@@ -67,13 +77,18 @@ export function explainWrongShufflePairCount(
   const emittedKeys = mapOutputs.map((pairs) =>
     pairs.map(([other]) => other).filter((other) => reducerKeys.includes(other)),
   )
-  if (combiner && value === emittedKeys.flat().length)
-    return 'You counted the pairs before the combiner runs. Each map task sends at most one pair for each key.'
-  if (!combiner && value === sumShuffleValues(emittedKeys.map((keys) => new Set(keys).size)))
-    return 'This job has no combiner, so a map task sends every pair, even if it has several pairs with the same key.'
-  if (value === values.length)
-    return `You counted only the pairs with key ${key}. The partition function sends more than one key to this reducer.`
-  return value === reducerKeys.length
-    ? 'You counted the reducer’s keys. One key can arrive in several pairs.'
-    : undefined
+  return explainOnlyMatchingMistake(
+    [
+      combiner &&
+        value === emittedKeys.flat().length &&
+        'You counted the pairs before the combiner runs. Each map task sends at most one pair for each key.',
+      !combiner &&
+        value === sumShuffleValues(emittedKeys.map((keys) => new Set(keys).size)) &&
+        'This job has no combiner, so a map task sends every pair, even if it has several pairs with the same key.',
+      value === values.length &&
+        `You counted only the pairs with key ${key}. The partition function sends more than one key to this reducer.`,
+      value === reducerKeys.length && 'You counted the reducer’s keys. One key can arrive in several pairs.',
+    ],
+    `First find all keys that go to the same reducer as key ${key}. Then count ${combiner ? 'their pairs after the combiner' : 'all their pairs'} in every map task.`,
+  )
 }

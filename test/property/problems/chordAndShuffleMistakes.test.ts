@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { explainWrongShufflePairCount } from '../../../src/problems/mapreduce/shuffleMistakes.ts'
 import { gradeProblemAnswers } from '../../../src/problems/marking.ts'
 import type { ProblemPartValue } from '../../../src/problems/problem.ts'
 import { loadGenerator } from './support.ts'
@@ -77,7 +78,7 @@ const CASES: [type: string, seed: number, mistakes: Mistakes][] = [
       'counts the values': [2, 2],
       'sum of one map task': [2, 16],
       'pairs before the combiner': [3, 6],
-      'pairs of one key': [3, 2],
+      'pairs of one key, or the number of keys': [3, 2],
     },
   ],
   [
@@ -87,6 +88,7 @@ const CASES: [type: string, seed: number, mistakes: Mistakes][] = [
       'assumes a combiner for the values': [1, [2, 24]],
       'values of all keys': [1, [2, 5, 7, 8, 9]],
       'counts the keys': [3, 2],
+      'pairs of one key, or assumes a combiner': [3, 4],
     },
   ],
 ]
@@ -100,4 +102,11 @@ it.each(CASES)('%s, seed %i, gives each usual mistake its own reason', async (ty
   expect(reasons.filter(([, reason]) => reason === undefined)).toEqual([])
   expect(new Set(reasons.map(([, reason]) => reason)).size).toBe(reasons.length)
   expect(Object.fromEntries(reasons)).toMatchSnapshot()
+})
+
+it('names the pairs of one key as the mistake if no other mistake gives that number', () => {
+  const pairs = [...'aaabb'].map((key) => [key, 1] as const)
+  const task = { mapOutputs: [pairs], reducers: 1, combiner: false, key: 'a' }
+  const answer = { reducer: 0, values: [1, 1, 1], output: 3, pairCount: 5 }
+  expect(explainWrongShufflePairCount(task, answer, 3)).toContain('only the pairs with key a')
 })

@@ -42,11 +42,14 @@ export function buildTaskScheduleChart({ frame, recording }: Pick<MapReduceRun, 
     return node?.role === 'worker' ? node.slow : 1
   }
   // A straggler that has crashed still counts, so that the axis does not shrink and then grow again.
-  const axisStep_s = now_s > 21 || names.some((worker) => slowdownOf(worker) > 1) ? 33 : 21
+  const minAxis_s = names.some((worker) => slowdownOf(worker) > 1) ? 36 : 21
+  // The axis then grows with the run, because after a jump a slower run would look shorter.
+  const axisStep_s = Math.max(minAxis_s, 1.04 * now_s)
   // All bars of a kind get the same form of name, so that one task does not look like two.
   const isTight = width / axisStep_s < MIN_WIDTH_PER_SECOND
-  // A finished shuffle is one bar for each reducer, because its many lines would hide the lines that a crash causes.
-  const isShuffleOver = attempts.some(({ isMap, state }) => !isMap && state === 'done')
+  // A finished shuffle is one bar for each reducer, because its many lines would hide the lines that a crash causes. So
+  // is a repeated shuffle, whose lines would pass behind the bars of other reducers and seem to come from them.
+  const isShuffleOver = attempts.some((one) => !one.isMap && (one.state === 'done' || (one.attempt > 0 && !one.backup)))
   const drawn = attempts.map((attempt) => {
     const own = events.filter(({ reducer }) => reducer?.task === attempt.index && reducer.attempt === attempt.attempt)
     const crash_s = timesOf('crash', attempt.worker, attempt.from_s)[0]
@@ -54,17 +57,15 @@ export function buildTaskScheduleChart({ frame, recording }: Pick<MapReduceRun, 
     const bars = listBarsOfAttempt(attempt, attempts, fetches, isTight, crash_s)
     const { from_s, slot } = attempt
     const to_s = bars[0]?.from_s ?? from_s
-    const hasFetchBar = isShuffleOver && attempt.attempt === 0 && to_s > from_s
+    const hasFetchBar = isShuffleOver && !attempt.backup && to_s > from_s
     if (hasFetchBar) bars.unshift({ from_s, to_s, look: 'group', labels: ['Fetch'], slot })
     return { ...attempt, fetches, bars, fetchBarEnd_s: hasFetchBar ? to_s : 0 }
   })
   const pointOn = ({ worker, slot }: Attempt, time_s: number, index = 0, count = 1) => {
     return { row: names.indexOf(worker) + 1, slot, time_s, level: (index + 1) / (count + 1) }
   }
-  // The lines of the first shuffle would hide those of a reducer that has started again.
-  const restarted = drawn.filter(({ attempt, backup, fetches }) => attempt > 0 && !backup && fetches.length > 0)
   const used = drawn.filter(({ backup, state }) => !backup || state !== 'killed')
-  const shuffle = (restarted.length > 0 ? restarted : used).flatMap((reducer) =>
+  const shuffle = used.flatMap((reducer) =>
     reducer.fetches.flatMap(({ source, time_s }): TimeChartLink[] => {
       const map = attempts.find((one) => one.isMap && one.index === source?.map && one.attempt === source.attempt)
       if (map === undefined || time_s <= reducer.fetchBarEnd_s) return []

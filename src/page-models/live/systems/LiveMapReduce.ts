@@ -188,7 +188,7 @@ export class LiveMapReduce extends LiveSystem<LiveMapReduceSetting, LiveMapReduc
     if (elapsed_s <= LIVE_JOB_TIME_GOAL_s) return
     this.incident = {
       at_s: job.ended_s,
-      label: `job took ${Math.round(elapsed_s)} s`,
+      label: `job ${this.#jobNumber} took ${Math.round(elapsed_s)} s`,
       text: `Job ${this.#jobNumber} took ${Math.round(elapsed_s)} s on ${job.workers.length} workers.`,
       scenario: toLiveScenarioFile('mapreduce', job.draft),
     }

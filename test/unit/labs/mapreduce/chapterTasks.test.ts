@@ -84,7 +84,23 @@ test.each(['w1', 'w2', 'w3', 'w4', 'w5', 'w6'])('no result waits for %s if it cr
 test('the time axis keeps its length when the straggler crashes', () => {
   const { run } = attempt('A useful crash', {}, { do: 'crash', node: 'w4', at_ms: 26800 })
   const crash = run.recording.steps.findIndex(({ kind }) => kind === 'crash')
-  expect([crash - 1, crash + 2, undefined].map((cursor) => chartOf(run, cursor).axisStep_s)).toEqual([33, 33, 33])
+  expect([crash - 1, crash + 2, undefined].map((cursor) => chartOf(run, cursor).axisStep_s)).toEqual([36, 36, 36])
+})
+
+test.each(['w1', 'w2', 'w3'])('a run that a crash of %s makes slower does not look shorter', (node) => {
+  const [before, after] = [[], [{ do: 'crash', node, at_ms: 26800 }]].map((actions) =>
+    chartOf(attempt('A useful crash', {}, ...actions).run),
+  )
+  expect(after.now_s).toBeLessThan(after.axisStep_s)
+  expect(after.now_s / after.axisStep_s).toBeGreaterThanOrEqual(before.now_s / before.axisStep_s)
+})
+
+test('the only line to a reducer that starts again comes from the map task that ran again', () => {
+  const { rows, links } = chartOf(recordJob(stops.find(({ title }) => title === 'A task that runs twice').scenario))
+  expect(links).toHaveLength(1)
+  const [{ from, to }] = links
+  expect(rows[from.row].bars.find(({ to_s }) => to_s === from.time_s).labels[0]).toContain('again')
+  expect(rows[to.row].bars.map(({ labels }) => labels[0])).toContain('Fetch')
 })
 
 test('a task can have functions only where the panel can edit them', () => {

@@ -5,7 +5,7 @@ import type {
   WordCountExercise,
 } from '../../../../page-models/mapreduce/word-count-exercise/wordCountExercise.ts'
 import { formatReducerLetterRange } from '../../../../protocols/mapreduce/data/partitioners.ts'
-import { useLectureTask } from '../../../../store/presentedStop.ts'
+import { useIsStudying, useLectureTask } from '../../../../store/presentedStop.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
 import styles from './WordCountPhaseTables.module.css'
@@ -49,8 +49,9 @@ export function WordCountPhaseTables({
 }: { exercise: WordCountExercise; answer: WordCountAnswer } & WordFollowing) {
   const { reducers, combiner, partitioner } = exercise
   const { emitted, shuffled } = answer.totals
-  // A task needs the space of the rules for its own text and the output.
+  // A task needs the space of the rules for its own text and the output. So does a chapter, which has taught the rules.
   const isTask = useLectureTask() !== undefined
+  const hasRules = !useIsStudying() && !isTask
   const letters = (reducer: number) =>
     partitioner === 'firstLetter' ? ` (${formatReducerLetterRange(reducer, reducers)})` : ''
   const partitionTitle = (reducer: number) => `Partition ${reducer}${letters(reducer)}`
@@ -72,7 +73,7 @@ export function WordCountPhaseTables({
           )
         }
         explanation={
-          !isTask && (
+          hasRules && (
             <>
               {combiner === 'on' && <b>The combiner adds up the counts of a word within one map task. </b>}
               {partitionRule}
