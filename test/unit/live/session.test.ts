@@ -72,8 +72,7 @@ test.each([
 })
 
 test.each([
-  // With seed 2, a burst of failures follows the change, so the chart shows no gain either.
-  ['hdfs', { replicas: 3 }, 'lost', [1, 3]],
+  ['hdfs', { replicas: 3 }, 'lost', [1, 2, 3]],
   ['mesos', { task: 15 }, 'wait', [1, 2, 3]],
 ])('%s: a remedy’s gain is named, at least as possible', { tags: ['slow'] }, async (id, change, gauge, seeds) => {
   const { fell } = LIVE_TOPICS[id].gauges.find(({ name }) => name === gauge)

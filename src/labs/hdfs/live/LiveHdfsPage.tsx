@@ -34,7 +34,7 @@ function Replicas() {
         [styles.replica, 'Replica of a block'],
         [styles.single, 'Last replica of a block'],
         [styles.incoming, 'Copy in progress'],
-        [styles.lost, 'Lost block'],
+        [styles.lost, 'Lost block: new data replaces it after 5 min'],
         [styles.failedDisk, 'Failed: disk destroyed'],
         [styles.restartingDisk, 'Restart: disk intact'],
       ]}

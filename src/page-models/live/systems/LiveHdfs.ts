@@ -12,7 +12,7 @@ import { LiveKernel } from '../LiveKernel.ts'
 import { LiveSystem } from '../LiveSystem.ts'
 import { type LiveScenarioDraft, toLiveScenarioFile } from '../liveScenario.ts'
 import type { LiveNodeCondition, LiveSettings } from '../liveTopic.ts'
-import type { LiveHdfsSetting } from '../topics/hdfs.ts'
+import { type LiveHdfsSetting, liveHdfsTopic } from '../topics/hdfs.ts'
 
 export interface LiveHdfsBlock {
   /** The datanodes that have the block on disk. */
@@ -43,8 +43,8 @@ const BLOCK_mb = 64
 const HDFS_SETTINGS = { block_bytes: BLOCK_mb * 1e6, heartbeat_s: 3, costs: { net_mb_s: 32 } }
 const DISK_FAILURE = { minGap_s: 60, maxGap_s: 90, downtime_s: 150, pairProbability: 0.7 }
 const RESTART = { minGap_s: 20, maxGap_s: 30, downtime_s: 18 }
-/** A lost block stays in the figure for this time. */
-const REWRITE_DELAY_s = 45
+/** A lost block stays in the figure for as long as the gauge counts it. */
+const REWRITE_DELAY_s = liveHdfsTopic.window_s
 
 /** A file of one block. */
 interface StoredFile {

@@ -63,7 +63,7 @@ export const liveHdfsTopic: LiveTopic<LiveHdfsSetting> = {
     },
   ],
   goals: [
-    { label: 'No block is lost', limits: { lost: 0 } },
+    { label: 'No block lost for 5 min', limits: { lost: 0 } },
     { label: 'At most 3 replicas', isMetBy: ({ replicas }) => replicas <= 3 },
     { label: 'Repair traffic ≤ 35 MB/s', limits: { repair: 35 } },
   ],
