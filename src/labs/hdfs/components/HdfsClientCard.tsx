@@ -79,7 +79,8 @@ function FileBlocks({ file, caption, strip, blockWidth, drawing }: FileStripShap
   const range = lastRequest?.file === file.name && !lastRequest.failure ? lastRequest.range : undefined
   const size = file.bytes === undefined ? 'being written' : formatFileSize(file.bytes)
   const blockCount = formatCountWithSeparators(file.pieces.length, 'block')
-  const sizes = range ? [lastRequest?.detail ?? ''] : [`${size} in ${blockCount}`, size]
+  const { detail = '', isOver } = lastRequest ?? {}
+  const sizes = range ? [`${detail} ${isOver ? 'received' : 'requested'}`, detail] : [`${size} in ${blockCount}`, size]
   const lostLook = drawing.toggles.outage ? 'unavailable' : 'lost'
   const gap = Math.min(5, blockWidth / 8)
   const xAt = (byte: number) => strip.x + Math.min(strip.width, (byte / blockBytes) * blockWidth)
@@ -113,7 +114,11 @@ function FileBlocks({ file, caption, strip, blockWidth, drawing }: FileStripShap
         })
       )}
       {range && (
-        <path className={styles.range} d={`M${xAt(range[0])} ${strip.y + strip.height + 4}H${xAt(range[1])}`} />
+        <path
+          className={styles.range}
+          data-pending={!isOver}
+          d={`M${xAt(range[0])} ${strip.y + strip.height + 4}H${xAt(range[1])}`}
+        />
       )}
     </g>
   )

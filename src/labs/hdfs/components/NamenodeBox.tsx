@@ -16,7 +16,7 @@ const HEADINGS: Readonly<Record<MetadataColumn, readonly string[]>> = {
   file: ['File'],
   block: ['Block'],
   locations: ['Datanodes'],
-  count: ['Replicas', 'Live'],
+  count: ['Replicas', 'Listed'],
   queue: ['Re-replication', 'Queue'],
 }
 

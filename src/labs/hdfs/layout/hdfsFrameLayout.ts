@@ -136,8 +136,8 @@ export function layOutHdfsFigureAtStep(
   const inFlightEnds = frame.inFlight.map((record) => findDrawnEndsOfMessage(record, clientHost))
   const isAcknowledging = hops[0]?.ack !== undefined
   const transferName = isAcknowledging ? 'acknowledgment' : TRANSFER_NAMES[hops[0]?.transfer.kind ?? 'write']
-  // Packets have numbers of their own.
-  const hopNumbers = toggles.packets ? [] : placeHopNumbers(layout, hops, messageBoxes)
+  // Packets have numbers of their own, and an acknowledgment would pass the numbers in reverse order.
+  const hopNumbers = toggles.packets || isAcknowledging ? [] : placeHopNumbers(layout, hops, messageBoxes)
   const captions = placeLineCaptions(
     layout,
     [

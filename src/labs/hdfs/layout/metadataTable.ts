@@ -63,7 +63,7 @@ export function layOutMetadataTable(
     ['file', clamp(widest(reserved.files), 40, 120) + 4],
     ['block', widest(['blk_1', reserved.blocks.at(-1) ?? '']) + 2 * padding],
     ['locations', locationCount * locationWidth + 4],
-    ['count', widest(['3 of 3']) + (isLarge ? 12 : 0)],
+    ['count', widest([area.width > 300 ? 'Replicas' : '3 of 3'])],
     ['queue', 2 * locationWidth + 2 * fontSize],
   ])
   if (!reserved.hasQueue) widths.delete('queue')

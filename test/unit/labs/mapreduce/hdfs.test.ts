@@ -443,3 +443,9 @@ test('disks fail independently, so about 63% have failed after their mean lifeti
   const { failed } = await computeDiskFailuresPageResults('days=1000')
   expect(Math.abs(Number(failed) - 632)).toBeLessThan(45)
 })
+
+test('an acknowledgment travels along hops without numbers', () => {
+  const { hops, hopNumbers } = drawingAt(silent, arrivalStep(silent, 'stored'))
+  expect(hops.map(({ ack }) => ack !== undefined)).toEqual([true, true, true])
+  expect(hopNumbers).toEqual([])
+})
