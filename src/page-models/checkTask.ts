@@ -20,6 +20,11 @@ export function checkTaskInRun(task: LectureTask, scenario: Scenario, step: numb
   const protocol = getLoadedProtocol(scenario.lab)
   const unknown = settings.find(({ name }) => valueAtResultPath(scenario.config, name.split('.')) === undefined)
   if (unknown) return `the scenario's config has no field ${JSON.stringify(unknown.name)} for the task to set`
+  for (const { name, values } of settings)
+    for (const value of values) {
+      const changed = applyTaskSolution(scenario, { config: { [name]: value } }, step, scenarioFormats)
+      if (!changed.ok) return `a value of the task's setting is invalid: ${formatErrorLines(changed.errors).join('; ')}`
+    }
   if (task.functions && !hasEditableFunctions(scenario))
     return 'the task has "functions", but these need a MapReduce job that is neither a Streaming job nor a challenge'
   const evaluate = (attempt: Scenario) => evaluateTaskInRun(goals, protocol, attempt, recordingStepLimit(protocol))

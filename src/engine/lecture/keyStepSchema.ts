@@ -124,7 +124,7 @@ const task = strictObjectSchema({
         "The actions to add. Without `at_step`, they happen one after another at the task's step.",
         limitedListSchema(v.looseObject({}), 100, 'actions'),
       ),
-      config: optionalField('The fields or paths of `config` to change.', v.looseObject({})),
+      config: optionalField('The fields or paths of `config` to change.', v.record(textSchema(80), v.unknown())),
       at: optionalField('The settings of the page.', textSchema(2_000)),
     }),
   ),

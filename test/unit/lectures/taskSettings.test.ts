@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { applyTaskSolution, withTaskSettings } from '../../../src/engine/lecture/task.ts'
 import { scenarioFormats } from '../../../src/narration/registry.ts'
+import { checkTaskInRun } from '../../../src/page-models/checkTask.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 test('a setting changes a field, or a field of the list item that its path names', () => {
@@ -28,4 +29,9 @@ test.each([
 ])('a solution that sets %s is valid: %s', (path, isValid) => {
   const solution = { config: { [path]: 8 } }
   expect(applyTaskSolution(publicScenario('mesos-two-frameworks'), solution, 0, scenarioFormats).ok).toBe(isValid)
+})
+
+test('the check of a task reports a value that its setting cannot take', () => {
+  const settings = [{ name: 'frameworks.Hadoop.wait_s', label: 'Wait', values: [1, -1] }]
+  expect(checkTaskInRun({ settings }, publicScenario('mesos-two-frameworks'), 0)).toContain('wait_s: expected')
 })
