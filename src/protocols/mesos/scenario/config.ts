@@ -149,7 +149,7 @@ const task = strictObjectSchema({
   ),
   prefers: optionalField('The agents that store the task’s input.', prefers, []),
   remote_duration_s: optionalField(
-    'Running time in seconds on an agent that does not store the task’s input. If omitted, duration_s applies everywhere.',
+    'Running time in seconds on an agent that does not store the task’s input. If omitted, duration_s applies everywhere. The global scheduler plans with duration_s only.',
     seconds(0.001),
   ),
   count: optionalField(

@@ -10,7 +10,9 @@ import { DEFAULT_AGENT_REPORT_INTERVAL_s, type MesosConfig, type MesosTaskConfig
 import { type RawScenarioObject, readObjectListField } from './roster.ts'
 import { toAgentSpecs } from './specs.ts'
 
-type TaskInFile = Partial<Pick<MesosTaskConfig, 'count' | 'duration_s'>> & Resources
+type TaskInFile = Partial<Pick<MesosTaskConfig, 'count' | 'duration_s' | 'remote_duration_s'>> & Resources
+
+const longestDurationOf = (task: TaskInFile): number => Math.max(task.duration_s ?? 0, task.remote_duration_s ?? 0)
 
 /**
  * Maximum number of agent reports in a run. Reports are most of the steps of a long run, and the page records every
@@ -72,7 +74,7 @@ function estimateWorkSeconds(tasks: readonly TaskInFile[], total: Resources): nu
       const [needed, available] = [resourceAmount(task, kind), resourceAmount(total, kind)]
       return needed === 0 ? 0 : available === 0 ? 1 : Math.min(1, needed / available)
     })
-    return (task.duration_s ?? 0) * (task.count ?? 1) * Math.max(...shares)
+    return longestDurationOf(task) * (task.count ?? 1) * Math.max(...shares)
   })
-  return maxOverItems(tasks, ({ duration_s }) => duration_s ?? 0, 0) + sumOverItems(packed, (one) => one)
+  return maxOverItems(tasks, longestDurationOf, 0) + sumOverItems(packed, (one) => one)
 }

@@ -109,6 +109,16 @@ describe('invalid Mesos scenarios are rejected', () => {
     expect(refused({ agents, report_interval_s: 40 }, [{ do: 'advance', seconds: 100_000 }])).toEqual([])
   })
 
+  test('a run that is too long only because of a remote duration', () => {
+    const tasks = [{ cpus: 1, mem_gb: 1, duration_s: 1, remote_duration_s: 100_000 }]
+    const config = {
+      agents: { count: 200, cpus: 1, mem_gb: 1 },
+      report_interval_s: 1,
+      frameworks: [{ name: 'A', tasks }],
+    }
+    expect(refused(config).map(pathOf)).toEqual(['config.report_interval_s'])
+  })
+
   test('all validation errors are reported together', () => {
     const frameworks = [{ name: 'A', tasks: [{ cpus: -1, mem_gb: 1 }] }, { name: 'S1' }]
     expect(refused({ frameworks, allocator: 'random' })).toHaveLength(3)
