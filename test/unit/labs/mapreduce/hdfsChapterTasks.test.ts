@@ -41,3 +41,9 @@ test('a write survives every offered crash, and the goal agrees with the racks i
     expect(met, node).toEqual([new Set(holders.map(({ rack }) => rack)).size === 1])
   }
 })
+
+test('the write that the crash of w4 interrupts stores blk_1 on w1 and w5', () => {
+  const { scenario, goals } = taskOf('A crash during a write')
+  const holders = play(goals, scenario).datanodes.filter(({ blocks }) => blocks.some(({ id }) => id === 'blk_1'))
+  expect(holders.map(({ name }) => name)).toEqual(['w1', 'w5'])
+})

@@ -82,7 +82,9 @@ function Cluster({ snapshot: { nodes, figure }, incidentLabel }: Props) {
     </div>
   )
   const footer = (
-    <div className={styles.caption}>Box: a CPU. Dark: time left. ✕: declined offer. {!isStudying && incidentLabel}</div>
+    <div className={styles.caption}>
+      Box: a CPU. Dark: time left. ✓ accepted, ✕ declined. {!isStudying && incidentLabel}
+    </div>
   )
   return (
     <LiveNodeRows nodes={nodes} header={header} footer={footer}>
