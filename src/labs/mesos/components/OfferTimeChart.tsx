@@ -110,10 +110,11 @@ export function OfferTimeChart({
     const bars = tasks.map(({ description: { framework, task, cpus }, invoked_us, returned_us }): TimeChartBar => {
       const { job, prefers = [] } = frameworkStateOf(frame, framework).tasks[task] ?? {}
       const label = formatMesosTaskLabel(styles.get(framework), task, job)
-      const notes =
-        job && prefers.length > 0
-          ? INPUT_NOTES[prefers.includes(name) ? 'local' : 'remote']
-          : [formatCount(cpus, 'CPU')]
+      const inputNotes = INPUT_NOTES[prefers.includes(name) ? 'local' : 'remote']
+      // The chart cuts off a running task, which would otherwise look like a fast read.
+      const runningNotes = [...inputNotes.map((note) => `${note}, not finished`), 'not finished', 'running']
+      const readerNotes = returned_us === undefined ? runningNotes : inputNotes
+      const notes = job && prefers.length > 0 ? readerNotes : [formatCount(cpus, 'CPU')]
       const labels = crowded.includes(framework) ? [] : [...notes.map((note) => `${label}: ${note}`), label]
       return {
         from_s: toSeconds(invoked_us),
@@ -147,6 +148,9 @@ export function OfferTimeChart({
         )
       })
       const duration = `${Math.round(bar.to_s - bar.from_s)} s`
+      // With delay scheduling, other tasks may run during the wait.
+      if (frameworkStateOf(frame, name).policy === 'delay')
+        return { ...bar, labels: [`Its last task waits ${duration}`, `Last task: ${duration}`, duration] }
       const declines = length > 0 ? [`Waits ${duration} and declines ${formatCount(length, 'offer')}`] : []
       return { ...bar, labels: [...declines, `Waits ${duration}`, duration] }
     }

@@ -9,7 +9,7 @@ import { LiveKernel } from '../LiveKernel.ts'
 import { LiveSystem } from '../LiveSystem.ts'
 import { type LiveScenarioDraft, parseLiveScenario, toLiveScenarioFile } from '../liveScenario.ts'
 import type { LiveNodeCondition, LiveSettings } from '../liveTopic.ts'
-import { LIVE_MESOS_WAIT_GOAL_s, type LiveMesosSetting } from '../topics/mesos.ts'
+import { LIVE_MESOS_INCIDENT_WAIT_s, type LiveMesosSetting } from '../topics/mesos.ts'
 
 export type LiveFrameworkName = 'Hadoop' | 'Spark'
 
@@ -50,8 +50,6 @@ const LARGE_JOB_s = 480
 const ALLOCATION_INTERVAL_s = 0.25
 const MAX_RECENT_OFFERS = 10
 const MAX_REBUILT_WAIT_ERROR_s = 1.5
-/** A shorter wait of a job's last task is normal even while the average wait meets its goal. */
-const MIN_INCIDENT_WAIT_s = 5 * LIVE_MESOS_WAIT_GOAL_s
 const SMALL_JOB = { tasks: 8, task_s: 20 }
 const SMALL_JOBS_PER_MINUTE = { normal: 1, burst: 8 }
 /** A framework turns new jobs away while this many CPU seconds of work are waiting, which bounds the memory. */
@@ -204,7 +202,8 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
     if (++waiting.startedCount === SMALL_JOB.tasks) this.#waitingJobs.delete(job ?? '')
     const wait_s = started_s - waiting.submitted_s
     this.measure('wait_s', wait_s)
-    if (waiting.startedCount === SMALL_JOB.tasks && wait_s > MIN_INCIDENT_WAIT_s) this.#reportLongWait(waiting, wait_s)
+    if (waiting.startedCount === SMALL_JOB.tasks && wait_s > LIVE_MESOS_INCIDENT_WAIT_s)
+      this.#reportLongWait(waiting, wait_s)
   }
 
   #measureShares(): void {

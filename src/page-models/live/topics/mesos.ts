@@ -3,14 +3,16 @@ import type { LiveTopic } from '../liveTopic.ts'
 export type LiveMesosSetting = 'load' | 'task' | 'burst'
 
 /** The goal for the mean waiting time of a small job's tasks. */
-export const LIVE_MESOS_WAIT_GOAL_s = 6
+const WAIT_GOAL_s = 6
+/** A shorter wait of a job's last task is normal even while the average wait meets its goal. */
+export const LIVE_MESOS_INCIDENT_WAIT_s = 5 * WAIT_GOAL_s
 
 export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
   id: 'mesos',
   introduction:
     'Hadoop’s large jobs fill the cluster, so Spark’s small jobs must wait. Shorten their wait, but keep the CPUs busy.',
   nodeNoun: 'agent',
-  incidentNoun: 'job blocked by Hadoop',
+  incidentNoun: `wait of over ${LIVE_MESOS_INCIDENT_WAIT_s} s`,
   speed: 20,
   sample_s: 10,
   window_s: 200,
@@ -34,11 +36,11 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
       meaning: 'in seconds',
       noun: 'the task length',
       unit: ' s',
-      stops: [15, 30, 60, 120, 240],
+      stops: [4, 8, 15, 30, 60, 120, 240],
       initial: 240,
       whenRaised: 'New tasks now hold their CPUs for a longer time',
-      whenLowered: 'New tasks now free their CPUs sooner',
-      effects: { wait: 1 },
+      whenLowered: 'New tasks now free their CPUs sooner, and each free CPU waits for an offer',
+      effects: { wait: 1, utilization: 1 },
     },
     {
       name: 'burst',
@@ -71,7 +73,7 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
       unit: ' s',
       axis: [0, 60],
       measure: (window) => window.mean('wait_s'),
-      minChange: 4,
+      minChange: 2,
       rose: 'small jobs wait longer',
       fell: 'small jobs start sooner',
     },
@@ -100,11 +102,10 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
   ],
   goals: [
     {
-      label: `Average wait ≤ ${LIVE_MESOS_WAIT_GOAL_s} s`,
-      limits: { wait: LIVE_MESOS_WAIT_GOAL_s },
+      label: `Average wait ≤ ${WAIT_GOAL_s} s`,
+      limits: { wait: WAIT_GOAL_s },
     },
     { label: 'Utilization ≥ 80%', limits: { utilization: 80 } },
-    { label: 'Task length ≥ 30 s, to limit startup costs', isMetBy: ({ task }) => task >= 30 },
   ],
   conditions: {
     down: {

@@ -26,3 +26,12 @@ test('a change of the settings drops the incident of the old settings', async ()
   changeLiveSettings(session, { task: 30 })
   expect(session.snapshot().incident).toBeUndefined()
 })
+
+test.each([
+  [4, ['met', 'missed']],
+  [15, ['met', 'met']],
+  [60, ['missed', 'met']],
+])('at full load, tasks of %i s give the measured goals %j', async (task, expected) => {
+  const { goals } = watchLive('mesos', await startLive('mesos', `task=${task}`), 12).at(-1)
+  expect(goals.map((status) => (status === 'met' ? status : 'missed'))).toEqual(expected)
+})
