@@ -62,7 +62,13 @@ function listSubtitles({
   if (!up.has(NAMENODE)) return ['has crashed']
   if (table.hiddenCount > 0) {
     const total = formatCountWithSeparators(blocks.length, 'block')
-    return [`stores only metadata; ${blocks.length - table.hiddenCount} of ${total} shown`, total]
+    const shown = blocks.length - table.hiddenCount
+    return [
+      `${total}: ${shown} shown, ${table.hiddenCount} more`,
+      `${shown} of ${total} shown`,
+      `${shown} of ${blocks.length} shown`,
+      total,
+    ]
   }
   if (toggles.daemons) return ['and jobtracker (master), on one machine', 'and jobtracker']
   const general = ['stores only metadata', 'only metadata']
