@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import { mean } from 'd3-array'
+import { mean, pairs } from 'd3-array'
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { buildHdfsViewModel } from '../../../src/labs/hdfs/model/hdfsViewModel.ts'
@@ -118,6 +118,21 @@ test('in the replay of a lost block, the sentence and the figure give the same t
     const [first, second] = silencesAt(recording.length)
     expect([atCrash, first - second]).toEqual([Number(gap_s), Number(gap_s)])
   }
+})
+
+test('with the starting settings, HDFS offers losses that the timeout caused, and keeps each for a window', async () => {
+  const incidents = watchLive('hdfs', await startLive('hdfs'), 100).map(({ incident }) => incident)
+  for (const { scenario } of incidents) expect(scenario.beats[2].claim).toMatch(/\d+ s after/)
+  const times = [...new Set(incidents.map(({ at_s }) => at_s))]
+  expect(times.length).toBeGreaterThan(1)
+  for (const [a, b] of pairs(times)) expect(b - a).toBeGreaterThanOrEqual(LIVE_TOPICS.hdfs.window_s)
+})
+
+test('HDFS marks a lost block only on datanodes that are down', async () => {
+  const conditions = watchLive('hdfs', await startLive('hdfs'), 60).flatMap(({ figure, nodes }) =>
+    figure.blocks.flatMap(({ lostOn }) => lostOn.map((name) => nodes.find(({ id }) => id === name).condition)),
+  )
+  expect(new Set(conditions)).toEqual(new Set(['down']))
 })
 
 const numbersIn = (text) => text.match(/\d+/g).map(Number)

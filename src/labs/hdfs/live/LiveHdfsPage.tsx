@@ -34,7 +34,7 @@ function Replicas() {
         [styles.replica, 'Replica of a block'],
         [styles.single, 'Last replica of a block'],
         [styles.incoming, 'Copy in progress'],
-        [styles.lost, 'Lost block: new data replaces it after 5 min'],
+        [styles.lost, 'A lost block was here'],
         [styles.failedDisk, 'Failed: disk destroyed'],
         [styles.restartingDisk, 'Restart: disk intact'],
       ]}
@@ -42,8 +42,8 @@ function Replicas() {
   )
 }
 
-function markOf({ holders, receivers, isLost }: LiveHdfsBlock, datanode: string): string | undefined {
-  if (isLost) return styles.lost
+function markOf({ holders, receivers, lostOn }: LiveHdfsBlock, datanode: string): string | undefined {
+  if (lostOn.includes(datanode)) return styles.lost
   if (holders.includes(datanode)) return holders.length === 1 ? styles.single : styles.replica
   return receivers.includes(datanode) ? styles.incoming : undefined
 }
@@ -54,10 +54,12 @@ function Datanodes({ snapshot: { nodes, figure } }: Props) {
   const unreadable = blocks.filter(
     ({ holders }) => holders.length > 0 && holders.every((holder) => restarting.includes(holder)),
   ).length
+  const lost = blocks.filter(({ isLost }) => isLost).length
   const header = (
     <p>
       <b>{blocks.length} blocks</b>
       {unreadable > 0 ? `: ${unreadable} unreadable until a restart ends` : ', one in each column'}
+      {unreadable === 0 && lost > 0 && `: ${lost} lost`}
     </p>
   )
   const footer = (

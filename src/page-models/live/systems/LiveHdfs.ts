@@ -21,6 +21,8 @@ export interface LiveHdfsBlock {
   readonly receivers: readonly string[]
   /** Whether the block was lost recently. The client then writes a new block in its place. */
   readonly isLost: boolean
+  /** The datanodes whose failures lost the block, until they return with new disks. */
+  readonly lostOn: readonly string[]
 }
 
 export interface LiveHdfsFigureState {
@@ -91,13 +93,15 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
   figure(): LiveHdfsFigureState {
     const transfers = this.#transfers()
     const holdersByFile = this.#holdersByFile()
+    const hasFailedDisk = (node: string) => this.conditionOf(node) === 'down' && !this.#restarting.has(node)
     return {
       datanodes: WORKERS,
       restarting: [...this.#restarting],
-      blocks: this.#files.map(({ name, isLost }) => ({
+      blocks: this.#files.map(({ name, isLost, failures }) => ({
         holders: holdersByFile.get(name) ?? [],
         receivers: transfers.filter(({ file }) => file === name).map(({ to }) => to),
         isLost,
+        lostOn: isLost ? failures.map(({ node }) => node).filter(hasFailedDisk) : [],
       })),
     }
   }
@@ -211,6 +215,12 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     if (this.now_s - first_s > this.settings.timeout) return
     // The replay starts with all replicas, so it cannot show a block that already lacked some.
     if (failures.length !== this.settings.replicas) return
+    // Losses come in bursts. The card keeps one of them, so that the user can read it.
+    if (this.incident && this.now_s - this.incident.at_s < liveHdfsTopic.window_s) return
+    // No timeout saves a block whose disks fail together. A long timeout causes its own losses, so show those.
+    const isSimultaneous =
+      failures.length > 1 && failures.every(({ at_s }) => at_s - first_s < HDFS_SETTINGS.heartbeat_s)
+    if (isSimultaneous && this.settings.timeout > DISK_FAILURE.maxGap_s) return
     const nodes = failures.map(({ node }) => node)
     // A spare datanode in any other rack could take a replica from the datanodes of the incident.
     const spares = withoutItems(DATANODES, nodes).filter((node) => rackOf(node) === rackOf(nodes[0] ?? node))
