@@ -48,7 +48,7 @@ export const MESOS_DESIGN_FIGURES_BY_NAME: Readonly<Record<MesosDesignFigureName
     build: ({ now_s }) => buildMultiprogrammingFigure(now_s),
   },
   scale: { title: 'Scalability', build: buildAllocationCostFigure },
-  rules: { title: 'Placement rules', setting: 'mpi', build: ({ mpi, now_s }) => buildPlacementRulesFigure(mpi, now_s) },
+  rules: { title: 'Placement rules', setting: 'mpi', build: ({ mpi }) => buildPlacementRulesFigure(mpi) },
   global: { title: 'Global scheduler', setting: 'load', build: ({ load }) => buildGlobalSchedulerFigure(load, false) },
   'global-cost': {
     title: 'Cost of a global scheduler',
@@ -72,7 +72,7 @@ export const MESOS_DESIGN_FIGURES_BY_NAME: Readonly<Record<MesosDesignFigureName
   },
   'own-rules': {
     title: 'Placement rules in Mesos',
-    build: ({ now_s }) => buildPlacementRulesFigure('supported', now_s, true),
+    build: () => buildPlacementRulesFigure('supported', true),
   },
   master: { title: 'Make the offers', setting: 'offers', build: ({ offers }) => buildManualOffersFigure(offers) },
   'task-length': {

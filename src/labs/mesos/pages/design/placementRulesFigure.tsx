@@ -17,6 +17,9 @@ import {
   PanelText,
 } from './panel.tsx'
 
+/** At this time, the tasks of the run are placed as the listed rules say. */
+const SHOWN_TIME_s = 15
+
 type Rules = ReturnType<typeof listPlacementRules>
 type Status = ReturnType<typeof getTwoFrameworkStatusAt>
 
@@ -30,12 +33,12 @@ const ROW_HEIGHT = 64
 const topOfRow = (row: number) => 46 + row * (ROW_HEIGHT + 6)
 
 /** Shows why a global scheduler grows with every framework that it supports. */
-export function buildPlacementRulesFigure(mpi: NewFrameworkStage, now_s: number, isMesos = false): MesosDesignFigure {
+export function buildPlacementRulesFigure(mpi: NewFrameworkStage, isMesos = false): MesosDesignFigure {
   const rules = listPlacementRules(mpi)
   const isStuck = mpi === 'stuck'
   const status = isStuck
     ? getStatusWithPartlyStartedMpi()
-    : getTwoFrameworkStatusAt(getTwoFrameworkRun('Pregel', 'mesos'), now_s)
+    : getTwoFrameworkStatusAt(getTwoFrameworkRun('Pregel', 'mesos'), SHOWN_TIME_s)
   return {
     sentence: isMesos ? 'In Mesos, *each framework applies its own rule*.' : SENTENCES[mpi],
     panels: [

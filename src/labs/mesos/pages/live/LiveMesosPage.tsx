@@ -23,7 +23,7 @@ const CHAPTER_TOPIC = {
 }
 
 const CONCLUSION =
-  'You met all goals. Mesos offers only free resources. Short tasks free them often, and a little spare capacity lets a small job start at once.'
+  'You met all goals. Mesos offers only free resources. Short tasks free them often, but very short tasks leave CPUs waiting for offers.'
 
 export function LiveMesosPage(props: LabPageProps) {
   const topic = useIsStudying() ? CHAPTER_TOPIC : liveMesosTopic
