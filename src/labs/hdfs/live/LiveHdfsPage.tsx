@@ -55,11 +55,14 @@ function Datanodes({ snapshot: { nodes, figure } }: Props) {
     ({ holders }) => holders.length > 0 && holders.every((holder) => restarting.includes(holder)),
   ).length
   const lost = blocks.filter(({ isLost }) => isLost).length
+  const problems = [
+    ...(lost > 0 ? [`${lost} lost`] : []),
+    ...(unreadable > 0 ? [`${unreadable} unreadable for now`] : []),
+  ]
   const header = (
     <p>
       <b>{blocks.length} blocks</b>
-      {unreadable > 0 ? `: ${unreadable} unreadable until a restart ends` : ', one in each column'}
-      {unreadable === 0 && lost > 0 && `: ${lost} lost`}
+      {problems.length > 0 ? `: ${problems.join(', ')}` : ', one in each column'}
     </p>
   )
   const footer = (

@@ -45,7 +45,7 @@ const BLOCK_mb = 64
 const HDFS_SETTINGS = { block_bytes: BLOCK_mb * 1e6, heartbeat_s: 3, costs: { net_mb_s: 32 } }
 const DISK_FAILURE = { minGap_s: 60, maxGap_s: 90, downtime_s: 150, pairProbability: 0.7 }
 const RESTART = { minGap_s: 20, maxGap_s: 30, downtime_s: 18 }
-/** A lost block stays in the figure for as long as the gauge counts it. */
+/** The column of a lost block stays empty for as long as the gauge counts it. */
 const REWRITE_DELAY_s = liveHdfsTopic.window_s
 
 /** A file of one block. */
@@ -61,6 +61,7 @@ interface StoredFile {
 export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
   readonly #kernel: LiveKernel<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceCommand>
   readonly #files: StoredFile[]
+  #keepsIncidentUntil_s = 0
   readonly #restarting = new Set<string>()
   /** The time at which each datanode recovers without the user. */
   readonly #recoveryTimes = new Map<string, number>()
@@ -115,6 +116,7 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
   }
 
   protected onSettingsChanged(): void {
+    this.#keepsIncidentUntil_s = 0
     this.#kernel.reconfigure(this.#scenario())
     // Like `hdfs dfs -setrep`. The namenode then adds or removes replicas on its own.
     Object.assign(mapReduceClusterOf(this.#kernel).namenode, { replication: this.settings.replicas })
@@ -216,7 +218,7 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     // The replay starts with all replicas, so it cannot show a block that already lacked some.
     if (failures.length !== this.settings.replicas) return
     // Losses come in bursts. The card keeps one of them, so that the user can read it.
-    if (this.incident && this.now_s - this.incident.at_s < liveHdfsTopic.window_s) return
+    if (this.now_s < this.#keepsIncidentUntil_s) return
     // No timeout saves a block whose disks fail together. A long timeout causes its own losses, so show those.
     const isSimultaneous =
       failures.length > 1 && failures.every(({ at_s }) => at_s - first_s < HDFS_SETTINGS.heartbeat_s)
@@ -239,6 +241,7 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     const bytes = BLOCK_mb * 2 ** 20
     const file = 'log.txt'
     const check = [{ path: 'blocks.0.replicas.length', equals: nodes.length }]
+    this.#keepsIncidentUntil_s = this.now_s + liveHdfsTopic.window_s
     this.incident = {
       at_s: this.now_s,
       text: `Block ${index + 1} was only on ${LIST_WITHOUT_SERIAL_COMMA.format(nodes)}, which failed before a repair.`,

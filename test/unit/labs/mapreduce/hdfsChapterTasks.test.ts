@@ -47,3 +47,12 @@ test('the write that the crash of w4 interrupts stores blk_1 on w1 and w5', () =
   const holders = play(goals, scenario).datanodes.filter(({ blocks }) => blocks.some(({ id }) => id === 'blk_1'))
   expect(holders.map(({ name }) => name)).toEqual(['w1', 'w5'])
 })
+
+test.each([
+  ['Choosing racks', 'blk_2', ['w3', 'w5', 'w6']],
+  ['A long timeout', 'blk_1', []],
+])('at the end of the stop %j, the running datanodes with %s are %j', (stopTitle, block, expected) => {
+  const { datanodes } = play([], stops.find(({ title }) => title === stopTitle).scenario)
+  const holders = datanodes.filter(({ isUp, blocks }) => isUp && blocks.some(({ id }) => id === block))
+  expect(holders.map(({ name }) => name)).toEqual(expected)
+})
