@@ -150,7 +150,7 @@ export function OfferTimeChart({
       const duration = `${Math.round(bar.to_s - bar.from_s)} s`
       // With delay scheduling, other tasks may run during the wait.
       if (frameworkStateOf(frame, name).policy === 'delay')
-        return { ...bar, labels: [`Its last task waits ${duration}`, `Last task: ${duration}`, duration] }
+        return { ...bar, labels: [`Its last task waits ${duration}`, `Waits ${duration}`, duration] }
       const declines = length > 0 ? [`Waits ${duration} and declines ${formatCount(length, 'offer')}`] : []
       return { ...bar, labels: [...declines, `Waits ${duration}`, duration] }
     }

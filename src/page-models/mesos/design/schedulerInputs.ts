@@ -16,7 +16,7 @@ export const MESOS_MASTER_SCHEDULING_INPUTS = ALL_SCHEDULING_INPUTS.filter(({ so
 export function listPlacementRules(mpi: NewFrameworkStage) {
   const established = [
     { name: 'Hadoop', rule: 'Run each task where its input is stored', isNew: false, isSupported: true },
-    { name: 'Pregel', rule: 'Run at most two tasks on one machine', isNew: false, isSupported: true },
+    { name: 'Pregel', rule: 'Spread the tasks over the machines', isNew: false, isSupported: true },
   ]
   const added = { name: 'MPI', rule: 'Start all tasks of a job at once', isNew: true, isSupported: mpi === 'supported' }
   return mpi === 'absent' ? established : [...established, added]
