@@ -105,7 +105,7 @@ it.each(CASES)('%s, seed %i, gives each usual mistake its own reason', async (ty
 })
 
 it('names the pairs of one key as the mistake if no other mistake gives that number', () => {
-  const pairs = [...'aaabb'].map((key) => [key, 1] as const)
+  const pairs = ['a', 'a', 'a', 'b', 'b'].map((key) => [key, 1] as const)
   const task = { mapOutputs: [pairs], reducers: 1, combiner: false, key: 'a' }
   const answer = { reducer: 0, values: [1, 1, 1], output: 3, pairCount: 5 }
   expect(explainWrongShufflePairCount(task, answer, 3)).toContain('only the pairs with key a')

@@ -59,8 +59,9 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const subjectClass = frameLayout?.hops.some(({ transfer }) => transfer.isAcknowledging)
     ? 'about-message'
     : 'about-key'
-  const Chart = toggles.repair ? RepairTimeChart : toggles.race && hasCompletePipeline(opened) && PipelineRaceChart
-  const diagram = size && Chart ? <Chart opened={opened} size={size} /> : cluster
+  const Chart = toggles.repair ? RepairTimeChart : PipelineRaceChart
+  const hasChart = toggles.repair || (toggles.race && hasCompletePipeline(opened))
+  const diagram = size && hasChart ? <Chart opened={opened} size={size} /> : cluster
   return (
     <StageFigure
       stage={{ ...stage, selected: chosen }}

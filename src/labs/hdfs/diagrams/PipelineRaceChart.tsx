@@ -1,3 +1,4 @@
+import type { Address } from '../../../engine/kernel/role.ts'
 import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
 import { TimeChart, type TimeChartBar } from '../../../ui/diagram/TimeChart.tsx'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
@@ -27,7 +28,13 @@ export function PipelineRaceChart({ opened, size }: { opened: MapReduceRun; size
   const [first] = arrivals
   if (first === undefined) return null
   const hop_s = (first.time_us - first.sent_us) / 1e6
-  const barOf = (from: unknown, to: unknown, to_s: number, slot: number, look: TimeChartBar['look']) => ({
+  const barOf = (
+    from: Address | undefined,
+    to: Address | null,
+    to_s: number,
+    slot: number,
+    look: TimeChartBar['look'],
+  ) => ({
     from_s: to_s - hop_s,
     to_s,
     slot,
