@@ -21,7 +21,7 @@ export const raftLegend: readonly LegendEntry[] = [
   {
     drawing: (
       <g className={styles.majority} data-kind="votes">
-        <rect x={4} y={4} width={56} height={24} rx={8} />
+        <rect x={4} y={4} width={56} height={24} rx={8} fill="var(--tint)" />
       </g>
     ),
     name: 'Majority',

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { hasLiveRaftNodeWithFrozenTimers } from '../../../protocols/raft/cluster.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, ORIGIN_POINT, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
@@ -7,6 +8,8 @@ import { getCountPosition, type RaftViewModelAndLayoutProps } from '../layout/ra
 import { isEveryServerAvailable } from '../model/majorities.ts'
 import styles from './figure.module.css'
 import { hueOfRaftTerm } from './RaftLogEntryCell.tsx'
+
+type Caption = [text: string | false | undefined, sample?: ReactNode]
 
 const SAMPLE_WIDTH = 28
 /** The width of all captions that have a sample. */
@@ -21,21 +24,29 @@ export function RaftClusterAnnotations({
 }: RaftViewModelAndLayoutProps) {
   const { lines, sides } = layOutRaftPartition(frame.networkPartition, layout)
   const { height, x } = layout
-  const hue = hueOfRaftTerm(Math.max(...servers.map(({ log }) => log.at(-1)?.term ?? 1)))
-  const swatch = { y: -8, width: 22, height: 16, rx: 4, stroke: `var(--${hue}-ink)` }
-  const hasEntry = (isCommitted: boolean) =>
-    logs && servers.some(({ s, log }) => (isCommitted ? s.commitIndex > 0 : log.length > s.commitIndex))
+  // A sample has the color of the newest entry that it explains.
+  const captionOfEntries = (text: string, isCommitted: boolean): Caption => {
+    const entries = servers.flatMap(({ s, log }) => log.filter((_, i) => i < s.commitIndex === isCommitted))
+    const hue = hueOfRaftTerm(maxOverItems(entries, ({ term }) => term, 1))
+    const sample = { y: -8, width: 22, height: 16, rx: 4, strokeDasharray: isCommitted ? undefined : '4 3' }
+    return [
+      logs && entries.length > 0 && text,
+      <rect
+        key="sample"
+        {...sample}
+        stroke={`var(--${hue}-ink)`}
+        fill={`var(--${hue}-${isCommitted ? 'ink' : 'tint'})`}
+      />,
+    ]
+  }
   const hasCount = majority && getCountPosition(majority, layout) === 'caption' && !isEveryServerAvailable(majority)
   // The captions are in order of importance, because the last ones may not fit.
-  const captions: [text: string | false | undefined, sample?: ReactNode][] = [
+  const captions: Caption[] = [
     [hasCount && `${majority.count} ${majority.noun}${majority.isReached ? ' ✓' : ''}`],
     [lines.length > 0 && 'partition', <path key="sample" className={styles.partition} d="M0 0h22" />],
     [hasLiveRaftNodeWithFrozenTimers(frame) && 'timers frozen'],
-    [hasEntry(true) && 'committed', <rect key="sample" {...swatch} fill={swatch.stroke} />],
-    [
-      hasEntry(false) && 'not known to be committed',
-      <rect key="sample" {...swatch} fill={`var(--${hue}-tint)`} strokeDasharray="4 3" />,
-    ],
+    captionOfEntries('committed', true),
+    captionOfEntries('not known to be committed', false),
   ]
   let end = x.cards
   return (

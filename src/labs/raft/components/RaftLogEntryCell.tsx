@@ -22,7 +22,7 @@ export function RaftLogEntryCell({
   const whole = formatRaftCommand(command)
   const isTall = height >= 30
   const hasCommand = width >= (isTall ? (command.do === 'noop' ? 44 : 34) : 66)
-  const size = height >= 44 && width >= 66 ? Math.min(21, width / 4.4) : 13
+  const size = height >= 44 && width >= 66 ? Math.min(19, width / 4.4) : 13
   // A low cell has its term beside its command instead of below it.
   const indent = hasCommand && !isTall ? 22 : 0
   const short =

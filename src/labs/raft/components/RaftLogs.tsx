@@ -38,7 +38,7 @@ export function RaftLogs({ model, layout, indices, majorities, toggles: { logs }
                 index === majority?.index ? styles.strong : index > model.longestLogLength ? styles.empty : undefined
               }
               x={x.logs + (i + 0.5) * cell.width - cell.gap / 2}
-              y={top - 9}
+              y={top - 10}
               textAnchor="middle"
             >
               {i === 0 && cell.width > 66 ? `Log index ${index}` : index}
@@ -57,9 +57,9 @@ export function RaftLogs({ model, layout, indices, majorities, toggles: { logs }
             className={styles.card}
             x={x.cards}
             y={-cardHeight / 2}
-            width={x.cardsEnd - x.cards}
+            width={x.logsEnd - x.cards}
             height={cardHeight}
-            rx={9}
+            rx={Math.min(14, cardHeight / 4)}
           />
           {logs && (
             <g className={styles.log} transform={`translate(0 ${cell.y})`}>
@@ -96,13 +96,13 @@ function CommitPointer({ server: { name, s, log, committedBefore }, layout: { x,
   if (column < 0 || (!hasMoved && log[s.commitIndex - 1]?.command.do === 'noop')) return null
   const text = `${name}’s commitIndex`
   const tip = x.logs + (column + 0.5) * cell.width - cell.gap / 2
-  const half = estimateTextWidth(text, 15) / 2 + 12
+  const half = estimateTextWidth(text, 14) / 2 + 10
   const center = { x: clamp(tip, x.cards + half, width - half), y: 11 }
   return (
     <g className={styles.commitPointer} data-new={hasMoved || undefined}>
       <rect {...rectCenteredAt(center, 2 * half, 22)} rx={7} />
       <path d={`M${tip - 6} 22h12l-6 7z`} />
-      <text className={styles.strong} x={center.x} y={16} fontSize={15} textAnchor="middle">
+      <text className={styles.strong} x={center.x} y={16} fontSize={14} textAnchor="middle">
         {text}
       </text>
     </g>

@@ -14,20 +14,20 @@ import { hueOfRaftTerm } from './RaftLogEntryCell.tsx'
 
 /** The height in which a count has one line each for its number, its noun, its dots and its verdict. */
 const LARGE_COUNT_HEIGHT = 116
+const REGION_RADIUS = 18
 
-/** Shades the servers or the log entries that count toward each majority, and shows the count beside them. */
-export function RaftMajorities({ model, layout, majorities, indices, toggles }: RaftViewModelAndLayoutProps) {
-  const { x, top, rowHeight, nodes, cell, cardHeight } = layout
+/** Shades the servers that count toward each majority, and shows the count in the same region. */
+export function RaftMajorities({ model, layout, majorities }: RaftViewModelAndLayoutProps) {
+  const { x, top, rowHeight, nodes, cardHeight } = layout
   const rowOf = (name: string) => (nodes.get(name) as RaftNodePositionAndSize).row
   const margin = layout.isNarrow ? 4 : 8
+  const overhang = rowHeight > 56 ? 1 : 0
+  const countMargin = LARGE_COUNT_HEIGHT / 2 + REGION_RADIUS - overhang
   // The first majority is the most important, so it is drawn on top.
   return majorities.toReversed().map((majority) => {
     // The number of available servers explains something only if a server is missing.
     if (isEveryServerAvailable(majority)) return null
     const { collector, counted, index = 0 } = majority
-    const column = toggles.logs ? indices.indexOf(index) : -1
-    const left = column < 0 ? x.cards - margin : x.logs + column * cell.width - cell.gap / 2
-    const right = column < 0 ? x.cardsEnd + margin : left + cell.width
     const rows = counted.map(rowOf)
     const kind = majority === majorities[0] ? majority.kind : 'other'
     const log = findByName(model.servers, collector)?.log ?? []
@@ -36,25 +36,30 @@ export function RaftMajorities({ model, layout, majorities, indices, toggles }: 
     const hue = term === undefined ? undefined : hueOfRaftTerm(term)
     const position = getCountPosition(majority, layout)
     const rowY = (row: number) => top + (row + 0.5) * rowHeight
-    const countX = position === 'card' ? x.roles : x.logsEnd + 24
     // In a card, the first line is the server's role.
     const roleHeight = position === 'card' ? 17 : 0
     const rowsHeight = rowHeight * model.servers.length
     // A count stays in its collector's row if it could meet another count or the line of a partition.
     const isLarge =
-      position === 'column' &&
-      majorities.length === 1 &&
-      !model.frame.networkPartition &&
-      rowsHeight > LARGE_COUNT_HEIGHT
+      position === 'column' && majorities.length === 1 && !model.frame.networkPartition && rowsHeight > 2 * countMargin
+    const countX = position === 'card' ? x.roles : x.logsEnd + (isLarge ? 36 : 18)
     const middle = rowY((Math.min(...rows, rowOf(collector)) + Math.max(...rows, rowOf(collector))) / 2)
     const countY = isLarge
-      ? clamp(middle, top + LARGE_COUNT_HEIGHT / 2, top + rowsHeight - LARGE_COUNT_HEIGHT / 2)
+      ? clamp(middle, top + countMargin, top + rowsHeight - countMargin)
       : rowY(rowOf(collector)) + roleHeight / 2
-    const bracket = rows.map((row) => {
-      const [start, end] = [rowY(row) - cardHeight / 2, rowY(row) + cardHeight / 2]
-      const opening = rows.includes(row - 1) ? `M${countX - 15} ${start}` : `M${countX - 23} ${start}h8`
-      return opening + (rows.includes(row + 1) ? `v${rowHeight}` : `V${end}h-8`)
-    })
+    // The region encloses its count. A large count has a spine, which also joins rows that are not neighbors.
+    const left = x.cards - margin
+    const regionEnd = (row: number) =>
+      position === 'column' && (isLarge || row === rowOf(collector)) ? layout.width : x.logsEnd + margin
+    const spineTop = Math.min(
+      top + Math.min(...rows) * rowHeight - overhang + REGION_RADIUS,
+      countY - LARGE_COUNT_HEIGHT / 2,
+    )
+    const spineEnd = Math.max(
+      top + (Math.max(...rows) + 1) * rowHeight + overhang - REGION_RADIUS,
+      countY + LARGE_COUNT_HEIGHT / 2,
+    )
+    const tint = hue ? `var(--${hue}-tint)` : 'var(--tint)'
     return (
       <g
         key={collector}
@@ -68,19 +73,27 @@ export function RaftMajorities({ model, layout, majorities, indices, toggles }: 
           <rect
             key={row}
             x={left}
-            y={top + row * rowHeight + 1}
-            width={right - left}
-            height={rowHeight * (rows.includes(row + 1) ? 2 : 1) - 2}
-            rx={12}
-            fill={hue && `var(--${hue}-tint)`}
+            y={top + row * rowHeight - overhang}
+            width={regionEnd(row) - left}
+            height={rowHeight * (rows.includes(row + 1) ? 2 : 1) + 2 * overhang}
+            rx={Math.min(REGION_RADIUS, rowHeight / 4)}
+            fill={tint}
           />
         ))}
-        {position === 'column' && <path className={styles.bracket} d={bracket.join('')} />}
+        {isLarge && (
+          <path
+            d={`M${x.logsEnd + margin + REGION_RADIUS} ${spineTop}H${layout.width - REGION_RADIUS}V${spineEnd}H${x.logsEnd + margin + REGION_RADIUS}z`}
+            fill={tint}
+            stroke={tint}
+            strokeWidth={2 * REGION_RADIUS}
+            strokeLinejoin="round"
+          />
+        )}
         {position !== 'caption' && (
           <g transform={`translate(${countX} ${countY})`}>
             <MajorityCount
               majority={majority}
-              width={(position === 'card' ? x.cardsEnd - 6 : layout.width) - countX}
+              width={(position === 'card' ? x.rolesEnd : layout.width - margin) - countX}
               height={isLarge ? LARGE_COUNT_HEIGHT : cardHeight - roleHeight}
             />
           </g>
@@ -103,10 +116,10 @@ export function RaftConfirmations({
   const { collector, counted, index = 0 } = majority
   const column = toggles.logs ? indices.indexOf(index) : -1
   const term = findByName(model.servers, collector)?.log[index - 1]?.term
-  const radius = clamp(Math.min(cardHeight / 6.5, column < 0 ? Infinity : cell.width / 10), 6, 11)
-  // A small cell has no space beside its text, so the mark straddles its corner.
-  const inset = column < 0 || cell.width > 96 ? radius + 3 : 3
-  const right = (column < 0 ? x.cardsEnd : x.logs + (column + 1) * cell.width - cell.gap) - inset
+  const radius = clamp(Math.min(cardHeight / 6.5, column < 0 ? Infinity : cell.width / 10), 6, 10)
+  // The mark straddles the corner of a cell, to stay clear of its text.
+  const inset = column < 0 ? radius + 3 : 4
+  const right = (column < 0 ? x.rolesEnd : x.logs + (column + 1) * cell.width - cell.gap) - inset
   // On a phone, the server's role is directly above the cell.
   const dy = column < 0 ? inset - cardHeight / 2 : cell.y + (layout.isStacked ? radius : inset) - cell.height / 2
   return counted.map((name) => (

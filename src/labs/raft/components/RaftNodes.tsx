@@ -113,7 +113,7 @@ function ServerShape({ server, layout, isChosen, timesOutNext, hasCount }: Serve
   const role = getRaftDisplayedRole(server)
   const size = radius >= 18 && name.length < 4 ? 17 : 13
   const corner = radius * 0.74
-  const textWidth = x.cardsEnd - x.roles - (layout.isNarrow ? 2 : 6)
+  const textWidth = x.rolesEnd - x.roles - (layout.isNarrow ? 2 : 6)
   const isOneLine = hasCount || isStacked || cardHeight < 34
   const term = `term ${s.currentTerm}`
   // A vote matters only until the server knows the leader.

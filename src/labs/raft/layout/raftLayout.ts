@@ -47,7 +47,7 @@ const SHORT_LOG = { slots: 3, minCellWidth: 84 }
 const MIN_CELL_WIDTH = { forCount: 40, forClients: 56 }
 
 /**
- * Gives each server one row: a lane for its messages, a card with its role, and its log. One horizontal line
+ * Gives each server one row: a lane for its messages, and a card with its role and its log. One horizontal line
  * can then mark a network partition. The clients have a column on the left, or else are above and below the lane.
  */
 export function layOutRaftStage(
@@ -70,7 +70,7 @@ export function layOutRaftStage(
   const cardHeight = Math.min(isStacked ? 104 : 80, rowHeight - (rowHeight > 56 ? (isStacked ? 8 : 11) : 4))
   const radius = isNarrow ? (isStacked ? 15 : 12) : clamp(cardHeight * 0.35, 10, 26)
   const nodeWidth = 2 * radius + (isNarrow ? 10 : 26)
-  const roleWidth = isStacked ? 0 : isNarrow ? 90 : width < 1000 ? 158 : 176
+  const roleWidth = isStacked ? 0 : isNarrow ? 90 : width < 1000 ? 152 : 166
   let free = width - laneWidth - nodeWidth - roleWidth - (isNarrow ? 6 : 16)
   const reserve = (wanted: number, minCellWidth: number) => {
     if (isNarrow || (free - wanted) / entries < minCellWidth) return 0
@@ -86,7 +86,7 @@ export function layOutRaftStage(
   const cell = {
     width: logWidth / columns,
     gap: clamp(logWidth / columns / 10, 2, 9),
-    height: isStacked ? Math.min(62, cardHeight - 26) : Math.max(15, cardHeight),
+    height: isStacked ? Math.min(62, cardHeight - 26) : Math.max(15, cardHeight - clamp((cardHeight - 34) / 2, 2, 16)),
     /** The offset of the cells from the middle of their row. */
     y: isStacked ? 8 : 0,
   }
@@ -94,7 +94,7 @@ export function layOutRaftStage(
   const cards = clientWidth + laneWidth + Math.min(free - logWidth, 110)
   const roles = cards + nodeWidth
   const logs = roles + roleWidth
-  const logsEnd = logs + columns * cell.width + 6
+  const logsEnd = logs + columns * cell.width + (isStacked ? 6 : 0)
   const nodes = new Map<Address, RaftNodePositionAndSize>(
     servers.map((name, row) => [
       name,
@@ -145,8 +145,8 @@ export function layOutRaftStage(
       roles,
       logs,
       logsEnd,
-      /** On a phone, a card contains its log. */
-      cardsEnd: isStacked ? logsEnd : logs - (isNarrow ? 4 : 14),
+      /** On a phone, the role is above the log and can be as wide. */
+      rolesEnd: isStacked ? logsEnd - 6 : logs - (isNarrow ? 4 : 8),
     },
   }
 }
