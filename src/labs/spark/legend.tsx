@@ -22,7 +22,7 @@ export const sparkLegend: readonly LegendEntry[] = [
   partitionEntry(
     'pending',
     'Pending partition',
-    'No task has computed this partition of the RDD yet. Yellow marks the RDD that the program has just defined.',
+    'No task has computed this partition of the RDD yet. Dashed pairs are still to be fetched. Yellow marks the RDD that the program has just defined.',
   ),
   partitionEntry(
     'computing',

@@ -114,9 +114,9 @@ function OpenFilesColumn({ model, layout, slot }: LineageDrawingProps & { slot: 
   const gap = x - slot.x - slot.width
   const count = `${computed} → ${formatCount(written, 'pair')}`
   // If the lines that merge the pairs are long enough, the count is a callout above them. Otherwise, it is above the files.
-  const size = Math.min(26, (gap - 44) / estimateTextWidth(count, 1))
+  const size = Math.min(20, (gap - 44) / estimateTextWidth(count, 1))
   const isCallout = layout.hasInlineOperations && layout.hasNotes && size >= 15
-  const center = { x: x - gap / 2, y: lane.top - 4 }
+  const center = { x: x - gap / 2, y: lane.top - 10 }
   const callout = rectCenteredAt(center, estimateTextWidth(count, size) + 20, size * 1.45)
   return (
     <g>
@@ -207,4 +207,24 @@ function ShuffleFile({
         )}
     </g>
   )
+}
+
+/** Draws a dashed slot for each block that a partition has yet to fetch from an open shuffle file. */
+export function SlotsOfUnfetchedBlocks({ model, arrows }: { model: LineageModel; arrows: readonly DependencyArrow[] }) {
+  return arrows.map(({ dependency, source, target, slot }, index) => {
+    if (!slot || dependency.kind !== 'shuffle' || model.partitions.has(rddBlockId(target.rdd, target.partition)))
+      return null
+    const file = model.shuffleFiles.get(shuffleFileId(dependency.shuffle, source))
+    const block = file?.status === 'stored' ? file.blocks[target.partition] : undefined
+    const text = block && formatShuffleBlock(block)
+    if (!text || estimateTextWidth(text, 14, 'code') > slot.width - 12) return null
+    return (
+      <g key={index}>
+        <rect {...slot} rx={slot.height / 2} fill="none" stroke={colorOf(target.partition)} strokeDasharray="3 3" />
+        <text className={styles.block} fontSize={14} fill={colorOf(target.partition, '-ink')} {...rectCenter(slot)}>
+          {text}
+        </text>
+      </g>
+    )
+  })
 }

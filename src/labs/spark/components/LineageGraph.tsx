@@ -10,7 +10,7 @@ import {
   describeStageProgress,
   listStageTitleAlternatives,
 } from '../model/stageHeaders.ts'
-import { DependencyArrows } from './DependencyArrows.tsx'
+import { DependencyArrows, SlotsOfUnfetchedBlocks } from './DependencyArrows.tsx'
 import styles from './lineage.module.css'
 import { RddColumn } from './RddColumn.tsx'
 
@@ -50,6 +50,7 @@ export function LineageGraph(props: LineageGraphProps) {
         ({ isFold, rddId }, index) =>
           !isFold && <RddColumn key={rddId} {...props} index={index} files={routed?.files} />,
       )}
+      {routed && <SlotsOfUnfetchedBlocks model={model} arrows={routed.arrows} />}
       <Footer {...props} boundaries={boundaries} />
     </>
   )

@@ -4,10 +4,13 @@ import { shuffleFileId } from '../../../protocols/spark/state.ts'
 import { formatSvgPoint, type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { LineageColumn } from '../model/lineageColumns.ts'
 import type { LineageModel } from '../model/lineageModel.ts'
+import { NOTE_IN_BOX_HEIGHT } from './lineageLanes.ts'
 import type { LineageLayout, PositionedRddColumnOrPlaceholder } from './lineageLayout.ts'
 
 const MIN_BLOCK_PITCH = 8
 const MAX_BLOCK_PITCH = 46
+/** The distance between the arrows that arrive from open shuffle files, which leaves space for a slot at each. */
+const FETCH_PITCH = { min: 25, max: 34 }
 /** The place of a shuffle file that does not show its records, measured from its partition. */
 const CLOSED_FILE = { gap: 6, width: 9 }
 /** In a narrower gap, the curves of a shuffle would merge into one vertical bundle, so its lines are straight. */
@@ -19,6 +22,8 @@ export interface DependencyArrow {
   readonly source: number
   readonly target: { readonly rdd: number; readonly partition: number }
   readonly path: string
+  /** The place for the fetched block inside the target partition, if the file is open and there is space. */
+  readonly slot: PixelRect | undefined
 }
 
 /** The distance between the edge of a box or of an open shuffle file and its records. */
@@ -98,12 +103,14 @@ export function layOutDependencyArrows(
     const parentCount = parentSlot.columns.find(({ rdd }) => rdd.id === dependency.parent)?.rdd.partitions ?? 0
     const sources = parentSlot.boxes.filter(({ partition }) => partition < parentCount)
     const targets = childSlot.boxes.filter(({ partition }) => partition < child.rdd.partitions)
-    sources.forEach((box, sourceIndex) => {
+    const hasPairsFor = (source: number, target: number) =>
+      dependency.kind === 'shuffle' &&
+      shuffleFiles.get(shuffleFileId(dependency.shuffle, source))?.blocks[target]?.count !== 0
+    sources.forEach((box) => {
       const { partition } = box
       const hasFile = dependency.kind === 'shuffle' && !parentSlot.isFold
       const sheet = hasFile && parentSlot.file ? { ...box, ...parentSlot.file } : undefined
-      const written = hasFile ? shuffleFiles.get(shuffleFileId(dependency.shuffle, partition))?.blocks : undefined
-      const isShown = range(child.rdd.partitions).map((i) => written?.[i]?.count !== 0)
+      const isShown = range(child.rdd.partitions).map((i) => hasPairsFor(partition, i))
       const strip = { ...box, x: box.x + box.width + CLOSED_FILE.gap, width: CLOSED_FILE.width }
       const closed = box.height / isShown.length >= MIN_BLOCK_PITCH ? isShown.map(() => true) : [true]
       const blocks = sheet ? stackBlocks(sheet, isShown) : hasFile ? stackBlocks(strip, closed) : []
@@ -123,8 +130,26 @@ export function layOutDependencyArrows(
           !(dependency.groups?.[target.partition] ?? [target.partition - dependency.offset]).includes(partition)
         )
           continue
-        const spread = dependency.kind === 'shuffle' ? (sourceIndex + 0.5) / sources.length - 0.5 : 0
-        const end = { x: target.x - 1, y: rectCenter(target).y + spread * Math.min(40, target.height - 6) }
+        // An open file has no arrow for an empty block, so the other arrows share its space.
+        const senders = sheet ? sources.filter((other) => hasPairsFor(other.partition, target.partition)) : sources
+        const spread =
+          dependency.kind === 'shuffle' && senders.includes(box)
+            ? (senders.indexOf(box) + 0.5) / senders.length - 0.5
+            : 0
+        const pitch = Math.min(FETCH_PITCH.max, (target.height - NOTE_IN_BOX_HEIGHT - 14) / senders.length)
+        const hasSlot = sheet !== undefined && pitch >= FETCH_PITCH.min
+        const offset = hasSlot
+          ? NOTE_IN_BOX_HEIGHT / 2 + spread * pitch * senders.length
+          : spread * Math.min(40, target.height - 6)
+        const end = { x: target.x - 1, y: rectCenter(target).y + offset }
+        const slot = hasSlot
+          ? {
+              x: target.x + RECORD_INSET,
+              y: end.y - pitch / 2 + 3,
+              width: target.width - 2 * RECORD_INSET,
+              height: pitch - 6,
+            }
+          : undefined
         let path: string
         if (childSlot.strip === parentSlot.strip + 1) {
           const origin = blocks[target.partition] ?? blocks[0] ?? box
@@ -138,7 +163,13 @@ export function layOutDependencyArrows(
           const lowEnd = dependency.kind === 'narrow' ? { ...end, y: target.y + target.height - 6 } : end
           path = `M${formatSvgPoint(start)}V${turn.y - 3}q0 3 3 3H${turn.x}${horizontalCurveTo(turn, lowEnd)}`
         }
-        arrows.push({ dependency, source: partition, target: { rdd: child.rdd.id, partition: target.partition }, path })
+        arrows.push({
+          dependency,
+          source: partition,
+          target: { rdd: child.rdd.id, partition: target.partition },
+          path,
+          slot,
+        })
       }
     })
   }

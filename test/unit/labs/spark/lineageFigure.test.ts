@@ -12,7 +12,7 @@ import {
 } from '../../../../src/labs/spark/model/recordText.ts'
 import { areStagesIndependent } from '../../../../src/labs/spark/model/stageHeaders.ts'
 import { loadNarratedSparkProtocol } from '../../../../src/narration/spark/protocol.ts'
-import { rectsOverlap } from '../../../../src/scene/graphics/geometry.ts'
+import { overlapArea, rectsOverlap } from '../../../../src/scene/graphics/geometry.ts'
 import { publicScenario, read, recorded } from '../../../support/scenarios.ts'
 
 const sparkProtocol = await loadNarratedSparkProtocol()
@@ -235,4 +235,19 @@ describe('the lineage graph', { tags: ['slow'] }, () => {
       { numRuns: 30 },
     )
   })
+})
+
+test('each written block has its own slot inside the partition that fetches it', () => {
+  const { at } = recordScenario(publicScenario('spark-reduce-by-key'))
+  const { model, layout, arrows } = at({ width: 1240, height: 500, clusterParts: 'none' })
+  const files = [...model.shuffleFiles.values()]
+  const slots = arrows
+    .filter(({ dependency }) => dependency.kind === 'shuffle')
+    .filter(({ source, target }) => files.find(({ task }) => task.partition === source).blocks[target.partition].count)
+    .map(({ slot, target }) => ({ slot, box: layout.slots.at(-1).boxes[target.partition] }))
+  expect(slots).toHaveLength(6)
+  for (const { slot, box } of slots) {
+    expect(overlapArea(slot, box)).toBeCloseTo(slot.width * slot.height)
+    expect(slots.filter((other) => rectsOverlap(other.slot, slot))).toHaveLength(1)
+  }
 })
