@@ -83,7 +83,6 @@ export function FingerTable({
       onKeyDown={selectByKey}
       onBlur={() => select(undefined)}
       onPointerLeave={({ pointerType }) => pointerType !== 'touch' && select(undefined)}
-      data-highlight={highlight?.tone}
       data-fingers={owner}
       data-key-object
     >

@@ -36,8 +36,7 @@ interface FingerTablePanelProps {
 
 /**
  * The finger table with its title. The footer shows a notice, the distances of the current lookup, or an explanation
- * and
- * a "Skip to the full table" button. The footer's height is the same in every step, so that the rows hold still.
+ * and a "Skip to the full table" button. The footer's height is the same in every step, so that the rows hold still.
  */
 export function FingerTablePanel({
   view,
