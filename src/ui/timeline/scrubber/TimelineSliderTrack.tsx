@@ -42,6 +42,8 @@ export function TimelineSliderTrack({ playhead, y, sizes, milestones, violations
           className={styles.dot}
           data-tense={step <= cursor ? 'past' : 'future'}
           data-step={step}
+          // A dot that nearly touches the thumb would look like a second thumb.
+          opacity={Math.abs(x - axis.x(cursor)) < 2.4 * sizes.thumb ? 0 : undefined}
           {...rectCenteredAt({ x, y }, 2 * sizes.dot)}
           rx={sizes.dot}
         />
