@@ -21,8 +21,7 @@ export function RaftMajorities({ model, layout, majorities }: RaftViewModelAndLa
   const { x, top, rowHeight, nodes, cardHeight } = layout
   const rowOf = (name: string) => (nodes.get(name) as RaftNodePositionAndSize).row
   const margin = layout.isNarrow ? 4 : 8
-  const overhang = rowHeight > 56 ? 1 : 0
-  const countMargin = LARGE_COUNT_HEIGHT / 2 + REGION_RADIUS - overhang
+  const countMargin = LARGE_COUNT_HEIGHT / 2 + REGION_RADIUS
   // The first majority is the most important, so it is drawn on top.
   return majorities.toReversed().map((majority) => {
     // The number of available servers explains something only if a server is missing.
@@ -51,12 +50,9 @@ export function RaftMajorities({ model, layout, majorities }: RaftViewModelAndLa
     const left = x.cards - margin
     const regionEnd = (row: number) =>
       position === 'column' && (isLarge || row === rowOf(collector)) ? layout.width : x.logsEnd + margin
-    const spineTop = Math.min(
-      top + Math.min(...rows) * rowHeight - overhang + REGION_RADIUS,
-      countY - LARGE_COUNT_HEIGHT / 2,
-    )
+    const spineTop = Math.min(top + Math.min(...rows) * rowHeight + REGION_RADIUS, countY - LARGE_COUNT_HEIGHT / 2)
     const spineEnd = Math.max(
-      top + (Math.max(...rows) + 1) * rowHeight + overhang - REGION_RADIUS,
+      top + (Math.max(...rows) + 1) * rowHeight - REGION_RADIUS,
       countY + LARGE_COUNT_HEIGHT / 2,
     )
     const tint = hue ? `var(--${hue}-tint)` : 'var(--tint)'
@@ -73,9 +69,9 @@ export function RaftMajorities({ model, layout, majorities }: RaftViewModelAndLa
           <rect
             key={row}
             x={left}
-            y={top + row * rowHeight - overhang}
+            y={top + row * rowHeight}
             width={regionEnd(row) - left}
-            height={rowHeight * (rows.includes(row + 1) ? 2 : 1) + 2 * overhang}
+            height={rowHeight * (rows.includes(row + 1) ? 2 : 1)}
             rx={Math.min(REGION_RADIUS, rowHeight / 4)}
             fill={tint}
           />

@@ -4,6 +4,7 @@ import type { NetworkPartition } from '../../../engine/network/partition.ts'
 import { findByName } from '../../../engine/text/collections.ts'
 import { lastLogIndex } from '../../../protocols/raft/log.ts'
 import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
+import { useSteppingMode } from '../../../store/player/player.ts'
 import { usePresenterZoom } from '../../../store/presenterZoom.ts'
 import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
@@ -65,13 +66,14 @@ function Stage({ model }: { model: RaftViewModel }) {
   const { selected, chosen, toggles } = stage
   const space = useSpaceAvailableToFigure({ ...stage, zoom: usePresenterZoom() }, SIZING)
   const extent = useRunExtent()
+  const isKeyStep = useSteppingMode() === 'keySteps'
   const layout = useMemo(() => layOutRaftStage(config, extent, space.width, space.height), [config, extent, space])
   const messages = useMemo(
     () =>
       toggles.messages
-        ? convertMessagesToScreenPixels(layOutRaftMessages(model, layout, toggles), space.zoom, space.origin)
+        ? convertMessagesToScreenPixels(layOutRaftMessages(model, layout, toggles, isKeyStep), space.zoom, space.origin)
         : [],
-    [model, layout, toggles, space],
+    [model, layout, toggles, isKeyStep, space],
   )
   const majorities = useMemo(() => (toggles.majority ? listRaftMajorities(model) : []), [model, toggles])
   // The end of the selected server's log stays visible.

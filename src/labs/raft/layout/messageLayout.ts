@@ -92,6 +92,7 @@ export function layOutRaftMessages(
   { frame }: RaftViewModel,
   layout: RaftLayout,
   { heartbeats, clients }: RaftToggles,
+  isKeyStep = false,
 ): MessageDrawingModel<RoundedPolyline>[] {
   const { lines } = layOutRaftPartition(frame.networkPartition, layout)
   const routes = visibleMessages(frame).flatMap(
@@ -105,7 +106,8 @@ export function layOutRaftMessages(
       return [
         {
           record,
-          look,
+          // The next key step is several deliveries away, so the next delivery needs no emphasis.
+          look: isKeyStep && look.tone === 'next' ? { ...look, tone: 'waiting' } : look,
           small,
           label: formatRaftMessageLabel(message),
           candidates: (isDot) => listPositions(layout, record, isPartitioned ? lines : [], isDot),

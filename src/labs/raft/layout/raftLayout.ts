@@ -67,7 +67,10 @@ export function layOutRaftStage(
   const isStacked = isNarrow && rowHeight >= 40
   const entries = Math.max(2, extent.entries)
   const laneWidth = isNarrow ? width * (isStacked ? (entries > 8 ? 0.4 : 0.47) : 0.25) : clamp(width * 0.21, 204, 250)
-  const cardHeight = Math.min(isStacked ? 104 : 80, rowHeight - (rowHeight > 56 ? (isStacked ? 8 : 11) : 4))
+  const cardHeight = Math.min(
+    isStacked ? 104 : 80,
+    rowHeight - (rowHeight > 56 ? (isStacked ? 8 : clamp(rowHeight - 60, 11, 16)) : 4),
+  )
   const radius = isNarrow ? (isStacked ? 15 : 12) : clamp(cardHeight * 0.35, 10, 26)
   const nodeWidth = 2 * radius + (isNarrow ? 10 : 26)
   const roleWidth = isStacked ? 0 : isNarrow ? 90 : width < 1000 ? 152 : 166

@@ -71,3 +71,13 @@ test.each([370, 800, 1200])('no two nodes overlap at a width of %i, for any numb
       expect(boxes.filter((a, i) => boxes.slice(i + 1).some((b) => rectsOverlap(a, b)))).toEqual([])
     }
 })
+
+test('in a key step, the next delivery looks like the other waiting messages', () => {
+  const { model } = listMajoritiesOfRun('raft-request').find(
+    ({ majority }) => majority.index === 1 && majority.isReached,
+  )
+  const layout = layOutRaftStage(model.config, { entries: 1, term: 1 }, 1300, 440)
+  const tones = (isKeyStep) => layOutRaftMessages(model, layout, { clients: true }, isKeyStep).map(({ tone }) => tone)
+  expect(tones(false).sort()).toEqual(['next', 'told', 'waiting'])
+  expect(tones(true).sort()).toEqual(['told', 'waiting', 'waiting'])
+})
