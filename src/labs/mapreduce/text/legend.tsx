@@ -16,7 +16,8 @@ export const mapReduceLegend: readonly LegendEntry[] = [
       />
     )),
     name: 'Solid, stripes, dots',
-    meaning: 'Each reducer has its own pattern and color. A pair has the color of the reducer that receives it',
+    meaning:
+      'Each reducer has its own pattern and color. A pair has the color of the reducer that receives it, unless it is marked in purple',
   },
   {
     drawing: (
