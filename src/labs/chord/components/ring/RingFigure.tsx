@@ -211,11 +211,11 @@ function Fingers({
   })
 }
 
-/** The hops of a user's request are the boldest lines. The hops of a join or a finger lookup have no number. */
+/** Past hops are lighter than the message in flight. The hops of a join or a finger lookup have no number. */
 const Route = memo(function Route({ route, zoom }: ShapeListProps<'route'>) {
   return route.map(({ name, curve, hop, isAlongRing }) => (
-    <g key={name} opacity={hop === undefined ? 0.4 : 1} data-hop={name}>
-      <HopArrow curve={curve} width={(hop === undefined ? 1.75 : 4.5) * zoom} hasHead={!isAlongRing} />
+    <g key={name} opacity={hop === undefined ? 0.4 : 0.7} data-hop={name}>
+      <HopArrow curve={curve} width={(hop === undefined ? 1.75 : 3.5) * zoom} hasHead={!isAlongRing} />
     </g>
   ))
 })
