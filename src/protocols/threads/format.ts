@@ -1,3 +1,4 @@
+import { DEFAULT_NETWORK } from '../../engine/network/network.ts'
 import { createExpectedGotError, type ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
@@ -29,6 +30,16 @@ export const threadsScenarioFormat: ScenarioParsingRules = {
   schema: scenarioSchema('threads', threadsConfigSchema, threadsActionSchema),
   mutations: distinctItems(OPTIONAL_LINES).map((line) => ({ line, canDisable: true })),
   properties: namesOfItems(threadsProperties.properties),
+  warnings: ({ network }) =>
+    network.latency_ms === DEFAULT_NETWORK.latency_ms
+      ? []
+      : [
+          {
+            code: 'ignoredField',
+            path: 'network.latency_ms',
+            text: 'The field network.latency_ms has no effect, because all threads run on one machine.',
+          },
+        ],
   check({ config, actions, network }, isValidAt) {
     if (!isObject(config) || !isValidAt(['config'])) return []
     const configErrors = validateConfig(config as unknown as ThreadsConfig)

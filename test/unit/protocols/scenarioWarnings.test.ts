@@ -153,3 +153,11 @@ describe('a name that looks like an identifier', () => {
     `)
   })
 })
+
+test('a network delay in a threads scenario changes nothing, and a warning says so', async () => {
+  const plain = JSON.parse(publicText('threads-master'))
+  const delayed = { ...plain, network: { latency_ms: 500 } }
+  expect(await warningCodes(plain)).toEqual([])
+  expect(await warningCodes(delayed)).toEqual([['ignoredField', 'network.latency_ms']])
+  expect(await run(delayed)).toEqual(await run(plain))
+})
