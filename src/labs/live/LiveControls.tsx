@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import type { LiveGoalStatus, LiveSnapshot } from '../../page-models/live/LiveSession.ts'
 import type { LiveSettings, LiveTopic } from '../../page-models/live/liveTopic.ts'
 import { LabeledCheckbox } from '../../ui/controls/LabeledCheckbox.tsx'
+import { SegmentedControl } from '../../ui/controls/SegmentedControl.tsx'
 import { LargeSlider } from '../../ui/page/LargeSlider.tsx'
 import styles from './LiveControls.module.css'
 
@@ -15,27 +16,39 @@ interface LiveSlidersProps {
 export function LiveSliders({ topic, settings, onChange }: LiveSlidersProps) {
   return (
     <div className={styles.sliders} role="group" aria-label="Settings">
-      {topic.sliders.map(({ name, label, meaning, stops, limitedBy, isSwitch }) =>
-        isSwitch ? (
-          <LabeledCheckbox
-            key={name}
-            className={styles.switch}
-            label={label}
-            checked={settings[name] === 1}
-            onChange={(isOn) => onChange(name, Number(isOn))}
-          />
-        ) : (
-          <LargeSlider
-            key={name}
-            label={label}
-            meaning={meaning}
-            stops={stops}
-            limit={limitedBy === undefined ? undefined : settings[limitedBy]}
-            value={settings[name] as number}
-            onChange={(value) => onChange(name, value)}
-          />
-        ),
-      )}
+      {topic.sliders
+        .filter(({ stops }) => stops.length > 1)
+        .map(({ name, label, meaning, stops, names, limitedBy, isSwitch }) =>
+          names ? (
+            <div key={name} className={styles.choice}>
+              {label}
+              <SegmentedControl
+                label={label}
+                options={Object.fromEntries(names.entries())}
+                value={String(settings[name])}
+                onChange={(value) => onChange(name, Number(value))}
+              />
+            </div>
+          ) : isSwitch ? (
+            <LabeledCheckbox
+              key={name}
+              className={styles.switch}
+              label={label}
+              checked={settings[name] === 1}
+              onChange={(isOn) => onChange(name, Number(isOn))}
+            />
+          ) : (
+            <LargeSlider
+              key={name}
+              label={label}
+              meaning={meaning}
+              stops={stops}
+              limit={limitedBy === undefined ? undefined : settings[limitedBy]}
+              value={settings[name] as number}
+              onChange={(value) => onChange(name, value)}
+            />
+          ),
+        )}
     </div>
   )
 }

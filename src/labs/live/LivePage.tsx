@@ -172,7 +172,7 @@ export function LivePage<State>({
         <div className={styles.panel}>
           <section className={styles.gauges} aria-label="Gauges">
             <LiveGauges topic={topic} snapshot={latest} />
-            {latest && <LiveIncidentCard topic={topic} snapshot={latest} onOpen={stepThrough} />}
+            {latest && topic.incidentNoun && <LiveIncidentCard topic={topic} snapshot={latest} onOpen={stepThrough} />}
           </section>
         </div>
       </LiveBoard>

@@ -1,4 +1,4 @@
-import { mean, median, sum } from 'd3-array'
+import { extent, mean, median, sum } from 'd3-array'
 
 /** The values that a live system measured during one sampling interval, by name. */
 export type LiveSample = ReadonlyMap<string, readonly number[]>
@@ -19,6 +19,10 @@ export class MeasurementWindow {
 
   median(name: string): number | undefined {
     return median(this.#valuesOf(name))
+  }
+
+  extent(name: string): [min: number, max: number] | [undefined, undefined] {
+    return extent(this.#valuesOf(name))
   }
 
   /** Returns the mean of values from 0 to 1 as a percentage. */

@@ -36,9 +36,10 @@ const reverse = (effects: PossibleEffects): PossibleEffects =>
   mapRecordValues(effects, (direction) => (direction === 1 ? -1 : 1))
 
 function wordSettingChange(slider: LiveSlider, from: number, to: number): ChangeWording {
-  const { label, noun, unit = '', isSwitch, effects } = slider
+  const { label, noun, unit = '', isSwitch, names, effects } = slider
   const cause =
     to > from ? { mechanism: slider.whenRaised, effects } : { mechanism: slider.whenLowered, effects: reverse(effects) }
+  if (names) return { label: String(names[to]), action: `changed ${noun} to “${names[to]}”`, ...cause }
   const position = to > from ? 'on' : 'off'
   if (isSwitch) return { label: `${label} ${position}`, action: `turned ${position} ${noun}`, ...cause }
   return {

@@ -1,6 +1,6 @@
 import type { MeasurementWindow } from './MeasurementWindow.ts'
 
-export type LiveTopicId = 'quorum' | 'chord' | 'mesos' | 'mapreduce' | 'hdfs'
+export type LiveTopicId = 'quorum' | 'chord' | 'mesos' | 'mesos-large' | 'mapreduce' | 'hdfs'
 export type LiveSettings<Name extends string = string> = Readonly<Record<Name, number>>
 export type LiveNodeCondition = 'up' | 'slow' | 'down'
 
@@ -19,7 +19,10 @@ export interface LiveSlider<Name extends string = string> {
   readonly noun: string
   /** Follows a value, including any space. */
   readonly unit?: string
+  /** A setting with only one value has no control. */
   readonly stops: readonly number[]
+  /** The names of the values 0, 1 and so on, if the setting is a choice. */
+  readonly names?: readonly string[]
   readonly initial: number
   /** An earlier setting that this setting cannot exceed. */
   readonly limitedBy?: Name
@@ -78,8 +81,8 @@ export interface LiveTopic<Name extends string = string> {
   readonly introduction: string
   /** The noun for a node, such as "replica". */
   readonly nodeNoun: string
-  /** The noun for the event that the user can step through, such as "stale read". */
-  readonly incidentNoun: string
+  /** The noun for the event that the user can step through, such as "stale read". Absent if there is none. */
+  readonly incidentNoun?: string
   readonly sliders: readonly LiveSlider<Name>[]
   readonly gauges: readonly LiveGauge[]
   readonly goals: readonly LiveGoal<Name>[]

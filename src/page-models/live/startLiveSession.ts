@@ -5,13 +5,14 @@ import type { LiveUrlState } from './liveUrlState.ts'
 import { liveChordTopic } from './topics/chord.ts'
 import { liveHdfsTopic } from './topics/hdfs.ts'
 import { liveMapReduceTopic } from './topics/mapReduce.ts'
-import { liveMesosTopic } from './topics/mesos.ts'
+import { liveMesosLargeTaskTopic, liveMesosTopic } from './topics/mesos.ts'
 import { liveQuorumTopic } from './topics/quorum.ts'
 
 export const LIVE_TOPICS: Readonly<Record<LiveTopicId, LiveTopic>> = {
   quorum: liveQuorumTopic,
   chord: liveChordTopic,
   mesos: liveMesosTopic,
+  'mesos-large': liveMesosLargeTaskTopic,
   mapreduce: liveMapReduceTopic,
   hdfs: liveHdfsTopic,
 }
@@ -23,6 +24,7 @@ const SYSTEM_LOADERS: Readonly<Record<LiveTopicId, () => Promise<LiveSystemClass
   quorum: async () => (await import('./systems/LiveQuorum.ts')).LiveQuorum,
   chord: async () => (await import('./systems/LiveChord.ts')).LiveChord,
   mesos: async () => (await import('./systems/LiveMesos.ts')).LiveMesos,
+  'mesos-large': () => SYSTEM_LOADERS.mesos(),
   mapreduce: async () => (await import('./systems/LiveMapReduce.ts')).LiveMapReduce,
   hdfs: async () => (await import('./systems/LiveHdfs.ts')).LiveHdfs,
 }

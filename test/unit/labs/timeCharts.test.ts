@@ -109,7 +109,8 @@ test('a framework’s tasks run from the moment at which it accepts its offer', 
   const [offers, tasks] = rowsOf(
     OfferTimeChart({ opened: openedAt(recordedMesos(mesosScenario({ frameworks }))), size }),
   )
-  expect(looksOf(tasks)).toEqual(['planned', 'data'])
+  expect(looksOf(tasks)).toEqual(['plain', 'data'])
+  expect(tasks.bars[0].labels[0]).toBe('Decides for 3 s')
   expect(tasks.bars[1].from_s).toBeCloseTo(offers.bars[0].to_s, 1)
 })
 

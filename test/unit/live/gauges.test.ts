@@ -75,7 +75,7 @@ test('an overloaded Mesos cluster has equal dominant shares (Ghodsi et al. 2011,
   const session = await startLive('mesos', 'burst=1&task=15')
   session.advance(600)
   const { series } = session.snapshot()
-  // With h Hadoop tasks (1 CPU, 1 GB) and s Spark tasks (1 CPU, 3 GB), h / 24 = 3s / 48 and h + s = 24 give 60% each.
+  // With h Hadoop tasks (1 CPU, 1 GB) and s Pregel tasks (1 CPU, 3 GB), h / 24 = 3s / 48 and h + s = 24 give 60% each.
   expect(relativeError(mean(series.hadoopShare), 60)).toBeLessThan(0.08)
-  expect(relativeError(mean(series.sparkShare), 60)).toBeLessThan(0.08)
+  expect(relativeError(mean(series.pregelShare), 60)).toBeLessThan(0.08)
 })

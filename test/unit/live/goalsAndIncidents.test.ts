@@ -13,6 +13,7 @@ const SOLUTIONS = {
   quorum: { w: 2, r: 4 },
   chord: { churn: 30, period: 5, fingers: 4 },
   mesos: { load: 75, task: 30 },
+  'mesos-large': { rule: 1, minimum: 3, task: 15 },
   mapreduce: { workers: 10, backups: 1 },
   hdfs: { replicas: 3, timeout: 24 },
 }
@@ -57,6 +58,10 @@ test.each([
   ['hdfs', 'replicas=2&timeout=3'],
   ['hdfs', 'replicas=2&timeout=6'],
   ['mesos', 'load=50'],
+  ['mesos-large', 'rule=0&minimum=3&task=15'],
+  ['mesos-large', 'rule=2&minimum=3&task=15'],
+  ['mesos-large', 'rule=1&minimum=1&task=15'],
+  ['mesos-large', 'rule=1&minimum=3&task=120'],
   ['mapreduce', 'backups=1'],
   ['mapreduce', 'workers=12&backups=1'],
 ])('%s: the obvious settings %s miss a goal', async (id, url) => {
@@ -83,9 +88,9 @@ test('in Mesos, the wait grows with the load and with the task length', async ()
 test('the Mesos figure has the dominant shares of the tasks that it draws', async () => {
   const { tasks, dominantShares } = (await startLive('mesos', 'task=30&burst=1')).snapshot().figure
   const countOf = (name) => tasks.filter(({ framework }) => framework === name).length
-  expect(countOf('Spark')).toBeGreaterThan(0)
+  expect(countOf('Pregel')).toBeGreaterThan(0)
   expect(dominantShares.Hadoop).toBeCloseTo(countOf('Hadoop') / 24)
-  expect(dominantShares.Spark).toBeCloseTo((3 * countOf('Spark')) / 48)
+  expect(dominantShares.Pregel).toBeCloseTo((3 * countOf('Pregel')) / 48)
 })
 
 test('the run of a slow job names the straggler', async () => {
@@ -158,7 +163,7 @@ const INCIDENTS = {
   mesos: [
     '',
     (text, { tasks }) => {
-      const starts = tasks.filter(({ framework }) => framework === 'Spark').map(({ started_us }) => started_us / 1e6)
+      const starts = tasks.filter(({ framework }) => framework === 'Pregel').map(({ started_us }) => started_us / 1e6)
       // The job arrives after 1 s, and the run's offers take up to one allocation interval.
       expect(Math.abs(Math.max(...starts) - 1 - numbersIn(text)[0])).toBeLessThan(2.5)
     },

@@ -1,5 +1,6 @@
 import { flushSync } from 'react-dom'
 import type { FrameworkTask } from '../../../protocols/mesos/state.ts'
+import { useLectureTask } from '../../../store/presentedStop.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ResourceCells } from '../components/ResourceCells.tsx'
 import { type ResourceCellScale, widthOfResourceCells } from '../layout/resourceCells.ts'
@@ -47,6 +48,8 @@ export function DraggableWaitingTasks({
   ...appearance
 }: WaitingTaskTrayProps) {
   const { places, held } = draft
+  // In a lecture's task, the student must find the placement.
+  const isTask = useLectureTask() !== undefined
   const placed = Object.keys(places).length
   const shown = answer.waiting.slice(0, MAX_TASKS + placed)
   const more = answer.waiting.length - shown.length
@@ -59,9 +62,11 @@ export function DraggableWaitingTasks({
       <div className={styles.trayHead}>
         <h2>Your tasks</h2>
         <p>Drag a task onto an agent, or click one, then the other.</p>
-        <Button weight="quiet" disabled={!canPlaceMore} onClick={onPlaceRemaining}>
-          Place automatically
-        </Button>
+        {!isTask && (
+          <Button weight="quiet" disabled={!canPlaceMore} onClick={onPlaceRemaining}>
+            Place automatically
+          </Button>
+        )}
       </div>
       <ul className={styles.tasks}>
         {shown.map(([name, task]) => (

@@ -30,7 +30,9 @@ export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: A
       <MesosLabel
         x={x + titleWidth}
         y={titleY}
-        text={[isDown ? 'Crashed' : formatResourcesInWords(total)]}
+        text={
+          isDown ? ['Crashed'] : [...(status === 'joining' ? ['not registered'] : []), formatResourcesInWords(total)]
+        }
         width={width - titleWidth - fileWidth}
         size={size > 14 ? 14 : 13}
         weight={isDown ? 620 : 450}

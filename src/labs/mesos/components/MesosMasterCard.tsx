@@ -150,8 +150,8 @@ const TicketRow = memo(function TicketRow({
   const hasUnits = width > 95 && textHeight + 2 * UNIT_LABEL.height + 22 <= box.height
   const [unitWidth, minPitch] = hasUnits ? [UNIT_LABEL.width, UNIT_LABEL.height] : [0, 9]
   const cellsWidth = width + 3 - unitWidth
-  const shared = fitResourceCells(capacities, cellsWidth, minPitch, box.height > 140 ? 28 : box.height > 120 ? 22 : 12)
-  const ownPitch = Math.max(shared.pitch, Math.min(22, (box.height - textHeight - 22) / shared.rows.length))
+  const shared = fitResourceCells(capacities, cellsWidth, minPitch, box.height > 120 ? 18 : 12)
+  const ownPitch = Math.max(shared.pitch, Math.min(20, (box.height - textHeight - 22) / shared.rows.length))
   const own = fitResourceCells([sumResources(cells.map(({ amount }) => amount))], cellsWidth, minPitch, ownPitch)
   const scale = isOnlySubject || (isHighlighted && box.width <= 200) ? own : shared
   const cellsHeight =
@@ -186,6 +186,7 @@ const TicketRow = memo(function TicketRow({
       />
       {hasUnits &&
         cellsHeight > 0 &&
+        cells.some(({ amount }) => amount.cpus + amount.mem_gb > 0) &&
         scale.rows.map(({ kind }, i) => (
           <MesosLabel
             key={kind}

@@ -154,12 +154,25 @@ export function OfferTimeChart({
       const declines = length > 0 ? [`Waits ${duration} and declines ${formatCount(length, 'offer')}`] : []
       return { ...bar, labels: [...declines, `Waits ${duration}`, duration] }
     }
+    const decisions = offerBars.filter((bar, i) => offers[i]?.description.framework === name && isLong(bar))
+    // A framework that holds an offer is not waiting for resources.
+    const splitAtDecisions = (wait: TimeChartBar): TimeChartBar[] => {
+      const held = decisions.find(({ from_s, to_s }) => from_s < wait.to_s && to_s > wait.from_s)
+      if (!held) return [withDuration(wait)].filter((bar) => name === watchedFramework || isLong(bar))
+      const [from_s, to_s] = [Math.max(wait.from_s, held.from_s), Math.min(wait.to_s, held.to_s)]
+      const duration = `${Math.round(to_s - from_s)} s`
+      const labels =
+        held.look === 'failed' || held.to_s === now_s
+          ? [`No answer for ${duration}`, 'No answer']
+          : [`Decides for ${duration}`, 'Decides']
+      return [
+        ...[{ ...wait, to_s: from_s }].filter(isLong).map(withDuration),
+        { from_s, to_s, look: 'plain', labels },
+        ...[{ ...wait, from_s: to_s }].filter(isLong).flatMap(splitAtDecisions),
+      ]
+    }
     const bars = barsOf(name).flatMap((bar) =>
-      bar.look === 'planned'
-        ? [withDuration(bar)].filter((wait) => name === watchedFramework || isLong(wait))
-        : hasAgentRows
-          ? []
-          : [bar],
+      bar.look === 'planned' ? splitAtDecisions(bar) : hasAgentRows ? [] : [bar],
     )
     return { node: name, titles: [name], look: 'data' as const, colors: colorsOf(name), bars }
   })

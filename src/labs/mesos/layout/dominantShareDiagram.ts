@@ -60,7 +60,7 @@ export interface ShareDiagramBar {
   readonly free: readonly [from: number, to: number]
 }
 
-/** A framework's queue or bracket. `side` is 1 if the row lies below the bar that it belongs to, and -1 if above. */
+/** A framework's card or bracket. `side` is 1 if the row lies below the bar that it belongs to, and -1 if above. */
 export interface ShareDiagramRow {
   readonly framework: FrameworkInShareDiagram
   readonly box: PixelRect
@@ -74,9 +74,10 @@ export interface DominantShareDiagramLayout {
   /** False if the master picks frameworks by their priority. */
   readonly ranksByShare: boolean
   readonly bars: readonly ShareDiagramBar[]
+  /** The frameworks' cards, which list the waiting tasks. */
   readonly queues: readonly ShareDiagramRow[]
   readonly brackets: readonly ShareDiagramRow[]
-  /** The rows that show what would fit into an equal part of the cluster. They take the place of the brackets. */
+  /** The cards that show what would fit into an equal part of the cluster, in place of the waiting tasks. */
   readonly partitions: readonly ShareDiagramRow[]
   /** The click targets of the agent and of the master, which are the captions of the first bar and of the brackets. */
   readonly captions: Readonly<Record<'agent' | 'master', PixelRect>>
@@ -85,7 +86,8 @@ export interface DominantShareDiagramLayout {
 }
 
 /** The minimum and maximum height of each kind of row. */
-const ROW_HEIGHTS = { queue: [26, 80], bar: [28, 92], bracket: [34, 86] } as const
+const ROW_HEIGHTS = { queue: [60, 100], arrow: [4, 44], bar: [28, 92], bracket: [30, 86] } as const
+const MIN_CARD_WIDTH = 64
 
 /** Returns the diagram of the resources that the master has allocated, or undefined if it does not fit. */
 export function layOutDominantShareDiagram(
@@ -107,8 +109,8 @@ export function layOutDominantShareDiagram(
       ...diagram,
       measure: measures[master.allocator] ?? diagram.measure,
       ranksByShare: master.allocator !== 'priority',
-      brackets: toggles.shares && !toggles.partitions ? diagram.brackets : [],
-      partitions: toggles.partitions ? diagram.brackets : [],
+      brackets: toggles.shares ? diagram.brackets : [],
+      partitions: toggles.partitions ? diagram.queues : [],
     }
   )
 }
@@ -125,9 +127,10 @@ export function layOutShareRows(
 ): DominantShareDiagramLayout | undefined {
   const kinds = nonzeroResourceKinds(total)
   const frameworks = sort(unsorted, ({ kind }) => kinds.indexOf(kind))
-  const { queue, bar, bracket } = ROW_HEIGHTS
-  const heightAt = (end: 0 | 1) => kinds.length * bar[end] + frameworks.length * (queue[end] + bracket[end])
-  if (heightAt(0) > area.height || kinds.length === 0 || frameworks.length < 2) return undefined
+  const { queue, arrow, bar, bracket } = ROW_HEIGHTS
+  const heightAt = (end: 0 | 1) => queue[end] + arrow[end] + kinds.length * bar[end] + frameworks.length * bracket[end]
+  const isTooSmall = heightAt(0) > area.height || frameworks.length * MIN_CARD_WIDTH > area.width
+  if (isTooSmall || kinds.length === 0 || frameworks.length < 2) return undefined
   const growth = Math.min(1, (area.height - heightAt(0)) / (heightAt(1) - heightAt(0)))
   const gutter = area.width < 600 ? 68 : 124
   let y = area.y + Math.max(0, area.height - heightAt(1)) / 2
@@ -139,9 +142,19 @@ export function layOutShareRows(
   const rowsFor = (list: typeof frameworks, heights: readonly [number, number], side: 1 | -1) =>
     list.map((framework) => ({ framework, box: nextBox(heights), side }))
 
-  // The queues are above and below the bars. The brackets are between the bars, where they are close to each other.
-  const half = Math.floor(frameworks.length / 2)
-  const queues = rowsFor(frameworks.slice(0, half), queue, -1)
+  // The cards are side by side, because a name above or below one bar looks like the owner of that bar.
+  const cards = { ...nextBox(queue), ...(area.width < 600 && { x: area.x, width: area.width }) }
+  const gap = area.width < 600 ? 6 : 20
+  const pitch = (cards.width + gap - 4) / frameworks.length
+  const queues = frameworks.map(
+    (framework, i): ShareDiagramRow => ({
+      framework,
+      box: { ...cards, x: cards.x + 2 + i * pitch, width: pitch - gap },
+      side: -1,
+    }),
+  )
+  nextBox(arrow)
+  // The brackets are between the bars, where they are close to each other.
   const brackets: ShareDiagramRow[] = []
   const bars = kinds.map((kind) => {
     const own = filterByKind(frameworks, kind)
@@ -151,7 +164,6 @@ export function layOutShareRows(
     if (!isLast) brackets.push(...rowsFor(own, bracket, 1))
     return fillBar(kind, resourceAmount(total, kind), { ...box, y: box.y + 2, height: box.height - 4 }, frameworks)
   })
-  queues.push(...rowsFor(frameworks.slice(half), queue, 1))
   const bracketsTop = (brackets[0] as ShareDiagramRow).box.y
   const bracketsBottom = bars.find(({ box }) => box.y > bracketsTop)?.box.y ?? bracketsTop
   const column = { x: area.x - 4, width: gutter + 2 }

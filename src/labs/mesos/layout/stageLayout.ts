@@ -103,10 +103,10 @@ export function layOutMesosStage(
   const y = area.y + top + (isWide ? (area.height - top - height) / 2 : 0)
 
   const frameworkWidth = clamp(0.16 * width, 164, 220)
-  const right = x + width - (isWide ? frameworkWidth + clamp(0.25 * width - 150, 116, 180) : 0)
-  const masterWidth = isWide ? clamp(0.44 * width - 229, 168, 304) : clamp(0.3 * width, 132, 254)
+  const right = x + width - (isWide ? frameworkWidth + clamp(0.25 * width - 150, 116, 160) : 0)
+  const masterWidth = isWide ? clamp(0.44 * width - 229, 168, 280) : clamp(0.3 * width, 132, 254)
 
-  const taskLane = width < 560 ? 26 : clamp(0.22 * width - 84, 120, 176)
+  const taskLane = width < 560 ? 26 : clamp(0.3 * width - 170, 120, 220)
 
   const kindCount = nonzeroResourceKinds(sumResources(agents.map(({ total }) => total))).length
   const hasRows = height / agents.length >= CARD_HEIGHTS.title + kindCount * CARD_HEIGHTS.labeledRow + 10

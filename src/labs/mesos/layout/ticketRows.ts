@@ -39,7 +39,7 @@ export interface OfferTicketRow {
 const MIN_OFFER_ROW_HEIGHT = 70
 
 const INACTIVE_AGENT_LABELS: Partial<Record<AgentTrackedByMaster['state'], string>> = {
-  recovering: 'unknown',
+  recovering: 'no report yet',
   lost: 'marked dead',
   removed: 'removed',
 }

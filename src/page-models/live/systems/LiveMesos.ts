@@ -2,6 +2,7 @@ import { range, sum } from 'd3-array'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { ScenarioRun } from '../../../engine/run/run.ts'
 import { createArray, filterRecord } from '../../../engine/text/collections.ts'
+import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import type { MesosCommand, MesosMessage, MesosTimer } from '../../../protocols/mesos/messages.ts'
 import { mesosProtocol } from '../../../protocols/mesos/protocol.ts'
 import type { AgentState, FrameworkState, MesosNodeState, MesosTaskAttempt } from '../../../protocols/mesos/state.ts'
@@ -11,8 +12,9 @@ import { type LiveScenarioDraft, parseLiveScenario, toLiveScenarioFile } from '.
 import type { LiveNodeCondition, LiveSettings } from '../liveTopic.ts'
 import { LIVE_MESOS_INCIDENT_WAIT_s, type LiveMesosSetting } from '../topics/mesos.ts'
 
-export type LiveFrameworkName = 'Hadoop' | 'Spark'
+export type LiveFrameworkName = 'Hadoop' | 'Pregel'
 
+/** A task on one CPU. A task with several CPUs has one entry for each. */
 export interface LiveMesosTask {
   readonly framework: LiveFrameworkName
   readonly agent: string
@@ -32,8 +34,9 @@ export interface LiveMesosFigureState {
   readonly offers: readonly AnsweredOffer[]
   readonly now_s: number
   readonly cpusPerAgent: number
+  readonly taskSizes: typeof TASK_SIZES
   readonly tasks: readonly LiveMesosTask[]
-  /** The agents with too little free memory for a task of Spark. */
+  /** The agents with too little free memory for a task of Pregel. */
   readonly shortOfMemory: readonly string[]
   readonly dominantShares: Readonly<Record<LiveFrameworkName, number>>
   readonly waitingTasks: Readonly<Record<LiveFrameworkName, number>>
@@ -42,9 +45,12 @@ export interface LiveMesosFigureState {
 const AGENTS = createArray(6, (i) => `S${i + 1}`)
 const AGENT_SIZE = { cpus: 4, mem_gb: 8 }
 const CPU_COUNT = AGENTS.length * AGENT_SIZE.cpus
-/** Hadoop's dominant resource is CPU, and Spark's is memory. */
-const TASK_SIZES = { Hadoop: { cpus: 1, mem_gb: 1 }, Spark: { cpus: 1, mem_gb: 3 } }
-const FRAMEWORKS = ['Hadoop', 'Spark'] as const
+/** Hadoop's dominant resource is CPU, and Pregel's is memory. */
+const TASK_SIZES = { Hadoop: { cpus: 1, mem_gb: 1 }, Pregel: { cpus: 1, mem_gb: 3 } }
+const LARGE_TASK_SIZES = { ...TASK_SIZES, Pregel: { cpus: 3, mem_gb: 4 } }
+/** With large tasks, a job of Pregel could take an offer of every agent. */
+const LARGE_TASK_JOB = { tasks: AGENTS.length, task_s: 30, every_s: 120 }
+const FRAMEWORKS = ['Hadoop', 'Pregel'] as const
 /** A large job is this many CPU seconds of work, whatever the length of its tasks. */
 const LARGE_JOB_s = 480
 const ALLOCATION_INTERVAL_s = 0.25
@@ -53,7 +59,7 @@ const MAX_REBUILT_WAIT_ERROR_s = 1.5
 const SMALL_JOB = { tasks: 8, task_s: 20 }
 const SMALL_JOBS_PER_MINUTE = { normal: 1, burst: 8 }
 /** A framework turns new jobs away while this many CPU seconds of work are waiting, which bounds the memory. */
-const MAX_BACKLOG_s = { Hadoop: 2 * LARGE_JOB_s, Spark: 3 * SMALL_JOB.tasks * SMALL_JOB.task_s }
+const MAX_BACKLOG_s = { Hadoop: 2 * LARGE_JOB_s, Pregel: 3 * SMALL_JOB.tasks * SMALL_JOB.task_s }
 
 interface WaitingJob {
   readonly submitted_s: number
@@ -67,15 +73,19 @@ interface WaitingJob {
 /** Two frameworks that share a cluster through DRF. A small job's wait is the mean wait of its tasks. */
 export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState> {
   readonly #kernel: LiveKernel<MesosNodeState, MesosMessage, MesosTimer, MesosCommand>
-  readonly #running = new Map<OperationId, LiveMesosTask>()
+  readonly #running = new Map<OperationId, readonly LiveMesosTask[]>()
+  readonly #sizes: typeof TASK_SIZES
   readonly #waitingJobs = new Map<string, WaitingJob>()
   readonly #openOffers = new Map<OperationId, LiveFrameworkName>()
   #offers: readonly AnsweredOffer[] = []
   #jobCount = 0
+  #lastJob_s = 0
 
   constructor(settings: LiveSettings<LiveMesosSetting>, seed: number) {
     super(settings, seed)
-    const frameworks = FRAMEWORKS.map((name) => ({ name, tasksPerOffer: 1, refuse_s: 1 }))
+    this.#sizes = settings.large ? LARGE_TASK_SIZES : TASK_SIZES
+    // With one task per offer, a minimum offer size would leave the rest of each offer idle.
+    const frameworks = FRAMEWORKS.map((name) => ({ name, refuse_s: 1, ...(!settings.large && { tasksPerOffer: 1 }) }))
     const config = { agents: { count: AGENTS.length, ...AGENT_SIZE }, frameworks, report_interval_s: 3 }
     this.#kernel = new LiveKernel(
       mesosProtocol,
@@ -87,14 +97,22 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
       },
     )
     this.#kernel.start()
-    this.atRate(
-      () => (CPU_COUNT * this.settings.load) / 100 / LARGE_JOB_s,
-      () => this.#submitLargeJob(),
-    )
-    this.atRate(
-      () => SMALL_JOBS_PER_MINUTE[this.settings.burst ? 'burst' : 'normal'] / 60,
-      () => this.#submitSmallJob(),
-    )
+    this.onSettingsChanged()
+    if (settings.large)
+      this.repeat(
+        () => 1,
+        () => this.#supplyLargeTaskWorkload(),
+      )
+    else {
+      this.atRate(
+        () => (CPU_COUNT * this.settings.load) / 100 / LARGE_JOB_s,
+        () => this.#submitLargeJob(),
+      )
+      this.atRate(
+        () => SMALL_JOBS_PER_MINUTE[this.settings.burst ? 'burst' : 'normal'] / 60,
+        () => this.#submitSmallJob(),
+      )
+    }
     this.repeat(
       () => 1,
       () => this.#measureShares(),
@@ -106,17 +124,20 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
   }
 
   figure(): LiveMesosFigureState {
-    const tasks = [...this.#running.values()]
+    const tasks = this.#busyCpus()
     const usedMemory = (name: string) =>
-      sum(tasks, ({ agent, framework }) => (agent === name ? TASK_SIZES[framework].mem_gb : 0))
+      sum(tasks, ({ agent, framework }) =>
+        agent === name ? this.#sizes[framework].mem_gb / this.#sizes[framework].cpus : 0,
+      )
     return {
       now_s: this.now_s,
       offers: this.#offers,
       cpusPerAgent: AGENT_SIZE.cpus,
+      taskSizes: this.#sizes,
       tasks,
-      shortOfMemory: AGENTS.filter((name) => usedMemory(name) + TASK_SIZES.Spark.mem_gb > AGENT_SIZE.mem_gb),
-      dominantShares: { Hadoop: this.#dominantShareOf('Hadoop'), Spark: this.#dominantShareOf('Spark') },
-      waitingTasks: { Hadoop: this.#framework('Hadoop').queue.length, Spark: this.#framework('Spark').queue.length },
+      shortOfMemory: AGENTS.filter((name) => usedMemory(name) + this.#sizes.Pregel.mem_gb > AGENT_SIZE.mem_gb),
+      dominantShares: { Hadoop: this.#dominantShareOf('Hadoop'), Pregel: this.#dominantShareOf('Pregel') },
+      waitingTasks: { Hadoop: this.#framework('Hadoop').queue.length, Pregel: this.#framework('Pregel').queue.length },
     }
   }
 
@@ -131,30 +152,54 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
   /** The next job reads the settings when it arrives. An earlier incident says nothing about the new settings. */
   protected onSettingsChanged(): void {
     this.incident = undefined
+    if (!this.settings.large) return
+    // The protocol has no command for these settings, because a real master must restart to change them.
+    const master = leadingMasterState(this.#kernel)
+    const { rule, minimum } = this.settings
+    master.allocator = rule === 1 ? 'drf' : 'priority'
+    master.order = rule === 2 ? FRAMEWORKS.toReversed() : [...FRAMEWORKS]
+    master.minOfferCpus = minimum
   }
 
   protected onConditionChanged(node: string, before: LiveNodeCondition): void {
     const action = this.crashOrRecovery(node, before)
     if (action !== undefined) this.#kernel.perform({ do: action, node })
-    for (const [id, { agent }] of this.#running) if (action === 'crash' && agent === node) this.#running.delete(id)
+    for (const [id, [task]] of this.#running) if (action === 'crash' && task?.agent === node) this.#running.delete(id)
+  }
+
+  #busyCpus(): LiveMesosTask[] {
+    return [...this.#running.values()].flat()
   }
 
   #framework(name: LiveFrameworkName): FrameworkState {
     return this.#kernel.state(name) as FrameworkState
   }
 
-  /** Returns false if the framework turns the job away. Each task's length varies by up to 5%. */
-  #submit(framework: LiveFrameworkName, job: string, taskCount: number, task_s: number): boolean {
+  /** Returns false if the framework turns the job away. Each task's length varies by up to the fraction `spread`. */
+  #submit(framework: LiveFrameworkName, job: string, taskCount: number, task_s: number, spread = 0.05): boolean {
     const { queue, tasks } = this.#framework(framework)
     if (sum(queue, (name) => tasks[name]?.duration_us) / 1e6 >= MAX_BACKLOG_s[framework]) return false
     const specs = createArray(taskCount, (i) => ({
       name: `${job}.${i + 1}`,
       job,
-      ...TASK_SIZES[framework],
-      duration_us: Math.round(task_s * this.randomBetween(0.95e6, 1.05e6)),
+      ...this.#sizes[framework],
+      duration_us: Math.round(task_s * this.randomBetween(1e6 - spread * 1e6, 1e6 + spread * 1e6)),
       prefers: [],
     }))
     return this.#kernel.execute({ do: 'command', node: framework, command: { do: 'submit', tasks: specs } })
+  }
+
+  /** Hadoop always has waiting tasks. They differ in length, so an agent's CPUs rarely become free together. */
+  #supplyLargeTaskWorkload(): void {
+    if (this.#framework('Hadoop').queue.length < CPU_COUNT / 2)
+      this.#submit('Hadoop', `large ${++this.#jobCount}`, AGENT_SIZE.cpus, this.settings.task, 0.6)
+    const { tasks, task_s, every_s } = LARGE_TASK_JOB
+    const isWaiting = this.#framework('Pregel').queue.length > 0
+    this.measure('oldestWait_s', isWaiting ? this.now_s - this.#lastJob_s : 0)
+    this.measure('hadoopCpus', this.#busyCpus().filter(({ framework }) => framework === 'Hadoop').length)
+    if (isWaiting || this.now_s < this.#lastJob_s + every_s) return
+    this.#lastJob_s = this.now_s
+    this.#submit('Pregel', `small ${++this.#jobCount}`, tasks, task_s)
   }
 
   #submitLargeJob(): void {
@@ -163,10 +208,10 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
 
   #submitSmallJob(): void {
     const job = `small ${++this.#jobCount}`
-    const running = [...this.#running.values()]
+    const running = this.#busyCpus()
     const isFirstInLine =
-      this.#framework('Spark').queue.length === 0 && running.every(({ framework }) => framework === 'Hadoop')
-    if (this.#submit('Spark', job, SMALL_JOB.tasks, SMALL_JOB.task_s))
+      this.#framework('Pregel').queue.length === 0 && running.every(({ framework }) => framework === 'Hadoop')
+    if (this.#submit('Pregel', job, SMALL_JOB.tasks, SMALL_JOB.task_s))
       this.#waitingJobs.set(job, {
         submitted_s: this.now_s,
         agents: this.#liveAgents(),
@@ -193,10 +238,16 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
     if (of !== 'task') return
     const { job, duration_us } = this.#framework(framework).tasks[task] ?? {}
     const started_s = this.#kernel.now_us / 1e6
-    const used = [...this.#running.values()].filter((other) => other.agent === agent).map(({ cpu }) => cpu)
-    const cpu = createArray(used.length + 1, (i) => i).find((i) => !used.includes(i)) as number
+    const used = this.#busyCpus()
+      .filter((other) => other.agent === agent)
+      .map(({ cpu }) => cpu)
+    const { cpus } = this.#sizes[framework]
+    const free = range(used.length + cpus).filter((i) => !used.includes(i))
     const ends_s = started_s + ((duration_us ?? 0) / 1e6) * this.slowdownOf(agent)
-    this.#running.set(id, { framework, agent, cpu, started_s, ends_s })
+    this.#running.set(
+      id,
+      free.slice(0, cpus).map((cpu) => ({ framework, agent, cpu, started_s, ends_s })),
+    )
     const waiting = this.#waitingJobs.get(job ?? '')
     if (waiting === undefined) return
     if (++waiting.startedCount === SMALL_JOB.tasks) this.#waitingJobs.delete(job ?? '')
@@ -208,14 +259,14 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
 
   #measureShares(): void {
     const agentCount = Math.max(1, this.#liveAgents().length)
-    this.measure('utilization', this.#running.size / (agentCount * AGENT_SIZE.cpus))
+    this.measure('utilization', this.#busyCpus().length / (agentCount * AGENT_SIZE.cpus))
     for (const name of FRAMEWORKS) this.measure(name, this.#dominantShareOf(name))
   }
 
   #dominantShareOf(name: LiveFrameworkName): number {
-    const { cpus, mem_gb } = TASK_SIZES[name]
+    const { cpus, mem_gb } = this.#sizes[name]
     const shareOfAgent = Math.max(cpus / AGENT_SIZE.cpus, mem_gb / AGENT_SIZE.mem_gb)
-    const agents = sum(this.#running.values(), ({ framework }) => (framework === name ? shareOfAgent : 0))
+    const agents = sum(this.#busyCpus(), ({ framework }) => (framework === name ? shareOfAgent / cpus : 0))
     return agents / Math.max(1, this.#liveAgents().length)
   }
 
@@ -257,10 +308,10 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
         agents: agents.map((name) => ({ name, ...AGENT_SIZE })),
         frameworks: [
           { name: 'Hadoop', tasks: remaining.map((duration_s) => ({ ...TASK_SIZES.Hadoop, duration_s })) },
-          { name: 'Spark' },
+          { name: 'Pregel' },
         ],
       },
-      actions: [{ do: 'submit', at_ms: 1000, framework: 'Spark', task: { ...job, ...TASK_SIZES.Spark } }],
+      actions: [{ do: 'submit', at_ms: 1000, framework: 'Pregel', task: { ...job, ...TASK_SIZES.Pregel } }],
     }
     // The rebuilt cluster lacks Hadoop's waiting tasks, so its wait can be shorter.
     if (Math.abs(measureWaitOfSmallJob(draft) - wait_s) > MAX_REBUILT_WAIT_ERROR_s) return
@@ -274,16 +325,16 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
         until_ms: 1000 * Math.ceil(wait_s + 4),
         beats: [
           {
-            at: 'submit @Spark',
+            at: 'submit @Pregel',
             label: 'Job arrives',
-            claim: `Spark submits *${job.count} tasks of ${TASK_SIZES.Spark.cpus} CPU and ${TASK_SIZES.Spark.mem_gb} GB each*. Hadoop already uses ${remaining.filter((duration_s) => duration_s >= 1).length} of the ${remaining.length} CPUs. This replay leaves out Hadoop’s waiting tasks${omitted}.`,
+            claim: `Pregel submits *${job.count} tasks of ${TASK_SIZES.Pregel.cpus} CPU and ${TASK_SIZES.Pregel.mem_gb} GB each*. Hadoop already uses ${remaining.filter((duration_s) => duration_s >= 1).length} of the ${remaining.length} CPUs. This replay leaves out Hadoop’s waiting tasks${omitted}.`,
             show,
-            check: [{ path: 'event.node', equals: 'Spark' }],
+            check: [{ path: 'event.node', equals: 'Pregel' }],
           },
           {
-            at: 'accept Spark>master',
+            at: 'accept Pregel>master',
             label: 'First launch',
-            claim: `Mesos does not stop running tasks. Spark can *launch a task* only on an agent that has a CPU and ${TASK_SIZES.Spark.mem_gb} GB free.`,
+            claim: `Mesos does not stop running tasks. Pregel can *launch a task* only on an agent that has a CPU and ${TASK_SIZES.Pregel.mem_gb} GB free.`,
             show,
             check: [{ path: 'event.node', equals: 'master' }],
           },
@@ -292,7 +343,7 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
             label: 'Outcome',
             claim: `The last task of the small job *waited about ${Math.round(wait_s)} s*, although it runs for only ${job.duration_s} s.`,
             notes:
-              'Spark had to wait for running tasks to end. If Hadoop’s tasks are shorter, they free their resources sooner.',
+              'Pregel had to wait for running tasks to end. If Hadoop’s tasks are shorter, they free their resources sooner.',
             show,
             check: [{ path: 'tasks.length', equals: remaining.length + job.count }],
           },
@@ -305,7 +356,7 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
 function measureWaitOfSmallJob(draft: LiveScenarioDraft): number {
   const run = new ScenarioRun(mesosProtocol, parseLiveScenario(mesosProtocol, draft))
   const hasStartedAll = () => {
-    const { queue, tasks } = run.kernel.state('Spark') as FrameworkState
+    const { queue, tasks } = run.kernel.state('Pregel') as FrameworkState
     return queue.length === 0 && Object.keys(tasks).length > 0
   }
   while (!hasStartedAll() && run.step());

@@ -1,16 +1,41 @@
-import type { LiveTopic } from '../liveTopic.ts'
+import type { LiveGauge, LiveSlider, LiveTopic } from '../liveTopic.ts'
 
-export type LiveMesosSetting = 'load' | 'task' | 'burst'
+export type LiveMesosSetting = 'load' | 'task' | 'burst' | 'large' | 'rule' | 'minimum'
 
 /** The goal for the mean waiting time of a small job's tasks. */
 const WAIT_GOAL_s = 6
 /** A shorter wait of a job's last task is normal even while the average wait meets its goal. */
 export const LIVE_MESOS_INCIDENT_WAIT_s = 5 * WAIT_GOAL_s
 
+const TASK_LENGTH: LiveSlider<LiveMesosSetting> = {
+  name: 'task',
+  label: 'Hadoop’s task length',
+  meaning: 'in seconds',
+  noun: 'the task length',
+  unit: ' s',
+  stops: [4, 8, 15, 30, 60, 120, 240],
+  initial: 240,
+  whenRaised: 'New tasks now hold their CPUs for a longer time',
+  whenLowered: 'New tasks now free their CPUs sooner, and each free CPU waits for an offer',
+  effects: { wait: 1, utilization: 1 },
+}
+
+const UTILIZATION: LiveGauge = {
+  name: 'utilization',
+  label: 'Average utilization',
+  unit: '%',
+  axis: [0, 100],
+  isHigherBetter: true,
+  measure: (window) => window.percent('utilization'),
+  minChange: 8,
+  rose: 'the average utilization is higher',
+  fell: 'the average utilization is lower',
+}
+
 export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
   id: 'mesos',
   introduction:
-    'Hadoop’s large jobs fill the cluster, so Spark’s small jobs must wait. Shorten their wait, but keep the CPUs busy.',
+    'Hadoop’s large jobs fill the cluster, so Pregel’s small jobs must wait. Shorten their wait, but keep the CPUs busy.',
   nodeNoun: 'agent',
   incidentNoun: `wait of over ${LIVE_MESOS_INCIDENT_WAIT_s} s`,
   speed: 20,
@@ -30,46 +55,25 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
       whenLowered: 'Its jobs now arrive less often',
       effects: { utilization: 1, wait: 1 },
     },
-    {
-      name: 'task',
-      label: 'Hadoop’s task length',
-      meaning: 'in seconds',
-      noun: 'the task length',
-      unit: ' s',
-      stops: [4, 8, 15, 30, 60, 120, 240],
-      initial: 240,
-      whenRaised: 'New tasks now hold their CPUs for a longer time',
-      whenLowered: 'New tasks now free their CPUs sooner, and each free CPU waits for an offer',
-      effects: { wait: 1, utilization: 1 },
-    },
+    TASK_LENGTH,
     {
       name: 'burst',
-      label: 'Burst of Spark jobs',
+      label: 'Burst of Pregel jobs',
       meaning: 'more than the cluster can run',
-      noun: 'the burst of Spark jobs',
+      noun: 'the burst of Pregel jobs',
       stops: [0, 1],
       initial: 0,
       isSwitch: true,
       whenRaised: 'DRF offers each free CPU to the framework with the lower share',
-      whenLowered: 'Spark submits one job per minute again',
-      effects: { sparkShare: 1, hadoopShare: -1 },
+      whenLowered: 'Pregel submits one job per minute again',
+      effects: { pregelShare: 1, hadoopShare: -1 },
     },
   ],
   gauges: [
-    {
-      name: 'utilization',
-      label: 'Average utilization',
-      unit: '%',
-      axis: [0, 100],
-      isHigherBetter: true,
-      measure: (window) => window.percent('utilization'),
-      minChange: 8,
-      rose: 'the average utilization is higher',
-      fell: 'the average utilization is lower',
-    },
+    UTILIZATION,
     {
       name: 'wait',
-      label: 'Spark’s average wait',
+      label: 'Pregel’s average wait',
       unit: ' s',
       axis: [0, 60],
       measure: (window) => window.mean('wait_s'),
@@ -89,15 +93,15 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
       fell: 'Hadoop’s average share is smaller',
     },
     {
-      name: 'sparkShare',
-      label: 'Spark’s share',
+      name: 'pregelShare',
+      label: 'Pregel’s share',
       unit: '% of memory',
       axis: [0, 100],
       isHigherBetter: true,
-      measure: (window) => window.percent('Spark'),
+      measure: (window) => window.percent('Pregel'),
       minChange: 8,
-      rose: 'Spark’s share is larger',
-      fell: 'Spark’s share is smaller',
+      rose: 'Pregel’s share is larger',
+      fell: 'Pregel’s share is smaller',
     },
   ],
   goals: [
@@ -120,3 +124,79 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
     },
   },
 }
+
+const LARGE_TASK_GOALS = { wait_s: 45, hadoopCpus: 4 }
+
+/** The end of the chapter. Pregel's tasks starve for three reasons, and each setting removes one of them. */
+export const liveMesosLargeTaskTopic: LiveTopic<LiveMesosSetting> = {
+  id: 'mesos-large',
+  introduction: 'Pregel’s tasks need 3 CPUs on one agent, and they starve. Let them start, but keep Hadoop running.',
+  nodeNoun: 'agent',
+  speed: 30,
+  sample_s: 10,
+  window_s: 120,
+  hold_s: 120,
+  sliders: [
+    // This setting selects the workload, in the URL and in the system.
+    { ...TASK_LENGTH, name: 'large', stops: [1], initial: 1 },
+    {
+      name: 'rule',
+      label: 'Allocation rule',
+      meaning: 'which framework gets the next offer',
+      noun: 'the rule',
+      stops: [0, 1, 2],
+      names: ['Hadoop first', 'DRF', 'Pregel first'],
+      initial: 0,
+      whenRaised: 'Pregel now gets the first offer more often',
+      whenLowered: 'Hadoop now gets the first offer more often',
+      effects: { wait: -1, hadoopCpus: -1 },
+    },
+    {
+      name: 'minimum',
+      label: 'Minimum offer size',
+      meaning: 'in CPUs',
+      noun: 'the minimum offer size',
+      stops: [1, 2, 3, 4],
+      initial: 1,
+      whenRaised: 'The master now saves up more CPUs on an agent before it offers them',
+      whenLowered: 'The master now offers smaller gaps',
+      effects: { wait: -1, utilization: -1, hadoopCpus: -1 },
+    },
+    { ...TASK_LENGTH, stops: [15, 30, 60, 120], initial: 120 },
+  ],
+  gauges: [
+    {
+      name: 'wait',
+      label: 'Pregel’s longest wait',
+      unit: ' s',
+      axis: [0, 100],
+      measure: (window) => window.extent('oldestWait_s')[1],
+      minChange: 10,
+      rose: 'Pregel waits longer',
+      fell: 'Pregel’s tasks start sooner',
+    },
+    {
+      name: 'hadoopCpus',
+      label: 'Hadoop’s minimum',
+      unit: ' CPUs',
+      axis: [0, 24],
+      isHigherBetter: true,
+      measure: (window) => window.extent('hadoopCpus')[0],
+      minChange: 3,
+      rose: 'Hadoop keeps more CPUs',
+      fell: 'Hadoop keeps fewer CPUs',
+    },
+    UTILIZATION,
+  ],
+  goals: [
+    { label: `Pregel waits ≤ ${LARGE_TASK_GOALS.wait_s} s`, limits: { wait: LARGE_TASK_GOALS.wait_s } },
+    {
+      label: `Hadoop keeps ≥ ${LARGE_TASK_GOALS.hadoopCpus} CPUs`,
+      limits: { hadoopCpus: LARGE_TASK_GOALS.hadoopCpus },
+    },
+  ],
+  conditions: liveMesosTopic.conditions,
+}
+
+export const pickLiveMesosTopic = (urlState: string): LiveTopic<LiveMesosSetting> =>
+  urlState.split('&').includes('large=1') ? liveMesosLargeTaskTopic : liveMesosTopic

@@ -1,27 +1,75 @@
-import { dominantShare } from '../../../protocols/mesos/allocator/modules.ts'
+import { cross, least, range } from 'd3-array'
+import { createRecord } from '../../../engine/text/collections.ts'
+import { getOrCompute } from '../../../protocols/collections.ts'
+import { ALLOCATION_MODULES, dominantShare } from '../../../protocols/mesos/allocator/modules.ts'
+import { EXAMPLE_ALLOCATION_RULES, EXAMPLE_TASK_LIMITS, type ExampleAllocationRule } from './urlState.ts'
 
 export const MANUAL_OFFER_CLUSTER = { cpus: 12, mem_gb: 24 }
+type TaskSize = typeof MANUAL_OFFER_CLUSTER
+type TaskSizes = readonly [hadoop: TaskSize, pregel: TaskSize]
+const KINDS = ['cpus', 'mem_gb'] as const
 /** The sizes are chosen so that taking turns or comparing only CPUs differs from DRF. */
-const FRAMEWORKS = [
-  { name: 'Hadoop', task: { cpus: 4, mem_gb: 2 } },
-  { name: 'Pregel', task: { cpus: 1, mem_gb: 3 } },
+const MANUAL_OFFER_SIZES: TaskSizes = [
+  { cpus: 4, mem_gb: 2 },
+  { cpus: 1, mem_gb: 3 },
 ]
+
+const createFrameworks = (sizes: TaskSizes) =>
+  sizes.map((task, i) => ({ name: i ? 'Pregel' : 'Hadoop', task, held: { cpus: 0, mem_gb: 0 }, share: 0, fits: true }))
+
+export type FrameworkWithOneTaskSize = ReturnType<typeof createFrameworks>[number]
+
+function launchTask(served: FrameworkWithOneTaskSize, frameworks: readonly FrameworkWithOneTaskSize[]): void {
+  for (const kind of KINDS) served.held[kind] += served.task[kind]
+  served.share = dominantShare(served.held, MANUAL_OFFER_CLUSTER).dominant
+  for (const one of frameworks)
+    one.fits = KINDS.every(
+      (kind) => frameworks.reduce((used, { held }) => used + held[kind], one.task[kind]) <= MANUAL_OFFER_CLUSTER[kind],
+    )
+}
 
 /** Replays the user's offers, given as the frameworks' initials. Each offer starts one task if the task fits. */
 export function replayManualOffers(initials: string) {
-  const free = { ...MANUAL_OFFER_CLUSTER }
-  const frameworks = FRAMEWORKS.map((one) => ({ ...one, held: { cpus: 0, mem_gb: 0 }, share: 0, fits: true }))
+  const frameworks = createFrameworks(MANUAL_OFFER_SIZES)
   let wronglyServed: string | null = null
   for (const initial of initials) {
     const served = frameworks.find(({ name, fits }) => fits && name[0] === initial)
     if (!served) continue
     if (frameworks.some(({ share, fits }) => fits && share < served.share)) wronglyServed ??= served.name
-    for (const kind of ['cpus', 'mem_gb'] as const) {
-      served.held[kind] += served.task[kind]
-      free[kind] -= served.task[kind]
-    }
-    served.share = dominantShare(served.held, MANUAL_OFFER_CLUSTER).dominant
-    for (const one of frameworks) one.fits = one.task.cpus <= free.cpus && one.task.mem_gb <= free.mem_gb
+    launchTask(served, frameworks)
   }
   return { frameworks, wronglyServed, isFull: !frameworks.some(({ fits }) => fits) }
+}
+
+/** Starts one task per offer until no task fits. `loser` runs fewer tasks than would fit into half of the cluster. */
+export function fillClusterByRule(rule: ExampleAllocationRule, sizes: TaskSizes) {
+  const frameworks = createFrameworks(sizes)
+  const countTasks = ({ held, task }: FrameworkWithOneTaskSize) => held.cpus / task.cpus
+  const sortKey = (one: FrameworkWithOneTaskSize) =>
+    rule === 'turns' ? countTasks(one) : ALLOCATION_MODULES[rule].sortKey(one.held, 1, 0, MANUAL_OFFER_CLUSTER)
+  // As in the master, a tie goes to the framework that has had fewer offers.
+  const pick = () =>
+    least(
+      frameworks.filter(({ fits }) => fits),
+      (a, b) => sortKey(a) - sortKey(b) || countTasks(a) - countTasks(b),
+    )
+  for (let served = pick(); served; served = pick()) launchTask(served, frameworks)
+  const loser = frameworks.find(({ held, task }) =>
+    KINDS.every((kind) => held[kind] + task[kind] <= MANUAL_OFFER_CLUSTER[kind] / 2),
+  )
+  return { frameworks, loser: loser?.name ?? null, isUnfair: loser !== undefined }
+}
+
+const ALL_SIZES = cross(range(EXAMPLE_TASK_LIMITS.cpus), range(EXAMPLE_TASK_LIMITS.mem_gb), (cpus, mem_gb) => ({
+  cpus: cpus + 1,
+  mem_gb: mem_gb + 1,
+}))
+const lossCounts = new Map<ExampleAllocationRule, number>()
+
+/** Tries every pair of task sizes that the user can choose, and counts the pairs for which each rule has a loser. */
+export function countLossesOfEachRule() {
+  const pairs = cross(ALL_SIZES, ALL_SIZES)
+  const countLosses = (rule: ExampleAllocationRule) =>
+    getOrCompute(lossCounts, rule, () => pairs.filter((sizes) => fillClusterByRule(rule, sizes).loser).length)
+  return { pairs: pairs.length, ...createRecord(EXAMPLE_ALLOCATION_RULES, countLosses) }
 }

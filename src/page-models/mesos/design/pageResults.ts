@@ -6,10 +6,11 @@ import { getSchedulerWorkloadByName } from '../../../experiments/mesos/scheduler
 import { getSchedulerRunResult } from '../schedulers/runs.ts'
 import { countFrameworkComparisonsPerRound } from './allocationCost.ts'
 import { EXAMPLE_HADOOP_JOBS, placeExampleJobs } from './frameworkModel.ts'
-import { replayManualOffers } from './manualOffers.ts'
+import { countLossesOfEachRule, fillClusterByRule, replayManualOffers } from './manualOffers.ts'
 import {
   getPartitionsAt,
-  getStatusWithPartlyStartedMpi,
+  getStatusAtNewRule,
+  getStatusBeforeOffer,
   getTwoFrameworkRun,
   getTwoFrameworkStatusAt,
 } from './partitionModel.ts'
@@ -19,7 +20,8 @@ import { getRunWithOfferTimeout, getRunWithTaskLength } from './waitingRuns.ts'
 
 /** Returns the results that the chosen figure of the page “The design of Mesos” shows. */
 export async function computeMesosDesignPageResults(urlState: string): Promise<RunResultSnapshot> {
-  const { figure, now_s, load, mpi, offers, length_s, timeout_s } = mesosDesignUrlCodec.read(urlState)
+  const { figure, now_s, load, mpi, newcomer, offers, length_s, timeout_s, rule, hadoop, pregel } =
+    mesosDesignUrlCodec.read(urlState)
   const partition = (...args: Parameters<typeof getTwoFrameworkRun>) => {
     const run = getTwoFrameworkRun(...args)
     const { makespan_s, utilization } = run
@@ -52,14 +54,18 @@ export async function computeMesosDesignPageResults(urlState: string): Promise<R
       return { costs: countFrameworkComparisonsPerRound() }
     case 'master':
       return replayManualOffers(offers)
+    case 'fairness':
+      return { rule, ...fillClusterByRule(rule, [hadoop, pregel]), losses: countLossesOfEachRule() }
+    case 'cycle':
+      return getStatusBeforeOffer()
     case 'task-length':
       return getRunWithTaskLength(length_s).results
     case 'timeout':
       return getRunWithOfferTimeout(timeout_s).results
     case 'own-rules':
-      return { rules: listPlacementRules('supported') }
+      return { rules: listPlacementRules('supported', newcomer) }
     case 'rules':
-      return { rules: listPlacementRules(mpi), ...(mpi === 'stuck' && getStatusWithPartlyStartedMpi()) }
+      return { rules: listPlacementRules(mpi, newcomer), ...(mpi === 'stuck' && getStatusAtNewRule(mpi, newcomer)) }
     case 'global':
     case 'global-cost':
       return { inputs: { ...inputs, fromFrameworks: inputs.global - inputs.master }, global: schedule('global') }

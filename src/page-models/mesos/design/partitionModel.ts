@@ -1,4 +1,4 @@
-import { max, sum } from 'd3-array'
+import { least, max, sum } from 'd3-array'
 import { ScenarioRun } from '../../../engine/run/run.ts'
 import { createRecord } from '../../../engine/text/collections.ts'
 import { createMesosExperimentScenario } from '../../../experiments/mesos/runCluster.ts'
@@ -7,6 +7,7 @@ import { getOrCompute } from '../../../protocols/collections.ts'
 import { jobOfTask } from '../../../protocols/mesos/framework/placement.ts'
 import { getMesosOperationsAbout } from '../../../protocols/mesos/result.ts'
 import { frameworkStateOf } from '../../../protocols/mesos/world.ts'
+import type { FrameworkWithNewRule, NewFrameworkStage } from './urlState.ts'
 
 const PARTITIONED_NODES = ['S1', 'S2', 'S3', 'S4']
 /** Every task needs one CPU, so this is also the number of tasks that a node can run at once. */
@@ -51,17 +52,33 @@ export function getTwoFrameworkRun(second: SecondFramework, scheduler: 'static' 
   return getOrCompute(runCache, key, () => simulate(second, scheduler))
 }
 
-/** Returns the cluster after some of Hadoop's tasks have ended, if MPI's tasks start whenever a CPU is free. */
-export function getStatusWithPartlyStartedMpi() {
-  const run = getOrCompute(runCache, 'partly started', () =>
-    simulateJobs(['Hadoop', 'Pregel', 'MPI'], 'mesos', [
-      { framework: 'Hadoop', at_s: 0, size: { count: 4, duration_s: 10 } },
+/**
+ * Returns the cluster in the figure of the placement rules. In the stage `stuck`, 4 CPUs have become free, and the
+ * newcomer's tasks start whenever a CPU is free.
+ */
+export function getStatusAtNewRule(stage: NewFrameworkStage, newcomer: FrameworkWithNewRule) {
+  const isMpi = newcomer === 'MPI'
+  const run = getOrCompute(runCache, `new rule of ${newcomer}`, () =>
+    simulateJobs(isMpi ? ['Hadoop', 'Pregel', 'MPI'] : ['Hadoop', 'Pregel'], 'mesos', [
+      { framework: 'Hadoop', at_s: 0, size: { count: 4, duration_s: isMpi ? 10 : 30 } },
       { framework: 'Hadoop', at_s: 0, size: { count: 8, duration_s: 30 } },
-      { framework: 'Pregel', at_s: 0, size: SMALL_JOBS.Pregel },
-      { framework: 'MPI', at_s: 5, size: { count: 6, duration_s: 30 } },
+      { framework: 'Pregel', at_s: 0, size: { count: 4, duration_s: isMpi ? 30 : 10 } },
+      { framework: newcomer, at_s: 5, size: { count: 6, duration_s: 30 } },
     ]),
   )
-  return getTwoFrameworkStatusAt(run, 15)
+  return getTwoFrameworkStatusAt(run, stage === 'stuck' ? 15 : 2)
+}
+
+/** Returns a shared cluster with free CPUs, and the framework with the lower share, which gets the next offer. */
+export function getStatusBeforeOffer() {
+  const run = getOrCompute(runCache, 'before offer', () =>
+    simulateJobs(['Hadoop', 'Pregel'], 'mesos', [
+      { framework: 'Hadoop', at_s: 0, size: { count: 8, duration_s: 30 } },
+      { framework: 'Pregel', at_s: 0, size: SMALL_JOBS.Pregel },
+    ]),
+  )
+  const status = getTwoFrameworkStatusAt(run, 2)
+  return { ...status, next: least(run.frameworks, (name) => status.running[name]) }
 }
 
 function simulate(second: SecondFramework, scheduler: 'static' | 'mesos'): TwoFrameworkRun {

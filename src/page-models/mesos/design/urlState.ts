@@ -21,12 +21,40 @@ const MESOS_DESIGN_FIGURES = [
   'master',
   'task-length',
   'timeout',
+  'fairness',
+  'cycle',
 ] as const
 export type MesosDesignFigureName = (typeof MESOS_DESIGN_FIGURES)[number]
 
 /** The stages in which a third framework joins a cluster that has a global scheduler. */
 const NEW_FRAMEWORK_STAGES = ['absent', 'arrived', 'stuck', 'supported'] as const
 export type NewFrameworkStage = (typeof NEW_FRAMEWORK_STAGES)[number]
+
+const NEWCOMERS = ['MPI', 'Pregel'] as const
+export type FrameworkWithNewRule = (typeof NEWCOMERS)[number]
+
+export const EXAMPLE_ALLOCATION_RULES = ['turns', 'sum', 'drf'] as const
+export type ExampleAllocationRule = (typeof EXAMPLE_ALLOCATION_RULES)[number]
+/** The largest task that the user can choose. */
+export const EXAMPLE_TASK_LIMITS = { cpus: 3, mem_gb: 6 }
+type TaskSize = typeof EXAMPLE_TASK_LIMITS
+
+/** A field of only one figure. The URLs of the other figures leave it out, because it has its default there. */
+const optionalChoiceField = <Value extends string>(values: readonly Value[], initial: Value) => ({
+  ...urlChoiceField(values, initial),
+  format: (value: Value) => (value === initial ? undefined : value),
+})
+
+/** The CPUs and gigabytes of a task, such as `1x5`. */
+const taskSizeField = (initial: TaskSize) => ({
+  default: initial,
+  parse(text: string) {
+    const [cpus = Infinity, mem_gb = Infinity] = /^[1-9]x[1-9]$/.test(text) ? text.split('x').map(Number) : []
+    return cpus <= EXAMPLE_TASK_LIMITS.cpus && mem_gb <= EXAMPLE_TASK_LIMITS.mem_gb ? { cpus, mem_gb } : undefined
+  },
+  format: ({ cpus, mem_gb }: TaskSize) =>
+    cpus === initial.cpus && mem_gb === initial.mem_gb ? undefined : `${cpus}x${mem_gb}`,
+})
 
 /** The latest time that the user can choose, in seconds. All runs with a time slider have ended by then. */
 export const MESOS_DESIGN_TIME_SLIDER_MAX_s = 90
@@ -51,10 +79,15 @@ export interface MesosDesignUrlState {
   readonly load: SchedulerWorkloadName
   /** The stage of MPI in the figure of the placement rules. */
   readonly mpi: NewFrameworkStage
+  /** The framework that goes through these stages. */
+  readonly newcomer: FrameworkWithNewRule
   /** The initials of the frameworks to which the user has made offers. */
   readonly offers: string
   readonly length_s: number
   readonly timeout_s: number
+  readonly rule: ExampleAllocationRule
+  readonly hadoop: TaskSize
+  readonly pregel: TaskSize
 }
 
 export const mesosDesignUrlCodec = createUrlCodecFromFields<MesosDesignUrlState>({
@@ -65,11 +98,8 @@ export const mesosDesignUrlCodec = createUrlCodecFromFields<MesosDesignUrlState>
     parse: (text) => (/^\d+$/.test(text) && Number(text) <= MESOS_DESIGN_TIME_SLIDER_MAX_s ? Number(text) : undefined),
   },
   load: urlChoiceField(SCHEDULER_WORKLOAD_NAMES, 'bursts'),
-  // Only one figure uses this field, so the URLs of the others leave it out.
-  mpi: {
-    ...urlChoiceField(NEW_FRAMEWORK_STAGES, 'absent'),
-    format: (stage) => (stage === 'absent' ? undefined : stage),
-  },
+  mpi: optionalChoiceField(NEW_FRAMEWORK_STAGES, 'absent'),
+  newcomer: optionalChoiceField(NEWCOMERS, 'MPI'),
   offers: {
     default: '',
     parse: (text) => (/^[HP]{0,12}$/.test(text) ? text : undefined),
@@ -77,4 +107,7 @@ export const mesosDesignUrlCodec = createUrlCodecFromFields<MesosDesignUrlState>
   },
   length_s: durationField('length', MESOS_DESIGN_DURATION_RANGES.length_s),
   timeout_s: durationField('timeout', MESOS_DESIGN_DURATION_RANGES.timeout_s),
+  rule: optionalChoiceField(EXAMPLE_ALLOCATION_RULES, 'turns'),
+  hadoop: taskSizeField({ cpus: 1, mem_gb: 1 }),
+  pregel: taskSizeField({ cpus: 1, mem_gb: 5 }),
 })

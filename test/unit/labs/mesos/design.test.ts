@@ -150,3 +150,30 @@ test('without code for its rule, MPI holds CPUs while some of its tasks wait', a
   const results = await computeMesosDesignPageResults('figure=rules&mpi=stuck')
   expect(results).toMatchObject({ running: { MPI: 4 }, waiting: { MPI: 2 }, idle: 0 })
 })
+
+test('Pregel can be the framework with the new rule, and then no third framework appears', async () => {
+  const results = await computeMesosDesignPageResults('figure=rules&mpi=stuck&newcomer=Pregel')
+  expect(results).toMatchObject({ rules: [{ name: 'Hadoop' }, { name: 'Pregel', isSupported: false }], idle: 0 })
+  expect([results.running, results.waiting]).toEqual([
+    { Hadoop: 12, Pregel: 4 },
+    { Hadoop: 0, Pregel: 2 },
+  ])
+})
+
+test.each([
+  { rule: 'turns', hadoop: '1x1', tasks: [4, 4], loser: 'Hadoop' },
+  { rule: 'sum', hadoop: '1x1', tasks: [9, 3], loser: null },
+  { rule: 'sum', hadoop: '1x2', tasks: [4, 3], loser: 'Hadoop' },
+  { rule: 'drf', hadoop: '1x2', tasks: [7, 2], loser: null },
+])('the rule $rule starts $tasks tasks if Hadoop needs $hadoop', async ({ rule, hadoop, tasks, loser }) => {
+  expect(await computeMesosDesignPageResults(`figure=fairness&rule=${rule}&hadoop=${hadoop}`)).toMatchObject({
+    frameworks: tasks.map((cpus) => ({ held: { cpus }, fits: false })),
+    loser,
+  })
+})
+
+test('a link keeps the task sizes, and cannot exceed their limits', () => {
+  const pregel = { cpus: 3, mem_gb: 6 }
+  expect(mesosDesignUrlCodec.read(mesosDesignUrlCodec.formatWith({ pregel })).pregel).toEqual(pregel)
+  expect(mesosDesignUrlCodec.parse('hadoop=0x1&pregel=1x7').errors).toHaveLength(2)
+})

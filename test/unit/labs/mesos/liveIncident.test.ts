@@ -35,3 +35,15 @@ test.each([
   const { goals } = watchLive('mesos', await startLive('mesos', `task=${task}`), 12).at(-1)
   expect(goals.map((status) => (status === 'met' ? status : 'missed'))).toEqual(expected)
 })
+
+test('a large task of Pregel fills three CPUs of one agent in the figure', async () => {
+  const snapshots = watchLive('mesos-large', await startLive('mesos-large', 'rule=1&minimum=3&task=15'), 30)
+  const counts = snapshots.map(
+    ({ figure }) => figure.tasks.filter(({ agent, framework }) => agent === 'S1' && framework === 'Pregel').length,
+  )
+  expect(new Set(counts)).toEqual(new Set([0, 3]))
+  for (const { figure } of snapshots)
+    expect(new Set(figure.tasks.map(({ agent, cpu }) => `${agent} ${cpu % figure.cpusPerAgent}`)).size).toBe(
+      figure.tasks.length,
+    )
+})

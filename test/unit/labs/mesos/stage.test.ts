@@ -184,11 +184,17 @@ describe('the dominant share diagram', () => {
     `)
   })
 
+  test('has the frameworks side by side above all bars, so that no bar seems to belong to one of them', () => {
+    const { queues, bars } = layOutMesosFrame(run, secondOfferToB).marks.diagram
+    expect(queues[0].box.y).toBe(queues[1].box.y)
+    expect(queues[0].box.y + queues[0].box.height).toBeLessThan(bars[0].box.y)
+  })
+
   test('can show the tasks that fit into half of the cluster: 2 of A’s, and 1 of B’s', () => {
     const { diagram } = layOutMesosFrame(run, secondOfferToB, undefined, { partitions: true }).marks
     const countTasks = (row) =>
       renderToStaticMarkup(createElement(StaticPartitionRow, { row, diagram })).match(/-tint\)/g).length
-    expect(diagram.brackets).toEqual([])
+    expect(diagram.partitions).toEqual(diagram.queues)
     expect(Object.fromEntries(diagram.partitions.map((row) => [row.framework.name, countTasks(row)]))).toEqual({
       A: 2,
       B: 1,
@@ -397,7 +403,7 @@ test('agents keep their tasks while a new master does not know about them', () =
   expect(cellsOf(agents[0]).map(([use]) => use)).toEqual(['task', 'task'])
   expect(rows[0].amounts).toMatchInlineSnapshot(`
     [
-      "unknown",
+      "no report yet",
     ]
   `)
 })

@@ -34,31 +34,30 @@ export const DominantShareDiagram = memo(function DominantShareDiagram({
     : master.status === 'down'
       ? ['crashed']
       : ['makes offers', 'offers']
+  // A large 0% would distract from the only real share, unless the master is picking a framework.
+  const isComparingZero =
+    brackets.some(({ framework }) => framework.verdict.length > 0) ||
+    brackets.every(({ framework }) => framework.fraction === 0)
   const isRowEmpty = brackets.length === 0 && queues.length > 0 && master.status !== 'down'
-  const partitionCaption = {
-    titles: ['Tasks'],
-    notes: ['that can run', 'that run'],
-  }
   return (
     <g data-dominant-shares="" data-equal={isEqual}>
       {agent && <NodeCaption node={agent} box={captions.agent} />}
       <NodeCaption
         node={master}
         box={captions.master}
-        {...(isRowEmpty
-          ? partitions.length > 0
-            ? partitionCaption
-            : {}
-          : { titles: masterTitles, notes: masterNotes })}
+        {...(!isRowEmpty && { titles: masterTitles, notes: masterNotes })}
       />
-      {brackets.map((row) => (
-        <ShareBracket key={row.framework.name} row={row} diagram={diagram} />
+      {brackets.map(
+        (row) =>
+          (isComparingZero || row.framework.fraction > 0) && (
+            <ShareBracket key={row.framework.name} row={row} diagram={diagram} />
+          ),
+      )}
+      {queues.map((row) => (
+        <WaitingTaskQueue key={row.framework.name} row={row} diagram={diagram} />
       ))}
       {partitions.map((row) => (
         <StaticPartitionRow key={row.framework.name} row={row} diagram={diagram} />
-      ))}
-      {queues.map((row) => (
-        <WaitingTaskQueue key={row.framework.name} row={row} diagram={diagram} />
       ))}
       {bars.map((bar) => (
         <ResourceShareBar key={bar.kind} bar={bar} diagram={diagram} agentName={agent?.name} />

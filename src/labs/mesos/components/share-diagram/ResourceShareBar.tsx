@@ -1,4 +1,4 @@
-import { resourceAmount, roundToThousandths } from '../../../../protocols/mesos/resources.ts'
+import { formatResourceShare, resourceAmount, roundToThousandths } from '../../../../protocols/mesos/resources.ts'
 import { clamp, padRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
 import type { DominantShareDiagramLayout, ShareDiagramBar, ShareDiagramRow } from '../../layout/dominantShareDiagram.ts'
 import { splitIntoResourceCells } from '../../layout/resourceCells.ts'
@@ -81,9 +81,10 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
       {slots.map(({ framework, label, amount, state, box: slot }) => {
         const { base, ink } = getFrameworkColors(framework.identity)
         const queue = queues.find((row) => row.framework === framework) as ShareDiagramRow
-        const head = getQueueHead(queue, diagram, 'new')
+        const head = getQueueHead(queue)
         const [center, origin] = [rectCenter(slot), rectCenter(head)]
         const shape = inset(slot.x, slot.width)
+        const words = formatAmountInWords(kind, resourceAmount(amount, kind))
         return (
           <g key={slot.x}>
             {/* A new task covers its dashed slot when it has arrived. */}
@@ -106,7 +107,10 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
               {caption(
                 center.x,
                 label,
-                [formatAmountInWords(kind, resourceAmount(amount, kind))],
+                // A single task shows both of its shares, so that the reader sees which share is larger.
+                slots.length === 1 && state !== 'next'
+                  ? [`${words}: ${formatResourceShare(slot.width / box.width)}`, words]
+                  : [words],
                 shape.width - 2,
                 state === 'next' ? ink : 'var(--ink)',
                 'middle',

@@ -4,14 +4,16 @@ import { resourceAmount } from '../../../../protocols/mesos/resources.ts'
 import type { DominantShareDiagramLayout, ShareDiagramRow } from '../../layout/dominantShareDiagram.ts'
 import { getFrameworkColors } from '../../model/frameworkStyle.ts'
 import { MesosLabel } from '../figureParts.tsx'
+import { getShareCardParts } from './queueGeometry.ts'
 
 /** More tasks would be too narrow to count. */
 const MAX_DRAWN_TASKS = 40
+const MISSING_TASK = { fill: 'var(--fail-tint)', stroke: 'var(--fail)', strokeDasharray: '3 2' }
 
 /** Counts the tasks that would fit into a framework's equal part of the cluster, above the tasks that it runs. */
 export function StaticPartitionRow({ row, diagram }: { row: ShareDiagramRow; diagram: DominantShareDiagramLayout }) {
-  const { box, framework } = row
-  const { name, identity, demand, tasks } = framework
+  const { body: box, isWide } = getShareCardParts(row)
+  const { name, identity, demand, tasks } = row.framework
   if (demand === undefined) return null
   const { bars, partitions } = diagram
   const { base, ink, tint } = getFrameworkColors(identity)
@@ -21,37 +23,47 @@ export function StaticPartitionRow({ row, diagram }: { row: ShareDiagramRow; dia
   const part = partitions.length === 2 ? 'half' : 'part'
   const difference = shared === fixed ? 'the same' : `${Math.abs(shared - fixed)} ${shared > fixed ? 'more' : 'fewer'}`
   const lines = [
-    { count: fixed, titles: [`${name} in a fixed ${part}`, `Fixed ${part}`], note: '', fill: tint, weight: 450 },
-    { count: shared, titles: [`${name} with sharing`, 'Sharing'], note: `: ${difference}`, fill: base, weight: 650 },
+    { count: fixed, title: isWide ? `In a fixed ${part}` : `Fixed ${part}`, note: '', fill: tint, color: ink },
+    {
+      count: shared,
+      title: isWide ? 'With sharing' : 'Sharing',
+      note: ` (${difference})`,
+      fill: base,
+      color: shared < fixed ? 'var(--fail-ink)' : ink,
+    },
   ]
-  const lineHeight = Math.min(30, box.height / 2)
-  const size = box.width > 600 && lineHeight > 24 ? 18 : 13
-  const titleWidth = (box.width > 400 ? 12.5 : 5.5) * size
-  const pitch = Math.min(
-    size > 13 ? lineHeight : 15,
-    (box.width - titleWidth - 9 * size) / Math.min(MAX_DRAWN_TASKS, Math.max(fixed, shared)),
-  )
+  const lineHeight = box.height / 2
+  const size = isWide && lineHeight > 19 ? 15 : 13
+  const titleWidth = (isWide ? 7 : 5.3) * size
+  // A narrow card has only the numbers.
+  const maxDrawn = isWide ? MAX_DRAWN_TASKS : 0
+  const pitch = Math.min(lineHeight, (box.width - titleWidth - 9 * size) / Math.max(1, fixed, shared))
   return (
     <g data-partition={name}>
-      {lines.map(({ count, titles, note, fill, weight }, line) => {
-        const text = { y: box.y + box.height / 2 + (line - 0.5) * lineHeight, size, weight, fill: ink }
-        const drawn = Math.min(count, MAX_DRAWN_TASKS)
+      {lines.map(({ count, title, note, fill, color }, line) => {
+        const text = { y: box.y + (line + 0.5) * lineHeight, size, weight: note ? 650 : 450, fill: color }
+        const drawn = Math.min(Math.max(count, fixed), maxDrawn)
+        const indent = titleWidth + (isWide ? drawn * pitch + 6 : 0)
         return (
           <g key={line}>
-            <MesosLabel {...text} x={box.x} text={titles} width={titleWidth - 4} />
+            <MesosLabel {...text} x={box.x} text={[title]} width={box.width} />
             {range(drawn).map((i) => (
               <rect
                 key={i}
                 x={box.x + titleWidth + i * pitch}
-                y={text.y - 0.4 * lineHeight}
-                width={0.8 * pitch}
-                height={0.8 * lineHeight}
-                rx={4}
-                fill={fill}
-                stroke={base}
+                y={text.y - 0.36 * lineHeight}
+                width={0.78 * pitch}
+                height={0.72 * lineHeight}
+                rx={3}
+                {...(i < count ? { fill, stroke: base } : MISSING_TASK)}
               />
             ))}
-            <MesosLabel {...text} x={box.x + titleWidth + drawn * pitch + 6} text={formatCount(count, 'task') + note} />
+            <MesosLabel
+              {...text}
+              x={box.x + indent}
+              text={[formatCount(count, 'task') + note, count + note, String(count)]}
+              width={box.width - indent + 6}
+            />
           </g>
         )
       })}

@@ -1,76 +1,71 @@
+import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
 import type { DominantShareDiagramLayout, ShareDiagramRow } from '../../layout/dominantShareDiagram.ts'
 import { getFrameworkColors } from '../../model/frameworkStyle.ts'
 import { formatResourcesInWords } from '../../text.ts'
-import { MesosDottedArrow, MesosLabel, MesosTaskChip, MesosTitle, pickTextThatFits } from '../figureParts.tsx'
-import styles from '../MesosFigure.module.css'
-import { findSlotOfQueue, getQueueHead, getQueueLine } from './queueGeometry.ts'
+import {
+  MesosDottedArrow,
+  MesosLabel,
+  MesosNodeCard,
+  MesosTaskChip,
+  MesosTitle,
+  pickTextThatFits,
+} from '../figureParts.tsx'
+import { getQueueHead, getShareCardParts } from './queueGeometry.ts'
 
-/** Draws a framework's name, the demand of its tasks, and its waiting tasks. */
+/** Draws a framework's card: its name, the demand of its tasks, and its waiting tasks. */
 export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagram: DominantShareDiagramLayout }) {
-  const { name, identity, waiting, demand, status, selected, tasks } = row.framework
-  const { line, isWide, title, titleSize, titleX, titleEnd, labelWidth } = getQueueLine(row, diagram)
-  const head = getQueueHead(row, diagram, 'next')
-  const slot = findSlotOfQueue(row, diagram, 'next')
-  const [y, right] = [rectCenter(line).y, line.x + line.width]
-  const pitch = head.width + (isWide ? 8 : 4)
-  const places = Math.max(1, Math.floor((right - head.x + 8) / pitch))
+  const { box, framework } = row
+  const { name, identity, demand, status } = framework
+  const { body, isWide, titleY } = getShareCardParts(row)
+  const waiting = diagram.partitions.length > 0 ? [] : framework.waiting
+  const head = getQueueHead(row)
+  const slot = diagram.bars[0]?.slots.find((one) => one.framework === framework && one.state === 'next')?.box
+  const pitch = head.width + (isWide ? 6 : 4)
+  const places = Math.max(1, Math.floor((body.x + body.width - head.x + 4) / pitch))
   const chips = waiting.length > places ? [...waiting.slice(0, places - 1), `+${waiting.length - places + 1}`] : waiting
-  const isBehindQueue = diagram.queues.some(({ box, side }) => side === row.side && side * (row.box.y - box.y) > 0)
-  const isNext = tasks.some(({ state }) => state === 'next')
 
+  const [titleSize, size] = isWide ? [17, 15] : [14, 13]
+  const titles = isWide && name.length < 3 ? [`Framework ${name}`] : [name]
+  const title = pickTextThatFits(titles, body.width, titleSize) || identity.letters
+  const indent = estimateTextWidth(title, titleSize) + 8
   const needs = demand && formatResourcesInWords(demand)
   const demands = needs ? [`Each task needs ${needs.replace(/,(?!.*,)/, ' and')}.`, `${needs} per task`, needs] : []
-  const notes = status === 'down' ? ['Crashed'] : demands
-  const size = isWide ? 15 : 13
-  // The note follows the name, unless only its shortest version would fit there.
-  const chipsEnd = head.x + chips.length * pitch + 8
-  const before = pickTextThatFits(notes, (chips.length > 0 ? head.x - labelWidth : right) - titleEnd, size)
-  const after = pickTextThatFits(notes, right - chipsEnd, size)
-  const note =
-    before.length <= (needs?.length ?? 0) && after.length > before.length
-      ? { x: chipsEnd, text: after }
-      : { x: titleEnd, text: before }
   return (
     <>
-      <g className={styles.clickable} data-node={name} data-standing={status}>
-        <rect {...line} rx={8} fill="transparent" className={selected ? styles.halo : undefined} />
-        <MesosTitle x={titleX} y={y} text={title} size={titleSize} fill={getFrameworkColors(identity).ink} />
-        <MesosLabel {...note} y={y} size={size} fill={status === 'down' ? 'var(--fail-ink)' : 'var(--ink-3)'} />
+      <MesosNodeCard node={{ ...framework, status: status === 'down' ? status : 'member', active: false }} box={box}>
+        <MesosTitle x={body.x} y={titleY} text={title} size={titleSize} fill={getFrameworkColors(identity).ink} />
+        <MesosLabel
+          x={body.x + indent}
+          y={titleY}
+          text={status === 'down' ? ['Crashed'] : demands}
+          width={body.width - indent}
+          size={size}
+          fill={status === 'down' ? 'var(--fail-ink)' : 'var(--ink-3)'}
+        />
         {isWide && chips.length > 0 && (
-          <MesosLabel x={head.x - 14} y={y} text="Waiting" size={size} fill="var(--ink-3)" anchor="end" />
+          <MesosLabel x={body.x} y={rectCenter(head).y} text="Waiting" size={size} fill="var(--ink-3)" />
         )}
-        {chips.map((label, i) => {
-          const x = head.x + i * pitch
-          return (
-            <MesosTaskChip key={x} box={{ ...head, x }} label={label} identity={identity} isSolid={isNext && i === 0} />
-          )
-        })}
-      </g>
-      {slot && chips.length > 0 && !isBehindQueue && <NextTaskArrow row={row} head={head} slot={slot} size={size} />}
+        {chips.map((label, i) => (
+          <MesosTaskChip
+            key={i}
+            box={{ ...head, x: head.x + i * pitch }}
+            {...{ label, identity }}
+            isSolid={slot && i === 0}
+          />
+        ))}
+      </MesosNodeCard>
+      {slot && chips.length > 0 && <NextTaskArrow card={box} slot={slot} size={size} />}
     </>
   )
 }
 
-interface NextTaskArrowProps {
-  row: ShareDiagramRow
-  head: PixelRect
-  slot: PixelRect
-  size: number
-}
-
-/** Points from the first waiting task to its dashed slot. */
-function NextTaskArrow({ row: { box, side }, head, slot, size }: NextTaskArrowProps) {
-  const from = { x: rectCenter(head).x, y: rectCenter(head).y - side * (head.height / 2 + 5) }
-  const margin = Math.min(12, slot.width / 2)
-  const to = {
-    x: clamp(from.x, slot.x + margin, slot.x + slot.width - margin),
-    y: rectCenter(slot).y + side * (slot.height / 2 + 4),
-  }
-  const length = Math.abs(to.y - from.y)
-  // The arrow is drawn only from a queue that is next to a bar, because it would otherwise cross other queues.
-  if (length <= 22 || length >= box.height) return null
-  const isLabelLeft = to.x > from.x || from.x > box.x + box.width - 90
+/** Points from a framework's card to the dashed slot of its next task. */
+function NextTaskArrow({ card, slot, size }: { card: PixelRect; slot: PixelRect; size: number }) {
+  const to = { x: rectCenter(slot).x, y: slot.y - 4 }
+  const from = { x: clamp(to.x, card.x + 16, card.x + card.width - 16), y: card.y + card.height + 4 }
+  if (to.y - from.y <= 22) return null
+  const isLabelLeft = to.x > from.x || (to.x === from.x && to.x > rectCenter(card).x)
   return (
     <>
       <MesosDottedArrow from={from} to={to} />

@@ -1,16 +1,19 @@
-import { useMemo } from 'react'
+import { Fragment, useMemo } from 'react'
 import { replayManualOffers } from '../../../../page-models/mesos/design/manualOffers.ts'
 import {
+  EXAMPLE_TASK_LIMITS,
   MESOS_DESIGN_DURATION_RANGES,
   MESOS_DESIGN_TIME_SLIDER_MAX_s,
   mesosDesignUrlCodec,
 } from '../../../../page-models/mesos/design/urlState.ts'
 import { mapRecordValues } from '../../../../protocols/collections.ts'
-import { useLectureTask } from '../../../../store/presentedStop.ts'
+import { useIsStudying, useLectureTask } from '../../../../store/presentedStop.ts'
 import { BREAKPOINTS } from '../../../../ui/breakpoints.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
+import { NumberStepper } from '../../../../ui/controls/NumberStepper.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
+import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
 import { useMediaQuery } from '../../../../ui/hooks/useMediaQuery.ts'
 import { CalculatorPage } from '../../../../ui/page/CalculatorPage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
@@ -29,25 +32,40 @@ const MPI_STAGE_LABELS = {
   stuck: 'Partly started',
   supported: 'Supported',
 }
+const RULE_LABELS = { turns: 'Take turns', sum: 'Sum of shares', drf: 'Larger share' }
+const SIZE_FIELDS = [
+  ['hadoop', 'Hadoop'],
+  ['pregel', 'Pregel'],
+] as const
+const SIZE_UNITS = [
+  ['cpus', 'CPUs'],
+  ['mem_gb', 'GB'],
+] as const
 const DURATION_LABELS = {
   length_s: { letter: 'L', description: 'task length' },
   timeout_s: { letter: 'T', description: 'offer timeout' },
 }
 /** On a phone, the task panel would cover the last row of a taller chart. */
-const MAX_TASK_CHART_HEIGHT = 275
+const MAX_TASK_CHART_HEIGHTS: Partial<Record<string, number>> = {
+  length_s: 275,
+  timeout_s: 275,
+  offers: 275,
+  rule: 204,
+}
 
 /** Shows the arguments for sharing a cluster through resource offers, one figure at a time (CS162 slides 49 to 58). */
 export function MesosDesignPage(props: LabPageProps) {
   const [state, set] = usePageState(props, mesosDesignUrlCodec)
   const isPhone = useMediaQuery(BREAKPOINTS.phone)
-  // A task is about one figure, so the student cannot choose another.
-  const isTask = useLectureTask() !== undefined
+  // A task or a chapter's screen is about one figure, so the student cannot choose another.
+  const isStudying = useIsStudying()
+  const isTask = useLectureTask() !== undefined || isStudying
   const { title, setting, build } = MESOS_DESIGN_FIGURES_BY_NAME[state.figure]
   const { sentence, panels, draw, phoneHeights, table } = useMemo(() => build(state, isPhone), [build, state, isPhone])
   const zoom = useFigureZoom()
   const heights = isPhone ? phoneHeights : undefined
   const hasDuration = setting === 'length_s' || setting === 'timeout_s'
-  const maxHeight = isPhone && isTask && (hasDuration || setting === 'offers') ? MAX_TASK_CHART_HEIGHT : Infinity
+  const maxHeight = (isPhone && isTask && setting && MAX_TASK_CHART_HEIGHTS[setting]) || Infinity
   const controls = (
     <div className={styles.tools} data-aside>
       {!isTask && (
@@ -67,7 +85,12 @@ export function MesosDesignPage(props: LabPageProps) {
         />
       )}
       {setting === 'mpi' && (
-        <LabeledSelect label="MPI" options={MPI_STAGE_LABELS} value={state.mpi} onChange={(mpi) => set({ mpi })} />
+        <LabeledSelect
+          label={state.newcomer}
+          options={MPI_STAGE_LABELS}
+          value={state.mpi}
+          onChange={(mpi) => set({ mpi })}
+        />
       )}
       {setting === 'offers' && (
         <>
@@ -80,6 +103,28 @@ export function MesosDesignPage(props: LabPageProps) {
             Undo
           </Button>
           {!isTask && <Button onClick={() => set({ offers: '' })}>Start over</Button>}
+        </>
+      )}
+      {setting === 'rule' && (
+        <>
+          <SegmentedControl label="Rule" options={RULE_LABELS} value={state.rule} onChange={(rule) => set({ rule })} />
+          <div className={styles.sizes}>
+            {SIZE_FIELDS.map(([field, name]) => (
+              <Fragment key={field}>
+                <b>{name}</b>
+                {SIZE_UNITS.map(([kind, unit]) => (
+                  <NumberStepper
+                    key={kind}
+                    title={`${unit} of each task of ${name}`}
+                    label={unit}
+                    value={state[field][kind]}
+                    max={EXAMPLE_TASK_LIMITS[kind]}
+                    onChange={(amount) => set({ [field]: { ...state[field], [kind]: amount } })}
+                  />
+                ))}
+              </Fragment>
+            ))}
+          </div>
         </>
       )}
       {hasDuration && (

@@ -2,8 +2,9 @@ import type { MesosDesignFigureName, MesosDesignUrlState } from '../../../../pag
 import { getRunWithOfferTimeout, getRunWithTaskLength } from '../../../../page-models/mesos/design/waitingRuns.ts'
 import { buildAllocationCostFigure } from './allocationCostFigure.tsx'
 import { buildJobsAndExecutorsFigure } from './frameworkFigure.tsx'
-import { buildManualOffersFigure } from './manualOffersFigure.tsx'
+import { buildFairnessFigure, buildManualOffersFigure } from './manualOffersFigure.tsx'
 import { buildMultiprogrammingFigure } from './multiprogrammingFigure.tsx'
+import { buildOfferCycleFigure } from './offerCycleFigure.tsx'
 import type { MesosDesignFigure } from './panel.tsx'
 import { buildPlacementRulesFigure } from './placementRulesFigure.tsx'
 import { buildQueueFigure } from './queueFigure.tsx'
@@ -18,7 +19,7 @@ import { buildWaitingFigure } from './waitingFigure.tsx'
 interface FigureEntry {
   readonly title: string
   /** The setting that the user can change in this figure. */
-  readonly setting?: 'time' | 'load' | 'mpi' | 'offers' | 'length_s' | 'timeout_s'
+  readonly setting?: 'time' | 'load' | 'mpi' | 'offers' | 'length_s' | 'timeout_s' | 'rule'
   build(state: MesosDesignUrlState, isPhone?: boolean): MesosDesignFigure
 }
 
@@ -48,7 +49,11 @@ export const MESOS_DESIGN_FIGURES_BY_NAME: Readonly<Record<MesosDesignFigureName
     build: ({ now_s }) => buildMultiprogrammingFigure(now_s),
   },
   scale: { title: 'Scalability', build: buildAllocationCostFigure },
-  rules: { title: 'Placement rules', setting: 'mpi', build: ({ mpi }) => buildPlacementRulesFigure(mpi) },
+  rules: {
+    title: 'Placement rules',
+    setting: 'mpi',
+    build: ({ mpi, newcomer }) => buildPlacementRulesFigure(mpi, newcomer),
+  },
   global: { title: 'Global scheduler', setting: 'load', build: ({ load }) => buildGlobalSchedulerFigure(load, false) },
   'global-cost': {
     title: 'Cost of a global scheduler',
@@ -72,8 +77,10 @@ export const MESOS_DESIGN_FIGURES_BY_NAME: Readonly<Record<MesosDesignFigureName
   },
   'own-rules': {
     title: 'Placement rules in Mesos',
-    build: () => buildPlacementRulesFigure('supported', true),
+    build: ({ newcomer }) => buildPlacementRulesFigure('supported', newcomer, true),
   },
+  cycle: { title: 'The offer cycle', build: buildOfferCycleFigure },
+  fairness: { title: 'Allocation rules', setting: 'rule', build: buildFairnessFigure },
   master: { title: 'Make the offers', setting: 'offers', build: ({ offers }) => buildManualOffersFigure(offers) },
   'task-length': {
     title: 'Task length',

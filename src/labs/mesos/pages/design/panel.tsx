@@ -111,7 +111,7 @@ export function PanelCpuGrid({
 export const PANEL_NODE_SIZE = 134
 
 /** A node with four CPUs. `tasks` has the framework of each running task. */
-export function PanelNode({ x, y, tasks, paused }: Point & { tasks: readonly string[]; paused?: string }) {
+export function PanelNode({ x, y, tasks, paused }: Point & { tasks: readonly string[]; paused?: string | undefined }) {
   return (
     <>
       <rect className={styles.box} x={x} y={y} width={PANEL_NODE_SIZE} height={PANEL_NODE_SIZE} rx={12} />

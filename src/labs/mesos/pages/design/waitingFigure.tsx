@@ -16,7 +16,7 @@ export function buildWaitingFigure(run: MesosWaitingRun, subject: 'task' | 'offe
   return {
     sentence: showsTasks
       ? `Pregel arrives at a full cluster and *waits ${wait}* until a task of Hadoop ends.`
-      : `Hadoop never answers its offers, and Pregel needs 4 s to answer. Pregel ${results.hasStarted ? `*waits ${wait}*` : '*never starts*'}.`,
+      : `Hadoop never answers its offers, and Pregel needs 4 s to answer. Pregel ${results.hasStarted ? `*starts after ${wait}*` : '*never starts*'}.`,
     draw: (size) => (
       <OfferTimeChart
         opened={run}

@@ -1,56 +1,55 @@
 import { createArray } from '../../../../engine/text/collections.ts'
 import type { LiveMesosFigureState } from '../../../../page-models/live/systems/LiveMesos.ts'
-import { liveMesosTopic } from '../../../../page-models/live/topics/mesos.ts'
+import { liveMesosTopic, pickLiveMesosTopic } from '../../../../page-models/live/topics/mesos.ts'
 import { useIsStudying } from '../../../../store/presentedStop.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { LiveLegend } from '../../../live/LiveControls.tsx'
 import { LiveNodeRows } from '../../../live/LiveNodes.tsx'
 import { type LiveFigureProps, LivePage } from '../../../live/LivePage.tsx'
+import { formatResourcesInWords } from '../../text.ts'
 import styles from './LiveMesosPage.module.css'
 
 type Props = LiveFigureProps<LiveMesosFigureState>
 
-const FRAMEWORK_CLASSES = { Hadoop: styles.hadoop, Spark: styles.spark }
-const DOMINANT_RESOURCES = { Hadoop: 'CPUs', Spark: 'memory' }
+const FRAMEWORK_CLASSES = { Hadoop: styles.hadoop, Pregel: styles.pregel }
+const DOMINANT_RESOURCES = { Hadoop: 'CPUs', Pregel: 'memory' }
+const OFFER_RULES = ['asks Hadoop first', 'offers free CPUs by DRF', 'asks Pregel first']
 const MAX_DRAWN_WAITING_TASKS = 32
-
-/** A chapter shows only the sliders and gauges that its goals need, and runs faster so that a change shows soon. */
-const CHAPTER_TOPIC = {
-  ...liveMesosTopic,
-  speed: 2 * liveMesosTopic.speed,
-  sliders: liveMesosTopic.sliders.filter(({ isSwitch }) => !isSwitch),
-  gauges: liveMesosTopic.gauges.filter(({ name }) => liveMesosTopic.goals.some(({ limits = {} }) => name in limits)),
-}
 
 const CONCLUSION =
   'You met all goals. Mesos offers only free resources. Short tasks free them often, but very short tasks leave CPUs waiting for offers.'
+const LARGE_TASK_CONCLUSION =
+  'You met all goals. Short tasks free CPUs often, the minimum offer size saves them up, and DRF serves both frameworks. The cost is idle CPUs.'
 
 export function LiveMesosPage(props: LabPageProps) {
-  const topic = useIsStudying() ? CHAPTER_TOPIC : liveMesosTopic
-  return <LivePage {...props} topic={topic} conclusion={CONCLUSION} needsNoFailures Figure={Cluster} Legend={Tasks} />
+  const topic = pickLiveMesosTopic(props.urlState)
+  const conclusion = topic === liveMesosTopic ? CONCLUSION : LARGE_TASK_CONCLUSION
+  return (
+    <LivePage key={topic.id} {...props} {...{ topic, conclusion }} needsNoFailures Figure={Cluster} Legend={Tasks} />
+  )
 }
 
-function Tasks() {
+function Tasks({ snapshot: { figure } }: Props) {
   return (
     <LiveLegend
       items={[
-        [styles.hadoop, 'Hadoop task: 1 CPU, 1 GB'],
-        [styles.spark, 'Spark task: 1 CPU, 3 GB'],
+        [styles.hadoop, `Hadoop task: ${formatResourcesInWords(figure.taskSizes.Hadoop)}`],
+        [styles.pregel, `Pregel task: ${formatResourcesInWords(figure.taskSizes.Pregel)}`],
         [styles.free, 'Free CPU'],
       ]}
     />
   )
 }
 
-function Cluster({ snapshot: { nodes, figure }, incidentLabel }: Props) {
-  // The shares converge only during a burst of Spark jobs, which a chapter leaves out.
+function Cluster({ snapshot: { nodes, figure, settings }, incidentLabel }: Props) {
   const isStudying = useIsStudying()
-  const queues = (['Hadoop', 'Spark'] as const).map((name) => (
+  const { large, minimum = 1, rule = 1 } = settings
+  const queues = (['Hadoop', 'Pregel'] as const).map((name) => (
     <div key={name} className={styles.queue}>
       <p>
         <b>{name}</b> {figure.waitingTasks[name]} waiting
       </p>
-      {!isStudying && (
+      {!large && (
         <p
           className={`${FRAMEWORK_CLASSES[name]} ${styles.share}`}
           style={{ backgroundSize: `${100 * figure.dominantShares[name]}%` }}
@@ -69,7 +68,7 @@ function Cluster({ snapshot: { nodes, figure }, incidentLabel }: Props) {
     <div className={styles.schedulers}>
       {queues}
       <p className={styles.master}>
-        <b>Master</b> offers free CPUs by DRF, but stops no task
+        <b>Master</b> {OFFER_RULES[rule]}, but stops no task
         <span className={styles.offers}>
           Latest offers
           {figure.offers.map(({ framework, isAccepted }, i) => (
@@ -92,12 +91,13 @@ function Cluster({ snapshot: { nodes, figure }, incidentLabel }: Props) {
         <div className={styles.cpus}>
           {createArray(figure.cpusPerAgent, (cpu) => {
             const task = figure.tasks.find((other) => other.agent === id && other.cpu === cpu)
-            const isBlocked = figure.waitingTasks.Spark > 0 && figure.shortOfMemory.includes(id)
+            const isBlocked = figure.waitingTasks.Pregel > 0 && figure.shortOfMemory.includes(id)
+            const freeCpus = figure.cpusPerAgent - figure.tasks.filter(({ agent }) => agent === id).length
             if (condition === 'down') return <div key={cpu} className={styles.down} />
             if (task === undefined)
               return (
                 <div key={cpu} className={styles.free}>
-                  {isBlocked && 'memory full'}
+                  {freeCpus < minimum ? 'saved up' : isBlocked && 'memory full'}
                 </div>
               )
             const { framework, started_s, ends_s } = task
@@ -105,7 +105,7 @@ function Cluster({ snapshot: { nodes, figure }, incidentLabel }: Props) {
             return (
               <div key={`${cpu} ${started_s}`} className={FRAMEWORK_CLASSES[framework]}>
                 <i style={{ scale: `${remaining} 1` }} />
-                {framework === 'Spark' && <span>{framework}</span>}
+                {framework === 'Pregel' && <span>{framework}</span>}
               </div>
             )
           })}

@@ -1,0 +1,110 @@
+import { CPUS_IN_EXAMPLE_CLUSTER, getStatusBeforeOffer } from '../../../../page-models/mesos/design/partitionModel.ts'
+import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
+import type { Point } from '../../../../scene/graphics/geometry.ts'
+import styles from './MesosDesignPage.module.css'
+import { type MesosDesignFigure, PanelArrow, PanelLegendItem, PanelNode, PanelText } from './panel.tsx'
+
+/** Each step has a title and two lines. */
+const STEPS = [
+  [
+    'Agents report their free resources',
+    'No machine belongs to one framework.',
+    'The reports also restore a crashed master’s list.',
+  ],
+  [
+    'The master picks a framework',
+    'DRF serves the lowest dominant share,',
+    'which protects each framework’s fair part.',
+  ],
+  [
+    'The framework picks the agents',
+    'It launches tasks by its own placement rule,',
+    'or it declines and waits for a better offer.',
+  ],
+  [
+    'Tasks run until they end, so others wait',
+    'Short tasks, offer timeouts and a minimum',
+    'offer size keep that wait short.',
+  ],
+] as const
+
+function StepNumber({ x, y, step }: Point & { step: number }) {
+  return (
+    <>
+      <circle className={styles.marked} cx={x} cy={y} r={17} />
+      <PanelText x={x} y={y} variant="strong" anchor="middle">
+        {step}
+      </PanelText>
+    </>
+  )
+}
+
+function NumberedLabel({ x, y, step, text }: Point & { step: number; text: string }) {
+  return (
+    <>
+      <StepNumber {...{ x, y, step }} />
+      <PanelText x={x + 25} y={y} variant="muted">
+        {text}
+      </PanelText>
+    </>
+  )
+}
+
+/** Sums up Mesos: the path of the resources on the left, and the rule of each numbered step on the right. */
+export function buildOfferCycleFigure(): MesosDesignFigure {
+  const { nodes, running, idle, next } = getStatusBeforeOffer()
+  const frameworks = Object.entries(running).sort(([a], [b]) => Number(a === next) - Number(b === next))
+  const cycle = (
+    <g key="cycle">
+      <rect className={styles.box} x={2} y={2} width={240} height={200} rx={14} />
+      <PanelText x={122} y={84} variant="title" anchor="middle">
+        Master
+      </PanelText>
+      <PanelText x={122} y={120} variant="muted" anchor="middle">
+        {idle} CPUs are free
+      </PanelText>
+      {frameworks.map(([name, cpus], i) => (
+        <g key={name} transform={`translate(410 ${2 + 84 * i})`}>
+          <rect className={styles.box} width={170} height={i ? 116 : 74} rx={12} />
+          <PanelLegendItem x={16} y={i ? 44 : 23} name={name} />
+          <PanelText x={16} y={i ? 74 : 53} variant="muted">
+            share {formatResourceShare(cpus / CPUS_IN_EXAMPLE_CLUSTER)}
+          </PanelText>
+        </g>
+      ))}
+      <NumberedLabel x={284} y={92} step={2} text="offer" />
+      <PanelArrow x={250} y={120} length={152} />
+      <g transform="translate(402 168) scale(-1 1)">
+        <PanelArrow x={0} y={0} length={152} />
+      </g>
+      <NumberedLabel x={284} y={196} step={3} text="tasks" />
+      <g transform="translate(20 306) scale(1 -1)">
+        <PanelArrow x={0} y={0} length={96} down />
+      </g>
+      <NumberedLabel x={50} y={260} step={1} text="reports" />
+      <PanelArrow x={210} y={210} length={96} down />
+      <NumberedLabel x={240} y={260} step={4} text="tasks start on the agents" />
+      {nodes.map(({ name, tasks }, i) => (
+        <PanelNode key={name} x={2 + i * 148} y={314} tasks={tasks} />
+      ))}
+    </g>
+  )
+  const rules = STEPS.map(([title, ...lines], i) => (
+    <g key={title} transform={`translate(0 ${22 + 116 * i})`}>
+      <StepNumber x={20} y={0} step={i + 1} />
+      <PanelText x={52} y={0} variant="strong">
+        {title}
+      </PanelText>
+      {lines.map((line, row) => (
+        <PanelText key={line} x={52} y={32 + 28 * row} variant="muted">
+          {line}
+        </PanelText>
+      ))}
+    </g>
+  ))
+  return {
+    sentence: 'The master decides *which framework* gets resources, and the framework decides how to use them.',
+    panels: [cycle, rules],
+    table: { titles: ['Step', 'Rule'], rows: STEPS.map(([title, ...lines]) => [title, lines.join(' ')]) },
+  }
+}
