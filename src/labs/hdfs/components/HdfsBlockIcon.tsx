@@ -5,7 +5,7 @@ import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import { type DiskBlockViewModel, shortenBlockId } from '../model/hdfsViewModel.ts'
 import styles from './figure.module.css'
 
-type BlockIconStyle = 'plain' | 'chosen' | 'coming' | 'garbage' | 'lost' | 'unavailable'
+export type BlockIconStyle = 'plain' | 'chosen' | 'coming' | 'garbage' | 'lost' | 'unavailable' | 'atRisk'
 
 export function iconStyleOfDiskBlock({ status }: DiskBlockViewModel, isShaded: boolean): BlockIconStyle {
   return status === 'stored' ? (isShaded ? 'chosen' : 'plain') : status
@@ -27,7 +27,7 @@ interface HdfsBlockIconProps {
 export function HdfsBlockIcon({ box, look, id = '', detail = '', parts, blockBytes = 1 }: HdfsBlockIconProps) {
   const { x, y, width, height } = box
   const cut = Math.min(12, width * 0.2, height * 0.28)
-  const fontSize = height > 30 && width > 48 ? (width > 64 ? 16 : 14) : 13
+  const fontSize = height > 26 && width > 48 ? (width > 64 ? 16 : 14) : 13
   const label = height >= 15 && firstTextThatFits([id, shortenBlockId(id)], width - 2, fontSize)
   const hasDetail = height >= (id ? 40 : 15) && (parts !== undefined || firstTextThatFits([detail], width - 10, 13))
   const upper = hasDetail ? { ...box, y: y + 2, height: height - 23 } : box

@@ -1,3 +1,4 @@
+import { findById } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { BLOCK_PADDING_BYTE } from '../../../protocols/hdfs/datanode/blockRecords.ts'
 import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
@@ -34,8 +35,9 @@ export function HdfsClientCard({ drawing }: { drawing: HdfsFigureAtStep }) {
   const hints = hasPadding ? ['The gray part of a block is padding', 'Gray: padding'] : blockSize
   // The card already names the file, so a failure that is too long omits the name.
   const failure = lastRequest?.failure
-  const isTooLong = estimateTextWidth(failure ?? '', 13) > footer.width
-  const reason = isTooLong ? failure?.replace(` of ${lastRequest?.file}`, '') : failure
+  const reason =
+    failure &&
+    firstTextThatFits([failure, failure.replace(` of ${lastRequest?.file}`, ''), 'request failed'], footer.width, 13)
   const footnote = data || reason || firstTextThatFits(hints, footer.width, 13) || ''
   return (
     <g {...nodeCardAttributes(viewModel, MAPREDUCE_CLIENT, clientHost)}>
@@ -73,7 +75,7 @@ export function HdfsClientCard({ drawing }: { drawing: HdfsFigureAtStep }) {
 }
 
 function FileBlocks({ file, caption, strip, blockWidth, drawing }: FileStripShape & { drawing: HdfsFigureAtStep }) {
-  const { blockBytes, lastRequest, up } = drawing.viewModel
+  const { blockBytes, lastRequest, datanodes } = drawing.viewModel
   const name = truncateTextToWidth(file.name, caption.width, 14)
   const offset = estimateTextWidth(name, 14) + 8
   const range = lastRequest?.file === file.name && !lastRequest.failure ? lastRequest.range : undefined
@@ -98,7 +100,8 @@ function FileBlocks({ file, caption, strip, blockWidth, drawing }: FileStripShap
         file.pieces.map(({ block, bytes }, i) => {
           const toScale = block && drawing.appendedBlocks.has(block.id) ? blockWidth : (blockWidth * bytes) / blockBytes
           const width = Math.max(toScale, Math.min(blockWidth, LABELED_BLOCK_WIDTH)) - gap
-          const isLost = block?.bytes !== undefined && !block.locations.some(({ datanode }) => up.has(datanode))
+          const isLost =
+            block?.bytes !== undefined && !datanodes.some(({ isUp, blocks }) => isUp && findById(blocks, block.id))
           return (
             <g key={i} data-node={block?.id}>
               <HdfsBlockIcon

@@ -18,7 +18,8 @@ import { RepairTimeChart } from '../diagrams/RepairTimeChart.tsx'
 import { layOutHdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import { layOutHdfsFigure } from '../layout/hdfsLayout.ts'
 import { buildHdfsViewModel } from '../model/hdfsViewModel.ts'
-import { MAX_ALIGNED_BLOCKS, reserveBlockPositionsForRun } from '../model/reservedSlots.ts'
+import { keepReportedLocations } from '../model/reportedLocations.ts'
+import { reserveBlockPositionsForRun } from '../model/reservedSlots.ts'
 import { HdfsFigure } from './HdfsFigure.tsx'
 import { HdfsTable } from './HdfsTable.tsx'
 
@@ -30,7 +31,10 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const { size, zoom, chosen, toggles } = stage
   const hasJob = config.input !== undefined
   const Actions = hasJob ? JobActionBar : HdfsActionBar
-  const viewModel = useMemo(() => buildHdfsViewModel(frame, config), [frame, config])
+  const viewModel = useMemo(() => {
+    const complete = buildHdfsViewModel(frame, config)
+    return toggles.reports ? keepReportedLocations(frame, complete) : complete
+  }, [frame, config, toggles.reports])
   const blocks = useMemo(
     () => distinctItems(viewModel.datanodes.flatMap((datanode) => idsOfItems(datanode.blocks))),
     [viewModel],
@@ -46,9 +50,6 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
     const layout = layOutHdfsFigure(size, zoom, viewModel.racks, {
       hasNamenode: toggles.namenode,
       hasClient: toggles.client,
-      // Above the first rack, the client's hop does not cross the hops that leave this rack.
-      isClientAtLeft: toggles.uplinks,
-      hasFewBlocks: !toggles.daemons && slots?.appendedBlocks.size === 0 && slots.blocks.length <= MAX_ALIGNED_BLOCKS,
     })
     return layOutHdfsFigureAtStep(frame, viewModel, layout, toggles, block, slots)
   }, [frame, viewModel, blocks, chosen, size, zoom, toggles, slots])

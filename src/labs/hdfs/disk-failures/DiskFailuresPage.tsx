@@ -11,6 +11,7 @@ import {
   simulateDiskFailures,
 } from '../../../page-models/hdfs/diskFailures.ts'
 import { createCrossMarkSvgPath } from '../../../scene/graphics/geometry.ts'
+import { useLectureTask } from '../../../store/presentedStop.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { DiscreteValueSlider } from '../../../ui/controls/DiscreteValueSlider.tsx'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
@@ -42,6 +43,30 @@ export function DiskFailuresPage(props: LabPageProps) {
     replicas > 1
       ? `Each block: ${replicas} replicas (${replicas}× space), ${repair === 'never' ? 'no' : repair} repair`
       : 'Squares are blocks, one on each of 1,000 disks'
+  const taskStep = useLectureTask()
+  const daysAt = (at: unknown) => (typeof at === 'string' ? diskFailuresUrlCodec.read(at).days : undefined)
+  // A task that is solved without another age needs only two sliders, which leaves more height to the grid.
+  const isAgeFixed = daysAt(taskStep?.task?.solution?.at) === days && daysAt(taskStep?.at) === days
+  const remedySliders = (
+    <>
+      <DiscreteValueSlider
+        letter="N"
+        description="replicas"
+        stops={DISK_REPLICA_CHOICES}
+        value={replicas}
+        text={String(replicas)}
+        onChange={(to) => update({ replicas: to })}
+      />
+      <DiscreteValueSlider
+        letter="R"
+        description="repair"
+        stops={[...DISK_REPAIR_CHOICES.keys()]}
+        value={DISK_REPAIR_CHOICES.indexOf(repair)}
+        text={repair}
+        onChange={(to) => update({ repair: DISK_REPAIR_CHOICES[to] ?? repair })}
+      />
+    </>
+  )
   return (
     <CalculatorPage
       title="A thousand disks"
@@ -59,32 +84,21 @@ export function DiskFailuresPage(props: LabPageProps) {
         />
       }
       footer={
-        <CalculatorSection title="Settings" showInPresenterMode>
-          <DiscreteValueSlider
-            letter="T"
-            description="age of the file"
-            stops={DISK_FAILURE_DAY_CHOICES}
-            value={days}
-            text={time}
-            onChange={(to) => update({ days: to })}
-          />
-          <DiscreteValueSlider
-            letter="N"
-            description="replicas"
-            stops={DISK_REPLICA_CHOICES}
-            value={replicas}
-            text={String(replicas)}
-            onChange={(to) => update({ replicas: to })}
-          />
-          <DiscreteValueSlider
-            letter="R"
-            description="repair"
-            stops={[...DISK_REPAIR_CHOICES.keys()]}
-            value={DISK_REPAIR_CHOICES.indexOf(repair)}
-            text={repair}
-            onChange={(to) => update({ repair: DISK_REPAIR_CHOICES[to] ?? repair })}
-          />
-        </CalculatorSection>
+        isAgeFixed ? (
+          remedySliders
+        ) : (
+          <CalculatorSection title="Settings" showInPresenterMode>
+            <DiscreteValueSlider
+              letter="T"
+              description="age of the file"
+              stops={DISK_FAILURE_DAY_CHOICES}
+              value={days}
+              text={time}
+              onChange={(to) => update({ days: to })}
+            />
+            {remedySliders}
+          </CalculatorSection>
+        )
       }
     />
   )

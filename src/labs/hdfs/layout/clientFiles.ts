@@ -26,7 +26,7 @@ export interface ClientCardLayout {
 const CAPTION_HEIGHT = 21
 const STRIP_HEIGHT = { min: 20, max: 76 } as const
 const MIN_WIDTH_FOR_SUBTITLE = 250
-const MAX_BLOCK_WIDTH = 190
+const MAX_BLOCK_WIDTH = 440
 
 /** Lays out the files in a grid. If they do not all fit, shows the page of files that contains `currentFile`. */
 export function layOutClientCard(

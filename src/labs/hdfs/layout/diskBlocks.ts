@@ -3,7 +3,7 @@ import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import { columnOfRect, rowOfRect } from '../../../scene/graphics/evenDivision.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { DatanodeViewModel, DiskBlockViewModel, HdfsViewModel } from '../model/hdfsViewModel.ts'
-import type { ReservedBlockPositions } from '../model/reservedSlots.ts'
+import { MAX_ALIGNED_BLOCKS, type ReservedBlockPositions } from '../model/reservedSlots.ts'
 import { type DatanodeCardLayout, layOutDatanodeCard } from './datanodeCard.ts'
 import type { DatanodeCardPosition, HdfsLayout } from './hdfsLayout.ts'
 
@@ -44,10 +44,13 @@ export function layOutDatanodes(
     const { width, height } = rowOfRect(columnOfRect(area, columns, gap, 0), rows, gap, 0)
     return { columns, rows, gap, width, height: Math.min(height, MAX_BLOCK_HEIGHT) }
   })
-  // Among the grids that fit a label, a full grid of square blocks wins. Appended records need wide blocks instead.
+  // Among the grids that fit a label, a full grid of square blocks wins. Appended records need wide blocks instead, and
+  // a few blocks form a stack, in which the replicas of a block line up across the racks.
   const grid = greatest(grids, ({ columns, rows, width, height }) => {
     const evenness =
-      appendedBlocks.size > 0 ? 0 : Math.min(width / height, height / width) - (columns * rows) / slotCount
+      appendedBlocks.size > 0 || slotCount <= MAX_ALIGNED_BLOCKS
+        ? 0
+        : Math.min(width / height, height / width) - (columns * rows) / slotCount
     return Math.min(1, width / LABEL_SIZE.width, height / LABEL_SIZE.height) + evenness / 100
   })
   return datanodes.map((viewModel, i): DatanodeShape => {

@@ -3,7 +3,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { findById, findByName } from '../../../engine/text/collections.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import type { BezierCurve } from '../../../scene/graphics/geometry.ts'
+import { type BezierCurve, pointOnCurve, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import {
   convertMessagesToScreenPixels,
   getMessageRectBetweenSteps,
@@ -37,6 +37,7 @@ type HdfsViewToggles = Readonly<
     | 'outage'
     | 'packets'
     | 'metadata'
+    | 'reports'
     | 'pipeline'
     | 'readPath'
     | 'reasons'
@@ -102,10 +103,12 @@ export function layOutHdfsFigureAtStep(
   const user = lastRequest?.user
   const clientHost = user !== MAPREDUCE_CLIENT && up.has(MAPREDUCE_CLIENT) ? user : undefined
   const transfers = findBlockTransfers(frame, block, clientHost)
+  const rackIndexOf = (node: Address) => viewModel.racks.findIndex((rack) => findByName(rack.datanodes, node))
   const hops = layOutTransferHops(
     layout,
     transfers.filter(({ kind }) => (kind === 'read' ? toggles.readPath : toggles.pipeline)),
-    ({ from, to }) => toggles.uplinks && findByName(datanodes, from)?.rack === findByName(datanodes, to)?.rack,
+    // A hop that stays in its rack, or returns to an earlier rack, passes below the hop that leaves the rack.
+    ({ from, to }) => toggles.uplinks && rackIndexOf(to) >= 0 && rackIndexOf(to) <= rackIndexOf(from),
   )
   const messages = layOutHdfsMessages(frame, layout, hops, clientHost, toggles.heartbeats).filter(
     ({ isData }) => !(isData && toggles.packets),
@@ -129,7 +132,8 @@ export function layOutHdfsFigureAtStep(
     route: routeThroughCorridor(layout, datanode.name, NAMENODE),
     isBroken: !datanode.isUp || datanode.silent_s > 0,
   }))
-  const linkName = toggles.heartbeats ? 'heartbeats' : `locations of ${shadedBlocks.size > 1 ? 'the blocks' : block}`
+  const pointerName = toggles.reports ? 'block reports' : `locations of ${shadedBlocks.size > 1 ? 'the blocks' : block}`
+  const linkName = toggles.heartbeats ? 'heartbeats' : pointerName
   const silent = links.find(isTimingOut)
   const timeoutMarks = silent ? placeTimeoutMarks(silent, viewModel, messageBoxes) : []
   const uplinks = toggles.uplinks ? listUplinks(layout, viewModel, hops) : []
@@ -138,6 +142,7 @@ export function layOutHdfsFigureAtStep(
   const transferName = isAcknowledging ? 'acknowledgment' : TRANSFER_NAMES[hops[0]?.transfer.kind ?? 'write']
   // Packets have numbers of their own, and an acknowledgment would pass the numbers in reverse order.
   const hopNumbers = toggles.packets || isAcknowledging ? [] : placeHopNumbers(layout, hops, messageBoxes)
+  const packetBoxes = toggles.packets ? hops.map(({ route }) => rectCenteredAt(pointOnCurve(route, 0.5), 28)) : []
   const captions = placeLineCaptions(
     layout,
     [
@@ -157,9 +162,13 @@ export function layOutHdfsFigureAtStep(
         look: 'failure',
         routes: silent && timeoutMarks.length === 0 ? [silent.route] : [],
       },
-      { text: linkName, look: 'control', routes: links.flatMap((link) => (link === silent ? [] : link.route)) },
+      {
+        text: linkName,
+        look: 'control',
+        routes: timeoutMarks.length > 0 ? [] : links.flatMap((link) => (link === silent ? [] : link.route)),
+      },
     ],
-    [...messageBoxes, ...[...timeoutMarks, ...hopNumbers].map(({ box }) => box)],
+    [...messageBoxes, ...packetBoxes, ...[...timeoutMarks, ...hopNumbers].map(({ box }) => box)],
   )
 
   const currentFile = findById(blocks, block)?.file ?? lastRequest?.file

@@ -21,7 +21,7 @@ export interface HdfsLayout {
   readonly zoom: number
   readonly client: PixelRect
   readonly namenode: PixelRect
-  /** If false, the namenode and its messages are not drawn, and the client is centered. */
+  /** If false, the namenode and its messages are not drawn, and the client spans all racks. */
   readonly hasNamenode: boolean
   /** If false, the client and its messages are not drawn, and the namenode is centered. */
   readonly hasClient: boolean
@@ -38,8 +38,6 @@ export interface HdfsLayout {
 
 /** On a stage that is larger than this, the whole figure grows in proportion. */
 const NOMINAL_SIZE = { width: 1366, height: 552 } as const
-/** The heights that datanodes with one row of blocks give up to the corridor and to each margin. */
-const SHORT_CARD_SAVING = { corridor: 18, margin: 12 } as const
 const MAX_SINGLE_CARD_WIDTH = 600
 export const NOTE_LINE_HEIGHT = 15
 
@@ -47,7 +45,7 @@ export function layOutHdfsFigure(
   stage: ElementSize,
   textScale: number,
   racks: readonly RackViewModel[],
-  { hasNamenode = true, hasClient = true, hasFewBlocks = false, isClientAtLeft = false } = {},
+  { hasNamenode = true, hasClient = true } = {},
 ): HdfsLayout {
   const zoom = clamp(stage.height / NOMINAL_SIZE.height, textScale, stage.width / NOMINAL_SIZE.width)
   const size = { width: stage.width / zoom, height: stage.height / zoom }
@@ -56,10 +54,8 @@ export function layOutHdfsFigure(
   const x = isNarrow ? 8 : 32 / zoom
   const [y, bottomMargin] = size.height > 500 ? [20, 14] : [10, 12]
   const [width, height] = [size.width - 2 * x, Math.max(190, size.height - y - bottomMargin)]
-  const hasShortCards = hasFewBlocks && size.height > 500 && width > 140 * sum(racks, (rack) => rack.datanodes.length)
-  const saving = hasShortCards ? SHORT_CARD_SAVING : { corridor: 0, margin: 0 }
-  const head = { y: y + saving.margin, height: clamp(0.33 * height, 84, 176) + (size.height > 540 ? 26 : 0) }
-  const corridor = clamp(0.23 * (size.height - 22), 40, 108) + saving.corridor
+  const head = { y, height: clamp(0.33 * height, 84, 176) + (size.height > 540 ? 26 : 0) }
+  const corridor = clamp(0.23 * (size.height - 22), 40, 108)
   // On a wide stage, the messages between the client and the namenode have their own gap.
   const gap = isWide ? clamp(0.24 * width, 244, 310) : 8
   const client = { ...head, x, width: (isNarrow ? 0.38 : 0.43) * (width - gap) }
@@ -70,14 +66,14 @@ export function layOutHdfsFigure(
   return {
     size,
     zoom,
-    client: hasBoth ? client : { ...alone, ...(isClientAtLeft && { x }) },
+    client: hasBoth ? client : { ...head, x, width },
     hasNamenode,
     hasClient,
     namenode: hasBoth ? { ...head, x: x + client.width + gap, width: width - client.width - gap } : alone,
     inset: isNarrow ? 7 : 16,
     titleHeight: head.height > 190 && !isNarrow ? 46 : head.height > 150 && !isNarrow ? 38 : 26,
     corridor: { y: top - corridor, height: corridor },
-    ...placeRacks({ x, y: top, width, height: y + height - saving.margin - top }, racks),
+    ...placeRacks({ x, y: top, width, height: y + height - top }, racks),
   }
 }
 
