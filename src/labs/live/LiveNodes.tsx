@@ -1,5 +1,5 @@
 import { DropdownMenu, Toolbar } from 'radix-ui'
-import { type CSSProperties, createContext, memo, type ReactNode, useContext, useMemo } from 'react'
+import { createContext, memo, type ReactNode, useContext, useMemo } from 'react'
 import { capitalize } from '../../engine/text/plural.ts'
 import type { LiveNode } from '../../page-models/live/LiveSystem.ts'
 import type { LiveNodeCondition } from '../../page-models/live/liveTopic.ts'
@@ -93,20 +93,18 @@ interface LiveNodeRowsProps {
   readonly header: ReactNode
   /** Shown below the rows, aligned with their contents. */
   readonly footer: ReactNode
-  readonly style?: CSSProperties
-  statusOf?(node: LiveNode): string | undefined
   children(node: LiveNode): ReactNode
 }
 
 /** A figure with one row for each machine. */
-export function LiveNodeRows({ nodes, header, footer, style, statusOf, children }: LiveNodeRowsProps) {
+export function LiveNodeRows({ nodes, header, footer, children }: LiveNodeRowsProps) {
   return (
-    <div className={styles.rows} style={style}>
+    <div className={styles.rows}>
       <div className={styles.header}>{header}</div>
       {nodes.map((node) => (
         <div key={node.id} className={styles.row}>
           <LiveNodeButton {...node} text={node.id} />
-          <small data-status={node.condition}>{statusOf?.(node) ?? (node.condition !== 'up' && node.condition)}</small>
+          <small data-status={node.condition}>{node.condition !== 'up' && node.condition}</small>
           <div>{children(node)}</div>
         </div>
       ))}

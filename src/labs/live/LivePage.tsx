@@ -64,7 +64,9 @@ export function LivePage<State>({
     topic,
     state,
   )
-  const isStill = useMediaQuery('(prefers-reduced-motion: reduce)')
+  const hasGoals = !topic.isSandbox?.(state)
+  // A sandbox changes only after an action of the user, and only its figure shows the result.
+  const isStill = useMediaQuery('(prefers-reduced-motion: reduce)') && hasGoals
   // In a small window, the sentence needs the whole width.
   const isSmall = useMediaQuery(BREAKPOINTS.medium)
   const isStudying = useIsStudying()
@@ -89,7 +91,8 @@ export function LivePage<State>({
     updateState(changed)
   }
   const reset = () => {
-    updateState({ ...codec.read(''), seed: state.seed })
+    // The default settings would end a sandbox.
+    if (hasGoals) updateState({ ...codec.read(''), seed: state.seed })
     restart()
   }
   const stepThrough = useCallback(
@@ -111,7 +114,7 @@ export function LivePage<State>({
     [Figure, shown, isStill, topic, stepThrough],
   )
   const failure = error && [`The live system has stopped. ${error}. Reset starts it again.`]
-  const success = isStudying && conclusion && latest?.goals.every((goal) => goal === 'met') && [conclusion]
+  const success = isStudying && hasGoals && conclusion && latest?.goals.every((goal) => goal === 'met') && [conclusion]
   const sentence = latest?.sentence ?? [topic.introduction]
   const headline = failure || success || (task ? parseKeyStepHeadline(task, []) : sentence)
   const speeds = [topic.speed / 5, ...SPEED_FACTORS.map((factor) => factor * topic.speed)]
@@ -159,9 +162,9 @@ export function LivePage<State>({
         <div className={styles.controls}>
           <LiveSliders topic={topic} settings={state} onChange={changeSetting} />
           <div className={styles.legend}>{shown && <Legend snapshot={shown} />}</div>
-          <LiveGoals topic={topic} snapshot={latest} speed={speed} />
+          {hasGoals && <LiveGoals topic={topic} snapshot={latest} speed={speed} />}
         </div>
-        {task && (
+        {task && hasGoals && (
           <p className={styles.change} aria-live="polite" data-live-change>
             {sentence[0] !== topic.introduction && sentenceToText(sentence)}
           </p>
@@ -169,12 +172,16 @@ export function LivePage<State>({
         <LiveNodeGroup className={styles.figure} noun={topic.nodeNoun} isPaused={!isPlaying} onChange={changeNode}>
           {figure}
         </LiveNodeGroup>
-        <div className={styles.panel}>
-          <section className={styles.gauges} aria-label="Gauges">
-            <LiveGauges topic={topic} snapshot={latest} />
-            {latest && topic.incidentNoun && <LiveIncidentCard topic={topic} snapshot={latest} onOpen={stepThrough} />}
-          </section>
-        </div>
+        {hasGoals && (
+          <div className={styles.panel}>
+            <section className={styles.gauges} aria-label="Gauges">
+              <LiveGauges topic={topic} snapshot={latest} />
+              {latest && topic.incidentNoun && (
+                <LiveIncidentCard topic={topic} snapshot={latest} onOpen={stepThrough} />
+              )}
+            </section>
+          </div>
+        )}
       </LiveBoard>
     </LabPageFrame>
   )

@@ -28,9 +28,15 @@ function resumeOrStart(topic: LiveTopicId, state: LiveUrlState): LiveConnection 
  * runs.
  */
 export function useLiveSystem(topic: LiveTopic, state: LiveUrlState) {
+  const defaultSpeed = topic.isSandbox?.(state) ? topic.speed / 5 : topic.speed
   const [playback, setPlayback] = useState<Playback>(
-    parked?.hash === location.hash ? parked.playback : { isPlaying: true, speed: topic.speed },
+    parked?.hash === location.hash ? parked.playback : { isPlaying: true, speed: defaultSpeed },
   )
+  const [appliedSpeed, setAppliedSpeed] = useState(defaultSpeed)
+  if (appliedSpeed !== defaultSpeed) {
+    setAppliedSpeed(defaultSpeed)
+    setPlayback({ ...playback, speed: defaultSpeed })
+  }
   const { isPlaying, speed } = playback
   const [{ connection, ...snapshots }, setShown] = useState<LiveConnectionState & { connection?: LiveConnection }>({})
   const [restartCount, setRestartCount] = useState(0)

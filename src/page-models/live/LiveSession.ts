@@ -153,7 +153,7 @@ export class LiveSession<Figure = unknown> {
           : describeLiveChange(
               topic,
               last.change,
-              last.measured,
+              topic.isSandbox?.(system.settings) ? undefined : last.measured,
               this.#changes.slice(firstRecent, -1).map(({ change }) => change),
             ),
       incident: system.incident && { ...system.incident, at_s: system.incident.at_s - this.#start_s },

@@ -94,6 +94,8 @@ export interface LiveTopic<Name extends string = string> {
   /** A gauge summarizes the measurements of this period. */
   readonly window_s: number
   readonly hold_s: number
+  /** Whether nothing fails with these settings unless the user causes it. The page then runs slowly and has no goals. */
+  isSandbox?(settings: LiveSettings<Name>): boolean
 }
 
 /** The number of points in a chart. */

@@ -2,6 +2,7 @@
 import { mean, pairs } from 'd3-array'
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../src/engine/run/simulation.ts'
+import { describeLiveNamenode } from '../../../src/labs/hdfs/live/describeNamenode.ts'
 import { buildHdfsViewModel } from '../../../src/labs/hdfs/model/hdfsViewModel.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { explainRecordedRun } from '../../../src/narration/story/explainRun.ts'
@@ -55,6 +56,9 @@ test.each([
   ['mesos', 'task=30'],
   ['hdfs', 'replicas=3&timeout=3'],
   ['hdfs', 'replicas=3&timeout=6'],
+  ['hdfs', 'replicas=3&timeout=12'],
+  ['hdfs', 'replicas=3&timeout=48'],
+  ['hdfs', 'replicas=2&timeout=24'],
   ['hdfs', 'replicas=2&timeout=3'],
   ['hdfs', 'replicas=2&timeout=6'],
   ['mesos', 'load=50'],
@@ -138,6 +142,30 @@ test('HDFS marks a lost block only on datanodes that are down', async () => {
     figure.blocks.flatMap(({ lostOn }) => lostOn.map((name) => nodes.find(({ id }) => id === name).condition)),
   )
   expect(new Set(conditions)).toEqual(new Set(['down']))
+})
+
+test('in the HDFS sandbox, the namenode waits and copies after a crash, and the datanode returns empty', async () => {
+  const session = await startLive('hdfs', 'replicas=3&timeout=12&failures=0')
+  const watch = (seconds) =>
+    Array.from({ length: seconds }, () => {
+      session.advance(1)
+      return session.snapshot().figure
+    })
+  const storiesOf = (figures) => [...new Set(figures.map((figure) => describeLiveNamenode(figure, 12)))]
+  expect(storiesOf(watch(300))).toEqual(['gets a heartbeat from every datanode'])
+  session.changeNode('down', 'w4')
+  const figures = watch(52)
+  expect(storiesOf(figures)).toEqual([
+    'gets no heartbeat from w4, and waits for 12 s',
+    'orders copies of blk_1, blk_2 and blk_5',
+    'has marked w4 dead',
+    'gets a heartbeat from every datanode',
+  ])
+  expect(figures.at(-1).datanodes[3].status).toBe('new')
+  for (const { holders } of figures.at(-1).blocks) expect([holders.length, holders.includes('w4')]).toEqual([3, false])
+  for (const node of figures.at(-1).blocks[0].holders) session.changeNode('down', node)
+  expect(watch(400).every(({ blocks }) => blocks[0].isLost)).toBe(true)
+  expect(session.snapshot().sentence.join('')).not.toContain('gauges')
 })
 
 const numbersIn = (text) => text.match(/\d+/g).map(Number)

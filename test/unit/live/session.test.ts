@@ -72,7 +72,7 @@ test.each([
 })
 
 test.each([
-  ['hdfs', { replicas: 3 }, 'lost', [1, 2, 3]],
+  ['hdfs', { replicas: 3, timeout: 24 }, 'lost', [1, 2, 3]],
   ['mesos', { task: 15 }, 'wait', [1, 2, 3]],
 ])('%s: a remedy’s gain is named, at least as possible', { tags: ['slow'] }, async (id, change, gauge, seeds) => {
   const { fell } = LIVE_TOPICS[id].gauges.find(({ name }) => name === gauge)
@@ -95,12 +95,12 @@ test('a link holds the settings and the seed, and W and R never exceed N', () =>
 })
 
 test('after several quick changes, a movement is reported only if one of them can cause it', () => {
-  const measured = { before: { lost: 0, repair: 40 }, after: { lost: 5, repair: 10 }, noise: {}, isFinal: true }
+  const measured = { before: { lost: 0, wasted: 40 }, after: { lost: 5, wasted: 10 }, noise: {}, isFinal: true }
   const crash = { node: 'w1', from: 'up', to: 'down' } as const
   const textAfter = (...recent) =>
     sentenceToText(describeLiveChange(LIVE_TOPICS.hdfs, { node: 'w2', from: 'up', to: 'slow' }, measured, recent))
   expect(textAfter(crash)).toMatch(/Since then, more blocks are lost\.$/)
-  expect(textAfter({ setting: 'timeout', from: 6, to: 96 }, crash)).toContain('repair traffic is lower')
+  expect(textAfter({ setting: 'timeout', from: 6, to: 96 }, crash)).toContain('fewer copies are wasted')
 })
 
 test('two quick changes are described together, and a drag back to the start leaves no mark', {

@@ -1,8 +1,7 @@
-import { sort } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Microseconds } from '../../../engine/kernel/time.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import { createArray, withoutItems } from '../../../engine/text/collections.ts'
+import { createArray, findByName, namesOfItems, withoutItems } from '../../../engine/text/collections.ts'
 import { LIST_WITHOUT_SERIAL_COMMA } from '../../../engine/text/plural.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../../../protocols/mapreduce/messages.ts'
@@ -14,39 +13,51 @@ import { type LiveScenarioDraft, toLiveScenarioFile } from '../liveScenario.ts'
 import type { LiveNodeCondition, LiveSettings } from '../liveTopic.ts'
 import { type LiveHdfsSetting, liveHdfsTopic } from '../topics/hdfs.ts'
 
-export interface LiveHdfsBlock {
+interface LiveHdfsBlock {
+  readonly id: string
   /** The datanodes that have the block on disk. */
   readonly holders: readonly string[]
-  /** The datanodes to which a replica is in flight. */
-  readonly receivers: readonly string[]
-  /** Whether the block was lost recently. The client then writes a new block in its place. */
+  /** The copies that are in flight, or that arrived too recently for the user to have seen them. */
+  readonly copies: readonly LiveHdfsCopy[]
   readonly isLost: boolean
-  /** The datanodes whose failures lost the block, until they return with new disks. */
+  /** The datanodes whose failures destroyed a replica, until they return with new disks. */
   readonly lostOn: readonly string[]
+}
+
+interface LiveHdfsCopy {
+  readonly from: string
+  readonly to: string
+  /** Whether the copy replaces a replica on a datanode that is only restarting. */
+  readonly isWasted: boolean
+}
+
+export interface LiveHdfsDatanode {
+  readonly name: string
+  readonly rack: string
+  /** A restarting datanode keeps its disk. A failed datanode returns with a new, empty disk. */
+  readonly status: 'up' | 'restarting' | 'failed' | 'new'
+  /** The time since the datanode went down, or 0. */
+  readonly silent_s: number
+  readonly isMarkedDead: boolean
 }
 
 export interface LiveHdfsFigureState {
   readonly blocks: readonly LiveHdfsBlock[]
-  /** The datanodes that are down but keep their disks. */
-  readonly restarting: readonly string[]
-  readonly datanodes: typeof WORKERS
+  readonly datanodes: readonly LiveHdfsDatanode[]
 }
 
-const DATANODES = createArray(12, (i) => `w${i + 1}`)
-const RACK_SIZE = 4
-const rackOf = (name: string) => `r${Math.floor(DATANODES.indexOf(name) / RACK_SIZE) + 1}`
+const DATANODES = createArray(6, (i) => `w${i + 1}`)
+const rackOf = (name: string) => `r${Math.floor(DATANODES.indexOf(name) / 3) + 1}`
 /** The namenode chooses datanodes in this order. It alternates between the racks, so that the disks fill evenly. */
-const WORKERS = sort(
-  DATANODES.map((name) => ({ name, rack: rackOf(name) })),
-  ({ name }) => DATANODES.indexOf(name) % RACK_SIZE,
-)
-const BLOCK_COUNT = 36
+const WORKERS = ['w1', 'w4', 'w2', 'w5', 'w3', 'w6'].map((name) => ({ name, rack: rackOf(name) }))
+const BLOCK_COUNT = 6
 const BLOCK_mb = 64
-const HDFS_SETTINGS = { block_bytes: BLOCK_mb * 1e6, heartbeat_s: 3, costs: { net_mb_s: 32 } }
-const DISK_FAILURE = { minGap_s: 60, maxGap_s: 90, downtime_s: 150, pairProbability: 0.7 }
-const RESTART = { minGap_s: 20, maxGap_s: 30, downtime_s: 18 }
-/** The column of a lost block stays empty for as long as the gauge counts it. */
-const REWRITE_DELAY_s = liveHdfsTopic.window_s
+const HDFS_SETTINGS = { block_bytes: BLOCK_mb * 1e6, heartbeat_s: 3, costs: { net_mb_s: 25 } }
+const DOWNTIME_s = { restart: 18, diskFailure: 50 }
+/** The times within one round of failures. A round lasts one window, so that the gauges always cover every kind. */
+const ROUND = { restart_s: 20, firstDisk_s: 42, minGap_s: 41, maxGap_s: 47 }
+/** The figure keeps a finished copy or a new disk for this long. */
+const AFTERGLOW_s = 9
 
 /** A file of one block. */
 interface StoredFile {
@@ -54,17 +65,18 @@ interface StoredFile {
   holders: readonly string[]
   /** The holders that have lost their disks since the block last gained a replica. */
   failures: { readonly node: string; readonly at_s: number }[]
+  copies: (LiveHdfsCopy & { readonly until_s: number })[]
   isLost: boolean
 }
 
-/** An HDFS cluster in which disks fail, sometimes two at once, and in which other datanodes only restart. */
+/** An HDFS cluster with rounds of failures: a datanode restarts, then one disk fails, and then two disks at once. */
 export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
   readonly #kernel: LiveKernel<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceCommand>
   readonly #files: StoredFile[]
   #keepsIncidentUntil_s = 0
   readonly #restarting = new Set<string>()
-  /** The time at which each datanode recovers without the user. */
-  readonly #recoveryTimes = new Map<string, number>()
+  /** The latest outage of each datanode, with the files whose replicas it destroyed. */
+  readonly #outages = new Map<string, { from_s: number; until_s: number; destroyed: readonly StoredFile[] }>()
   #fileCount = 0
 
   constructor(settings: LiveSettings<LiveHdfsSetting>, seed: number) {
@@ -74,16 +86,10 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     })
     this.#kernel.start()
     this.#files = createArray(BLOCK_COUNT, () => this.#writeFile())
+    // A round starts early, so that the page opens after the client has replaced the lost blocks.
     this.repeat(
-      () => this.randomBetween(DISK_FAILURE.minGap_s, DISK_FAILURE.maxGap_s),
-      () => {
-        this.#crashAtRandom('diskFailure')
-        if (this.random.float() < DISK_FAILURE.pairProbability) this.#crashAtRandom('diskFailure')
-      },
-    )
-    this.repeat(
-      () => this.randomBetween(RESTART.minGap_s, RESTART.maxGap_s),
-      () => this.#crashAtRandom('restart'),
+      () => liveHdfsTopic.window_s - ((this.now_s + AFTERGLOW_s) % liveHdfsTopic.window_s),
+      () => this.#startRound(),
     )
     this.repeat(
       () => 1,
@@ -92,17 +98,29 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
   }
 
   figure(): LiveHdfsFigureState {
-    const transfers = this.#transfers()
     const holdersByFile = this.#holdersByFile()
-    const hasFailedDisk = (node: string) => this.conditionOf(node) === 'down' && !this.#restarting.has(node)
+    const { namenode } = mapReduceClusterOf(this.#kernel)
+    const datanodes = DATANODES.map((name): LiveHdfsDatanode => {
+      const { from_s = 0, until_s = 0, destroyed = [] } = this.#outages.get(name) ?? {}
+      const isDown = this.conditionOf(name) === 'down'
+      const isNew = destroyed.length > 0 && this.now_s < until_s + AFTERGLOW_s
+      return {
+        name,
+        rack: rackOf(name),
+        status: this.#restarting.has(name) ? 'restarting' : isDown ? 'failed' : isNew ? 'new' : 'up',
+        silent_s: isDown ? this.now_s - from_s : 0,
+        isMarkedDead: isDown && !namenode.datanodes[name]?.alive,
+      }
+    })
+    const failed = namesOfItems(datanodes.filter(({ status }) => status === 'failed'))
     return {
-      datanodes: WORKERS,
-      restarting: [...this.#restarting],
-      blocks: this.#files.map(({ name, isLost, failures }) => ({
-        holders: holdersByFile.get(name) ?? [],
-        receivers: transfers.filter(({ file }) => file === name).map(({ to }) => to),
-        isLost,
-        lostOn: isLost ? failures.map(({ node }) => node).filter(hasFailedDisk) : [],
+      datanodes,
+      blocks: this.#files.map((file, i) => ({
+        id: `blk_${i + 1}`,
+        holders: holdersByFile.get(file.name) ?? [],
+        copies: file.copies.filter(({ from, to }) => !failed.includes(from) && !failed.includes(to)),
+        isLost: file.isLost,
+        lostOn: failed.filter((node) => this.#outages.get(node)?.destroyed.includes(file)),
       })),
     }
   }
@@ -124,10 +142,16 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
 
   protected onConditionChanged(node: string, before: LiveNodeCondition): void {
     const action = this.crashOrRecovery(node, before)
-    this.#recoveryTimes.delete(node)
     if (action === undefined) return
-    if (action === 'recover') this.#restarting.delete(node)
-    else if (!this.#restarting.has(node)) this.#loseDisk(node)
+    const isRestart = this.#restarting.has(node)
+    const outage = this.#outages.get(node)
+    if (action === 'recover') {
+      this.#restarting.delete(node)
+      if (outage) outage.until_s = this.now_s
+    } else {
+      const until_s = this.now_s + DOWNTIME_s[isRestart ? 'restart' : 'diskFailure']
+      this.#outages.set(node, { from_s: this.now_s, until_s, destroyed: isRestart ? [] : this.#loseDisk(node) })
+    }
     this.#kernel.perform({ do: action, node })
   }
 
@@ -137,30 +161,51 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     return { title: 'Live HDFS', seed: this.seed, config }
   }
 
-  #delayOf({ kind }: MapReduceMessage, from: Address, to: Address, delay_us: Microseconds): Microseconds {
-    if (kind !== 'replica') return delay_us
-    this.measure('repair_mb', BLOCK_mb)
-    return delay_us * Math.max(this.slowdownOf(from), this.slowdownOf(to))
+  #delayOf(message: MapReduceMessage, from: Address, to: Address, delay_us: Microseconds): Microseconds {
+    if (message.kind !== 'replica') return delay_us
+    const slowed_us = delay_us * Math.max(this.slowdownOf(from), this.slowdownOf(to))
+    const { datanodes } = mapReduceClusterOf(this.#kernel).namenode
+    const file = findByName(this.#files, message.file)
+    const isWasted = file?.holders.some((node) => this.#restarting.has(node) && !datanodes[node]?.alive) ?? false
+    this.measure('wasted', isWasted)
+    const until_s = this.now_s + slowed_us / 1e6 + AFTERGLOW_s
+    file?.copies.push({ from: String(from), to: String(to), isWasted, until_s })
+    return slowed_us
   }
 
   #writeFile(): StoredFile {
     const name = `file${++this.#fileCount}`
     this.#kernel.perform({ do: 'write', file: name, bytes: HDFS_SETTINGS.block_bytes })
-    return { name, holders: [], failures: [], isLost: false }
+    return { name, holders: [], failures: [], copies: [], isLost: false }
   }
 
-  #crashAtRandom(kind: 'diskFailure' | 'restart'): void {
-    const node = this.pickNode('up')
-    if (node === undefined) return
-    if (kind === 'restart') this.#restarting.add(node)
-    this.setCondition(node, 'down')
-    this.#recoveryTimes.set(node, this.now_s + (kind === 'restart' ? RESTART : DISK_FAILURE).downtime_s)
+  /** All failures of a round hit one block. With so few blocks, random failures would let poor settings pass by luck. */
+  #startRound(): void {
+    if (!this.settings.failures) return
+    for (const [i, { isLost }] of this.#files.entries()) if (isLost) this.#files[i] = this.#writeFile()
+    const target = this.pick(this.#files)
+    const crash = (isRestart: boolean) => {
+      const holders = target?.holders.filter((node) => this.conditionOf(node) !== 'down') ?? []
+      const node = this.pick(holders)
+      if (node === undefined || !this.settings.failures) return
+      if (isRestart) this.#restarting.add(node)
+      this.setCondition(node, 'down')
+    }
+    this.after(ROUND.restart_s, () => crash(true))
+    this.after(ROUND.firstDisk_s, () => crash(false))
+    this.after(ROUND.firstDisk_s + this.randomBetween(ROUND.minGap_s, ROUND.maxGap_s), () => {
+      crash(false)
+      crash(false)
+    })
   }
 
-  #loseDisk(node: string): void {
+  /** Returns the files that had a replica on the disk. */
+  #loseDisk(node: string): StoredFile[] {
     this.#updateHolders()
-    for (const file of this.#files) if (file.holders.includes(node)) file.failures.push({ node, at_s: this.now_s })
+    const destroyed = this.#files.filter(({ holders }) => holders.includes(node))
+    for (const { failures } of destroyed) failures.push({ node, at_s: this.now_s })
     Object.assign(this.#kernel.state(node) as MapReduceWorkerState, { blocks: {} })
+    return destroyed
   }
 
   #holdersByFile(): Map<string, string[]> {
@@ -179,33 +224,34 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     }
   }
 
-  #transfers(): { file: string; to: string }[] {
-    const transfers: { file: string; to: string }[] = []
+  #filesInTransfer(): string[] {
+    const files: string[] = []
     this.#kernel.eachPending((event) => {
       const message = event.kind === 'message' ? (event.message as MapReduceMessage) : undefined
       if ((message?.kind === 'replica' || message?.kind === 'write') && isNodeUp(this.#kernel, event.to))
-        transfers.push({ file: message.file, to: String(event.to) })
+        files.push(message.file)
     })
-    return transfers
+    return files
   }
 
   #tick(): void {
-    for (const [node, at_s] of this.#recoveryTimes) if (at_s <= this.now_s) this.setCondition(node, 'up')
+    for (const [node, { until_s }] of this.#outages)
+      if (until_s <= this.now_s && this.conditionOf(node) === 'down') this.setCondition(node, 'up')
     this.#updateHolders()
     const { client, namenode } = mapReduceClusterOf(this.#kernel)
     // The protocol remembers every write for the result of a run. A live system must forget those that have ended.
     const writes = Object.entries(client.writes ?? {}).filter(([, { phase }]) => phase !== 'done' && phase !== 'failed')
     client.writes = Object.fromEntries(writes)
     Object.assign(namenode, { closedWrites: {} })
-    const busy = new Set([...this.#transfers().map(({ file }) => file), ...writes.map(([, { file }]) => file)])
+    const busy = new Set([...this.#filesInTransfer(), ...writes.map(([, { file }]) => file)])
     for (const [index, file] of this.#files.entries()) {
+      file.copies = file.copies.filter(({ until_s }) => until_s > this.now_s)
       if (file.isLost || file.holders.length > 0 || busy.has(file.name)) continue
       file.isLost = true
       if (file.name in namenode.files) this.#reportLostBlock(file, index)
       // Without any datanode, the client cannot even replace the block.
       else if (DATANODES.every((node) => this.conditionOf(node) === 'down')) this.measure('lost', 1)
       this.#kernel.perform({ do: 'delete', file: file.name })
-      this.after(REWRITE_DELAY_s, () => this.#files.splice(index, 1, this.#writeFile()))
     }
   }
 
@@ -222,7 +268,7 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     // No timeout saves a block whose disks fail together. A long timeout causes its own losses, so show those.
     const isSimultaneous =
       failures.length > 1 && failures.every(({ at_s }) => at_s - first_s < HDFS_SETTINGS.heartbeat_s)
-    if (isSimultaneous && this.settings.timeout > DISK_FAILURE.maxGap_s) return
+    if (isSimultaneous && this.settings.timeout > ROUND.maxGap_s) return
     const nodes = failures.map(({ node }) => node)
     // A spare datanode in any other rack could take a replica from the datanodes of the incident.
     const spares = withoutItems(DATANODES, nodes).filter((node) => rackOf(node) === rackOf(nodes[0] ?? node))
@@ -244,7 +290,7 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     this.#keepsIncidentUntil_s = this.now_s + liveHdfsTopic.window_s
     this.incident = {
       at_s: this.now_s,
-      text: `Block ${index + 1} was only on ${LIST_WITHOUT_SERIAL_COMMA.format(nodes)}, which failed before a repair.`,
+      text: `Block blk_${index + 1} was only on ${LIST_WITHOUT_SERIAL_COMMA.format(nodes)}, which failed before a repair.`,
       scenario: toLiveScenarioFile('mapreduce', {
         title: 'A lost block from the live system',
         config: { workers, replication: nodes.length, timeout_s: this.settings.timeout },
@@ -261,7 +307,7 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
           {
             at: `fileWritten(${file})`,
             label: 'Before the failure',
-            claim: `This replay shows block ${index + 1} of the live system as blk_1. With a replication factor of ${nodes.length}, it is *stored on ${LIST_WITHOUT_SERIAL_COMMA.format(nodes)}*.`,
+            claim: `This replay calls the lost block blk_1. With a replication factor of ${nodes.length}, it is *stored on ${LIST_WITHOUT_SERIAL_COMMA.format(nodes)}*.`,
             check,
           },
           ...crashes.map(({ node, after_s }, i) => ({

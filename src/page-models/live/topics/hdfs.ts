@@ -1,19 +1,19 @@
 import type { LiveTopic } from '../liveTopic.ts'
 
-export type LiveHdfsSetting = 'replicas' | 'timeout'
+export type LiveHdfsSetting = 'replicas' | 'timeout' | 'failures'
 
-const WINDOW_s = 300
+const WINDOW_s = 150
 
 export const liveHdfsTopic: LiveTopic<LiveHdfsSetting> = {
   id: 'hdfs',
-  introduction:
-    'Disks keep failing, and datanodes keep restarting. Lose no block, with little storage and little repair traffic.',
+  introduction: 'Datanodes restart and disks fail. Lose no block, with little disk space and no wasted copy.',
   nodeNoun: 'datanode',
   incidentNoun: 'lost block',
-  speed: 30,
+  speed: 10,
   sample_s: 10,
   window_s: WINDOW_s,
-  hold_s: 200,
+  hold_s: WINDOW_s,
+  isSandbox: ({ failures }) => failures === 0,
   sliders: [
     {
       name: 'replicas',
@@ -22,9 +22,9 @@ export const liveHdfsTopic: LiveTopic<LiveHdfsSetting> = {
       noun: 'the replication factor',
       stops: [1, 2, 3, 4, 5],
       initial: 2,
-      whenRaised: 'Each block survives more failures, but needs more disk space',
-      whenLowered: 'Each block needs less disk space, but survives fewer failures',
-      effects: { lost: -1, repair: 1 },
+      whenRaised: 'Blocks are safer, but take more space',
+      whenLowered: 'Blocks take less space, but are less safe',
+      effects: { lost: -1, wasted: 1 },
     },
     {
       name: 'timeout',
@@ -32,11 +32,23 @@ export const liveHdfsTopic: LiveTopic<LiveHdfsSetting> = {
       meaning: 'in seconds',
       noun: 'the timeout',
       unit: ' s',
-      stops: [3, 6, 24, 48, 96],
+      stops: [3, 6, 12, 24, 48, 96],
       initial: 96,
-      whenRaised: 'A restart is less likely to waste copies, but repair starts later',
-      whenLowered: 'Repair starts sooner, but a restart is more likely to waste copies',
-      effects: { lost: 1, repair: -1 },
+      whenRaised: 'Repair now starts later',
+      whenLowered: 'Repair now starts sooner',
+      effects: { lost: 1, wasted: -1 },
+    },
+    {
+      name: 'failures',
+      label: 'Automatic failures',
+      meaning: 'restarts and disk failures',
+      noun: 'automatic failures',
+      stops: [0, 1],
+      initial: 1,
+      isSwitch: true,
+      whenRaised: 'Datanodes now restart and lose their disks on their own',
+      whenLowered: 'A datanode now fails only if you crash it',
+      effects: { lost: 1, wasted: 1 },
     },
   ],
   gauges: [
@@ -44,32 +56,33 @@ export const liveHdfsTopic: LiveTopic<LiveHdfsSetting> = {
       name: 'lost',
       label: 'Lost blocks',
       unit: '',
-      axis: [0, 20],
+      axis: [0, 6],
       showsFailures: true,
       measure: (window) => Math.round(window.perSecond('lost') * WINDOW_s),
-      minChange: 2,
+      minChange: 0.5,
       rose: 'more blocks are lost',
       fell: 'fewer blocks are lost',
     },
     {
-      name: 'repair',
-      label: 'Repair traffic',
-      unit: ' MB/s',
-      axis: [0, 80],
-      measure: (window) => window.perSecond('repair_mb'),
-      minChange: 5,
-      rose: 'repair traffic is higher',
-      fell: 'repair traffic is lower',
+      name: 'wasted',
+      label: 'Wasted copies',
+      unit: '',
+      axis: [0, 6],
+      showsFailures: true,
+      measure: (window) => Math.round(window.perSecond('wasted') * WINDOW_s),
+      minChange: 0.5,
+      rose: 'more copies are wasted',
+      fell: 'fewer copies are wasted',
     },
   ],
   goals: [
-    { label: 'No block lost for 5 min', limits: { lost: 0 } },
-    { label: 'At most 3 replicas', isMetBy: ({ replicas }) => replicas <= 3 },
-    { label: 'Repair traffic ≤ 35 MB/s', limits: { repair: 35 } },
+    { label: 'No block is lost', limits: { lost: 0 } },
+    { label: 'No copy is wasted', limits: { wasted: 0 } },
+    { label: 'At most 3× the disk space', isMetBy: ({ replicas }) => replicas <= 3 },
   ],
   conditions: {
     down: {
-      whenEntered: 'Every replica on its disk is gone',
+      whenEntered: 'A crash destroys the disk, and the datanode returns empty after 50 s',
       whenLeft: 'It can store replicas again',
       effects: { lost: 1 },
     },

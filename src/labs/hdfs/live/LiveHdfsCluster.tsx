@@ -1,0 +1,184 @@
+import { groups } from 'd3-array'
+import { useContext } from 'react'
+import { findById } from '../../../engine/text/collections.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
+import type { LiveHdfsDatanode, LiveHdfsFigureState } from '../../../page-models/live/systems/LiveHdfs.ts'
+import { columnOfRect, rowOfRect } from '../../../scene/graphics/evenDivision.ts'
+import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
+import { wrapText } from '../../../scene/graphics/fitText.ts'
+import { clamp, type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { type ElementSize, useMeasuredSize } from '../../../ui/hooks/useElementSize.ts'
+import { LiveNodeButton, LiveNodeGroupContext } from '../../live/LiveNodes.tsx'
+import type { LiveFigureProps } from '../../live/LivePage.tsx'
+import { CenteredText } from '../../mapreduce/components/shapes.tsx'
+import figure from '../components/figure.module.css'
+import { type BlockIconStyle, HdfsBlockIcon } from '../components/HdfsBlockIcon.tsx'
+import { describeLiveNamenode } from './describeNamenode.ts'
+import styles from './LiveHdfsPage.module.css'
+
+type Props = LiveFigureProps<LiveHdfsFigureState>
+
+const positionOf = ({ x, y, width, height }: PixelRect) => ({ left: x, top: y, width, height })
+
+/** The cluster as the lessons draw it: the file and the namenode above, and the racks below. */
+export function LiveHdfsCluster({ snapshot }: Props) {
+  const [box, size] = useMeasuredSize()
+  return (
+    <div ref={box} className={styles.cluster}>
+      {size && <Cluster snapshot={snapshot} size={size} />}
+    </div>
+  )
+}
+
+function Cluster({ snapshot, size }: Props & { size: ElementSize }) {
+  const { onChange } = useContext(LiveNodeGroupContext)
+  const { blocks, datanodes } = snapshot.figure
+  const { replicas = 0, timeout = 0 } = snapshot.settings
+  const isTall = size.height > 420
+  const gap = clamp(size.width / 80, 3, 12)
+  const file = { x: 1, y: 22, width: size.width - 2, height: isTall ? 0.125 * size.height : 42 }
+  const namenode = { ...file, y: file.y + file.height + (isTall ? 14 : 6), height: 42 }
+  const corridor = { y: namenode.y + namenode.height, height: (isTall ? 0.13 : 0.1) * size.height }
+  const top = corridor.y + corridor.height
+  const racks = groups(datanodes, ({ rack }) => rack).map(([name, members], i, all) => {
+    const box = columnOfRect({ ...file, y: top, height: size.height - top }, all.length, 2 * gap, i)
+    const inside = { ...padRect(box, -gap), height: box.height - gap - 72 }
+    const cards = members.map((member, k) => ({ ...member, box: columnOfRect(inside, members.length, gap, k) }))
+    return { name, box, cards }
+  })
+  const cards = racks.flatMap((rack) => rack.cards)
+  const xOf = (node: string) => rectCenter(cards.find(({ name }) => name === node)?.box ?? file).x
+  const running = datanodes.flatMap(({ name, status }) => (status === 'up' || status === 'new' ? name : []))
+  const copies = blocks.flatMap(({ copies }) => copies)
+  return (
+    <>
+      <svg className={figure.figure} {...size} fontSize={13} role="img" aria-label="The blocks and their replicas">
+        <text className={figure.strong} x={file.x} y={14} fontSize={14}>
+          log.txt
+        </text>
+        <text className={figure.subtitle} x={file.x + 54} y={14}>
+          and the live replicas of its {blocks.length} blocks
+        </text>
+        {blocks.map(({ id, holders, isLost }, i) => {
+          const live = holders.filter((name) => running.includes(name)).length
+          const box = columnOfRect(file, blocks.length, 4, i)
+          const counts = [...(live < replicas ? [] : [formatCount(live, 'replica')]), `${live} of ${replicas}`]
+          return (
+            <HdfsBlockIcon
+              key={id}
+              {...{ id, box }}
+              look={isLost ? 'lost' : live < replicas ? 'atRisk' : 'chosen'}
+              detail={isLost ? 'lost' : firstTextThatFits(counts, box.width - 10, 13)}
+            />
+          )
+        })}
+        {racks.map(({ name, box }) => (
+          <rect key={name} className={figure.rack} {...box} rx={12} />
+        ))}
+        <g className={figure.corridor}>
+          {cards.map(({ name, silent_s }) => (
+            <g key={name} data-broken={silent_s > 0} opacity={copies.length > 0 ? 0.3 : 1}>
+              <path className={figure.link} d={`M${xOf(name)} ${corridor.y}V${top + gap}`} />
+            </g>
+          ))}
+        </g>
+        {cards.map((card) => (
+          <Datanode key={card.name} {...card} blocks={blocks} />
+        ))}
+        {copies.map(({ from, to, isWasted }, i) => {
+          const side = Math.sign(xOf(to) - xOf(from)) * gap
+          const [start, end, y] = [xOf(from) + side, xOf(to) - side, top + gap]
+          const peak = y - corridor.height * (0.6 + (0.9 * Math.abs(end - start)) / size.width)
+          return (
+            <g key={i} className={styles.copy} data-wasted={isWasted}>
+              <path d={`M${start} ${y}C${start} ${peak} ${end} ${peak} ${end} ${y - 9}`} />
+              <polygon points={`${end - 6},${y - 11} ${end + 6},${y - 11} ${end},${y + 1}`} />
+            </g>
+          )
+        })}
+        {cards.map(({ name, box, silent_s, isMarkedDead }) => {
+          const waited_s = Math.min(timeout, Math.floor(silent_s))
+          const width = Math.min(box.width, 84)
+          const mark = { x: xOf(name) - width / 2, y: corridor.y + corridor.height / 2 - 11, width, height: 22 }
+          const texts = isMarkedDead ? ['dead'] : [`${waited_s} of ${timeout} s`, `${waited_s} s`]
+          return (
+            silent_s > 0 && (
+              <g key={name} className={figure.timeoutMark} data-missed={isMarkedDead}>
+                <rect {...mark} rx={11} />
+                <CenteredText box={mark}>{firstTextThatFits(texts, width - 6, 13)}</CenteredText>
+              </g>
+            )
+          )
+        })}
+      </svg>
+      <p className={styles.namenode} style={positionOf(namenode)}>
+        <span>
+          <b>Namenode</b> {describeLiveNamenode(snapshot.figure, timeout)}
+        </span>
+      </p>
+      {cards.map(({ name, box }) => (
+        <div key={name} className={styles.target} style={positionOf(box)}>
+          <LiveNodeButton
+            id={name}
+            condition={findById(snapshot.nodes, name)?.condition ?? 'up'}
+            text={box.width > 110 ? `Datanode ${name}` : name}
+          />
+        </div>
+      ))}
+      {racks.map(({ name, box, cards: members }) => (
+        <div key={name} className={styles.rack} style={positionOf({ ...box, y: size.height - 38, height: 34 })}>
+          <Button
+            onClick={() => {
+              for (const member of members) onChange('down', member.name)
+            }}
+          >
+            Crash rack {name}
+          </Button>
+        </div>
+      ))}
+    </>
+  )
+}
+
+const STATUS_NOTES: Readonly<Record<LiveHdfsDatanode['status'], string>> = {
+  up: '',
+  restarting: 'only restarts',
+  failed: 'disk failed',
+  new: 'new disk',
+}
+
+type DatanodeProps = LiveHdfsDatanode & Pick<LiveHdfsFigureState, 'blocks'> & { box: PixelRect }
+
+/** A block has the same row on every disk, so that its replicas line up. */
+function Datanode({ name, status, box, blocks }: DatanodeProps) {
+  const inset = box.width > 70 ? 6 : 3
+  const disk = { ...padRect(box, -inset), y: box.y + 28, height: box.height - 28 - inset }
+  const lookOf = ({ holders, copies, lostOn }: DatanodeProps['blocks'][number]): BlockIconStyle | undefined => {
+    const isCopied = copies.some(({ to }) => to === name)
+    if (lostOn.includes(name)) return 'lost'
+    if (!holders.includes(name)) return isCopied ? 'coming' : undefined
+    return status === 'restarting' ? 'unavailable' : isCopied ? 'chosen' : 'plain'
+  }
+  const isDown = status === 'failed' || status === 'restarting'
+  return (
+    <g className={`${figure.card} ${isDown ? figure.down : ''}`} data-off={status === 'restarting' || undefined}>
+      <rect className={figure.frame} {...box} rx={8} />
+      {blocks.map((block, i) => {
+        const look = lookOf(block)
+        const row = rowOfRect(disk, blocks.length, disk.height > 130 ? 3 : 1, i)
+        return look && <HdfsBlockIcon key={block.id} id={block.id} box={row} look={look} />
+      })}
+      {wrapText(STATUS_NOTES[status], box.width + 8, 13, 2).map((line, i) => (
+        <CenteredText
+          key={line}
+          box={{ ...box, y: box.y + box.height + 2 + 15 * i, height: 15 }}
+          className={status === 'failed' ? figure.failure : figure.subtitle}
+          textAnchor="middle"
+        >
+          {line}
+        </CenteredText>
+      ))}
+    </g>
+  )
+}

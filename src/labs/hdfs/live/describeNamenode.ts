@@ -1,0 +1,26 @@
+import { idsOfItems, namesOfItems } from '../../../engine/text/collections.ts'
+import { formatCount, LIST_WITHOUT_SERIAL_COMMA } from '../../../engine/text/plural.ts'
+import type { LiveHdfsFigureState } from '../../../page-models/live/systems/LiveHdfs.ts'
+
+/** More names would not fit on a phone. */
+const MAX_NAMES = 3
+
+const list = (names: readonly string[], noun: string) =>
+  names.length > MAX_NAMES ? formatCount(names.length, noun) : LIST_WITHOUT_SERIAL_COMMA.format(names)
+
+/** Says what the namenode of the live cluster is doing. A copy or a loss takes precedence over a wait. */
+export function describeLiveNamenode({ blocks, datanodes }: LiveHdfsFigureState, timeout_s: number): string {
+  const silent = datanodes.filter(({ silent_s, isMarkedDead }) => silent_s > 0 && !isMarkedDead)
+  const copied = blocks.filter(({ copies }) => copies.length > 0)
+  const lost = blocks.filter(({ isLost }) => isLost)
+  const dead = datanodes.filter(({ isMarkedDead }) => isMarkedDead)
+  if (copied.some(({ copies }) => copies.some(({ isWasted }) => isWasted)))
+    return 'mistakes a restart for a crash, and wastes copies'
+  if (copied.length > 0) return `orders copies of ${list(idsOfItems(copied), 'block')}`
+  if (lost.length > 0) return `cannot repair ${list(idsOfItems(lost), 'block')}: no replica is left`
+  if (silent.length > 0)
+    return `gets no heartbeat from ${list(namesOfItems(silent), 'datanode')}, and waits for ${timeout_s} s`
+  return dead.length > 0
+    ? `has marked ${list(namesOfItems(dead), 'datanode')} dead`
+    : 'gets a heartbeat from every datanode'
+}
