@@ -128,15 +128,16 @@ function OfferBand({ from, to, place, hasLabel, isHighlighted, isFaded }: OfferB
   const [width, height] = [to.x - x, place ? heightOfResourceCells(place.scale) + 8 : 56]
   return (
     <g className={isFaded ? styles.faded : undefined}>
-      <rect x={x} y={y - height / 2} width={width} height={height} fill="var(--sunken)" />
+      <rect x={x} y={y - height / 2} width={width} height={height} fill="var(--msg-tint)" />
       {hasLabel && (
         <MesosLabel
           x={x + width / 2}
           y={y}
-          text={['listed in the offer →', 'listed →', '→']}
+          text={['listed in the offer →', 'on offer →', 'free →', '→']}
           width={width - (width > 80 ? 20 : 6)}
           size={15}
           weight={isHighlighted ? 600 : 500}
+          fill="var(--msg-ink)"
           anchor="middle"
         />
       )}

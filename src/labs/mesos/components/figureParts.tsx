@@ -6,8 +6,10 @@ import {
   type PixelRect,
   type Point,
   padRect,
+  pointBeforeEndOfLine,
   rectCenter,
 } from '../../../scene/graphics/geometry.ts'
+import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
 import type { StepAnimationPhase } from '../../../store/player/stepAnimation.ts'
 import { useAnimatedNumber } from '../../../ui/hooks/useStepAnimation.ts'
 import type { MesosNodeAppearance } from '../layout/agentShapes.ts'
@@ -100,15 +102,19 @@ export function MesosHighlight({ x, y, width, height }: PixelRect) {
 }
 
 /** The path that a task has not traveled yet. */
-export function MesosDottedArrow({ from, to }: { from: Point; to: Point }) {
-  const length = distance(to, from)
-  const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
-  const transform = `translate(${to.x} ${to.y}) rotate(${degrees})`
-  const head = Math.min(14, length / 2)
+export function MesosDottedArrow({ from, via = [], to }: { from: Point; via?: readonly Point[]; to: Point }) {
+  const last = via.at(-1) ?? from
+  const degrees = (Math.atan2(to.y - last.y, to.x - last.x) * 180) / Math.PI
+  const head = Math.min(14, distance(to, last) / 2)
+  const corners = [from, ...via, pointBeforeEndOfLine(last, to, head)]
   return (
     <>
-      <path className={styles.ahead} transform={transform} d={`M${-length} 0H${-head}`} />
-      <path fill="var(--msg)" transform={transform} d={`M0 0l${-head} ${-head / 2}v${head}z`} />
+      <path className={styles.ahead} d={travelPathToSvg({ corners })} />
+      <path
+        fill="var(--msg)"
+        transform={`translate(${to.x} ${to.y}) rotate(${degrees})`}
+        d={`M0 0l${-head} ${-head / 2}v${head}z`}
+      />
     </>
   )
 }

@@ -86,7 +86,7 @@ export interface DominantShareDiagramLayout {
 }
 
 /** The minimum and maximum height of each kind of row. */
-const ROW_HEIGHTS = { queue: [60, 100], arrow: [4, 44], bar: [28, 92], bracket: [30, 86] } as const
+const ROW_HEIGHTS = { queue: [60, 90], arrow: [4, 54], bar: [28, 92], bracket: [30, 86] } as const
 const MIN_CARD_WIDTH = 64
 
 /** Returns the diagram of the resources that the master has allocated, or undefined if it does not fit. */

@@ -106,7 +106,7 @@ export function layOutMesosStage(
   const right = x + width - (isWide ? frameworkWidth + clamp(0.25 * width - 150, 116, 160) : 0)
   const masterWidth = isWide ? clamp(0.44 * width - 229, 168, 280) : clamp(0.3 * width, 132, 254)
 
-  const taskLane = width < 560 ? 26 : clamp(0.3 * width - 170, 120, 220)
+  const taskLane = width < 560 ? 26 : clamp(0.2 * width - 120, 120, 220)
 
   const kindCount = nonzeroResourceKinds(sumResources(agents.map(({ total }) => total))).length
   const hasRows = height / agents.length >= CARD_HEIGHTS.title + kindCount * CARD_HEIGHTS.labeledRow + 10
@@ -183,9 +183,10 @@ export function layOutAgentCards(agents: Agents, area: PixelRect, columns: numbe
   const cellsHeight = heightOfResourceCells(scale)
   const gap = (height - title - cellsHeight - footer) / (footer > 0 ? 4 : 3)
   // In a single column, small agents get shorter cards, which leaves more space for the tasks that travel to them.
-  const cellsWidth = maxOverItems(totals, (total) => widthOfResourceCells(scale, total), 0)
-  const cardWidth =
-    columns === 1 ? Math.min(width, Math.max(indent + cellsWidth + padding, MIN_SHORTENED_CARD_WIDTH)) : width
+  const cardWidthOf = (total: Resources) =>
+    columns === 1
+      ? Math.min(width, Math.max(indent + widthOfResourceCells(scale, total) + padding, MIN_SHORTENED_CARD_WIDTH))
+      : width
   return agents.map(({ name, total }, i) => {
     const slot = slots[i] as PixelRect
     const y = slot.y + (slotHeight - height) / 2
@@ -193,7 +194,7 @@ export function layOutAgentCards(agents: Agents, area: PixelRect, columns: numbe
     return {
       name,
       total,
-      box: { x: slot.x, y, width: cardWidth, height },
+      box: { x: slot.x, y, width: cardWidthOf(total), height },
       padding,
       titleY: y + gap + title / 2,
       cellsAt: { x: slot.x + indent, y: cellsY },

@@ -13,10 +13,13 @@ test('a statement about one agent fades the others, but a question fades none', 
   expect(fadedBy('Look at [S1]. *Which agent is next?*')).toEqual([])
 })
 
-test('agents of different sizes have cards of the same width', () => {
+test('as in the design, a smaller agent has a shorter card, and all agents have the same cells', () => {
   const { agents } = layOutMesosFrame(publicRun('mesos-two-frameworks'), 0).layout
   expect(new Set(agents.map(({ total }) => total.cpus)).size).toBeGreaterThan(1)
-  expect(new Set(agents.map(({ box }) => box.width)).size).toBe(1)
+  const [small, large, equallyLarge] = agents.map(({ box }) => box.width)
+  expect(small).toBeLessThan(large)
+  expect(equallyLarge).toBe(large)
+  expect(new Set(agents.map(({ scale }) => scale.pitch)).size).toBe(1)
 })
 
 test('the brackets measure the sum of the shares if the master ranks by it', () => {

@@ -1,5 +1,6 @@
 import { formatResourceShare, resourceAmount, roundToThousandths } from '../../../../protocols/mesos/resources.ts'
-import { clamp, padRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
+import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
+import { clamp, padRect, rectCenter, rectCenteredAt } from '../../../../scene/graphics/geometry.ts'
 import type { DominantShareDiagramLayout, ShareDiagramBar, ShareDiagramRow } from '../../layout/dominantShareDiagram.ts'
 import { splitIntoResourceCells } from '../../layout/resourceCells.ts'
 import { getFrameworkColors } from '../../model/frameworkStyle.ts'
@@ -26,11 +27,6 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
     const gap = Math.min(4, width / 5)
     return { ...box, x: x + gap / 2, width: width - gap, rx: Math.min(7, width / 4) }
   }
-  // Ticks divide the free part into units, because gaps would cut through its label.
-  const tick = box.height / 6
-  const ticks = splitIntoResourceCells(...free, unit / 2)
-    .slice(1)
-    .map(([from]) => `M${box.x + from * unit} ${box.y}v${tick}m0 ${4 * tick}v${tick}`)
   /** A name, and an amount below it if the amount fits. */
   const caption = (x: number, name: string, notes: string[], width: number, fill: string, anchor?: 'middle') => {
     const note = box.height >= 42 ? pickTextThatFits(notes, width, noteSize) : ''
@@ -75,8 +71,17 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
         </g>
       )}
       {caption(area.x, RESOURCE_TITLES[kind], totals, box.x - area.x, 'var(--ink)')}
-      {freeAmount > 0 && <rect {...freeBox} fill="var(--sunken)" opacity={0.75} />}
-      <path d={ticks.join('')} stroke="var(--line-2)" strokeWidth={1.5} />
+      <g fill="color-mix(in oklab, var(--sunken) 75%, var(--paper))">
+        {splitIntoResourceCells(...free, unit / 2).map(([from, to]) => (
+          <rect key={from} {...inset(box.x + from * unit, (to - from) * unit)} />
+        ))}
+        {/* The gaps between the cells would cut through the label. */}
+        {unused && (
+          <rect
+            {...rectCenteredAt(rectCenter(freeBox), Math.min(freeBox.width, estimateTextWidth(unused, 14) + 12), 24)}
+          />
+        )}
+      </g>
       <MesosLabel {...rectCenter(freeBox)} text={unused} anchor="middle" />
       {slots.map(({ framework, label, amount, state, box: slot }) => {
         const { base, ink } = getFrameworkColors(framework.identity)

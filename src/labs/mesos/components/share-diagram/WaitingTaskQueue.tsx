@@ -1,5 +1,5 @@
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
-import { clamp, type PixelRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
+import { type PixelRect, padRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
 import type { DominantShareDiagramLayout, ShareDiagramRow } from '../../layout/dominantShareDiagram.ts'
 import { getFrameworkColors } from '../../model/frameworkStyle.ts'
 import { formatResourcesInWords } from '../../text.ts'
@@ -34,6 +34,13 @@ export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagr
   return (
     <>
       <MesosNodeCard node={{ ...framework, status: status === 'down' ? status : 'member', active: false }} box={box}>
+        {status !== 'down' && (
+          <rect
+            {...padRect(box, 0.5)}
+            rx={Math.min(13, box.height / 4)}
+            fill={`color-mix(in oklab, ${getFrameworkColors(identity).tint} 45%, var(--paper))`}
+          />
+        )}
         <MesosTitle x={body.x} y={titleY} text={title} size={titleSize} fill={getFrameworkColors(identity).ink} />
         <MesosLabel
           x={body.x + indent}
@@ -55,28 +62,47 @@ export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagr
           />
         ))}
       </MesosNodeCard>
-      {slot && chips.length > 0 && <NextTaskArrow card={box} slot={slot} size={size} />}
+      {slot && chips.length > 0 && <NextTaskArrow area={diagram.area} head={head} card={box} slot={slot} size={size} />}
     </>
   )
 }
 
-/** Points from a framework's card to the dashed slot of its next task. */
-function NextTaskArrow({ card, slot, size }: { card: PixelRect; slot: PixelRect; size: number }) {
+/** Points from a framework's first waiting task to its dashed slot, through the gap below the cards. */
+function NextTaskArrow({
+  head,
+  card,
+  slot,
+  area,
+  size,
+}: Record<'head' | 'card' | 'slot' | 'area', PixelRect> & { size: number }) {
   const to = { x: rectCenter(slot).x, y: slot.y - 4 }
-  const from = { x: clamp(to.x, card.x + 16, card.x + card.width - 16), y: card.y + card.height + 4 }
-  if (to.y - from.y <= 22) return null
-  const isLabelLeft = to.x > from.x || (to.x === from.x && to.x > rectCenter(card).x)
+  const from = { x: rectCenter(head).x, y: head.y + head.height + 5 }
+  const cardEnd = card.y + card.height
+  if (to.y - cardEnd <= 26) return null
+  const turn = cardEnd + (to.y - cardEnd - 14) / 2
+  // The label is on the side of the arrowhead that the line does not come from, if there is space.
+  const isLabelLeft = to.x < from.x
+  const hasLabel = (isLabelLeft ? to.x - area.x : area.x + area.width - to.x) > 90
   return (
     <>
-      <MesosDottedArrow from={from} to={to} />
-      <MesosTitle
-        x={from.x + (isLabelLeft ? -16 : 16)}
-        y={(from.y + to.y) / 2}
-        text="next task"
-        size={size}
-        fill="var(--msg-ink)"
-        anchor={isLabelLeft ? 'end' : 'start'}
+      <MesosDottedArrow
+        from={from}
+        via={[
+          { ...from, y: turn },
+          { ...to, y: turn },
+        ]}
+        to={to}
       />
+      {hasLabel && (
+        <MesosTitle
+          x={to.x + (isLabelLeft ? -16 : 16)}
+          y={(cardEnd + to.y) / 2 + 2}
+          text="next task"
+          size={size}
+          fill="var(--msg-ink)"
+          anchor={isLabelLeft ? 'end' : 'start'}
+        />
+      )}
     </>
   )
 }
