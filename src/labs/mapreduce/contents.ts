@@ -65,7 +65,7 @@ export const mapReduceContents: LabContentsDefinition = {
     {
       id: 'hdfs-live',
       title: 'Live HDFS cluster',
-      hint: 'Crash datanodes, and choose the replicas and the timeout',
+      hint: 'Crash datanodes, and choose the replication factor and the timeout',
       isLive: true,
       load: async () => (await import('../hdfs/live/LiveHdfsPage.tsx')).LiveHdfsPage,
     },

@@ -112,9 +112,13 @@ export class LiveSession<Figure = unknown> {
     }
   }
 
-  /** Changes the condition of a node. Without a node, it picks a random node that is up. */
+  /** Changes the condition of a node, or crashes a group of nodes. Without a node, it picks a random node that is up. */
   changeNode(to: LiveNodeCondition, node = this.#system.pickNode('up')): void {
     if (node === undefined) return
+    if (this.#topic.groups?.ids.includes(node)) {
+      if (to === 'down' && this.#system.crashGroup?.(node)) this.#mark({ group: node })
+      return
+    }
     const from = this.#system.conditionOf(node)
     // The node may have crashed while its menu was open.
     if (from === to || (from === 'down' && to === 'slow')) return

@@ -100,6 +100,9 @@ export abstract class LiveSystem<Name extends string = string, Figure = unknown>
     this.onConditionChanged(node, before)
   }
 
+  /** Crashes all nodes of one of the topic's `groups`. Returns whether that changed anything. */
+  crashGroup?(group: string): boolean
+
   /** Returns the values that were measured since the last call. */
   takeSample(): LiveSample {
     const sample = this.#sample

@@ -8,6 +8,7 @@ import type { LiveGauge, LiveNodeCondition, LiveSlider, LiveTopic, PossibleEffec
 export type LiveChange =
   | { readonly setting: string; readonly from: number; readonly to: number }
   | { readonly node: string; readonly from: LiveNodeCondition; readonly to: LiveNodeCondition }
+  | { readonly group: string }
 
 /** The value of each metric by name. A value is undefined if nothing was measured. */
 export type LiveMetricValues = Readonly<Record<string, number | undefined>>
@@ -52,6 +53,12 @@ function wordSettingChange(slider: LiveSlider, from: number, to: number): Change
 function wordChange(topic: LiveTopic, change: LiveChange): ChangeWording {
   if ('setting' in change)
     return wordSettingChange(findByName(topic.sliders, change.setting) as LiveSlider, change.from, change.to)
+  if ('group' in change) {
+    const { noun, whenCrashed = '' } = topic.groups ?? {}
+    const name = `${noun} ${change.group}`
+    const { effects } = topic.conditions.down
+    return { label: `${capitalize(name)} down`, action: `crashed ${name}`, mechanism: whenCrashed, effects }
+  }
   const { node, from, to } = change
   const { whenEntered, whenLeft, effects } = topic.conditions[(to === 'up' ? from : to) as 'down' | 'slow']
   return {

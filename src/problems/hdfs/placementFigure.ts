@@ -3,12 +3,13 @@ import { maxOverItems } from '../../engine/text/collections.ts'
 import type { HdfsFilePlacement, HdfsFileWriteParameters } from '../../page-models/hdfs/write-exercise/fileWrite.ts'
 import { drawFigureText, type FigureShape, type ProblemFigure } from '../figure.ts'
 
-const WIDTH = 480
-const FILE_BAR = { x: 4, y: 34, width: 472, height: 40 } as const
-const RACK = { y: 128, width: 148, pitch: 162, headerHeight: 40, perRow: 3 } as const
+/** On a phone, a wider figure would shrink its text below 13 px. */
+const WIDTH = 410
+const FILE_BAR = { x: 4, y: 34, width: 402, height: 40 } as const
+const RACK = { y: 128, width: 130, pitch: 136, headerHeight: 40, perRow: 3 } as const
 const MAX_DRAWN_BLOCKS = 7
 const CHARACTER_WIDTH = 9
-const DATANODE = { margin: 8, height: 50, pitch: 58 } as const
+const DATANODE = { margin: 5, height: 50, pitch: 58 } as const
 
 interface PlacementFigureData {
   readonly write: HdfsFileWriteParameters

@@ -39,6 +39,8 @@ export interface NamenodeState {
    * starts only when there is something to repair.
    */
   isOnDemand?: true
+  /** The datanodes that have sent no block report since the namenode forgot the locations. Absent until then. */
+  awaitedReports?: readonly string[]
   /** Write leases that ended before their files were complete, by writer. Absent until there is one. */
   revokedLeases?: Record<string, RevokedLease>
   /** The size of each file that a user has closed, by writer. The writer may crash before it learns the outcome. */

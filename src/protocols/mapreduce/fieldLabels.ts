@@ -72,6 +72,7 @@ export const mapReduceFieldLabels: FieldLabels = {
   nextDatanode: 'next datanode',
   requestedRacks: 'requested racks',
   lacking: 'under-replicated blocks',
+  awaitedReports: 'awaited block reports',
   isOnDemand: 'checks replicas only when needed',
   closedWrites: 'bytes of completed writes',
   revokedLeases: 'revoked leases',

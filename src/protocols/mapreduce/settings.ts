@@ -47,6 +47,8 @@ export interface MapReduceSettings {
    * is false: they start only when needed (see `nextBlockMaintenanceStartCommand`).
    */
   readonly keepsBlocks: boolean
+  /** Whether the namenode keeps the locations of replicas only in memory. */
+  readonly forgetsLocations: boolean
   /** Whether the master chooses the workers for its tasks. On Mesos, the resource offers determine the workers. */
   readonly placesTasks: boolean
   /** The effects of the pseudocode lines that the user can disable or replace. */
@@ -137,6 +139,7 @@ export function mapReduceSettingsOf(
     },
     isHdfsOnly: hdfsAlone,
     keepsBlocks: hdfsAlone,
+    forgetsLocations: hdfsAlone && config.forgets_locations === true,
     placesTasks: true,
     lines: {
       skipsBarrier: code.formOf('schedule.barrier') === 'early',

@@ -57,7 +57,7 @@ test.each([
   expect(bars.filter(({ labels }) => labels[0] === 'Wasted copy')).toHaveLength(wasted)
   // As in the stop before it, the datanode that restarted loses its replica.
   const deleted = blocks[1].replicas.filter((replica) => replica.bars.at(-1).labels.includes('Deleted'))
-  expect(deleted.map(({ datanode }) => datanode)).toEqual(wasted ? ['w3'] : [])
+  expect(deleted.map(({ datanode }) => datanode)).toEqual(wasted ? ['w5'] : [])
 })
 
 test('the goals of the timeout task agree with its chart for every value of the slider', {

@@ -1,6 +1,7 @@
 /** @module-tag slow */
 import { mean, pairs } from 'd3-array'
 import { describe, expect, test } from 'vitest'
+import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { describeLiveNamenode } from '../../../src/labs/hdfs/live/describeNamenode.ts'
 import { buildHdfsViewModel } from '../../../src/labs/hdfs/model/hdfsViewModel.ts'
@@ -154,9 +155,9 @@ test('in the HDFS sandbox, the namenode waits and copies after a crash, and the 
   const storiesOf = (figures) => [...new Set(figures.map((figure) => describeLiveNamenode(figure, 12)))]
   expect(storiesOf(watch(300))).toEqual(['gets a heartbeat from every datanode'])
   session.changeNode('down', 'w4')
-  const figures = watch(52)
+  const figures = watch(62)
   expect(storiesOf(figures)).toEqual([
-    'gets no heartbeat from w4, and waits for 12 s',
+    'gets no heartbeat from w4, and waits up to 12 s',
     'orders copies of blk_1, blk_2 and blk_5',
     'has marked w4 dead',
     'gets a heartbeat from every datanode',
@@ -164,8 +165,75 @@ test('in the HDFS sandbox, the namenode waits and copies after a crash, and the 
   expect(figures.at(-1).datanodes[3].status).toBe('new')
   for (const { holders } of figures.at(-1).blocks) expect([holders.length, holders.includes('w4')]).toEqual([3, false])
   for (const node of figures.at(-1).blocks[0].holders) session.changeNode('down', node)
-  expect(watch(400).every(({ blocks }) => blocks[0].isLost)).toBe(true)
-  expect(session.snapshot().sentence.join('')).not.toContain('gauges')
+  expect(watch(500).every(({ blocks }) => blocks[0].isLost)).toBe(true)
+  expect(sentenceToText(session.snapshot().sentence)).toMatch(
+    /^You crashed datanode w\d, and then crashed datanode w\d\. A crash destroys the disk, and the datanode returns empty after 60 s\.$/,
+  )
+})
+
+const watchEachSecond = (session, seconds: number) =>
+  Array.from({ length: seconds }, () => {
+    session.advance(1)
+    return session.snapshot()
+  })
+
+test.each([
+  ['replicas=2&timeout=48&failures=0', { failures: 1 }],
+  ['replicas=3&timeout=24', { timeout: 48 }],
+  ['replicas=3&timeout=24', { timeout: 12 }],
+])('HDFS with %s never meets its goals after the losing change %j, whenever it comes', async (url, change) => {
+  for (let delay_s = 0; delay_s < 150; delay_s += 25) {
+    const session = await startLive('hdfs', url)
+    session.advance(delay_s)
+    changeLiveSettings(session, change)
+    expect(watchLive('hdfs', session, 30).filter(areGoalsMet), `after ${delay_s} s`).toEqual([])
+  }
+})
+
+test.each(['replicas=1', 'replicas=2', 'replicas=3&timeout=24', 'replicas=5&timeout=96'])(
+  'with %s, turning on automatic failures starts one round with a restart and three failed disks',
+  async (url) => {
+    const session = await startLive('hdfs', `${url}&failures=0`)
+    for (const failures of [1, 0, 1]) changeLiveSettings(session, { failures })
+    const outages = pairs(watchEachSecond(session, 150)).flatMap(([before, { figure }]) =>
+      figure.datanodes.filter(({ status }, i) => status !== before.figure.datanodes[i].status),
+    )
+    expect(outages.map(({ status }) => status).filter((status) => !['up', 'new'].includes(status))).toEqual([
+      'restarting',
+      'failed',
+      'failed',
+      'failed',
+    ])
+  },
+)
+
+test.each([
+  ['', 'orders copies', 'finds w4 empty'],
+  ['&timeout=96', 'finds w4 empty, and orders copies', 'dead'],
+])('after a crash with the settings %j, the namenode %s', async (url, expected, unexpected) => {
+  const session = await startLive('hdfs', `failures=0${url}`)
+  session.changeNode('down', 'w4')
+  const snapshots = watchEachSecond(session, 120)
+  const stories = snapshots.map(({ figure, settings }) => describeLiveNamenode(figure, settings.timeout)).join()
+  expect(snapshots.some(({ figure }) => figure.datanodes[3].isMarkedDead)).toBe(url === '')
+  expect(stories).toContain(expected)
+  expect(stories).not.toContain(unexpected)
+})
+
+test('the crash of a rack is one change, and also destroys the disk of a restarting datanode', async () => {
+  const session = await startLive('hdfs', 'replicas=3&timeout=24')
+  session.advance(15)
+  const { rack } = session.snapshot().figure.datanodes.find(({ status }) => status === 'restarting')
+  session.changeNode('down', rack)
+  session.changeNode('down', rack)
+  const { figure, marks, sentence } = session.snapshot()
+  const members = figure.datanodes.filter((datanode) => datanode.rack === rack)
+  expect(members.map(({ status }) => status)).toEqual(['failed', 'failed', 'failed'])
+  for (const { name } of members) expect(figure.blocks.flatMap(({ holders }) => holders)).not.toContain(name)
+  expect(marks.map(({ label }) => label)).toEqual([`Rack ${rack} down`])
+  expect(sentenceToText(sentence)).toBe(
+    `You crashed rack ${rack}. All three of its disks are destroyed, so only the replicas in the other rack survive.`,
+  )
 })
 
 const numbersIn = (text) => text.match(/\d+/g).map(Number)

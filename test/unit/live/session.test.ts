@@ -54,7 +54,7 @@ test('the sentence names only effects that the change can have and that a gauge 
 })
 
 test.each([
-  ['hdfs', LiveHdfs, { timeout: 48 }],
+  ['hdfs', LiveHdfs, { timeout: 24 }],
   ['mesos', LiveMesos, { load: 50 }],
 ])('%s: a slider that does nothing gets no credit for random movements', { tags: ['slow'] }, (id, System, change) => {
   const topic = LIVE_TOPICS[id]

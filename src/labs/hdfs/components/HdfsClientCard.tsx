@@ -1,4 +1,3 @@
-import { findById } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { BLOCK_PADDING_BYTE } from '../../../protocols/hdfs/datanode/blockRecords.ts'
 import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
@@ -9,6 +8,7 @@ import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import type { FileStripShape } from '../layout/clientFiles.ts'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import { NOTE_LINE_HEIGHT } from '../layout/hdfsLayout.ts'
+import { hasUsableReplica } from '../model/hdfsViewModel.ts'
 import styles from './figure.module.css'
 import { HdfsBlockIcon } from './HdfsBlockIcon.tsx'
 import { HdfsCardFrame } from './HdfsCardFrame.tsx'
@@ -75,7 +75,7 @@ export function HdfsClientCard({ drawing }: { drawing: HdfsFigureAtStep }) {
 }
 
 function FileBlocks({ file, caption, strip, blockWidth, drawing }: FileStripShape & { drawing: HdfsFigureAtStep }) {
-  const { blockBytes, lastRequest, datanodes } = drawing.viewModel
+  const { blockBytes, lastRequest } = drawing.viewModel
   const name = truncateTextToWidth(file.name, caption.width, 14)
   const offset = estimateTextWidth(name, 14) + 8
   const range = lastRequest?.file === file.name && !lastRequest.failure ? lastRequest.range : undefined
@@ -100,8 +100,7 @@ function FileBlocks({ file, caption, strip, blockWidth, drawing }: FileStripShap
         file.pieces.map(({ block, bytes }, i) => {
           const toScale = block && drawing.appendedBlocks.has(block.id) ? blockWidth : (blockWidth * bytes) / blockBytes
           const width = Math.max(toScale, Math.min(blockWidth, LABELED_BLOCK_WIDTH)) - gap
-          const isLost =
-            block?.bytes !== undefined && !datanodes.some(({ isUp, blocks }) => isUp && findById(blocks, block.id))
+          const isLost = block?.bytes !== undefined && !hasUsableReplica(drawing.viewModel, block.id)
           return (
             <g key={i} data-node={block?.id}>
               <HdfsBlockIcon

@@ -24,8 +24,7 @@ export const HdfsFigure = memo(function HdfsFigure({
   drawing: HdfsFigureAtStep
   selected: Address | undefined
 }) {
-  const { layout, datanodes, viewModel, shadedBlocks } = drawing
-  const holders = viewModel.datanodes.filter(({ blocks }) => blocks.some(({ id }) => shadedBlocks.has(id)))
+  const { layout, datanodes } = drawing
   const chosen =
     selected === MAPREDUCE_CLIENT
       ? layout.client
@@ -37,12 +36,7 @@ export const HdfsFigure = memo(function HdfsFigure({
       {drawing.toggles.racks &&
         layout.racks.map(({ name, label, ...box }) => (
           <g key={name} data-rack={name}>
-            <rect
-              className={styles.rack}
-              data-unused={holders.length > 0 && holders.every(({ rack }) => rack !== name)}
-              {...box}
-              rx={Math.min(14, box.width / 12)}
-            />
+            <rect className={styles.rack} {...box} rx={Math.min(14, box.width / 12)} />
             <CenteredText box={label} className={styles.rackName} fontSize={14}>
               {firstTextThatFits([formatRackName(name).replace('r', 'R'), name], label.width, 14)}
             </CenteredText>

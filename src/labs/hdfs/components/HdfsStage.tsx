@@ -18,7 +18,6 @@ import { RepairTimeChart } from '../diagrams/RepairTimeChart.tsx'
 import { layOutHdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import { layOutHdfsFigure } from '../layout/hdfsLayout.ts'
 import { buildHdfsViewModel } from '../model/hdfsViewModel.ts'
-import { keepReportedLocations } from '../model/reportedLocations.ts'
 import { reserveBlockPositionsForRun } from '../model/reservedSlots.ts'
 import { HdfsFigure } from './HdfsFigure.tsx'
 import { HdfsTable } from './HdfsTable.tsx'
@@ -31,10 +30,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const { size, zoom, chosen, toggles } = stage
   const hasJob = config.input !== undefined
   const Actions = hasJob ? JobActionBar : HdfsActionBar
-  const viewModel = useMemo(() => {
-    const complete = buildHdfsViewModel(frame, config)
-    return toggles.reports ? keepReportedLocations(frame, complete) : complete
-  }, [frame, config, toggles.reports])
+  const viewModel = useMemo(() => buildHdfsViewModel(frame, config), [frame, config])
   const blocks = useMemo(
     () => distinctItems(viewModel.datanodes.flatMap((datanode) => idsOfItems(datanode.blocks))),
     [viewModel],

@@ -54,7 +54,7 @@ export interface HopNumber {
   readonly number: number
 }
 
-/** Numbers the hops of a single write pipeline. A number sits beside its hop, because a message may cover the hop. */
+/** Numbers the hops of a single write pipeline. A number sits on its hop, or beside it while a message draws its line over the hop. */
 export function placeHopNumbers(
   { client, namenode, cards, hasBoldLines }: HdfsLayout,
   hops: readonly HopShape[],
@@ -64,7 +64,7 @@ export function placeHopNumbers(
   if (transfer?.kind !== 'write' || hops.length < 2 || hops.some((hop) => hop.transfer !== transfer)) return []
   const side = hasBoldLines ? 24 : 19
   const obstacles = [client, namenode, ...cards, ...messages]
-  const numbers = hops.flatMap(({ route }, i) => {
+  const numbers = hops.flatMap(({ route, status }, i) => {
     // The inside of an arc comes first, which leaves the space above the arc to the caption.
     const offsets = [
       [0, 1],
@@ -75,12 +75,18 @@ export function placeHopNumbers(
       [-2.4, 0],
       [0, -2.4],
     ]
-    const box = [0.5, 0.3, 0.7, 0.15, 0.85]
-      .map((t) => pointOnCurve(route, t))
-      .flatMap(({ x, y }) =>
-        offsets.map(([dx = 0, dy = 0]) => rectCenteredAt({ x: x + dx * side, y: y + dy * side }, side)),
-      )
-      .find((free) => free.x > 0 && isRectClearOfObstacles(free, [...obstacles, ...hops.flatMap(pointsOfLine)]))
+    const points = [0.5, 0.3, 0.7, 0.15, 0.85].map((t) => pointOnCurve(route, t))
+    const otherLines = hops.flatMap((hop, k) => (k === i ? [] : pointsOfLine(hop)))
+    const onLine = (status === 'moving' ? [] : points)
+      .map((point) => rectCenteredAt(point, side))
+      .find((free) => isRectClearOfObstacles(free, [...obstacles, ...otherLines]))
+    const box =
+      onLine ??
+      points
+        .flatMap(({ x, y }) =>
+          offsets.map(([dx = 0, dy = 0]) => rectCenteredAt({ x: x + dx * side, y: y + dy * side }, side)),
+        )
+        .find((free) => free.x > 0 && isRectClearOfObstacles(free, [...obstacles, ...hops.flatMap(pointsOfLine)]))
     if (!box) return []
     obstacles.push(box)
     return { box, number: i + 1 }

@@ -37,7 +37,6 @@ type HdfsViewToggles = Readonly<
     | 'outage'
     | 'packets'
     | 'metadata'
-    | 'reports'
     | 'pipeline'
     | 'readPath'
     | 'reasons'
@@ -97,7 +96,7 @@ export function layOutHdfsFigureAtStep(
   selectedBlock: BlockId | undefined,
   reserved: ReservedBlockPositions = reserveBlockPositions([viewModel]),
 ): HdfsFigureAtStep {
-  const { lastRequest, blocks, up, datanodes } = viewModel
+  const { lastRequest, blocks, up, datanodes, reporters } = viewModel
   const shadedBlocks = new Set(selectedBlock === undefined ? viewModel.currentBlocks : [selectedBlock])
   const [block] = shadedBlocks
   const user = lastRequest?.user
@@ -119,9 +118,10 @@ export function layOutHdfsFigureAtStep(
   const isIdle =
     hops.length === 0 && messages.every(({ small }, i) => small || (messageBoxes[i]?.y ?? 0) < layout.corridor.y)
   const holders = blocks.flatMap(({ id, locations }) => (shadedBlocks.has(id) ? locations : []))
+  const pointed = reporters.length > 0 ? reporters : holders.map(({ datanode }) => datanode)
   const linked = toggles.heartbeats
     ? datanodes
-    : datanodes.filter(({ name }) => toggles.metadata && holders.some(({ datanode }) => datanode === name))
+    : datanodes.filter(({ name }) => toggles.metadata && pointed.includes(name))
   const hasWorkingNamenode = layout.hasNamenode && up.has(NAMENODE)
   // A datanode's line also stays in the step that ends its timeout.
   const isTimingOut = ({ silent_s, missedHeartbeats }: DatanodeViewModel) =>
@@ -132,7 +132,8 @@ export function layOutHdfsFigureAtStep(
     route: routeThroughCorridor(layout, datanode.name, NAMENODE),
     isBroken: !datanode.isUp || datanode.silent_s > 0,
   }))
-  const pointerName = toggles.reports ? 'block reports' : `locations of ${shadedBlocks.size > 1 ? 'the blocks' : block}`
+  const pointerName =
+    reporters.length > 0 ? 'block reports' : `locations of ${shadedBlocks.size > 1 ? 'the blocks' : block}`
   const linkName = toggles.heartbeats ? 'heartbeats' : pointerName
   const silent = links.find(isTimingOut)
   const timeoutMarks = silent ? placeTimeoutMarks(silent, viewModel, messageBoxes) : []

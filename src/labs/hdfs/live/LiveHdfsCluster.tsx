@@ -126,15 +126,9 @@ function Cluster({ snapshot, size }: Props & { size: ElementSize }) {
           />
         </div>
       ))}
-      {racks.map(({ name, box, cards: members }) => (
+      {racks.map(({ name, box }) => (
         <div key={name} className={styles.rack} style={positionOf({ ...box, y: size.height - 38, height: 34 })}>
-          <Button
-            onClick={() => {
-              for (const member of members) onChange('down', member.name)
-            }}
-          >
-            Crash rack {name}
-          </Button>
+          <Button onClick={() => onChange('down', name)}>Crash rack {name}</Button>
         </div>
       ))}
     </>
@@ -143,7 +137,7 @@ function Cluster({ snapshot, size }: Props & { size: ElementSize }) {
 
 const STATUS_NOTES: Readonly<Record<LiveHdfsDatanode['status'], string>> = {
   up: '',
-  restarting: 'only restarts',
+  restarting: 'restarting',
   failed: 'disk failed',
   new: 'new disk',
 }

@@ -1,7 +1,7 @@
 import { liveHdfsTopic } from '../../../page-models/live/topics/hdfs.ts'
 import type { LabPageProps } from '../../lab.ts'
 import { LiveLegend } from '../../live/LiveControls.tsx'
-import { LivePage } from '../../live/LivePage.tsx'
+import { type LiveFigureProps, LivePage } from '../../live/LivePage.tsx'
 import { LiveHdfsCluster } from './LiveHdfsCluster.tsx'
 import styles from './LiveHdfsPage.module.css'
 
@@ -22,12 +22,12 @@ export function LiveHdfsPage(props: LabPageProps) {
   )
 }
 
-function Marks() {
+function Marks({ snapshot }: LiveFigureProps<unknown>) {
   return (
     <LiveLegend
       items={[
         [styles.atRiskKey, 'Too few replicas'],
-        [styles.lostKey, 'Lost, until written again'],
+        [styles.lostKey, snapshot.settings.failures ? 'Lost, until written again' : 'Lost'],
         [styles.copyKey, 'Repair copy'],
         [styles.wastedKey, 'Wasted copy'],
       ]}

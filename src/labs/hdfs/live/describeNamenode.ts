@@ -16,10 +16,14 @@ export function describeLiveNamenode({ blocks, datanodes }: LiveHdfsFigureState,
   const dead = datanodes.filter(({ isMarkedDead }) => isMarkedDead)
   if (copied.some(({ copies }) => copies.some(({ isWasted }) => isWasted)))
     return 'mistakes a restart for a crash, and wastes copies'
-  if (copied.length > 0) return `orders copies of ${list(idsOfItems(copied), 'block')}`
+  if (copied.length > 0) {
+    const empty = namesOfItems(datanodes.filter(({ isBackEarly }) => isBackEarly))
+    const reason = empty.length > 0 ? `finds ${list(empty, 'datanode')} empty, and ` : ''
+    return `${reason}orders copies of ${list(idsOfItems(copied), 'block')}`
+  }
   if (lost.length > 0) return `cannot repair ${list(idsOfItems(lost), 'block')}: no replica is left`
   if (silent.length > 0)
-    return `gets no heartbeat from ${list(namesOfItems(silent), 'datanode')}, and waits for ${timeout_s} s`
+    return `gets no heartbeat from ${list(namesOfItems(silent), 'datanode')}, and waits up to ${timeout_s} s`
   return dead.length > 0
     ? `has marked ${list(namesOfItems(dead), 'datanode')} dead`
     : 'gets a heartbeat from every datanode'

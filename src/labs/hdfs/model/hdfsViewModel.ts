@@ -3,6 +3,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { maxOverItems, withoutItems } from '../../../engine/text/collections.ts'
+import { isAwaitingBlockReports } from '../../../protocols/hdfs/namenode/blockReports.ts'
 import type {
   BlockId,
   NamenodeState,
@@ -12,7 +13,12 @@ import type {
 import { type MapReduceCluster, mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
-import type { MapAttempt, MapReduceState, ReduceAttempt } from '../../../protocols/mapreduce/state.ts'
+import {
+  type MapAttempt,
+  type MapReduceState,
+  NAMENODE,
+  type ReduceAttempt,
+} from '../../../protocols/mapreduce/state.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { hasAttemptEnded } from '../../mapreduce/model/attempts.ts'
 import { findBlocksOfCurrentEvent } from './currentBlock.ts'
@@ -118,6 +124,8 @@ export interface HdfsViewModel extends HdfsStorageViewModel {
   readonly currentBlocks: readonly BlockId[]
   /** The nodes that take part in the current event. */
   readonly active: ReadonlySet<Address>
+  /** If a restarted namenode receives a block report in this step, the datanodes that have reported so far. */
+  readonly reporters: readonly string[]
 }
 
 export function buildHdfsViewModel(frame: Frame<MapReduceState>, config: MapReduceConfig): HdfsViewModel {
@@ -126,8 +134,20 @@ export function buildHdfsViewModel(frame: Frame<MapReduceState>, config: MapRedu
     ...storage,
     currentBlocks: findBlocksOfCurrentEvent(frame, storage),
     active: new Set(getDisplayedStepDetails(frame).nodes),
+    reporters: listBlockReporters(frame),
   }
 }
+
+function listBlockReporters(frame: Frame<MapReduceState>): string[] {
+  const namenode = frame.state(NAMENODE) as NamenodeState
+  const message = frame.last?.kind === 'message' ? (frame.last.input as MapReduceMessage) : undefined
+  if (message?.kind !== 'heartbeat' || message.blocks === undefined || !isAwaitingBlockReports(namenode)) return []
+  return withoutItems(Object.keys(namenode.datanodes), namenode.awaitedReports ?? [])
+}
+
+/** Whether a running datanode has a complete replica that the namenode has not rejected. */
+export const hasUsableReplica = ({ datanodes }: HdfsStorageViewModel, block: BlockId): boolean =>
+  datanodes.some(({ blocks }) => blocks.some(({ id, status }) => id === block && status === 'stored'))
 
 export function buildHdfsStorageViewModel(frame: Frame<MapReduceState>, config: MapReduceConfig): HdfsStorageViewModel {
   const cluster = mapReduceClusterOf(frame)
@@ -260,7 +280,9 @@ function datanodeOf(
       .flat()
       .flatMap(({ id, replicas }) => (replicas.includes(name) ? id : [])),
   ])
-  const isCounted = (id: BlockId) => counted.has(id) || incoming.get(id)?.includes(name)
+  // A restarted namenode has not rejected a replica of which it has not heard yet.
+  const isCounted = (id: BlockId) =>
+    namenode.awaitedReports?.includes(name) || counted.has(id) || incoming.get(id)?.includes(name)
   const stored = Object.entries(state.blocks).map(
     ([id, { parts, data }]): DiskBlockViewModel => ({
       id,

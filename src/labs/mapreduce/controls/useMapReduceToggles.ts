@@ -30,7 +30,6 @@ const HDFS_FIGURE_TOGGLES = [
   { name: 'outage', label: 'Crashes as power failures', on: false },
   { name: 'namenode', label: 'Namenode', on: true },
   { name: 'metadata', label: 'Namenode metadata', on: true },
-  { name: 'reports', label: 'Locations from block reports', on: false },
   { name: 'pipeline', label: 'Pipelines and copies', on: true },
   { name: 'packets', label: 'Packets', on: false },
   { name: 'readPath', label: 'Read path', on: true },

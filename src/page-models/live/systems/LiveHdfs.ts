@@ -39,6 +39,8 @@ export interface LiveHdfsDatanode {
   /** The time since the datanode went down, or 0. */
   readonly silent_s: number
   readonly isMarkedDead: boolean
+  /** Whether the new disk came before the timeout expired, so that only a block report reveals the loss. */
+  readonly isBackEarly: boolean
 }
 
 export interface LiveHdfsFigureState {
@@ -53,7 +55,8 @@ const WORKERS = ['w1', 'w4', 'w2', 'w5', 'w3', 'w6'].map((name) => ({ name, rack
 const BLOCK_COUNT = 6
 const BLOCK_mb = 64
 const HDFS_SETTINGS = { block_bytes: BLOCK_mb * 1e6, heartbeat_s: 3, costs: { net_mb_s: 25 } }
-const DOWNTIME_s = { restart: 18, diskFailure: 50 }
+/** A failed datanode stays down for longer than the initial timeout, and returns before the next round. */
+const DOWNTIME_s = { restart: 18, diskFailure: 60 }
 /** The times within one round of failures. A round lasts one window, so that the gauges always cover every kind. */
 const ROUND = { restart_s: 20, firstDisk_s: 42, minGap_s: 41, maxGap_s: 47 }
 /** The figure keeps a finished copy or a new disk for this long. */
@@ -78,6 +81,8 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
   /** The latest outage of each datanode, with the files whose replicas it destroyed. */
   readonly #outages = new Map<string, { from_s: number; until_s: number; destroyed: readonly StoredFile[] }>()
   #fileCount = 0
+  /** Counts the moves of the switch for automatic failures. Each move cancels the failures that were planned. */
+  #switchCount = 0
 
   constructor(settings: LiveSettings<LiveHdfsSetting>, seed: number) {
     super(settings, seed)
@@ -87,10 +92,7 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     this.#kernel.start()
     this.#files = createArray(BLOCK_COUNT, () => this.#writeFile())
     // A round starts early, so that the page opens after the client has replaced the lost blocks.
-    this.repeat(
-      () => liveHdfsTopic.window_s - ((this.now_s + AFTERGLOW_s) % liveHdfsTopic.window_s),
-      () => this.#startRound(),
-    )
+    this.#plan(liveHdfsTopic.window_s - AFTERGLOW_s, () => this.#startRound())
     this.repeat(
       () => 1,
       () => this.#tick(),
@@ -110,6 +112,7 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
         status: this.#restarting.has(name) ? 'restarting' : isDown ? 'failed' : isNew ? 'new' : 'up',
         silent_s: isDown ? this.now_s - from_s : 0,
         isMarkedDead: isDown && !namenode.datanodes[name]?.alive,
+        isBackEarly: !isDown && isNew && until_s - from_s < this.settings.timeout,
       }
     })
     const failed = namesOfItems(datanodes.filter(({ status }) => status === 'failed'))
@@ -125,6 +128,18 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     }
   }
 
+  override crashGroup(rack: string): boolean {
+    const intact = DATANODES.filter(
+      (node) => rackOf(node) === rack && (this.conditionOf(node) !== 'down' || this.#restarting.has(node)),
+    )
+    for (const node of intact) {
+      // A restarting datanode is already down, but still has its disk.
+      if (this.#restarting.delete(node)) this.#startOutage(node, this.#outages.get(node)?.from_s)
+      else this.setCondition(node, 'down')
+    }
+    return intact.length > 0
+  }
+
   protected nodeIds(): readonly string[] {
     return DATANODES
   }
@@ -133,26 +148,38 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     this.#kernel.runUntil(time_s)
   }
 
-  protected onSettingsChanged(): void {
+  protected onSettingsChanged(before: LiveSettings<LiveHdfsSetting>): void {
     this.#keepsIncidentUntil_s = 0
     this.#kernel.reconfigure(this.#scenario())
     // Like `hdfs dfs -setrep`. The namenode then adds or removes replicas on its own.
     Object.assign(mapReduceClusterOf(this.#kernel).namenode, { replication: this.settings.replicas })
+    if (before.failures === this.settings.failures) return
+    this.#switchCount++
+    this.#startRound()
   }
 
   protected onConditionChanged(node: string, before: LiveNodeCondition): void {
     const action = this.crashOrRecovery(node, before)
     if (action === undefined) return
-    const isRestart = this.#restarting.has(node)
     const outage = this.#outages.get(node)
     if (action === 'recover') {
       this.#restarting.delete(node)
       if (outage) outage.until_s = this.now_s
-    } else {
-      const until_s = this.now_s + DOWNTIME_s[isRestart ? 'restart' : 'diskFailure']
-      this.#outages.set(node, { from_s: this.now_s, until_s, destroyed: isRestart ? [] : this.#loseDisk(node) })
-    }
+    } else this.#startOutage(node)
     this.#kernel.perform({ do: action, node })
+  }
+
+  #startOutage(node: string, from_s = this.now_s): void {
+    const isRestart = this.#restarting.has(node)
+    const until_s = this.now_s + DOWNTIME_s[isRestart ? 'restart' : 'diskFailure']
+    this.#outages.set(node, { from_s, until_s, destroyed: isRestart ? [] : this.#loseDisk(node) })
+  }
+
+  #plan(delay_s: number, run: () => void): void {
+    const switchCount = this.#switchCount
+    this.after(delay_s, () => {
+      if (switchCount === this.#switchCount) run()
+    })
   }
 
   #scenario(): LiveScenarioDraft {
@@ -179,21 +206,25 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     return { name, holders: [], failures: [], copies: [], isLost: false }
   }
 
-  /** All failures of a round hit one block. With so few blocks, random failures would let poor settings pass by luck. */
+  /**
+   * The failures of a round hit one block's datanodes first. With so few blocks, random failures would let poor settings
+   * pass by luck.
+   */
   #startRound(): void {
     if (!this.settings.failures) return
     for (const [i, { isLost }] of this.#files.entries()) if (isLost) this.#files[i] = this.#writeFile()
     const target = this.pick(this.#files)
     const crash = (isRestart: boolean) => {
-      const holders = target?.holders.filter((node) => this.conditionOf(node) !== 'down') ?? []
-      const node = this.pick(holders)
-      if (node === undefined || !this.settings.failures) return
+      const running = DATANODES.filter((node) => this.conditionOf(node) !== 'down')
+      const node = this.pick(running.filter((name) => target?.holders.includes(name))) ?? this.pick(running)
+      if (node === undefined) return
       if (isRestart) this.#restarting.add(node)
       this.setCondition(node, 'down')
     }
-    this.after(ROUND.restart_s, () => crash(true))
-    this.after(ROUND.firstDisk_s, () => crash(false))
-    this.after(ROUND.firstDisk_s + this.randomBetween(ROUND.minGap_s, ROUND.maxGap_s), () => {
+    this.#plan(liveHdfsTopic.window_s, () => this.#startRound())
+    this.#plan(ROUND.restart_s, () => crash(true))
+    this.#plan(ROUND.firstDisk_s, () => crash(false))
+    this.#plan(ROUND.firstDisk_s + this.randomBetween(ROUND.minGap_s, ROUND.maxGap_s), () => {
       crash(false)
       crash(false)
     })

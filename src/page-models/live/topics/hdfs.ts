@@ -12,7 +12,8 @@ export const liveHdfsTopic: LiveTopic<LiveHdfsSetting> = {
   speed: 10,
   sample_s: 10,
   window_s: WINDOW_s,
-  hold_s: WINDOW_s,
+  // After a change in the middle of a round, the next round's last failure can be almost 200 s away.
+  hold_s: 210,
   isSandbox: ({ failures }) => failures === 0,
   sliders: [
     {
@@ -33,7 +34,7 @@ export const liveHdfsTopic: LiveTopic<LiveHdfsSetting> = {
       noun: 'the timeout',
       unit: ' s',
       stops: [3, 6, 12, 24, 48, 96],
-      initial: 96,
+      initial: 48,
       whenRaised: 'Repair now starts later',
       whenLowered: 'Repair now starts sooner',
       effects: { lost: 1, wasted: -1 },
@@ -80,9 +81,14 @@ export const liveHdfsTopic: LiveTopic<LiveHdfsSetting> = {
     { label: 'No copy is wasted', limits: { wasted: 0 } },
     { label: 'At most 3× the disk space', isMetBy: ({ replicas }) => replicas <= 3 },
   ],
+  groups: {
+    noun: 'rack',
+    ids: ['r1', 'r2'],
+    whenCrashed: 'All three of its disks are destroyed, so only the replicas in the other rack survive',
+  },
   conditions: {
     down: {
-      whenEntered: 'A crash destroys the disk, and the datanode returns empty after 50 s',
+      whenEntered: 'A crash destroys the disk, and the datanode returns empty after 60 s',
       whenLeft: 'It can store replicas again',
       effects: { lost: 1 },
     },

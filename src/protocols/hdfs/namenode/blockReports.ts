@@ -17,6 +17,21 @@ import { rememberReplicasOfOpenFiles } from './writeLeases.ts'
 type BlockReport = Required<Pick<HdfsMessageOf<'heartbeat'>, 'blocks' | 'grown'>>
 
 /**
+ * Erases the locations that a restarted namenode had only in memory. A block with appended records keeps its locations,
+ * because its version can be ahead of every disk, so that all reported replicas would count as stale.
+ */
+export function forgetReplicaLocations(n: NamenodeState): void {
+  for (const file of Object.keys(n.files))
+    updateBlockInfos(n, file, ({ stamp }) => (stamp === undefined ? { replicas: [] } : undefined))
+  n.lacking = []
+  n.awaitedReports = Object.keys(n.datanodes)
+}
+
+/** Whether a restarted namenode still expects a block report. Until then, a replica may only seem to be missing. */
+export const isAwaitingBlockReports = (n: NamenodeState): boolean =>
+  n.awaitedReports?.some((name) => n.datanodes[name]?.alive) ?? false
+
+/**
  * Processes the block report in a datanode's heartbeat. Tells the datanode to delete stale replicas, surplus replicas,
  * and blocks that belong to no file (GFS, SOSP 2003, section 4.4). Returns whether there is anything to delete.
  */
@@ -28,6 +43,7 @@ export function processBlockReport(
   ctx: MapReduceContext,
 ): boolean {
   const { blocks, grown } = report
+  if (n.awaitedReports?.includes(from)) n.awaitedReports = withoutItem(n.awaitedReports, from)
   if (isEmptyRecord(grown) && isReportAsExpected(n, from, blocks, wanted)) {
     rememberReplicasOfOpenFiles(n, from, new Set(blocks))
     return false

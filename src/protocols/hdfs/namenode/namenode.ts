@@ -12,7 +12,7 @@ import {
 } from './appendLeases.ts'
 import { abortBalancer, expireBlockMoves, startBalancer } from './balancer.ts'
 import { freezeBlockInfo, liveDatanodesOfBlock } from './blockMetadata.ts'
-import { processBlockReport } from './blockReports.ts'
+import { forgetReplicaLocations, processBlockReport } from './blockReports.ts'
 import { chooseReplicaTargets } from './replicaPlacement.ts'
 import {
   isBlockMaintenanceActive,
@@ -69,6 +69,7 @@ export function namenodeRole(settings: MapReduceSettings): MapReduceRole<Namenod
     onRecover(n, ctx) {
       n.ticking = false
       abortBalancer(n, ctx)
+      if (settings.forgetsLocations) forgetReplicaLocations(n)
     },
   }
 }

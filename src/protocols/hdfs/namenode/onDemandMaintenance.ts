@@ -89,7 +89,10 @@ export function nextBlockMaintenanceStartCommand(
  * MapReduce job (`isOnDemand`), only repairs count as work. Deleting unused blocks does not.
  */
 export function shouldWaitForBlockMaintenance(world: World<MapReduceState>, cluster: MapReduceCluster): boolean {
-  if (!isNodeUp(world, NAMENODE) || !hasPendingBlockWork(cluster)) return false
+  if (!isNodeUp(world, NAMENODE)) return false
+  const { awaitedReports } = cluster.namenode
+  if (awaitedReports?.some((name) => reachableDatanodes(world, cluster).includes(name))) return true
+  if (!hasPendingBlockWork(cluster)) return false
   return !cluster.namenode.isOnDemand || hasRepairableFileOrBlock(world, cluster)
 }
 

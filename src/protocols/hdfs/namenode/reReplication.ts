@@ -9,7 +9,7 @@ import type { BlockId, BlockInfo, NamenodeState, UnderReplicatedBlock } from '..
 import { completeBlockMove } from './balancer.ts'
 import { findBlockById, findFilesWithMatchingBlock } from './blockIndex.ts'
 import { blockLeaseHolder, liveDatanodesOfBlock, setReplicasOfBlock } from './blockMetadata.ts'
-import { hasUnreportedBlockChanges } from './blockReports.ts'
+import { hasUnreportedBlockChanges, isAwaitingBlockReports } from './blockReports.ts'
 import { chooseReplicaTargets, datanodeHasRoom } from './replicaPlacement.ts'
 
 /** The maximum number of replicas that a datanode sends at once (`dfs.namenode.replication.*`). */
@@ -118,6 +118,7 @@ function updateEntryOfBlock(n: NamenodeState, lacking: UnderReplicatedBlock[], i
  * started plus leases revoked.
  */
 export function reReplicateBlocks(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduceContext): number {
+  if (isAwaitingBlockReports(n)) return 0
   updateUnderReplicatedBlocks(n, settings)
   if (n.lacking === undefined || n.lacking.length === 0) return 0
   const streams = new Map<string, number>()

@@ -23,7 +23,7 @@ import type { HdfsMessage } from '../../../../src/protocols/hdfs/messages.ts'
 import type { NamenodeState } from '../../../../src/protocols/hdfs/state.ts'
 import { workerConfigsOf } from '../../../../src/protocols/mapreduce/config.ts'
 import { NAMENODE } from '../../../../src/protocols/mapreduce/state.ts'
-import { distance, type PixelRect, pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
+import { distance, type PixelRect, pointOnCurve, rectCenter } from '../../../../src/scene/graphics/geometry.ts'
 import { pointOnTravelPath } from '../../../../src/scene/graphics/travelPath.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
@@ -428,6 +428,16 @@ test.each([374, 700, 1366])('at a width of %i px, the hops of a write have numbe
   const { hopNumbers, layout } = drawingAt(silent, arrivalStep(silent, 'allocated'), { width, height: 564 })
   expect(hopNumbers.map(({ number }) => number)).toEqual([1, 2, 3])
   expect(hopNumbers.filter(({ box }) => layout.cards.some((card) => overlaps(box, card)))).toEqual([])
+})
+
+test('the numbers of a pipeline sit on their hops, but not under a moving block', () => {
+  const { hopNumbers, hops } = drawingAt(silent, arrivalStep(silent, 'allocated'), { width: 1366, height: 564 })
+  const isOnLine = hops.map(({ route }, i) =>
+    Array.from({ length: 101 }, (_, k) => pointOnCurve(route, k / 100)).some(
+      (point) => distance(rectCenter(hopNumbers[i].box), point) < 1,
+    ),
+  )
+  expect(isOnLine).toEqual([false, true, true])
 })
 
 test('the area of a block on a disk is in proportion to its size', () => {

@@ -1,8 +1,7 @@
 import { cross } from 'd3-array'
 import { expect, test } from 'vitest'
 import { evaluateTaskInRun } from '../../../../src/engine/lecture/task.ts'
-import { buildHdfsViewModel } from '../../../../src/labs/hdfs/model/hdfsViewModel.ts'
-import { keepReportedLocations } from '../../../../src/labs/hdfs/model/reportedLocations.ts'
+import { buildHdfsViewModel, hasUsableReplica } from '../../../../src/labs/hdfs/model/hdfsViewModel.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { publicLecture } from '../../../support/lectures.ts'
 import { recordJob } from './support.ts'
@@ -33,18 +32,63 @@ test('the goals of the placement task agree with the figure for every choice of 
   }
 })
 
-test('after the namenode restarts, its table has only the locations that block reports have named', () => {
-  const { recording, config } = recordJob(stops.find(({ title }) => title === 'Without the namenode').scenario)
+const restartScenario = stops.find(({ title }) => title === 'Without the namenode').scenario
+
+test('a restarted namenode knows only the locations that block reports have named', () => {
+  const { recording, config } = recordJob(restartScenario)
+  const viewAt = (step: number) => buildHdfsViewModel(recording.frame(step), config)
   const locationsAt = (step: number) =>
-    keepReportedLocations(recording.frame(step), buildHdfsViewModel(recording.frame(step), config)).blocks.map(
-      ({ locations }) => locations.map(({ datanode }) => datanode).join(' '),
-    )
+    recording
+      .frame(step)
+      .state('namenode')
+      .files['log.txt'].map(({ replicas }) => replicas.join(' '))
   const [crash, restart] = ['crash', 'recover'].map((kind) => recording.steps.find((step) => step.kind === kind).index)
   const report = recording.steps.find(({ index, from }) => index > restart && from === 'w4').index
   expect(locationsAt(crash - 1)).toEqual(['w1 w4 w5', 'w4 w2 w3', 'w2 w5 w6'])
   expect(locationsAt(restart)).toEqual(['', '', ''])
   expect(locationsAt(report)).toEqual(['w1 w4', 'w4', ''])
   expect(locationsAt(recording.length)).toEqual(['w1 w4 w5', 'w4 w2 w3', 'w2 w5 w3'])
+  expect([restart, report, recording.length].map((step) => viewAt(step).reporters)).toEqual([[], ['w1', 'w4'], []])
+  expect(hasUsableReplica(viewAt(restart), 'blk_1')).toBe(true)
+})
+
+const [write] = restartScenario.actions
+const crashAndRecover = ['crash', 'recover'].map((action) => ({ do: action, node: 'namenode' }))
+
+test('a restarted namenode orders no copy of a replica whose block report is only late', () => {
+  const actions = [
+    write,
+    { do: 'crash', node: 'w5' },
+    ...crashAndRecover,
+    { do: 'advance', seconds: 8 },
+    { do: 'recover', node: 'w5' },
+  ]
+  const { recording } = recordJob({ ...restartScenario, actions })
+  expect(recording.steps.filter(({ input }) => input?.kind === 'copy')).toEqual([])
+})
+
+test.each([true, undefined])('with forgets_locations %s, a run ends with all locations known', (forgets_locations) => {
+  const config = { ...restartScenario.config, forgets_locations }
+  const { blocks } = play([], { ...restartScenario, config, actions: [write, ...crashAndRecover] })
+  expect(blocks.map(({ locations }) => locations.length)).toEqual([3, 3, 3])
+})
+
+test.each(['garbage', 'coming', 'lost'])('a replica with the status %s does not keep a block intact', (status) => {
+  expect(hasUsableReplica({ datanodes: [{ isUp: true, blocks: [{ id: 'blk_1', status }] }] }, 'blk_1')).toBe(false)
+})
+
+test('every stop has the same racks', () => {
+  const workers = stops.flatMap(({ scenario }) => scenario?.config.workers ?? [])
+  const places = new Set(workers.map(({ name, rack }) => `${name} ${rack}`))
+  expect([...places].sort()).toEqual(['w1 r1', 'w2 r1', 'w3 r1', 'w4 r2', 'w5 r2', 'w6 r2'])
+})
+
+test.each(['Replacing a replica', 'Summary'])('in the stop %j, w1 crashes once and is dead after 9 s', (stopTitle) => {
+  const { recording, config } = recordJob(stops.find(({ title }) => title === stopTitle).scenario)
+  expect(recording.steps.map(({ kind }) => kind).filter((kind) => /crash|recover/.test(kind))).toEqual(['crash'])
+  const { index } = recording.steps.find(({ input }) => input?.kind === 'copy')
+  const [w1] = buildHdfsViewModel(recording.frame(index), config).datanodes
+  expect(w1).toMatchObject({ isMarkedDead: true, silent_s: 9 })
 })
 
 test('a write survives every offered crash, and the goal agrees with the racks in the figure', () => {
