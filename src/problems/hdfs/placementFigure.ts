@@ -8,7 +8,7 @@ const WIDTH = 410
 const FILE_BAR = { x: 4, y: 34, width: 402, height: 40 } as const
 const RACK = { y: 128, width: 130, pitch: 136, headerHeight: 40, perRow: 3 } as const
 const MAX_DRAWN_BLOCKS = 7
-const CHARACTER_WIDTH = 9
+const CHARACTER_WIDTH = 10.5
 const DATANODE = { margin: 5, height: 50, pitch: 58 } as const
 
 interface PlacementFigureData {
@@ -47,8 +47,8 @@ function drawFile({ write: { fileBytes, blockBytes }, placement, formatSize }: P
     return [
       { ...box, stroke: 'muted', isDashed: true },
       { ...box, width: (box.width * bytes) / blockBytes, stroke: 'key', fill: 'key', isTinted: true },
-      drawFigureText(center, 54, index < 1e6 ? index + 1 : 'last', { size: 15, isBold: true }),
-      drawFigureText(center, 90, formatSize(bytes), { size: 15 }),
+      drawFigureText(center, 54, index < 1e6 ? index + 1 : 'last', { isBold: true }),
+      drawFigureText(center, 90, formatSize(bytes)),
     ]
   })
 }
@@ -57,6 +57,8 @@ function drawDatanode(name: string, x: number, y: number, { write, noteOf }: Pla
   const width = RACK.width - 2 * DATANODE.margin
   const note = noteOf?.(name)
   const center = x + width / 2
+  // Only an exercise's list of four blocks is too long for the normal size.
+  const noteSize = note && note.text.length > 14 ? 15 : 16
   return [
     {
       kind: 'box',
@@ -70,7 +72,7 @@ function drawDatanode(name: string, x: number, y: number, { write, noteOf }: Pla
       isDashed: note?.tone === 'wrong',
     },
     drawFigureText(center, y + (note ? 16 : 25), name === write.writer ? `${name} (writer)` : name, { isBold: true }),
-    ...(note ? [drawFigureText(center, y + 36, note.text, { size: 15, tone: note.tone })] : []),
+    ...(note ? [drawFigureText(center, y + 36, note.text, { size: noteSize, tone: note.tone })] : []),
   ]
 }
 
