@@ -93,14 +93,6 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     // Fingers fan out from one node, so they have more space toward their ends.
     const nearTarget = isInward ? [line[Math.round(0.7 * (line.length - 1))] as Point] : []
     const onLine = { text, tone, anchors: [...nearTarget, ...anchors], line }
-    // The background of a caption on a line would be a hole in the sector of a finger's jump.
-    if (interval?.tone === 'changed')
-      return [
-        // The new finger's caption stays near its target, away from the captions of the shorter fingers.
-        ...(tone === 'changed' ? [{ ...beside, anchors: line.slice(-13, -8), gap: 16 }] : []),
-        beside,
-        { ...beside, gap: 2 * gap },
-      ]
     return isLong && tone !== 'changed' ? [onLine, beside] : [beside, onLine]
   }
 

@@ -150,11 +150,7 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
       if (toggles.halving) shapes = { ...shapes, measurements: layOutHalvingArcs(fingers.table, layout) }
       else if (toggles.distances) shapes = { ...shapes, measurements: layOutDistanceArcs(distances, layout) }
     } else if (toggles.starts && isAboutFingers) {
-      const { table, highlight } = fingers
-      const row = toggles.interval && highlight?.tone === 'changed' ? table.rows[highlight.last] : undefined
-      // The ruler already labels the jump, so its sector has no caption.
-      const jump = row && ({ from: table.owner, to: row.start, notation: '', heading: '', tone: 'changed' } as const)
-      shapes = { ...shapes, interval: interval ?? jump, measurements: layOutFingerStarts(table, highlight, layout) }
+      shapes = { ...shapes, measurements: layOutFingerStarts(fingers.table, fingers.highlight, layout) }
     }
   }
   const note = runChanges && createChangedPointersCaption(runChanges, layout)

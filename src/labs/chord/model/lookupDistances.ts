@@ -37,4 +37,4 @@ export function findLookupDistances(frame: ChordFrame, idSpaceSize: number): Loo
 }
 
 /** Returns the opacity of a distance's arc and bar. The latest is solid, and earlier distances fade. */
-export const getDistanceOpacity = (hopsAgo: number): number => [1, 0.55][hopsAgo] ?? 0.3
+export const getDistanceOpacity = (hopsAgo: number): number => [1, 0.62][hopsAgo] ?? 0.38

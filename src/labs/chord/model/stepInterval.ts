@@ -10,7 +10,7 @@ export interface ShadedInterval {
   readonly notation: string
   /** The words that introduce the notation, such as "key 37 is in". */
   readonly heading: string
-  readonly tone: 'test' | 'key' | 'selected' | 'changed'
+  readonly tone: 'test' | 'key' | 'selected'
   /** True if the step tested an identifier that lies outside the interval. */
   readonly isMissed?: boolean
 }

@@ -68,8 +68,7 @@ export function RingSector({
         d={arc(1)}
         draw={arc}
         phase={phase}
-        // A jump has no notation, and its ruler already marks it along the ring.
-        opacity={notation ? 0.26 : 0}
+        opacity={0.26}
         strokeWidth={KEY_RANGE_BAND_WIDTH * zoom}
       />
       <g className={styles.line} opacity={0.4} strokeWidth={1.25 * zoom}>
