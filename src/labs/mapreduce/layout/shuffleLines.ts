@@ -2,8 +2,9 @@ import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { type BezierCurve, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { findValuesForKey } from '../follow-word/wordEvents.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
-import type { PartitionFetchStatus } from '../model/reduceTasks.ts'
+import { type PartitionFetchStatus, reducerRowContainsKey } from '../model/reduceTasks.ts'
 import { findJobFigureBox, type JobLayout } from './jobLayout.ts'
+import { layOutReducerRows } from './keyRows.ts'
 import type { PartitionRow } from './partitionRows.ts'
 
 /** The line from one partition of a map task's output to its reducer. */
@@ -34,12 +35,21 @@ export function layOutShuffleLines(
       const box = findJobFigureBox(layout, 'reduce', reducer)
       if (box === undefined) return []
       const data = maps[map]?.partitions?.[reducer]?.data ?? ''
+      const hasMarkedKey = markedKey !== undefined && findValuesForKey(data, encodeUtf8(markedKey)).length > 0
+      // The lanes of the marked key end at its row, to show that its pairs meet there.
+      const markedRow =
+        hasMarkedKey && layout.focus === 'shuffle'
+          ? layOutReducerRows(reduces[reducer]?.rows ?? [], box, layout, markedKey).rows.find(({ row }) =>
+              reducerRowContainsKey(row, markedKey),
+            )
+          : undefined
+      const target = markedRow ? { ...box, y: markedRow.y, height: markedRow.height } : box
       return {
         map,
         reducer,
         status: isMoving(map, reducer) ? 'moving' : (reduces[reducer]?.pieces[map] ?? 'none'),
-        curve: curveFromPartitionToReducer(row, box, (map + 0.5) / maps.length),
-        hasMarkedKey: markedKey !== undefined && findValuesForKey(data, encodeUtf8(markedKey)).length > 0,
+        curve: curveFromPartitionToReducer(row, target, (map + 0.5) / maps.length),
+        hasMarkedKey,
       }
     }),
   )

@@ -1,8 +1,11 @@
+import { range } from 'd3-array'
 import { describe, expect, test, vi } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { describeFollowedWordEvent } from '../../../../src/labs/mapreduce/follow-word/describeWordEvent.ts'
 import { summarizeWordByPhase } from '../../../../src/labs/mapreduce/follow-word/phaseSummaries.ts'
 import { findEventsOfWord } from '../../../../src/labs/mapreduce/follow-word/wordEvents.ts'
+import { findJobFigureBox } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
+import { layOutReducerRows } from '../../../../src/labs/mapreduce/layout/keyRows.ts'
 import { wrapTextTokensIntoLines } from '../../../../src/labs/mapreduce/layout/text/flowTokens.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import { mapReduceSettingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
@@ -151,6 +154,19 @@ describe('the marked word in the figure', () => {
     expect(shuffle.filter(({ hasMarkedKey }) => hasMarkedKey)).toMatchObject([
       { map: 0, reducer: 2 },
       { map: 3, reducer: 2 },
+    ])
+  })
+
+  test('has lanes that meet in its row during the shuffle', () => {
+    const steps = range(wordCount.recording.length).map((step) =>
+      jobLayoutAt(wordCount, step, undefined, { markedKey: 'be' }),
+    )
+    const { shuffle, layout, viewModel } = steps.findLast(({ layout }) => layout.focus === 'shuffle')
+    const { rows } = layOutReducerRows(viewModel.reduces[0].rows, findJobFigureBox(layout, 'reduce', 0), layout, 'be')
+    const rowAt = (y) => rows.find((row) => row.y <= y && y <= row.y + row.height)?.row.word
+    expect(shuffle.filter(({ hasMarkedKey }) => hasMarkedKey).map(({ curve }) => rowAt(curve.to.y))).toEqual([
+      'be',
+      'be',
     ])
   })
 
