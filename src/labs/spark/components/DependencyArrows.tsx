@@ -129,6 +129,11 @@ function OpenFilesColumn({ model, layout, slot }: LineageDrawingProps & { slot: 
           </text>
         </g>
       )}
+      {hasCount && isCallout && written < computed && (
+        <text x={center.x} y={callout.y + callout.height + 16} textAnchor="middle">
+          combined in each task
+        </text>
+      )}
       {hasCount && !isCallout && (
         <text className={styles.shuffleCount} x={x} y={lane.top + (layout.hasInlineOperations ? 10 : -23)}>
           {count}
