@@ -52,6 +52,8 @@ test('the keyboard crashes and recovers a node', async ({ page }) => {
 })
 
 for (const [topic, route] of Object.entries({ ...LIVE_PAGES, quorum: `${LIVE_PAGES.quorum}/w=1` })) {
+  // This variant reports no incidents.
+  if (topic === 'mesos-large') continue
   test(`${topic}: an incident opens as a run with a conclusion, and the system waits meanwhile`, async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 768 })
     await openLive(page, route)

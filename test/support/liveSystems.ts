@@ -5,6 +5,7 @@ export const LIVE_PAGES = {
   quorum: '#/quorum/live',
   chord: '#/chord/live',
   mesos: '#/mesos/live',
+  'mesos-large': '#/mesos/live/large=1',
   mapreduce: '#/mapreduce/live',
   hdfs: '#/mapreduce/hdfs-live',
 }

@@ -88,7 +88,7 @@ export function MesosActionBar() {
   if (isTask && leadingMasterState(world).masters.length > 1) {
     const isUp = isMesosLeaderUp(world)
     const next = () => (isUp ? performAction({ do: 'failMaster' }) : usePlayer.getState().animateTo(opened.length))
-    const button = hasStandbyMaster(world) && (
+    const button = hasStandbyMaster(world) && (isUp || opened.cursor < opened.length) && (
       <Button weight="solid" onClick={next}>
         {isUp ? `Crash ${mesosLeaderOf(world)}` : 'Continue'}
       </Button>

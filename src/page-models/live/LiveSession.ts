@@ -157,7 +157,9 @@ export class LiveSession<Figure = unknown> {
           : describeLiveChange(
               topic,
               last.change,
-              topic.isSandbox?.(system.settings) ? undefined : last.measured,
+              topic.isSandbox?.(system.settings)
+                ? undefined
+                : last.measured && { ...last.measured, shown: this.#points.at(-1) },
               this.#changes.slice(firstRecent, -1).map(({ change }) => change),
             ),
       incident: system.incident && { ...system.incident, at_s: system.incident.at_s - this.#start_s },

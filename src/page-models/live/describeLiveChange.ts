@@ -20,6 +20,8 @@ export interface LiveChangeMeasurement {
   /** How far each gauge moves by chance, while nobody changes anything. */
   readonly noise: LiveMetricValues
   readonly isFinal: boolean
+  /** The values that the gauges show now. They cover another period than `after`, so they can disagree with it. */
+  readonly shown?: LiveMetricValues | undefined
 }
 
 interface ChangeWording {
@@ -86,8 +88,11 @@ function describeMovements(
   measured: LiveChangeMeasurement,
 ): string {
   const metrics = topic.gauges
+  const { before, after, shown = after } = measured
+  const contradictsGauge = ({ name }: LiveGauge) =>
+    ((after[name] ?? 0) - (before[name] ?? 0)) * ((shown[name] ?? 0) - (before[name] ?? 0)) < 0
   const isPossible = (metric: LiveGauge, values: LiveChangeMeasurement) =>
-    effects.some((ofChange) => ofChange[metric.name] === movementOf(metric, values))
+    !contradictsGauge(metric) && effects.some((ofChange) => ofChange[metric.name] === movementOf(metric, values))
   const withoutNoise = { ...measured, noise: {} }
   const hasRisen = (metric: LiveGauge) => movementOf(metric, withoutNoise) === 1
   const listMovements = (group: readonly LiveGauge[]) =>

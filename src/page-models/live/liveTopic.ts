@@ -51,6 +51,8 @@ export interface LiveGauge {
   readonly unit: string
   /** The axis grows if the chart has a value outside this range. */
   readonly axis: readonly [min: number, max: number]
+  /** Whether larger values are drawn at the top of the axis instead, so that the goal stays readable. */
+  readonly isAxisFixed?: true
   /** Whether the gauge counts failures. Its distance from the ideal value is then drawn in red. */
   readonly showsFailures?: true
 }

@@ -44,16 +44,10 @@ function Drawing({ frame }: { frame: Frame }) {
       <ThumbnailLabel at={{ x: 39, y: 28 }} fontWeight={650} fill="var(--ink)">
         Agent {name}
       </ThumbnailLabel>
-      {tasks.map(({ framework }, i) => (
-        <ThumbnailLabel
-          key={framework}
-          at={{ x: 98 + 47 * i, y: 56 }}
-          fontWeight={600}
-          fill={getFrameworkColors(identities.get(framework)).ink}
-        >
-          {framework}
-        </ThumbnailLabel>
-      ))}
+      {/* The names are left out, because the chapter and the lab's scenario use different frameworks. */}
+      <ThumbnailLabel at={{ x: 120, y: 56 }} fontWeight={600} fill="var(--ink-2)">
+        {identities.size} frameworks
+      </ThumbnailLabel>
       <path
         d="M104 82h95q6 0 6 6v9a5 5 0 0 0 0 10v9q0 6-6 6h-95q-6 0-6-6v-9a5 5 0 0 0 0-10v-9q0-6 6-6z"
         fill="var(--paper)"

@@ -150,7 +150,10 @@ export function OfferTimeChart({
       const duration = `${Math.round(bar.to_s - bar.from_s)} s`
       // With delay scheduling, other tasks may run during the wait.
       if (frameworkStateOf(frame, name).policy === 'delay')
-        return { ...bar, labels: [`Its last task waits ${duration}`, `Waits ${duration}`, duration] }
+        return {
+          ...bar,
+          labels: [`Its last task waits ${duration}`, `Task waits ${duration}`, `Waits ${duration}`, duration],
+        }
       const declines = length > 0 ? [`Waits ${duration} and declines ${formatCount(length, 'offer')}`] : []
       return { ...bar, labels: [...declines, `Waits ${duration}`, duration] }
     }
@@ -171,9 +174,18 @@ export function OfferTimeChart({
         ...[{ ...wait, from_s: to_s }].filter(isLong).flatMap(splitAtDecisions),
       ]
     }
-    const bars = barsOf(name).flatMap((bar) =>
-      bar.look === 'planned' ? splitAtDecisions(bar) : hasAgentRows ? [] : [bar],
-    )
+    const { policy, tasks } = frameworkStateOf(frame, name)
+    // Delay scheduling is worth its wait only if the whole job ends sooner.
+    const showsEnd = policy === 'delay' && Object.values(tasks).every(({ state }) => state === 'finished')
+    const lastRun = showsEnd && barsOf(name).findLast(({ look }) => look === 'data')
+    const bars = barsOf(name).flatMap((bar) => {
+      if (bar.look === 'planned') return splitAtDecisions(bar)
+      if (!hasAgentRows) return [bar]
+      const end = `${Math.round(bar.to_s)} s`
+      return lastRun && bar.from_s === lastRun.from_s
+        ? [{ ...bar, labels: [`The job ends at ${end}`, `Ends at ${end}`, `End: ${end}`, end] }]
+        : []
+    })
     return { node: name, titles: [name], look: 'data' as const, colors: colorsOf(name), bars }
   })
   const percent = `${Math.round(100 * (utilizationOfMesosCluster(frame).cpus ?? 0))}%`

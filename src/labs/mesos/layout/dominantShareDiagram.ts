@@ -83,6 +83,8 @@ export interface DominantShareDiagramLayout {
   readonly captions: Readonly<Record<'agent' | 'master', PixelRect>>
   /** Whether all frameworks have the same nonzero share. */
   readonly isEqual: boolean
+  /** Whether a share of 0% has a bracket even while the master is not picking a framework. */
+  readonly showsZeroShares?: true
 }
 
 /** The minimum and maximum height of each kind of row. */

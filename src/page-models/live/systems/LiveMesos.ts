@@ -80,6 +80,8 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
   #offers: readonly AnsweredOffer[] = []
   #jobCount = 0
   #lastJob_s = 0
+  /** The time at which each waiting task of Pregel entered its queue. A task that a crash returns waits anew. */
+  #queuedAt_s = new Map<string, number>()
 
   constructor(settings: LiveSettings<LiveMesosSetting>, seed: number) {
     super(settings, seed)
@@ -194,12 +196,14 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
     if (this.#framework('Hadoop').queue.length < CPU_COUNT / 2)
       this.#submit('Hadoop', `large ${++this.#jobCount}`, AGENT_SIZE.cpus, this.settings.task, 0.6)
     const { tasks, task_s, every_s } = LARGE_TASK_JOB
-    const isWaiting = this.#framework('Pregel').queue.length > 0
-    this.measure('oldestWait_s', isWaiting ? this.now_s - this.#lastJob_s : 0)
+    if (this.#framework('Pregel').queue.length === 0 && this.now_s >= this.#lastJob_s + every_s) {
+      this.#lastJob_s = this.now_s
+      this.#submit('Pregel', `small ${++this.#jobCount}`, tasks, task_s)
+    }
+    const { queue } = this.#framework('Pregel')
+    this.#queuedAt_s = new Map(queue.map((task) => [task, this.#queuedAt_s.get(task) ?? this.now_s]))
+    this.measure('oldestWait_s', this.now_s - Math.min(this.now_s, ...this.#queuedAt_s.values()))
     this.measure('hadoopCpus', this.#busyCpus().filter(({ framework }) => framework === 'Hadoop').length)
-    if (isWaiting || this.now_s < this.#lastJob_s + every_s) return
-    this.#lastJob_s = this.now_s
-    this.#submit('Pregel', `small ${++this.#jobCount}`, tasks, task_s)
   }
 
   #submitLargeJob(): void {

@@ -169,7 +169,8 @@ export const liveMesosLargeTaskTopic: LiveTopic<LiveMesosSetting> = {
       name: 'wait',
       label: 'Pregel’s longest wait',
       unit: ' s',
-      axis: [0, 100],
+      axis: [0, 200],
+      isAxisFixed: true,
       measure: (window) => window.extent('oldestWait_s')[1],
       minChange: 10,
       rose: 'Pregel waits longer',
@@ -177,7 +178,7 @@ export const liveMesosLargeTaskTopic: LiveTopic<LiveMesosSetting> = {
     },
     {
       name: 'hadoopCpus',
-      label: 'Hadoop’s minimum',
+      label: 'Hadoop’s lowest use',
       unit: ' CPUs',
       axis: [0, 24],
       isHigherBetter: true,

@@ -1,6 +1,6 @@
 import { cross, least, range } from 'd3-array'
 import { createRecord } from '../../../engine/text/collections.ts'
-import { getOrCompute } from '../../../protocols/collections.ts'
+import { getOrCompute, mapRecordValues } from '../../../protocols/collections.ts'
 import { ALLOCATION_MODULES, dominantShare } from '../../../protocols/mesos/allocator/modules.ts'
 import { EXAMPLE_ALLOCATION_RULES, EXAMPLE_TASK_LIMITS, type ExampleAllocationRule } from './urlState.ts'
 
@@ -54,22 +54,47 @@ export function fillClusterByRule(rule: ExampleAllocationRule, sizes: TaskSizes)
       (a, b) => sortKey(a) - sortKey(b) || countTasks(a) - countTasks(b),
     )
   for (let served = pick(); served; served = pick()) launchTask(served, frameworks)
-  const loser = frameworks.find(({ held, task }) =>
-    KINDS.every((kind) => held[kind] + task[kind] <= MANUAL_OFFER_CLUSTER[kind] / 2),
-  )
-  return { frameworks, loser: loser?.name ?? null, isUnfair: loser !== undefined }
+  const counts = frameworks.map((one) => ({
+    name: one.name,
+    shared: countTasks(one),
+    fixed: Math.floor(0.5 / dominantShare(one.task, MANUAL_OFFER_CLUSTER).dominant),
+  }))
+  const loser = counts.find(({ shared, fixed }) => shared < fixed)
+  return { frameworks, counts, loser: loser?.name ?? null, isUnfair: loser !== undefined }
 }
 
-const ALL_SIZES = cross(range(EXAMPLE_TASK_LIMITS.cpus), range(EXAMPLE_TASK_LIMITS.mem_gb), (cpus, mem_gb) => ({
-  cpus: cpus + 1,
-  mem_gb: mem_gb + 1,
-}))
-const lossCounts = new Map<ExampleAllocationRule, number>()
+/** DRF protects a fixed half exactly only if tasks are divisible. With these sizes, Pregel loses. */
+export const SIZES_THAT_DEFEAT_DRF: TaskSizes = [
+  { cpus: 4, mem_gb: 2 },
+  { cpus: 1, mem_gb: 1 },
+]
 
-/** Tries every pair of task sizes that the user can choose, and counts the pairs for which each rule has a loser. */
-export function countLossesOfEachRule() {
-  const pairs = cross(ALL_SIZES, ALL_SIZES)
-  const countLosses = (rule: ExampleAllocationRule) =>
-    getOrCompute(lossCounts, rule, () => pairs.filter((sizes) => fillClusterByRule(rule, sizes).loser).length)
-  return { pairs: pairs.length, ...createRecord(EXAMPLE_ALLOCATION_RULES, countLosses) }
+/** The task sizes that the user can choose, sorted by CPUs and then by memory. */
+const EXAMPLE_TASK_SIZES = cross(
+  range(EXAMPLE_TASK_LIMITS.cpus),
+  range(EXAMPLE_TASK_LIMITS.mem_gb),
+  (cpus, mem_gb) => ({ cpus: cpus + 1, mem_gb: mem_gb + 1 }),
+)
+const outcomeCache = new Map<ExampleAllocationRule, { hadoop: TaskSize; pregel: TaskSize; isUnfair: boolean }[]>()
+
+/** Fills the cluster for every pair of task sizes that the user can choose. */
+export const tryRuleOnAllTaskSizes = (rule: ExampleAllocationRule) =>
+  getOrCompute(outcomeCache, rule, () =>
+    cross(EXAMPLE_TASK_SIZES, EXAMPLE_TASK_SIZES, (hadoop, pregel) => ({
+      hadoop,
+      pregel,
+      isUnfair: fillClusterByRule(rule, [hadoop, pregel]).isUnfair,
+    })),
+  )
+
+/** Says for each rule whether it is unfair with these sizes, and for how many of all pairs of sizes it is unfair. */
+export function compareAllocationRules(sizes: TaskSizes) {
+  const outcomes = createRecord(EXAMPLE_ALLOCATION_RULES, tryRuleOnAllTaskSizes)
+  return {
+    isUnfairWith: createRecord(EXAMPLE_ALLOCATION_RULES, (rule) => fillClusterByRule(rule, sizes).isUnfair),
+    losses: {
+      pairs: EXAMPLE_TASK_SIZES.length ** 2,
+      ...mapRecordValues(outcomes, (pairs) => pairs.filter(({ isUnfair }) => isUnfair).length),
+    },
+  }
 }

@@ -6,7 +6,7 @@ import { getSchedulerWorkloadByName } from '../../../experiments/mesos/scheduler
 import { getSchedulerRunResult } from '../schedulers/runs.ts'
 import { countFrameworkComparisonsPerRound } from './allocationCost.ts'
 import { EXAMPLE_HADOOP_JOBS, placeExampleJobs } from './frameworkModel.ts'
-import { countLossesOfEachRule, fillClusterByRule, replayManualOffers } from './manualOffers.ts'
+import { compareAllocationRules, fillClusterByRule, replayManualOffers, SIZES_THAT_DEFEAT_DRF } from './manualOffers.ts'
 import {
   getPartitionsAt,
   getStatusAtNewRule,
@@ -20,7 +20,7 @@ import { getRunWithOfferTimeout, getRunWithTaskLength } from './waitingRuns.ts'
 
 /** Returns the results that the chosen figure of the page “The design of Mesos” shows. */
 export async function computeMesosDesignPageResults(urlState: string): Promise<RunResultSnapshot> {
-  const { figure, now_s, load, mpi, newcomer, offers, length_s, timeout_s, rule, hadoop, pregel } =
+  const { figure, now_s, load, stage, offers, length_s, timeout_s, rule, hadoop, pregel } =
     mesosDesignUrlCodec.read(urlState)
   const partition = (...args: Parameters<typeof getTwoFrameworkRun>) => {
     const run = getTwoFrameworkRun(...args)
@@ -55,7 +55,11 @@ export async function computeMesosDesignPageResults(urlState: string): Promise<R
     case 'master':
       return replayManualOffers(offers)
     case 'fairness':
-      return { rule, ...fillClusterByRule(rule, [hadoop, pregel]), losses: countLossesOfEachRule() }
+      return { rule, ...fillClusterByRule(rule, [hadoop, pregel]), ...compareAllocationRules([hadoop, pregel]) }
+    case 'fairness-map':
+      return compareAllocationRules([hadoop, pregel])
+    case 'large-tasks':
+      return fillClusterByRule('drf', SIZES_THAT_DEFEAT_DRF)
     case 'cycle':
       return getStatusBeforeOffer()
     case 'task-length':
@@ -63,9 +67,9 @@ export async function computeMesosDesignPageResults(urlState: string): Promise<R
     case 'timeout':
       return getRunWithOfferTimeout(timeout_s).results
     case 'own-rules':
-      return { rules: listPlacementRules('supported', newcomer) }
+      return { rules: listPlacementRules('supported') }
     case 'rules':
-      return { rules: listPlacementRules(mpi, newcomer), ...(mpi === 'stuck' && getStatusAtNewRule(mpi, newcomer)) }
+      return { rules: listPlacementRules(stage), ...getStatusAtNewRule(stage) }
     case 'global':
     case 'global-cost':
       return { inputs: { ...inputs, fromFrameworks: inputs.global - inputs.master }, global: schedule('global') }

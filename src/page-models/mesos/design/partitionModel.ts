@@ -1,4 +1,4 @@
-import { least, max, sum } from 'd3-array'
+import { max, min, sum } from 'd3-array'
 import { ScenarioRun } from '../../../engine/run/run.ts'
 import { createRecord } from '../../../engine/text/collections.ts'
 import { createMesosExperimentScenario } from '../../../experiments/mesos/runCluster.ts'
@@ -7,7 +7,7 @@ import { getOrCompute } from '../../../protocols/collections.ts'
 import { jobOfTask } from '../../../protocols/mesos/framework/placement.ts'
 import { getMesosOperationsAbout } from '../../../protocols/mesos/result.ts'
 import { frameworkStateOf } from '../../../protocols/mesos/world.ts'
-import type { FrameworkWithNewRule, NewFrameworkStage } from './urlState.ts'
+import type { NewPlacementRuleStage } from './urlState.ts'
 
 const PARTITIONED_NODES = ['S1', 'S2', 'S3', 'S4']
 /** Every task needs one CPU, so this is also the number of tasks that a node can run at once. */
@@ -34,7 +34,8 @@ interface PartitionTask {
 }
 
 export interface TwoFrameworkRun {
-  readonly frameworks: readonly [string, string, ...string[]]
+  readonly frameworks: readonly [string, string]
+  readonly offers: readonly { readonly framework: string; readonly at_s: number }[]
   readonly tasks: readonly PartitionTask[]
   readonly makespan_s: number
   /** The fraction of CPU time that tasks use until the last task ends. */
@@ -53,32 +54,42 @@ export function getTwoFrameworkRun(second: SecondFramework, scheduler: 'static' 
 }
 
 /**
- * Returns the cluster in the figure of the placement rules. In the stage `stuck`, 4 CPUs have become free, and the
- * newcomer's tasks start whenever a CPU is free.
+ * Returns the cluster in the figure of the placement rules. In the stage `stuck`, the tasks of Pregel's new job start
+ * whenever a CPU is free. In the stage `supported`, the scheduler holds the job back until all of its tasks fit.
  */
-export function getStatusAtNewRule(stage: NewFrameworkStage, newcomer: FrameworkWithNewRule) {
-  const isMpi = newcomer === 'MPI'
-  const run = getOrCompute(runCache, `new rule of ${newcomer}`, () =>
-    simulateJobs(isMpi ? ['Hadoop', 'Pregel', 'MPI'] : ['Hadoop', 'Pregel'], 'mesos', [
-      { framework: 'Hadoop', at_s: 0, size: { count: 4, duration_s: isMpi ? 10 : 30 } },
-      { framework: 'Hadoop', at_s: 0, size: { count: 8, duration_s: 30 } },
-      { framework: 'Pregel', at_s: 0, size: { count: 4, duration_s: isMpi ? 30 : 10 } },
-      { framework: newcomer, at_s: 5, size: { count: 6, duration_s: 30 } },
-    ]),
-  )
-  return getTwoFrameworkStatusAt(run, stage === 'stuck' ? 15 : 2)
+export function getStatusAtNewRule(stage: NewPlacementRuleStage) {
+  const size = { count: 6, duration_s: 30 }
+  const runWithJobAt = (at_s?: number) =>
+    getOrCompute(runCache, `new job at ${at_s}`, () =>
+      simulateJobs(['Hadoop', 'Pregel'], 'mesos', [
+        { framework: 'Hadoop', at_s: 0, size: { count: 2, duration_s: 20 } },
+        { framework: 'Hadoop', at_s: 0, size: { count: 10, duration_s: 30 } },
+        { framework: 'Pregel', at_s: 0, size: { count: 4, duration_s: 10 } },
+        ...(at_s === undefined ? [] : [{ framework: 'Pregel', at_s, size }]),
+      ]),
+    )
+  if (stage !== 'supported') return getTwoFrameworkStatusAt(runWithJobAt(5), stage === 'stuck' ? 15 : 2)
+  const before = runWithJobAt()
+  const ends_s = before.tasks.map(({ to_s }) => Math.ceil(to_s))
+  const fits_s = min(ends_s.filter((end_s) => getTwoFrameworkStatusAt(before, end_s).idle >= size.count)) ?? 0
+  return getTwoFrameworkStatusAt(runWithJobAt(fits_s), fits_s + 1)
 }
 
-/** Returns a shared cluster with free CPUs, and the framework with the lower share, which gets the next offer. */
+/** Returns a shared cluster just before an offer, while both frameworks have waiting tasks, and the offer's recipient. */
 export function getStatusBeforeOffer() {
+  // The short tasks end between two allocation rounds, so their CPUs are free for a moment.
+  const short = { count: 4, duration_s: 10.05 }
   const run = getOrCompute(runCache, 'before offer', () =>
     simulateJobs(['Hadoop', 'Pregel'], 'mesos', [
       { framework: 'Hadoop', at_s: 0, size: { count: 8, duration_s: 30 } },
+      { framework: 'Hadoop', at_s: 0, size: short },
       { framework: 'Pregel', at_s: 0, size: SMALL_JOBS.Pregel },
+      { framework: 'Hadoop', at_s: 5, size: SMALL_JOBS.Pregel },
+      { framework: 'Pregel', at_s: 5, size: SMALL_JOBS.Pregel },
     ]),
   )
-  const status = getTwoFrameworkStatusAt(run, 2)
-  return { ...status, next: least(run.frameworks, (name) => status.running[name]) }
+  const offer = run.offers.find(({ at_s }) => at_s > short.duration_s)
+  return { ...getTwoFrameworkStatusAt(run, (offer?.at_s ?? 0) - 0.01), next: offer?.framework }
 }
 
 function simulate(second: SecondFramework, scheduler: 'static' | 'mesos'): TwoFrameworkRun {
@@ -126,7 +137,11 @@ function simulateJobs(
   })
   const makespan_s = max(tasks, ({ to_s }) => to_s) ?? 0
   const work_s = sum(tasks, ({ from_s, to_s }) => to_s - from_s)
-  return { frameworks, tasks, makespan_s, utilization: work_s / (CPUS_IN_EXAMPLE_CLUSTER * makespan_s) }
+  const offers = getMesosOperationsAbout(run.kernel, 'offer').map(({ description: { framework }, invoked_us }) => ({
+    framework,
+    at_s: invoked_us / 1e6,
+  }))
+  return { frameworks, offers, tasks, makespan_s, utilization: work_s / (CPUS_IN_EXAMPLE_CLUSTER * makespan_s) }
 }
 
 /** Returns the tasks of each framework at one time, and the use of the nodes that form its static partition. */

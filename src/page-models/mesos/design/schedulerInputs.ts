@@ -1,4 +1,4 @@
-import type { FrameworkWithNewRule, NewFrameworkStage } from './urlState.ts'
+import type { NewPlacementRuleStage } from './urlState.ts'
 
 /** The information that scheduling needs (CS162 slides 54 to 56), and the party that has it. */
 export const ALL_SCHEDULING_INPUTS = [
@@ -13,16 +13,15 @@ export const ALL_SCHEDULING_INPUTS = [
 export const MESOS_MASTER_SCHEDULING_INPUTS = ALL_SCHEDULING_INPUTS.filter(({ source }) => source === 'cluster')
 
 /** Returns the placement rule of each framework, and whether the global scheduler implements the rule. */
-export function listPlacementRules(stage: NewFrameworkStage, newcomer: FrameworkWithNewRule) {
-  const established = [
+export function listPlacementRules(stage: NewPlacementRuleStage) {
+  const isNew = stage !== 'absent'
+  return [
     { name: 'Hadoop', rule: 'Run each task where its input is stored', isNew: false, isSupported: true },
-    { name: 'Pregel', rule: 'Spread the tasks over the machines', isNew: false, isSupported: true },
+    {
+      name: 'Pregel',
+      rule: isNew ? 'Start all tasks of a job at once' : 'Spread the tasks over the machines',
+      isNew,
+      isSupported: !isNew || stage === 'supported',
+    },
   ]
-  const added = {
-    name: newcomer,
-    rule: 'Start all tasks of a job at once',
-    isNew: true,
-    isSupported: stage === 'supported',
-  }
-  return stage === 'absent' ? established : [...established.filter(({ name }) => name !== newcomer), added]
 }

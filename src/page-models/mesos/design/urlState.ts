@@ -22,16 +22,15 @@ const MESOS_DESIGN_FIGURES = [
   'task-length',
   'timeout',
   'fairness',
+  'fairness-map',
+  'large-tasks',
   'cycle',
 ] as const
 export type MesosDesignFigureName = (typeof MESOS_DESIGN_FIGURES)[number]
 
-/** The stages in which a third framework joins a cluster that has a global scheduler. */
-const NEW_FRAMEWORK_STAGES = ['absent', 'arrived', 'stuck', 'supported'] as const
-export type NewFrameworkStage = (typeof NEW_FRAMEWORK_STAGES)[number]
-
-const NEWCOMERS = ['MPI', 'Pregel'] as const
-export type FrameworkWithNewRule = (typeof NEWCOMERS)[number]
+/** The stages in which Pregel gets a new placement rule in a cluster that has a global scheduler. */
+const NEW_RULE_STAGES = ['absent', 'arrived', 'stuck', 'supported'] as const
+export type NewPlacementRuleStage = (typeof NEW_RULE_STAGES)[number]
 
 export const EXAMPLE_ALLOCATION_RULES = ['turns', 'sum', 'drf'] as const
 export type ExampleAllocationRule = (typeof EXAMPLE_ALLOCATION_RULES)[number]
@@ -77,10 +76,8 @@ export interface MesosDesignUrlState {
   readonly now_s: number
   /** The workload in the figures that compare two schedules. */
   readonly load: SchedulerWorkloadName
-  /** The stage of MPI in the figure of the placement rules. */
-  readonly mpi: NewFrameworkStage
-  /** The framework that goes through these stages. */
-  readonly newcomer: FrameworkWithNewRule
+  /** The stage of Pregel's new rule in the figure of the placement rules. */
+  readonly stage: NewPlacementRuleStage
   /** The initials of the frameworks to which the user has made offers. */
   readonly offers: string
   readonly length_s: number
@@ -98,8 +95,7 @@ export const mesosDesignUrlCodec = createUrlCodecFromFields<MesosDesignUrlState>
     parse: (text) => (/^\d+$/.test(text) && Number(text) <= MESOS_DESIGN_TIME_SLIDER_MAX_s ? Number(text) : undefined),
   },
   load: urlChoiceField(SCHEDULER_WORKLOAD_NAMES, 'bursts'),
-  mpi: optionalChoiceField(NEW_FRAMEWORK_STAGES, 'absent'),
-  newcomer: optionalChoiceField(NEWCOMERS, 'MPI'),
+  stage: optionalChoiceField(NEW_RULE_STAGES, 'absent'),
   offers: {
     default: '',
     parse: (text) => (/^[HP]{0,12}$/.test(text) ? text : undefined),

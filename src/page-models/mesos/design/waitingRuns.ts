@@ -28,7 +28,6 @@ function recordWait(config: MesosConfigInput, actions: readonly MesosActionInput
   const results = {
     wait_s,
     hasStarted: started_us !== undefined,
-
     utilizationPercent,
     isWaitShort: wait_s <= MAX_WAIT_s,
     isUtilizationHigh: utilizationPercent >= MIN_UTILIZATION_PERCENT,
@@ -63,6 +62,7 @@ export function getRunWithOfferTimeout(offer_timeout_s: number): MesosWaitingRun
     { name: 'Pregel', tasks, decision_s: 4 },
   ]
   return getOrCompute(runCache, `timeout ${offer_timeout_s}`, () =>
-    recordWait({ agents, frameworks, offer_timeout_s }, [], 24_000),
+    // With one round per second, only the first timeout would just miss a round, which leaves a puzzling gap.
+    recordWait({ agents, frameworks, offer_timeout_s, allocation_interval_s: 0.1 }, [], 24_000),
   )
 }

@@ -1,5 +1,7 @@
+import { pairs } from 'd3-array'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
+import { StaticPartitionRow } from '../../../../src/labs/mesos/components/share-diagram/StaticPartitionRow.tsx'
 import { drawMesosDesignThumbnail } from '../../../../src/labs/mesos/pages/design/drawThumbnail.tsx'
 import { MESOS_DESIGN_FIGURES_BY_NAME } from '../../../../src/labs/mesos/pages/design/figures.ts'
 import { countFrameworkComparisonsPerRound } from '../../../../src/page-models/mesos/design/allocationCost.ts'
@@ -14,6 +16,8 @@ import {
   MESOS_DESIGN_TIME_SLIDER_MAX_s,
   mesosDesignUrlCodec,
 } from '../../../../src/page-models/mesos/design/urlState.ts'
+import { getRunWithOfferTimeout } from '../../../../src/page-models/mesos/design/waitingRuns.ts'
+import { getMesosOperationsAbout } from '../../../../src/protocols/mesos/result.ts'
 
 const statusesOf = (run) =>
   Array.from({ length: MESOS_DESIGN_TIME_SLIDER_MAX_s }, (_, i) => getTwoFrameworkStatusAt(run, i + 0.5))
@@ -56,9 +60,9 @@ test('the figures for a question do not show its answer', { tags: ['slow'] }, ()
     ['Hadoop', 28, 28],
     ['Pregel', 4, 4],
   ])
-  const schedulerWith = (mpi: string) => renderToStaticMarkup(draw(`figure=rules&mpi=${mpi}`).panels[0])
+  const schedulerWith = (stage: string) => renderToStaticMarkup(draw(`figure=rules&stage=${stage}`).panels[0])
   expect(schedulerWith('arrived')).toBe(schedulerWith('absent'))
-  expect(schedulerWith('supported')).toContain('MPI')
+  expect(schedulerWith('supported')).toContain('New code for Pregel’s rule')
 })
 
 test('M2 (slide 51): only with Mesos does a node run tasks of both frameworks', { tags: ['slow'] }, () => {
@@ -100,9 +104,9 @@ test('every figure has a thumbnail with shapes and without text', { tags: ['slow
   }
 })
 
-test('a link names the stage of MPI only after MPI has arrived', () => {
+test('a link names the stage of Pregel’s new rule only after the rule has arrived', () => {
   expect(mesosDesignUrlCodec.formatWith({ figure: 'scale' })).toBe('figure=scale&time=15&load=bursts')
-  expect(mesosDesignUrlCodec.read(mesosDesignUrlCodec.formatWith({ mpi: 'arrived' })).mpi).toBe('arrived')
+  expect(mesosDesignUrlCodec.read(mesosDesignUrlCodec.formatWith({ stage: 'arrived' })).stage).toBe('arrived')
 })
 
 test('invalid settings in a link are reported and replaced by the defaults', () => {
@@ -146,18 +150,67 @@ test('a link cannot set a duration outside the range of its slider', () => {
   expect(mesosDesignUrlCodec.parse('figure=timeout&length=0&timeout=16').errors).toHaveLength(2)
 })
 
-test('without code for its rule, MPI holds CPUs while some of its tasks wait', async () => {
-  const results = await computeMesosDesignPageResults('figure=rules&mpi=stuck')
-  expect(results).toMatchObject({ running: { MPI: 4 }, waiting: { MPI: 2 }, idle: 0 })
+test.each([
+  { stage: 'stuck', running: { Hadoop: 12, Pregel: 4 }, waiting: { Hadoop: 0, Pregel: 2 } },
+  { stage: 'supported', running: { Hadoop: 10, Pregel: 6 }, waiting: { Hadoop: 0, Pregel: 0 } },
+])('in the stage $stage, Pregel runs $running.Pregel of its 6 tasks', async ({ stage, ...expected }) => {
+  const rules = [{ name: 'Hadoop' }, { name: 'Pregel', isSupported: stage === 'supported' }]
+  expect(await computeMesosDesignPageResults(`figure=rules&stage=${stage}`)).toMatchObject({
+    ...expected,
+    rules,
+    idle: 0,
+  })
 })
 
-test('Pregel can be the framework with the new rule, and then no third framework appears', async () => {
-  const results = await computeMesosDesignPageResults('figure=rules&mpi=stuck&newcomer=Pregel')
-  expect(results).toMatchObject({ rules: [{ name: 'Hadoop' }, { name: 'Pregel', isSupported: false }], idle: 0 })
-  expect([results.running, results.waiting]).toEqual([
-    { Hadoop: 12, Pregel: 4 },
-    { Hadoop: 0, Pregel: 2 },
-  ])
+test('the summary shows an offer to the lower share while both frameworks have waiting tasks', async () => {
+  expect(await computeMesosDesignPageResults('figure=cycle')).toMatchObject({
+    running: { Hadoop: 8, Pregel: 4 },
+    waiting: { Hadoop: 4, Pregel: 4 },
+    idle: 4,
+    next: 'Pregel',
+  })
+})
+
+const drawAt = (urlState: string) => {
+  const state = mesosDesignUrlCodec.read(urlState)
+  return renderToStaticMarkup(MESOS_DESIGN_FIGURES_BY_NAME[state.figure].build(state).draw({ width: 900, height: 450 }))
+}
+
+test.each(['HH', 'PP'])('after the wrong offers %s, the share of 0%% has a bracket too', (offers) => {
+  expect(drawAt(`figure=master&offers=${offers}`).match(/data-dominant-share=/g)).toHaveLength(2)
+})
+
+test('the maps have a red cell for each unfair pair of task sizes', () => {
+  const maps = drawAt('figure=fairness-map').split('data-rule=').slice(1)
+  expect(maps.map((map) => map.match(/class="[^"]*unfair/g)?.length ?? 0)).toEqual([80, 14, 0])
+})
+
+test('sizes that defeat the sum still count while another rule is selected', async () => {
+  expect(await computeMesosDesignPageResults('figure=fairness&rule=drf&hadoop=1x2')).toMatchObject({
+    isUnfairWith: { sum: true, drf: false },
+  })
+})
+
+test('with tasks of 4 CPUs, a framework loses even under DRF', async () => {
+  expect(await computeMesosDesignPageResults('figure=large-tasks')).toMatchObject({
+    counts: [{ shared: 2 }, { name: 'Pregel', shared: 4, fixed: 6 }],
+  })
+})
+
+test('each offer follows the previous timeout without a visible gap', () => {
+  const offers = getMesosOperationsAbout(getRunWithOfferTimeout(3).frame, 'offer')
+  expect(offers.length).toBeGreaterThan(2)
+  for (const [a, b] of pairs(offers)) expect(b.invoked_us - a.returned_us).toBeLessThanOrEqual(100_000)
+})
+
+test.each([
+  { cardWidth: 85, demand: { cpus: 1, mem_gb: 1 }, texts: ['Fixed 3', 'Sharing 0'] },
+  { cardWidth: 400, demand: undefined, texts: ['Fixed part: depends on the task sizes', 'With sharing: 0 tasks'] },
+])('a partition card of $cardWidth px says $texts', ({ cardWidth, demand, texts }) => {
+  const row = { box: { x: 0, y: 0, width: cardWidth, height: 60 }, framework: { name: 'A', demand, tasks: [] } }
+  const diagram = { bars: [{ kind: 'cpus', capacity: 12 }], partitions: [row, row, row, row] }
+  const svg = renderToStaticMarkup(StaticPartitionRow({ row, diagram }))
+  for (const text of texts) expect(svg).toContain(text)
 })
 
 test.each([

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { evaluateTaskInRun, withTaskSettings } from '../../../../src/engine/lecture/task.ts'
 import { placeRemainingTasks } from '../../../../src/labs/mesos/answer/draft.ts'
 import {
   checkPlacementConditions,
@@ -7,7 +8,10 @@ import {
 } from '../../../../src/labs/mesos/answer/goal.ts'
 import { findOffersAwaitingUser } from '../../../../src/labs/mesos/model/openOffers.ts'
 import { locateKeySteps } from '../../../../src/narration/story/keyStepClaims.ts'
-import { publicScenario } from '../../../support/scenarios.ts'
+import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
+import { getMesosOperationsAbout } from '../../../../src/protocols/mesos/result.ts'
+import { publicLecture } from '../../../support/lectures.ts'
+import { publicScenario, read, recorded } from '../../../support/scenarios.ts'
 import { run } from '../../protocols/mesos/support.ts'
 import { layOutMesosFrame, publicRun, recordedMesos } from './support.ts'
 
@@ -116,4 +120,26 @@ describe('the goal of answering an offer', () => {
       state: isMet ? 'running' : 'waiting',
     })
   })
+})
+
+test('in the chapter, only a short wait for locality ends the job early, and only such a wait meets the goals', {
+  tags: ['slow'],
+}, async () => {
+  const stops = (await publicLecture('chapter-mesos')).sections.flatMap((section) => section.stops)
+  const { scenario, beats } = stops.find(({ title }) => title === 'An offer of the wrong agent')
+  const { goals, settings } = beats.at(-1).task
+  const ends_s = settings[0].values.map((wait_s) => {
+    const attempt = read({ ...scenario, config: withTaskSettings(scenario.config, { [settings[0].name]: wait_s }) })
+    const recording = recorded(mesosProtocol, attempt)
+    const tasks = getMesosOperationsAbout(recording.frame(recording.length), 'task')
+    const end_s = Math.max(
+      ...tasks
+        .filter(({ description }) => description.framework === 'Hadoop')
+        .map(({ returned_us }) => returned_us / 1e6),
+    )
+    const isSolved = evaluateTaskInRun(goals, mesosProtocol, attempt, 10_000).every(({ met }) => met)
+    expect(isSolved, `a wait of ${wait_s} s`).toBe(end_s < 13.1)
+    return Math.round(end_s)
+  })
+  expect([ends_s[0], ends_s[6], ends_s.at(-1)]).toEqual([21, 13, 21])
 })

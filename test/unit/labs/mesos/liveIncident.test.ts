@@ -1,5 +1,8 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest'
+import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
+import { describeLiveChange } from '../../../../src/page-models/live/describeLiveChange.ts'
+import { liveMesosLargeTaskTopic } from '../../../../src/page-models/live/topics/mesos.ts'
 import { changeLiveSettings, startLive, watchLive } from '../../../support/liveSystems.ts'
 
 test('the replay of a long wait leaves out a crashed agent, and the other agents keep their names', async () => {
@@ -46,4 +49,26 @@ test('a large task of Pregel fills three CPUs of one agent in the figure', async
     expect(new Set(figure.tasks.map(({ agent, cpu }) => `${agent} ${cpu % figure.cpusPerAgent}`)).size).toBe(
       figure.tasks.length,
     )
+})
+
+test('a task that a crash returns to the queue waits from then on, not from the arrival of its job', async () => {
+  const session = await startLive('mesos-large', 'rule=2&minimum=3&task=15')
+  const isRunningAll = ({ figure }) =>
+    figure.waitingTasks.Pregel === 0 && figure.tasks.some(({ framework }) => framework === 'Pregel')
+  while (!isRunningAll(session.snapshot())) session.advance(1)
+  session.advance(10)
+  for (const { id } of session.snapshot().nodes) session.changeNode('down', id)
+  while (session.snapshot().figure.waitingTasks.Pregel === 0) session.advance(1)
+  session.advance(100)
+  expect(session.snapshot().series.wait.at(-1)).toBeGreaterThanOrEqual(89)
+  expect(session.snapshot().series.wait.at(-1)).toBeLessThanOrEqual(101)
+})
+
+test('the sentence does not report a shorter wait while the gauge shows a longer one', () => {
+  const measured = { before: { wait: 40 }, after: { wait: 20 }, noise: {}, isFinal: false }
+  const change = { setting: 'minimum', from: 3, to: 4 }
+  const textAt = (wait) =>
+    sentenceToText(describeLiveChange(liveMesosLargeTaskTopic, change, { ...measured, shown: { wait } }))
+  expect(textAt(25)).toContain('start sooner')
+  expect(textAt(52)).not.toContain('start sooner')
 })

@@ -1,6 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
+import {
+  fillClusterByRule,
+  SIZES_THAT_DEFEAT_DRF,
+  tryRuleOnAllTaskSizes,
+} from '../../../../src/page-models/mesos/design/manualOffers.ts'
 import { rankFrameworks } from '../../../../src/protocols/mesos/master/allocation.ts'
 import { FIRST_MESOS_MASTER_NAME } from '../../../../src/protocols/mesos/state.ts'
 import { findStep, mesosScenario, run } from './support.ts'
@@ -299,6 +304,27 @@ test('serving the lower sum of shares gives Hadoop fewer tasks than a fixed half
     const { tasks } = run(mesosScenario({ agents: [agent('S1', 10, 20_000)], frameworks }, [], { until_ms: 30_000 }))
     return tasks.filter(({ framework, state }) => framework === 'Hadoop' && state === 'running').length
   }
-  // The Mesos chapter quotes these numbers.
   expect([tasksOfHadoop(weightForSum), tasksOfHadoop(() => 1)]).toEqual([4, 5])
 })
+
+test.each(['sum', 'drf'] as const)(
+  'the chapter’s model of the rule %s starts the same tasks as the master',
+  { tags: ['slow'] },
+  (allocator) => {
+    const pairs = tryRuleOnAllTaskSizes(allocator).map(({ hadoop, pregel }) => [hadoop, pregel] as const)
+    for (const sizes of [...pairs, SIZES_THAT_DEFEAT_DRF]) {
+      const { counts } = fillClusterByRule(allocator, sizes)
+      const frameworks = counts.map(({ name }, i) => ({
+        name,
+        tasksPerOffer: 1,
+        tasks: [{ ...sizes[i], duration_s: 600, count: 12 }],
+      }))
+      const config = { agents: [agent('S1', 12, 24_000)], frameworks, allocator }
+      const { tasks } = run(mesosScenario(config, [], { until_ms: 20_000 }))
+      const running = counts.map(
+        ({ name }) => tasks.filter(({ framework, state }) => framework === name && state === 'running').length,
+      )
+      expect(running, JSON.stringify(sizes)).toEqual(counts.map(({ shared }) => shared))
+    }
+  },
+)

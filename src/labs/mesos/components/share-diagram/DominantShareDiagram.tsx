@@ -29,13 +29,18 @@ export const DominantShareDiagram = memo(function DominantShareDiagram({
   // The master's caption is the heading of the brackets, in the style of the bars' headings.
   const isComparing = diagram.ranksByShare && brackets.length > 0 && master.status !== 'down'
   const masterTitles = isComparing ? ['Shares'] : [title, 'Master']
+  // Sums have another scale than the bars.
+  const maxSum = 100 * (brackets[0]?.framework.addends?.length ?? 0)
   const masterNotes = isComparing
-    ? [title === 'Master' ? 'at the master' : `at ${master.name}`, 'at master']
+    ? maxSum > 0
+      ? [`out of ${maxSum}%`, `of ${maxSum}%`]
+      : [title === 'Master' ? 'at the master' : `at ${master.name}`, 'at master']
     : master.status === 'down'
       ? ['crashed']
       : ['makes offers', 'offers']
   // A large 0% would distract from the only real share, unless the master is picking a framework.
   const isComparingZero =
+    diagram.showsZeroShares ||
     brackets.some(({ framework }) => framework.verdict.length > 0) ||
     brackets.every(({ framework }) => framework.fraction === 0)
   const isRowEmpty = brackets.length === 0 && queues.length > 0 && master.status !== 'down'

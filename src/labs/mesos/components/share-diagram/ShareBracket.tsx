@@ -13,8 +13,8 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
   const { name, identity, kind, held, addends, fraction, fractionBefore, weight } = framework
   const { ink, tint } = getFrameworkColors(identity)
   const depth = box.height * 0.68
-  // The width of a bar is 100%. Only a sum can exceed it, and then all brackets shrink alike.
-  const scale = box.width / Math.max(1, ...diagram.brackets.map((one) => one.framework.fraction))
+  // The width of a bar is 100% of one resource, or the largest possible sum: 100% of every resource.
+  const scale = box.width / (addends?.length || 1)
   const length = fraction * scale
   const capacity = findByKind(diagram.bars, kind)?.capacity ?? 0
   const parts = addends?.map(formatResourceShare).join(' + ') ?? `${held} of ${formatAmountInWords(kind, capacity)}`

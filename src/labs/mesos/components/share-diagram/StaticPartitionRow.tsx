@@ -14,13 +14,39 @@ const MISSING_TASK = { fill: 'var(--fail-tint)', stroke: 'var(--fail)', strokeDa
 export function StaticPartitionRow({ row, diagram }: { row: ShareDiagramRow; diagram: DominantShareDiagramLayout }) {
   const { body: box, isWide } = getShareCardParts(row)
   const { name, identity, demand, tasks } = row.framework
-  if (demand === undefined) return null
   const { bars, partitions } = diagram
   const { base, ink, tint } = getFrameworkColors(identity)
-  const capacityInTasks = min(bars, (bar) => bar.capacity / resourceAmount(demand, bar.kind)) ?? 0
-  const fixed = Math.floor(capacityInTasks / partitions.length)
   const shared = tasks.filter(({ state }) => state !== 'next').length
   const part = partitions.length === 2 ? 'half' : 'part'
+  const lineHeight = box.height / 2
+  const size = isWide && lineHeight > 19 ? 15 : 13
+  const titleWidth = (isWide ? 7 : 5.3) * size
+  /** Each line is one text, if there is no space for columns or no single task size to count with. */
+  const drawAsText = (fixedPart: number | '?', isLoser = false) => (
+    <g data-partition={name}>
+      {[
+        [
+          ...(fixedPart === '?' ? [`Fixed ${part}: depends on the task sizes`, 'Task sizes differ', 'Sizes vary'] : []),
+          `Fixed ${fixedPart}`,
+          `${fixedPart}`,
+        ],
+        [`With sharing: ${formatCount(shared, 'task')}`, `Sharing ${shared}`, `Now ${shared}`, `${shared}`],
+      ].map((text, line) => (
+        <MesosLabel
+          key={line}
+          {...{ text, size }}
+          x={box.x}
+          y={box.y + (line + 0.5) * lineHeight}
+          width={box.width + 6}
+          fill={line && isLoser ? 'var(--fail-ink)' : ink}
+        />
+      ))}
+    </g>
+  )
+  if (demand === undefined) return drawAsText('?')
+  const capacityInTasks = min(bars, (bar) => bar.capacity / resourceAmount(demand, bar.kind)) ?? 0
+  const fixed = Math.floor(capacityInTasks / partitions.length)
+  if (box.width < titleWidth + 2 * size) return drawAsText(fixed, shared < fixed)
   const difference = shared === fixed ? 'the same' : `${Math.abs(shared - fixed)} ${shared > fixed ? 'more' : 'fewer'}`
   const lines = [
     { count: fixed, title: isWide ? `In a fixed ${part}` : `Fixed ${part}`, note: '', fill: tint, color: ink },
@@ -32,9 +58,6 @@ export function StaticPartitionRow({ row, diagram }: { row: ShareDiagramRow; dia
       color: shared < fixed ? 'var(--fail-ink)' : ink,
     },
   ]
-  const lineHeight = box.height / 2
-  const size = isWide && lineHeight > 19 ? 15 : 13
-  const titleWidth = (isWide ? 7 : 5.3) * size
   // A narrow card has only the numbers.
   const maxDrawn = isWide ? MAX_DRAWN_TASKS : 0
   const pitch = Math.min(lineHeight, (box.width - titleWidth - 9 * size) / Math.max(1, fixed, shared))

@@ -21,18 +21,18 @@ import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import { useFigureZoom } from '../../../../ui/stage/zoom/figureZoom.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { SCHEDULER_WORKLOAD_LABELS } from '../schedulers/labels.ts'
+import { ALLOCATION_RULE_LABELS } from './fairnessMapFigure.tsx'
 import { MESOS_DESIGN_FIGURES_BY_NAME } from './figures.ts'
 import styles from './MesosDesignPage.module.css'
 import { DESIGN_PANEL_SIZE } from './panel.tsx'
 
 const FIGURE_TITLES = mapRecordValues(MESOS_DESIGN_FIGURES_BY_NAME, ({ title }) => title)
-const MPI_STAGE_LABELS = {
-  absent: 'Not in the cluster',
-  arrived: 'Just arrived',
-  stuck: 'Partly started',
+const STAGE_LABELS = {
+  absent: 'Not needed yet',
+  arrived: 'Needed',
+  stuck: 'Ignored',
   supported: 'Supported',
 }
-const RULE_LABELS = { turns: 'Take turns', sum: 'Sum of shares', drf: 'Larger share' }
 const SIZE_FIELDS = [
   ['hadoop', 'Hadoop'],
   ['pregel', 'Pregel'],
@@ -84,12 +84,12 @@ export function MesosDesignPage(props: LabPageProps) {
           onChange={(load) => set({ load })}
         />
       )}
-      {setting === 'mpi' && (
+      {setting === 'stage' && (
         <LabeledSelect
-          label={state.newcomer}
-          options={MPI_STAGE_LABELS}
-          value={state.mpi}
-          onChange={(mpi) => set({ mpi })}
+          label="Pregel’s new rule"
+          options={STAGE_LABELS}
+          value={state.stage}
+          onChange={(stage) => set({ stage })}
         />
       )}
       {setting === 'offers' && (
@@ -106,26 +106,31 @@ export function MesosDesignPage(props: LabPageProps) {
         </>
       )}
       {setting === 'rule' && (
-        <>
-          <SegmentedControl label="Rule" options={RULE_LABELS} value={state.rule} onChange={(rule) => set({ rule })} />
-          <div className={styles.sizes}>
-            {SIZE_FIELDS.map(([field, name]) => (
-              <Fragment key={field}>
-                <b>{name}</b>
-                {SIZE_UNITS.map(([kind, unit]) => (
-                  <NumberStepper
-                    key={kind}
-                    title={`${unit} of each task of ${name}`}
-                    label={unit}
-                    value={state[field][kind]}
-                    max={EXAMPLE_TASK_LIMITS[kind]}
-                    onChange={(amount) => set({ [field]: { ...state[field], [kind]: amount } })}
-                  />
-                ))}
-              </Fragment>
-            ))}
-          </div>
-        </>
+        <SegmentedControl
+          label="Rule"
+          options={ALLOCATION_RULE_LABELS}
+          value={state.rule}
+          onChange={(rule) => set({ rule })}
+        />
+      )}
+      {(setting === 'rule' || setting === 'sizes') && (
+        <div className={styles.sizes}>
+          {SIZE_FIELDS.map(([field, name]) => (
+            <Fragment key={field}>
+              <b>{name}</b>
+              {SIZE_UNITS.map(([kind, unit]) => (
+                <NumberStepper
+                  key={kind}
+                  title={`${unit} of each task of ${name}`}
+                  label={unit}
+                  value={state[field][kind]}
+                  max={EXAMPLE_TASK_LIMITS[kind]}
+                  onChange={(amount) => set({ [field]: { ...state[field], [kind]: amount } })}
+                />
+              ))}
+            </Fragment>
+          ))}
+        </div>
       )}
       {hasDuration && (
         <div className={styles.time}>
@@ -167,7 +172,7 @@ export function MesosDesignPage(props: LabPageProps) {
           {draw && (
             <svg aria-hidden="true">
               <g transform={`scale(${zoom})`}>
-                {draw({ width: size.width / zoom, height: Math.min(size.height, maxHeight) / zoom })}
+                {draw({ width: size.width / zoom, height: Math.min(size.height, maxHeight) / zoom }, set)}
               </g>
             </svg>
           )}

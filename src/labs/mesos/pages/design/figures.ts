@@ -1,6 +1,8 @@
+import { SIZES_THAT_DEFEAT_DRF } from '../../../../page-models/mesos/design/manualOffers.ts'
 import type { MesosDesignFigureName, MesosDesignUrlState } from '../../../../page-models/mesos/design/urlState.ts'
 import { getRunWithOfferTimeout, getRunWithTaskLength } from '../../../../page-models/mesos/design/waitingRuns.ts'
 import { buildAllocationCostFigure } from './allocationCostFigure.tsx'
+import { buildFairnessMapFigure } from './fairnessMapFigure.tsx'
 import { buildJobsAndExecutorsFigure } from './frameworkFigure.tsx'
 import { buildFairnessFigure, buildManualOffersFigure } from './manualOffersFigure.tsx'
 import { buildMultiprogrammingFigure } from './multiprogrammingFigure.tsx'
@@ -19,7 +21,7 @@ import { buildWaitingFigure } from './waitingFigure.tsx'
 interface FigureEntry {
   readonly title: string
   /** The setting that the user can change in this figure. */
-  readonly setting?: 'time' | 'load' | 'mpi' | 'offers' | 'length_s' | 'timeout_s' | 'rule'
+  readonly setting?: 'time' | 'load' | 'stage' | 'offers' | 'length_s' | 'timeout_s' | 'rule' | 'sizes'
   build(state: MesosDesignUrlState, isPhone?: boolean): MesosDesignFigure
 }
 
@@ -51,8 +53,8 @@ export const MESOS_DESIGN_FIGURES_BY_NAME: Readonly<Record<MesosDesignFigureName
   scale: { title: 'Scalability', build: buildAllocationCostFigure },
   rules: {
     title: 'Placement rules',
-    setting: 'mpi',
-    build: ({ mpi, newcomer }) => buildPlacementRulesFigure(mpi, newcomer),
+    setting: 'stage',
+    build: ({ stage }) => buildPlacementRulesFigure(stage),
   },
   global: { title: 'Global scheduler', setting: 'load', build: ({ load }) => buildGlobalSchedulerFigure(load, false) },
   'global-cost': {
@@ -77,10 +79,16 @@ export const MESOS_DESIGN_FIGURES_BY_NAME: Readonly<Record<MesosDesignFigureName
   },
   'own-rules': {
     title: 'Placement rules in Mesos',
-    build: ({ newcomer }) => buildPlacementRulesFigure('supported', newcomer, true),
+    build: () => buildPlacementRulesFigure('supported', true),
   },
   cycle: { title: 'The offer cycle', build: buildOfferCycleFigure },
-  fairness: { title: 'Allocation rules', setting: 'rule', build: buildFairnessFigure },
+  fairness: {
+    title: 'Allocation rules',
+    setting: 'rule',
+    build: ({ rule, hadoop, pregel }) => buildFairnessFigure(rule, [hadoop, pregel]),
+  },
+  'fairness-map': { title: 'Allocation rules for all task sizes', setting: 'sizes', build: buildFairnessMapFigure },
+  'large-tasks': { title: 'DRF with large tasks', build: () => buildFairnessFigure('drf', SIZES_THAT_DEFEAT_DRF) },
   master: { title: 'Make the offers', setting: 'offers', build: ({ offers }) => buildManualOffersFigure(offers) },
   'task-length': {
     title: 'Task length',

@@ -6,7 +6,6 @@ import {
   MANUAL_OFFER_CLUSTER,
   replayManualOffers,
 } from '../../../../page-models/mesos/design/manualOffers.ts'
-import type { MesosDesignUrlState } from '../../../../page-models/mesos/design/urlState.ts'
 import { dominantShare, shareOfResource, sumOfResourceShares } from '../../../../protocols/mesos/allocator/modules.ts'
 import { nonzeroResourceKinds, resourceAmount } from '../../../../protocols/mesos/resources.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
@@ -28,13 +27,15 @@ export function buildManualOffersFigure(initials: string): MesosDesignFigure {
   const showsShares = isFull || wronglyServed !== null
   return {
     sentence: '*You are the master.* Each offer starts one task.',
-    ...drawShares(frameworks, false, (diagram) => (showsShares ? diagram : { ...diagram, brackets: [] })),
+    ...drawShares(frameworks, false, (diagram) =>
+      showsShares ? { ...diagram, showsZeroShares: true } : { ...diagram, brackets: [] },
+    ),
   }
 }
 
 /** Draws the full cluster under an allocation rule, and compares each framework's tasks with a fixed half. */
-export function buildFairnessFigure({ rule, hadoop, pregel }: MesosDesignUrlState): MesosDesignFigure {
-  const { frameworks, loser } = fillClusterByRule(rule, [hadoop, pregel])
+export function buildFairnessFigure(...[rule, sizes]: Parameters<typeof fillClusterByRule>): MesosDesignFigure {
+  const { frameworks, loser } = fillClusterByRule(rule, sizes)
   return {
     sentence: loser
       ? `With this rule, *${loser} runs fewer tasks* than in a fixed half of the cluster.`

@@ -13,18 +13,18 @@ const STEPS = [
   ],
   [
     'The master picks a framework',
-    'DRF serves the lowest dominant share,',
-    'which protects each framework’s fair part.',
+    'DRF serves the lowest dominant share.',
+    'With divisible tasks, nobody loses by sharing.',
   ],
   [
     'The framework picks the agents',
-    'It launches tasks by its own placement rule,',
-    'or it declines and waits for a better offer.',
+    'It launches tasks by its own rule, or declines.',
+    'A timeout withdraws an unanswered offer.',
   ],
   [
     'Tasks run until they end, so others wait',
-    'Short tasks, offer timeouts and a minimum',
-    'offer size keep that wait short.',
+    'Short tasks free their CPUs sooner. A minimum',
+    'offer size saves up CPUs for large tasks.',
   ],
 ] as const
 

@@ -1,6 +1,7 @@
 import { range } from 'd3-array'
 import { createContext, Fragment, type ReactNode, useContext } from 'react'
 import { CPUS_PER_EXAMPLE_NODE } from '../../../../page-models/mesos/design/partitionModel.ts'
+import type { MesosDesignUrlState } from '../../../../page-models/mesos/design/urlState.ts'
 import type { Point } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { getFillOfExampleFramework } from '../../model/frameworkStyle.ts'
@@ -15,7 +16,7 @@ export interface MesosDesignFigure {
   readonly sentence: string
   readonly panels: readonly ReactNode[]
   /** Draws a figure that adapts to its space. The panels are then only the thumbnail. */
-  draw?(this: void, size: ElementSize): ReactNode
+  draw?(this: void, size: ElementSize, onChange?: (changes: Partial<MesosDesignUrlState>) => void): ReactNode
   /** The heights that the panels need on a phone, if they are lower than usual. */
   readonly phoneHeights?: readonly [number, number]
   readonly table: { readonly titles: readonly string[]; readonly rows: readonly (readonly (string | number)[])[] }

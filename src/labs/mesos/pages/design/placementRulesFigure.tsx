@@ -1,6 +1,6 @@
 import { getStatusAtNewRule } from '../../../../page-models/mesos/design/partitionModel.ts'
 import { listPlacementRules } from '../../../../page-models/mesos/design/schedulerInputs.ts'
-import type { FrameworkWithNewRule, NewFrameworkStage } from '../../../../page-models/mesos/design/urlState.ts'
+import type { NewPlacementRuleStage } from '../../../../page-models/mesos/design/urlState.ts'
 import styles from './MesosDesignPage.module.css'
 import {
   DESIGN_PANEL_SIZE,
@@ -16,42 +16,37 @@ import {
 type Rules = ReturnType<typeof listPlacementRules>
 type Status = ReturnType<typeof getStatusAtNewRule>
 
-const listSentences = (newcomer: string): Readonly<Record<NewFrameworkStage, string>> => ({
+const SENTENCES: Readonly<Record<NewPlacementRuleStage, string>> = {
   absent: 'A *global scheduler* places every task, so it implements the placement rule of every framework.',
-  arrived: `${newcomer} has *a new placement rule*, which the global scheduler does not implement.`,
-  stuck: `The scheduler starts only some of ${newcomer}’s tasks, so *they hold CPUs but do no work*.`,
-  supported: `To support ${newcomer}, *the global scheduler must change*, although all frameworks depend on it.`,
-})
+  arrived: 'Pregel has *a new placement rule*, which the global scheduler does not implement.',
+  stuck: 'The scheduler starts only some of Pregel’s tasks, so *they hold CPUs but do no work*.',
+  supported: 'To support Pregel’s rule, *the global scheduler must change*, although all frameworks depend on it.',
+}
 const ROW_HEIGHT = 64
 const topOfRow = (row: number) => 46 + row * (ROW_HEIGHT + 6)
 
 /** Shows why a global scheduler grows with every framework that it supports. */
-export function buildPlacementRulesFigure(
-  stage: NewFrameworkStage,
-  newcomer: FrameworkWithNewRule,
-  isMesos = false,
-): MesosDesignFigure {
-  const rules = listPlacementRules(stage, newcomer)
-  const implemented = stage === 'supported' ? rules : listPlacementRules('absent', newcomer)
-  const isStuck = stage === 'stuck'
-  const status = getStatusAtNewRule(stage, newcomer)
+export function buildPlacementRulesFigure(stage: NewPlacementRuleStage, isMesos = false): MesosDesignFigure {
+  const rules = listPlacementRules(stage)
+  const implemented = stage === 'supported' ? rules : listPlacementRules('absent')
+  const showsJob = !isMesos && (stage === 'stuck' || stage === 'supported')
+  const status = getStatusAtNewRule(stage)
   return {
-    sentence: isMesos ? 'In Mesos, *each framework applies its own rule*.' : listSentences(newcomer)[stage],
+    sentence: isMesos ? 'In Mesos, *each framework applies its own rule*.' : SENTENCES[stage],
     panels: [
       <SchedulerPanel
         key="scheduler"
         rules={implemented}
-        rowCount={listPlacementRules('supported', newcomer).length}
         nodes={status.nodes}
         isMesos={isMesos}
-        paused={isStuck ? newcomer : undefined}
+        paused={stage === 'stuck' ? 'Pregel' : undefined}
       />,
       <g key="frameworks">
         <FrameworksPanel rules={rules} isMesos={isMesos} />
-        {isStuck && <StuckJob {...status} name={newcomer} />}
+        {showsJob && <NewJob {...status} />}
       </g>,
     ],
-    phoneHeights: [DESIGN_PANEL_SIZE.height, isStuck ? DESIGN_PANEL_SIZE.height : topOfRow(rules.length)],
+    phoneHeights: [DESIGN_PANEL_SIZE.height, showsJob ? DESIGN_PANEL_SIZE.height : topOfRow(rules.length)],
     table: {
       titles: ['Framework', 'Placement rule', 'In the global scheduler'],
       rows: rules.map(({ name, rule, isSupported }) => [name, rule, isSupported && !isMesos ? 'Yes' : 'No']),
@@ -106,33 +101,35 @@ function FrameworksPanel({ rules, isMesos }: { rules: Rules; isMesos: boolean })
   )
 }
 
-/** The newcomer's tasks that have started, and the tasks that they wait for. */
-function StuckJob({ running, waiting, name }: Status & { name: string }) {
-  const [started = 0, missing = 0] = [running[name], waiting[name]]
+/** The tasks of Pregel's new job that have started, and the tasks that they wait for. */
+function NewJob({ running, waiting }: Status) {
+  const [started = 0, missing = 0] = [running.Pregel, waiting.Pregel]
+  const tasks = (count: number) => ({ x: 0, count, columns: count, users: Array(count).fill('Pregel') })
   return (
     <g transform="translate(102 287)">
       <PanelText x={0} y={0} variant="strong">
-        {started} tasks hold a CPU, but do no work
+        {missing > 0 ? `${started} tasks hold a CPU, but do no work` : `All ${started} tasks start together and work`}
       </PanelText>
-      <PanelCpuGrid x={0} y={18} count={started} columns={started} users={Array(started).fill(name)} paused={name} />
+      <PanelCpuGrid y={18} {...tasks(started)} paused={missing > 0 ? 'Pregel' : undefined} />
       <PanelText x={0} y={92}>
-        They wait for {missing} tasks that have no CPU
+        {missing > 0
+          ? `They wait for ${missing} tasks that have no CPU`
+          : `The job waited until ${started} CPUs were free`}
       </PanelText>
-      <PanelCpuGrid x={0} y={110} count={missing} columns={missing} users={Array(missing).fill(name)} />
+      <PanelCpuGrid y={110} {...tasks(missing)} />
     </g>
   )
 }
 
 interface SchedulerPanelProps {
   rules: Rules
-  rowCount: number
   nodes: Status['nodes']
   isMesos: boolean
   paused: string | undefined
 }
 
-function SchedulerPanel({ rules, rowCount, nodes, isMesos, paused }: SchedulerPanelProps) {
-  const bottom = topOfRow(rowCount) + 4
+function SchedulerPanel({ rules, nodes, isMesos, paused }: SchedulerPanelProps) {
+  const bottom = topOfRow(rules.length) + 4
   const left = isMesos ? 330 : 82
   const center = (left + 580) / 2
   return (

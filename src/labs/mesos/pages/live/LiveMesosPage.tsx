@@ -19,7 +19,7 @@ const MAX_DRAWN_WAITING_TASKS = 32
 const CONCLUSION =
   'You met all goals. Mesos offers only free resources. Short tasks free them often, but very short tasks leave CPUs waiting for offers.'
 const LARGE_TASK_CONCLUSION =
-  'You met all goals. Short tasks free CPUs often, the minimum offer size saves them up, and DRF serves both frameworks. The cost is idle CPUs.'
+  'You met all goals. A large task starts only if enough CPUs are free on one agent, and its framework gets the offer. Saving up CPUs leaves them idle.'
 
 export function LiveMesosPage(props: LabPageProps) {
   const topic = pickLiveMesosTopic(props.urlState)
@@ -82,7 +82,7 @@ function Cluster({ snapshot: { nodes, figure, settings }, incidentLabel }: Props
   )
   const footer = (
     <div className={styles.caption}>
-      Box: a CPU. Dark: time left. ✓ accepted, ✕ declined. {!isStudying && incidentLabel}
+      {!large && 'Box: a CPU. '}Dark: time left. ✓ accepted, ✕ declined. {!isStudying && incidentLabel}
     </div>
   )
   return (
@@ -101,11 +101,19 @@ function Cluster({ snapshot: { nodes, figure, settings }, incidentLabel }: Props
                 </div>
               )
             const { framework, started_s, ends_s } = task
+            const { cpus } = figure.taskSizes[framework]
+            // An agent fits only one task with several CPUs. It is drawn as one block, in the place of its first CPU.
+            if (cpus > 1 && task !== figure.tasks.find((other) => other.agent === id && other.framework === framework))
+              return null
             const remaining = Math.max(0, ends_s - figure.now_s) / (ends_s - started_s)
             return (
-              <div key={`${cpu} ${started_s}`} className={FRAMEWORK_CLASSES[framework]}>
+              <div
+                key={`${cpu} ${started_s}`}
+                className={FRAMEWORK_CLASSES[framework]}
+                style={{ gridColumn: `span ${cpus}` }}
+              >
                 <i style={{ scale: `${remaining} 1` }} />
-                {framework === 'Pregel' && <span>{framework}</span>}
+                {framework === 'Pregel' && <span>{cpus > 1 ? `${framework}: ${cpus} CPUs` : framework}</span>}
               </div>
             )
           })}
