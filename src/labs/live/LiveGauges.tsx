@@ -80,7 +80,10 @@ function Gauge({ topic, gauge, row, snapshot }: GaugeProps) {
   const { name, label, unit, showsFailures, isHigherBetter } = gauge
   const series = snapshot?.series[name] ?? []
   const [value, before] = [series.at(-1), snapshot?.before[name]]
-  const axis = nice(...(extent([...gauge.axis, ...series], (point) => point) as [number, number]), 5)
+  const axis = nice(
+    ...(extent([...gauge.axis, ...(gauge.isAxisFixed ? [] : series)], (point) => point) as [number, number]),
+    5,
+  )
   const ideal = axis[isHigherBetter ? 1 : 0]
   const limit = topic.goals.find(({ limits }) => limits?.[name] !== undefined)?.limits?.[name]
   const goal = limit === ideal ? undefined : limit
@@ -89,7 +92,7 @@ function Gauge({ topic, gauge, row, snapshot }: GaugeProps) {
   // Rounding must not move a value to the other side of a goal's limit.
   const text =
     value !== undefined && value >= 10 && fails(Math.round(value)) !== isFailing ? value.toFixed(1) : formatValue(value)
-  const yOf = (point: number | undefined) => 100 * (1 - ((point ?? 0) - axis[0]) / (axis[1] - axis[0]))
+  const yOf = (point: number | undefined) => 100 * (1 - (Math.min(point ?? 0, axis[1]) - axis[0]) / (axis[1] - axis[0]))
   const isDefined = (point: number | undefined) => point !== undefined
   const curve = line<number | undefined>((_, i) => i, yOf).defined(isDefined)
   const shade = area<number | undefined>((_, i) => i, yOf(ideal), yOf).defined(isDefined)
@@ -118,6 +121,7 @@ function Gauge({ topic, gauge, row, snapshot }: GaugeProps) {
       <div className={styles.axis} aria-hidden="true">
         <span>
           {axis[1]}
+          {gauge.isAxisFixed && '+'}
           {suffix}
         </span>
         <span>
