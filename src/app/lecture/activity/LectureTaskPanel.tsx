@@ -9,6 +9,7 @@ import {
 } from '../../../engine/lecture/task.ts'
 import { recordingStepLimit } from '../../../engine/record/recordingStepLimit.ts'
 import { AllowedChallengeMoves } from '../../../features/challenge/ChallengePane.tsx'
+import styles from '../../../features/challenge/TaskPanel.module.css'
 import { TaskPanel } from '../../../features/challenge/TaskPanel.tsx'
 import { findLabById } from '../../../labs/registry.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/resultCalculators.ts'
@@ -80,9 +81,10 @@ function TaskInRun({ stop, keyStep, task: written, opened }: TaskProps & { opene
             <TaskSettingControl key={setting.name} setting={setting} opened={opened} />
           ))}
           <Suspense>{functions && TaskCodeEditor && <TaskCodeEditor opened={opened} functions={functions} />}</Suspense>
-          {!goals.every(({ met }) => met) && (
+          {/* The instruction keeps its space, so that the controls above it hold still. */}
+          <div className={styles.instruction} data-solved={goals.every(({ met }) => met)}>
             <AllowedChallengeMoves allowed={isFinished ? [] : scenario.allowed} how={task.how} />
-          )}
+          </div>
         </>
       }
       onTryAgain={isChanged || hasMoved ? returnToLectureScreen : undefined}
