@@ -1,4 +1,4 @@
-import { type ComponentType, type ReactNode, useCallback, useMemo } from 'react'
+import { type ComponentType, type ReactNode, useCallback, useContext, useMemo } from 'react'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import type { LiveSnapshot } from '../../page-models/live/LiveSession.ts'
@@ -12,7 +12,8 @@ import { Button } from '../../ui/controls/Button.tsx'
 import { LabeledSelect } from '../../ui/controls/LabeledSelect.tsx'
 import { PlayButton } from '../../ui/controls/PlayButton.tsx'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
-import { NarrationOrLectureHeadline } from '../../ui/narration/Narration.tsx'
+import { LectureHeadlineContext } from '../../ui/narration/lectureClaimContext.ts'
+import { Narration } from '../../ui/narration/Narration.tsx'
 import { LabPageFooter, LabPageFrame } from '../../ui/page/LabPageFrame.tsx'
 import { usePageState } from '../../ui/page/usePageState.ts'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
@@ -37,6 +38,8 @@ interface LivePageProps<Figure> extends LabPageProps {
   readonly title?: string
   /** Explains why the settings meet all goals. It ends a chapter. */
   readonly conclusion?: string
+  /** Responds to what the student has achieved in a chapter's sandbox, which has no goals. */
+  readonly concludeSandbox?: (figure: Figure) => string | undefined
   /** Whether nodes fail on their own. A chapter then leaves out the buttons that make a node fail. */
   readonly hasOwnFailures?: boolean
   /** Whether the goals need no failure. A chapter then leaves out the same buttons. */
@@ -52,6 +55,7 @@ export function LivePage<State>({
   topic,
   title = 'Live system',
   conclusion,
+  concludeSandbox,
   hasOwnFailures,
   needsNoFailures,
   Figure,
@@ -114,9 +118,13 @@ export function LivePage<State>({
     [Figure, shown, isStill, topic, stepThrough],
   )
   const failure = error && [`The live system has stopped. ${error}. Reset starts it again.`]
-  const success = isStudying && hasGoals && conclusion && latest?.goals.every((goal) => goal === 'met') && [conclusion]
+  const result = hasGoals
+    ? latest?.goals.every((goal) => goal === 'met') && conclusion
+    : shown && concludeSandbox?.(shown.figure)
+  const success = isStudying && result && [result]
   const sentence = latest?.sentence ?? [topic.introduction]
-  const headline = failure || success || (task ? parseKeyStepHeadline(task, []) : sentence)
+  const lectureHeadline = useContext(LectureHeadlineContext)
+  const headline = failure || success || lectureHeadline || (task ? parseKeyStepHeadline(task, []) : sentence)
   const speeds = [topic.speed / 5, ...SPEED_FACTORS.map((factor) => factor * topic.speed)]
   const nodeAction = (label: string, to: 'down' | 'slow') =>
     !(isStudying && (hasOwnFailures || needsNoFailures)) && (
@@ -139,7 +147,7 @@ export function LivePage<State>({
     <LabPageFrame
       title={title}
       className={styles.page}
-      narration={<NarrationOrLectureHeadline sentence={headline} />}
+      narration={<Narration sentence={headline} />}
       actions={(!isSmall || isStudying) && actions}
       footer={
         // Self-study mode has its own footer. Space still pauses the system.

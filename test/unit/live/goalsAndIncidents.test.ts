@@ -3,7 +3,11 @@ import { mean, pairs } from 'd3-array'
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
-import { describeLiveNamenode } from '../../../src/labs/hdfs/live/describeNamenode.ts'
+import {
+  describeLiveNamenode,
+  describeLossInSandbox,
+  listLiveFileCaptions,
+} from '../../../src/labs/hdfs/live/describeNamenode.ts'
 import { buildHdfsViewModel } from '../../../src/labs/hdfs/model/hdfsViewModel.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { explainRecordedRun } from '../../../src/narration/story/explainRun.ts'
@@ -176,6 +180,24 @@ const watchEachSecond = (session, seconds: number) =>
     session.advance(1)
     return session.snapshot()
   })
+
+test('the HDFS sandbox confirms a loss at once, but its namenode learns of it only after the timeout', async () => {
+  const session = await startLive('hdfs', 'replicas=3&timeout=12&failures=0')
+  const { figure } = session.snapshot()
+  expect(describeLossInSandbox(figure)).toBeUndefined()
+  for (const node of figure.blocks[0].holders) session.changeNode('down', node)
+  const figures = watchEachSecond(session, 50).map(({ figure }) => figure)
+  expect(describeLossInSandbox(figures[2])).toMatch(/^You have lost blk_1/)
+  expect(describeLiveNamenode(figures[8], 12)).toMatch(/^gets no heartbeat/)
+  expect(describeLiveNamenode(figures[49], 12)).toMatch(/^cannot repair blk_1/)
+})
+
+test('while the HDFS gauge counts a loss, the figure shows the lost block or its replacement', async () => {
+  const snapshots = watchEachSecond(await startLive('hdfs'), 600).filter(({ series }) => series.lost.at(-1) > 0)
+  expect(snapshots.length).toBeGreaterThan(0)
+  for (const { figure } of snapshots)
+    expect(figure.blocks.some(({ isLost }) => isLost) || listLiveFileCaptions(figure)[0].startsWith('lost')).toBe(true)
+})
 
 test.each([
   ['replicas=2&timeout=48&failures=0', { failures: 1 }],

@@ -14,7 +14,7 @@ import type { LiveFigureProps } from '../../live/LivePage.tsx'
 import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import figure from '../components/figure.module.css'
 import { type BlockIconStyle, HdfsBlockIcon } from '../components/HdfsBlockIcon.tsx'
-import { describeLiveNamenode } from './describeNamenode.ts'
+import { describeLiveNamenode, listLiveFileCaptions } from './describeNamenode.ts'
 import styles from './LiveHdfsPage.module.css'
 
 type Props = LiveFigureProps<LiveHdfsFigureState>
@@ -51,6 +51,7 @@ function Cluster({ snapshot, size }: Props & { size: ElementSize }) {
   const xOf = (node: string) => rectCenter(cards.find(({ name }) => name === node)?.box ?? file).x
   const running = datanodes.flatMap(({ name, status }) => (status === 'up' || status === 'new' ? name : []))
   const copies = blocks.flatMap(({ copies }) => copies)
+  const captions = listLiveFileCaptions(snapshot.figure)
   return (
     <>
       <svg className={figure.figure} {...size} fontSize={13} role="img" aria-label="The blocks and their replicas">
@@ -58,18 +59,19 @@ function Cluster({ snapshot, size }: Props & { size: ElementSize }) {
           log.txt
         </text>
         <text className={figure.subtitle} x={file.x + 54} y={14}>
-          and the live replicas of its {blocks.length} blocks
+          {firstTextThatFits(captions, file.width - 54, 13) ?? captions.at(-1)}
         </text>
-        {blocks.map(({ id, holders, isLost }, i) => {
+        {blocks.map(({ id, holders, isLost, isRewritten }, i) => {
           const live = holders.filter((name) => running.includes(name)).length
           const box = columnOfRect(file, blocks.length, 4, i)
           const counts = [...(live < replicas ? [] : [formatCount(live, 'replica')]), `${live} of ${replicas}`]
+          const details = isRewritten && live === replicas ? ['new data', 'new'] : counts
           return (
             <HdfsBlockIcon
               key={id}
               {...{ id, box }}
               look={isLost ? 'lost' : live < replicas ? 'atRisk' : 'chosen'}
-              detail={isLost ? 'lost' : firstTextThatFits(counts, box.width - 10, 13)}
+              detail={isLost ? 'lost' : firstTextThatFits(details, box.width - 10, 13)}
             />
           )
         })}

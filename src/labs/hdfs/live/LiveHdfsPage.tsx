@@ -2,6 +2,7 @@ import { liveHdfsTopic } from '../../../page-models/live/topics/hdfs.ts'
 import type { LabPageProps } from '../../lab.ts'
 import { LiveLegend } from '../../live/LiveControls.tsx'
 import { type LiveFigureProps, LivePage } from '../../live/LivePage.tsx'
+import { describeLossInSandbox } from './describeNamenode.ts'
 import { LiveHdfsCluster } from './LiveHdfsCluster.tsx'
 import styles from './LiveHdfsPage.module.css'
 
@@ -15,6 +16,7 @@ export function LiveHdfsPage(props: LabPageProps) {
       title="Live cluster"
       topic={liveHdfsTopic}
       conclusion={CONCLUSION}
+      concludeSandbox={describeLossInSandbox}
       hasOwnFailures
       Figure={LiveHdfsCluster}
       Legend={Marks}
@@ -27,7 +29,7 @@ function Marks({ snapshot }: LiveFigureProps<unknown>) {
     <LiveLegend
       items={[
         [styles.atRiskKey, 'Too few replicas'],
-        [styles.lostKey, snapshot.settings.failures ? 'Lost, until written again' : 'Lost'],
+        [styles.lostKey, snapshot.settings.failures ? 'Lost, then written anew' : 'Lost'],
         [styles.copyKey, 'Repair copy'],
         [styles.wastedKey, 'Wasted copy'],
       ]}

@@ -8,11 +8,31 @@ const MAX_NAMES = 3
 const list = (names: readonly string[], noun: string) =>
   names.length > MAX_NAMES ? formatCount(names.length, noun) : LIST_WITHOUT_SERIAL_COMMA.format(names)
 
+/** Answers the chapter's question whether the student can lose a block. */
+export function describeLossInSandbox({ blocks }: LiveHdfsFigureState): string | undefined {
+  const lost = idsOfItems(blocks.filter(({ isLost }) => isLost))
+  if (lost.length === 0) return undefined
+  return `You have lost ${list(lost, 'block')}: the crashes were faster than the repair. No replica is left to copy, so the loss is permanent.`
+}
+
+/** Returns captions for the file, longest first. They explain why a block that was lost has replicas again. */
+export function listLiveFileCaptions({ blocks }: LiveHdfsFigureState): string[] {
+  const ids = idsOfItems(blocks.filter(({ isRewritten }) => isRewritten))
+  if (ids.length === 0) return [`and the live replicas of its ${blocks.length} blocks`]
+  const [names, count] = [list(ids, 'block'), formatCount(ids.length, 'block')]
+  return [
+    `lost ${names} for good, so the client wrote new data instead`,
+    `lost ${names}, so the client wrote new data`,
+    `lost ${count}; the client wrote new data`,
+  ]
+}
+
 /** Says what the namenode of the live cluster is doing. A copy or a loss takes precedence over a wait. */
 export function describeLiveNamenode({ blocks, datanodes }: LiveHdfsFigureState, timeout_s: number): string {
   const silent = datanodes.filter(({ silent_s, isMarkedDead }) => silent_s > 0 && !isMarkedDead)
   const copied = blocks.filter(({ copies }) => copies.length > 0)
-  const lost = blocks.filter(({ isLost }) => isLost)
+  // The namenode cannot know of a loss while it still waits for a datanode that had the block.
+  const lost = blocks.filter(({ isLost, lostOn }) => isLost && !silent.some(({ name }) => lostOn.includes(name)))
   const dead = datanodes.filter(({ isMarkedDead }) => isMarkedDead)
   if (copied.some(({ copies }) => copies.some(({ isWasted }) => isWasted)))
     return 'mistakes a restart for a crash, and wastes copies'

@@ -20,6 +20,8 @@ interface LiveHdfsBlock {
   /** The copies that are in flight, or that arrived too recently for the user to have seen them. */
   readonly copies: readonly LiveHdfsCopy[]
   readonly isLost: boolean
+  /** Whether the client wrote the block anew at the start of this round, because it was lost. */
+  readonly isRewritten: boolean
   /** The datanodes whose failures destroyed a replica, until they return with new disks. */
   readonly lostOn: readonly string[]
 }
@@ -70,6 +72,7 @@ interface StoredFile {
   failures: { readonly node: string; readonly at_s: number }[]
   copies: (LiveHdfsCopy & { readonly until_s: number })[]
   isLost: boolean
+  isRewritten?: boolean
 }
 
 /** An HDFS cluster with rounds of failures: a datanode restarts, then one disk fails, and then two disks at once. */
@@ -123,6 +126,7 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
         holders: holdersByFile.get(file.name) ?? [],
         copies: file.copies.filter(({ from, to }) => !failed.includes(from) && !failed.includes(to)),
         isLost: file.isLost,
+        isRewritten: !file.isLost && file.isRewritten === true,
         lostOn: failed.filter((node) => this.#outages.get(node)?.destroyed.includes(file)),
       })),
     }
@@ -212,7 +216,10 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
    */
   #startRound(): void {
     if (!this.settings.failures) return
-    for (const [i, { isLost }] of this.#files.entries()) if (isLost) this.#files[i] = this.#writeFile()
+    for (const [i, file] of this.#files.entries()) {
+      if (file.isLost) this.#files[i] = { ...this.#writeFile(), isRewritten: true }
+      else file.isRewritten = false
+    }
     const target = this.pick(this.#files)
     const crash = (isRestart: boolean) => {
       const running = DATANODES.filter((node) => this.conditionOf(node) !== 'down')
