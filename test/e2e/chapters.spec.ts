@@ -129,13 +129,14 @@ test('a student edits map and reduce in a task, and sees errors, wrong results a
 })
 
 test('a task’s slider can be dragged in one motion, and the goals follow it', async ({ page }) => {
-  await open(page, '#/chapter-hdfs/study/12')
+  await open(page, '#/chapter-hdfs/study/13')
   const panel = task.panel(page)
   const { x, y, width, height } = await panel.getByRole('slider').boundingBox()
   await page.mouse.move(x + width - 10, y + height / 2)
   await page.mouse.down()
   await page.mouse.move(x + width / 2, y + height / 2, { steps: 4 })
   await expect(task.solved(panel)).toBeVisible()
+  expect((await panel.getByRole('slider').boundingBox()).y).toBe(y)
   await page.mouse.move(x + 10, y + height / 2, { steps: 4 })
   await expect(task.solved(panel)).toBeHidden()
   await expect(task.metGoals(panel)).toHaveCount(1)

@@ -39,12 +39,12 @@ test('the repair chart shows a crash, the wait and the copy, and nothing after t
 })
 
 test.each([
-  [3, ['2 live replicas', '2 live replicas'], 1],
-  [5, ['2 live replicas', '2 live replicas'], 1],
-  [8, ['2 live replicas', '2 live replicas'], 1],
+  [3, ['1 live replica: at risk', '2 live replicas'], 1],
+  [5, ['1 live replica: at risk', '2 live replicas'], 1],
+  [8, ['1 live replica: at risk', '2 live replicas'], 1],
   [30, ['No live replica: lost', '2 live replicas'], 0],
-  [20, ['2 live replicas', '2 live replicas'], 0],
-  [15, ['2 live replicas', '2 live replicas'], 0],
+  [20, ['1 live replica: at risk', '2 live replicas'], 0],
+  [15, ['1 live replica: at risk', '2 live replicas'], 0],
   [35, ['No live replica: lost', '2 live replicas'], 0],
   [40, ['No live replica: lost', '2 live replicas'], 0],
 ])('in the chapter, a timeout of %i s ends with %j and wastes %i copies', async (timeout_s, counts, wasted) => {
@@ -55,6 +55,9 @@ test.each([
   expect(blocks.map((block) => block.counts.at(-1).labels[0])).toEqual(counts)
   const bars = blocks.flatMap(({ replicas }) => replicas.flatMap((replica) => replica.bars))
   expect(bars.filter(({ labels }) => labels[0] === 'Wasted copy')).toHaveLength(wasted)
+  expect(blocks[1].counts.filter(({ labels }) => labels.includes('3'))).toHaveLength(wasted)
+  const rows = blocks.flatMap(({ replicas }) => replicas.map(({ datanode }) => datanode))
+  expect(rows).toEqual([...new Set(rows)])
   // As in the stop before it, the datanode that restarted loses its replica.
   const deleted = blocks[1].replicas.filter((replica) => replica.bars.at(-1).labels.includes('Deleted'))
   expect(deleted.map(({ datanode }) => datanode)).toEqual(wasted ? ['w5'] : [])

@@ -28,10 +28,17 @@ export function RepairTimeChart({ opened, size }: { opened: MapReduceRun; size: 
   const pitch = Math.min(MAX_LANE_HEIGHT, room / Math.max(1, sum(blocks, countLanes)))
   const topOf = (i: number) => TOP + pitch * sum(blocks.slice(0, i), countLanes) + blockGap * i
   const axisY = topOf(blocks.length)
+  const minSurplusWidth = (isNarrow ? 1.2 : 3.8) * fontSize
 
   const drawLane = (title: string, bars: readonly TimeChartBar[], y: number, isCount = false) => {
     const height = pitch * (isCount ? 0.88 : 0.76)
     const text = { y: y + height / 2, dy: '0.35em', fontSize }
+    // A surplus replica is deleted almost at once, so its bars take some width from the next bars to stay visible.
+    const minEndOf = (k: number) => {
+      const bar = bars[k]
+      const isSurplus = isCount ? bar?.look === 'strong' : bars[k - 1]?.look === 'group'
+      return bar && isSurplus ? xAt(bar.from_s) + minSurplusWidth : 0
+    }
     return (
       <g key={title} className={isCount ? styles.count : styles.replica}>
         <text {...text} x={margin}>
@@ -39,9 +46,10 @@ export function RepairTimeChart({ opened, size }: { opened: MapReduceRun; size: 
         </text>
         <rect className={styles.track} x={left} y={y} width={xAt(axis_s) - left} height={height} rx={4} />
         {bars.map(({ from_s, to_s, look, labels }, k) => {
-          const [x, width] = [xAt(from_s), Math.max(2, xAt(to_s) - xAt(from_s))]
+          const x = Math.max(xAt(from_s), minEndOf(k - 1))
+          const width = Math.max(2, xAt(to_s) - x, minEndOf(k) - x)
           // A copy is too short for its label, which uses the empty lane before it.
-          const isCopy = look === 'current' || look === 'strong'
+          const isCopy = !isCount && (look === 'current' || look === 'strong')
           const inside = !isCopy && firstTextThatFits(labels, width - (isNarrow ? 2 : 10), fontSize)
           const freeFrom = k === 0 ? left : xAt(bars[k - 1]?.to_s ?? 0)
           const before = isCopy && firstTextThatFits(labels, x - freeFrom - 6, fontSize)

@@ -2,6 +2,7 @@ import { greatest, max, range } from 'd3-array'
 import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import { columnOfRect, rowOfRect } from '../../../scene/graphics/evenDivision.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
+import { listFileStrips } from '../model/fileStrips.ts'
 import type { DatanodeViewModel, DiskBlockViewModel, HdfsViewModel } from '../model/hdfsViewModel.ts'
 import { MAX_ALIGNED_BLOCKS, type ReservedBlockPositions } from '../model/reservedSlots.ts'
 import { type DatanodeCardLayout, layOutDatanodeCard } from './datanodeCard.ts'
@@ -26,10 +27,14 @@ const LABEL_SIZE = { width: 35, height: 18 } as const
 /** Lays out all disks with one grid, in which the blocks of the fullest disk fit. */
 export function layOutDatanodes(
   { cards }: HdfsLayout,
-  { datanodes, blockBytes }: HdfsViewModel,
+  hdfs: HdfsViewModel,
   toggles: Readonly<Record<'disks' | 'daemons', boolean>>,
   { disks, appendedBlocks }: ReservedBlockPositions,
 ): DatanodeShape[] {
+  const { datanodes, blockBytes } = hdfs
+  // A block that has not arrived yet gets its size from its file.
+  const pieces = listFileStrips(hdfs).flatMap((file) => file.pieces)
+  const expectedBytes = new Map(pieces.map(({ block, bytes }) => [block?.id, bytes]))
   const capacityOf = ({ disk }: DatanodeViewModel) =>
     toggles.disks && disk !== undefined && disk / blockBytes <= MAX_DRAWN_CAPACITY
       ? Math.floor(disk / blockBytes)
@@ -66,7 +71,7 @@ export function layOutDatanodes(
       height,
     })
     // A short block is drawn to scale. It loses width while its label fits, and then height.
-    const sizeOf = ({ id, bytes = blockBytes }: DiskBlockViewModel) => {
+    const sizeOf = ({ id, bytes = expectedBytes.get(id) ?? blockBytes }: DiskBlockViewModel) => {
       const scaled = appendedBlocks.has(id) ? width : (width * bytes) / blockBytes
       const drawn = clamp(scaled, Math.min(width, LABEL_SIZE.width + 4), width)
       return { width: drawn, height: clamp((height * scaled) / drawn, Math.min(height, LABEL_SIZE.height), height) }

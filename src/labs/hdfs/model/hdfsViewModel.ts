@@ -175,8 +175,23 @@ export function buildHdfsStorageViewModel(frame: Frame<MapReduceState>, config: 
     racks,
     datanodes: racks.flatMap((rack) => rack.datanodes),
     up: new Set(frame.addresses.filter((address) => isNodeUp(frame, address))),
-    lastRequest: findLastHdfsRequest(cluster, frame.operations),
+    lastRequest: withoutOutdatedFailure(findLastHdfsRequest(cluster, frame.operations), frame),
   }
+}
+
+/** Once a node has recovered, the reason for an earlier failure may contradict the rest of the figure. */
+function withoutOutdatedFailure(
+  request: HdfsRequestSummary | undefined,
+  { recording, cursor, operations }: Frame<MapReduceState>,
+): HdfsRequestSummary | undefined {
+  const failed_us = operations.at(-1)?.returned_us
+  if (!request?.failure || failed_us === undefined) return request
+  const { user, file, words } = request
+  for (let step = recording.step(cursor); step && step.time_us >= failed_us; step = recording.step(step.index - 1)) {
+    if (step.kind === 'recover')
+      return { user, file, words: `${words.replace('cannot', 'could not')} earlier`, detail: '', isOver: true }
+  }
+  return request
 }
 
 /**

@@ -23,7 +23,7 @@ const firstBlocksOf = (frame: Frame<MapReduceState>) =>
 function describeCount(live: number, wanted: number): TimeChartStatus {
   if (live === 0) return { look: 'failed', labels: ['No live replica: lost', 'Lost', '0'] }
   const labels = [formatCount(live, 'live replica'), `${live} live`, `${live}`]
-  if (live > wanted) return { look: 'data', labels: [`${labels[0]}: too many`, ...labels] }
+  if (live > wanted) return { look: 'strong', labels: [`${labels[0]}: too many`, ...labels] }
   return live < wanted ? { look: 'changed', labels: [`${labels[0]}: at risk`, ...labels] } : { look: 'data', labels }
 }
 

@@ -1,7 +1,14 @@
 import { cross } from 'd3-array'
 import { expect, test } from 'vitest'
 import { evaluateTaskInRun } from '../../../../src/engine/lecture/task.ts'
-import { buildHdfsViewModel, hasUsableReplica } from '../../../../src/labs/hdfs/model/hdfsViewModel.ts'
+import { layOutDatanodes } from '../../../../src/labs/hdfs/layout/diskBlocks.ts'
+import { layOutHdfsFigure } from '../../../../src/labs/hdfs/layout/hdfsLayout.ts'
+import {
+  buildHdfsViewModel,
+  countLiveReplicas,
+  hasUsableReplica,
+} from '../../../../src/labs/hdfs/model/hdfsViewModel.ts'
+import { reserveBlockPositionsForRun } from '../../../../src/labs/hdfs/model/reservedSlots.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { publicLecture } from '../../../support/lectures.ts'
 import { recordJob } from './support.ts'
@@ -118,4 +125,53 @@ test.each([
   const { datanodes } = play([], stops.find(({ title }) => title === stopTitle).scenario)
   const holders = datanodes.filter(({ isUp, blocks }) => isUp && blocks.some(({ id }) => id === block))
   expect(holders.map(({ name }) => name)).toEqual(expected)
+})
+
+test('the goals of the block size task agree with the table and the disks for every size', () => {
+  const { scenario, goals, settings } = taskOf('Choose the block size')
+  for (const block_bytes of settings[0].values) {
+    const { met, blocks, datanodes } = play(goals, { ...scenario, config: { ...scenario.config, block_bytes } })
+    expect(met).toEqual([blocks.length <= 8, datanodes.every(({ used }) => used > 0)])
+  }
+})
+
+test('any two further crashes are repaired, and only the original datanodes of blk_1 solve the task', () => {
+  const { scenario, goals } = taskOf('Replacing a replica')
+  const { recording } = recordJob(scenario)
+  const at_ms = Math.ceil(recording.steps.find(({ input }) => input?.kind === 'replica').time_us / 1000) + 100
+  const { nodes } = scenario.allowed[0]
+  for (const pair of cross(nodes, nodes).filter(([a, b]) => a !== b)) {
+    const actions = scenario.actions.toSpliced(-1, 1, ...pair.map((node) => ({ do: 'crash', node, at_ms })), {
+      do: 'advance',
+      seconds: 17,
+    })
+    const { met, blocks } = play(goals, { ...scenario, actions })
+    expect(blocks.map(countLiveReplicas), `${pair}`).toEqual([3, 3, 3])
+    expect(met, `${pair}`).toEqual([pair.toSorted().join() === 'w4,w5'])
+  }
+})
+
+test('a block that is still in transfer is drawn as wide as its stored replicas', () => {
+  const { recording, config } = recordJob(restartScenario)
+  const widthsAt = (step: number) => {
+    const view = buildHdfsViewModel(recording.frame(step), config)
+    const layout = layOutHdfsFigure({ width: 1366, height: 552 }, 1, view.racks, { hasNamenode: true, hasClient: true })
+    const slots = reserveBlockPositionsForRun(recording, config)
+    return layOutDatanodes(layout, view, { disks: false, daemons: false }, slots).flatMap(({ blockShapes }) =>
+      blockShapes.filter(({ id }) => id === 'blk_3').map(({ width }) => width),
+    )
+  }
+  const allocated = recording.steps.filter(({ input }) => input?.kind === 'allocated')[2].index
+  expect(widthsAt(allocated)).toHaveLength(3)
+  expect(widthsAt(allocated)).toEqual(widthsAt(recording.steps.find(({ kind }) => kind === 'crash').index))
+})
+
+test('the client’s failed read loses its reason when the namenode recovers', () => {
+  const { recording, config } = recordJob(restartScenario)
+  const { index } = recording.steps.find(({ kind }) => kind === 'recover')
+  const [before, after] = [index - 1, index].map(
+    (step) => buildHdfsViewModel(recording.frame(step), config).lastRequest,
+  )
+  expect(before.failure).toBeDefined()
+  expect([after.words, after.failure]).toEqual(['could not read log.txt earlier', undefined])
 })
