@@ -55,7 +55,8 @@ export function getTwoFrameworkRun(second: SecondFramework, scheduler: 'static' 
 
 /**
  * Returns the cluster in the figure of the placement rules. In the stage `stuck`, the tasks of Pregel's new job start
- * whenever a CPU is free. In the stage `supported`, the scheduler holds the job back until all of its tasks fit.
+ * whenever a CPU is free. In the stage `supported`, the job is held back until all of its tasks fit. The
+ * engine has no such scheduler, so a first run finds that time, and a second run submits the job then.
  */
 export function getStatusAtNewRule(stage: NewPlacementRuleStage) {
   const size = { count: 6, duration_s: 30 }
