@@ -128,6 +128,10 @@ export const namenodeSentences: SentencesByFactKind<NamenodeFact> = {
   datanodesChecked: () => explanation`The ${namenode} checks the heartbeats and detects no new failure`,
   datanodeChecksPaused: () =>
     explanation`The ${namenode} receives no heartbeats at all, so it stops checking the datanodes for now`,
+  locationsForgotten: () =>
+    explanation`The ${namenode} recovers with its files and blocks. It must learn the locations of the replicas from block reports`,
+  requestIgnoredInSafeMode: () =>
+    explanation`The ${namenode} cannot serve this request yet, because it still waits for block reports (safe mode)`,
   replicasRejected({ datanode, garbage, stale, surplus }) {
     const holder = nodeInSentence(datanode)
     const garbageNote = {

@@ -48,6 +48,8 @@ export type NamenodeFact = FactUnionFromTable<{
   datanodesMarkedDead: { datanodes: readonly string[]; missed: number; isMaintaining: boolean }
   datanodesChecked: FactWithoutFields
   datanodeChecksPaused: FactWithoutFields
+  locationsForgotten: FactWithoutFields
+  requestIgnoredInSafeMode: FactWithoutFields
   replicasRejected: {
     datanode: string
     garbage: readonly BlockId[]

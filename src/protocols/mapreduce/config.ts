@@ -155,7 +155,7 @@ export const mapReduceConfigSchema = strictObjectSchema({
   ),
   third_replica_rack: optionalField('The rack for the third replica of each new block.', name),
   forgets_locations: optionalField(
-    'Whether a crash of the namenode erases the locations of replicas. The namenode then learns them from block reports, and orders no copy until each datanode has reported or is marked dead. This works only in scenarios without a job, and not for blocks with appended records.',
+    'Whether a crash of the namenode erases the locations of replicas. The namenode then learns them from block reports, and serves no read or write and orders no copy until each datanode has reported or is marked dead. This works only in scenarios without a job, and not for blocks with appended records.',
     v.boolean(),
   ),
   workers: withDescription(

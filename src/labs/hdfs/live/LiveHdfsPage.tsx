@@ -29,7 +29,7 @@ function Marks({ snapshot }: LiveFigureProps<unknown>) {
     <LiveLegend
       items={[
         [styles.atRiskKey, 'Too few replicas'],
-        [styles.lostKey, snapshot.settings.failures ? 'Lost, then written anew' : 'Lost'],
+        [styles.lostKey, snapshot.settings.failures ? 'Lost, then replaced with new data' : 'Lost'],
         [styles.copyKey, 'Repair copy'],
         [styles.wastedKey, 'Wasted copy'],
       ]}

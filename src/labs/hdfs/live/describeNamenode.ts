@@ -12,7 +12,7 @@ const list = (names: readonly string[], noun: string) =>
 export function describeLossInSandbox({ blocks }: LiveHdfsFigureState): string | undefined {
   const lost = idsOfItems(blocks.filter(({ isLost }) => isLost))
   if (lost.length === 0) return undefined
-  return `You have lost ${list(lost, 'block')}: the crashes were faster than the repair. No replica is left to copy, so the loss is permanent.`
+  return `You have lost ${list(lost, 'block')}: no replica was left before the namenode could copy one. So the loss is permanent.`
 }
 
 /** Returns captions for the file, longest first. They explain why a block that was lost has replicas again. */
@@ -21,7 +21,7 @@ export function listLiveFileCaptions({ blocks }: LiveHdfsFigureState): string[] 
   if (ids.length === 0) return [`and the live replicas of its ${blocks.length} blocks`]
   const [names, count] = [list(ids, 'block'), formatCount(ids.length, 'block')]
   return [
-    `lost ${names} for good, so the client wrote new data instead`,
+    `lost ${names} permanently, so the client wrote new data instead`,
     `lost ${names}, so the client wrote new data`,
     `lost ${count}; the client wrote new data`,
   ]

@@ -179,19 +179,23 @@ export function buildHdfsStorageViewModel(frame: Frame<MapReduceState>, config: 
   }
 }
 
-/** Once a node has recovered, the reason for an earlier failure may contradict the rest of the figure. */
+/** Once the namenode has recovered, the reason for a failure that its crash caused may contradict the rest of the figure. */
 function withoutOutdatedFailure(
   request: HdfsRequestSummary | undefined,
   { recording, cursor, operations }: Frame<MapReduceState>,
 ): HdfsRequestSummary | undefined {
   const failed_us = operations.at(-1)?.returned_us
   if (!request?.failure || failed_us === undefined) return request
-  const { user, file, words } = request
+  let isCausedByCrash = false
   for (let step = recording.step(cursor); step && step.time_us >= failed_us; step = recording.step(step.index - 1)) {
-    if (step.kind === 'recover')
-      return { user, file, words: `${words.replace('cannot', 'could not')} earlier`, detail: '', isOver: true }
+    // If the earliest such step is a recovery, the namenode was down when the request failed.
+    if (step.node === NAMENODE && (step.kind === 'recover' || step.kind === 'crash'))
+      isCausedByCrash = step.kind === 'recover'
   }
-  return request
+  const { user, file, words } = request
+  return isCausedByCrash
+    ? { user, file, words: `${words.replace('cannot', 'could not')} earlier`, detail: '', isOver: true }
+    : request
 }
 
 /**

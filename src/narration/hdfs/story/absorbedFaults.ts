@@ -13,6 +13,8 @@ function explainNodeFault(run: FinishedHdfsRun, node: Address): Sentence {
   const { end, recording } = run
   const name = nodeAsSentenceObject(node)
   const state = end.state(node)
+  if (state?.role === 'namenode' && state.awaitedReports)
+    return say`the blocks stayed on the datanodes, whose block reports tell ${name} their locations again`
   if (node === NAMENODE) return say`${name} recovered with its metadata, and the blocks stayed on the datanodes`
   if (state?.role !== 'worker') return say`${name} stores no blocks and no metadata`
   if (!isHdfsNodeLive(end, node)) {

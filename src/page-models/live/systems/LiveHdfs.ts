@@ -215,10 +215,10 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
    * pass by luck.
    */
   #startRound(): void {
+    for (const file of this.#files) file.isRewritten = false
     if (!this.settings.failures) return
     for (const [i, file] of this.#files.entries()) {
       if (file.isLost) this.#files[i] = { ...this.#writeFile(), isRewritten: true }
-      else file.isRewritten = false
     }
     const target = this.pick(this.#files)
     const crash = (isRestart: boolean) => {

@@ -101,7 +101,8 @@ export function sendDatanodeHeartbeat(
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  if (!isBack && d.heartbeatsUntilReport) {
+  // A namenode that forgets its locations may need a report at any time.
+  if (!isBack && d.heartbeatsUntilReport && !settings.forgetsLocations) {
     d.heartbeatsUntilReport--
     ctx.send(NAMENODE, { kind: 'heartbeat', skipsReport: true })
     ctx.setTimer({ kind: 'beat' }, settings.heartbeat_us, 'background')

@@ -13,6 +13,7 @@ import {
   liveDatanodesOfBlock,
   setReplicasOfBlock,
 } from './blockMetadata.ts'
+import { isAwaitingBlockReports } from './blockReports.ts'
 import { datanodeCapacity, datanodeFreeBytes } from './replicaPlacement.ts'
 
 /**
@@ -64,6 +65,11 @@ export function startBalancer(n: NamenodeState, ctx: MapReduceContext): void {
   if (n.balancing?.phase === 'running') {
     ctx.reply(operation, { moves: [], why: 'the balancer is already running' })
     ctx.note?.({ kind: 'balancerAlreadyRunning' })
+    return
+  }
+  if (isAwaitingBlockReports(n)) {
+    ctx.reply(operation, { moves: [], why: 'the namenode still waits for block reports' })
+    ctx.note?.({ kind: 'requestIgnoredInSafeMode' })
     return
   }
   n.balancing = { operation, phase: 'running', round: 0, idle: 0, moves: [], outcome: null }

@@ -43,13 +43,14 @@ export function processBlockReport(
   ctx: MapReduceContext,
 ): boolean {
   const { blocks, grown } = report
-  if (n.awaitedReports?.includes(from)) n.awaitedReports = withoutItem(n.awaitedReports, from)
+  const isFirstAfterRestart = n.awaitedReports?.includes(from) ?? false
+  if (isFirstAfterRestart) n.awaitedReports = withoutItem(n.awaitedReports ?? [], from)
   if (isEmptyRecord(grown) && isReportAsExpected(n, from, blocks, wanted)) {
     rememberReplicasOfOpenFiles(n, from, new Set(blocks))
     return false
   }
   reconcileReplicas(n, from, report)
-  const stale = findStaleReplicas(n, from, report)
+  const stale = findStaleReplicas(n, from, report, isFirstAfterRestart)
   const onDisk = new Set(blocks)
   for (const block of stale) onDisk.delete(block)
   registerReplicasOnDatanode(n, from, onDisk)
@@ -108,15 +109,24 @@ function isReportAsExpected(n: NamenodeState, from: string, blocks: readonly Blo
   return unmatched === undefined ? inOrder === blocks.length : unmatched.size === 0
 }
 
-/** Returns the reported replicas that the namenode no longer counts, because they missed appends or were moved. */
-function findStaleReplicas(n: NamenodeState, from: string, { blocks, grown }: BlockReport): BlockId[] {
+/**
+ * Returns the reported replicas that the namenode no longer counts, because they missed appends or were moved.
+ * A namenode that has just lost its locations cannot tell a moved replica from one that was copied back later.
+ */
+function findStaleReplicas(
+  n: NamenodeState,
+  from: string,
+  { blocks, grown }: BlockReport,
+  isFirstAfterRestart: boolean,
+): BlockId[] {
   if (n.leases === undefined && n.balancing === undefined) return []
   const onDisk = new Set(blocks)
   const isStale = ({ id, replicas, stamp = 0 }: BlockInfo) =>
     onDisk.has(id) &&
     !replicas.includes(from) &&
     ((grown[id]?.stamp ?? 0) < stamp ||
-      n.balancing?.moves.some((move) => move.block === id && move.from === from && move.phase === 'done'))
+      (!isFirstAfterRestart &&
+        n.balancing?.moves.some((move) => move.block === id && move.from === from && move.phase === 'done')))
   return Object.values(n.files).flatMap((infos) => idsOfItems(infos.filter(isStale)))
 }
 

@@ -12,7 +12,7 @@ import {
 } from './appendLeases.ts'
 import { abortBalancer, expireBlockMoves, startBalancer } from './balancer.ts'
 import { freezeBlockInfo, liveDatanodesOfBlock } from './blockMetadata.ts'
-import { forgetReplicaLocations, processBlockReport } from './blockReports.ts'
+import { forgetReplicaLocations, isAwaitingBlockReports, processBlockReport } from './blockReports.ts'
 import { chooseReplicaTargets } from './replicaPlacement.ts'
 import {
   isBlockMaintenanceActive,
@@ -32,10 +32,15 @@ import {
   rememberWritePipeline,
 } from './writeLeases.ts'
 
+/** An answer from incomplete locations would be wrong, so the client must repeat these requests after a timeout. */
+const REQUESTS_THAT_NEED_LOCATIONS: readonly string[] = ['allocate', 'locate', 'findPrimary']
+
 /** The namenode manages file names, blocks and replica locations. File data never passes through it. */
 export function namenodeRole(settings: MapReduceSettings): MapReduceRole<NamenodeState> {
   return {
     onMessage(n, message, from, ctx) {
+      if (REQUESTS_THAT_NEED_LOCATIONS.includes(message.kind) && isAwaitingBlockReports(n))
+        return ctx.note?.({ kind: 'requestIgnoredInSafeMode' })
       switch (message.kind) {
         case 'allocate':
           return allocate(n, message, from, settings, ctx)
@@ -69,7 +74,9 @@ export function namenodeRole(settings: MapReduceSettings): MapReduceRole<Namenod
     onRecover(n, ctx) {
       n.ticking = false
       abortBalancer(n, ctx)
-      if (settings.forgetsLocations) forgetReplicaLocations(n)
+      if (!settings.forgetsLocations) return
+      forgetReplicaLocations(n)
+      ctx.note?.({ kind: 'locationsForgotten' })
     },
   }
 }

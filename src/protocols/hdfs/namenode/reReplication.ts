@@ -72,7 +72,7 @@ function createUnderReplicationTest(n: NamenodeState): (block: Pick<BlockInfo, '
  * succeed.
  */
 export function updateUnderReplicatedBlocks(n: NamenodeState, settings: MapReduceSettings): void {
-  if (n.lacking === undefined) return
+  if (n.lacking === undefined || isAwaitingBlockReports(n)) return
   const copies = new Map(n.lacking.filter(({ copy }) => copy !== null).map(({ block, copy }) => [block, copy]))
   const wanted = targetReplicaCount(n)
   const isUnderReplicated = createUnderReplicationTest(n)

@@ -146,8 +146,8 @@ test('any two further crashes are repaired, and only the original datanodes of b
       seconds: 17,
     })
     const { met, blocks } = play(goals, { ...scenario, actions })
-    expect(blocks.map(countLiveReplicas), `${pair}`).toEqual([3, 3, 3])
-    expect(met, `${pair}`).toEqual([pair.toSorted().join() === 'w4,w5'])
+    expect(blocks.map(countLiveReplicas), pair.join()).toEqual([3, 3, 3])
+    expect(met, pair.join()).toEqual([pair.toSorted().join() === 'w4,w5'])
   }
 })
 
@@ -174,4 +174,18 @@ test('the client’s failed read loses its reason when the namenode recovers', (
   )
   expect(before.failure).toBeDefined()
   expect([after.words, after.failure]).toEqual(['could not read log.txt earlier', undefined])
+})
+
+test('a read directly after a restart waits for the block reports, and then succeeds', () => {
+  const actions = [write, ...crashAndRecover, { do: 'read', file: write.file, length: write.bytes }]
+  const { recording, config } = recordJob({ ...restartScenario, actions })
+  expect(recording.steps.flatMap(({ facts = [] }) => facts.map(({ kind }) => kind))).toContain(
+    'requestIgnoredInSafeMode',
+  )
+  expect(buildHdfsViewModel(recording.frame(recording.length), config).lastRequest.words).toBe('has read log.txt')
+})
+
+test('a recovery does not hide the reason for a failure that is unrelated to the crash', () => {
+  const { lastRequest } = play([], { ...restartScenario, actions: [write, write, ...crashAndRecover] })
+  expect(lastRequest.failure).toBe('log.txt already exists')
 })
