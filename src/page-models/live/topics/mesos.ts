@@ -125,7 +125,7 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
   },
 }
 
-const LARGE_TASK_GOALS = { wait_s: 45, hadoopCpus: 4 }
+const LARGE_TASK_GOALS = { wait_s: 45, hadoopCpus: 3 }
 
 /** The end of the chapter. Pregel's tasks starve for three reasons, and each setting removes one of them. */
 export const liveMesosLargeTaskTopic: LiveTopic<LiveMesosSetting> = {

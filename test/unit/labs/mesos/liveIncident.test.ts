@@ -72,3 +72,8 @@ test('the sentence does not report a shorter wait while the gauge shows a longer
   expect(textAt(25)).toContain('start sooner')
   expect(textAt(52)).not.toContain('start sooner')
 })
+
+test('once they are confirmed, the goals stay met with DRF, a minimum offer size of 3 CPUs and short tasks', async () => {
+  const snapshots = watchLive('mesos-large', await startLive('mesos-large', 'rule=1&minimum=3&task=15'), 400).slice(60)
+  expect(new Set(snapshots.flatMap(({ goals }) => goals))).toEqual(new Set(['met']))
+})
