@@ -82,7 +82,7 @@ function TaskInRun({ stop, keyStep, task: written, opened }: TaskProps & { opene
           ))}
           <Suspense>{functions && TaskCodeEditor && <TaskCodeEditor opened={opened} functions={functions} />}</Suspense>
           {/* The instruction keeps its space, so that the controls above it hold still. */}
-          <div className={styles.instruction} data-solved={goals.every(({ met }) => met)}>
+          <div className={styles.instruction} data-done={goals.every(({ met }) => met)}>
             <AllowedChallengeMoves allowed={isFinished ? [] : scenario.allowed} how={task.how} />
           </div>
         </>
