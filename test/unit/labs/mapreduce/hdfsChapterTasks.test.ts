@@ -179,9 +179,7 @@ test('the client’s failed read loses its reason when the namenode recovers', (
 test('a read directly after a restart waits for the block reports, and then succeeds', () => {
   const actions = [write, ...crashAndRecover, { do: 'read', file: write.file, length: write.bytes }]
   const { recording, config } = recordJob({ ...restartScenario, actions })
-  expect(recording.steps.flatMap(({ facts = [] }) => facts.map(({ kind }) => kind))).toContain(
-    'requestIgnoredInSafeMode',
-  )
+  expect(recording.steps.flatMap(({ facts }) => facts.map(({ kind }) => kind))).toContain('requestIgnoredInSafeMode')
   expect(buildHdfsViewModel(recording.frame(recording.length), config).lastRequest.words).toBe('has read log.txt')
 })
 
