@@ -16,7 +16,7 @@ const LICENSES_FILE = 'licenses.txt'
 
 /** The modules that may join the chunk `page`. The others belong to one lab or to a page that is loaded on demand. */
 const SHARED_SOURCE =
-  /src\/(?!(?:labs|protocols|narration|upgrade)\/(?!story\/)\w+\/|sandbox\/(?!lazy)|experiments|ui\/(?:exercise|page\/use(?:Url|Page)State|code-editor\/InputFilesEditor)|labs\/ProblemFigureView|page-models|problems|cli|app\/(?!run-page\/LabRunPage))/
+  /src\/(?!(?:labs|protocols|narration|upgrade)\/(?!story\/)\w+\/|sandbox\/(?!lazy)|experiments|ui\/(?:chart|exercise|page\/use(?:Url|Page)State|code-editor\/InputFilesEditor)|labs\/ProblemFigureView|page-models|problems|cli|app\/(?!run-page\/LabRunPage))/
 /** Only exports and the user's own code need these packages, so a lesson must not load them. */
 const LARGE_PACKAGES = /pdf-lib|pako|acorn|quickjs|codemirror|lezer|style-mod|w3c-keyname|crelt|find-cluster-break/
 
@@ -155,10 +155,12 @@ export default defineConfig({
             // the other labs would then load that lab too.
             {
               name: 'page',
-              test: (id) => SHARED_SOURCE.test(id) || (id.includes('node_modules') && !LARGE_PACKAGES.test(id)),
+              test: (id) => (id.includes('node_modules') ? !LARGE_PACKAGES.test(id) : SHARED_SOURCE.test(id)),
               minShareCount: 2,
               priority: 2,
             },
+            // Few lessons show a chart.
+            { name: 'charts', test: /src\/ui\/chart\//, priority: 2 },
             // One chunk for each lab and its protocol, because they are always used together.
             { name: (id) => id.match(/(\w+)\/(?:protocol|views)\.ts$/)?.[1] ?? null, priority: 1 },
           ],
