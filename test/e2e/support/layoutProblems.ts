@@ -132,7 +132,9 @@ export async function findLayoutProblems(): Promise<LayoutProblem[]> {
       const range = document.createRange()
       range.selectNodeContents(node)
       const short = words.length > 40 ? `${words.slice(0, 40)}…` : words
-      const enlarged = element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : element.currentCSSZoom
+      const matrix = element instanceof SVGGraphicsElement ? element.getScreenCTM() : null
+      const enlarged = matrix ? Math.hypot(matrix.a, matrix.b) : element.currentCSSZoom
+      const isVertical = matrix !== null && Math.abs(matrix.b) > Math.abs(matrix.a)
       const size = Number.parseFloat(styleOf(element).fontSize) * enlarged
       const style = styleOf(element)
       const truncatingElement = [element, ...ancestorsOf(element)].find(
@@ -154,7 +156,7 @@ export async function findLayoutProblems(): Promise<LayoutProblem[]> {
         if (isEmpty) continue
         if (size < MIN_FONT_PX - 0.05) problems.add(`words of ${size.toFixed(1)} px: “${short}”`)
         // Letters fill only the middle of their line box.
-        const middle = Math.min(height(seen), Number.parseFloat(style.fontSize) * enlarged * 0.72) / 2
+        const middle = Math.min(height(seen), isVertical ? Infinity : size * 0.72) / 2
         const center = (seen.top + seen.bottom) / 2
         texts.push({ element, words: short, box: { ...seen, top: center - middle, bottom: center + middle } })
       }
