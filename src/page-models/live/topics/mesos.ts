@@ -192,7 +192,7 @@ export const liveMesosLargeTaskTopic: LiveTopic<LiveMesosSetting> = {
   goals: [
     { label: `Pregel waits ≤ ${LARGE_TASK_GOALS.wait_s} s`, limits: { wait: LARGE_TASK_GOALS.wait_s } },
     {
-      label: `Hadoop keeps ≥ ${LARGE_TASK_GOALS.hadoopCpus} CPUs`,
+      label: `Hadoop has ≥ ${LARGE_TASK_GOALS.hadoopCpus} CPUs`,
       limits: { hadoopCpus: LARGE_TASK_GOALS.hadoopCpus },
     },
   ],

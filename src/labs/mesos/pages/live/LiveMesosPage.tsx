@@ -33,8 +33,8 @@ function Tasks({ snapshot: { figure } }: Props) {
   return (
     <LiveLegend
       items={[
-        [styles.hadoop, `Hadoop task: ${formatResourcesInWords(figure.taskSizes.Hadoop)}`],
-        [styles.pregel, `Pregel task: ${formatResourcesInWords(figure.taskSizes.Pregel)}`],
+        [styles.hadoop, `Hadoop: ${formatResourcesInWords(figure.taskSizes.Hadoop)}`],
+        [styles.pregel, `Pregel: ${formatResourcesInWords(figure.taskSizes.Pregel)}`],
         [styles.free, 'Free CPU'],
       ]}
     />
