@@ -136,7 +136,6 @@ export async function findLayoutProblems(): Promise<LayoutProblem[]> {
       const enlarged = matrix ? Math.hypot(matrix.a, matrix.b) : element.currentCSSZoom
       const isVertical = matrix !== null && Math.abs(matrix.b) > Math.abs(matrix.a)
       const size = Number.parseFloat(styleOf(element).fontSize) * enlarged
-      const style = styleOf(element)
       const truncatingElement = [element, ...ancestorsOf(element)].find(
         (item) => styleOf(item).textOverflow === 'ellipsis' || styleOf(item).webkitLineClamp !== 'none',
       )
