@@ -1,4 +1,3 @@
-import { range } from 'd3-array'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Step } from '../../engine/record/step.ts'
 import { runAnimationPhase, type StepAnimationPhase } from './stepAnimation.ts'
@@ -32,7 +31,8 @@ export function registerMainMoveSelector(selector: MainMoveSelector): () => void
 export function selectMainMoves(recording: Recording, from: number, to: number): MainMove[] | undefined {
   const select = selectors.at(-1)
   if (select === undefined) return undefined
-  const steps = range(from + 1, to + 1).flatMap((index) => recording.step(index) ?? [])
+  // The `range` of d3-array would add that whole library to the first load.
+  const steps = Array.from({ length: to - from }, (_, i) => recording.step(from + 1 + i) ?? []).flat()
   return select(steps, recording).slice(-MAX_MOVES)
 }
 
