@@ -13,7 +13,7 @@ export const mesosLegend: readonly LegendEntry[] = [
     ),
     name: 'Cells',
     meaning:
-      'One cell is 1 CPU or 1 GB. A filled cell runs a task, and a dashed cell waits for a task. A pale blue cell with an outline is on offer. A gray cell is free and not on offer.',
+      'One cell is 1 CPU or 1 GB. A filled cell runs a task, and a dashed cell waits for a task. A pale blue cell with an outline is on offer. A gray cell is free, and is not on offer or has been declined.',
   },
   {
     drawing: (

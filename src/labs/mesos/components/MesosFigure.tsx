@@ -68,11 +68,12 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
           )}
         </>
       )}
-      {shapes.rows.map(({ name, box, isOffered, isHighlighted }, i) => {
+      {shapes.rows.map(({ name, box, isOffered, isDeclined, isHighlighted }, i) => {
         const hasTask = shapes.taskCards.some(({ place }) => place.name === name)
         const place = layout.hasRows ? layout.agents[i] : undefined
         return (
-          isOffered && (
+          isOffered &&
+          !isDeclined && (
             <OfferBand
               key={box.y}
               from={place?.box ?? agentArea}
@@ -145,24 +146,38 @@ function OfferBand({ from, to, place, hasLabel, isHighlighted, isFaded }: OfferB
   )
 }
 
+const MIN_NUMBERED_GAP = 72
+
 interface ReceivedOfferArrowProps {
   framework: FrameworkShape
   master: PixelRect
   taskCards: readonly TaskCardShape[]
 }
 
-/** Recalls the offer that a framework holds, or that it is answering if the reply passes below the arrow. */
+/**
+ * Recalls the offer that a framework holds, or that it is answering if the reply passes below the arrow. The offer, the
+ * reply and the launch are then all in view, so they are numbered.
+ */
 function ReceivedOfferArrow({ framework: { name, box, holdsOffer }, master, taskCards }: ReceivedOfferArrowProps) {
   const [x, y] = [master.x + master.width + 8, box.y + 30]
-  const hasReplyBelow = taskCards.some(
+  const below = taskCards.find(
     ({ launches: [{ framework, isForwarded }], place: { middle } }) =>
       framework === name && !isForwarded && middle > y + 30 && middle < box.y + box.height - 8,
   )
-  if (box.height < 80 || !(holdsOffer || hasReplyBelow)) return null
+  if (box.height < 80 || !(holdsOffer || below)) return null
+  const label = { x: (x + box.x) / 2, anchor: 'middle' } as const
+  const launchGap = below ? master.x - below.box.x - below.box.width : 0
+  const isNumbered = launchGap >= MIN_NUMBERED_GAP
   return (
     <>
       <path d={`M${x} ${y}H${box.x - 7}`} stroke="var(--ink-3)" strokeWidth={1.5} markerEnd="url(#head-route)" />
-      <MesosLabel x={(x + box.x) / 2} y={y - 13} text="offer" fill="var(--ink-3)" anchor="middle" />
+      <MesosLabel {...label} y={y - 13} text={isNumbered ? '1. offer' : 'offer'} />
+      {below && isNumbered && (
+        <>
+          <MesosLabel {...label} y={below.place.middle + 28} text="2. reply" weight={650} fill="var(--msg-ink)" />
+          <MesosLabel {...label} x={master.x - launchGap / 2} y={below.place.middle - 16} text="3. launch" />
+        </>
+      )}
     </>
   )
 }

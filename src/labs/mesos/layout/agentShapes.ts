@@ -46,7 +46,7 @@ type Task = Omit<TaskLaunch, 'agent' | 'duration_us'>
  * record: a crashed agent runs nothing, even if the master has not noticed the crash.
  *
  * @param arriving The tasks that have been placed on the agent but have not arrived yet.
- * @param offered The offered resources that no arriving task needs.
+ * @param offered The resources in an offer that its framework has not answered.
  * @param before The agent's state before the last step.
  */
 export function buildAgentContents(

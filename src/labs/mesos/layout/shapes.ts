@@ -4,7 +4,7 @@ import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.ts'
 import { leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
-import { NO_RESOURCES, subtractResources, sumResources } from '../../../protocols/mesos/resources.ts'
+import { NO_RESOURCES, sumResources } from '../../../protocols/mesos/resources.ts'
 import type { AgentState } from '../../../protocols/mesos/state.ts'
 import { type FrameworkStyle, getAllFrameworkStyles } from '../model/frameworkStyle.ts'
 import { getOfferedPartsByAgent, listLaunchesInFlight } from '../model/offersAndLaunches.ts'
@@ -63,8 +63,7 @@ export function buildMesosShapes(
     const { name } = place
     const arriving = launchesByAgent.get(name) ?? []
     const part = offered.get(name)
-    const accepted = sumResources(arriving.filter(({ isForwarded }) => !isForwarded))
-    const unused = part?.isOpen ? subtractResources(part, accepted) : NO_RESOURCES
+    const unused = part?.isOpen && !part.reply ? part : NO_RESOURCES
     const before = frame.last?.node === name ? (frame.last.before as AgentState | undefined) : undefined
     const { cells: plainCells, executors } = buildAgentContents(frame, name, identities, arriving, unused, before)
     const isHighlighted = rows.some((row) => row.name === name && row.isHighlighted)

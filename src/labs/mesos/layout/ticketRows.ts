@@ -31,6 +31,8 @@ export interface OfferTicketRow {
   /** The framework whose tasks are drawn on these resources. */
   readonly acceptedBy: FrameworkStyle | undefined
   readonly isOffered: boolean
+  /** Whether the framework has answered without placing a task here. Only meaningful if `isOffered`. */
+  readonly isDeclined: boolean
   readonly isNewOffer: boolean
   /** Whether the sentence highlights the amount of this row. */
   readonly isHighlighted: boolean
@@ -71,6 +73,7 @@ export function buildOfferTicketRows(
     const accepted = sumResources(own)
     const identity = identities.get(part?.framework ?? '')
     const isOffered = parts.some(({ isOpen }) => isOpen)
+    const isUnanswered = parts.some(({ isOpen, reply }) => isOpen && !reply)
     const words = formatResourcesInWords(amount)
     // An author may also write an amount as the lecture does: <6 CPU, 4 GB>.
     const isHighlighted =
@@ -97,7 +100,7 @@ export function buildOfferTicketRows(
         { id: 'accepted', use: candidate ? 'planned' : 'task', amount: used, identity },
         {
           id: 'rest',
-          use: isOffered ? 'offered' : 'free',
+          use: isUnanswered ? 'offered' : 'free',
           amount: subtractResources(amount, used),
           isHighlighted,
         },
@@ -105,6 +108,7 @@ export function buildOfferTicketRows(
       notes: part?.reply ? notes : candidate ? [`Task ${candidate.label} fits here`] : idleNotes,
       acceptedBy: own.length > 0 || candidate ? identity : undefined,
       isOffered,
+      isDeclined: !isUnanswered && own.length === 0,
       isNewOffer: parts.some(({ isNew }) => isNew),
       isHighlighted,
     }
