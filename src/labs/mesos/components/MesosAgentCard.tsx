@@ -13,6 +13,9 @@ import { MesosLabel, MesosNodeCard, MesosTaskChip, MesosTitle, widthOfMesosTaskC
 import styles from './MesosFigure.module.css'
 import { ResourceCells } from './ResourceCells.tsx'
 
+/** Shortens “H1 input, H2 input” to “H1, H2 input”, which leaves space for the agent's capacity. */
+const REPEATED_LAST_WORD = /( \S+)(?=,.*\1$)/g
+
 /** Draws an agent with its name, a row of cells for each resource, and its executors. */
 export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: AgentShape }) {
   const { name, place, status, cells, executors, showsTasks, file } = agent
@@ -21,7 +24,7 @@ export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: A
   const size = box.height > 100 && width > 240 ? 17 : 14
   const title = truncateTextToWidth(width > 240 ? `Agent ${name}` : name, width, size)
   const titleWidth = estimateTextWidth(title, size) + 10
-  const fileName = file && truncateTextToWidth(file, (width - titleWidth) * 0.6, 13)
+  const fileName = file && truncateTextToWidth(file.replaceAll(REPEATED_LAST_WORD, ''), (width - titleWidth) * 0.6, 13)
   const fileWidth = fileName && width > 130 ? estimateTextWidth(fileName, 13) + 20 : 0
   const isDown = status === 'down'
   return (

@@ -136,7 +136,7 @@ export function OfferTimeChart({
       bars: [...idleBars, ...placed.bars],
     }
   })
-  const frameworkRows = [...styles.keys()].map((name) => {
+  const frameworkRows = [...styles.keys()].flatMap((name) => {
     const withDuration = (bar: TimeChartBar) => {
       const { length } = offers.filter((offer) => {
         const time_s = toSeconds(offer.invoked_us)
@@ -177,16 +177,21 @@ export function OfferTimeChart({
     const { policy, tasks } = frameworkStateOf(frame, name)
     // Delay scheduling is worth its wait only if the whole job ends sooner.
     const showsEnd = policy === 'delay' && Object.values(tasks).every(({ state }) => state === 'finished')
-    const lastRun = showsEnd && barsOf(name).findLast(({ look }) => look === 'data')
+    const lastRun = showsEnd && hasAgentRows && barsOf(name).findLast(({ look }) => look === 'data')
     const bars = barsOf(name).flatMap((bar) => {
       if (bar.look === 'planned') return splitAtDecisions(bar)
-      if (!hasAgentRows) return [bar]
-      const end = `${Math.round(bar.to_s)} s`
-      return lastRun && bar.from_s === lastRun.from_s
-        ? [{ ...bar, labels: [`The job ends at ${end}`, `Ends at ${end}`, `End: ${end}`, end] }]
-        : []
+      return hasAgentRows ? [] : [bar]
     })
-    return { node: name, titles: [name], look: 'data' as const, colors: colorsOf(name), bars }
+    const row = { node: name, titles: [name], look: 'data' as const, colors: colorsOf(name), bars }
+    if (!lastRun) return hasAgentRows && bars.length === 0 ? [] : [row]
+    // The job has its own uncolored bar, so that it does not look like a task.
+    const end = `${Math.round(lastRun.to_s)} s`
+    const labels = [`${name}’s job ends at ${end}`, `Ends at ${end}`, end]
+    const from_s = barsOf(name).find((bar) => bar.labels.length > 0)?.from_s ?? 0
+    return [
+      row,
+      { titles: ['Whole job', 'Job'], bars: [{ from_s, to_s: lastRun.to_s, look: 'plain' as const, labels }] },
+    ]
   })
   const percent = `${Math.round(100 * (utilizationOfMesosCluster(frame).cpus ?? 0))}%`
   const labels = [`Utilization: the CPUs are busy ${percent} of the time`, `Utilization: ${percent}`, percent]
@@ -198,7 +203,7 @@ export function OfferTimeChart({
     ...(showsOffers && (offerRow.bars.length > 0 || !hasAgentRows) ? [offerRow] : []),
     ...agentRows,
     ...(showsUtilization ? [utilizationRow] : []),
-    ...frameworkRows.filter(({ bars }) => !hasAgentRows || bars.length > 0),
+    ...frameworkRows,
   ]
   return <TimeChart name="offers" axisStep_s={24} {...{ size, rows, now_s }} />
 }
