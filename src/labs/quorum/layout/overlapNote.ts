@@ -4,7 +4,7 @@ import { readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
 import type { QuorumDrawingContext } from './replicaShapes.ts'
 import { findClientCard, replicaCellOf } from './stageLayout.ts'
 
-const NOTE = { height: 22, padding: 9, gap: 10, regionPadding: 24 } as const
+const NOTE = { height: 22, padding: 9, gap: 10, regionPadding: 24, largeFontSize: 22 } as const
 
 /** Says whether the quorums overlap, beside the read quorum's label. No message or card ever enters that line. */
 export function layOutOverlapNote(
@@ -22,15 +22,15 @@ export function layOutOverlapNote(
   const texts = toggles.captions ? [`${verdict}: W + R ${sign} N (${sum})`, `${verdict}: ${sum}`, verdict] : [verdict]
   const { x, y } = rectCenter(label)
   const towardCenter = x > layout.width / 2 ? -1 : 1
-  // If there is space, the note is as large as the label, and lies outside the read quorum's region.
+  // If there is space, the note is larger than the label, and lies outside the read quorum's region.
   const cardWidth = findClientCard(layout, get.client, 'read')?.width ?? 0
   const cellReaches = (layout.dense ? [] : readQuorumOf(get)).map(
     (name) => towardCenter * (rectCenter(replicaCellOf(name, layout)).x - x) + layout.cell.width / 2,
   )
   const regionWidth = Math.max(label.width, cardWidth + 2 * NOTE.regionPadding, 2 * Math.max(...cellReaches))
   const variants = [
+    ...(layout.titleSize > 16 ? [{ fontSize: NOTE.largeFontSize, clearedWidth: regionWidth }] : []),
     { fontSize: layout.titleSize, clearedWidth: regionWidth },
-
     { fontSize: layout.captionSize, clearedWidth: label.width },
   ]
   return texts
@@ -38,7 +38,12 @@ export function layOutOverlapNote(
       variants.map(({ fontSize, clearedWidth }) => {
         const width = estimateTextWidth(text, fontSize) + 2 * NOTE.padding
         const at = { x: x + towardCenter * ((clearedWidth + width) / 2 + NOTE.gap), y }
-        return { text, isDisjoint, fontSize, bounds: rectCenteredAt(at, width, label.height + 3) }
+        return {
+          text,
+          isDisjoint,
+          fontSize,
+          bounds: rectCenteredAt(at, width, Math.max(label.height + 3, 1.3 * fontSize)),
+        }
       }),
     )
     .find(({ bounds }) => bounds.x >= NOTE.gap && bounds.x + bounds.width <= layout.width - NOTE.gap)
