@@ -188,9 +188,10 @@ function placeColumns(
     spareWidth > 0 ? spareWidth * COLUMN_SHARE_OF_SPARE_WIDTH[isAboutShuffle ? 'shuffle' : 'default'] : spareWidth
   const columnStretch = Math.min(1 + forColumns / growing, MAX_COLUMN_STRETCH)
   // Gaps grow with the square of their width, because the arrows of a shuffle need the most space.
-  const weightOf = (gap: number, strip: number) => (isStacked && grid.strips[strip - 1]?.fileWidth ? 2 * gap : gap)
+  const shuffleWeight = isStacked ? 2 : isAboutShuffle ? 1.45 : 1
+  const weightOf = (gap: number, strip: number) => gap * (grid.strips[strip - 1]?.fileWidth ? shuffleWeight : 1)
   // The count of the merged pairs stands in the gap before the files.
-  const mergeWeight = OPEN_FILE_GAP.after * (isAboutShuffle ? 1.35 : 1)
+  const mergeWeight = OPEN_FILE_GAP.after * (isAboutShuffle ? 1.5 : 1)
   const weights =
     sum(grid.strips, ({ gap, fileWidth }, index) => weightOf(gap, index) ** 2 + (fileWidth && mergeWeight ** 2)) || 1
   const widen = (gap: number, weight = gap) =>
