@@ -1,4 +1,5 @@
 import { type ComponentType, useEffect, useMemo, useState } from 'react'
+import type { LectureKeyStep } from '../../engine/lecture/lectureKeyStep.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { doAllResultChecksPass } from '../../engine/run/resultSnapshot.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
@@ -76,13 +77,17 @@ export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPage
   )
 }
 
+/** A task, and a question or answer with controls, asks the student to try other settings. */
+const invitesChanges = (keyStep: LectureKeyStep | undefined) =>
+  keyStep?.task ?? (keyStep?.show?.controls && (keyStep.choices ?? keyStep.answer))
+
 /**
  * Returns the headline of the lecture's current key step. Returns undefined if the user has changed the page's
- * settings outside a task, or if the key step's checks fail. The checks can take seconds, so the headline is shown while they run.
+ * settings uninvited, or if the key step's checks fail. The checks can take seconds, so the headline is shown while they run.
  */
 function useKeyStepHeadline({ lab, id, rest }: LabPageRoute): Sentence | undefined {
   const current = useCurrentLectureStopStore(({ page }) => page?.keySteps[page.currentIndex])
-  const keyStep = current?.at === rest || current?.task ? current : undefined
+  const keyStep = current?.at === rest || invitesChanges(current) ? current : undefined
   const [refuted, setRefuted] = useState<ScenarioKeyStep>()
   useEffect(() => {
     if (keyStep === undefined || keyStep.check.length === 0) return
