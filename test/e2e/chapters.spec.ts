@@ -103,6 +103,15 @@ for (const [device, viewport] of Object.entries({
   })
 }
 
+test('a question stays while the student tries other settings', async ({ page }) => {
+  const [asked] = (await stopsOf('chapter-mesos'))[10].beats
+  await open(page, '#/chapter-mesos/study/11')
+  await page.getByRole('group', { name: 'CPUs of each task of Hadoop' }).getByRole('button').last().click()
+  await expect(page).toHaveURL(/hadoop=2x2/)
+  await expectHeadline(page, asked.claim)
+  await expect(question.choices(page)).toHaveCount(asked.choices.length)
+})
+
 test('the route of a Chord lookup stays whole after two timeouts in a row', async ({ page }) => {
   await open(page, '#/chapter-chord/study/18')
   await showSolution(page)

@@ -63,9 +63,9 @@ export function fillClusterByRule(rule: ExampleAllocationRule, sizes: TaskSizes)
   return { frameworks, counts, loser: loser?.name ?? null, isUnfair: loser !== undefined }
 }
 
-/** DRF protects a fixed half exactly only if tasks are divisible. With these sizes, Pregel loses. */
-export const SIZES_THAT_DEFEAT_DRF: TaskSizes = [
-  { cpus: 4, mem_gb: 2 },
+/** DRF protects a fixed half exactly only if tasks are divisible. If Hadoop needs 4 CPUs, Pregel loses. */
+export const getLargeTaskSizes = (cpus: number): TaskSizes => [
+  { cpus, mem_gb: 2 },
   { cpus: 1, mem_gb: 1 },
 ]
 
@@ -92,6 +92,10 @@ export function compareAllocationRules(sizes: TaskSizes) {
   const outcomes = createRecord(EXAMPLE_ALLOCATION_RULES, tryRuleOnAllTaskSizes)
   return {
     isUnfairWith: createRecord(EXAMPLE_ALLOCATION_RULES, (rule) => fillClusterByRule(rule, sizes).isUnfair),
+    // The sum counts such a framework's dominant share twice.
+    withEqualShares: sizes.filter(
+      ({ cpus, mem_gb }) => cpus * MANUAL_OFFER_CLUSTER.mem_gb === mem_gb * MANUAL_OFFER_CLUSTER.cpus,
+    ).length,
     losses: {
       pairs: EXAMPLE_TASK_SIZES.length ** 2,
       ...mapRecordValues(outcomes, (pairs) => pairs.filter(({ isUnfair }) => isUnfair).length),

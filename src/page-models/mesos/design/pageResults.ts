@@ -6,7 +6,7 @@ import { getSchedulerWorkloadByName } from '../../../experiments/mesos/scheduler
 import { getSchedulerRunResult } from '../schedulers/runs.ts'
 import { countFrameworkComparisonsPerRound } from './allocationCost.ts'
 import { EXAMPLE_HADOOP_JOBS, placeExampleJobs } from './frameworkModel.ts'
-import { compareAllocationRules, fillClusterByRule, replayManualOffers, SIZES_THAT_DEFEAT_DRF } from './manualOffers.ts'
+import { compareAllocationRules, fillClusterByRule, getLargeTaskSizes, replayManualOffers } from './manualOffers.ts'
 import {
   getPartitionsAt,
   getStatusAtNewRule,
@@ -20,7 +20,7 @@ import { getRunWithOfferTimeout, getRunWithTaskLength } from './waitingRuns.ts'
 
 /** Returns the results that the chosen figure of the page “The design of Mesos” shows. */
 export async function computeMesosDesignPageResults(urlState: string): Promise<RunResultSnapshot> {
-  const { figure, now_s, load, stage, offers, length_s, timeout_s, rule, hadoop, pregel } =
+  const { figure, now_s, load, stage, offers, length_s, timeout_s, cpus, rule, hadoop, pregel } =
     mesosDesignUrlCodec.read(urlState)
   const partition = (...args: Parameters<typeof getTwoFrameworkRun>) => {
     const run = getTwoFrameworkRun(...args)
@@ -59,7 +59,7 @@ export async function computeMesosDesignPageResults(urlState: string): Promise<R
     case 'fairness-map':
       return compareAllocationRules([hadoop, pregel])
     case 'large-tasks':
-      return fillClusterByRule('drf', SIZES_THAT_DEFEAT_DRF)
+      return fillClusterByRule('drf', getLargeTaskSizes(cpus))
     case 'cycle':
       return getStatusBeforeOffer()
     case 'task-length':

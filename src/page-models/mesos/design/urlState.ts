@@ -58,16 +58,20 @@ const taskSizeField = (initial: TaskSize) => ({
 /** The latest time that the user can choose, in seconds. All runs with a time slider have ended by then. */
 export const MESOS_DESIGN_TIME_SLIDER_MAX_s = 90
 
-/** The ranges of the sliders for the length of Hadoop's tasks and for the offer timeout, in seconds. */
-export const MESOS_DESIGN_DURATION_RANGES = { length_s: { min: 2, max: 60 }, timeout_s: { min: 2, max: 15 } } as const
+/** The ranges of the sliders for the length of Hadoop's tasks, the offer timeout, and the CPUs of Hadoop's tasks. */
+export const MESOS_DESIGN_SLIDER_RANGES = {
+  length_s: { min: 2, max: 60 },
+  timeout_s: { min: 2, max: 15 },
+  cpus: { min: 1, max: 6 },
+} as const
 
-/** The default is the longest duration. Only one figure uses such a field, so the URLs of the others leave it out. */
-const durationField = (urlName: string, { min, max }: { min: number; max: number }) => ({
-  default: max,
+/** Only one figure uses such a field, so the URLs of the others leave it out. */
+const sliderField = (urlName: string, { min, max }: { min: number; max: number }, initial = max) => ({
+  default: initial,
   urlName,
   parse: (text: string) =>
     /^\d+$/.test(text) && Number(text) >= min && Number(text) <= max ? Number(text) : undefined,
-  format: (duration_s: number) => (duration_s === max ? undefined : String(duration_s)),
+  format: (value: number) => (value === initial ? undefined : String(value)),
 })
 
 export interface MesosDesignUrlState {
@@ -82,6 +86,8 @@ export interface MesosDesignUrlState {
   readonly offers: string
   readonly length_s: number
   readonly timeout_s: number
+  /** The CPUs of each task of Hadoop in the figure of the large tasks. */
+  readonly cpus: number
   readonly rule: ExampleAllocationRule
   readonly hadoop: TaskSize
   readonly pregel: TaskSize
@@ -101,8 +107,9 @@ export const mesosDesignUrlCodec = createUrlCodecFromFields<MesosDesignUrlState>
     parse: (text) => (/^[HP]{0,12}$/.test(text) ? text : undefined),
     format: (text) => text || undefined,
   },
-  length_s: durationField('length', MESOS_DESIGN_DURATION_RANGES.length_s),
-  timeout_s: durationField('timeout', MESOS_DESIGN_DURATION_RANGES.timeout_s),
+  length_s: sliderField('length', MESOS_DESIGN_SLIDER_RANGES.length_s),
+  timeout_s: sliderField('timeout', MESOS_DESIGN_SLIDER_RANGES.timeout_s),
+  cpus: sliderField('cpus', MESOS_DESIGN_SLIDER_RANGES.cpus, 4),
   rule: optionalChoiceField(EXAMPLE_ALLOCATION_RULES, 'turns'),
   hadoop: taskSizeField({ cpus: 1, mem_gb: 1 }),
   pregel: taskSizeField({ cpus: 1, mem_gb: 5 }),

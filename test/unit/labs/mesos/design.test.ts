@@ -197,6 +197,26 @@ test('with tasks of 4 CPUs, a framework loses even under DRF', async () => {
   })
 })
 
+test('of all sizes on the slider, only 4 CPUs make a framework lose under DRF', async () => {
+  const results = [1, 2, 3, 4, 5, 6].map((cpus) => computeMesosDesignPageResults(`figure=large-tasks&cpus=${cpus}`))
+  expect((await Promise.all(results)).map(({ frameworks, loser }) => [frameworks[0].held.cpus, loser])).toEqual([
+    [6, null],
+    [6, null],
+    [6, null],
+    [8, 'Pregel'],
+    [5, null],
+    [6, null],
+  ])
+})
+
+test.each([
+  ['hadoop=1x1', 0],
+  ['hadoop=2x4', 1],
+  ['hadoop=2x4&pregel=3x6', 2],
+])('with %s, %i frameworks have equal shares of CPUs and memory', async (sizes, withEqualShares) => {
+  expect(await computeMesosDesignPageResults(`figure=fairness&${sizes}`)).toMatchObject({ withEqualShares })
+})
+
 test('each offer follows the previous timeout without a visible gap', () => {
   const offers = getMesosOperationsAbout(getRunWithOfferTimeout(3).frame, 'offer')
   expect(offers.length).toBeGreaterThan(2)

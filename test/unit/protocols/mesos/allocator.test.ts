@@ -3,7 +3,7 @@ import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import {
   fillClusterByRule,
-  SIZES_THAT_DEFEAT_DRF,
+  getLargeTaskSizes,
   tryRuleOnAllTaskSizes,
 } from '../../../../src/page-models/mesos/design/manualOffers.ts'
 import { rankFrameworks } from '../../../../src/protocols/mesos/master/allocation.ts'
@@ -312,7 +312,7 @@ test.each(['sum', 'drf'] as const)(
   { tags: ['slow'] },
   (allocator) => {
     const pairs = tryRuleOnAllTaskSizes(allocator).map(({ hadoop, pregel }) => [hadoop, pregel] as const)
-    for (const sizes of [...pairs, SIZES_THAT_DEFEAT_DRF]) {
+    for (const sizes of [...pairs, ...[1, 2, 3, 4, 5, 6].map(getLargeTaskSizes)]) {
       const { counts } = fillClusterByRule(allocator, sizes)
       const frameworks = counts.map(({ name }, i) => ({
         name,

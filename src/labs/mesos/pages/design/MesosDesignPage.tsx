@@ -1,8 +1,9 @@
 import { Fragment, useMemo } from 'react'
+import { formatCount } from '../../../../engine/text/plural.ts'
 import { replayManualOffers } from '../../../../page-models/mesos/design/manualOffers.ts'
 import {
   EXAMPLE_TASK_LIMITS,
-  MESOS_DESIGN_DURATION_RANGES,
+  MESOS_DESIGN_SLIDER_RANGES,
   MESOS_DESIGN_TIME_SLIDER_MAX_s,
   mesosDesignUrlCodec,
 } from '../../../../page-models/mesos/design/urlState.ts'
@@ -41,9 +42,10 @@ const SIZE_UNITS = [
   ['cpus', 'CPUs'],
   ['mem_gb', 'GB'],
 ] as const
-const DURATION_LABELS = {
-  length_s: { letter: 'L', description: 'task length' },
-  timeout_s: { letter: 'T', description: 'offer timeout' },
+const SLIDER_LABELS = {
+  length_s: 'Task length',
+  timeout_s: 'Offer timeout',
+  cpus: 'Hadoop’s task size',
 }
 /** On a phone, the task panel would cover the last row of a taller chart. */
 const MAX_TASK_CHART_HEIGHTS: Partial<Record<string, number>> = {
@@ -51,6 +53,7 @@ const MAX_TASK_CHART_HEIGHTS: Partial<Record<string, number>> = {
   timeout_s: 275,
   offers: 275,
   rule: 204,
+  cpus: 275,
 }
 
 /** Shows the arguments for sharing a cluster through resource offers, one figure at a time (CS162 slides 49 to 58). */
@@ -64,7 +67,7 @@ export function MesosDesignPage(props: LabPageProps) {
   const { sentence, panels, draw, phoneHeights, table } = useMemo(() => build(state, isPhone), [build, state, isPhone])
   const zoom = useFigureZoom()
   const heights = isPhone ? phoneHeights : undefined
-  const hasDuration = setting === 'length_s' || setting === 'timeout_s'
+  const hasSlider = setting === 'length_s' || setting === 'timeout_s' || setting === 'cpus'
   const maxHeight = (isPhone && isTask && setting && MAX_TASK_CHART_HEIGHTS[setting]) || Infinity
   const controls = (
     <div className={styles.tools} data-aside>
@@ -132,21 +135,20 @@ export function MesosDesignPage(props: LabPageProps) {
           ))}
         </div>
       )}
-      {hasDuration && (
+      {hasSlider && (
         <div className={styles.time}>
           <ParameterSlider
-            {...DURATION_LABELS[setting]}
-            {...MESOS_DESIGN_DURATION_RANGES[setting]}
+            description={SLIDER_LABELS[setting]}
+            {...MESOS_DESIGN_SLIDER_RANGES[setting]}
             value={state[setting]}
-            text={`${state[setting]} s`}
-            onChange={(duration_s) => set({ [setting]: duration_s })}
+            text={setting === 'cpus' ? formatCount(state.cpus, 'CPU') : `${state[setting]} s`}
+            onChange={(value) => set({ [setting]: value })}
           />
         </div>
       )}
       {setting === 'time' && (
         <div className={styles.time}>
           <ParameterSlider
-            letter="t"
             description="time in seconds"
             min={0}
             max={MESOS_DESIGN_TIME_SLIDER_MAX_s}

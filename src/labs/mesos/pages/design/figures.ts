@@ -1,4 +1,4 @@
-import { SIZES_THAT_DEFEAT_DRF } from '../../../../page-models/mesos/design/manualOffers.ts'
+import { getLargeTaskSizes } from '../../../../page-models/mesos/design/manualOffers.ts'
 import type { MesosDesignFigureName, MesosDesignUrlState } from '../../../../page-models/mesos/design/urlState.ts'
 import { getRunWithOfferTimeout, getRunWithTaskLength } from '../../../../page-models/mesos/design/waitingRuns.ts'
 import { buildAllocationCostFigure } from './allocationCostFigure.tsx'
@@ -21,7 +21,7 @@ import { buildWaitingFigure } from './waitingFigure.tsx'
 interface FigureEntry {
   readonly title: string
   /** The setting that the user can change in this figure. */
-  readonly setting?: 'time' | 'load' | 'stage' | 'offers' | 'length_s' | 'timeout_s' | 'rule' | 'sizes'
+  readonly setting?: 'time' | 'load' | 'stage' | 'offers' | 'length_s' | 'timeout_s' | 'cpus' | 'rule' | 'sizes'
   build(state: MesosDesignUrlState, isPhone?: boolean): MesosDesignFigure
 }
 
@@ -88,7 +88,11 @@ export const MESOS_DESIGN_FIGURES_BY_NAME: Readonly<Record<MesosDesignFigureName
     build: ({ rule, hadoop, pregel }) => buildFairnessFigure(rule, [hadoop, pregel]),
   },
   'fairness-map': { title: 'Allocation rules for all task sizes', setting: 'sizes', build: buildFairnessMapFigure },
-  'large-tasks': { title: 'DRF with large tasks', build: () => buildFairnessFigure('drf', SIZES_THAT_DEFEAT_DRF) },
+  'large-tasks': {
+    title: 'DRF with large tasks',
+    setting: 'cpus',
+    build: ({ cpus }) => buildFairnessFigure('drf', getLargeTaskSizes(cpus)),
+  },
   master: { title: 'Make the offers', setting: 'offers', build: ({ offers }) => buildManualOffersFigure(offers) },
   'task-length': {
     title: 'Task length',
