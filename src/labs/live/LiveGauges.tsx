@@ -80,10 +80,12 @@ function Gauge({ topic, gauge, row, snapshot }: GaugeProps) {
   const { name, label, unit, showsFailures, isHigherBetter } = gauge
   const series = snapshot?.series[name] ?? []
   const [value, before] = [series.at(-1), snapshot?.before[name]]
-  const axis = nice(
-    ...(extent([...gauge.axis, ...(gauge.isAxisFixed ? [] : series)], (point) => point) as [number, number]),
-    5,
-  )
+  const [low, high] = extent([...gauge.axis, ...(gauge.isAxisFixed ? [] : series)], (point) => point) as [
+    number,
+    number,
+  ]
+  // Only an axis that has grown is rounded, because its own end can be a real limit, such as the number of CPUs.
+  const axis = low < gauge.axis[0] || high > gauge.axis[1] ? nice(low, high, 5) : gauge.axis
   const ideal = axis[isHigherBetter ? 1 : 0]
   const limit = topic.goals.find(({ limits }) => limits?.[name] !== undefined)?.limits?.[name]
   const goal = limit === ideal ? undefined : limit

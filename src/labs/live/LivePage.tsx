@@ -1,4 +1,4 @@
-import { type ComponentType, type ReactNode, useCallback, useContext, useMemo } from 'react'
+import { type ComponentType, type ReactNode, useCallback, useContext, useMemo, useState } from 'react'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import type { LiveSnapshot } from '../../page-models/live/LiveSession.ts'
@@ -38,6 +38,8 @@ interface LivePageProps<Figure> extends LabPageProps {
   readonly title?: string
   /** Explains why the settings meet all goals. It ends a chapter. */
   readonly conclusion?: string
+  /** Says what each setting contributes. It follows the conclusion in a banner, also outside a chapter. */
+  readonly explanation?: string
   /** Responds to what the student has achieved in a chapter's sandbox, which has no goals. */
   readonly concludeSandbox?: (figure: Figure) => string | undefined
   /** Whether nodes fail on their own. A chapter then leaves out the buttons that make a node fail. */
@@ -50,11 +52,17 @@ interface LivePageProps<Figure> extends LabPageProps {
 
 const SPEED_FACTORS = [1, 2, 4]
 
+/** On a phone, a hint is far from its button. */
+function scrollNoticeIntoView(title: HTMLElement | null): void {
+  title?.parentElement?.scrollIntoView({ block: 'nearest' })
+}
+
 /** The page of every live system: its controls, its figure and its gauges, from left to right. */
 export function LivePage<State>({
   topic,
   title = 'Live system',
   conclusion,
+  explanation,
   concludeSandbox,
   hasOwnFailures,
   needsNoFailures,
@@ -68,6 +76,7 @@ export function LivePage<State>({
     topic,
     state,
   )
+  const [wantsHint, setWantsHint] = useState(false)
   const hasGoals = !topic.isSandbox?.(state)
   // A sandbox changes only after an action of the user, and only its figure shows the result.
   const isStill = useMediaQuery('(prefers-reduced-motion: reduce)') && hasGoals
@@ -93,11 +102,13 @@ export function LivePage<State>({
     // The worker can then apply the change while the page draws the slider.
     connection?.changeSettings(changed)
     updateState(changed)
+    setWantsHint(false)
   }
   const reset = () => {
     // The default settings would end a sandbox.
     if (hasGoals) updateState({ ...codec.read(''), seed: state.seed })
     restart()
+    setWantsHint(false)
   }
   const stepThrough = useCallback(
     ({ scenario }: LiveIncident) => {
@@ -118,11 +129,20 @@ export function LivePage<State>({
     [Figure, shown, isStill, topic, stepThrough],
   )
   const failure = error && [`The live system has stopped. ${error}. Reset starts it again.`]
-  const result = hasGoals
-    ? latest?.goals.every((goal) => goal === 'met') && conclusion
-    : shown && concludeSandbox?.(shown.figure)
-  const success = isStudying && result && [result]
+  const hint = topic.findHint?.(latest?.settings ?? state)
+  const areGoalsMet = hasGoals && latest?.goals.every((goal) => goal === 'met')
+  // Weak settings can meet the goals for a moment. A conclusion would praise them and then disappear.
+  const isSolved = areGoalsMet && hint === undefined
+  const result = hasGoals ? isSolved && conclusion : shown && concludeSandbox?.(shown.figure)
+  const success = (isStudying || explanation) && result && parseKeyStepHeadline(result, [])
   const sentence = latest?.sentence ?? [topic.introduction]
+  const notice = isSolved
+    ? explanation && { kind: 'success', title: '✓ Why it works:', text: explanation }
+    : (areGoalsMet || wantsHint) && {
+        kind: 'hint',
+        title: areGoalsMet ? 'The goals are met only by chance.' : 'Hint:',
+        text: hint ?? 'These settings are good. Keep all nodes up, and wait for the gauges to confirm the goals.',
+      }
   const lectureHeadline = useContext(LectureHeadlineContext)
   const headline = failure || success || lectureHeadline || (task ? parseKeyStepHeadline(task, []) : sentence)
   const speeds = [topic.speed / 5, ...SPEED_FACTORS.map((factor) => factor * topic.speed)]
@@ -136,6 +156,11 @@ export function LivePage<State>({
   const actions = (
     <>
       {isStudying && updateButton}
+      {topic.findHint && (
+        <Button disabled={isSolved} onClick={() => setWantsHint(true)}>
+          Hint
+        </Button>
+      )}
       {nodeAction('Crash a node', 'down')}
       {nodeAction('Slow down a node', 'slow')}
       <Button weight="quiet" onClick={reset}>
@@ -172,9 +197,15 @@ export function LivePage<State>({
           <div className={styles.legend}>{shown && <Legend snapshot={shown} />}</div>
           {hasGoals && <LiveGoals topic={topic} snapshot={latest} speed={speed} />}
         </div>
-        {task && hasGoals && (
-          <p className={styles.change} aria-live="polite" data-live-change>
-            {sentence[0] !== topic.introduction && sentenceToText(sentence)}
+        {((task && hasGoals) || notice) && (
+          <p className={styles.change} aria-live="polite" data-live-change={notice ? notice.kind : ''}>
+            {notice ? (
+              <>
+                <b ref={wantsHint ? scrollNoticeIntoView : undefined}>{notice.title}</b> {notice.text}
+              </>
+            ) : (
+              sentence[0] !== topic.introduction && sentenceToText(sentence)
+            )}
           </p>
         )}
         <LiveNodeGroup className={styles.figure} noun={topic.nodeNoun} isPaused={!isPlaying} onChange={changeNode}>

@@ -100,6 +100,8 @@ export interface LiveTopic<Name extends string = string> {
   readonly hold_s: number
   /** Whether nothing fails with these settings unless the user causes it. The page then runs slowly and has no goals. */
   isSandbox?(settings: LiveSettings<Name>): boolean
+  /** Names an obstacle that these settings leave. Returns undefined if they meet the goals reliably. */
+  findHint?(settings: LiveSettings<Name>): string | undefined
 }
 
 /** The number of points in a chart. */

@@ -197,6 +197,15 @@ export const liveMesosLargeTaskTopic: LiveTopic<LiveMesosSetting> = {
     },
   ],
   conditions: liveMesosTopic.conditions,
+  findHint({ rule, minimum, task }) {
+    if (minimum < 3) return 'Hadoop refills each gap before 3 CPUs are free on one agent. Which setting saves up CPUs?'
+    if (rule === 0) return 'The master saves up enough CPUs, but Hadoop gets every offer first and takes these CPUs.'
+    if (task > 15)
+      return 'An agent has 3 free CPUs only after several tasks of Hadoop have ended. How can they end sooner?'
+    return rule === 2
+      ? 'Pregel gets every offer first, so it can take every agent. Which rule protects Hadoop?'
+      : undefined
+  },
 }
 
 export const pickLiveMesosTopic = (urlState: string): LiveTopic<LiveMesosSetting> =>

@@ -13,19 +13,23 @@ type Props = LiveFigureProps<LiveMesosFigureState>
 
 const FRAMEWORK_CLASSES = { Hadoop: styles.hadoop, Pregel: styles.pregel }
 const DOMINANT_RESOURCES = { Hadoop: 'CPUs', Pregel: 'memory' }
-const OFFER_RULES = ['asks Hadoop first', 'offers free CPUs by DRF', 'asks Pregel first']
+const OFFER_RULES = ['asks Hadoop first', 'follows DRF', 'asks Pregel first']
 const MAX_DRAWN_WAITING_TASKS = 32
 
 const CONCLUSION =
   'You met all goals. Mesos offers only free resources. Short tasks free them often, but very short tasks leave CPUs waiting for offers.'
-const LARGE_TASK_CONCLUSION =
-  'You met all goals. A large task starts only if enough CPUs are free on one agent, and its framework gets the offer. Saving up CPUs leaves them idle.'
+const LARGE_TASK_ENDING = {
+  conclusion:
+    '*You met all goals.* Pregel’s large tasks start soon, and Hadoop keeps running. The cost is that saved-up CPUs are idle.',
+  explanation:
+    'Short tasks free CPUs often. The minimum offer size saves them up until Pregel’s task fits. DRF offers them to Pregel only while its share is lower, so Hadoop keeps some agents.',
+}
 
 export function LiveMesosPage(props: LabPageProps) {
   const topic = pickLiveMesosTopic(props.urlState)
-  const conclusion = topic === liveMesosTopic ? CONCLUSION : LARGE_TASK_CONCLUSION
+  const ending = topic === liveMesosTopic ? { conclusion: CONCLUSION } : LARGE_TASK_ENDING
   return (
-    <LivePage key={topic.id} {...props} {...{ topic, conclusion }} needsNoFailures Figure={Cluster} Legend={Tasks} />
+    <LivePage key={topic.id} {...props} {...ending} topic={topic} needsNoFailures Figure={Cluster} Legend={Tasks} />
   )
 }
 
