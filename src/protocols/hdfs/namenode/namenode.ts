@@ -32,14 +32,17 @@ import {
   rememberWritePipeline,
 } from './writeLeases.ts'
 
-/** An answer from incomplete locations would be wrong, so the client must repeat these requests after a timeout. */
-const REQUESTS_THAT_NEED_LOCATIONS: readonly string[] = ['allocate', 'locate', 'findPrimary']
+/**
+ * An answer from incomplete locations would be wrong, and safe mode allows no deletion. The client must repeat these
+ * requests after a timeout.
+ */
+const REQUESTS_IGNORED_IN_SAFE_MODE: readonly string[] = ['allocate', 'locate', 'findPrimary', 'delete']
 
 /** The namenode manages file names, blocks and replica locations. File data never passes through it. */
 export function namenodeRole(settings: MapReduceSettings): MapReduceRole<NamenodeState> {
   return {
     onMessage(n, message, from, ctx) {
-      if (REQUESTS_THAT_NEED_LOCATIONS.includes(message.kind) && isAwaitingBlockReports(n))
+      if (REQUESTS_IGNORED_IN_SAFE_MODE.includes(message.kind) && isAwaitingBlockReports(n))
         return ctx.note?.({ kind: 'requestIgnoredInSafeMode' })
       switch (message.kind) {
         case 'allocate':
