@@ -5,6 +5,7 @@ import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import {
   describeLiveNamenode,
+  describeLiveRound,
   describeLossInSandbox,
   listLiveFileCaptions,
 } from '../../../src/labs/hdfs/live/describeNamenode.ts'
@@ -240,6 +241,23 @@ test.each([
   expect(snapshots.some(({ figure }) => figure.datanodes[3].isMarkedDead)).toBe(url === '')
   expect(stories).toContain(expected)
   expect(stories).not.toContain(unexpected)
+})
+
+test.each([
+  ['replicas=2&timeout=24', false, /^With 2 replicas/],
+  ['replicas=3&timeout=48', false, /before the repair/],
+  ['replicas=3&timeout=12', false, /shorter than the restart/],
+  ['replicas=3&timeout=24', true, /^$/],
+  ['replicas=4&timeout=24', true, /disk space/],
+])('with %s, an HDFS round has a verdict, which a change withdraws', async (url, isPassed, reason) => {
+  const session = await startLive('hdfs', url)
+  const { figure, settings } = watchEachSecond(session, 120).at(-1)
+  const verdict = describeLiveRound(figure.verdict, settings)
+  expect([verdict.isPassed, figure.eventCount]).toEqual([isPassed, 3])
+  expect(verdict.reason ?? '').toMatch(reason)
+  session.advance(60)
+  changeLiveSettings(session, { timeout: 96 })
+  expect(watchEachSecond(session, 150).filter(({ figure }) => figure.verdict)).toEqual([])
 })
 
 test('the crash of a rack is one change, and also destroys the disk of a restarting datanode', async () => {

@@ -25,6 +25,7 @@ const LABELED_BLOCK_WIDTH = 72
 export function HdfsClientCard({ drawing }: { drawing: HdfsFigureAtStep }) {
   const { layout, viewModel, client, clientHost, toggles } = drawing
   const { lastRequest, blockBytes } = viewModel
+  const words = lastRequest?.words ?? 'has no request yet'
   const { requestLines, footer } = client
   const data = lastRequest?.text?.replaceAll(BLOCK_PADDING_BYTE, '').replaceAll('\n', ' ')
   const blockSize =
@@ -46,7 +47,7 @@ export function HdfsClientCard({ drawing }: { drawing: HdfsFigureAtStep }) {
         box={layout.client}
         layout={layout}
         title={clientHost === undefined ? 'Client' : `Client on ${clientHost}`}
-        subtitles={requestLines ? [] : [lastRequest?.words ?? 'has no request yet']}
+        subtitles={requestLines ? [] : [words, words.replace(` ${lastRequest?.file}`, '')]}
       />
       {requestLines?.map((line, i) => (
         <text

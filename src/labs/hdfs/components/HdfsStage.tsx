@@ -11,9 +11,11 @@ import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
 import { HdfsActionBar } from '../controls/HdfsActionBar.tsx'
 import { buildHdfsNodeOrBlockMenu } from '../controls/menuItems.ts'
 
+import { BlockSizeChart } from '../diagrams/BlockSizeChart.tsx'
 import { HadoopClusterDiagram } from '../diagrams/HadoopClusterDiagram.tsx'
 import { hasCompletePipeline, PipelineRaceChart } from '../diagrams/PipelineRaceChart.tsx'
 import { RepairTimeChart } from '../diagrams/RepairTimeChart.tsx'
+import { PLACEMENT_BOARD_HEIGHT, ReplicaPlacementBoard } from '../diagrams/ReplicaPlacementBoard.tsx'
 
 import { layOutHdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import { layOutHdfsFigure } from '../layout/hdfsLayout.ts'
@@ -43,7 +45,8 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const frameLayout = useMemo(() => {
     if (size === undefined) return undefined
     const block = blocks.find((id) => id === chosen)
-    const layout = layOutHdfsFigure(size, zoom, viewModel.racks, {
+    const height = size.height - (toggles.placement ? PLACEMENT_BOARD_HEIGHT * zoom : 0)
+    const layout = layOutHdfsFigure({ ...size, height }, zoom, viewModel.racks, {
       hasNamenode: toggles.namenode,
       hasClient: toggles.client,
     })
@@ -58,7 +61,15 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
     : 'about-key'
   const Chart = toggles.repair ? RepairTimeChart : PipelineRaceChart
   const hasChart = toggles.repair || (toggles.race && hasCompletePipeline(opened))
-  const diagram = size && hasChart ? <Chart opened={opened} size={size} /> : cluster
+  const blockSizeChart =
+    size && toggles.blockSize ? <BlockSizeChart {...{ viewModel, size }} net_mb_s={config.costs.net_mb_s} /> : undefined
+  const diagram = size && hasChart ? <Chart opened={opened} size={size} /> : (blockSizeChart ?? cluster)
+  const figure = frameLayout && (
+    <>
+      <HdfsFigure drawing={frameLayout} selected={chosen} />
+      {toggles.placement && <ReplicaPlacementBoard opened={opened} drawing={frameLayout} />}
+    </>
+  )
   return (
     <StageFigure
       stage={{ ...stage, selected: chosen }}
@@ -67,7 +78,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
       ids={[MAPREDUCE_CLIENT, NAMENODE, ...datanodes, ...blocks]}
       menuTitle={String}
       menuOf={(id) => buildHdfsNodeOrBlockMenu(String(id), frame, viewModel)}
-      staticShapes={diagram ?? (frameLayout && <HdfsFigure drawing={frameLayout} selected={chosen} />)}
+      staticShapes={diagram ?? figure}
       zoom={frameLayout?.layout.zoom}
       messages={diagram ? undefined : frameLayout?.messages}
       tableView={<HdfsTable model={viewModel} />}

@@ -55,11 +55,12 @@ function MetadataTable({ drawing }: { drawing: HdfsFigureAtStep }) {
 
 function listSubtitles({
   toggles,
-  viewModel: { up, files, blocks },
+  viewModel: { up, files, blocks, areLocationsIncomplete },
   table,
   isWriteRefused,
 }: HdfsFigureAtStep): string[] {
-  if (!up.has(NAMENODE)) return ['has crashed']
+  if (!up.has(NAMENODE)) return [...(areLocationsIncomplete ? ['has crashed and lost its memory'] : []), 'has crashed']
+  if (areLocationsIncomplete) return ['has restarted, and is missing locations', 'has restarted']
   if (table.hiddenCount > 0) {
     const total = formatCountWithSeparators(blocks.length, 'block')
     const shown = blocks.length - table.hiddenCount
@@ -122,6 +123,7 @@ function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }
   const { columns, fontSize } = table
   const { lacking, targetReplicas } = viewModel
   const live = countLiveReplicas(block)
+  const isUnknown = viewModel.areLocationsIncomplete && block.locations.length === 0
   const isClosed = block.bytes !== undefined
   const countLook = !isClosed || live === targetReplicas ? 'subtitle' : live < targetReplicas ? 'failure' : 'surplus'
   const position = lacking.findIndex((lack) => lack.block === block.id)
@@ -156,7 +158,8 @@ function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }
             </g>
           )
         })}
-      {cell('count', countLook, `${live} of ${targetReplicas}`)}
+      {isUnknown && cell('locations', 'failure', 'unknown')}
+      {cell('count', countLook, `${isUnknown ? '?' : live} of ${targetReplicas}`)}
       {position >= 0 && cell('queue', 'order', repair)}
     </g>
   )

@@ -37,7 +37,7 @@ export function RepairTimeChart({ opened, size }: { opened: MapReduceRun; size: 
     const minEndOf = (k: number) => {
       const bar = bars[k]
       const isSurplus = isCount ? bar?.look === 'strong' : bars[k - 1]?.look === 'group'
-      return bar && isSurplus ? xAt(bar.from_s) + minSurplusWidth : 0
+      return bar && isSurplus ? Math.min(xAt(now_s), xAt(bar.from_s) + minSurplusWidth) : 0
     }
     return (
       <g key={title} className={isCount ? styles.count : styles.replica}>
@@ -47,7 +47,8 @@ export function RepairTimeChart({ opened, size }: { opened: MapReduceRun; size: 
         <rect className={styles.track} x={left} y={y} width={xAt(axis_s) - left} height={height} rx={4} />
         {bars.map(({ from_s, to_s, look, labels }, k) => {
           const x = Math.max(xAt(from_s), minEndOf(k - 1))
-          const width = Math.max(2, xAt(to_s) - x, minEndOf(k) - x)
+          // The future has only a label, so that no bar extends past the present.
+          const width = look === 'planned' ? 0 : Math.max(2, xAt(to_s) - x, minEndOf(k) - x)
           // A copy is too short for its label, which uses the empty lane before it.
           const isCopy = !isCount && (look === 'current' || look === 'strong')
           const inside = !isCopy && firstTextThatFits(labels, width - (isNarrow ? 2 : 10), fontSize)

@@ -50,16 +50,14 @@ export function DiskFailuresPage(props: LabPageProps) {
   const remedySliders = (
     <>
       <DiscreteValueSlider
-        letter="N"
-        description="replicas"
+        description="Replicas"
         stops={DISK_REPLICA_CHOICES}
         value={replicas}
         text={String(replicas)}
         onChange={(to) => update({ replicas: to })}
       />
       <DiscreteValueSlider
-        letter="R"
-        description="repair"
+        description="Repair"
         stops={[...DISK_REPAIR_CHOICES.keys()]}
         value={DISK_REPAIR_CHOICES.indexOf(repair)}
         text={repair}
@@ -85,18 +83,19 @@ export function DiskFailuresPage(props: LabPageProps) {
       }
       footer={
         isAgeFixed ? (
-          remedySliders
+          <div className={styles.sliders}>{remedySliders}</div>
         ) : (
           <CalculatorSection title="Settings" showInPresenterMode>
-            <DiscreteValueSlider
-              letter="T"
-              description="age of the file"
-              stops={DISK_FAILURE_DAY_CHOICES}
-              value={days}
-              text={time}
-              onChange={(to) => update({ days: to })}
-            />
-            {remedySliders}
+            <div className={styles.sliders}>
+              <DiscreteValueSlider
+                description="Age of the file"
+                stops={DISK_FAILURE_DAY_CHOICES}
+                value={days}
+                text={time}
+                onChange={(to) => update({ days: to })}
+              />
+              {remedySliders}
+            </div>
           </CalculatorSection>
         )
       }

@@ -7,6 +7,7 @@ import { columnOfRect, rowOfRect } from '../../../scene/graphics/evenDivision.ts
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { wrapText } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { useIsStudying } from '../../../store/presentedStop.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { type ElementSize, useMeasuredSize } from '../../../ui/hooks/useElementSize.ts'
 import { LiveNodeButton, LiveNodeGroupContext } from '../../live/LiveNodes.tsx'
@@ -16,6 +17,7 @@ import figure from '../components/figure.module.css'
 import { type BlockIconStyle, HdfsBlockIcon } from '../components/HdfsBlockIcon.tsx'
 import { describeLiveNamenode, listLiveFileCaptions } from './describeNamenode.ts'
 import styles from './LiveHdfsPage.module.css'
+import { LiveRoundCard } from './LiveRoundCard.tsx'
 
 type Props = LiveFigureProps<LiveHdfsFigureState>
 
@@ -24,14 +26,19 @@ const positionOf = ({ x, y, width, height }: PixelRect) => ({ left: x, top: y, w
 /** The cluster as the lessons draw it: the file and the namenode above, and the racks below. */
 export function LiveHdfsCluster({ snapshot }: Props) {
   const [box, size] = useMeasuredSize()
+  // A chapter shows a verdict for each round, in place of the gauges and the buttons that destroy a rack.
+  const showsRounds = useIsStudying() && snapshot.settings.failures === 1
   return (
-    <div ref={box} className={styles.cluster}>
-      {size && <Cluster snapshot={snapshot} size={size} />}
+    <div className={styles.figure}>
+      {showsRounds && <LiveRoundCard snapshot={snapshot} />}
+      <div ref={box} className={styles.cluster}>
+        {size && <Cluster snapshot={snapshot} size={size} hasRackButtons={!showsRounds} />}
+      </div>
     </div>
   )
 }
 
-function Cluster({ snapshot, size }: Props & { size: ElementSize }) {
+function Cluster({ snapshot, size, hasRackButtons }: Props & { size: ElementSize; hasRackButtons: boolean }) {
   const { onChange } = useContext(LiveNodeGroupContext)
   const { blocks, datanodes } = snapshot.figure
   const { replicas = 0, timeout = 0 } = snapshot.settings
@@ -43,7 +50,7 @@ function Cluster({ snapshot, size }: Props & { size: ElementSize }) {
   const top = corridor.y + corridor.height
   const racks = groups(datanodes, ({ rack }) => rack).map(([name, members], i, all) => {
     const box = columnOfRect({ ...file, y: top, height: size.height - top }, all.length, 2 * gap, i)
-    const inside = { ...padRect(box, -gap), height: box.height - gap - 72 }
+    const inside = { ...padRect(box, -gap), height: box.height - gap - (hasRackButtons ? 72 : 36) }
     const cards = members.map((member, k) => ({ ...member, box: columnOfRect(inside, members.length, gap, k) }))
     return { name, box, cards }
   })
@@ -128,11 +135,12 @@ function Cluster({ snapshot, size }: Props & { size: ElementSize }) {
           />
         </div>
       ))}
-      {racks.map(({ name, box }) => (
-        <div key={name} className={styles.rack} style={positionOf({ ...box, y: size.height - 38, height: 34 })}>
-          <Button onClick={() => onChange('down', name)}>Crash rack {name}</Button>
-        </div>
-      ))}
+      {hasRackButtons &&
+        racks.map(({ name, box }) => (
+          <div key={name} className={styles.rack} style={positionOf({ ...box, y: size.height - 38, height: 34 })}>
+            <Button onClick={() => onChange('down', name)}>Destroy rack {name}</Button>
+          </div>
+        ))}
     </>
   )
 }

@@ -1,6 +1,7 @@
 import { idsOfItems, namesOfItems } from '../../../engine/text/collections.ts'
 import { formatCount, LIST_WITHOUT_SERIAL_COMMA } from '../../../engine/text/plural.ts'
-import type { LiveHdfsFigureState } from '../../../page-models/live/systems/LiveHdfs.ts'
+import type { LiveSettings } from '../../../page-models/live/liveTopic.ts'
+import type { LiveHdfsDamage, LiveHdfsFigureState } from '../../../page-models/live/systems/LiveHdfs.ts'
 
 /** More names would not fit on a phone. */
 const MAX_NAMES = 3
@@ -47,4 +48,18 @@ export function describeLiveNamenode({ blocks, datanodes }: LiveHdfsFigureState,
   return dead.length > 0
     ? `has marked ${list(namesOfItems(dead), 'datanode')} dead`
     : 'gets a heartbeat from every datanode'
+}
+
+/** Says whether a round of failures did any damage, and which setting was the cause. */
+export function describeLiveRound({ lost, wasted }: LiveHdfsDamage, { replicas = 0, timeout }: LiveSettings) {
+  const isPassed = lost + wasted === 0
+  const damage = `${formatCount(lost, 'block')} lost, ${formatCount(wasted, 'copy', 'copies')} wasted`
+  const result = `The last round ${isPassed ? 'passed' : 'failed'}: ${damage}.`
+  const reasons: [applies: boolean, text: string][] = [
+    [lost > 0 && replicas < 3, `With ${formatCount(replicas, 'replica')}, two failures at once can destroy a block.`],
+    [lost > 0, `With a timeout of ${timeout} s, the next disks failed before the repair had finished.`],
+    [wasted > 0, `The timeout of ${timeout} s was shorter than the restart.`],
+    [replicas > 3, `But ${replicas} replicas take too much disk space.`],
+  ]
+  return { isPassed, result, reason: reasons.find(([applies]) => applies)?.[1] }
 }

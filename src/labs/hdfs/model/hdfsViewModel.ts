@@ -110,6 +110,8 @@ export interface HdfsStorageViewModel {
   readonly blocks: readonly HdfsBlockViewModel[]
   /** The re-replication queue. */
   readonly lacking: readonly UnderReplicatedBlock[]
+  /** Whether a crash has erased the namenode's locations, and block reports have not restored all of them yet. */
+  readonly areLocationsIncomplete: boolean
   readonly racks: readonly RackViewModel[]
   /** The datanodes of all racks, rack by rack. */
   readonly datanodes: readonly DatanodeViewModel[]
@@ -130,12 +132,23 @@ export interface HdfsViewModel extends HdfsStorageViewModel {
 
 export function buildHdfsViewModel(frame: Frame<MapReduceState>, config: MapReduceConfig): HdfsViewModel {
   const storage = buildHdfsStorageViewModel(frame, config)
+  // The protocol erases the locations when the namenode recovers, but its memory is gone from the moment of the crash.
+  const hasLostMemory = config.forgets_locations === true && config.input === undefined && !storage.up.has(NAMENODE)
   return {
-    ...storage,
+    ...(hasLostMemory ? withoutLocations(storage) : storage),
     currentBlocks: findBlocksOfCurrentEvent(frame, storage),
     active: new Set(getDisplayedStepDetails(frame).nodes),
     reporters: listBlockReporters(frame),
   }
+}
+
+/** As in `forgetReplicaLocations`, a block with appended records keeps its locations. */
+function withoutLocations(storage: HdfsStorageViewModel): HdfsStorageViewModel {
+  const files = storage.files.map((file) => ({
+    ...file,
+    blocks: file.blocks.map((block) => (block.parts ? block : { ...block, locations: [] })),
+  }))
+  return { ...storage, files, blocks: files.flatMap(({ blocks }) => blocks), lacking: [], areLocationsIncomplete: true }
 }
 
 function listBlockReporters(frame: Frame<MapReduceState>): string[] {
@@ -172,6 +185,7 @@ export function buildHdfsStorageViewModel(frame: Frame<MapReduceState>, config: 
     files,
     blocks: files.flatMap((file) => file.blocks),
     lacking: namenode.lacking ?? [],
+    areLocationsIncomplete: isAwaitingBlockReports(namenode),
     racks,
     datanodes: racks.flatMap((rack) => rack.datanodes),
     up: new Set(frame.addresses.filter((address) => isNodeUp(frame, address))),

@@ -11,6 +11,8 @@ const DIAGRAM_LABELS = {
   cluster: 'Cluster diagram',
   repair: 'Repair time chart',
   race: 'Pipeline time chart',
+  blockSize: 'Block size chart',
+  placement: 'Replica slots',
 } as const
 export type DiagramToggleName = keyof typeof DIAGRAM_LABELS
 
@@ -42,6 +44,8 @@ export function listDiagramToggles(
     cluster: showsMachines && hasJob && hasFewMachines,
     repair: !hasJob && hasFewMachines,
     race: !hasJob && hasFewMachines && startsWithLargeRemoteWrite(scenario),
+    blockSize: !hasJob && hasFewMachines && config.replication === 1,
+    placement: !hasJob && hasFewMachines && config.third_replica_rack !== undefined,
   }
   return typedObjectKeys(DIAGRAM_LABELS)
     .filter((name) => isOffered[name])

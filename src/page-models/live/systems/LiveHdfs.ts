@@ -45,7 +45,17 @@ export interface LiveHdfsDatanode {
   readonly isBackEarly: boolean
 }
 
+/** The damage that one round of automatic failures has done. */
+export interface LiveHdfsDamage {
+  lost: number
+  wasted: number
+}
+
 export interface LiveHdfsFigureState {
+  /** How many of the current round's three events have occurred. */
+  readonly eventCount: number
+  /** The result of the latest round whose events all occurred with the current settings. */
+  readonly verdict: Readonly<LiveHdfsDamage> | undefined
   readonly blocks: readonly LiveHdfsBlock[]
   readonly datanodes: readonly LiveHdfsDatanode[]
 }
@@ -60,7 +70,7 @@ const HDFS_SETTINGS = { block_bytes: BLOCK_mb * 1e6, heartbeat_s: 3, costs: { ne
 /** A failed datanode stays down for longer than the initial timeout, and returns before the next round. */
 const DOWNTIME_s = { restart: 18, diskFailure: 60 }
 /** The times within one round of failures. A round lasts one window, so that the gauges always cover every kind. */
-const ROUND = { restart_s: 20, firstDisk_s: 42, minGap_s: 41, maxGap_s: 47 }
+const ROUND = { restart_s: 20, firstDisk_s: 42, minGap_s: 41, maxGap_s: 47, verdict_s: 95 }
 /** The figure keeps a finished copy or a new disk for this long. */
 const AFTERGLOW_s = 9
 
@@ -83,6 +93,10 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
   readonly #restarting = new Set<string>()
   /** The latest outage of each datanode, with the files whose replicas it destroyed. */
   readonly #outages = new Map<string, { from_s: number; until_s: number; destroyed: readonly StoredFile[] }>()
+  #eventCount = 0
+  /** Undefined if a setting has changed since the round's first event. */
+  #damage: LiveHdfsDamage | undefined
+  #verdict: LiveHdfsDamage | undefined
   #fileCount = 0
   /** Counts the moves of the switch for automatic failures. Each move cancels the failures that were planned. */
   #switchCount = 0
@@ -120,6 +134,8 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     })
     const failed = namesOfItems(datanodes.filter(({ status }) => status === 'failed'))
     return {
+      eventCount: this.#eventCount,
+      verdict: this.#verdict,
       datanodes,
       blocks: this.#files.map((file, i) => ({
         id: `blk_${i + 1}`,
@@ -157,6 +173,8 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     this.#kernel.reconfigure(this.#scenario())
     // Like `hdfs dfs -setrep`. The namenode then adds or removes replicas on its own.
     Object.assign(mapReduceClusterOf(this.#kernel).namenode, { replication: this.settings.replicas })
+    this.#damage = undefined
+    this.#verdict = undefined
     if (before.failures === this.settings.failures) return
     this.#switchCount++
     this.#startRound()
@@ -199,6 +217,7 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     const file = findByName(this.#files, message.file)
     const isWasted = file?.holders.some((node) => this.#restarting.has(node) && !datanodes[node]?.alive) ?? false
     this.measure('wasted', isWasted)
+    if (this.#damage && isWasted) this.#damage.wasted++
     const until_s = this.now_s + slowed_us / 1e6 + AFTERGLOW_s
     file?.copies.push({ from: String(from), to: String(to), isWasted, until_s })
     return slowed_us
@@ -220,6 +239,7 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     for (const [i, file] of this.#files.entries()) {
       if (file.isLost) this.#files[i] = { ...this.#writeFile(), isRewritten: true }
     }
+    this.#eventCount = 0
     const target = this.pick(this.#files)
     const crash = (isRestart: boolean) => {
       const running = DATANODES.filter((node) => this.conditionOf(node) !== 'down')
@@ -229,9 +249,20 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
       this.setCondition(node, 'down')
     }
     this.#plan(liveHdfsTopic.window_s, () => this.#startRound())
-    this.#plan(ROUND.restart_s, () => crash(true))
-    this.#plan(ROUND.firstDisk_s, () => crash(false))
+    this.#plan(ROUND.restart_s, () => {
+      this.#eventCount = 1
+      this.#damage = { lost: 0, wasted: 0 }
+      crash(true)
+    })
+    this.#plan(ROUND.firstDisk_s, () => {
+      this.#eventCount++
+      crash(false)
+    })
+    this.#plan(ROUND.verdict_s, () => {
+      this.#verdict = this.#damage && { ...this.#damage }
+    })
     this.#plan(ROUND.firstDisk_s + this.randomBetween(ROUND.minGap_s, ROUND.maxGap_s), () => {
+      this.#eventCount++
       crash(false)
       crash(false)
     })
@@ -286,6 +317,7 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
       file.copies = file.copies.filter(({ until_s }) => until_s > this.now_s)
       if (file.isLost || file.holders.length > 0 || busy.has(file.name)) continue
       file.isLost = true
+      if (this.#damage) this.#damage.lost++
       if (file.name in namenode.files) this.#reportLostBlock(file, index)
       // Without any datanode, the client cannot even replace the block.
       else if (DATANODES.every((node) => this.conditionOf(node) === 'down')) this.measure('lost', 1)

@@ -1,6 +1,7 @@
 import { cross } from 'd3-array'
 import { expect, test } from 'vitest'
 import { evaluateTaskInRun } from '../../../../src/engine/lecture/task.ts'
+import { BLOCK_SIZE_LIMITS } from '../../../../src/labs/hdfs/diagrams/BlockSizeChart.tsx'
 import { layOutDatanodes } from '../../../../src/labs/hdfs/layout/diskBlocks.ts'
 import { layOutHdfsFigure } from '../../../../src/labs/hdfs/layout/hdfsLayout.ts'
 import {
@@ -9,6 +10,7 @@ import {
   hasUsableReplica,
 } from '../../../../src/labs/hdfs/model/hdfsViewModel.ts'
 import { reserveBlockPositionsForRun } from '../../../../src/labs/hdfs/model/reservedSlots.ts'
+import { estimateParallelRead, summarizeFirstBlockPlacement } from '../../../../src/labs/hdfs/model/tradeOffs.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { publicLecture } from '../../../support/lectures.ts'
 import { recordJob } from './support.ts'
@@ -23,6 +25,7 @@ function taskOf(stopTitle: string) {
 function play(goals, attempt) {
   const { recording, config } = recordJob(attempt)
   return {
+    recording,
     met: evaluateTaskInRun(goals, getLoadedProtocol('mapreduce'), attempt, 10_000).map(({ met }) => met),
     ...buildHdfsViewModel(recording.frame(recording.length), config),
   }
@@ -32,10 +35,13 @@ test('the goals of the placement task agree with the figure for every choice of 
   const { scenario, goals, settings } = taskOf('Place the replicas')
   for (const [second_replica_rack, third_replica_rack] of cross(settings[0].values, settings[1].values)) {
     const config = { ...scenario.config, second_replica_rack, third_replica_rack }
-    const { met, blocks, datanodes } = play(goals, { ...scenario, config })
+    const view = play(goals, { ...scenario, config })
+    const { met, blocks, datanodes } = view
     const racks = blocks[0].locations.map(({ datanode }) => datanodes.find(({ name }) => name === datanode).rack)
     expect(racks).toEqual(['r1', second_replica_rack, third_replica_rack])
     expect(met).toEqual([racks.includes('r2'), racks[2] === 'r2'])
+    const board = summarizeFirstBlockPlacement(view, view.recording)
+    expect([board.racks, board.crossings === 1]).toEqual([racks, met[1]])
   }
 })
 
@@ -127,12 +133,15 @@ test.each([
   expect(holders.map(({ name }) => name)).toEqual(expected)
 })
 
-test('the goals of the block size task agree with the table and the disks for every size', () => {
+test('the goals of the block size task agree with the chart for every size', () => {
   const { scenario, goals, settings } = taskOf('Choose the block size')
+  const { rows, read_s } = BLOCK_SIZE_LIMITS
   for (const block_bytes of settings[0].values) {
-    const { met, blocks, datanodes } = play(goals, { ...scenario, config: { ...scenario.config, block_bytes } })
-    expect(met).toEqual([blocks.length <= 8, datanodes.every(({ used }) => used > 0)])
+    const view = play(goals, { ...scenario, config: { ...scenario.config, block_bytes } })
+    const { total_s } = estimateParallelRead(view, scenario.config.costs.net_mb_s)
+    expect(view.met).toEqual([view.blocks.length <= rows, total_s <= read_s])
   }
+  expect(goals.map(({ says }) => Number(says.match(/\d+/)))).toEqual([rows, read_s])
 })
 
 test('any two further crashes are repaired, and only the original datanodes of blk_1 solve the task', () => {
@@ -186,4 +195,20 @@ test('a read directly after a restart waits for the block reports, and then succ
 test('a recovery does not hide the reason for a failure that is unrelated to the crash', () => {
   const { lastRequest } = play([], { ...restartScenario, actions: [write, write, ...crashAndRecover] })
   expect(lastRequest.failure).toBe('log.txt already exists')
+})
+
+test.each([
+  [true, 0],
+  [undefined, 3],
+])('with forgets_locations %s, a crashed namenode shows %i locations of a block', (forgets_locations, count) => {
+  const config = { ...restartScenario.config, forgets_locations }
+  const { blocks } = play([], { ...restartScenario, config, actions: [write, crashAndRecover[0]] })
+  expect(blocks.map(({ locations }) => locations.length)).toEqual([count, count, count])
+})
+
+test('a deletion directly after a restart waits for the block reports, and then succeeds', () => {
+  const actions = [write, ...crashAndRecover, { do: 'delete', file: write.file }]
+  const { recording, files } = play([], { ...restartScenario, actions })
+  expect(recording.steps.flatMap(({ facts }) => facts.map(({ kind }) => kind))).toContain('requestIgnoredInSafeMode')
+  expect(files).toEqual([])
 })
