@@ -17,6 +17,7 @@ export function LiveHdfsPage(props: LabPageProps) {
       topic={liveHdfsTopic}
       conclusion={CONCLUSION}
       concludeSandbox={describeLossInSandbox}
+      hasOwnVerdict
       hasOwnFailures
       Figure={LiveHdfsCluster}
       Legend={Marks}
