@@ -5,6 +5,7 @@ import { CHAPTER_IDS, publicLecture } from '../support/lectures.ts'
 import { common } from './locators/common.ts'
 import { challenge } from './locators/exercises.ts'
 import { exporting } from './locators/exporting.ts'
+import { mesos } from './locators/mesos.ts'
 import { lecture, speakerView } from './locators/presenting.ts'
 import { question, study, task } from './locators/study.ts'
 import { expectNoViolations } from './support/accessibility.ts'
@@ -106,7 +107,7 @@ for (const [device, viewport] of Object.entries({
 test('a question stays while the student tries other settings', async ({ page }) => {
   const [asked] = (await stopsOf('chapter-mesos'))[10].beats
   await open(page, '#/chapter-mesos/study/11')
-  await page.getByRole('group', { name: 'CPUs of each task of Hadoop' }).getByRole('button').last().click()
+  await mesos.hadoopTaskCpus(page).getByRole('button').last().click()
   await expect(page).toHaveURL(/hadoop=2x2/)
   await expectHeadline(page, asked.claim)
   await expect(question.choices(page)).toHaveCount(asked.choices.length)

@@ -21,6 +21,7 @@ export const mesos = {
   useStrictPriority: (scope: Scope) => scope.getByText('Use strict priority'),
   row: (scope: Scope, name: string) => scope.locator(`[data-row="${name}"]`),
   cell: (scope: Scope, row: string, field: string) => scope.locator(`[data-row="${row}"] [data-field="${field}"]`),
+  hadoopTaskCpus: byRole('group', 'CPUs of each task of Hadoop'),
   jobColumn: byRole('columnheader', 'Job'),
 
   ledger: (scope: Scope) => scope.locator('[data-field="ledger"]'),
