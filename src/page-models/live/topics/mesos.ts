@@ -125,7 +125,7 @@ export const liveMesosTopic: LiveTopic<LiveMesosSetting> = {
   },
 }
 
-const LARGE_TASK_GOALS = { wait_s: 45, hadoopCpus: 3 }
+const LARGE_TASK_WAIT_GOAL_s = 45
 
 /** The end of the chapter. Pregel's tasks starve for three reasons, and each setting removes one of them. */
 export const liveMesosLargeTaskTopic: LiveTopic<LiveMesosSetting> = {
@@ -190,11 +190,8 @@ export const liveMesosLargeTaskTopic: LiveTopic<LiveMesosSetting> = {
     UTILIZATION,
   ],
   goals: [
-    { label: `Pregel waits ≤ ${LARGE_TASK_GOALS.wait_s} s`, limits: { wait: LARGE_TASK_GOALS.wait_s } },
-    {
-      label: `Hadoop has ≥ ${LARGE_TASK_GOALS.hadoopCpus} CPUs`,
-      limits: { hadoopCpus: LARGE_TASK_GOALS.hadoopCpus },
-    },
+    { label: `Pregel waits ≤ ${LARGE_TASK_WAIT_GOAL_s} s`, limits: { wait: LARGE_TASK_WAIT_GOAL_s } },
+    { label: 'Hadoop never stops', limits: { hadoopCpus: 1 } },
   ],
   conditions: liveMesosTopic.conditions,
   findHint({ rule, minimum, task }) {
@@ -202,9 +199,8 @@ export const liveMesosLargeTaskTopic: LiveTopic<LiveMesosSetting> = {
     if (rule === 0) return 'The master saves up enough CPUs, but Hadoop gets every offer first and takes these CPUs.'
     if (task > 15)
       return 'An agent has 3 free CPUs only after several tasks of Hadoop have ended. How can they end sooner?'
-    return rule === 2
-      ? 'Pregel gets every offer first, so it can take every agent. Which rule protects Hadoop?'
-      : undefined
+    if (rule === 2) return 'Pregel gets every offer first, so it can take every agent. Which rule protects Hadoop?'
+    return minimum > 3 ? 'The master waits for 4 free CPUs, which takes longer. Pregel needs only 3 CPUs.' : undefined
   },
 }
 

@@ -73,19 +73,16 @@ test('the sentence does not report a shorter wait while the gauge shows a longer
   expect(textAt(52)).not.toContain('start sooner')
 })
 
-test('once they are confirmed, the goals stay met with DRF, a minimum offer size of 3 CPUs and short tasks', async () => {
-  const snapshots = watchLive('mesos-large', await startLive('mesos-large', 'rule=1&minimum=3&task=15'), 400).slice(60)
-  expect(new Set(snapshots.flatMap(({ goals }) => goals))).toEqual(new Set(['met']))
-})
-
 test.each([
-  ['rule=1&minimum=4&task=15', undefined],
+  ['rule=1&minimum=3&task=15', undefined],
+  ['rule=1&minimum=4&task=15', 'needs only 3 CPUs'],
   ['rule=1&minimum=2&task=15', 'saves up CPUs?'],
   ['rule=0&minimum=3&task=15', 'Hadoop gets every offer'],
   ['rule=1&minimum=3&task=30', 'end sooner'],
   ['rule=2&minimum=3&task=15', 'protects Hadoop'],
 ])('the settings %s have a hint only if they do not keep the goals met', async (url, expected) => {
-  const snapshots = watchLive('mesos-large', await startLive('mesos-large', url), 150)
+  const sessions = await Promise.all([1, 2, 3].map((seed) => startLive('mesos-large', `${url}&seed=${seed}`)))
+  const snapshots = sessions.flatMap((session) => watchLive('mesos-large', session, 400))
   expect(liveMesosLargeTaskTopic.findHint(snapshots[0].settings)).toEqual(expected && expect.stringContaining(expected))
   expect(snapshots.every(({ goals }) => goals.every((status) => status === 'met'))).toBe(expected === undefined)
 })
