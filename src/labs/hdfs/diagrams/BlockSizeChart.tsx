@@ -31,7 +31,7 @@ export function BlockSizeChart({ viewModel, net_mb_s, size }: BlockSizeChartProp
   const track = { ...area, x: left, width: area.x + area.width - left }
   // The axis fits a file of one block, so that it holds still while the block size changes.
   const xAt = (time_s: number) => left + (track.width * time_s) / Math.max(serial_s, read_s)
-  // A phone is too low for one column, so the rows above the limit stand beside the others.
+  // A phone is too low for one column, so the rows above the limit are beside the others.
   const halves = [0, 1].map((i) => (isNarrow ? columnOfRect(table, 2, 8, i) : rowOfRect(table, 2, 30, i)))
   const rowAt = (i: number) => rowOfRect(halves[Math.floor(i / rows)] ?? table, rows, 2, i % rows)
   const limitX = xAt(read_s)
