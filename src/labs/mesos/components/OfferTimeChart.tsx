@@ -75,7 +75,7 @@ export function OfferTimeChart({
     )
     const span = { from_s: toSeconds(offer.invoked_us), to_s: toSeconds(offer.returned_us) }
     if (outcomeOf(offer) === 'declined')
-      return { ...span, look: 'current', isMark: true, labels: [`${framework} declines ${cpus}`, 'Declined', 'No'] }
+      return { ...span, look: 'current', isMark: true, labels: [`${framework} declines ${cpus}`, cpus, '✕'] }
     return outcomeOf(offer) === 'rescinded'
       ? { ...span, look: 'failed', labels: [`${framework}’s offer times out`, `${framework}: timeout`, framework] }
       : { ...span, look: 'current', labels: [`${framework}’s offer locks ${cpus}`, `Offer to ${framework}`, framework] }
@@ -83,7 +83,7 @@ export function OfferTimeChart({
   const drawnOffers = offerBars.filter((bar) => bar.isMark || isLong(bar))
   const offerRow = {
     ...(drawnOffers.length > 0 && drawnOffers.every(({ isMark }) => isMark)
-      ? { titles: ['Offers'], subtitles: ['declined'] }
+      ? { titles: ['Declined'], subtitles: ['offers'] }
       : { titles: ['Master'], subtitles: ['offers'] }),
     // Locked resources are idle, so an offer is gray. Its usual blue would look like a framework's color.
     colors: { '--msg': 'var(--ink-2)' },
@@ -149,11 +149,17 @@ export function OfferTimeChart({
       })
       const duration = `${Math.round(bar.to_s - bar.from_s)} s`
       // With delay scheduling, other tasks may run during the wait.
-      if (frameworkStateOf(frame, name).policy === 'delay')
-        return {
-          ...bar,
-          labels: [`Its last task waits ${duration}`, `Task waits ${duration}`, `Waits ${duration}`, duration],
-        }
+      const { policy, tasks, queue } = frameworkStateOf(frame, name)
+      if (policy === 'delay') {
+        // The wait ends with the launch of the task that has waited longest, unless that task is still in the queue.
+        const launched = allTasks.findLast(
+          ({ description, invoked_us }) =>
+            description.framework === name && Math.abs(toSeconds(invoked_us) - bar.to_s) < MIN_DURATION_s,
+        )
+        const task = (bar.to_s === now_s && queue[0]) || launched?.description.task
+        const label = task ? formatMesosTaskLabel(styles.get(name), task, tasks[task]?.job) : 'A task'
+        return { ...bar, labels: [`${label} waits ${duration}`, `${label}: ${duration}`, duration] }
+      }
       const declines = length > 0 ? [`Waits ${duration} and declines ${formatCount(length, 'offer')}`] : []
       return { ...bar, labels: [...declines, `Waits ${duration}`, duration] }
     }
