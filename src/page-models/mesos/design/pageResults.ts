@@ -6,7 +6,13 @@ import { getSchedulerWorkloadByName } from '../../../experiments/mesos/scheduler
 import { getSchedulerRunResult } from '../schedulers/runs.ts'
 import { countFrameworkComparisonsPerRound } from './allocationCost.ts'
 import { EXAMPLE_HADOOP_JOBS, placeExampleJobs } from './frameworkModel.ts'
-import { compareAllocationRules, fillClusterByRule, getLargeTaskSizes, replayManualOffers } from './manualOffers.ts'
+import {
+  compareAllocationRules,
+  fillClusterByRule,
+  getLargeTaskSizes,
+  replayManualOffers,
+  summarizeExampleAllocation,
+} from './manualOffers.ts'
 import {
   getPartitionsAt,
   getStatusAtNewRule,
@@ -53,13 +59,18 @@ export async function computeMesosDesignPageResults(urlState: string): Promise<R
     case 'scale':
       return { costs: countFrameworkComparisonsPerRound() }
     case 'master':
-      return replayManualOffers(offers)
+      return summarizeExampleAllocation(replayManualOffers(offers))
+    case 'turns':
+      return summarizeExampleAllocation(fillClusterByRule('turns', [hadoop, pregel]))
     case 'fairness':
-      return { rule, ...fillClusterByRule(rule, [hadoop, pregel]), ...compareAllocationRules([hadoop, pregel]) }
+      return {
+        ...summarizeExampleAllocation(fillClusterByRule(rule, [hadoop, pregel])),
+        ...compareAllocationRules([hadoop, pregel]),
+      }
     case 'fairness-map':
       return compareAllocationRules([hadoop, pregel])
     case 'large-tasks':
-      return fillClusterByRule('drf', getLargeTaskSizes(cpus))
+      return summarizeExampleAllocation(fillClusterByRule('drf', getLargeTaskSizes(cpus)))
     case 'cycle':
       return getStatusBeforeOffer()
     case 'task-length':

@@ -21,6 +21,7 @@ const MESOS_DESIGN_FIGURES = [
   'master',
   'task-length',
   'timeout',
+  'turns',
   'fairness',
   'fairness-map',
   'large-tasks',
@@ -65,6 +66,9 @@ export const MESOS_DESIGN_SLIDER_RANGES = {
   cpus: { min: 1, max: 6 },
 } as const
 
+/** Each task needs at least one of the 12 CPUs, so the cluster is full after this many offers. */
+export const MAX_EXAMPLE_OFFERS = 12
+
 /** Only one figure uses such a field, so the URLs of the others leave it out. */
 const sliderField = (urlName: string, { min, max }: { min: number; max: number }, initial = max) => ({
   default: initial,
@@ -84,6 +88,8 @@ export interface MesosDesignUrlState {
   readonly stage: NewPlacementRuleStage
   /** The initials of the frameworks to which the user has made offers. */
   readonly offers: string
+  /** The number of the offer that a figure of an allocation rule explains. After the last offer, it shows the result. */
+  readonly offer: number
   readonly length_s: number
   readonly timeout_s: number
   /** The CPUs of each task of Hadoop in the figure of the large tasks. */
@@ -107,6 +113,7 @@ export const mesosDesignUrlCodec = createUrlCodecFromFields<MesosDesignUrlState>
     parse: (text) => (/^[HP]{0,12}$/.test(text) ? text : undefined),
     format: (text) => text || undefined,
   },
+  offer: sliderField('offer', { min: 1, max: MAX_EXAMPLE_OFFERS + 1 }),
   length_s: sliderField('length', MESOS_DESIGN_SLIDER_RANGES.length_s),
   timeout_s: sliderField('timeout', MESOS_DESIGN_SLIDER_RANGES.timeout_s),
   cpus: sliderField('cpus', MESOS_DESIGN_SLIDER_RANGES.cpus, 4),

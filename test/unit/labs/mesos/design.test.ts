@@ -1,4 +1,5 @@
-import { pairs } from 'd3-array'
+import { cross, pairs } from 'd3-array'
+import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
 import { StaticPartitionRow } from '../../../../src/labs/mesos/components/share-diagram/StaticPartitionRow.tsx'
@@ -6,6 +7,7 @@ import { drawMesosDesignThumbnail } from '../../../../src/labs/mesos/pages/desig
 import { MESOS_DESIGN_FIGURES_BY_NAME } from '../../../../src/labs/mesos/pages/design/figures.ts'
 import { countFrameworkComparisonsPerRound } from '../../../../src/page-models/mesos/design/allocationCost.ts'
 import { placeExampleJobs } from '../../../../src/page-models/mesos/design/frameworkModel.ts'
+import { fillClusterByRule } from '../../../../src/page-models/mesos/design/manualOffers.ts'
 import { computeMesosDesignPageResults } from '../../../../src/page-models/mesos/design/pageResults.ts'
 import {
   getPartitionsAt,
@@ -13,6 +15,7 @@ import {
   getTwoFrameworkStatusAt,
 } from '../../../../src/page-models/mesos/design/partitionModel.ts'
 import {
+  EXAMPLE_ALLOCATION_RULES,
   MESOS_DESIGN_TIME_SLIDER_MAX_s,
   mesosDesignUrlCodec,
 } from '../../../../src/page-models/mesos/design/urlState.ts'
@@ -173,16 +176,38 @@ test('the summary shows an offer to the lower share while both frameworks have w
 
 const drawAt = (urlState: string) => {
   const state = mesosDesignUrlCodec.read(urlState)
-  return renderToStaticMarkup(MESOS_DESIGN_FIGURES_BY_NAME[state.figure].build(state).draw({ width: 900, height: 450 }))
+  const figure = MESOS_DESIGN_FIGURES_BY_NAME[state.figure].build(state).draw({ width: 900, height: 450 })
+  return renderToStaticMarkup(createElement('svg', null, figure))
 }
 
-test.each(['HH', 'PP'])('after the wrong offers %s, the share of 0%% has a bracket too', (offers) => {
-  expect(drawAt(`figure=master&offers=${offers}`).match(/data-dominant-share=/g)).toHaveLength(2)
+test.each([
+  ['figure=master&offers=PP', 2, 'You served Pregel at a dominant share of 13%, but Hadoop had only 0%.'],
+  ['figure=fairness', 8, 'That leaves 4 GB for Hadoop, which needs 6 GB for 6 tasks.'],
+  ['figure=fairness&rule=sum&hadoop=1x2', 7, 'its sum of shares is 58% and Hadoop’s is 67%. That leaves 9 GB'],
+  ['figure=large-tasks', 6, 'Hadoop wins the tie. That leaves 4 CPUs for Pregel, which needs 6 CPUs for 6 tasks.'],
+])('%s marks offer %i and explains it with its own numbers', (urlState, offer, explanation) => {
+  expect(drawAt(urlState)).toContain(`data-wrong-offer="${offer}"`)
+  expect(drawAt(urlState)).toContain(explanation)
 })
 
-test('the maps have a red cell for each unfair pair of task sizes', () => {
-  const maps = drawAt('figure=fairness-map').split('data-rule=').slice(1)
-  expect(maps.map((map) => map.match(/class="[^"]*unfair/g)?.length ?? 0)).toEqual([80, 14, 0])
+test('an earlier offer hides the later ones', () => {
+  expect(drawAt('figure=turns&offer=3')).not.toContain('data-wrong-offer')
+})
+
+test.each(EXAMPLE_ALLOCATION_RULES)('with the rule %s, an offer is unfair exactly if a framework loses', (rule) => {
+  const sizes = cross([1, 2, 3], [1, 2, 3, 4, 5, 6], (cpus, mem_gb) => ({ cpus, mem_gb }))
+  for (const pair of cross(sizes, sizes)) {
+    const { mistake, loser } = fillClusterByRule(rule, pair)
+    expect(mistake?.before.find((one) => one !== mistake.served)?.name ?? null).toBe(loser)
+  }
+})
+
+test('the bars count the unfair pairs of task sizes', () => {
+  expect(drawAt('figure=fairness-map').match(/Unfair for \d+|Never unfair/g)).toEqual([
+    'Unfair for 80',
+    'Unfair for 14',
+    'Never unfair',
+  ])
 })
 
 test('sizes that defeat the sum still count while another rule is selected', async () => {

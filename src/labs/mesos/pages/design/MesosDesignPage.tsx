@@ -3,6 +3,7 @@ import { formatCount } from '../../../../engine/text/plural.ts'
 import { replayManualOffers } from '../../../../page-models/mesos/design/manualOffers.ts'
 import {
   EXAMPLE_TASK_LIMITS,
+  MAX_EXAMPLE_OFFERS,
   MESOS_DESIGN_SLIDER_RANGES,
   MESOS_DESIGN_TIME_SLIDER_MAX_s,
   mesosDesignUrlCodec,
@@ -51,9 +52,6 @@ const SLIDER_LABELS = {
 const MAX_TASK_CHART_HEIGHTS: Partial<Record<string, number>> = {
   length_s: 275,
   timeout_s: 275,
-  offers: 275,
-  rule: 204,
-  cpus: 275,
 }
 
 /** Shows the arguments for sharing a cluster through resource offers, one figure at a time (CS162 slides 49 to 58). */
@@ -64,7 +62,12 @@ export function MesosDesignPage(props: LabPageProps) {
   const isStudying = useIsStudying()
   const isTask = useLectureTask() !== undefined || isStudying
   const { title, setting, build } = MESOS_DESIGN_FIGURES_BY_NAME[state.figure]
-  const { sentence, panels, draw, phoneHeights, table } = useMemo(() => build(state, isPhone), [build, state, isPhone])
+  const { sentence, panels, draw, phoneHeights, table, offerCount } = useMemo(
+    () => build(state, isPhone),
+    [build, state, isPhone],
+  )
+  // Other settings lead to other offers, so the figure returns to the result.
+  const setAndShowResult = (changes: Partial<typeof state>) => set({ ...changes, offer: MAX_EXAMPLE_OFFERS + 1 })
   const zoom = useFigureZoom()
   const heights = isPhone ? phoneHeights : undefined
   const hasSlider = setting === 'length_s' || setting === 'timeout_s' || setting === 'cpus'
@@ -113,10 +116,10 @@ export function MesosDesignPage(props: LabPageProps) {
           label="Rule"
           options={ALLOCATION_RULE_LABELS}
           value={state.rule}
-          onChange={(rule) => set({ rule })}
+          onChange={(rule) => setAndShowResult({ rule })}
         />
       )}
-      {(setting === 'rule' || setting === 'sizes') && (
+      {setting === 'rule' && (
         <div className={styles.sizes}>
           {SIZE_FIELDS.map(([field, name]) => (
             <Fragment key={field}>
@@ -128,7 +131,7 @@ export function MesosDesignPage(props: LabPageProps) {
                   label={unit}
                   value={state[field][kind]}
                   max={EXAMPLE_TASK_LIMITS[kind]}
-                  onChange={(amount) => set({ [field]: { ...state[field], [kind]: amount } })}
+                  onChange={(amount) => setAndShowResult({ [field]: { ...state[field], [kind]: amount } })}
                 />
               ))}
             </Fragment>
@@ -136,13 +139,25 @@ export function MesosDesignPage(props: LabPageProps) {
         </div>
       )}
       {hasSlider && (
-        <div className={styles.time}>
+        <div className={styles.time} data-short={setting === 'cpus' || undefined}>
           <ParameterSlider
             description={SLIDER_LABELS[setting]}
             {...MESOS_DESIGN_SLIDER_RANGES[setting]}
             value={state[setting]}
             text={setting === 'cpus' ? formatCount(state.cpus, 'CPU') : `${state[setting]} s`}
-            onChange={(value) => set({ [setting]: value })}
+            onChange={(value) => setAndShowResult({ [setting]: value })}
+          />
+        </div>
+      )}
+      {/* A phone has no space for this slider. There, the user taps an offer in the figure. */}
+      {offerCount !== undefined && !isPhone && (
+        <div className={styles.offer}>
+          <ParameterSlider
+            description="Offer"
+            max={offerCount + 1}
+            value={Math.min(state.offer, offerCount + 1)}
+            text={state.offer > offerCount ? 'End' : String(state.offer)}
+            onChange={(offer) => set({ offer })}
           />
         </div>
       )}

@@ -1,4 +1,4 @@
-import { getLargeTaskSizes } from '../../../../page-models/mesos/design/manualOffers.ts'
+import { fillClusterByRule, getLargeTaskSizes } from '../../../../page-models/mesos/design/manualOffers.ts'
 import type { MesosDesignFigureName, MesosDesignUrlState } from '../../../../page-models/mesos/design/urlState.ts'
 import { getRunWithOfferTimeout, getRunWithTaskLength } from '../../../../page-models/mesos/design/waitingRuns.ts'
 import { buildAllocationCostFigure } from './allocationCostFigure.tsx'
@@ -21,7 +21,7 @@ import { buildWaitingFigure } from './waitingFigure.tsx'
 interface FigureEntry {
   readonly title: string
   /** The setting that the user can change in this figure. */
-  readonly setting?: 'time' | 'load' | 'stage' | 'offers' | 'length_s' | 'timeout_s' | 'cpus' | 'rule' | 'sizes'
+  readonly setting?: 'time' | 'load' | 'stage' | 'offers' | 'length_s' | 'timeout_s' | 'cpus' | 'rule'
   build(state: MesosDesignUrlState, isPhone?: boolean): MesosDesignFigure
 }
 
@@ -82,16 +82,21 @@ export const MESOS_DESIGN_FIGURES_BY_NAME: Readonly<Record<MesosDesignFigureName
     build: () => buildPlacementRulesFigure('supported', true),
   },
   cycle: { title: 'The offer cycle', build: buildOfferCycleFigure },
+  turns: {
+    title: 'Taking turns',
+    build: ({ hadoop, pregel, offer }) =>
+      buildFairnessFigure(fillClusterByRule('turns', [hadoop, pregel]), offer, true),
+  },
   fairness: {
     title: 'Allocation rules',
     setting: 'rule',
-    build: ({ rule, hadoop, pregel }) => buildFairnessFigure(rule, [hadoop, pregel]),
+    build: ({ rule, hadoop, pregel, offer }) => buildFairnessFigure(fillClusterByRule(rule, [hadoop, pregel]), offer),
   },
-  'fairness-map': { title: 'Allocation rules for all task sizes', setting: 'sizes', build: buildFairnessMapFigure },
+  'fairness-map': { title: 'Allocation rules for all task sizes', build: buildFairnessMapFigure },
   'large-tasks': {
     title: 'DRF with large tasks',
     setting: 'cpus',
-    build: ({ cpus }) => buildFairnessFigure('drf', getLargeTaskSizes(cpus)),
+    build: ({ cpus, offer }) => buildFairnessFigure(fillClusterByRule('drf', getLargeTaskSizes(cpus)), offer),
   },
   master: { title: 'Make the offers', setting: 'offers', build: ({ offers }) => buildManualOffersFigure(offers) },
   'task-length': {

@@ -17,6 +17,8 @@ export interface MesosDesignFigure {
   readonly panels: readonly ReactNode[]
   /** Draws a figure that adapts to its space. The panels are then only the thumbnail. */
   draw?(this: void, size: ElementSize, onChange?: (changes: Partial<MesosDesignUrlState>) => void): ReactNode
+  /** The number of offers through which the user can step. */
+  readonly offerCount?: number
   /** The heights that the panels need on a phone, if they are lower than usual. */
   readonly phoneHeights?: readonly [number, number]
   readonly table: { readonly titles: readonly string[]; readonly rows: readonly (readonly (string | number)[])[] }
