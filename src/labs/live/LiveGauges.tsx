@@ -27,10 +27,20 @@ const MAX_SHARED_LABEL_DISTANCE = 0.1
 /** More characters would not fit on the label's two lines, so the label then names only the latest change. */
 const MAX_SHARED_LABEL_LENGTH = 36
 
+/** If one change quickly follows another, the value between them belongs to neither setting, so it is not shown. */
+export function hadGaugesSettled(
+  { sample_s, window_s }: Pick<LiveTopic, 'sample_s' | 'window_s'>,
+  marks: readonly { position: number }[],
+): boolean {
+  const [earlier, latest] = marks.slice(-2)
+  return !earlier || !latest || (latest.position - earlier.position) * LIVE_CHART_POINTS * sample_s >= window_s
+}
+
 /** The gauges with their recent history. One mark crosses all charts at each change. */
 export const LiveGauges = memo(function LiveGauges({ topic, snapshot }: Pick<GaugeProps, 'topic' | 'snapshot'>) {
   const marks = snapshot?.marks ?? []
   const [earlierMark, latestMark] = [marks.at(-2), marks.at(-1)]
+  const isSettled = hadGaugesSettled(topic, marks)
   return (
     <div className={styles.gauges} style={{ '--count': topic.gauges.length } as CSSProperties}>
       <small className={styles.window} title="Simulated time" data-live-time={snapshot?.time_s}>
@@ -39,7 +49,14 @@ export const LiveGauges = memo(function LiveGauges({ topic, snapshot }: Pick<Gau
           : 'Starting…'}
       </small>
       {topic.gauges.map((gauge, i) => (
-        <Gauge key={gauge.name} topic={topic} gauge={gauge} row={i + 2} snapshot={snapshot} />
+        <Gauge
+          key={gauge.name}
+          topic={topic}
+          gauge={gauge}
+          row={i + 2}
+          snapshot={snapshot}
+          before={isSettled ? snapshot?.before[gauge.name] : undefined}
+        />
       ))}
       <div className={styles.marks} aria-hidden="true">
         {marks.map(({ position }, i) => (
@@ -73,13 +90,15 @@ interface GaugeProps {
   readonly topic: LiveTopic
   readonly gauge: LiveGauge
   readonly row: number
+  /** The value before the last change. */
+  readonly before: number | undefined
   readonly snapshot: LiveSnapshot | undefined
 }
 
-function Gauge({ topic, gauge, row, snapshot }: GaugeProps) {
+function Gauge({ topic, gauge, row, snapshot, before }: GaugeProps) {
   const { name, label, unit, showsFailures, isHigherBetter } = gauge
   const series = snapshot?.series[name] ?? []
-  const [value, before] = [series.at(-1), snapshot?.before[name]]
+  const value = series.at(-1)
   const [low, high] = extent([...gauge.axis, ...(gauge.isAxisFixed ? [] : series)], (point) => point) as [
     number,
     number,
