@@ -162,7 +162,7 @@ export const liveMesosLargeTaskTopic: LiveTopic<LiveMesosSetting> = {
       whenLowered: 'The master now offers smaller gaps',
       effects: { wait: -1, utilization: -1, hadoopCpus: -1 },
     },
-    { ...TASK_LENGTH, stops: [15, 30, 60, 120], initial: 120 },
+    { ...TASK_LENGTH, label: 'Task length', meaning: 'of Hadoop, in seconds', stops: [15, 30, 60, 120], initial: 120 },
   ],
   gauges: [
     {

@@ -19,10 +19,8 @@ const MAX_DRAWN_WAITING_TASKS = 32
 const CONCLUSION =
   'You met all goals. Mesos offers only free resources. Short tasks free them often, but very short tasks leave CPUs waiting for offers.'
 const LARGE_TASK_ENDING = {
-  conclusion:
-    '*You met all goals.* Pregel’s large tasks start soon, and Hadoop keeps running. The cost is that saved-up CPUs are idle.',
-  explanation:
-    'Short tasks free CPUs often. The minimum offer size saves them up until Pregel’s task fits. DRF offers them to Pregel only while its share is lower, so Hadoop keeps some agents.',
+  conclusion: '*You met all goals*, and both frameworks run. The cost is that saved-up CPUs are idle.',
+  explanation: 'Short tasks free CPUs, the minimum size saves them up, and DRF gives both frameworks a share.',
 }
 
 export function LiveMesosPage(props: LabPageProps) {
@@ -35,13 +33,15 @@ export function LiveMesosPage(props: LabPageProps) {
 
 function Tasks({ snapshot: { figure } }: Props) {
   return (
-    <LiveLegend
-      items={[
-        [styles.hadoop, `Hadoop: ${formatResourcesInWords(figure.taskSizes.Hadoop)}`],
-        [styles.pregel, `Pregel: ${formatResourcesInWords(figure.taskSizes.Pregel)}`],
-        [styles.free, 'Free CPU'],
-      ]}
-    />
+    <div className={styles.legend}>
+      <LiveLegend
+        items={[
+          [styles.hadoop, `Hadoop: ${formatResourcesInWords(figure.taskSizes.Hadoop)}`],
+          [styles.pregel, `Pregel: ${formatResourcesInWords(figure.taskSizes.Pregel)}`],
+          [styles.free, 'Free CPU'],
+        ]}
+      />
+    </div>
   )
 }
 
