@@ -22,6 +22,7 @@ export function formatShortQuorumMessageLabel(
   const text = truncateLabel(formatQuorumMessage(message), 10)
   if (showsTimestamp && message.kind === 'answer' && message.copy)
     return `${text}, ${Math.round(message.copy.version.timestamp_us / 1000)} ms`
+  if (message.kind === 'stored') return 'ack'
   if (message.kind === 'repair') return `${read === 'writeBack' ? 'write back' : 'repair'} ${text}`
   if (message.kind === 'write' && message.home !== undefined) return `${text} for ${truncateLabel(message.home, 8)}`
   return message.kind === 'handoff' ? `hint ${text}` : text

@@ -1,4 +1,5 @@
-import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import { estimateTextWidth, truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
 import type { QuorumDrawingContext } from './replicaShapes.ts'
@@ -19,15 +20,20 @@ export function layOutOverlapNote(
   const sign = put.need + get.need > n ? '>' : '≤'
   if (!isDisjoint && !(toggles.captions && sign === '>')) return undefined
   const [verdict, sum] = [isDisjoint ? 'No overlap' : 'Overlap', `${put.need} + ${get.need} ${sign} ${n}`]
-  const texts = toggles.captions ? [`${verdict}: W + R ${sign} N (${sum})`, `${verdict}: ${sum}`, verdict] : [verdict]
+  const reasons =
+    isDisjoint && sign === '>'
+      ? explainMissingOverlap(writeQuorumOf(put), readQuorumOf(get), put.need, get.need, participants.replicas)
+      : [`W + R ${sign} N (${sum})`, sum]
+  const texts = [...(toggles.captions ? reasons : []).map((reason) => `${verdict}: ${reason}`), verdict]
   const { x, y } = rectCenter(label)
   const towardCenter = x > layout.width / 2 ? -1 : 1
   // If there is space, the note is larger than the label, and lies outside the read quorum's region.
-  const cardWidth = findClientCard(layout, get.client, 'read')?.width ?? 0
-  const cellReaches = (layout.dense ? [] : readQuorumOf(get)).map(
+  const card = findClientCard(layout, get.client, 'read')
+  // With several readers, only the band behind the card reaches the label's line.
+  const cellReaches = (layout.dense || card?.bypassY !== undefined ? [] : readQuorumOf(get)).map(
     (name) => towardCenter * (rectCenter(replicaCellOf(name, layout)).x - x) + layout.cell.width / 2,
   )
-  const regionWidth = Math.max(label.width, cardWidth + 2 * NOTE.regionPadding, 2 * Math.max(...cellReaches))
+  const regionWidth = Math.max(label.width, (card?.width ?? 0) + 2 * NOTE.regionPadding, 2 * Math.max(...cellReaches))
   const variants = [
     ...(layout.titleSize > 16 ? [{ fontSize: NOTE.largeFontSize, clearedWidth: regionWidth }] : []),
     { fontSize: layout.titleSize, clearedWidth: regionWidth },
@@ -47,6 +53,23 @@ export function layOutOverlapNote(
       }),
     )
     .find(({ bounds }) => bounds.x >= NOTE.gap && bounds.x + bounds.width <= layout.width - NOTE.gap)
+}
+
+/**
+ * W + R > N guarantees an overlap only for full quorums of the key's N replicas. Returns the assumption that did not
+ * hold, in a long and a short form.
+ */
+function explainMissingOverlap(
+  writeQuorum: readonly QuorumNodeName[],
+  readQuorum: readonly QuorumNodeName[],
+  w: number,
+  r: number,
+  replicas: readonly QuorumNodeName[],
+): string[] {
+  if (readQuorum.length < r) return [`only ${readQuorum.length} of R = ${r} replied`, 'too few replies']
+  if (writeQuorum.length < w) return [`only ${writeQuorum.length} of W = ${w} stored it`, 'too few acks']
+  const outsider = [...writeQuorum, ...readQuorum].find((name) => !replicas.includes(name))
+  return outsider === undefined ? [] : [`${truncateLabel(outsider, 8)} is not a replica`, 'sloppy quorum']
 }
 
 /** Draws a bracket above each replica outside the write quorum, and counts these replicas. */

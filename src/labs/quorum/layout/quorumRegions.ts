@@ -86,7 +86,12 @@ export function quorumRegionPath(
   const runs = findRunsOfAdjacentReplicas(members, layout)
 
   const padding = Math.min(card.bypassY === undefined ? CARD_PADDING : CARD_PADDING / 2, layout.width / 60)
-  const [tabLeft, tabRight] = [card.at.x - card.width / 2 - padding, card.at.x + card.width / 2 + padding]
+  // A band that almost lines up with a lobe would leave a small notch, so it widens to the lobe's edge.
+  const snap = (x: number, edge: number | undefined, outward: number) =>
+    edge !== undefined && !layout.dense && (edge - x) * outward > 0 && Math.abs(edge - x) < CARD_PADDING ? edge : x
+  const lastRun = runs.at(-1)
+  const tabLeft = snap(card.at.x - card.width / 2 - padding, runs[0]?.x, -1)
+  const tabRight = snap(card.at.x + card.width / 2 + padding, lastRun && lastRun.x + lastRun.width, 1)
   // A lobe widens to the edge of the band, so that the band does not bulge. It takes less than half of the gap to the
   // next replica, or else disjoint quorums could touch.
   const slack = card.bypassY === undefined ? (layout.spacing - layout.cell.width - CARD_PADDING) / 2 : 0

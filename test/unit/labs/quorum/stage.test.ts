@@ -312,6 +312,18 @@ describe('layout', () => {
     for (const other of others) expect(overlapArea(overlapNote.bounds, other)).toBe(0)
   })
 
+  test.each([
+    ['quorum-stale-read', 'No overlap: W + R ≤ N (1 + 1 ≤ 5)'],
+    ['quorum-sloppy', 'No overlap: d is not a replica'],
+    ['quorum-cap-views', 'No overlap: only 2 of R = 3 replied'],
+  ])('in %s, the note gives the real reason why the quorums do not overlap', (name, text) => {
+    const { recording, draw } = recordQuorumRun(name)
+    const notes = Array.from({ length: recording.length + 1 }, (_, i) => draw(i).overlapNote)
+    const texts = notes.filter((note) => note?.isDisjoint).map((note) => note.text)
+    expect(texts[0]).toBe(text)
+    expect(texts.filter((other) => other.includes('>'))).toEqual([])
+  })
+
   test('on request, a bracket counts the replicas outside the write quorum, in place of the arrows of the put', () => {
     const { scenario, frame } = at('quorum-put-at-3-get-at-3', 28)
     const { outsideBracket, pastMessages } = layOutQuorumFrame(scenario, frame, undefined, { outside: true })
