@@ -189,6 +189,7 @@ test('the pseudocode beside a finger table, virtual nodes, invariants per varian
 
   await test.step('virtual nodes: the ring and the bars show which identifiers belong to one machine', async () => {
     await open(page, '#/chord/chord-virtual-nodes')
+    await expect(page.locator('[data-machine]')).toHaveCount(5)
     await showState(page)
     await expect(page.locator('[data-machine]')).toHaveCount(5)
     const { recording, scenario } = await modelOf('chord-virtual-nodes')

@@ -94,8 +94,11 @@ function KeyRow({ id, state, focus }: ChordNodeAtDisplayedStep) {
 /** The successor list after its first entry. These entries are highlighted if the step changes them. */
 function FurtherSuccessors(node: ChordNodeAtDisplayedStep) {
   const { before, after, changed } = getOldAndNewSuccessorList(node)
-  const maxLength = MAX_LIST_LENGTH.successors - String(after[0]).length
-  // A changed successor shows its old and its new value, which fills the row.
-  if (after.length < 2 || before[0] !== after[0] || String(after[1]).length + 2 > maxLength) return null
-  return <span className={changed ? styles.changed : styles.nil}>, {formatIdList(after.slice(1), maxLength - 4)}</span>
+  // A changed successor also shows its old value and an arrow, and has a highlight of its own.
+  const isFirstNew = before[0] !== after[0]
+  const first = isFirstNew ? `${before[0] ?? 'nil'} → ${after[0]}` : String(after[0])
+  const maxLength = MAX_LIST_LENGTH.successors - first.length
+  if (after.length < 2 || String(after[1]).length + 2 > maxLength) return null
+  const list = formatIdList(after.slice(1), maxLength - 4)
+  return <span className={changed && !isFirstNew ? styles.changed : styles.nil}>, {list}</span>
 }

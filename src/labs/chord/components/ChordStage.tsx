@@ -2,6 +2,7 @@ import { type CSSProperties, use, useMemo } from 'react'
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import { distinctItems, isNotUndefined } from '../../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
+import { mapVirtualNodesToMachines } from '../../../protocols/chord/virtualNodes.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
@@ -9,6 +10,7 @@ import { keyStepsOfRun } from '../../../store/player/keySteps.ts'
 import { useSteppingMode } from '../../../store/player/player.ts'
 import { useIsStudying } from '../../../store/presentedStop.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
+import { useView } from '../../../store/view.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { isAtEndOfRun, SummaryCardContainer } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
@@ -20,6 +22,7 @@ import { findRingNodeAtPoint } from '../layout/ringShapes.ts'
 import { layOutChordStage } from '../layout/stageLayout.ts'
 import { buildChordStageShapes } from '../layout/stageShapes.ts'
 import { assignNodeCardSlots } from '../model/cardSlots.ts'
+import { withNodesOfHeadline } from '../model/headlineNodes.ts'
 import { findCurrentWrongLookupResult, findVisibleSameKeyLookupPair } from '../model/lookupComparison.ts'
 import { findLookupDistances } from '../model/lookupDistances.ts'
 import { findPointerChangesSinceCrashOrStart } from '../model/pointerChanges.ts'
@@ -35,6 +38,7 @@ import { ChordTableView } from './ChordTableView.tsx'
 import { FingerTablePanel } from './finger-table/FingerTablePanel.tsx'
 import { useFingerTable } from './finger-table/useFingerTable.ts'
 import { HopCountHistogram } from './HopCountHistogram.tsx'
+import { KeysPerMachineChart } from './KeysPerMachineChart.tsx'
 import { LookupPathComparisonPanel } from './LookupPathComparisonPanel.tsx'
 import { LookupSuccessRateNotice } from './LookupSuccessRateNotice.tsx'
 import { getChordNodeMenuItems, getChordTaskMenuItems } from './nodeMenuItems.ts'
@@ -81,18 +85,20 @@ function Stage({ opened }: { opened: ChordRun }) {
   const showsFingers = config.routing === 'finger' ? toggles.fingers : isSearching
   // The side panel shows the first of these that applies:
   // 1. The successor lists or the hop counts, if the user has turned them on.
-  // 2. The finger table, if the user has clicked a node, a node is searching its fingers, or no lookups are compared.
-  // 3. The compared lookups.
+  // 2. The keys per machine, at the start and the end of a run with virtual nodes, unless the user has clicked a node.
+  // 3. The finger table, if the user has clicked a node, a node is searching its fingers, or no lookups are compared.
+  // 4. The compared lookups.
   const hasLists = toggles.lists === true && !toggles.table
   const hasHopCounts = toggles.hopCounts === true && !toggles.table
+  const hasMachines = useMemo(() => mapVirtualNodesToMachines(opened.scenario).size > 0, [opened.scenario])
+  // The State panel has the same chart.
+  const isStateOpen = useView((view) => view.pane === 'State')
+  const hasLoad = hasMachines && !(frame.last && frame.next) && clicked === undefined && !toggles.table && !isStateOpen
+  const hasChart = hasLists || hasHopCounts || hasLoad
   const hasTable =
-    showsFingers &&
-    !hasLists &&
-    !hasHopCounts &&
-    !toggles.table &&
-    (comparison === undefined || isSearching || clicked !== undefined)
+    showsFingers && !hasChart && !toggles.table && (comparison === undefined || isSearching || clicked !== undefined)
   const fingers = hasTable ? candidate : undefined
-  const hasSidePanel = hasLists || hasHopCounts || fingers !== undefined || (comparison !== undefined && !toggles.table)
+  const hasSidePanel = hasChart || fingers !== undefined || (comparison !== undefined && !toggles.table)
   const asideContent = hasSidePanel ? 'panel' : toggles.cards ? 'cards' : 'none'
   // A chapter's headline says what to look at, so its last step does not sum up the whole run.
   const isStudying = useIsStudying()
@@ -107,7 +113,14 @@ function Stage({ opened }: { opened: ChordRun }) {
   const hasPageControls =
     !presenting && use(ComparedRunLetterContext) === undefined && use(NodeMenusInStackLayerContext) === undefined
 
-  const stepFocus = useMemo(() => getDisplayedStepDetails(frame), [frame])
+  const keyStep = keyStepsOfRun(opened).find(({ step, isDerived }) => step === opened.cursor && !isDerived)
+  const hasHeadline = useSteppingMode() === 'keySteps' && keyStep !== undefined
+  // A chapter chooses its marks with toggles, because further arrows could answer its questions.
+  const headline = hasHeadline && !isStudying ? keyStep.definition.claim : undefined
+  const stepFocus = useMemo(
+    () => withNodesOfHeadline(getDisplayedStepDetails(frame), frame, headline),
+    [frame, headline],
+  )
   const cards = useMemo(
     () => (hasSidePanel ? undefined : chooseNodeCards(frame, stepFocus, clicked, isAtEnd, isBelowRing)),
     [frame, stepFocus, clicked, isAtEnd, hasSidePanel, isBelowRing],
@@ -118,9 +131,6 @@ function Stage({ opened }: { opened: ChordRun }) {
   const selected = listOwner ?? fingers?.table.owner ?? inspected
   const ring = useRingViewport(box, { frame, focus, selected, layout, size, toggles })
   const { scene, hovered, movable } = ring
-  const hasHeadline =
-    useSteppingMode() === 'keySteps' &&
-    keyStepsOfRun(opened).some(({ step, isDerived }) => step === opened.cursor && !isDerived)
   const shapes = useMemo(() => {
     const view = { toggles, selected, clicked, hovered, shownPaths, hasHeadline }
     return (
@@ -196,6 +206,8 @@ function Stage({ opened }: { opened: ChordRun }) {
           <SuccessorListPanel frame={frame} focus={stepFocus} ids={ids} owner={listOwner} />
         ) : hasHopCounts ? (
           <HopCountHistogram frame={frame} scenario={opened.scenario} />
+        ) : hasLoad ? (
+          <KeysPerMachineChart world={frame} scenario={opened.scenario} className={styles.load} />
         ) : comparison ? (
           <LookupPathComparisonPanel comparison={comparison} frame={frame} scenario={opened.scenario} />
         ) : (

@@ -32,7 +32,8 @@ export function LookupSuccessRateNotice({ frame, scenario, broken = false }: Loo
         {formatWithSeparators(down)} of {formatWithSeparators(members)} nodes down
         {broken ? (
           <>
-            : <b className={styles.broken}>{formatRingCount(frame)}</b> {formatRingMembers(frame)}
+            : <b className={styles.broken}>{formatRingCount(frame)}</b>{' '}
+            <span className={styles.members}>{formatRingMembers(frame)}</span>
           </>
         ) : (
           <span className={styles.experiment}>

@@ -56,9 +56,12 @@ export const RingFigure = memo(function RingFigure({
   const { zoom } = layout
   // A step that changes no state has no phase for changes, so its sector opens while the message leaves.
   const sectorPhase = pointers.some(({ tone }) => tone === 'new') ? 'changing' : 'settingOut'
-  // A large node would hide a key beside it, and a key would hide a node that is only a dot.
-  const areKeysOnTop = nodes.every(({ hasLabelInside }) => hasLabelInside)
-  const keys = <Keys keys={marks.keys} layout={layout} />
+  // A large node would hide a key beside it, and a key would hide a node that is only a dot. The target of a lookup
+  // matters more than such a node.
+  const hasLargeNodes = nodes.every(({ hasLabelInside }) => hasLabelInside)
+  const drawKeys = (isOnTop: boolean) => (
+    <Keys keys={marks.keys.filter(({ tone }) => isOnTop === (hasLargeNodes || tone === 'target'))} layout={layout} />
+  )
   return (
     <>
       <EnlargedArrowHeads zoom={zoom} />
@@ -71,7 +74,7 @@ export const RingFigure = memo(function RingFigure({
       <Pointers pointers={pointers} zoom={zoom} />
       <Route route={marks.route} zoom={zoom} />
       <ComparedLookupPaths paths={marks.paths ?? []} zoom={zoom} />
-      {!areKeysOnTop && keys}
+      {drawKeys(false)}
       <RingReplicas replicas={marks.replicas ?? []} zoom={zoom * (marks.replicaScale ?? 1)} />
       {keyTransfer && <AnimatedKeyTransfer handover={keyTransfer} layout={layout} />}
       <Names names={names} zoom={zoom} />
@@ -81,7 +84,7 @@ export const RingFigure = memo(function RingFigure({
           <Node key={node.id} node={node} isChosen={node.id === chosen} isRunning={node.id === running} zoom={zoom} />
         ))}
       </g>
-      {areKeysOnTop && keys}
+      {drawKeys(true)}
       <RingCaptions captions={marks.captions ?? []} zoom={zoom} />
     </>
   )
