@@ -10,6 +10,7 @@ import {
   roundToTenth,
 } from '../../../scene/graphics/geometry.ts'
 import { DEFAULT_LABEL_POSITIONS_ON_PATH } from '../../../scene/graphics/messagePlacement.ts'
+import { type MessageTravelPath, pointOnTravelPath } from '../../../scene/graphics/travelPath.ts'
 import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
 import type { HopShape } from './messageRoutes.ts'
@@ -97,11 +98,16 @@ export function placeHopNumbers(
 
 const pointsOfLine = ({ route }: HopShape) => ticks(0, 1, 50).map((t) => rectCenteredAt(pointOnCurve(route, t), 4))
 
-/** Names each kind of line once, in the first free place beside one of its lines. */
+/**
+ * Names each kind of line once, in the first free place beside one of its lines.
+ *
+ * @param messagePaths the paths of the labeled messages. A caption avoids them if it can.
+ */
 export function placeLineCaptions(
   { client, namenode, racks, size }: HdfsLayout,
   kinds: readonly NamedLines[],
   messages: readonly PixelRect[],
+  messagePaths: readonly MessageTravelPath[],
 ): LineCaption[] {
   const widthOfLine = ({ look }: NamedLines) => (look === 'control' ? 6 : 14)
   const onLines = kinds.flatMap((kind) =>
@@ -110,27 +116,31 @@ export function placeLineCaptions(
     ),
   )
   const obstacles = [client, namenode, ...racks, ...messages, ...onLines]
+  const onPaths = messagePaths.flatMap((path) =>
+    ticks(0, 1, 50).map((t) => rectCenteredAt(pointOnTravelPath(path, t), 6)),
+  )
   return kinds.flatMap((kind) => {
     const width = estimateTextWidth(kind.text, LINE_CAPTION_FONT_SIZE) + 8
     const gap = widthOfLine(kind) / 2 + 13
     const sideways = width / 2 + gap
     const longestFirst = sort(kind.routes, ({ from, to }) => -Math.abs(to.x - from.x))
-    const box = [
+    const places = [
       [0, -gap],
       [0, gap + 4],
       [-sideways, 0],
       [sideways, 0],
       [0, -2 * gap],
-    ]
-      .flatMap(([dx = 0, dy = 0]) =>
-        longestFirst.flatMap((route) =>
-          DEFAULT_LABEL_POSITIONS_ON_PATH.map((t) => {
-            const { x, y } = pointOnCurve(route, t)
-            return rectCenteredAt({ x: x + dx, y: y + dy }, width, 18)
-          }),
-        ),
-      )
-      .find((free) => free.x > 0 && free.x + width < size.width && isRectClearOfObstacles(free, obstacles))
+    ].flatMap(([dx = 0, dy = 0]) =>
+      longestFirst.flatMap((route) =>
+        DEFAULT_LABEL_POSITIONS_ON_PATH.map((t) => {
+          const { x, y } = pointOnCurve(route, t)
+          return rectCenteredAt({ x: x + dx, y: y + dy }, width, 18)
+        }),
+      ),
+    )
+    const isFree = (place: PixelRect) =>
+      place.x > 0 && place.x + width < size.width && isRectClearOfObstacles(place, obstacles)
+    const box = places.find((place) => isFree(place) && isRectClearOfObstacles(place, onPaths)) ?? places.find(isFree)
     if (!box) return []
     obstacles.push(box)
     return { ...kind, box }

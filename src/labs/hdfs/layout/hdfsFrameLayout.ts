@@ -170,6 +170,7 @@ export function layOutHdfsFigureAtStep(
       },
     ],
     [...messageBoxes, ...packetBoxes, ...[...timeoutMarks, ...hopNumbers].map(({ box }) => box)],
+    messages.flatMap(({ small, curve }) => (small ? [] : [curve])),
   )
 
   const currentFile = findById(blocks, block)?.file ?? lastRequest?.file
