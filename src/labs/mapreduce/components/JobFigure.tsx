@@ -8,7 +8,7 @@ import { findJobFigureBox } from '../layout/jobLayout.ts'
 import type { JobFocus } from '../model/jobPhase.ts'
 import type { JobBoxProps } from './boxes/boxParts.tsx'
 import { InputBlockReplicas } from './boxes/InputBlockReplicas.tsx'
-import { InputSplitBox } from './boxes/InputSplitBox.tsx'
+import { chooseSplitTitles, InputSplitBox } from './boxes/InputSplitBox.tsx'
 import { FoldedMapOutputBox, MapOutputBox } from './boxes/MapOutputBox.tsx'
 import { MapTaskBox } from './boxes/MapTaskBox.tsx'
 import { OutputFileBox } from './boxes/OutputFileBox.tsx'
@@ -79,12 +79,13 @@ function JobColumns({ drawing, showsLoads }: { drawing: JobFigureAtStep; showsLo
   }
   // While the input is being written, its replicas take the place of the map tasks.
   const maps = replicas.length > 0 ? [] : viewModel.maps
+  const splitTitles = chooseSplitTitles(drawing)
   return (
     <MarkedKeyContext value={markedKey}>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the sidebar has a button for each word, and a search field */}
       <g onClick={followClickedWord} data-has-subject={Boolean(drawing.subjects?.boxes.size)}>
         {drawColumn('split', viewModel.splits, (split, props) => (
-          <InputSplitBox {...props} split={split} />
+          <InputSplitBox {...props} split={split} title={splitTitles[split.index] ?? ''} />
         ))}
         {drawColumn('map', maps, (map, props) => (
           <MapTaskBox {...props} map={map} />

@@ -1,5 +1,6 @@
-import { range, sort, sum } from 'd3-array'
+import { groups, range, sort, sum } from 'd3-array'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
+import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
@@ -18,9 +19,10 @@ import {
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { type MessageTravelPath, pointOnTravelPath } from '../../../scene/graphics/travelPath.ts'
-import { messagesByImportance } from '../../../scene/visibleMessages.ts'
+import { messagesByImportance, type VisibleMessage } from '../../../scene/visibleMessages.ts'
 import { findValuesForKey } from '../follow-word/wordEvents.ts'
 import { decodePairForDisplay } from '../model/emittedPairs.ts'
+import type { JobHeadlineSubjects } from '../model/headlineSubjects.ts'
 import { JOB_COLUMNS } from './columnWidths.ts'
 import { findJobFigureBox } from './jobLayout.ts'
 import { type JobFigureShapes, pathOfJobMessage } from './messageCurves.ts'
@@ -36,6 +38,8 @@ const MAX_LABELED_MESSAGES = 10
  * The positions to try for a label, as fractions of the path. They are dense, because only short stretches are free.
  */
 const CONTROL_POSITIONS = range(0.02, 1, 0.02).sort((a, b) => Math.abs(a - 0.5) - Math.abs(b - 0.5))
+/** From this number on, task assignments share one label, because their labels would crowd the same corridor. */
+const MIN_GROUPED_ASSIGNMENTS = 3
 /** The enlarged pair rests past the middle of its lane. The other pairs stay as close to that position as they can. */
 const FIRST_PAIR_POSITION = 0.64
 const PAIR_POSITIONS = sort(range(0.08, 0.92, 0.02), (t) => Math.abs(t - FIRST_PAIR_POSITION))
@@ -57,13 +61,13 @@ export interface MarkedJobKey {
  * Lays out the messages in flight. A small shuffled partition has one capsule for each pair. A message whose label
  * would cover a box, a heading or another label becomes a dot.
  *
- * @param hasHeadline whether a key step's headline is shown. Control messages of other events are then dots.
+ * @param subjects set if a key step's headline is shown. Control messages of other events are then dots.
  */
 export function layOutJobMessages(
   frame: Frame<MapReduceState>,
   shapes: JobFigureShapes,
   marked: MarkedJobKey | undefined,
-  hasHeadline: boolean,
+  subjects: JobHeadlineSubjects | undefined,
 ): MessageDrawingModel<MessageTravelPath>[] {
   const { viewModel, layout, chips, titles, replicas } = shapes
   const shown = messagesByImportance(frame).filter(
@@ -71,6 +75,7 @@ export function layOutJobMessages(
   )
   const crowded =
     shown.filter(({ record }) => !isHeartbeat(record.message as MapReduceMessage)).length > MAX_LABELED_MESSAGES
+  const groupLabels = labelGroupsOfAssignments(shown)
   // Other labels keep clear of the one enlarged pair.
   const largePair: PixelRect[] = []
   const routes = shown.flatMap(
@@ -78,16 +83,23 @@ export function layOutJobMessages(
       const message = record.message as MapReduceMessage
       const ends = findJobMessageSourceAndTarget({ ...record, message }, viewModel)
       const partition = message.kind === 'piece' ? message.piece : null
-      const capsules = partition
+      const groupLabel = groupLabels.get(record.id)
+      const contents = partition
         ? capsulesOfPartition(partition, layout.columns.lanes.width / layout.zoom, marked?.word)
-        : [{ label: shortJobMessageLabel(message), key: undefined }]
+        : [{ label: groupLabel ?? shortJobMessageLabel(message), key: undefined }]
       const isMarked = (key: string | undefined) => key !== undefined && key === marked?.word
-      const isDimmed = marked?.isNarrated && !isMarked(capsules[0]?.key)
-      const look = isDimmed ? { ...defaultLook, tone: 'waiting' as const } : defaultLook
+      const isDimmed = marked?.isNarrated && !isMarked(contents[0]?.key)
+      // The path of a narrated key has the key's color, so another pair on that path would seem to be followed too.
+      const hasKeyColor = (marked?.isNarrated || subjects?.key !== undefined) && isMarked(contents[0]?.key)
+      const capsules = hasKeyColor ? contents.filter(({ key }) => isMarked(key)) : contents
+      // A featured message would keep its own label beside the label of its group.
+      const { isFeatured: _isFeatured, ...unfeaturedLook } = defaultLook
+      const ownLook = groupLabel === null ? unfeaturedLook : defaultLook
+      const look = isDimmed ? { ...ownLook, tone: 'waiting' as const } : ownLook
       const keepsLabel = look.tone !== 'waiting' && (i === 0 || look.tone === 'next')
       const path = pathOfJobMessage(ends, shapes)
       const style = partition && ends.from.at === 'partition' && getCategoryStyleForIndex(ends.from.reducer)
-      const words = distinctItems(capsules.flatMap(({ key }) => key ?? []))
+      const words = distinctItems(contents.flatMap(({ key }) => key ?? []))
       const [first] = capsules
       const isLarge =
         first !== undefined &&
@@ -102,7 +114,7 @@ export function layOutJobMessages(
       }
       const emphasisOf = (key: string | undefined, position: number) =>
         isLarge && position === 0 ? 'marked large' : isMarked(key) ? 'marked' : ''
-      const isAside = hasHeadline && !partition && look.tone !== 'told' && look.tone !== 'lost'
+      const isAside = subjects !== undefined && !partition && look.tone !== 'told' && look.tone !== 'lost'
       const positionsOf = (label: string, position: number): number[] => {
         if (isLarge && position === 0) return [FIRST_PAIR_POSITION, ...PAIR_POSITIONS]
         const positions = sortPositionsByClearance(path, label, shapes.shuffle, layout.zoom)
@@ -117,10 +129,14 @@ export function layOutJobMessages(
         label,
         words,
         ...(style && { variant: `pair reducer${style} position${position} ${emphasisOf(key, position)}` }),
+        ...(groupLabel === null && look.tone === 'told' && { variant: 'grouped' }),
         hasDiamond: isLarge && position === 0 && look.tone !== 'lost',
         hasCasing: Boolean(style) && layout.focus === 'shuffle' && layout.scale === 'boxes',
         obstacles: isLarge && position === 0 ? [] : largePair,
-        small: isAside || (!keepsLabel && (crowded || layout.scale === 'tiles' || isHeartbeat(message))),
+        small:
+          isAside ||
+          groupLabel === null ||
+          (!keepsLabel && (crowded || layout.scale === 'tiles' || isHeartbeat(message))),
         candidates: () =>
           candidatePositionsAlongPaths([path], partition ? positionsOf(label, position) : CONTROL_POSITIONS),
       }))
@@ -145,6 +161,22 @@ export function layOutJobMessages(
     area: { left: 2, right: layout.size.width - 2 },
     maxLabelLength: MAX_LABEL_LENGTH,
   })
+}
+
+/** Gives the first assignment of each group the label of the whole group. The other members have `null`. */
+function labelGroupsOfAssignments(shown: readonly VisibleMessage[]): Map<MessageId, string | null> {
+  const kindOf = ({ record }: VisibleMessage) => (record.message as MapReduceMessage).kind
+  const assignments = shown.filter((shownMessage) => kindOf(shownMessage).startsWith('assign'))
+  return new Map(
+    groups(assignments, (assignment) => `${kindOf(assignment)} ${assignment.look.tone}`)
+      .filter(([, group]) => group.length >= MIN_GROUPED_ASSIGNMENTS)
+      .flatMap(([, group]) =>
+        group.map((member, i) => {
+          const label = `run ${group.length} ${kindOf(member) === 'assignMap' ? 'map' : 'reduce'} tasks`
+          return [member.record.id, i === 0 ? label : null] as const
+        }),
+      ),
+  )
 }
 
 /** Returns the positions for a pair's label, starting with those where it covers the least of the other lanes. */

@@ -82,7 +82,7 @@ export function layOutJobFigureAtStep(
     markedKey,
     subjects,
     active: subjects?.boxes ?? new Set(activeEndpoints(frame.last, viewModel).map(nameOfEndpoint)),
-    messages: layOutJobMessages(frame, shapes, marked, subjects !== undefined),
+    messages: layOutJobMessages(frame, shapes, marked, subjects),
   }
 }
 

@@ -9,6 +9,8 @@ import { type JobColumn, type JobColumnExtent, type JobDataKind, layOutJobColumn
 export interface JobContentLines {
   readonly maps: readonly number[]
   readonly reducers: readonly number[]
+  /** Counts the lines of a map task with the column widths and the font of a layout, which may exceed the estimate. */
+  measureMap(index: number, layout: JobLayout): number
 }
 
 interface VerticalExtent {
@@ -169,7 +171,7 @@ export function layOutJobFigure(
   // Control messages travel down the gaps between the columns.
   const gap = (hasNodes && !isNarrow ? 14 : 8) * zoom
   const plan = hasTiles ? 'tiles' : isMapOnly ? 'mapOnly' : showsAllPhases ? 'allPhases' : focus
-  return {
+  const layout: JobLayout = {
     size,
     zoom,
     scale: hasTiles ? 'tiles' : 'boxes',
@@ -186,13 +188,16 @@ export function layOutJobFigure(
     corridorY,
     headings,
     columns: layOutJobColumns(margin, size.width - 2 * margin, { plan, hidden, content, hasCombiner, gap, zoom }),
-    rows: rows.map((extent, i) => limitHeight(extent, heightOfLines(needed?.maps[i]))),
+    rows,
     reduceRows: hasTiles || isMapOnly ? rows : reduceRows.map((extent, i) => limitHeight(extent, heightOfReducer(i))),
     top,
     bottom,
     titleHeight,
     fontSizes: { text: 13 * zoom, title: 14 * zoom, mono: Math.max(13 * zoom, mono) },
   }
+  if (needed === undefined) return layout
+  const heightOfMap = (i: number) => heightOfLines(Math.max(needed.maps[i] ?? Infinity, needed.measureMap(i, layout)))
+  return { ...layout, rows: rows.map((extent, i) => limitHeight(extent, heightOfMap(i))) }
 }
 
 /** Shrinks a row around its middle. A row that is only a little too high stays as high as its neighbors. */

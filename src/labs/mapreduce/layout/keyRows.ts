@@ -2,7 +2,6 @@ import { max } from 'd3-array'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import type { KeyValuePair, ValueOfPair } from '../../../protocols/mapreduce/state.ts'
 import { formatPairValue } from '../../../protocols/mapreduce/text/phrases.ts'
-import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import {
   keysInReducerRow,
@@ -19,6 +18,8 @@ import {
   type PositionedWordOrPair,
 } from './text/boxText.ts'
 import {
+  fitTextToColumns,
+  KEY_SHARE,
   monospaceCharWidth,
   PILL_PADDING,
   textWidthInCharacters,
@@ -42,17 +43,9 @@ interface KeyListLayout<T> {
 
 /** No row has space for more values than this. */
 const MAX_SHOWN_VALUES = 40
-/** If both keys and values are long, the keys get this share of the line. */
-const KEY_SHARE = 0.45
 
 /** Short keys get this many characters, so that the values of neighboring boxes line up. */
 const ALIGNED_KEY_COLUMNS = 5
-
-/** Shortens a text to a number of monospaced characters. */
-const fitTextToColumns = (text: string, columns: number): string =>
-  textWidthInCharacters(text) <= columns + 0.01
-    ? text
-    : truncateTextToWidth(text, columns * monospaceCharWidth(1), 1, 'code')
 
 /**
  * Shortens keys. If two keys would then look the same, as in a secondary sort, all keys lose their middle instead of

@@ -1,5 +1,5 @@
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
-import { splitTextIntoLines } from '../../../engine/input/lineEndings.ts'
+import { isLineEnding, splitTextIntoLines } from '../../../engine/input/lineEndings.ts'
 import { byteRangeOfLinesInSplit, findLineStart, firstRecordOffset } from '../../../engine/input/recordReader.ts'
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { World } from '../../../engine/kernel/world.ts'
@@ -26,6 +26,12 @@ export interface InputSplitViewModel extends InputSplitRange {
   readonly lineOf: number | undefined
   /** The text that the map task reads, limited to what the figure can show. */
   readonly text: string
+  /** If the split starts inside a line, the part of that line in the split. The map task skips it. */
+  readonly skipped: string
+  /**
+   * Set if the split ends inside the last line of `text`. From index `at`, the text comes from the next `splits` splits.
+   */
+  readonly borrowed: { readonly at: number; readonly splits: number } | undefined
 }
 
 /** At most this many bytes of a split's text are decoded, because the figure never has space for more. */
@@ -68,9 +74,37 @@ export function buildSplitViewModels(
       hosts: workers.filter(isUp),
       lostHosts: workers.filter((worker) => !isUp(worker)),
       lineOf: findReadingSplit(data, ranges, index),
-      text: textOf(data, byteRangeOfLinesInSplit({ offset, length }, data), chainPositionOfDisplayedJob(world) > 1),
+      ...textsOfSplit(data, { offset, length }, chainPositionOfDisplayedJob(world) > 1),
     }
   })
+}
+
+/** Returns the text that a map task reads, and how it differs from the bytes of the split. */
+export function textsOfSplit(
+  data: string,
+  { offset, length }: Pick<InputSplitRange, 'offset' | 'length'>,
+  isJobOutput: boolean,
+): Pick<InputSplitViewModel, 'text' | 'skipped' | 'borrowed'> {
+  const isInsideLine = (at: number) =>
+    at > 0 && at < data.length && !isLineEnding(data.charCodeAt(at - 1)) && !isLineEnding(data.charCodeAt(at))
+  const textBetween = (from: number, to: number) => textOf(data, { offset: from, length: to - from }, isJobOutput)
+  const lines = byteRangeOfLinesInSplit({ offset, length }, data)
+  const [end, linesEnd] = [offset + length, lines.offset + lines.length]
+  const showsEnd = lines.length > 0 && end - lines.offset < MAX_SHOWN_BYTES && isInsideLine(end)
+  return {
+    text: textBetween(lines.offset, linesEnd),
+    skipped: isInsideLine(offset) ? textBetween(endOfCharacter(data, offset), lines.offset).trim() : '',
+    borrowed: showsEnd
+      ? { at: textBetween(lines.offset, end).length, splits: Math.ceil((linesEnd - end) / length) }
+      : undefined,
+  }
+}
+
+/** Moves an offset past UTF-8 continuation bytes (10xxxxxx), so that it does not divide a character. */
+function endOfCharacter(data: string, offset: number): number {
+  let end = offset
+  while ((data.charCodeAt(end) & 0xc0) === 0x80) end++
+  return end
 }
 
 /** Returns a phrase such as "on w1, w2", or says that the split is lost or not stored yet. */
@@ -124,9 +158,7 @@ function textOf(
   { offset, length }: Pick<InputSplitRange, 'offset' | 'length'>,
   isJobOutput: boolean,
 ): string {
-  let end = offset + Math.min(length, MAX_SHOWN_BYTES)
-  // Include the UTF-8 continuation bytes (10xxxxxx) of the last character.
-  while ((data.charCodeAt(end) & 0xc0) === 0x80) end++
+  const end = length > 0 ? endOfCharacter(data, offset + Math.min(length, MAX_SHOWN_BYTES)) : offset
   // A tab separates the key of a pair from its value. The figure shows a space instead.
   return splitTextIntoLines(data.slice(offset, end))
     .map((line) => {

@@ -11,7 +11,7 @@ import { layOutNodeChips } from '../../../../src/labs/mapreduce/layout/nodeChips
 import { layOutTileGrid, type TaskTileState } from '../../../../src/labs/mapreduce/layout/taskTiles.ts'
 import { currentJobFocus } from '../../../../src/labs/mapreduce/model/jobPhase.ts'
 import type { PixelRect } from '../../../../src/scene/graphics/geometry.ts'
-import { messageRect } from '../../../../src/scene/graphics/messagePlacement.ts'
+import { getMessageRectBetweenSteps, messageRect } from '../../../../src/scene/graphics/messagePlacement.ts'
 import { pointOnTravelPath } from '../../../../src/scene/graphics/travelPath.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalStep, jobLayoutAt, jobViewModelAt, recordJob, runOf } from './support.ts'
@@ -217,10 +217,7 @@ describe('messages on the figure', () => {
     const recorded = runOf('mapreduce-word-count')
     const cursor = arrivalStep(recorded, 'blocks')
     const { messages } = jobLayoutAt(recorded, cursor)
-    const boxes = messages.map(({ curve, rest, width }): PixelRect => {
-      const at = pointOnTravelPath(curve, rest)
-      return { x: at.x - width / 2, y: at.y - 14, width, height: 28 }
-    })
+    const boxes = messages.map((message) => getMessageRectBetweenSteps(message, 1))
     expect(boxes).toHaveLength(4)
     boxes.forEach((box, i) => {
       for (const other of boxes.slice(i + 1)) expect(overlaps(box, other)).toBe(false)

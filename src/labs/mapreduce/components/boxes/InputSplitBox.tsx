@@ -1,22 +1,45 @@
-import { truncateTextToWidth } from '../../../../scene/graphics/fitText.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../../scene/graphics/fitText.ts'
 import { ClickableWords } from '../../follow-word/ClickableWords.tsx'
-import { bodyOfJobBox, layOutTokensInBody, tokensOfInputText } from '../../layout/text/boxText.ts'
+import type { JobFigureAtStep } from '../../layout/jobFrameLayout.ts'
+import { jobBoxPadding } from '../../layout/text/boxText.ts'
+import { bodyOfSplitBox, layOutSplitText } from '../../layout/text/splitText.ts'
 import { formatSplitLocation, type InputSplitViewModel } from '../../model/inputSplits.ts'
+import ink from '../textStyles.module.css'
+import styles from './boxes.module.css'
 import { JobBox, type JobBoxNote, type JobBoxProps, JobBoxTitle } from './boxParts.tsx'
 
-/** Draws an input split with its text. */
-export function InputSplitBox({ split, ...props }: JobBoxProps & { split: InputSplitViewModel }) {
+/** The title keeps this distance from the right edge, where the box has a slanted corner. */
+const CORNER_MARGIN = 4
+
+/** Returns the title of each split, in the longest form that fits all splits. */
+export function chooseSplitTitles({ layout, viewModel: { splits, shape } }: JobFigureAtStep): string[] {
+  const { isOpen, width: columnWidth } = layout.columns.split
+  const box = { x: 0, y: 0, width: columnWidth - CORNER_MARGIN * layout.zoom, height: 0 }
+  const fontSize = isOpen ? layout.fontSizes.title : layout.fontSizes.text
+  const fits = (title: string) => estimateTextWidth(title, fontSize) <= box.width - 1.5 * jobBoxPadding(box, layout)
+  // The user's code may treat each input file differently, so a narrow split prefers the file's name to its number.
+  const hasSeveralFiles = (shape.own ?? shape.recorded) !== undefined && splits[0]?.file !== splits.at(-1)?.file
+  const forms = [
+    ...(hasSeveralFiles || shape.recorded ? [splits.map(({ index, file }) => `Split ${index}: ${file}`)] : []),
+    ...(hasSeveralFiles ? [splits.map(({ file }) => file)] : []),
+  ]
+  return forms.find((titles) => titles.every(fits)) ?? splits.map(({ index }) => `Split ${index}`)
+}
+
+/** Draws an input split with its text. If the split ends inside a line, a bar marks its end. */
+export function InputSplitBox({ split, title, ...props }: JobBoxProps & { split: InputSplitViewModel; title: string }) {
   const { box, drawing } = props
   const { layout, viewModel } = drawing
-  const { index, hosts, lostHosts, file } = split
+  const { zoom, fontSizes } = layout
+  const { index, hosts, lostHosts } = split
   const { isOpen } = layout.columns.split
   const isStored = hosts.length > 0
-  const body = bodyOfJobBox(box, layout, isOpen ? layout.fontSizes.mono : layout.fontSizes.text)
-  // The user's code may treat each input file differently, so a narrow split prefers the file's name to its number.
-  const { own, recorded } = viewModel.shape
-  const isOneOfSeveral = (own ?? recorded) !== undefined && viewModel.splits.some((other) => other.file !== file)
-  const fileNames = isOneOfSeveral || recorded !== undefined ? [`Split ${index}: ${file}`] : []
-  const location = truncateTextToWidth(formatSplitLocation(split), body.width * 0.7, layout.fontSizes.text)
+  const { words, skipped, borrowed, labels } = layOutSplitText(split, viewModel.shape.map, box, layout)
+  const [end] = borrowed
+  const isTaskActive = drawing.active.has(`map ${index}`)
+  const isBorrowing = isTaskActive && viewModel.maps[index]?.pairs === undefined
+  const locationWidth = bodyOfSplitBox(box, layout).width * 0.7
+  const location = truncateTextToWidth(formatSplitLocation(split), locationWidth, fontSizes.text)
   const notes: JobBoxNote[] = (layout.showsHosts && isOpen) || !isStored ? [{ text: location, tone: 'faint' }] : []
   const missingLook = lostHosts.length > 0 ? 'lost' : 'future'
   return (
@@ -28,13 +51,31 @@ export function InputSplitBox({ split, ...props }: JobBoxProps & { split: InputS
       data-stored={isStored}
     >
       <JobBoxTitle
-        box={{ ...box, width: box.width - 4 * layout.zoom }}
+        box={{ ...box, width: box.width - CORNER_MARGIN * zoom }}
         layout={layout}
-        names={[...fileNames, ...(isOneOfSeveral ? [file] : []), `Split ${index}`]}
+        names={[title]}
         notes={notes}
         isQuiet={!isOpen}
       />
-      <ClickableWords words={layOutTokensInBody(tokensOfInputText(split.text, viewModel.shape.map), body)} />
+      {skipped.length > 0 && (
+        <g className={styles.skippedWords}>
+          {isTaskActive &&
+            skipped.map(({ x, y, width, height }) => (
+              <rect key={`${x} ${y}`} className={styles.currentWord} {...{ x, y, width, height }} />
+            ))}
+          <ClickableWords words={skipped} />
+        </g>
+      )}
+      {borrowed.map((area) => (
+        <rect key={area.y} className={styles.borrowed} data-current={isBorrowing} {...area} />
+      ))}
+      <ClickableWords words={words} />
+      {end && <path className={styles.splitEnd} d={`M${end.x} ${end.y - zoom}v${end.height + 2 * zoom}`} />}
+      {labels.map(({ text, x, y }) => (
+        <text key={text} className={ink.quiet} x={x} y={y + fontSizes.text * 0.355} fontSize={fontSizes.text}>
+          {text}
+        </text>
+      ))}
     </JobBox>
   )
 }

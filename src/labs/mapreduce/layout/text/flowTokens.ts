@@ -1,6 +1,6 @@
 import type { KeyValuePair } from '../../../../protocols/mapreduce/state.ts'
 import { formatPairValue } from '../../../../protocols/mapreduce/text/phrases.ts'
-import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../../scene/graphics/fitText.ts'
 
 /** A word or pair in the figure, which is wrapped as one unit. `keys` are the MapReduce keys that it represents. */
 export interface WordOrPairToken {
@@ -65,6 +65,30 @@ export function textWidthInCharacters(text: string): number {
   return text.length - wide.join('').length + (wide.length * 5) / 3 - narrow * SQUEEZE
 }
 
+/** Shortens a text to a number of monospaced characters. */
+export const fitTextToColumns = (text: string, columns: number): string =>
+  textWidthInCharacters(text) <= columns + 0.01
+    ? text
+    : truncateTextToWidth(text, columns * monospaceCharWidth(1), 1, 'code')
+
+/** If both keys and values are long, the keys get this share of the line. */
+export const KEY_SHARE = 0.45
+
+/**
+ * Shortens the key of a pair, and the value if that is not enough, so that the pair stays in one pill. Returns
+ * undefined if the token is not a pair, or if even the shortened pair is too wide.
+ */
+function shortenPair<T extends WordOrPairToken>(pair: T, maxColumns: number): T | undefined {
+  const [key] = pair.keys
+  if (key === undefined || pair.value === undefined) return undefined
+  const columns = maxColumns - PILL_PADDING - textWidthInCharacters(', ')
+  const keyColumns = Math.max(columns * KEY_SHARE, columns - textWidthInCharacters(pair.value))
+  const shortKey = fitTextToColumns(key, keyColumns)
+  const value = fitTextToColumns(pair.value, columns - textWidthInCharacters(shortKey))
+  const short = { ...pair, text: `${shortKey}, ${value}`, value }
+  return tokenWidthInCharacters(short) <= maxColumns + 0.01 ? short : undefined
+}
+
 /**
  * Wraps paragraphs of tokens into at most `maxLines` lines of `maxColumns` characters. Tokens that do not fit are
  * replaced by one ellipsis token that carries all their keys.
@@ -96,21 +120,26 @@ export function wrapTextTokensIntoLines(
   while (last.length > 1 && endOf(last) + 2 > maxColumns) rest.push(last.pop() as TokenInWrappedLine)
   const [first] = last
   if (first !== undefined && endOf(last) > maxColumns - 1) {
-    // A fragment of a long word fills the whole line, so shorten it to fit the ellipsis.
-    last[0] = { keys: first.keys, at: first.at, text: breakLongToken(first, maxColumns - 1)[0]?.text ?? '' }
+    // A pair or a fragment of a long word fills the whole line, so shorten it to fit the ellipsis.
+    last[0] = { keys: first.keys, text: '', ...breakLongToken(first, maxColumns - 1)[0], at: first.at }
   }
   last.push({ text: '…', keys: rest.flatMap(({ keys }) => keys), at: Math.min(endOf(last) + 1, maxColumns - 1) })
   return shown
 }
+
+export const countWrappedLines = (paragraphs: readonly (readonly WordOrPairToken[])[], columns: number): number =>
+  wrapTextTokensIntoLines(paragraphs, columns, Number.POSITIVE_INFINITY).length
 
 const endOf = (line: readonly TokenInWrappedLine[]) => {
   const last = line.at(-1)
   return last === undefined ? -1 : last.at + tokenWidthInCharacters(last)
 }
 
-/** Breaks a token that is longer than a line into fragments, at its spaces if it has any. */
+/** Breaks a token that is longer than a line into fragments, at its spaces if it has any. A pair is shortened. */
 function breakLongToken(token: WordOrPairToken, maxColumns: number): readonly WordOrPairToken[] {
   if (tokenWidthInCharacters(token) <= maxColumns + 0.01) return [token]
+  const pair = shortenPair(token, maxColumns)
+  if (pair !== undefined) return [pair]
   if (token.text.includes(' '))
     return token.text.split(' ').flatMap((text) => breakLongToken({ keys: token.keys, text }, maxColumns))
   const pieces = ['']

@@ -1,0 +1,101 @@
+import { describe, expect, test } from 'vitest'
+import { encodeUtf8 } from '../../../../src/engine/input/utf8.ts'
+import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
+import { chooseSplitTitles } from '../../../../src/labs/mapreduce/components/boxes/InputSplitBox.tsx'
+import { layOutJobMessages } from '../../../../src/labs/mapreduce/layout/capsules.ts'
+import { countLinesOfJobContent } from '../../../../src/labs/mapreduce/layout/contentLines.ts'
+import { findJobFigureBox, layOutJobFigure } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
+import {
+  createTokenForPair,
+  monospaceCharWidth,
+  tokenWidthInCharacters,
+  wrapTextTokensIntoLines,
+} from '../../../../src/labs/mapreduce/layout/text/flowTokens.ts'
+import { layOutSplitText } from '../../../../src/labs/mapreduce/layout/text/splitText.ts'
+import { findSubjectsOfHeadline } from '../../../../src/labs/mapreduce/model/headlineSubjects.ts'
+import { textsOfSplit } from '../../../../src/labs/mapreduce/model/inputSplits.ts'
+import { jobLayoutAt, jobViewModelAt, runOf } from './support.ts'
+
+const SIZE = { width: 1366, height: 552 }
+const textsOf = (tokens) => tokens.map(({ text }) => text)
+const layOutSplits = (splits, layout) =>
+  splits.map((split) => layOutSplitText(split, 'words', findJobFigureBox(layout, 'split', split.index), layout))
+
+function keyStepOf(name: string, index: number, options = {}) {
+  const run = runOf(`mapreduce-${name}`)
+  const step = findStepNumbersOfKeySteps(run.recording, run.scenario.beats, true)[index]
+  return { frame: run.recording.frame(step), ...jobLayoutAt(run, step, SIZE, options) }
+}
+
+describe('a split boundary', () => {
+  test.each([
+    ['inside a word', 'ab cd\nef\n', 4, { at: 4, splits: 1 }, 'd'],
+    ['in a line that spans three splits', 'abcdefgh\n', 3, { at: 3, splits: 2 }, 'def'],
+    ['inside a character', 'aéb\ncd\n', 2, { at: 2, splits: 1 }, 'b'],
+    ['before a line ending', 'abc\nde\n', 3, undefined, ''],
+    ['after a line ending', 'abc\nde\n', 4, undefined, ''],
+  ])('%s', (_, text, length, borrowed, skipped) => {
+    const [first, second] = [0, length].map((offset) => textsOfSplit(encodeUtf8(text), { offset, length }, false))
+    expect([first.borrowed, second.skipped]).toEqual([borrowed, skipped])
+  })
+
+  test('is drawn at its byte, with labels for the borrowed and the skipped text', () => {
+    const { viewModel, layout } = keyStepOf('block-boundary', 1, { hasNodes: false })
+    const boxes = layOutSplits(viewModel.splits, layout)
+    const word = boxes[0].words.at(-1)
+    expect(boxes[0].borrowed[0].x).toBeCloseTo(word.x + 'bound'.length * monospaceCharWidth(word.fontSize))
+    expect(boxes.map(({ skipped, labels }) => textsOf([...skipped, ...labels]))).toEqual([
+      ['from split 1'],
+      ['ary', 'skipped', 'from split 2'],
+      ['once', 'skipped'],
+    ])
+  })
+
+  test('stays visible in a box that is too small for the whole text', () => {
+    const { viewModel, layout } = keyStepOf('block-boundary', 1, { hasNodes: false })
+    const { words, borrowed } = layOutSplitText(
+      viewModel.splits[0],
+      'words',
+      { x: 0, y: 0, width: 110, height: 110 },
+      layout,
+    )
+    expect(textsOf(words)).toEqual(['…', 'the', 'boundary'])
+    expect(borrowed).toMatchObject([
+      { y: words[2].y, width: expect.closeTo(3 * monospaceCharWidth(words[2].fontSize)) },
+    ])
+  })
+})
+
+test.each([1, 2, 3])('a long pair keeps its pill and its value in a box of %i lines', (maxLines) => {
+  const pairs = ['I have seen roses, red and white', 'But no such roses see I'].map((key) =>
+    createTokenForPair([key, 1], 'plain'),
+  )
+  const lines = wrapTextTokensIntoLines([pairs], 20, maxLines)
+  expect(lines).toHaveLength(Math.min(2, maxLines))
+  for (const [first] of lines) expect(first).toMatchObject({ pill: 'plain', text: expect.stringMatching(/…, 1$/) })
+  for (const token of lines.flat()) expect(token.at + tokenWidthInCharacters(token)).toBeLessThanOrEqual(20)
+})
+
+test('a box grows into free height before it cuts its text', () => {
+  const run = runOf('mapreduce-hello-world')
+  const final = jobViewModelAt(run, run.recording.length)
+  const job = { maps: 2, reducers: 1, hasNodes: false, lines: countLinesOfJobContent(final) }
+  const [, { words }] = layOutSplits(final.splits, layOutJobFigure(SIZE, 1, job, 'map'))
+  expect(textsOf(words)).toEqual(['Hello', 'Hadoop', 'Goodbye', 'Hadoop'])
+})
+
+test('all splits have the same form of title', () => {
+  expect(chooseSplitTitles(keyStepOf('average', 1))[2]).toBe('Split 2: friday')
+  expect(chooseSplitTitles(keyStepOf('average', 3))).toEqual(['monday', 'tuesday', 'friday'])
+})
+
+test('task assignments that are sent together share one label', () => {
+  const { messages } = keyStepOf('overview', 1)
+  expect(messages.filter(({ small }) => !small).map(({ label }) => label)).toEqual(['run 5 map tasks'])
+})
+
+test('the path of the key in a headline shows no other pair', () => {
+  const { frame, ...shapes } = keyStepOf('word-count', 4, { hasNodes: false })
+  const messages = layOutJobMessages(frame, shapes, { word: 'be', isNarrated: false }, findSubjectsOfHeadline('“be”'))
+  expect(messages.filter(({ words }) => words.includes('be')).map(({ label }) => label)).toEqual(['be, 2'])
+})
