@@ -50,5 +50,5 @@ export const PAGE_RESULTS_CALCULATOR_LOADERS: Readonly<Record<string, () => Prom
   'quorum/live': () => loadLiveCalculator('quorum'),
   'mesos/live': () => loadLiveCalculator('mesos'),
   'mapreduce/live': () => loadLiveCalculator('mapreduce'),
-  'mapreduce/hdfs-live': () => loadLiveCalculator('hdfs'),
+  'mapreduce/hdfs-live': async () => (await import('./hdfs/live/failureRound.ts')).computeLiveHdfsPageResults,
 }

@@ -42,8 +42,6 @@ interface LivePageProps<Figure> extends LabPageProps {
   readonly explanation?: string
   /** Responds to what the student has achieved in a chapter's sandbox, which has no goals. */
   readonly concludeSandbox?: (figure: Figure) => string | undefined
-  /** Whether the figure gives its own verdict in a chapter. It then replaces the gauges and the sentence about them. */
-  readonly hasOwnVerdict?: boolean
   /** Whether nodes fail on their own. A chapter then leaves out the buttons that make a node fail. */
   readonly hasOwnFailures?: boolean
   /** Whether the goals need no failure. A chapter then leaves out the same buttons. */
@@ -66,7 +64,6 @@ export function LivePage<State>({
   conclusion,
   explanation,
   concludeSandbox,
-  hasOwnVerdict,
   hasOwnFailures,
   needsNoFailures,
   Figure,
@@ -146,7 +143,6 @@ export function LivePage<State>({
         title: areGoalsMet ? 'The goals are met only by chance.' : 'Hint:',
         text: hint ?? 'These settings are good. Keep all nodes up, and wait for the gauges to confirm the goals.',
       }
-  const hasGauges = hasGoals && !(isStudying && hasOwnVerdict)
   const lectureHeadline = useContext(LectureHeadlineContext)
   const headline = failure || success || lectureHeadline || (task ? parseKeyStepHeadline(task, []) : sentence)
   const speeds = [topic.speed / 5, ...SPEED_FACTORS.map((factor) => factor * topic.speed)]
@@ -201,7 +197,7 @@ export function LivePage<State>({
           <div className={styles.legend}>{shown && <Legend snapshot={shown} />}</div>
           {hasGoals && <LiveGoals topic={topic} snapshot={latest} speed={speed} />}
         </div>
-        {((task && hasGauges) || notice) && (
+        {((task && hasGoals) || notice) && (
           <p className={styles.change} aria-live="polite" data-live-change={notice ? notice.kind : ''}>
             {notice ? (
               <>
@@ -215,7 +211,7 @@ export function LivePage<State>({
         <LiveNodeGroup className={styles.figure} noun={topic.nodeNoun} isPaused={!isPlaying} onChange={changeNode}>
           {figure}
         </LiveNodeGroup>
-        {hasGauges && (
+        {hasGoals && (
           <div className={styles.panel}>
             <section className={styles.gauges} aria-label="Gauges">
               <LiveGauges topic={topic} snapshot={latest} />

@@ -62,10 +62,12 @@ function wordChange(topic: LiveTopic, change: LiveChange): ChangeWording {
     return { label: `${capitalize(name)} down`, action: `crashed ${name}`, mechanism: whenCrashed, effects }
   }
   const { node, from, to } = change
-  const { whenEntered, whenLeft, effects } = topic.conditions[(to === 'up' ? from : to) as 'down' | 'slow']
+  const coordinator = topic.coordinator?.id === node ? topic.coordinator : undefined
+  const { whenEntered, whenLeft, effects } =
+    coordinator ?? topic.conditions[(to === 'up' ? from : to) as 'down' | 'slow']
   return {
-    label: `${capitalize(topic.nodeNoun)} ${node} ${to}`,
-    action: `${NODE_VERBS[to]} ${topic.nodeNoun} ${node}`,
+    label: `${capitalize(coordinator ? node : `${topic.nodeNoun} ${node}`)} ${to}`,
+    action: `${NODE_VERBS[to]} ${coordinator ? 'the' : topic.nodeNoun} ${node}`,
     ...(to === 'up' ? { mechanism: whenLeft, effects: reverse(effects) } : { mechanism: whenEntered, effects }),
   }
 }

@@ -91,6 +91,8 @@ export interface LiveTopic<Name extends string = string> {
   readonly conditions: Readonly<Record<'down' | 'slow', ConditionExplanation>>
   /** The groups of nodes that the user can crash as one change, and a clause for the narration. */
   readonly groups?: { readonly noun: string; readonly ids: readonly string[]; readonly whenCrashed: string }
+  /** A node with a role of its own that the user can crash, such as the namenode. */
+  readonly coordinator?: ConditionExplanation & { readonly id: string }
   /** The default number of simulated seconds per real second. */
   readonly speed: number
   /** The simulated time between two points of a chart. */

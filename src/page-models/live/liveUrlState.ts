@@ -14,7 +14,9 @@ function sliderField(slider: LiveSlider, earlier: LiveSettings): UrlField<number
   return urlChoiceField(stops, Math.min(slider.initial, Math.max(...stops)))
 }
 
-export function createLiveUrlCodec({ sliders }: LiveTopic): UrlCodec<LiveUrlState> {
-  const fields = sliders.map((slider) => [slider.name, (earlier: LiveSettings) => sliderField(slider, earlier)])
-  return createUrlCodecFromFields<LiveUrlState>({ ...Object.fromEntries(fields), seed: SEED_FIELD })
+export const liveSliderUrlFields = ({ sliders }: LiveTopic) =>
+  Object.fromEntries(sliders.map((slider) => [slider.name, (earlier: LiveSettings) => sliderField(slider, earlier)]))
+
+export function createLiveUrlCodec(topic: LiveTopic): UrlCodec<LiveUrlState> {
+  return createUrlCodecFromFields<LiveUrlState>({ ...liveSliderUrlFields(topic), seed: SEED_FIELD })
 }

@@ -5,7 +5,6 @@ import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import {
   describeLiveNamenode,
-  describeLiveRound,
   describeLossInSandbox,
   listLiveFileCaptions,
 } from '../../../src/labs/hdfs/live/describeNamenode.ts'
@@ -243,21 +242,24 @@ test.each([
   expect(stories).not.toContain(unexpected)
 })
 
-test.each([
-  ['replicas=2&timeout=24', false, /^With 2 replicas/],
-  ['replicas=3&timeout=48', false, /before the repair/],
-  ['replicas=3&timeout=12', false, /shorter than the restart/],
-  ['replicas=3&timeout=24', true, /^$/],
-  ['replicas=4&timeout=24', true, /disk space/],
-])('with %s, an HDFS round has a verdict, which a change withdraws', async (url, isPassed, reason) => {
-  const session = await startLive('hdfs', url)
-  const { figure, settings } = watchEachSecond(session, 120).at(-1)
-  const verdict = describeLiveRound(figure.verdict, settings)
-  expect([verdict.isPassed, figure.eventCount]).toEqual([isPassed, 3])
-  expect(verdict.reason ?? '').toMatch(reason)
-  session.advance(60)
-  changeLiveSettings(session, { timeout: 96 })
-  expect(watchEachSecond(session, 150).filter(({ figure }) => figure.verdict)).toEqual([])
+test('while the HDFS namenode is down, no block is repaired and no timeout runs', async () => {
+  const session = await startLive('hdfs', 'replicas=3&timeout=12&failures=0')
+  const storiesOf = (seconds: number) => [
+    ...new Set(watchEachSecond(session, seconds).map(({ figure }) => describeLiveNamenode(figure, 12))),
+  ]
+  const replicaCounts = () => new Set(session.snapshot().figure.blocks.map(({ holders }) => holders.length))
+  session.changeNode('down', 'namenode')
+  expect(sentenceToText(session.snapshot().sentence)).toMatch(/^You crashed the namenode\./)
+  session.changeNode('down', 'w4')
+  expect(storiesOf(30)).toEqual(['is down, so reads and repair stop'])
+  expect(replicaCounts()).toEqual(new Set([2, 3]))
+  session.changeNode('up', 'namenode')
+  expect(session.snapshot().figure.datanodes[3].silent_s).toBe(0)
+  expect(storiesOf(25).slice(0, 2)).toEqual([
+    'has restarted, and waits for block reports',
+    expect.stringMatching(/^orders copies/),
+  ])
+  expect(replicaCounts()).toEqual(new Set([3]))
 })
 
 test('the crash of a rack is one change, and also destroys the disk of a restarting datanode', async () => {

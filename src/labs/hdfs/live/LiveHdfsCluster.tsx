@@ -2,55 +2,56 @@ import { groups } from 'd3-array'
 import { useContext } from 'react'
 import { findById } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import type { LiveHdfsDatanode, LiveHdfsFigureState } from '../../../page-models/live/systems/LiveHdfs.ts'
+import type { LiveHdfsDatanode, LiveHdfsFigureState } from '../../../page-models/hdfs/live/liveCluster.ts'
+import type { LiveSnapshot } from '../../../page-models/live/LiveSession.ts'
+import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { columnOfRect, rowOfRect } from '../../../scene/graphics/evenDivision.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { wrapText } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
-import { useIsStudying } from '../../../store/presentedStop.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { type ElementSize, useMeasuredSize } from '../../../ui/hooks/useElementSize.ts'
 import { LiveNodeButton, LiveNodeGroupContext } from '../../live/LiveNodes.tsx'
-import type { LiveFigureProps } from '../../live/LivePage.tsx'
 import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import figure from '../components/figure.module.css'
 import { type BlockIconStyle, HdfsBlockIcon } from '../components/HdfsBlockIcon.tsx'
 import { describeLiveNamenode, listLiveFileCaptions } from './describeNamenode.ts'
 import styles from './LiveHdfsPage.module.css'
-import { LiveRoundCard } from './LiveRoundCard.tsx'
 
-type Props = LiveFigureProps<LiveHdfsFigureState>
+interface Props {
+  /** Without `nodes`, the cluster is a recording, in which the user cannot crash anything. */
+  readonly snapshot: Pick<LiveSnapshot<LiveHdfsFigureState>, 'figure' | 'settings'> &
+    Partial<Pick<LiveSnapshot, 'nodes'>>
+}
 
 const positionOf = ({ x, y, width, height }: PixelRect) => ({ left: x, top: y, width, height })
 
 /** The cluster as the lessons draw it: the file and the namenode above, and the racks below. */
 export function LiveHdfsCluster({ snapshot }: Props) {
   const [box, size] = useMeasuredSize()
-  // A chapter shows a verdict for each round, in place of the gauges and the buttons that destroy a rack.
-  const showsRounds = useIsStudying() && snapshot.settings.failures === 1
   return (
-    <div className={styles.figure}>
-      {showsRounds && <LiveRoundCard snapshot={snapshot} />}
-      <div ref={box} className={styles.cluster}>
-        {size && <Cluster snapshot={snapshot} size={size} hasRackButtons={!showsRounds} />}
-      </div>
+    <div ref={box} className={styles.cluster}>
+      {size && <Cluster snapshot={snapshot} size={size} />}
     </div>
   )
 }
 
-function Cluster({ snapshot, size, hasRackButtons }: Props & { size: ElementSize; hasRackButtons: boolean }) {
+function Cluster({ snapshot, size }: Props & { size: ElementSize }) {
+  const { nodes } = snapshot
+  const isNamenodeDown = snapshot.figure.namenode === 'down'
+  const namenodeAction = isNamenodeDown ? 'Restart' : 'Crash'
   const { onChange } = useContext(LiveNodeGroupContext)
   const { blocks, datanodes } = snapshot.figure
   const { replicas = 0, timeout = 0 } = snapshot.settings
   const isTall = size.height > 420
   const gap = clamp(size.width / 80, 3, 12)
   const file = { x: 1, y: 22, width: size.width - 2, height: isTall ? 0.125 * size.height : 42 }
-  const namenode = { ...file, y: file.y + file.height + (isTall ? 14 : 6), height: 42 }
+  const namenode = { ...file, y: file.y + file.height + (isTall ? 14 : 6), height: nodes ? 48 : 38 }
   const corridor = { y: namenode.y + namenode.height, height: (isTall ? 0.13 : 0.1) * size.height }
   const top = corridor.y + corridor.height
   const racks = groups(datanodes, ({ rack }) => rack).map(([name, members], i, all) => {
     const box = columnOfRect({ ...file, y: top, height: size.height - top }, all.length, 2 * gap, i)
-    const inside = { ...padRect(box, -gap), height: box.height - gap - (hasRackButtons ? 72 : 36) }
+    const inside = { ...padRect(box, -gap), height: box.height - gap - (nodes ? 72 : size.width < 600 ? 52 : 40) }
     const cards = members.map((member, k) => ({ ...member, box: columnOfRect(inside, members.length, gap, k) }))
     return { name, box, cards }
   })
@@ -83,11 +84,19 @@ function Cluster({ snapshot, size, hasRackButtons }: Props & { size: ElementSize
           )
         })}
         {racks.map(({ name, box }) => (
-          <rect key={name} className={figure.rack} {...box} rx={12} />
+          <g key={name}>
+            <rect className={figure.rack} {...box} rx={12} />
+            <CenteredText
+              box={{ ...box, y: size.height - (nodes ? 30 : 21), height: 18, width: nodes ? 64 + gap : box.width }}
+              className={figure.rackName}
+            >
+              Rack {name}
+            </CenteredText>
+          </g>
         ))}
         <g className={figure.corridor}>
-          {cards.map(({ name, silent_s }) => (
-            <g key={name} data-broken={silent_s > 0} opacity={copies.length > 0 ? 0.3 : 1}>
+          {cards.map(({ name }) => (
+            <g key={name} data-broken={isNamenodeDown || !running.includes(name)} opacity={copies.length > 0 ? 0.3 : 1}>
               <path className={figure.link} d={`M${xOf(name)} ${corridor.y}V${top + gap}`} />
             </g>
           ))}
@@ -112,7 +121,8 @@ function Cluster({ snapshot, size, hasRackButtons }: Props & { size: ElementSize
           const mark = { x: xOf(name) - width / 2, y: corridor.y + corridor.height / 2 - 11, width, height: 22 }
           const texts = isMarkedDead ? ['dead'] : [`${waited_s} of ${timeout} s`, `${waited_s} s`]
           return (
-            silent_s > 0 && (
+            silent_s > 0 &&
+            !isNamenodeDown && (
               <g key={name} className={figure.timeoutMark} data-missed={isMarkedDead}>
                 <rect {...mark} rx={11} />
                 <CenteredText box={mark}>{firstTextThatFits(texts, width - 6, 13)}</CenteredText>
@@ -121,24 +131,37 @@ function Cluster({ snapshot, size, hasRackButtons }: Props & { size: ElementSize
           )
         })}
       </svg>
-      <p className={styles.namenode} style={positionOf(namenode)}>
+      <p className={styles.namenode} style={positionOf(namenode)} data-down={isNamenodeDown}>
         <span>
           <b>Namenode</b> {describeLiveNamenode(snapshot.figure, timeout)}
         </span>
+        {nodes && (
+          <Button
+            aria-label={`${namenodeAction} the namenode`}
+            onClick={() => onChange(isNamenodeDown ? 'up' : 'down', NAMENODE)}
+          >
+            {namenodeAction}
+          </Button>
+        )}
       </p>
-      {cards.map(({ name, box }) => (
-        <div key={name} className={styles.target} style={positionOf(box)}>
-          <LiveNodeButton
-            id={name}
-            condition={findById(snapshot.nodes, name)?.condition ?? 'up'}
-            text={box.width > 110 ? `Datanode ${name}` : name}
-          />
-        </div>
-      ))}
-      {hasRackButtons &&
+      {cards.map(({ name, box }) => {
+        const text = box.width > 110 ? `Datanode ${name}` : name
+        return (
+          <div key={name} className={styles.target} style={positionOf(box)}>
+            {nodes ? (
+              <LiveNodeButton id={name} condition={findById(nodes, name)?.condition ?? 'up'} text={text} />
+            ) : (
+              <b>{text}</b>
+            )}
+          </div>
+        )
+      })}
+      {nodes &&
         racks.map(({ name, box }) => (
           <div key={name} className={styles.rack} style={positionOf({ ...box, y: size.height - 38, height: 34 })}>
-            <Button onClick={() => onChange('down', name)}>Destroy rack {name}</Button>
+            <Button aria-label={`Destroy rack ${name}`} onClick={() => onChange('down', name)}>
+              Destroy
+            </Button>
           </div>
         ))}
     </>

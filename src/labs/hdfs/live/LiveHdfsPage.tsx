@@ -1,23 +1,35 @@
+import { isFailureRoundUrl } from '../../../page-models/hdfs/live/failureRound.ts'
 import { liveHdfsTopic } from '../../../page-models/live/topics/hdfs.ts'
+import { useIsStudying, useLectureTask } from '../../../store/presentedStop.ts'
 import type { LabPageProps } from '../../lab.ts'
 import { LiveLegend } from '../../live/LiveControls.tsx'
 import { type LiveFigureProps, LivePage } from '../../live/LivePage.tsx'
 import { describeLossInSandbox } from './describeNamenode.ts'
+import { FailureRoundPage } from './FailureRoundPage.tsx'
 import { LiveHdfsCluster } from './LiveHdfsCluster.tsx'
 import styles from './LiveHdfsPage.module.css'
 
 const CONCLUSION =
   'Your file outlives its disks. Three replicas survive two failures at once. The timeout outlasts a restart, but repair still ends before the next failure.'
 
+/** In a chapter's sandbox, nothing distracts from the student's own crashes. */
+const SANDBOX_TOPIC = {
+  ...liveHdfsTopic,
+  sliders: liveHdfsTopic.sliders.map((slider) => (slider.isSwitch ? { ...slider, stops: [0] } : slider)),
+}
+
 export function LiveHdfsPage(props: LabPageProps) {
+  const isChapterSandbox = useIsStudying() && props.urlState.split('&').includes('failures=0')
+  // A task about a round stays on screen if the student follows a link to the endless system.
+  const taskUrl = String(useLectureTask()?.at)
+  if ([props.urlState, taskUrl].some(isFailureRoundUrl)) return <FailureRoundPage {...props} />
   return (
     <LivePage
       {...props}
       title="Live cluster"
-      topic={liveHdfsTopic}
+      topic={isChapterSandbox ? SANDBOX_TOPIC : liveHdfsTopic}
       conclusion={CONCLUSION}
       concludeSandbox={describeLossInSandbox}
-      hasOwnVerdict
       hasOwnFailures
       Figure={LiveHdfsCluster}
       Legend={Marks}

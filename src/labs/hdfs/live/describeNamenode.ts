@@ -1,7 +1,6 @@
 import { idsOfItems, namesOfItems } from '../../../engine/text/collections.ts'
 import { formatCount, LIST_WITHOUT_SERIAL_COMMA } from '../../../engine/text/plural.ts'
-import type { LiveSettings } from '../../../page-models/live/liveTopic.ts'
-import type { LiveHdfsDamage, LiveHdfsFigureState } from '../../../page-models/live/systems/LiveHdfs.ts'
+import type { LiveHdfsFigureState } from '../../../page-models/hdfs/live/liveCluster.ts'
 
 /** More names would not fit on a phone. */
 const MAX_NAMES = 3
@@ -13,7 +12,7 @@ const list = (names: readonly string[], noun: string) =>
 export function describeLossInSandbox({ blocks }: LiveHdfsFigureState): string | undefined {
   const lost = idsOfItems(blocks.filter(({ isLost }) => isLost))
   if (lost.length === 0) return undefined
-  return `You have lost ${list(lost, 'block')}: no replica was left before the namenode could copy one. So the loss is permanent.`
+  return `You have lost ${list(lost, 'block')}: the last replica was destroyed before the namenode had it copied. No repair can bring the data back.`
 }
 
 /** Returns captions for the file, longest first. They explain why a block that was lost has replicas again. */
@@ -29,7 +28,9 @@ export function listLiveFileCaptions({ blocks }: LiveHdfsFigureState): string[] 
 }
 
 /** Says what the namenode of the live cluster is doing. A copy or a loss takes precedence over a wait. */
-export function describeLiveNamenode({ blocks, datanodes }: LiveHdfsFigureState, timeout_s: number): string {
+export function describeLiveNamenode({ namenode, blocks, datanodes }: LiveHdfsFigureState, timeout_s: number): string {
+  if (namenode === 'down') return 'is down, so reads and repair stop'
+  if (namenode === 'safeMode') return 'has restarted, and waits for block reports'
   const silent = datanodes.filter(({ silent_s, isMarkedDead }) => silent_s > 0 && !isMarkedDead)
   const copied = blocks.filter(({ copies }) => copies.length > 0)
   // The namenode cannot know of a loss while it still waits for a datanode that had the block.
@@ -48,18 +49,4 @@ export function describeLiveNamenode({ blocks, datanodes }: LiveHdfsFigureState,
   return dead.length > 0
     ? `has marked ${list(namesOfItems(dead), 'datanode')} dead`
     : 'gets a heartbeat from every datanode'
-}
-
-/** Says whether a round of failures did any damage, and which setting was the cause. */
-export function describeLiveRound({ lost, wasted }: LiveHdfsDamage, { replicas = 0, timeout }: LiveSettings) {
-  const isPassed = lost + wasted === 0
-  const damage = `${formatCount(lost, 'block')} lost, ${formatCount(wasted, 'copy', 'copies')} wasted`
-  const result = `The last round ${isPassed ? 'passed' : 'failed'}: ${damage}.`
-  const reasons: [applies: boolean, text: string][] = [
-    [lost > 0 && replicas < 3, `With ${formatCount(replicas, 'replica')}, two failures at once can destroy a block.`],
-    [lost > 0, `With a timeout of ${timeout} s, the next disks failed before the repair had finished.`],
-    [wasted > 0, `The timeout of ${timeout} s was shorter than the restart.`],
-    [replicas > 3, `But ${replicas} replicas take too much disk space.`],
-  ]
-  return { isPassed, result, reason: reasons.find(([applies]) => applies)?.[1] }
 }

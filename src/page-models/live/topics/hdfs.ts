@@ -86,6 +86,12 @@ export const liveHdfsTopic: LiveTopic<LiveHdfsSetting> = {
     ids: ['r1', 'r2'],
     whenCrashed: 'All three of its disks are destroyed, so only the replicas in the other rack survive',
   },
+  coordinator: {
+    id: 'namenode',
+    whenEntered: 'The replicas stay on their disks, but reads and repair stop',
+    whenLeft: 'Block reports tell it where the replicas are, and repair continues',
+    effects: { lost: 1 },
+  },
   conditions: {
     down: {
       whenEntered: 'A crash destroys the disk, and the datanode returns empty after 60 s',
