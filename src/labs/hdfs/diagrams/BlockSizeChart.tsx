@@ -8,19 +8,20 @@ import { HdfsBlockIcon } from '../components/HdfsBlockIcon.tsx'
 import { type HdfsViewModel, shortenBlockId } from '../model/hdfsViewModel.ts'
 import { estimateParallelRead } from '../model/tradeOffs.ts'
 
-export const BLOCK_SIZE_LIMITS = { rows: 8, read_s: 5 } as const
-
 interface BlockSizeChartProps {
   viewModel: HdfsViewModel
   net_mb_s: number
   size: ElementSize
 }
 
-/** Draws both costs of a block size beside their limits: the rows of the namenode's table, and the time of a read. */
+/**
+ * Draws both costs of a block size: the rows of the namenode's table, and the time of a read. Each is compared with one
+ * equal block on each disk, because more blocks cannot make the read faster.
+ */
 export function BlockSizeChart({ viewModel, net_mb_s, size }: BlockSizeChartProps) {
   const { blocks } = viewModel
-  const { rows, read_s } = BLOCK_SIZE_LIMITS
   const { lanes, total_s, serial_s } = estimateParallelRead(viewModel, net_mb_s)
+  const [rows, read_s] = [lanes.length, serial_s / lanes.length]
   const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
   const [margin, fontSize] = isNarrow ? [10, 13] : [32, 16]
   const top = 4.5 * fontSize
@@ -30,7 +31,7 @@ export function BlockSizeChart({ viewModel, net_mb_s, size }: BlockSizeChartProp
   const left = namesX + (isNarrow ? 2 : 7) * fontSize
   const track = { ...area, x: left, width: area.x + area.width - left }
   // The axis fits a file of one block, so that it holds still while the block size changes.
-  const xAt = (time_s: number) => left + (track.width * time_s) / Math.max(serial_s, read_s)
+  const xAt = (time_s: number) => left + (track.width * time_s) / (serial_s || 1)
   // A phone is too low for one column, so the rows above the limit are beside the others.
   const halves = [0, 1].map((i) => (isNarrow ? columnOfRect(table, 2, 8, i) : rowOfRect(table, 2, 30, i)))
   const rowAt = (i: number) => rowOfRect(halves[Math.floor(i / rows)] ?? table, rows, 2, i % rows)
@@ -46,7 +47,7 @@ export function BlockSizeChart({ viewModel, net_mb_s, size }: BlockSizeChartProp
       </text>
     </>
   )
-  const [isFull, isSlow] = [blocks.length > rows, total_s > read_s]
+  const [isFull, isSlow] = [blocks.length > rows, blocks.length < rows]
   const middleY = table.y + table.height / 2
   return (
     <g className={styles.figure} fontSize={fontSize} data-diagram="blockSize" data-key-object>
@@ -71,8 +72,13 @@ export function BlockSizeChart({ viewModel, net_mb_s, size }: BlockSizeChartProp
         className={styles.limit}
         d={isNarrow ? `M${table.x + table.width / 2} ${top}V${bottom}` : `M${table.x} ${middleY - 10}h${table.width}`}
       />
-      <text className={styles.strong} x={table.x} y={isNarrow ? bottom + 1.4 * fontSize : middleY + 9}>
-        Limit: {rows} rows
+      <text
+        className={styles.strong}
+        x={table.x}
+        y={isNarrow ? bottom + 1.4 * fontSize : middleY + 9}
+        fontSize={isNarrow ? 13 : 14}
+      >
+        {isNarrow ? 'One row per disk' : 'More rows cannot speed up the read'}
       </text>
       {heading(namesX, 'Time to read from all disks at once', `${total_s.toFixed(1)} s`, isSlow)}
       {lanes.map(({ name, reads }, i) => {
@@ -116,8 +122,8 @@ export function BlockSizeChart({ viewModel, net_mb_s, size }: BlockSizeChartProp
       <text className={styles.faint} x={left} y={bottom + 1.4 * fontSize} textAnchor="middle">
         0 s
       </text>
-      <text className={styles.strong} x={limitX} y={bottom + 1.4 * fontSize} textAnchor="middle">
-        Limit: {read_s} s
+      <text className={styles.strong} x={limitX - 4} y={bottom + 1.4 * fontSize}>
+        {read_s.toFixed(1)} s with {formatCount(rows, 'disk')}
       </text>
     </g>
   )

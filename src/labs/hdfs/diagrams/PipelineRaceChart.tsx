@@ -1,8 +1,11 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
+import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import { TimeChart, type TimeChartBar } from '../../../ui/diagram/TimeChart.tsx'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
+
+const MIN_HEIGHT_PER_REPLICA = 60
 
 /** Returns the hops of the first block's pipeline up to the current step. */
 const listArrivals = ({ frame, recording }: MapReduceRun) =>
@@ -28,6 +31,10 @@ export function PipelineRaceChart({ opened, size }: { opened: MapReduceRun; size
   const [first] = arrivals
   if (first === undefined) return null
   const hop_s = (first.time_us - first.sent_us) / 1e6
+  // The chart fits a replica on every datanode, so that it holds still while the replication factor changes.
+  const maxReplicas = mapReduceClusterOf(opened.frame).workers.length
+  // In a low chart, the lanes are too thin for labels. Transfers that do not overlap can then share the whole row.
+  const isLow = size.height < MIN_HEIGHT_PER_REPLICA * maxReplicas
   const barOf = (
     from: Address | undefined,
     to: Address | null,
@@ -37,9 +44,9 @@ export function PipelineRaceChart({ opened, size }: { opened: MapReduceRun; size
   ) => ({
     from_s: to_s - hop_s,
     to_s,
-    slot,
+    ...(isLow && look === 'planned' ? { slot: 0, span: maxReplicas } : { slot }),
     look,
-    labels: [`${from} → ${to}`, `to ${to}`],
+    labels: isLow && look === 'data' ? [] : [`${from} → ${to}`, `to ${to}`, `${to}`],
   })
   const pipeline = arrivals.map(({ node, route, time_us }, i) =>
     barOf(route[i], node, (time_us - first.sent_us) / 1e6, i, 'data'),
@@ -50,7 +57,7 @@ export function PipelineRaceChart({ opened, size }: { opened: MapReduceRun; size
     titles,
     subtitles: [`${endOf(bars).toFixed(1)} s`],
     bars,
-    minSlots: 2,
+    minSlots: maxReplicas,
   })
   return (
     <TimeChart
@@ -59,7 +66,7 @@ export function PipelineRaceChart({ opened, size }: { opened: MapReduceRun; size
       rows={[rowOf(['Pipeline'], pipeline), rowOf(['Client sends all', 'Direct'], direct)]}
       now_s={endOf(pipeline)}
       nowLabel="Pipeline is done"
-      axisStep_s={endOf(direct)}
+      axisStep_s={maxReplicas * hop_s}
     />
   )
 }

@@ -6,12 +6,14 @@ import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
 import { type BlockRepairHistory, buildRepairHistory } from '../model/repairHistory.ts'
+import { RACK_OVERVIEW_HEIGHT, RackOverview } from './RackOverview.tsx'
 import styles from './RepairTimeChart.module.css'
 
 /** The axis grows in steps, so that similar runs share a scale and the axis does not reveal the end. */
 const AXIS = { min_s: 45, step_s: 25 } as const
 const MAX_LANE_HEIGHT = 92
-const TOP = 40
+/** In a low stage, the racks give way to lanes of this height. */
+const MIN_LANE_HEIGHT = 26
 
 /** Draws the race between crashes and re-replication. Above the replicas of a block, a bar counts them. */
 export function RepairTimeChart({ opened, size }: { opened: MapReduceRun; size: ElementSize }) {
@@ -24,9 +26,13 @@ export function RepairTimeChart({ opened, size }: { opened: MapReduceRun; size: 
   const xAt = (time_s: number) => left + (size.width - margin - left) * Math.min(1, time_s / axis_s)
   // One lane stays free for the first copy, so that the bars do not move when it starts.
   const countLanes = ({ replicas }: BlockRepairHistory) => 1 + Math.max(replication + 1, replicas.length)
-  const room = size.height - TOP - 12 - blockGap * blocks.length - fontSize
-  const pitch = Math.min(MAX_LANE_HEIGHT, room / Math.max(1, sum(blocks, countLanes)))
-  const topOf = (i: number) => TOP + pitch * sum(blocks.slice(0, i), countLanes) + blockGap * i
+  const room = size.height - 52 - blockGap * blocks.length - fontSize
+  const racks = { x: margin, y: 8, width: size.width - 2 * margin, height: RACK_OVERVIEW_HEIGHT }
+  const laneCount = Math.max(1, sum(blocks, countLanes))
+  const racksBottom = room - racks.height > MIN_LANE_HEIGHT * laneCount ? racks.y + racks.height : 0
+  const top = racksBottom + 40
+  const pitch = Math.min(MAX_LANE_HEIGHT, (room - racksBottom) / laneCount)
+  const topOf = (i: number) => top + pitch * sum(blocks.slice(0, i), countLanes) + blockGap * i
   const axisY = topOf(blocks.length)
   const minSurplusWidth = (isNarrow ? 1.2 : 3.8) * fontSize
 
@@ -73,31 +79,40 @@ export function RepairTimeChart({ opened, size }: { opened: MapReduceRun; size: 
     )
   }
   return (
-    <g className={styles.chart} data-diagram="repair" data-key-object>
-      {blocks.map(({ id, counts, replicas }, i) => (
-        <g key={id}>
-          {drawLane(isNarrow ? id : `Block ${id}`, counts, topOf(i), true)}
-          {replicas.map(({ datanode, bars }, k) =>
-            drawLane(isNarrow ? datanode : `Datanode ${datanode}`, bars, topOf(i) + (k + 1) * pitch),
-          )}
-        </g>
-      ))}
-      <path className={styles.now} d={`M${xAt(now_s)} ${TOP - 8}V${axisY - 12}`} />
-      {ticks(0, axis_s, isNarrow ? 4 : 7).map((time_s) => (
+    <g data-diagram="repair" data-key-object>
+      {racksBottom > 0 && <RackOverview {...{ opened, blocks }} box={racks} />}
+      <g className={styles.chart}>
+        {blocks.map(({ id, counts, replicas }, i) => (
+          <g key={id}>
+            {drawLane(isNarrow ? id : `Block ${id}`, counts, topOf(i), true)}
+            {replicas.map(({ datanode, bars }, k) =>
+              drawLane(isNarrow ? datanode : `Datanode ${datanode}`, bars, topOf(i) + (k + 1) * pitch),
+            )}
+          </g>
+        ))}
+        <path className={styles.now} d={`M${xAt(now_s)} ${top - 8}V${axisY - 12}`} />
+        {ticks(0, axis_s, isNarrow ? 4 : 7).map((time_s) => (
+          <DiagramText
+            key={time_s}
+            x={xAt(time_s)}
+            y={axisY}
+            anchor={time_s === axis_s ? 'end' : 'middle'}
+            size={fontSize}
+            tone="faint"
+          >
+            {time_s} s
+          </DiagramText>
+        ))}
         <DiagramText
-          key={time_s}
-          x={xAt(time_s)}
-          y={axisY}
-          anchor={time_s === axis_s ? 'end' : 'middle'}
+          x={xAt(now_s)}
+          y={top - 18}
+          anchor={now_s > 0.7 * axis_s ? 'end' : 'middle'}
           size={fontSize}
-          tone="faint"
+          tone="strong"
         >
-          {time_s} s
+          Now: {Math.round(now_s)} s
         </DiagramText>
-      ))}
-      <DiagramText x={xAt(now_s)} y={20} anchor={now_s > 0.7 * axis_s ? 'end' : 'middle'} size={fontSize} tone="strong">
-        Now: {Math.round(now_s)} s
-      </DiagramText>
+      </g>
     </g>
   )
 }

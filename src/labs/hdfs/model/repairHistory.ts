@@ -51,7 +51,9 @@ const scanReplicas = createStatusBarScanner<MapReduceState>((frame) => {
 function describeWait(bar: TimeChartBar, timeout_s: number, now_s: number): TimeChartBar[] {
   const waited_s = Math.min(timeout_s, Math.round(bar.to_s - bar.from_s))
   const count = waited_s === timeout_s ? `${timeout_s} s` : `${waited_s} of ${timeout_s} s`
-  const labels = [`Down: the namenode waits ${count}`, `Down: waits ${count}`, `Down ${waited_s} s`, `${waited_s} s`]
+  // A datanode stays down after its timeout, so the length of such a wait is not the length of the outage.
+  const short = waited_s === timeout_s ? [`Waits ${count}`, 'Waits'] : [`Down ${waited_s} s`, `${waited_s} s`]
+  const labels = [`Down: the namenode waits ${count}`, `Down: waits ${count}`, ...short]
   const wait = { ...bar, labels }
   if (bar.to_s < now_s || waited_s === timeout_s) return [wait]
   const left = `${timeout_s - waited_s} s left`

@@ -1,7 +1,6 @@
 import { cross } from 'd3-array'
 import { expect, test } from 'vitest'
 import { evaluateTaskInRun } from '../../../../src/engine/lecture/task.ts'
-import { BLOCK_SIZE_LIMITS } from '../../../../src/labs/hdfs/diagrams/BlockSizeChart.tsx'
 import { layOutDatanodes } from '../../../../src/labs/hdfs/layout/diskBlocks.ts'
 import { layOutHdfsFigure } from '../../../../src/labs/hdfs/layout/hdfsLayout.ts'
 import {
@@ -135,13 +134,13 @@ test.each([
 
 test('the goals of the block size task agree with the chart for every size', () => {
   const { scenario, goals, settings } = taskOf('Choose the block size')
-  const { rows, read_s } = BLOCK_SIZE_LIMITS
   for (const block_bytes of settings[0].values) {
     const view = play(goals, { ...scenario, config: { ...scenario.config, block_bytes } })
-    const { total_s } = estimateParallelRead(view, scenario.config.costs.net_mb_s)
-    expect(view.met).toEqual([view.blocks.length <= rows, total_s <= read_s])
+    const { lanes, total_s, serial_s } = estimateParallelRead(view, scenario.config.costs.net_mb_s)
+    expect(view.met).toEqual([lanes.every(({ reads }) => reads.length > 0), view.blocks.length <= lanes.length])
+    expect(goals.map(({ says }) => Number(says.match(/\d+/)))).toEqual([lanes.length, lanes.length])
+    if (view.met.every(Boolean)) expect(total_s).toBeCloseTo(serial_s / lanes.length)
   }
-  expect(goals.map(({ says }) => Number(says.match(/\d+/)))).toEqual([rows, read_s])
 })
 
 test('any two further crashes are repaired, and only the original datanodes of blk_1 solve the task', () => {
