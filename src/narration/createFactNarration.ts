@@ -1,13 +1,14 @@
 import type { Fact } from '../engine/kernel/fact.ts'
 import type { Milestone } from '../engine/kernel/milestone.ts'
 import type { Address } from '../engine/kernel/role.ts'
+import type { World } from '../engine/kernel/world.ts'
 import type { StepExplanation, StepTimelineAnnotation } from '../engine/record/stepNote.ts'
 import type { FactNarrator, LabProtocol, ProtocolNarration } from '../engine/run/protocol.ts'
 import { guardStory } from './story/guardStory.ts'
 import type { LabStory } from './story/labStory.ts'
 
 type FactTable<F extends Fact, Result, Self> = {
-  readonly [Kind in F['kind']]: (fact: Extract<F, { kind: Kind }>, self: Self) => Result
+  readonly [Kind in F['kind']]: (fact: Extract<F, { kind: Kind }>, self: Self, world?: World) => Result
 }
 
 /**
@@ -36,9 +37,9 @@ export function createFactNarration<F extends Fact, Self extends Address = Addre
 ): FactNarrator {
   // The compiler cannot see that `table[fact.kind]` accepts `fact`.
   const lookUp = <Result>(table: Partial<FactTable<F, Result, Self>>, { kind }: Fact) =>
-    table[kind as F['kind']] as ((fact: Fact, self: Address) => Result) | undefined
+    table[kind as F['kind']] as ((fact: Fact, self: Address, world?: World) => Result) | undefined
   return {
-    describe: (fact, self) => [lookUp(sentences, fact)?.(fact, self) ?? []].flat(),
+    describe: (fact, self, world) => [lookUp(sentences, fact)?.(fact, self, world) ?? []].flat(),
     mark(fact, self) {
       const mark = lookUp(marks, fact)?.(fact, self)
       return mark === 'routine' ? ROUTINE : mark && { milestone: mark }

@@ -69,7 +69,7 @@ export class CauseAnalyzer {
 
   constructor(recording: Recording, protocol: Protocol<unknown, unknown, unknown, unknown>, scenario: Scenario) {
     this.#recording = recording
-    this.#handlers = new HandlerRerunner(protocol, scenario)
+    this.#handlers = new HandlerRerunner(protocol, scenario, recording.frame(recording.length))
     this.#writeIndex = new StateWriteIndex(recording)
   }
 

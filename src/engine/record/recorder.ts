@@ -89,7 +89,7 @@ export class Recorder<S, M, T, C> {
     this.#scenario = scenario
     this.#suite = propertySuiteOf(protocol, scenario)
     this.#run = new ScenarioRun(protocol, scenario)
-    this.#explainer = new HandlerRerunner(protocol, scenario)
+    this.#explainer = new HandlerRerunner(protocol, scenario, this.#run.kernel)
     const { kernel } = this.#run
     if (fork === undefined) {
       this.recording = new Recording(protocol.display?.bookkeeping)

@@ -1,5 +1,6 @@
 import type { Fact } from '../kernel/fact.ts'
 import type { Address, HandlerContext, ProtocolBehavior } from '../kernel/role.ts'
+import type { World } from '../kernel/world.ts'
 import type { FactNarrator, Protocol } from '../run/protocol.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { produceNextState } from './draft.ts'
@@ -15,11 +16,13 @@ import { NO_STEP_FACTS_OR_NOTES, StepFactCollector, type StepFactsAndNotes } fro
 export class HandlerRerunner<S, M, T, C> implements StepExplainer<S> {
   readonly #behavior: ProtocolBehavior<S, M, T, C>
   readonly #narration: FactNarrator | undefined
+  readonly #world: World<S> | undefined
   readonly #tableFields: readonly string[] | undefined
   /** Caches the most recently requested step, because views request its notes repeatedly. */
   #last: { readonly step: RecordedStep<S>; readonly report: StepFactsAndNotes } | undefined
 
-  constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario) {
+  constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario, world?: World<S>) {
+    this.#world = world
     this.#behavior = protocol.behavior(scenario)
     this.#narration = protocol.narration?.facts
     this.#tableFields = protocol.tableFields
@@ -34,7 +37,7 @@ export class HandlerRerunner<S, M, T, C> implements StepExplainer<S> {
   /** Runs a handler, which may mutate `state`, and returns its report. Sent messages go only to the `send` callback. */
   rerun(invocation: HandlerInvocation, state: S, send?: (to: Address, message: M) => void): StepFactsAndNotes {
     const { kind, node, from, input, answers } = invocation
-    const reporter = new StepFactCollector(this.#narration)
+    const reporter = new StepFactCollector(this.#narration, this.#world)
     const role = this.#behavior.role(node as Address)
     const ctx = { ...createReportingContext<M, T>(node as Address, reporter, answers ?? []), ...(send && { send }) }
     if (kind === 'timer') role.onTimer(state, input as T, ctx)

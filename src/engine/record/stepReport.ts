@@ -18,14 +18,16 @@ export class StepFactCollector implements StepFactsAndNotes {
   readonly facts: Fact[] = []
   readonly notes: StepNote[] = []
   readonly #narration: FactNarrator | undefined
+  readonly #world: World | undefined
 
-  constructor(narration: FactNarrator | undefined) {
+  constructor(narration: FactNarrator | undefined, world?: World) {
+    this.#world = world
     this.#narration = narration
   }
 
   add(fact: Fact, self: Address): void {
     this.facts.push(fact)
-    this.notes.push(...(this.#narration?.describe(fact, self) ?? []))
+    this.notes.push(...(this.#narration?.describe(fact, self, this.#world) ?? []))
     const mark = this.#narration?.mark(fact, self)
     if (mark !== undefined) this.notes.push(mark)
   }

@@ -151,7 +151,7 @@ export class StepStream<S, M, T, C> {
     this.#event = event
     this.#causedBy = this.#causes.get(event.messageId ?? event.timerSeq ?? 0) ?? null
     if (event.timerSeq !== null) this.#causes.delete(event.timerSeq)
-    this.#report = new StepFactCollector(this.#protocol.narration?.facts)
+    this.#report = new StepFactCollector(this.#protocol.narration?.facts, this.#run.kernel)
     this.#defaultCrashNote = createDefaultCrashNote(this.#protocol.narration, event, this.#run.kernel)
     this.#sent = []
     this.#before = undefined

@@ -180,8 +180,11 @@ interface ProtocolChecking<S, M, T> {
 
 /** Turns the facts that handlers report into notes. `self` is the node that reports the fact. */
 export interface FactNarrator {
-  /** Returns the sentences and pseudocode highlights of a fact. Called only for a step that is displayed. */
-  describe(fact: Fact, self: Address): readonly StepExplanation[]
+  /**
+   * Returns the sentences and pseudocode highlights of a fact. Called only for a step that is displayed. `world` may be
+   * from a later step, so it is only good for looking up names that never change.
+   */
+  describe(fact: Fact, self: Address, world?: World): readonly StepExplanation[]
   /** Returns the fact's mark on the timeline, if it has one. Called for every recorded step. */
   mark(fact: Fact, self: Address): StepTimelineAnnotation | undefined
 }

@@ -118,7 +118,7 @@ export class DeliveryOrderEnumerator<S, M, T, C> {
     const narration = this.#protocol.narration?.facts
     const mark = (fact: Fact, node: Address) => collect(narration?.mark(fact, node) ?? {})
     const note = (fact: Fact, node: Address) => {
-      narration?.describe(fact, node).forEach(collect)
+      narration?.describe(fact, node, kernel).forEach(collect)
       mark(fact, node)
     }
     const ended = (_: MessageId, lost?: string) => lost !== undefined && sentences.push('the message is lost')

@@ -98,11 +98,29 @@ export function MesosActionBar() {
   const { agents, frameworks } = getMesosAgentsAndFrameworks(world)
   const live = frameworks.filter((name) => isNodeUp(world, name))
   const names = namesOfItems(agents)
-  // Whether an offer is waiting for the user's answer. The Answer and Decline buttons then need the space, so the agent
+  // Whether an offer is waiting for the user's answer. The Answer and Decline buttons then need the space, so the other
   // actions move into the overflow menu.
   const isAnswering = findOffersAwaitingUser(world).length > 0
-  const agentActions = (
+  const clusterActions = (
     <>
+      {live.length > 0 && (
+        <ActionForm
+          label="Submit tasks"
+          fields={[
+            choiceField('framework', 'Framework', live),
+            integerField('count', 'Number of tasks', [1, 100], 1),
+            ...TASK_FIELDS,
+            ...preferredField(names),
+          ]}
+          onSubmit={({ framework, prefers, ...values }) =>
+            performAction({
+              do: 'submit',
+              framework: framework as string,
+              task: { ...parseTask(values), ...(prefers && { prefers: prefers.split(',') }) },
+            })
+          }
+        />
+      )}
       <ActionForm
         label="Add an agent"
         fields={[
@@ -128,27 +146,9 @@ export function MesosActionBar() {
   )
   return (
     <ActionBar primaryActions={answerButtons}>
-      {live.length > 0 && (
-        <ActionForm
-          label="Submit tasks"
-          fields={[
-            choiceField('framework', 'Framework', live),
-            integerField('count', 'Number of tasks', [1, 100], 1),
-            ...TASK_FIELDS,
-            ...preferredField(names),
-          ]}
-          onSubmit={({ framework, prefers, ...values }) =>
-            performAction({
-              do: 'submit',
-              framework: framework as string,
-              task: { ...parseTask(values), ...(prefers && { prefers: prefers.split(',') }) },
-            })
-          }
-        />
-      )}
-      {!isAnswering && agentActions}
+      {!isAnswering && clusterActions}
       <MoreActionsMenu>
-        {isAnswering && agentActions}
+        {isAnswering && clusterActions}
         <ActionForm
           label="Add a framework"
           fields={[

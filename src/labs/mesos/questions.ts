@@ -5,10 +5,11 @@ import {
   type QuizQuestionGenerator,
 } from '../../features/predict/question.ts'
 import { masterAsSentenceSubject } from '../../narration/mesos/phrases.ts'
+import { formatMesosTask } from '../../narration/mesos/taskLabels.ts'
 import { nodeInSentence, say } from '../../narration/sentence.ts'
 import { narrateStepWithoutSends } from '../../narration/stepSentence.ts'
 import { formatTruncatedNameList, type MesosMessage } from '../../protocols/mesos/messages.ts'
-import { addResources, formatResources, isLargeEnoughToOffer } from '../../protocols/mesos/resources.ts'
+import { addResources, formatResourcesInWords, isLargeEnoughToOffer } from '../../protocols/mesos/resources.ts'
 import type { MesosNodeState } from '../../protocols/mesos/state.ts'
 
 const askWhichFramework: QuizQuestionGenerator = (step, trace) => {
@@ -23,7 +24,7 @@ const askWhichFramework: QuizQuestionGenerator = (step, trace) => {
       const held = addResources(allocated, offered)
       return {
         ...createQuizChoiceForNode(name, name === offer.to),
-        detail: `holds ${isLargeEnoughToOffer(held) ? formatResources(held) : 'nothing'}`,
+        detail: `holds ${isLargeEnoughToOffer(held) ? formatResourcesInWords(held) : 'nothing'}`,
         ...(suppressed && { whyNot: `${name} has asked not to receive offers, so the master skips it.` }),
       }
     }),
@@ -45,12 +46,12 @@ const askWhichAgent: QuizQuestionGenerator = (step, trace) => {
   return {
     kind: 'agent',
     given: `${preferenceText}. The framework picks the first agent with enough resources.`,
-    prompt: say`Framework ${nodeInSentence(step.node)} receives an offer. On which agent does it place ${launch.task}, which needs ${formatResources(launch)}?`,
+    prompt: say`Framework ${nodeInSentence(step.node)} receives an offer. On which agent does it place ${formatMesosTask(trace.recording.frame(step.index), step.node, launch.task)}, which needs ${formatResourcesInWords(launch)}?`,
     choices: offer.parts.map((part) => ({
       ...createQuizChoiceForNode(part.agent, part === chosenPart),
-      detail: formatResources(part),
+      detail: formatResourcesInWords(part),
     })),
-    reason: `The framework chooses the agent, not the master. ${chosenPart.agent} is the first ${prefers.includes(chosenPart.agent) ? 'preferred agent' : 'agent in the offer'} with at least ${formatResources(launch)} available.`,
+    reason: `The framework chooses the agent, not the master. ${chosenPart.agent} is the first ${prefers.includes(chosenPart.agent) ? 'preferred agent' : 'agent in the offer'} with at least ${formatResourcesInWords(launch)} available.`,
   }
 }
 

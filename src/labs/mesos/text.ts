@@ -3,16 +3,13 @@ import { distinctItems } from '../../engine/text/collections.ts'
 import { NEXT_OFFER_CRITERION_TEXTS } from '../../narration/mesos/phrases.ts'
 import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
 import { formatTruncatedNameList, type MesosMessage } from '../../protocols/mesos/messages.ts'
-import {
-  formatResourceAmount,
-  type ResourceKind,
-  type Resources,
-  resourceAmount,
-  resourceKindsOf,
-} from '../../protocols/mesos/resources.ts'
+import type { ResourceKind } from '../../protocols/mesos/resources.ts'
 import type { AllocationModuleName } from '../../protocols/mesos/scenario/config.ts'
 import type { AgentState, FrameworkState, OfferAllocationDecision, TaskLaunch } from '../../protocols/mesos/state.ts'
+import { frameworkStateOf, type MesosWorld } from '../../protocols/mesos/world.ts'
 import { type FrameworkStylesByName, formatMesosTaskLabel } from './model/frameworkStyle.ts'
+
+export { formatAmountInWords, formatResourcesInWords } from '../../protocols/mesos/resources.ts'
 
 export const RESOURCE_TITLES: Readonly<Record<ResourceKind, string>> = {
   cpus: 'CPU',
@@ -21,22 +18,17 @@ export const RESOURCE_TITLES: Readonly<Record<ResourceKind, string>> = {
   net_mbps: 'Network',
 }
 
-/** Formats an amount as "1 CPU", "8 CPUs" or "8 GB". */
-export const formatAmountInWords = (kind: ResourceKind, amount: number): string =>
-  formatResourceAmount(kind, amount) + ((kind === 'cpus' || kind === 'gpus') && amount !== 1 ? 's' : '')
-
-/** Formats resources as "8 CPUs, 16 GB". */
-export const formatResourcesInWords = (resources: Resources): string =>
-  resourceKindsOf(resources)
-    .map((kind) => formatAmountInWords(kind, resourceAmount(resources, kind)))
-    .join(', ')
-
 /** Returns "Master 2" for the node "master 2". */
 export const formatMesosMasterTitle = (name: string): string => `M${name.slice(1)}`
 
 /** Returns the labels that can be drawn on a message in the figure, from the longest version to the shortest. */
-export function listShortMesosMessageLabels(message: MesosMessage, identities: FrameworkStylesByName): string[] {
-  const labelOf = ({ framework, task, job }: TaskLaunch) => formatMesosTaskLabel(identities.get(framework), task, job)
+export function listShortMesosMessageLabels(
+  message: MesosMessage,
+  identities: FrameworkStylesByName,
+  world: MesosWorld,
+): string[] {
+  const labelOf = ({ framework, task }: Pick<TaskLaunch, 'framework' | 'task'>) =>
+    formatMesosTaskLabel(identities.get(framework), task, frameworkStateOf(world, framework)?.tasks[task]?.job)
   switch (message.kind) {
     case 'registerAgent':
     case 'registerFramework':
@@ -46,7 +38,7 @@ export function listShortMesosMessageLabels(message: MesosMessage, identities: F
     case 'runTask':
       return [`run ${labelOf(message.launch)}`, 'run']
     case 'statusUpdate':
-      return [`${message.update.task} ${message.update.state}`, message.update.state]
+      return [`${labelOf(message.update)} ${message.update.state}`, message.update.state]
     case 'acknowledge':
       return ['ack']
     case 'shutdownFramework':

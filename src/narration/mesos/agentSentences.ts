@@ -1,10 +1,11 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { MesosAgentFact, MesosAgentOrFrameworkFact } from '../../protocols/mesos/facts.ts'
 import { formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
-import { formatResources } from '../../protocols/mesos/resources.ts'
+import { formatResourcesInWords } from '../../protocols/mesos/resources.ts'
 import type { SentencesByFactKind } from '../createFactNarration.ts'
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
-import { formatMesosTask, formatNumberOfTasks, formatTaskAndJobNames } from './phrases.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
+import { formatNumberOfTasks, formatTaskAndJobNames } from './phrases.ts'
+import { formatMesosTask, formatMesosTaskAfterOwner } from './taskLabels.ts'
 
 const subject = (self: Address, role = 'agent') =>
   say`${role === 'agent' ? 'Agent' : 'Framework'} ${nodeInSentence(self)}`
@@ -19,8 +20,8 @@ export const mesosAgentSentences: SentencesByFactKind<MesosAgentOrFrameworkFact 
 
   agentRegistering: ({ total, taskCount }, self) => ({
     line: 'register.send',
-    value: formatResources(total),
-    says: say`${subject(self)} has ${formatResources(total)} and is running ${formatNumberOfTasks(taskCount)}`,
+    value: formatResourcesInWords(total),
+    says: say`${subject(self)} has ${formatResourcesInWords(total)} and is running ${formatNumberOfTasks(taskCount)}`,
     sends: say`registers with the master`,
   }),
   reportSent: ({ taskCount }, self) => ({
@@ -29,9 +30,9 @@ export const mesosAgentSentences: SentencesByFactKind<MesosAgentOrFrameworkFact 
     says: say`${subject(self)} is running ${formatNumberOfTasks(taskCount)}`,
     sends: say`sends its periodic report to the master`,
   }),
-  taskStarted({ launch, isNewExecutor }, self) {
+  taskStarted({ launch, isNewExecutor }, self, world) {
     const { framework, task, job } = launch
-    const runs = say`${changedValueInSentence(`runs ${formatTaskAndJobNames(formatMesosTask(task), job)}`)} with ${formatResources(launch)}`
+    const runs = say`${changedValueInSentence(`runs ${formatTaskAndJobNames(formatMesosTask(world, framework, task), job)}`)} with ${formatResourcesInWords(launch)}`
     return [
       { line: 'run.executor', value: 'no executor', outcome: isNewExecutor },
       {
@@ -44,18 +45,18 @@ export const mesosAgentSentences: SentencesByFactKind<MesosAgentOrFrameworkFact 
       },
     ]
   },
-  oldLaunchIgnored: ({ launch: { framework, task } }, self) => ({
-    says: say`${subject(self)} ignores a duplicate or outdated request to run ${nodeInSentence(framework)}’s ${messageInSentence(task)}`,
+  oldLaunchIgnored: ({ launch: { framework, task } }, self, world) => ({
+    says: say`${subject(self)} ignores a duplicate or outdated request to run ${nodeInSentence(framework)}’s ${formatMesosTaskAfterOwner(world, framework, task)}`,
   }),
-  taskFinished: ({ launch }, self) => ({
+  taskFinished: ({ launch }, self, world) => ({
     line: 'ends.send',
     value: `${launch.task} finished`,
-    says: say`${subject(self)} ${changedValueInSentence(`finishes ${launch.framework}’s ${formatTaskAndJobNames(launch.task, launch.job)}`)}, which used ${formatResources(launch)}`,
+    says: say`${subject(self)} ${changedValueInSentence(`finishes ${launch.framework}’s ${formatTaskAndJobNames(formatMesosTaskAfterOwner(world, launch.framework, launch.task), launch.job)}`)}, which used ${formatResourcesInWords(launch)}`,
     sends: say`sends a status update to the master`,
   }),
-  statusAcknowledged: ({ update: { framework, task, state } }, self) => ({
+  statusAcknowledged: ({ update: { framework, task, state } }, self, world) => ({
     line: 'report.send',
-    says: say`${subject(self)} learns that ${nodeInSentence(framework)} received the status update for ${formatMesosTask(task)} (${state}), so the agent need not resend it`,
+    says: say`${subject(self)} learns that ${nodeInSentence(framework)} received the status update for ${formatMesosTask(world, framework, task)} (${state}), so the agent need not resend it`,
   }),
   executorStopped: ({ framework, killed }, self) => ({
     line: 'shutdown.kill',

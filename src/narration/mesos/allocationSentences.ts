@@ -8,23 +8,18 @@ import type { SkippedFramework } from '../../protocols/mesos/allocator/round.ts'
 import type { RankingReason } from '../../protocols/mesos/allocator/sorter.ts'
 import type { MesosAllocationFact } from '../../protocols/mesos/facts.ts'
 import { formatAgentNamesInOffer, formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
-import {
-  formatResourceShare,
-  formatResources,
-  formatResourcesWithoutBrackets,
-  RESOURCE_LABELS,
-} from '../../protocols/mesos/resources.ts'
+import { formatResourceShare, formatResourcesInWords, RESOURCE_LABELS } from '../../protocols/mesos/resources.ts'
 import type { AllocationModuleName } from '../../protocols/mesos/scenario/config.ts'
 import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../sentence.ts'
 import {
-  formatMesosTask,
   formatNamesOfPlacedTasks,
   formatTaskLaunches,
   formatTotalResources,
   masterAsSentenceSubject as master,
   NEXT_OFFER_CRITERION_TEXTS,
 } from './phrases.ts'
+import { formatMesosTask, formatMesosTasks } from './taskLabels.ts'
 
 export const mesosAllocationSentences: SentencesByFactKind<MesosAllocationFact> = {
   offerMade({ decision: { picked, parts, standings, passed, reason }, allocator, isFirstInRound }, self) {
@@ -52,7 +47,7 @@ export const mesosAllocationSentences: SentencesByFactKind<MesosAllocationFact> 
   noOffersWanted: (_, self) => ({
     says: say`${master(self)} makes no offer in this round, because no framework is asking for offers`,
   }),
-  offerAccepted(fact, self) {
+  offerAccepted(fact, self, world) {
     const { framework, launched, hasConflicts } = fact
     const all = formatTotalResources(launched)
     const outcome =
@@ -67,7 +62,7 @@ export const mesosAllocationSentences: SentencesByFactKind<MesosAllocationFact> 
             sends:
               launched.length > 2
                 ? say`sends ${launched.length} tasks to the agents`
-                : say`sends ${launched.map(({ task, agent }) => `${formatMesosTask(task)} to ${agent}`).join(' and ')}`,
+                : say`sends ${launched.map(({ task, agent }) => `${formatMesosTask(world, framework, task)} to ${agent}`).join(' and ')}`,
           }
     return [
       { line: 'accept.book', value: all },
@@ -80,8 +75,12 @@ export const mesosAllocationSentences: SentencesByFactKind<MesosAllocationFact> 
     outcome: false,
     says: say`${master(self)} rejects ${nodeInSentence(framework)}’s reply, because the offer is no longer open`,
   }),
-  launchesRefused: ({ framework, launches }) => ({
-    sends: say`tells ${nodeInSentence(framework)} that ${formatNamesOfPlacedTasks(launches)} cannot run`,
+  launchesRefused: ({ framework, launches }, _, world) => ({
+    sends: say`tells ${nodeInSentence(framework)} that ${formatMesosTasks(
+      world,
+      framework,
+      launches.map(({ task }) => task),
+    )} cannot run`,
   }),
   offerDeclined: ({ framework, parts, refuse_us }, self) => [
     { line: 'decline.back', value: formatTotalResources(parts) },
@@ -128,7 +127,7 @@ export const mesosAllocationSentences: SentencesByFactKind<MesosAllocationFact> 
     says: say`${master(self)} gives role ${role} ${changedValueInSentence(formatQuota(quota))} for future allocations`,
   }),
   quotaRejected: ({ role, held }, self) => ({
-    says: say`${master(self)} ${changedValueInSentence('rejects the quota')}, because role ${role} already holds ${formatResources(held)}, which exceeds the limit`,
+    says: say`${master(self)} ${changedValueInSentence('rejects the quota')}, because role ${role} already holds ${formatResourcesInWords(held)}, which exceeds the limit`,
   }),
 
   partitionOffered: ({ framework, parts }, self) => [
@@ -148,14 +147,14 @@ export const mesosAllocationSentences: SentencesByFactKind<MesosAllocationFact> 
   jobPlanned: ({ tasks }, self) => ({
     line: 'handOver.decide',
     value: formatCount(tasks.length, 'task'),
-    says: say`${master(self)} has ${changedValueInSentence(`finished planning ${tasks.length === 1 ? tasks[0] : `${tasks.length} tasks`}`)}`,
+    says: say`${master(self)} has ${changedValueInSentence(`finished planning ${formatCount(tasks.length, 'task')}`)}`,
   }),
-  tasksAssigned: ({ framework, tasks }, self) => [
+  tasksAssigned: ({ framework, tasks }, self, world) => [
     { line: 'allocate.pick', value: formatTaskLaunches(tasks) },
     {
       line: 'allocate.send',
       value: `to ${framework}`,
-      says: say`${master(self)} tells ${nodeInSentence(framework)} to launch ${changedValueInSentence(formatTaskLaunches(tasks))}, following its own plan`,
+      says: say`${master(self)} tells ${nodeInSentence(framework)} to launch ${changedValueInSentence(formatTaskLaunches(tasks.map((one) => ({ ...one, task: formatMesosTask(world, framework, one.task) }))))}, following its own plan`,
     },
   ],
   stateShared: ({ frameworks, copies }, self) => [
@@ -218,7 +217,7 @@ function describeAllocationEffect({
 /** Explains why a framework ranks above the next one: ", which has the lowest dominant share (0% vs. Hadoop’s 20%)". */
 function describePrecedence(allocator: AllocationModuleName, precedence: RankingReason | null): string {
   const module = ALLOCATION_MODULES[allocator]
-  if (precedence === null) return ', the only framework'
+  if (precedence === null) return ', the only registered framework'
   const { by, first, second } = precedence
   const isWeighted = allocator !== 'priority' && (first.weight !== 1 || second.weight !== 1)
   if (by === 'figure')
@@ -244,8 +243,8 @@ const SKIP_EXPLANATIONS: Record<SkippedFramework['because'], (names: string, isO
 }
 
 function formatQuota({ guarantee, limit }: RoleQuota): string {
-  const guaranteeText = formatResourcesWithoutBrackets(guarantee)
-  const limitText = formatResourcesWithoutBrackets(limit)
+  const guaranteeText = formatResourcesInWords(guarantee)
+  const limitText = formatResourcesInWords(limit)
   return [
     guaranteeText === '' ? 'no guarantee' : `a guarantee of ${guaranteeText}`,
     ...(limitText === '' ? [] : [`a limit of ${limitText}`]),

@@ -1,24 +1,19 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 import type { MesosFrameworkFact } from '../../protocols/mesos/facts.ts'
 import { formatAgentNamesInOffer, formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
 import type { OfferedResourceList } from '../../protocols/mesos/resources.ts'
 import { MAX_LAUNCH_ATTEMPTS } from '../../protocols/mesos/state.ts'
 import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
-import {
-  formatMesosTask,
-  formatNumberOfTasks,
-  formatTaskAndJobNames,
-  formatTaskLaunches,
-  formatTotalResources,
-} from './phrases.ts'
+import { formatNumberOfTasks, formatTaskAndJobNames, formatTaskLaunches, formatTotalResources } from './phrases.ts'
+import { formatMesosTask, formatMesosTasks } from './taskLabels.ts'
 
 const subject = (self: Address) => say`Framework ${nodeInSentence(self)}`
 const replyWithDecline = (parts: OfferedResourceList) =>
   say`replies with ${messageInSentence(`decline(${formatAgentNamesInOffer(parts)})`)}`
-const putsBack = (tasks: readonly string[]) =>
-  changedValueInSentence(`puts ${formatTruncatedNameList(tasks)} back in its queue`)
+const putsBack = (tasks: string) => changedValueInSentence(`puts ${tasks} back in its queue`)
 
 export const mesosFrameworkSentences: SentencesByFactKind<MesosFrameworkFact> = {
   frameworkRegistering: ({ taskCount }, self) => ({
@@ -32,7 +27,7 @@ export const mesosFrameworkSentences: SentencesByFactKind<MesosFrameworkFact> = 
   tasksSubmitted: ({ tasks }, self) => ({
     line: 'submit.queue',
     value: formatTruncatedNameList(tasks),
-    says: say`${subject(self)} adds ${changedValueInSentence(tasks.length === 0 ? 'no new tasks' : formatTruncatedNameList(tasks))} to its queue`,
+    says: say`${subject(self)} adds ${changedValueInSentence(tasks.length === 0 ? 'no new tasks' : formatCount(tasks.length, 'new task'))} to its queue`,
   }),
   schedulerStopped: (_, self) => ({
     says: say`${subject(self)} has been removed from the cluster, so its scheduler stops`,
@@ -49,11 +44,11 @@ export const mesosFrameworkSentences: SentencesByFactKind<MesosFrameworkFact> = 
     value: `${think_us / 1e6} s`,
     says: say`${subject(self)} sees ${formatTotalResources(parts)} available on ${formatAgentNamesInOffer(parts)} and ${changedValueInSentence(`needs ${think_us / 1e6} s to decide`)}`,
   }),
-  tasksPlaced({ launches, willSuppress, scheduler }, self) {
+  tasksPlaced({ launches, willSuppress, scheduler }, self, world) {
     const list =
       launches.length > 2
         ? `${launches.length} tasks on ${formatTruncatedNameList(distinctItems(launches.map(({ agent }) => agent)))}`
-        : launches.map(({ task, agent }) => `${formatMesosTask(task)} on ${agent}`).join(' and ')
+        : launches.map(({ task, agent }) => `${formatMesosTask(world, self, task)} on ${agent}`).join(' and ')
     const value = formatTaskLaunches(launches)
     const tasks = launches.length === 1 ? 'the task' : 'the tasks'
     const accepts = willSuppress
@@ -71,10 +66,10 @@ export const mesosFrameworkSentences: SentencesByFactKind<MesosFrameworkFact> = 
       },
     ]
   },
-  declinedForLocality: ({ parts, task, prefers }, self) => ({
+  declinedForLocality: ({ parts, task, prefers }, self, world) => ({
     line: 'offer.pick',
     value: 'no preferred agent',
-    says: say`${subject(self)} waits for agent ${prefers.join(' or ')}, where the input of ${task} is stored`,
+    says: say`${subject(self)} waits for agent ${prefers.join(' or ')}, where the input of ${formatMesosTask(world, self, task)} is stored`,
     sends: replyWithDecline(parts),
   }),
   declinedAsUnusable: ({ parts, hasWaitingTasks }, self) => ({
@@ -94,27 +89,27 @@ export const mesosFrameworkSentences: SentencesByFactKind<MesosFrameworkFact> = 
     sends: say`declines the offer`,
   }),
   noOfferToAnswer: (_, self) => ({ says: say`${subject(self)} has no open offer to answer` }),
-  offerDiscarded({ requeued, abandoned }, self) {
+  offerDiscarded({ requeued, abandoned }, self, world) {
     const discards =
       requeued.length === 0
         ? 'the offer, because the master has withdrawn it'
-        : say`the withdrawn offer and ${putsBack(requeued)}`
+        : say`the withdrawn offer and ${putsBack(formatMesosTasks(world, self, requeued))}`
     const abandons =
       abandoned.length === 0
         ? []
-        : say`. It abandons ${changedValueInSentence(formatTruncatedNameList(abandoned))}, because ${MAX_LAUNCH_ATTEMPTS} attempts to launch used offers that were no longer open`
+        : say`. It abandons ${changedValueInSentence(formatMesosTasks(world, self, abandoned))}, because ${MAX_LAUNCH_ATTEMPTS} attempts to launch used offers that were no longer open`
     return { line: 'offer.rescinded', says: say`${subject(self)} discards ${discards}${abandons}` }
   },
-  conflictReceived: ({ requeued }, self) => ({
+  conflictReceived: ({ requeued }, self, world) => ({
     says:
       requeued.length > 0
-        ? say`${subject(self)} chose resources that were already taken, so it ${putsBack(requeued)}`
+        ? say`${subject(self)} chose resources that were already taken, so it ${putsBack(formatMesosTasks(world, self, requeued))}`
         : say`${subject(self)} has already handled this conflict and ignores the message`,
   }),
-  localityWaitEnded: ({ tasks, wait_us }, self) => ({
+  localityWaitEnded: ({ tasks, wait_us }, self, world) => ({
     says:
       tasks.length > 0
-        ? say`${subject(self)} has waited ${wait_us / 1e6} s for data locality and now lets ${formatTruncatedNameList(tasks)} run ${changedValueInSentence('on any agent')}`
+        ? say`${subject(self)} has waited ${wait_us / 1e6} s for data locality and now lets ${formatMesosTasks(world, self, tasks)} run ${changedValueInSentence('on any agent')}`
         : say`${subject(self)} stops waiting for data locality, because all tasks of the job are already placed`,
   }),
 
@@ -149,25 +144,25 @@ export const mesosFrameworkSentences: SentencesByFactKind<MesosFrameworkFact> = 
     return hasMissedOffers ? [resent, missed] : resent
   },
 
-  statusRecorded: ({ update: { task, state }, agent, job }, self) => ({
+  statusRecorded: ({ update: { task, state }, agent, job }, self, world) => ({
     line: 'update.state',
     value: state,
     says:
       state === 'running'
-        ? say`${subject(self)} learns that ${changedValueInSentence(`${formatMesosTask(task)} has started`)} on agent ${nodeInSentence(agent)}`
-        : say`${subject(self)} learns that ${formatTaskAndJobNames(formatMesosTask(task), job)} on agent ${nodeInSentence(agent)} ${state === 'finished' ? 'has' : 'was'} ${changedValueInSentence(state)}`,
+        ? say`${subject(self)} learns that ${changedValueInSentence(`${formatMesosTask(world, self, task)} has started`)} on agent ${nodeInSentence(agent)}`
+        : say`${subject(self)} learns that ${formatTaskAndJobNames(formatMesosTask(world, self, task), job)} on agent ${nodeInSentence(agent)} ${state === 'finished' ? 'has' : 'was'} ${changedValueInSentence(state)}`,
     ...(state !== 'running' && { sends: say`acknowledges the status update` }),
   }),
-  oldStatusIgnored: ({ update: { task, state }, agent }, self) => ({
-    says: say`${subject(self)} ignores a duplicate or outdated status update for ${formatMesosTask(task)} on agent ${nodeInSentence(agent)} (${state})`,
+  oldStatusIgnored: ({ update: { task, state }, agent }, self, world) => ({
+    says: say`${subject(self)} ignores a duplicate or outdated status update for ${formatMesosTask(world, self, task)} on agent ${nodeInSentence(agent)} (${state})`,
   }),
-  taskRequeued: ({ task, agent }, self) => ({
+  taskRequeued: ({ task, agent }, self, world) => ({
     line: 'update.requeue',
     value: task,
-    says: say`${subject(self)} learns that ${formatMesosTask(task)} was lost on agent ${nodeInSentence(agent)}, so it ${changedValueInSentence('queues the task again')}`,
+    says: say`${subject(self)} learns that ${formatMesosTask(world, self, task)} was lost on agent ${nodeInSentence(agent)}, so it ${changedValueInSentence('queues the task again')}`,
   }),
-  taskAbandoned: ({ task }, self) => ({
+  taskAbandoned: ({ task }, self, world) => ({
     line: 'update.requeue',
-    says: say`${subject(self)} abandons ${changedValueInSentence(formatMesosTask(task))} after ${MAX_LAUNCH_ATTEMPTS} failed attempts`,
+    says: say`${subject(self)} abandons ${changedValueInSentence(formatMesosTask(world, self, task))} after ${MAX_LAUNCH_ATTEMPTS} failed attempts`,
   }),
 }

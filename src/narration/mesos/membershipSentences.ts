@@ -4,11 +4,12 @@ import type { MesosMembershipFact } from '../../protocols/mesos/facts.ts'
 import { MAX_MISSED_AGENT_REPORTS } from '../../protocols/mesos/master/agents.ts'
 import { ZOOKEEPER_SESSION_TIMEOUT_us } from '../../protocols/mesos/master/leadership.ts'
 import { formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
-import { formatResources } from '../../protocols/mesos/resources.ts'
+import { formatResourcesInWords } from '../../protocols/mesos/resources.ts'
 import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
 import { describeWaitForRegistrations } from './allocationSentences.ts'
 import { formatTaskAndJobNames, masterAsSentenceSubject as master } from './phrases.ts'
+import { formatMesosTask, formatMesosTaskAfterOwner, formatMesosTasks } from './taskLabels.ts'
 
 export const mesosMembershipSentences: SentencesByFactKind<MesosMembershipFact> = {
   masterStarted: ({ isLeader }, self) => ({
@@ -62,8 +63,8 @@ export const mesosMembershipSentences: SentencesByFactKind<MesosMembershipFact> 
 
   agentAdmitted: ({ agent, total, free, isKnown }, self) => ({
     line: 'register.agent',
-    value: formatResources(total),
-    says: say`${master(self)} ${isKnown ? 're-registers' : 'registers'} agent ${nodeInSentence(agent)}, which has ${changedValueInSentence(formatResources(isKnown ? free : total))} free`,
+    value: formatResourcesInWords(total),
+    says: say`${master(self)} ${isKnown ? 're-registers' : 'registers'} agent ${nodeInSentence(agent)}, which has ${changedValueInSentence(formatResourcesInWords(isKnown ? free : total))} free`,
     sends: say`sends ${nodeInSentence(agent)} a confirmation`,
   }),
   agentAlreadyAdmitted: ({ agent }, self) => ({
@@ -83,25 +84,25 @@ export const mesosMembershipSentences: SentencesByFactKind<MesosMembershipFact> 
     value: agent,
     says: say`${master(self)} receives a report from agent ${nodeInSentence(agent)}, so it knows that the agent is alive`,
   }),
-  launchResent: ({ launch: { framework, task, agent } }) => ({
+  launchResent: ({ launch: { framework, task, agent } }, _, world) => ({
     line: 'accept.run',
-    sends: say`resends ${nodeInSentence(framework)}’s ${task} to agent ${nodeInSentence(agent)}`,
+    sends: say`resends ${nodeInSentence(framework)}’s ${formatMesosTaskAfterOwner(world, framework, task)} to agent ${nodeInSentence(agent)}`,
   }),
   executorShutdownResent: ({ agent, framework }) => ({
     sends: say`again tells agent ${nodeInSentence(agent)} to stop ${framework}’s executor`,
   }),
-  statusForwarded: ({ agent, update: { framework, task, state }, isFrameworkGone }, self) => ({
+  statusForwarded: ({ agent, update: { framework, task, state }, isFrameworkGone }, self, world) => ({
     line: 'status.forward',
     value: `${task} ${state}`,
-    says: say`${master(self)} learns that ${nodeInSentence(framework)}’s ${task} on agent ${nodeInSentence(agent)} ${state === 'running' ? 'has started' : `is ${state}`}`,
+    says: say`${master(self)} learns that ${nodeInSentence(framework)}’s ${formatMesosTaskAfterOwner(world, framework, task)} on agent ${nodeInSentence(agent)} ${state === 'running' ? 'has started' : `is ${state}`}`,
     sends: describeForwarding(agent, framework, isFrameworkGone),
   }),
-  resourcesFreed: ({ agent, update: { framework, task, state }, isFrameworkGone, job, resources }, self) => [
+  resourcesFreed: ({ agent, update: { framework, task, state }, isFrameworkGone, job, resources }, self, world) => [
     { line: 'status.ended', value: state, outcome: true },
     {
       line: 'status.free',
-      value: formatResources(resources),
-      says: say`${master(self)} frees ${changedValueInSentence(formatResources(resources))} on agent ${nodeInSentence(agent)}, because ${nodeInSentence(framework)}’s ${formatTaskAndJobNames(task, job)} ${state === 'finished' ? 'has' : 'was'} ${state}`,
+      value: formatResourcesInWords(resources),
+      says: say`${master(self)} frees ${changedValueInSentence(formatResourcesInWords(resources))} on agent ${nodeInSentence(agent)}, because ${nodeInSentence(framework)}’s ${formatTaskAndJobNames(formatMesosTaskAfterOwner(world, framework, task), job)} ${state === 'finished' ? 'has' : 'was'} ${state}`,
       sends: describeForwarding(agent, framework, isFrameworkGone),
     },
   ],
@@ -120,8 +121,8 @@ export const mesosMembershipSentences: SentencesByFactKind<MesosMembershipFact> 
     line: 'watch.drop',
     says: say`${master(self)} ${changedValueInSentence('marks')} agent ${nodeInSentence(agent)} ${changedValueInSentence('dead')} after ${MAX_MISSED_AGENT_REPORTS} missed reports`,
   }),
-  taskLostWithAgent: ({ framework, task }) => ({
-    sends: say`tells ${nodeInSentence(framework)} that ${task} was lost`,
+  taskLostWithAgent: ({ framework, task }, _, world) => ({
+    sends: say`tells ${nodeInSentence(framework)} that ${formatMesosTask(world, framework, task)} was lost`,
   }),
   agentRemoved: ({ agent }, self) => ({
     says: say`${master(self)} ${changedValueInSentence('removes')} agent ${nodeInSentence(agent)} from the cluster`,
@@ -156,9 +157,9 @@ export const mesosMembershipSentences: SentencesByFactKind<MesosMembershipFact> 
     value: framework,
     says: say`${master(self)} learns that ${nodeInSentence(framework)} ${changedValueInSentence(hasReconnected ? 'has reconnected' : 'wants offers')}`,
   }),
-  tasksFoundMissing: ({ framework, tasks }, self) => ({
+  tasksFoundMissing: ({ framework, tasks }, self, world) => ({
     line: 'status.forward',
-    says: say`${master(self)} finds that no agent is running ${nodeInSentence(framework)}’s ${formatTruncatedNameList(tasks)}`,
+    says: say`${master(self)} finds that no agent is running ${nodeInSentence(framework)}’s ${formatMesosTasks(world, framework, tasks)}`,
     sends: say`tells ${nodeInSentence(framework)} that ${tasks.length === 1 ? 'the task was' : 'the tasks were'} ${changedValueInSentence('lost')}`,
   }),
   frameworkDisconnected: ({ framework, hadOffers }, self) => ({

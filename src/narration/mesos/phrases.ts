@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
-import { formatResources, type Resources, sumResources } from '../../protocols/mesos/resources.ts'
+import { formatResourcesInWords, type Resources, sumResources } from '../../protocols/mesos/resources.ts'
 import type { AllocationModuleName } from '../../protocols/mesos/scenario/config.ts'
 import type { MesosTaskPlacement } from '../../protocols/mesos/state.ts'
 import { nodeInSentence, say } from '../sentence.ts'
@@ -24,16 +24,7 @@ export function formatTaskAndJobNames(task: string, job: string | null): string 
   return job === null ? task : `${task} (${job})`
 }
 
-/**
- * Formats a task name for use in a sentence, adding a noun or an article if needed: "task 1", "the large task", "task
- * m0".
- */
-export function formatMesosTask(name: string): string {
-  if (/^task\b|^\p{L}+ \d/iu.test(name)) return name
-  return /\btask\b/i.test(name) ? `the ${name}` : `task ${name}`
-}
-
-export const formatTotalResources = (parts: readonly Resources[]): string => formatResources(sumResources(parts))
+export const formatTotalResources = (parts: readonly Resources[]): string => formatResourcesInWords(sumResources(parts))
 
 export const formatNamesOfPlacedTasks = (launches: readonly MesosTaskPlacement[]): string =>
   formatTruncatedNameList(launches.map(({ task }) => task))

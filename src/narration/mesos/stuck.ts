@@ -16,7 +16,7 @@ import { activeAgents, openOffersTo } from '../../protocols/mesos/master/allocat
 import { formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
 import { mesosHasPendingWork, unfinishedMesosTasks } from '../../protocols/mesos/progress.ts'
 import {
-  formatResourceAmount,
+  formatAmountInWords,
   RESOURCE_KINDS,
   type Resources,
   resourceAmount,
@@ -34,6 +34,7 @@ import {
 import { frameworkStateOf, type MesosWorld, mesosNodesWithRole } from '../../protocols/mesos/world.ts'
 import { HEAL_NETWORK_REMEDY } from '../explanation.ts'
 import { nodeInSentence, say } from '../sentence.ts'
+import { formatMesosTask, formatMesosTaskAfterOwner } from './taskLabels.ts'
 
 /**
  * The statement that an explanation makes about a framework's unfinished tasks, such as "task 1 is waiting". It is
@@ -61,7 +62,7 @@ export function diagnoseStuckMesosTasks(world: MesosWorld): StuckMesosTaskDiagno
   if (isMesosLeaderUp(world)) return waiting.map((name) => diagnoseFramework(name, world))
   const kept = waiting.find((name) => findUnreportedFinish(name, world) === undefined)
   const claim = kept === undefined ? claimAbout(first, world) : undefined
-  const what = claim === undefined ? say`Tasks are waiting` : formatClaim(claim)
+  const what = claim === undefined ? say`Tasks are waiting` : formatClaim(claim, world)
   const leader = mesosLeaderOf(world)
   const label = leader === FIRST_MESOS_MASTER_NAME ? 'Recover the master' : `Recover ${leader}`
   const says = say`${what}, because the leading master is down`
@@ -89,9 +90,9 @@ function claimAbout(framework: string, world: MesosWorld): StuckTaskClaim {
   return task === undefined ? { kind: 'tasksWait', framework } : { kind: 'finishedUnnoticed', framework, task }
 }
 
-function formatClaim(claim: StuckTaskClaim): Sentence {
+function formatClaim(claim: StuckTaskClaim, world: MesosWorld): Sentence {
   return claim.kind === 'finishedUnnoticed'
-    ? say`${nodeInSentence(claim.framework)} does not know that ${claim.task} has finished`
+    ? say`${nodeInSentence(claim.framework)} does not know that ${formatMesosTask(world, claim.framework, claim.task)} has finished`
     : say`${nodeInSentence(claim.framework)}’s tasks are waiting`
 }
 
@@ -117,7 +118,7 @@ function diagnoseFramework(name: string, world: MesosWorld): StuckMesosTaskDiagn
   if (unreachable !== undefined) {
     const claim = claimAbout(name, world)
     const { why, remedy } = unreachable
-    return { says: say`${formatClaim(claim)}, because ${nodeInSentence(name)} ${why}`, remedy, claim }
+    return { says: say`${formatClaim(claim, world)}, because ${nodeInSentence(name)} ${why}`, remedy, claim }
   }
   const [task, needs] = unfinishedMesosTasks(f)[0] as [string, FrameworkTask]
   const { state, agent } = needs
@@ -127,7 +128,7 @@ function diagnoseFramework(name: string, world: MesosWorld): StuckMesosTaskDiagn
   const offer = openOffersTo(master, name)[0] ?? master.offers[0]
   if (offer !== undefined) return diagnoseOpenOffer(offer.framework, offer.id, world)
   if (state !== 'waiting') {
-    const says = say`${nodeInSentence(name)} has received no status update for ${task} on agent ${nodeInSentence(agent ?? '')}`
+    const says = say`${nodeInSentence(name)} has received no status update for ${formatMesosTask(world, name, task)} on agent ${nodeInSentence(agent ?? '')}`
     const host = diagnoseUnreachable(agent ?? '', world)
     if (host !== undefined) return { says: say`${says}, which ${host.why}`, remedy: host.remedy }
     // Wait long enough for the agent to report or to be marked dead. Either outcome tells the master the task's status.
@@ -143,8 +144,8 @@ function diagnoseFramework(name: string, world: MesosWorld): StuckMesosTaskDiagn
   if (endless === undefined) return suggestRevive(name)
   const { framework } = endless
   const blocked = withRemedy(
-    say`${nodeInSentence(name)}’s ${task} is waiting, because ${nodeInSentence(framework)}’s ${endless.task} holds the resources and never ends`,
-    `Finish ${endless.task}`,
+    say`${nodeInSentence(name)}’s ${formatMesosTaskAfterOwner(world, name, task)} is waiting, because ${nodeInSentence(framework)}’s ${formatMesosTaskAfterOwner(world, framework, endless.task)} holds the resources and never ends`,
+    `Finish ${formatMesosTask(world, framework, endless.task)}`,
     { do: 'finish', framework, task: endless.task },
   )
   return { ...blocked, claim }
@@ -167,7 +168,7 @@ export function diagnoseMesosQuota(name: string, task: string, world: MesosWorld
   })
   const own = quotas.find(({ role }) => isWithinMesosRole(group, role))
   if (own !== undefined && !resourcesFit(needs, resourcesLeftUnderQuotaLimit(own.quota, own.held))) {
-    const says = say`${nodeInSentence(name)}’s ${task} would exceed the quota limit of role ${own.role}`
+    const says = say`${nodeInSentence(name)}’s ${formatMesosTaskAfterOwner(world, name, task)} would exceed the quota limit of role ${own.role}`
     const { role, quota } = own
     return withRemedy(says, `Remove the limit for ${role}`, { do: 'setQuota', role, ...quota.guarantee })
   }
@@ -177,11 +178,11 @@ export function diagnoseMesosQuota(name: string, task: string, world: MesosWorld
   const reservingRoles = others.filter(({ missing }) => short.some((kind) => missing[kind] > 0))
   if (reservingRoles.length === 0) return undefined
   const kept = short.map((kind) =>
-    formatResourceAmount(kind, sumResources(reservingRoles.map(({ missing }) => missing))[kind] ?? 0),
+    formatAmountInWords(kind, sumResources(reservingRoles.map(({ missing }) => missing))[kind] ?? 0),
   )
   const roles = formatTruncatedNameList(reservingRoles.map(({ role }) => role))
   return withRemedy(
-    say`${nodeInSentence(name)}’s ${task} is waiting, because ${kept.join(', ')} is reserved by the quota for ${roles}`,
+    say`${nodeInSentence(name)}’s ${formatMesosTaskAfterOwner(world, name, task)} is waiting, because the quota for ${roles} reserves ${kept.join(', ')}`,
     `Remove the guarantee for ${roles}`,
     ...reservingRoles.map(({ role, quota }) => ({ do: 'setQuota', role, limit: quota.limit })),
   )
@@ -220,8 +221,10 @@ function diagnoseOversizedTask(
     ([agent, { total }]) => agents[agent]?.state !== 'active' && resourcesFit(needs, total),
   )?.[0]
   if (unreachable === undefined || world.status(unreachable) === 'stopped')
-    return { says: say`${nodeInSentence(name)}’s ${task} is too large for every available agent` }
-  const waits = say`${nodeInSentence(name)}’s ${task} is waiting for agent ${nodeInSentence(unreachable)}, which`
+    return {
+      says: say`${nodeInSentence(name)}’s ${formatMesosTaskAfterOwner(world, name, task)} is too large for every available agent`,
+    }
+  const waits = say`${nodeInSentence(name)}’s ${formatMesosTaskAfterOwner(world, name, task)} is waiting for agent ${nodeInSentence(unreachable)}, which`
   const why = diagnoseUnreachable(unreachable, world)
   if (isNodeCrashed(world, unreachable) && why !== undefined)
     return { says: say`${waits} ${why.why}`, remedy: why.remedy }

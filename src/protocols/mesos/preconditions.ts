@@ -5,7 +5,7 @@ import { namesOfItems } from '../../engine/text/collections.ts'
 import { isMesosLeaderUp } from './leader.ts'
 import {
   addResources,
-  formatResources,
+  formatResourcesInWords,
   NO_RESOURCES,
   type Resources,
   resourcesFit,
@@ -129,7 +129,7 @@ function checkLaunches(
     const totalDemand = addResources(demands.get(agent) ?? NO_RESOURCES, demand)
     if (!resourcesFit(totalDemand, offered)) {
       return preconditionError(
-        `The tasks need ${formatResources(totalDemand)} on agent ${agent}, but the offer contains only ${formatResources(offered)}.`,
+        `The tasks need ${formatResourcesInWords(totalDemand)} on agent ${agent}, but the offer contains only ${formatResourcesInWords(offered)}.`,
       )
     }
     demands.set(agent, totalDemand)

@@ -1,4 +1,5 @@
 import { createRecord } from '../../engine/text/collections.ts'
+import { formatWithSeparators } from '../../engine/text/plural.ts'
 
 /**
  * The resources that an agent has or a task needs. All amounts and sums are rounded to three decimal places, so they
@@ -150,6 +151,16 @@ export const RESOURCE_UNITS: Readonly<Record<ResourceKind, string>> = {
 
 /** Formats the amount of one resource kind: "6 CPU". */
 export const formatResourceAmount = (kind: ResourceKind, amount: number): string => `${amount} ${RESOURCE_UNITS[kind]}`
+
+/** Formats an amount as "1 CPU", "8 CPUs" or "1,600 GB". */
+export const formatAmountInWords = (kind: ResourceKind, amount: number): string =>
+  `${formatWithSeparators(amount)} ${RESOURCE_UNITS[kind]}${(kind === 'cpus' || kind === 'gpus') && amount !== 1 ? 's' : ''}`
+
+/** Formats resources as "8 CPUs, 16 GB", for figures and sentences. */
+export const formatResourcesInWords = (resources: Partial<Resources>): string =>
+  resourceKindsOf(resources)
+    .map((kind) => formatAmountInWords(kind, resourceAmount(resources, kind)))
+    .join(', ')
 
 /** Formats a share between 0 and 1 as a percentage: "20%". */
 export function formatResourceShare(share: number): string {

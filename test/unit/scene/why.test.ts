@@ -31,7 +31,7 @@ test('MPI gets the next offer because of Hadoop’s allocation', () => {
   const [, cause] = why(26)
   expect(recording.step(cause.step)).toMatchObject({ index: 18, from: 'Hadoop', input: { kind: 'accept' } })
   expect(sentenceToText(cause.sentence)).toMatchInlineSnapshot(
-    `"The master allocates <6 CPU, 8 GB> to Hadoop and frees the remaining <26 CPU, 32 GB>. It sends task 1 to S1 and task 2 to S2."`,
+    `"The master allocates 6 CPUs, 8 GB to Hadoop and frees the remaining 26 CPUs, 32 GB. It sends task H1 to S1 and task H2 to S2."`,
   )
 })
 

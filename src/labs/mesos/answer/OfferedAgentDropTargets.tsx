@@ -7,7 +7,7 @@ import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { useMeasuredSize } from '../../../ui/hooks/useElementSize.ts'
 import { MesosAgentCard } from '../components/MesosAgentCard.tsx'
-import { buildAgentContents, getAgentInputFiles } from '../layout/agentShapes.ts'
+import { buildAgentContents, findInputFileReader, getAgentInputFiles } from '../layout/agentShapes.ts'
 import type { ResourceCellScale } from '../layout/resourceCells.ts'
 import { layOutAgentCards } from '../layout/stageLayout.ts'
 import { getAllFrameworkStyles } from '../model/frameworkStyle.ts'
@@ -73,6 +73,7 @@ export function OfferedAgentDropTargets({ world, answer, draft, zoom, onPlace, o
       showsTasks: true,
       active: name === over,
       file: files.get(name),
+      fileReader: findInputFileReader(world, name, identities),
     } as const
     return <MesosAgentCard key={name} agent={showsExecutors ? agent : { ...agent, executors: undefined }} />
   })

@@ -1,7 +1,7 @@
 import { isNotUndefined } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
-import { formatResources, resourcesFit, subtractResources } from '../../../protocols/mesos/resources.ts'
+import { formatResourcesInWords, resourcesFit, subtractResources } from '../../../protocols/mesos/resources.ts'
 import { type FrameworkTask, isTaskActive } from '../../../protocols/mesos/state.ts'
 import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
 import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
@@ -112,7 +112,10 @@ function checkSpaceForOthers(
     if (task.agent && free !== undefined) left.set(task.agent, subtractResources(free, task))
   }
   const fittingAgents = findAgentsWithRoomForTask(competitor.next, left)
-  const part = { id: 'room', label: `Leave ${formatResources(competitor.next)} for ${competitor.name}’s task` } as const
+  const part = {
+    id: 'room',
+    label: `Leave ${formatResourcesInWords(competitor.next)} for ${competitor.name}’s task`,
+  } as const
   return fittingAgents.length === 0
     ? { ...part, status: 'violated', feedback: `${competitor.name}’s task fits on no agent and must wait.` }
     : {

@@ -25,6 +25,7 @@ export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: A
   const title = truncateTextToWidth(width > 240 ? `Agent ${name}` : name, width, size)
   const titleWidth = estimateTextWidth(title, size) + 10
   const fileName = file && truncateTextToWidth(file.replaceAll(REPEATED_LAST_WORD, ''), (width - titleWidth) * 0.6, 13)
+  const fileColor = getFrameworkColors(agent.fileReader).ink
   const fileWidth = fileName && width > 130 ? estimateTextWidth(fileName, 13) + 20 : 0
   const isDown = status === 'down'
   return (
@@ -43,8 +44,8 @@ export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: A
       />
       {fileName && fileWidth > 0 && (
         <>
-          <path d={`M${x + width - fileWidth + 2} ${titleY - 8}h8l5 5v11h-13z`} fill="var(--key)" />
-          <MesosTitle x={x + width} y={titleY} text={fileName} size={13} fill="var(--key-ink)" anchor="end" />
+          <path d={`M${x + width - fileWidth + 2} ${titleY - 8}h8l5 5v11h-13z`} fill={fileColor} />
+          <MesosTitle x={x + width} y={titleY} text={fileName} size={13} fill={fileColor} anchor="end" />
         </>
       )}
       {scale.rows.map(({ kind }, row) => (

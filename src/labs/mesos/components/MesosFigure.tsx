@@ -41,6 +41,12 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
     return <DominantShareDiagram diagram={shapes.diagram} agent={agent} master={shapes.master} />
   }
   const [firstFramework] = layout.frameworks.values()
+  // All bands mean the same, so only one has a label: preferably the band that the sentence is about.
+  const emptyBands = shapes.rows.filter(
+    ({ name, isOffered, isDeclined }) =>
+      isOffered && !isDeclined && !shapes.taskCards.some(({ place }) => place.name === name),
+  )
+  const labeledBand = emptyBands.find(({ isHighlighted }) => isHighlighted) ?? emptyBands[0]
   return (
     <>
       {layout.isWide && (
@@ -68,8 +74,7 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
           )}
         </>
       )}
-      {shapes.rows.map(({ name, box, isOffered, isDeclined, isHighlighted }, i) => {
-        const hasTask = shapes.taskCards.some(({ place }) => place.name === name)
+      {shapes.rows.map(({ box, isOffered, isDeclined, isHighlighted }, i) => {
         const place = layout.hasRows ? layout.agents[i] : undefined
         return (
           isOffered &&
@@ -79,7 +84,7 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
               from={place?.box ?? agentArea}
               to={box}
               place={place}
-              hasLabel={!hasTask}
+              hasLabel={box === labeledBand?.box}
               isHighlighted={isHighlighted}
               isFaded={place && shapes.agents[i]?.isFaded}
             />
@@ -134,7 +139,7 @@ function OfferBand({ from, to, place, hasLabel, isHighlighted, isFaded }: OfferB
         <MesosLabel
           x={x + width / 2}
           y={y}
-          text={['listed in the offer →', 'on offer →', 'free →', '→']}
+          text={['on offer →', '→']}
           width={width - (width > 80 ? 20 : 6)}
           size={15}
           weight={isHighlighted ? 600 : 500}
@@ -286,7 +291,11 @@ function TaskCard({ card, layout, onOpen }: TaskCardProps) {
   const [{ record, look, isForwarded }] = launches
   const { ink, tint } = getFrameworkColors(identity)
   const [x, width] = [box.x + TASK_CARD_PADDING, box.width - 2 * TASK_CARD_PADDING + 6]
-  const cellsBottom = place.cellsAt.y + heightOfResourceCells(place.scale)
+  const words = formatResourcesInWords(amount)
+  // A narrow card has a line for each resource.
+  const lines = estimateTextWidth(words, 13) <= width + 4 ? [words] : words.split(', ')
+  const cellsBottom = place.middle + heightOfResourceCells(scale) / 2
+  const spaceBelow = box.y + box.height - cellsBottom
   const cellsEnd = place.cellsAt.x + widthOfResourceCells(place.scale, place.total)
   const source = layout.frameworks.get(identity.name) ?? layout.master
   const isLanding = isForwarded && look.arrives && launches.length === 1
@@ -328,17 +337,19 @@ function TaskCard({ card, layout, onOpen }: TaskCardProps) {
             groups={[{ id: 'task', use: 'task', amount, identity }]}
             scale={scale}
           />
-          {box.y + box.height - cellsBottom > 22 && (
-            <MesosLabel
-              x={x}
-              y={cellsBottom + 13}
-              text={[formatResourcesInWords(amount)]}
-              width={width}
-              size={13.5}
-              weight={550}
-              fill={ink}
-            />
-          )}
+          {spaceBelow >= 15 * lines.length + 3 &&
+            lines.map((line, i) => (
+              <MesosLabel
+                key={line}
+                x={x}
+                y={cellsBottom + spaceBelow / 2 - 2 + 15 * (i - (lines.length - 1) / 2)}
+                text={[line]}
+                width={width + 4}
+                size={13}
+                weight={550}
+                fill={ink}
+              />
+            ))}
         </g>
       </MesosMovingShapes>
     </>

@@ -3,7 +3,7 @@ import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { RESOURCE_UNITS, type Resources, sumResources } from '../../../protocols/mesos/resources.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
-import { fitResourceCells, heightOfResourceCells } from '../layout/resourceCells.ts'
+import { fitResourceCells, heightOfResourceCells, MIN_RESOURCE_CELL_WIDTH } from '../layout/resourceCells.ts'
 import type { MesosShapes } from '../layout/shapes.ts'
 import type { MesosStageLayout } from '../layout/stageLayout.ts'
 import type { OfferTicketRow } from '../layout/ticketRows.ts'
@@ -33,14 +33,21 @@ const TAB_OVERHANG = 11
 const UNIT_LABEL = { width: 33, height: 15 }
 
 /**
- * Draws the master with its record of each agent's free resources. While the master offers these resources, it looks
- * like a ticket with one perforated part for each agent.
+ * Draws the master with its record of each agent's free resources. A ticket with one perforated part for each agent
+ * encloses the resources that the master offers.
  */
 export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) {
   const { master, rows, receivers, awaitedAnswer, scheduling } = shapes
   const box = layout.master
   const isTicket = receivers.length > 0
-  const cuts = (master.status === 'down' ? [] : rows.slice(1)).map((row) => row.box.y)
+  const tickets = isTicket ? groupOfferedRows(rows) : []
+  const cuts = tickets.flatMap((ticket) => ticket.slice(1).map(({ y }) => y))
+  const dividers = rows.filter(
+    (row, i) => master.status !== 'down' && i > 0 && !row.isOffered && !rows[i - 1]?.isOffered,
+  )
+  const lineAt = (y: number) => `M${box.x + 16} ${y}h${box.width - 32}`
+  // The title sits on the ticket, unless it would cover the text of the row above.
+  const titleRow = rows.find((row) => row.isOffered && row.box.height > 120) ?? rows[0]
   const subjects = layout.hasRows ? rows.filter((row) => row.isHighlighted || row.acceptedBy) : []
   const title = formatMesosMasterTitle(master.name)
   const offerTitles = [`Offer${receivers.length > 1 ? 's' : ''} to ${receivers.join(', ')}`, `${title}’s offer`]
@@ -53,18 +60,24 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
   const isAwaited = awaitedAnswer !== undefined && isTicket
   const titles = isAwaited ? [`Answer for ${awaitedAnswer.framework}`, 'Answer'] : isTicket ? offerTitles : idleTitles
   const size = box.width > 200 ? 15 : 13
-  const text = pickTextThatFits(titles, box.width - 18, size)
-  const tab = rectCenteredAt({ x: rectCenter(box).x, y: box.y - 2 }, estimateTextWidth(text, size) + size + 4, 27)
+  const text = pickTextThatFits(titles, box.width - (isTicket || box.width < 170 ? 18 : 36), size)
+  const tab = rectCenteredAt(
+    { x: rectCenter(box).x, y: (titleRow?.box ?? box).y - 2 },
+    estimateTextWidth(text, size) + size + 4,
+    27,
+  )
   return (
     <>
-      <MesosNodeCard node={master} box={box} ticketPath={isTicket ? getTicketOutline(box, cuts) : undefined}>
-        <path
-          d={cuts.map((y) => `M${box.x + 16} ${y}h${box.width - 32}`).join('')}
-          stroke={isTicket ? 'var(--msg)' : 'var(--line)'}
-          strokeWidth={1.25}
-          strokeDasharray={isTicket ? '1 6' : undefined}
-          strokeLinecap="round"
-        />
+      <MesosNodeCard
+        node={master}
+        box={box}
+        isAllTicket={rows.every((row) => row.isOffered)}
+        ticketPath={tickets.map(getTicketOutline).join('')}
+      >
+        <g strokeWidth={1.25} strokeLinecap="round">
+          <path d={dividers.map((row) => lineAt(row.box.y)).join('')} stroke="var(--line)" />
+          <path d={cuts.map(lineAt).join('')} stroke="var(--msg)" strokeDasharray="1 6" />
+        </g>
         {master.status === 'down' && (
           <>
             <rect className={styles.crashed} {...box} rx={12} opacity={0.3} />
@@ -84,7 +97,7 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
             <TicketRow
               key={row.box.y}
               row={row}
-              isFirst={i === 0}
+              hasTitle={row === titleRow}
               isOnlySubject={subjects.length === 1 && subjects[0] === row}
               isFaded={layout.hasRows && shapes.agents[i]?.isFaded}
               capacities={shapes.rowCapacities}
@@ -117,7 +130,7 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
 
 interface TicketRowProps {
   row: OfferTicketRow
-  isFirst: boolean
+  hasTitle: boolean
   /** Whether the step is about this row alone. Its cells can then be larger without distorting a comparison. */
   isOnlySubject: boolean
   isFaded: boolean | undefined
@@ -131,7 +144,7 @@ interface TicketRowProps {
 
 const TicketRow = memo(function TicketRow({
   row,
-  isFirst,
+  hasTitle,
   isOnlySubject,
   isFaded,
   capacities,
@@ -147,7 +160,11 @@ const TicketRow = memo(function TicketRow({
   const isWrapped = pickTextThatFits(amounts, width - nameWidth, size) === ''
   const line = size + (box.height > 120 ? 10 : 3)
   const textHeight = (isWrapped ? 3 : 2) * line
-  const hasUnits = width > 95 && textHeight + 2 * UNIT_LABEL.height + 22 <= box.height
+  // The units are left out if they would squeeze the cells into slivers.
+  const { rows } = fitResourceCells(capacities, width + 3, 0, width)
+  const squeeze = 1 - UNIT_LABEL.width / (width + 3)
+  const hasSlivers = rows.some(({ unit }) => unit >= MIN_RESOURCE_CELL_WIDTH && unit * squeeze < 11)
+  const hasUnits = width > 95 && !hasSlivers && textHeight + 2 * UNIT_LABEL.height + 22 <= box.height
   const [unitWidth, minPitch] = hasUnits ? [UNIT_LABEL.width, UNIT_LABEL.height] : [0, 9]
   const cellsWidth = width + 3 - unitWidth
   const shared = fitResourceCells(capacities, cellsWidth, minPitch, box.height > 120 ? 18 : 12)
@@ -159,12 +176,12 @@ const TicketRow = memo(function TicketRow({
   const centeredTop = box.y + (box.height - textHeight - cellsHeight) / 2 + 5
   const alignedTop = (agentMiddle ?? 0) - cellsHeight / 2 - textHeight + line
   const isAligned = agentMiddle !== undefined && box.height > 140 && !isWrapped
-  const top = Math.max(box.y + (isFirst ? TAB_OVERHANG : 0), isAligned ? alignedTop : centeredTop)
+  const top = Math.max(box.y + (hasTitle ? TAB_OVERHANG : 0), isAligned ? alignedTop : centeredTop)
   const cellsY = top + textHeight - line
   // On a phone with an open panel, the card can be too low for any text.
   if (cellsY > box.y + box.height + 4) return null
   const amountX = isWrapped ? x : x + nameWidth
-  const amount = pickTextThatFits([...amounts, String(amounts[0]).replace(/,.*/, '')], x + width - amountX, size)
+  const amount = pickTextThatFits([...amounts, String(amounts[0]).replace(/, .*/, '')], x + width - amountX, size)
   return (
     <g data-offered={isOffered ? name : undefined} className={isFaded ? styles.faded : undefined}>
       {isHighlighted && amount && (
@@ -218,8 +235,20 @@ const TicketRow = memo(function TicketRow({
   )
 }, areEqualAsJson)
 
-/** Returns the SVG path of a rounded rectangle with a round notch on both sides at each of the heights `cuts`. */
-function getTicketOutline({ x, y, width, height }: PixelRect, cuts: readonly number[]): string {
+/** Returns the boxes of each run of consecutive offered rows. */
+function groupOfferedRows(rows: readonly OfferTicketRow[]): PixelRect[][] {
+  const groups: PixelRect[][] = []
+  for (const [i, { box, isOffered }] of rows.entries()) {
+    if (isOffered && !rows[i - 1]?.isOffered) groups.push([])
+    if (isOffered) groups.at(-1)?.push(box)
+  }
+  return groups
+}
+
+/** Returns the SVG path of a rounded rectangle around rows of equal size, with round notches between the rows. */
+function getTicketOutline(rows: readonly PixelRect[]): string {
+  const { x, y, width, height: rowHeight } = rows[0] as PixelRect
+  const [height, cuts] = [rows.length * rowHeight, rows.slice(1).map((row) => row.y)]
   const notches = (heights: readonly number[], radius: number) =>
     heights.map((at) => `V${at - radius}a${NOTCH_RADIUS} ${NOTCH_RADIUS} 0 0 0 0 ${2 * radius}`).join('')
   const rightSide = `H${x + width - 12}q12 0 12 12${notches(cuts, NOTCH_RADIUS)}V${y + height - 12}q0 12-12 12`

@@ -1,6 +1,6 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
-import { formatResources, NO_RESOURCES } from '../../../protocols/mesos/resources.ts'
+import { formatResourcesInWords, NO_RESOURCES } from '../../../protocols/mesos/resources.ts'
 import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { getMesosAgentsAndFrameworks } from '../model/participants.ts'
@@ -28,7 +28,7 @@ export function MesosTableView({ world }: { world: MesosWorld }) {
           const entry = master.agents[name]
           const status = isNodeUp(world, name) ? (entry?.state ?? 'not registered') : 'down'
           const amounts = [total, entry?.allocated, entry?.offered, entry?.free].map((amount) =>
-            formatResources(amount ?? NO_RESOURCES),
+            formatResourcesInWords(amount ?? NO_RESOURCES),
           )
           const tasks = entry?.tasks.map(({ framework, task }) => `${framework} ${task}`).join(', ') || 'none'
           return { 'data-row': name, 'data-status': world.status(name), cells: [name, status, ...amounts, tasks] }
@@ -47,7 +47,7 @@ export function MesosTableView({ world }: { world: MesosWorld }) {
         rows={frameworks.flatMap((framework) =>
           tasksOf(framework).map(([name, task]) => ({
             'data-row': `${framework} ${name}`,
-            cells: [framework, name, task.job, formatResources(task), task.state, task.agent],
+            cells: [framework, name, task.job, formatResourcesInWords(task), task.state, task.agent],
           })),
         )}
       />

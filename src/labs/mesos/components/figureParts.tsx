@@ -122,24 +122,29 @@ export function MesosDottedArrow({ from, via = [], to }: { from: Point; via?: re
 interface MesosNodeCardProps {
   node: MesosNodeAppearance
   box: PixelRect
-  /** The outline of the master while it is drawn as a ticket. */
+  /** The outline of the part of the master that is drawn as a ticket. */
   ticketPath?: string | undefined
+  /** Whether the ticket replaces the whole card. */
+  isAllTicket?: boolean
   isFaded?: boolean | undefined
   children: ReactNode
 }
 
 /** A selectable card, whose border shows the node's status. */
-export function MesosNodeCard({ node, box, ticketPath, isFaded, children }: MesosNodeCardProps) {
+export function MesosNodeCard({ node, box, ticketPath, isAllTicket, isFaded, children }: MesosNodeCardProps) {
   const { name, status, active, selected } = node
   const rx = Math.min(12, box.height / 4)
   return (
     <g className={`${styles.clickable} ${isFaded ? styles.faded : ''}`} data-node={name} data-standing={status}>
       <title>{name}</title>
-      {ticketPath ? (
-        <path className={`${styles.frame} ${styles.ticket}`} d={ticketPath} />
-      ) : (
-        <rect className={`${styles.frame} ${styles[status] ?? ''} ${active ? styles.active : ''}`} {...box} rx={rx} />
+      {!(ticketPath && isAllTicket) && (
+        <rect
+          className={`${styles.frame} ${styles[status] ?? ''} ${active && !ticketPath ? styles.active : ''}`}
+          {...box}
+          rx={rx}
+        />
       )}
+      {ticketPath && <path className={`${styles.frame} ${styles.ticket}`} d={ticketPath} />}
       {selected && <rect className={styles.halo} {...padRect(box, 4)} rx={rx + 4} />}
       {children}
     </g>

@@ -37,6 +37,8 @@ export interface AgentShape extends MesosNodeAppearance {
   readonly isFaded?: boolean
   /** The name of the input file that this agent stores. */
   readonly file: string | undefined
+  /** The framework that reads the file. The file has its color. */
+  readonly fileReader?: FrameworkStyle | undefined
 }
 
 type Task = Omit<TaskLaunch, 'agent' | 'duration_us'>
@@ -91,6 +93,15 @@ export function buildAgentContents(
       }
     }),
   }
+}
+
+/** Returns a framework that reads input from an agent. A job names the file, so a framework with a job comes first. */
+export function findInputFileReader(world: MesosWorld, agent: string, identities: FrameworkStylesByName) {
+  const readers = mesosNodesWithRole(world, 'framework').flatMap(([name, { tasks }]) =>
+    Object.values(tasks).flatMap(({ prefers, job }) => (prefers.includes(agent) ? { name, job } : [])),
+  )
+  const reader = readers.find(({ job }) => job !== null) ?? readers[0]
+  return reader && identities.get(reader.name)
 }
 
 /**

@@ -71,7 +71,7 @@ export function layOutMesosMessages(
     const [path] = paths
     if (path === undefined) return []
     const message = record.message as MesosMessage
-    const labels = listShortMesosMessageLabels(message, identities)
+    const labels = listShortMesosMessageLabels(message, identities, frame)
     // A label must leave both ends of its arrow visible.
     const label = labels.find((text) => messageLabelWidth(text) + 44 < Math.abs(path.to.x - path.from.x))
     const content = { record, look, label: label ?? (labels.at(-1) as string) }

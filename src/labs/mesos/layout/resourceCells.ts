@@ -31,7 +31,7 @@ export interface ResourceCellGroup {
 }
 
 /** Narrower cells could not be counted, so they are merged into a bar. */
-const MIN_RESOURCE_CELL_WIDTH = 6
+export const MIN_RESOURCE_CELL_WIDTH = 6
 
 /**
  * Returns the scale with the largest cells at which each of `capacities` fits into `width`. All rows have the same cell

@@ -16,7 +16,13 @@ import { listFrameworkTaskLines } from '../model/taskLines.ts'
 import { SCHEDULER_RUN_LABELS } from '../pages/schedulers/labels.ts'
 import type { MesosToggles } from '../toggles.ts'
 import type { MesosFrame } from '../typedRun.ts'
-import { type AgentShape, buildAgentContents, getAgentInputFiles, type MesosNodeAppearance } from './agentShapes.ts'
+import {
+  type AgentShape,
+  buildAgentContents,
+  findInputFileReader,
+  getAgentInputFiles,
+  type MesosNodeAppearance,
+} from './agentShapes.ts'
 import { countHiddenAgentMessages, layOutMesosMessages } from './capsules.ts'
 import { layOutDominantShareDiagram } from './dominantShareDiagram.ts'
 import type { FrameworkShape } from './frameworkShape.ts'
@@ -69,6 +75,7 @@ export function buildMesosShapes(
     const isHighlighted = rows.some((row) => row.name === name && row.isHighlighted)
     const cells = plainCells.map((cell) => (cell.use === 'offered' ? { ...cell, isHighlighted } : cell))
     const file = files?.get(name)
+    const fileReader = file === undefined ? undefined : findInputFileReader(frame, name, identities)
     return {
       ...appearanceOf(name),
       place,
@@ -77,6 +84,7 @@ export function buildMesosShapes(
       showsTasks: toggles.tasks,
       isFaded: isAboutAgents && !focus.nodes.includes(name) && arriving.length === 0 && isNodeUp(frame, name),
       file,
+      fileReader,
     }
   })
 

@@ -104,7 +104,9 @@ export function layOutMesosStage(
 
   const frameworkWidth = clamp(0.16 * width, 164, 220)
   const right = x + width - (isWide ? frameworkWidth + clamp(0.25 * width - 150, 116, 160) : 0)
-  const masterWidth = isWide ? clamp(0.44 * width - 229, 168, 280) : clamp(0.3 * width, 132, 254)
+  const masterWidth = isWide
+    ? clamp(Math.max(0.21 * width, 0.44 * width - 229), 168, 280)
+    : clamp(0.3 * width, 132, 254)
 
   const taskLane = width < 560 ? 26 : clamp(0.2 * width - 120, 120, 220)
 

@@ -23,7 +23,7 @@ export interface TaskCardShape {
 export const TASK_CARD_PADDING = 12
 const MIN_CARD_WIDTH = 70
 /** The space on both sides of a card that the arrow needs. */
-const ARROW_SPACE = 44
+const ARROW_SPACE = 32
 
 /** Returns the card in the gap between an agent and the master, or nothing if the gap is too narrow. */
 export function buildTaskCard(

@@ -5,17 +5,17 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import {
   formatResources,
+  formatResourcesInWords,
   type Resources,
   resourcesFit,
   subtractResources,
   sumResources,
 } from '../../../protocols/mesos/resources.ts'
-import type { AgentTrackedByMaster } from '../../../protocols/mesos/state.ts'
+import type { AgentTrackedByMaster, MesosMasterState } from '../../../protocols/mesos/state.ts'
 import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { type FrameworkStyle, type FrameworkStylesByName, formatMesosTaskLabel } from '../model/frameworkStyle.ts'
 import type { OfferedPart } from '../model/offersAndLaunches.ts'
-import { formatResourcesInWords } from '../text.ts'
 import type { ResourceCellGroup } from './resourceCells.ts'
 import type { MesosStageLayout } from './stageLayout.ts'
 
@@ -61,6 +61,7 @@ export function buildOfferTicketRows(
   const offerGroups = hasOfferRows ? [...byReceiver.values()].map((parts) => parts.map(({ agent }) => agent)) : [names]
   const groups = layout.hasRows ? names.map((name) => [name]) : offerGroups
   const height = layout.master.height / groups.length
+  const receivers = [...offered.values()].filter(({ isOpen }) => isOpen).map(({ framework }) => framework)
 
   return groups.map((group, i) => {
     const parts = group.flatMap((name) => offered.get(name) ?? [])
@@ -88,7 +89,9 @@ export function buildOfferTicketRows(
       part && groups.length > 1 && byReceiver.size > 1 ? [`Offered to ${part.framework}`, part.framework] : []
     // The master lists a crashed agent as free until it has missed enough reports.
     const isOutdated = layout.hasRows && active.length > 0 && isNodeCrashed(world, group.join())
-    const idleNotes = isOutdated ? ['Crash not noticed yet', 'Unnoticed'] : offerNotes
+    const isLeftOut = receivers.length > 0 && parts.length === 0 && active.length > 0
+    const otherNotes = isLeftOut ? explainWhyNotOffered(master, group.join(), amount, receivers) : offerNotes
+    const idleNotes = isOutdated ? ['Crash not noticed yet', 'Unnoticed'] : otherNotes
     return {
       name: layout.hasRows ? group.join() : formatCount(parts.length || active.length || group.length, 'agent'),
       box: { ...layout.master, y: layout.master.y + i * height, height },
@@ -113,6 +116,16 @@ export function buildOfferTicketRows(
       isHighlighted,
     }
   })
+}
+
+/** Returns the note of an agent that is in no open offer, from the longest version to the shortest. */
+function explainWhyNotOffered(master: MesosMasterState, agent: string, free: Resources, receivers: readonly string[]) {
+  const isFiltered = receivers.every((name) =>
+    master.frameworks[name]?.filters[agent]?.some((declined) => resourcesFit(free, declined)),
+  )
+  const shortage = free.cpus <= 0 ? 'no free CPU' : free.mem_gb <= 0 && 'no free memory'
+  const reason = shortage || (isFiltered && 'declined earlier')
+  return [...(reason ? [`Not offered: ${reason}`] : []), 'Not offered']
 }
 
 function findTaskThatFits(world: MesosWorld, identity: FrameworkStyle, offered: Resources) {

@@ -1,4 +1,7 @@
+import { abbreviateFrameworkName, getNumericSuffix } from '../../../narration/mesos/taskLabels.ts'
 import { type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
+
+export { formatMesosTaskLabel } from '../../../narration/mesos/taskLabels.ts'
 
 /** There are 15 framework styles, because each of five colors can be solid, striped or dotted. */
 const [COLOR_COUNT, STYLE_COUNT] = [5, 15]
@@ -11,9 +14,7 @@ export interface FrameworkStyle {
   readonly name: string
   /** The style index, from 0 to 14. Consecutive indices differ in both color and pattern. */
   readonly look: number
-  /**
-   * The abbreviation in task labels, such as `H` for Hadoop. It has two letters if another name has the same initial.
-   */
+  /** The abbreviation in task labels, such as `H` for Hadoop. */
   readonly letters: string
 }
 
@@ -92,33 +93,6 @@ export function getAllFrameworkStyles(world: MesosWorld): FrameworkStylesByName 
   const names = mesosNodesWithRole(world, 'framework').map(([name]) => name)
   const looks = assignFrameworkStyleIndices(names)
   return new Map(
-    names.map((name, i) => {
-      const first = name.slice(0, 1).toUpperCase()
-      const isShared = names.some((other) => other !== name && other.slice(0, 1).toUpperCase() === first)
-      const letters = isShared ? `${first}${name.slice(1, 2)}` : first
-      return [name, { name, look: looks[i] as number, letters }]
-    }),
+    names.map((name, i) => [name, { name, look: looks[i] as number, letters: abbreviateFrameworkName(name, names) }]),
   )
 }
-
-/** Returns a short label for a task: "H1" for task 1 of Hadoop, "J1·3" for task 3 of its job 1. */
-export function formatMesosTaskLabel(
-  style: FrameworkStyle | undefined,
-  task: string,
-  job: string | null = null,
-): string {
-  // Do not shorten MapReduce task names such as "m1" and "r1". Their numbers alone would not tell the tasks apart.
-  if (/^[mr]\d+(?:\.\d+)?$/.test(task)) return task
-  const number = getNumericSuffix(task)
-  const jobs = formatJobLabel(job)
-  if (jobs !== undefined && number !== undefined) return `${jobs}·${number}`
-  return `${style?.letters ?? ''}${number ?? task.slice(0, 3)}`
-}
-
-/** Returns "J1" for job 1. Returns undefined for a job name without a number, which would be too long for a figure. */
-function formatJobLabel(job: string | null): string | undefined {
-  const number = job === null ? undefined : getNumericSuffix(job)
-  return number === undefined ? undefined : `${job?.slice(0, 1).toUpperCase()}${number}`
-}
-
-const getNumericSuffix = (name: string) => /(\d+)$/.exec(name)?.[1]

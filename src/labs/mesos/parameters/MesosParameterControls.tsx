@@ -4,7 +4,7 @@ import { inclusiveIntegerRange, indexItemsBy } from '../../../engine/text/collec
 import { mapRecordValues } from '../../../protocols/collections.ts'
 import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.ts'
 import {
-  formatResources,
+  formatResourcesInWords,
   RESOURCE_KINDS,
   type Resources,
   resourceAmount,
@@ -45,7 +45,7 @@ function QuotaParameters() {
       <LabeledSelect
         label="Quota"
         options={Object.fromEntries(
-          [...choices].map(([value, kept]) => [value, kept === undefined ? 'none' : formatResources(kept)]),
+          [...choices].map(([value, kept]) => [value, kept === undefined ? 'none' : formatResourcesInWords(kept)]),
         )}
         value={optionValue(quota.kept)}
         onChange={(value) => editRoleQuota(quota.role, choices.get(value))}

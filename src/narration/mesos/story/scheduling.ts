@@ -5,7 +5,7 @@ import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
 import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import {
   formatResourceShare,
-  formatResources,
+  formatResourcesInWords,
   type Resources,
   resourcesFit,
 } from '../../../protocols/mesos/resources.ts'
@@ -33,10 +33,12 @@ export function concludeOversizedMesosTask({ end }: FinishedMesosRun, tasks: Tas
     (task) => task.state === 'waiting' && !agents.some(([, { total }]) => resourcesFit(task, total)),
   )
   if (task === undefined) return undefined
-  const alike = tasks.filter((other) => other.state === 'waiting' && formatResources(other) === formatResources(task))
+  const alike = tasks.filter(
+    (other) => other.state === 'waiting' && formatResourcesInWords(other) === formatResourcesInWords(task),
+  )
   const [largest] = agents.toSorted(([, a], [, b]) => b.total.cpus - a.total.cpus)
   const cause = largest
-    ? say`${alike.length > 1 ? 'each' : 'it'} needs ${formatResources(task)} on one agent, and no agent is that large. The agent with the most CPUs, ${nodeInSentence(largest[0])}, has ${formatResources(largest[1].total)}`
+    ? say`${alike.length > 1 ? 'each' : 'it'} needs ${formatResourcesInWords(task)} on one agent, and no agent is that large. The agent with the most CPUs, ${nodeInSentence(largest[0])}, has ${formatResourcesInWords(largest[1].total)}`
     : 'the cluster has no agent left'
   return {
     kind: 'taskTooLarge',
@@ -87,7 +89,7 @@ export function concludeWaitingMesosTasks(run: FinishedMesosRun, tasks: Tasks): 
   const { frameworks, allocator } = scenario.config
   if (frameworks.length < 2 || frameworks.some(({ tasksPerOffer }) => tasksPerOffer !== 1))
     return conclude(
-      say`. No agent has ${formatResources(waiting[0] as Resources)} free for ${nameMesosTasks(waiting.slice(0, 1))}, and Mesos never takes resources back from running tasks`,
+      say`. No agent has ${formatResourcesInWords(waiting[0] as Resources)} free for ${nameMesosTasks(waiting.slice(0, 1))}, and Mesos never takes resources back from running tasks`,
     )
   const shares = rankFrameworks(leadingMasterState(end)).map(
     ({ framework, dominant }) => `${framework} ${formatResourceShare(dominant)}`,
@@ -134,7 +136,7 @@ export function concludeMesosSchedule(run: FinishedMesosRun, all: Tasks): Conclu
   if (firstEnd !== undefined && !fitsOnSomeMesosAgent(run.recording.frame(firstEnd.step), latest))
     return conclude(
       'waitedForResources',
-      say`${subject}, because no agent had ${formatResources(latest)} free until other tasks finished`,
+      say`${subject}, because no agent had ${formatResourcesInWords(latest)} free until other tasks finished`,
     )
   if (added.length > 0)
     return conclude(

@@ -10,6 +10,7 @@ import type { MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
 import type { FrameworkTask, MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 import type { FinishedRun } from '../../story/labStory.ts'
+import { formatMesosTaskAfterOwner } from '../taskLabels.ts'
 
 export type FinishedMesosRun = FinishedRun<MesosNodeState, MesosConfig, MesosFact>
 
@@ -17,6 +18,8 @@ export type FinishedMesosRun = FinishedRun<MesosNodeState, MesosConfig, MesosFac
 export interface MesosTaskHistory extends FrameworkTask {
   readonly framework: string
   readonly name: string
+  /** The name in sentences, such as "task H1". */
+  readonly label: string
   /** Undefined if the latest attempt has not started. */
   readonly execution: OperationRecord | undefined
   readonly hasFinished: boolean
@@ -32,7 +35,8 @@ export function listMesosTaskHistories({ recording, end }: FinishedMesosRun): Me
     Object.entries(tasks).map(([name, task]) => {
       const execution = task.state === 'waiting' ? undefined : executions.get([framework, name, task.attempt].join())
       const result = execution?.operation.result as { state: string } | undefined
-      return { ...task, framework, name, execution, hasFinished: result?.state === 'finished' }
+      const label = formatMesosTaskAfterOwner(end, framework, name)
+      return { ...task, framework, name, label, execution, hasFinished: result?.state === 'finished' }
     }),
   )
 }
@@ -45,7 +49,7 @@ export const nameMesosTasks = (tasks: readonly MesosTaskHistory[]): string =>
   tasks.length > 2
     ? `${tasks.length} tasks`
     : tasks
-        .map(({ framework, name }, i) => (tasks[i - 1]?.framework === framework ? name : `${framework}’s ${name}`))
+        .map(({ framework, label }, i) => (tasks[i - 1]?.framework === framework ? label : `${framework}’s ${label}`))
         .join(' and ')
 
 /** Whether the task fits beside the tasks that the master has allocated. Open offers do not count. */

@@ -71,7 +71,7 @@ describe('many agents drawn as squares', () => {
         "S300: offered to MPI",
       ]
     `)
-    expect(summarizeAgentUsage(cells)).toMatchInlineSnapshot(`"2 agents: 1 allocated, 1 offered"`)
+    expect(summarizeAgentUsage(cells)).toMatchInlineSnapshot(`"2 agents: 2 offered to MPI"`)
   })
 
   test('a selected agent lists the first few tasks of each executor', () => {

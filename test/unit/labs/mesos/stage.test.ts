@@ -237,6 +237,22 @@ describe('M8 (CS162 slide 61): the blue file', () => {
     }
   })
 
+  test('has the color of Hadoop, whose job reads it, although MPI prefers the same agents', () => {
+    const { agents } = layOutMesosFrame(publicRun('mesos-blue-file'), 0).marks
+    expect(agents.map(({ fileReader }) => fileReader?.name)).toEqual([undefined, 'Hadoop', 'Hadoop'])
+  })
+
+  test('the master says why an agent is missing from an offer', () => {
+    const run = publicRun('mesos-blue-file')
+    const notes = run.milestones
+      .filter(({ id }) => id === 'offer(Hadoop)')
+      .map(({ step }) => layOutMesosFrame(run, step).marks.rows.map(({ notes }) => notes[0]))
+    expect(notes).toEqual([
+      [undefined, 'Not offered: no free CPU', 'Not offered: no free CPU'],
+      ['Not offered: declined earlier', undefined, undefined],
+    ])
+  })
+
   test('files stay on their disks when the framework that reads them is removed', () => {
     const tasks = [{ cpus: 1, mem_gb: 1, duration_s: 60, prefers: ['S1'] }]
     const run = recordedMesos(

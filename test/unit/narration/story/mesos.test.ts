@@ -29,14 +29,14 @@ describe('the conclusion of a Mesos run', () => {
       actions: [{ do: 'crash', node: 'S1', at_step: 21 }],
     })
     expect(conclusion).toMatch(
-      /^Hadoop’s task 1 and MPI’s task 1 were lost on S1 and then ran on S2\..*90 s.*97 s instead of 7 s/,
+      /^Hadoop’s task H1 and MPI’s task M1 were lost on S1 and then ran on S2\..*90 s.*97 s instead of 7 s/,
     )
     expect(keySteps.map(({ label }) => label)).toEqual(expect.arrayContaining(['Marked dead', 'Task lost', 'Retry']))
   })
 
   it('names only the task of the crashed agent', () => {
     const { conclusion } = changeLesson('mesos-two-frameworks', { actions: [{ do: 'crash', node: 'S2', at_step: 25 }] })
-    expect(conclusion).toMatch(/^Hadoop’s task 2 was lost on S2 and then ran on S1\..*5 missed reports.*96 s/)
+    expect(conclusion).toMatch(/^Hadoop’s task H2 was lost on S2 and then ran on S1\..*5 missed reports.*96 s/)
   })
 
   it.each([{ wait_s: 0 }, { policy: 'greedy' }])('explains the loss of data locality with %o', (setting) => {
@@ -45,14 +45,14 @@ describe('the conclusion of a Mesos run', () => {
       editFramework('Hadoop', () => setting),
     )
     expect(conclusion).toMatch(
-      /^Hadoop’s task 1 ran without data locality on S1, because Hadoop does not wait.*as before/,
+      /^Hadoop’s task H1 ran without data locality on S1, because Hadoop does not wait.*as before/,
     )
   })
 
   it('compares an oversized task with the largest agent', { tags: ['slow'] }, () => {
     const edit = editFramework('MPI', ({ tasks }) => ({ tasks: [{ ...tasks[0], cpus: 20 }] }))
     expect(changeLesson('mesos-two-frameworks', edit).conclusion).toMatch(
-      /^MPI’s task 1 cannot run, because it needs <20 CPU.*S3, has <16 CPU/,
+      /^MPI’s task M1 cannot run, because it needs 20 CPUs.*S3, has 16 CPUs/,
     )
   })
 

@@ -253,13 +253,13 @@ describe('quota (hierarchical_allocator_tests.cpp)', () => {
     expect(stateAfter(lowered)).toEqual([{ cpus: 3 }, []])
     expect(stateAfter(kept)).toEqual([{ cpus: 4 }, ['f3']])
     expect(refused.narration).toMatchInlineSnapshot(
-      `"The master rejects the quota, because role role1 already holds <2 CPU, 2 GB>, which exceeds the limit."`,
+      `"The master rejects the quota, because role role1 already holds 2 CPUs, 2 GB, which exceeds the limit."`,
     )
     expect(lowered.narration).toMatchInlineSnapshot(
-      `"The master gives role role1 no guarantee and a limit of 3 CPU for future allocations. It withdraws its offer to f3."`,
+      `"The master gives role role1 no guarantee and a limit of 3 CPUs for future allocations. It withdraws its offer to f3."`,
     )
     expect(kept.narration).toMatchInlineSnapshot(
-      `"The master gives role role1 no guarantee and a limit of 4 CPU for future allocations."`,
+      `"The master gives role role1 no guarantee and a limit of 4 CPUs for future allocations."`,
     )
   })
 

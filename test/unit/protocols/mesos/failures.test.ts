@@ -40,7 +40,7 @@ describe('an agent fails', () => {
     const { step, narration } = findStep(scenario, hasMilestone('loseTask(Hadoop, task 1)'))
     expect(step.after).toMatchObject({ queue: ['task 1'], suppressed: false })
     expect(narration).toMatchInlineSnapshot(
-      `"Framework Hadoop learns that task 1 was lost on agent S1, so it queues the task again. It asks the master for offers (revive)."`,
+      `"Framework Hadoop learns that task H1 was lost on agent S1, so it queues the task again. It asks the master for offers (revive)."`,
     )
   })
 
@@ -72,7 +72,7 @@ describe('an agent fails', () => {
     const { step, narration } = findStep(scenario, receives('shutdownAgent', { to: 'S1' }))
     expect([step.before.tasks.length, step.after.tasks.length]).toEqual([1, 0])
     expect(narration).toMatchInlineSnapshot(
-      `"Agent S1 was removed from the cluster by the master, so it kills 1 task. Agent S1 has <4 CPU, 4 GB> and is running no tasks. It registers with the master."`,
+      `"Agent S1 was removed from the cluster by the master, so it kills 1 task. Agent S1 has 4 CPUs, 4 GB and is running no tasks. It registers with the master."`,
     )
   })
 })
@@ -167,7 +167,7 @@ describe('a message is lost', () => {
     )
     expect(step.after.tasks['task 1'].attempt).toBe(8)
     expect(narration).toMatchInlineSnapshot(
-      `"Framework Hadoop discards the offer, because the master has withdrawn it. It abandons task 1, because 8 attempts to launch used offers that were no longer open."`,
+      `"Framework Hadoop discards the offer, because the master has withdrawn it. It abandons task H1, because 8 attempts to launch used offers that were no longer open."`,
     )
   })
 
@@ -444,7 +444,7 @@ describe('declining, filtering and suppressing offers', () => {
       passed: [{ framework: 'Idle', because: 'suppressed' }],
     })
     expect(narration).toMatchInlineSnapshot(
-      `"The master registers framework MPI. The master picks MPI, because Idle does not want offers. It offers MPI <32 CPU, 40 GB> on S1, S2, S3."`,
+      `"The master registers framework MPI. The master picks MPI, because Idle does not want offers. It offers MPI 32 CPUs, 40 GB on S1, S2, S3."`,
     )
   })
 
@@ -462,7 +462,7 @@ describe('declining, filtering and suppressing offers', () => {
       { picked: 'MPI', passed: [{ framework: 'Large', because: 'filtered' }] },
     ])
     expect(narrationOf(offers[0])).toMatchInlineSnapshot(
-      `"The master picks MPI, because Large has declined the free resources. It offers MPI <31 CPU, 39 GB> on S1, S2, S3."`,
+      `"The master picks MPI, because Large has declined the free resources. It offers MPI 31 CPUs, 39 GB on S1, S2, S3."`,
     )
   })
 

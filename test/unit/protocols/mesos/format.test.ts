@@ -164,7 +164,7 @@ describe('precondition errors for user actions', () => {
       `"“task 9” is a new task, so you must specify its CPUs and memory."`,
     )
     expect(onlyPreconditionError(accept({ task: 'task 9', agent: 'S1', cpus: 9, mem_gb: 1 }))).toMatchInlineSnapshot(
-      `"The tasks need <9 CPU, 1 GB> on agent S1, but the offer contains only <8 CPU, 8 GB>."`,
+      `"The tasks need 9 CPUs, 1 GB on agent S1, but the offer contains only 8 CPUs, 8 GB."`,
     )
   })
 

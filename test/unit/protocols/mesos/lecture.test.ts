@@ -191,9 +191,9 @@ describe('M3 (CS162 slide 49): framework, job, task, executor', () => {
     ])
     expect(onS2.map(narrationOf)).toMatchInlineSnapshot(`
       [
-        "Agent S2 starts an executor for Hadoop, which runs task 3 (job 1) with <1 CPU, 2 GB>. It sends a status update to the master.",
-        "Agent S2 runs task 4 (job 1) with <1 CPU, 2 GB> in Hadoop’s existing executor. It sends a status update to the master.",
-        "Agent S2 runs task 5 (job 2) with <1 CPU, 2 GB> in Hadoop’s existing executor. It sends a status update to the master.",
+        "Agent S2 starts an executor for Hadoop, which runs task J1·3 (job 1) with 1 CPU, 2 GB. It sends a status update to the master.",
+        "Agent S2 runs task J1·4 (job 1) with 1 CPU, 2 GB in Hadoop’s existing executor. It sends a status update to the master.",
+        "Agent S2 runs task J2·5 (job 2) with 1 CPU, 2 GB in Hadoop’s existing executor. It sends a status update to the master.",
       ]
     `)
   })
@@ -253,7 +253,7 @@ describe('DRF (Ghodsi et al., NSDI 2011, section 4.1): 9 CPU and 18 GB', () => {
       narration,
     } = findStep(scenario, ({ node, after }) => node === 'master' && after.frameworks.A?.allocated.cpus === 3)
     expect(narration).toMatchInlineSnapshot(
-      `"The master allocates <1 CPU, 4 GB> to A, whose dominant share (67%, memory) now equals B’s (CPU). It sends task 3 to S1."`,
+      `"The master allocates 1 CPU, 4 GB to A, whose dominant share (67%, memory) now equals B’s (CPU). It sends task A3 to S1."`,
     )
     expect(pair(frameworks.A?.allocated as never)).toEqual([3, 12])
     expect(pair(frameworks.B?.allocated as never)).toEqual([6, 2])
@@ -275,7 +275,7 @@ describe('DRF (Ghodsi et al., NSDI 2011, section 4.1): 9 CPU and 18 GB', () => {
     const { master, narration } = findStep(greedy, receives('accept', { from: 'A' }))
     expect(pair(master.frameworks.A.allocated)).toEqual([4, 16])
     expect(narration).toMatchInlineSnapshot(
-      `"The master allocates <4 CPU, 16 GB> to A, more than its fair share, as DRF does not limit an offer’s size. It sends 4 tasks to the agents."`,
+      `"The master allocates 4 CPUs, 16 GB to A, more than its fair share, as DRF does not limit an offer’s size. It sends 4 tasks to the agents."`,
     )
   })
 })

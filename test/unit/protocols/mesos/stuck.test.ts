@@ -86,7 +86,7 @@ test('a run ends if an agent whose registration reply was lost is partitioned wi
   expect(new ScenarioRun(narratedMesosProtocol, scenario).toEnd(5000)).toBe(true)
   expect(diagnosisOf(scenario)).toMatchObject({ claim: UNNOTICED, remedy: [{ do: 'heal' }] })
   expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(
-    `"Hadoop does not know that task 1 has finished, because Hadoop cannot reach the master"`,
+    `"Hadoop does not know that task H1 has finished, because Hadoop cannot reach the master"`,
   )
 })
 
@@ -196,7 +196,9 @@ describe('tasks that are stuck at the end of a run get a diagnosis, and its reme
     const large = { frameworks: [{ name: 'Hadoop', tasks: [{ cpus: 16, mem_gb: 1, duration_s: 1 }] }] }
     const scenario = mesosScenario(large, [{ do: 'crash', node: 'S3', at_ms: 1 }])
     expect(diagnosisOf(scenario)).toMatchObject({ claim: TASK_WAITS, remedy: [recover('S3')] })
-    expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(`"Hadoop’s task 1 is waiting for agent S3, which is down"`)
+    expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(
+      `"Hadoop’s task H1 is waiting for agent S3, which is down"`,
+    )
     expect(run(applyRemedy(scenario)).stuck).toEqual([])
   })
 
@@ -205,6 +207,8 @@ describe('tasks that are stuck at the end of a run get a diagnosis, and its reme
     const scenario = mesosScenario(large)
     expect(run(scenario).stuck).toMatchObject([{ remedy: [] }])
     expect(diagnosisOf(scenario).claim).toEqual(TASK_WAITS)
-    expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(`"Hadoop’s task 1 is too large for every available agent"`)
+    expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(
+      `"Hadoop’s task H1 is too large for every available agent"`,
+    )
   })
 })

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { getOrCompute } from '../../../../protocols/collections.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { type FrameworkStyle, type FrameworkStylesByName, getColorAndPattern } from '../../model/frameworkStyle.ts'
@@ -61,7 +62,9 @@ export function paintAgentMap(
     path.rect(x, y, width, height)
   }
   const outlines = { plain: new Path2D(), offered: new Path2D(), joining: new Path2D(), down: new Path2D() }
-  cells.forEach(({ status, held, offered, declinedBy }, index) => {
+  // If several frameworks hold offers, an offered part has the tint of its receiver.
+  const hasSeveralReceivers = new Set(cells.flatMap(({ offeredTo }) => offeredTo)).size > 1
+  cells.forEach(({ status, held, offered, offeredTo, declinedBy }, index) => {
     const { x, y, width, height } = getAgentCellBox(grid, index)
     const outline = status === 'member' ? outlines.plain : outlines[status]
     outline.rect(x + 0.5, y + 0.5, width - 1, height - 1)
@@ -74,7 +77,14 @@ export function paintAgentMap(
     }
     if (offered > 0) {
       floor -= offered * height
-      addRect('offered', x, floor, width, offered * height)
+      const receiver = hasSeveralReceivers ? identities.get(offeredTo[0] ?? '') : undefined
+      addRect(
+        receiver ? `--cat-${getColorAndPattern(receiver.look).colour}-tint` : '--msg-tint',
+        x,
+        floor,
+        width,
+        offered * height,
+      )
       outlines.offered.rect(x + 0.5, floor + 0.5, width - 1, Math.max(1, offered * height - 1))
     }
     if (declinedBy.length > 0 && held.length === 0) addRect('declined', x, y, width, floor - y)
@@ -102,9 +112,7 @@ function stroke(context: CanvasRenderingContext2D, path: Path2D, color: string):
   context.stroke(path)
 }
 
-/**
- * Labels each square with the framework that uses most of the agent, or else with the framework that it is offered to.
- */
+/** Labels each square with the framework that it is offered to, or else with the framework that uses most of it. */
 function paintLetters(
   context: CanvasRenderingContext2D,
   { cells, grid, identities }: AgentMapContent,
@@ -114,13 +122,14 @@ function paintLetters(
   context.font = `650 ${size}px Inter, system-ui, sans-serif`
   context.textAlign = 'center'
   context.textBaseline = 'middle'
-  cells.forEach(({ held, offeredTo }, index) => {
-    const [largest] = held
+  cells.forEach(({ held, offered, offeredTo }, index) => {
+    const { x, y, width, height } = getAgentCellBox(grid, index)
+    const largest = offered * height >= size ? undefined : held[0]
     const text = identities.get(largest?.framework ?? offeredTo[0] ?? '')?.letters
     // Label a square only if it is nearly full. Otherwise the label would hide how full it is.
     if (text === undefined || (largest !== undefined && largest.share < MIN_LETTERED_SHARE)) return
-    const { x, y, width, height } = getAgentCellBox(grid, index)
-    const [middle, line] = [x + width / 2, y + height / 2]
+    const center = largest ? 0.5 : sum(held, ({ share }) => share) + offered / 2
+    const [middle, line] = [x + width / 2, y + (1 - center) * height]
     if (largest !== undefined) {
       const tag = context.measureText(text).width + 6
       context.fillStyle = colors['--paper']
@@ -131,13 +140,13 @@ function paintLetters(
   })
 }
 
-type Fill = FrameworkStyle['look'] | 'unknown' | 'offered' | 'declined' | 'down'
+type Fill = FrameworkStyle['look'] | keyof Colors | 'unknown' | 'declined' | 'down'
 
 function getFillStyle(context: CanvasRenderingContext2D, fill: Fill, colors: Colors): string | CanvasPattern {
   if (fill === 'unknown') return colors['--line-2']
-  if (fill === 'offered') return colors['--msg-tint']
   if (fill === 'down') return createPattern(context, 'stripes', colors['--fail'], colors['--fail-tint'], 0.35)
   if (fill === 'declined') return createPattern(context, 'stripes', colors['--line-2'], colors['--paper'], 0.2)
+  if (typeof fill === 'string') return colors[fill]
   const { colour, pattern } = getColorAndPattern(fill)
   const [foreground, background] = [colors[`--cat-${colour}`], colors[`--cat-${colour}-tint`]]
   return pattern === 'solid' ? foreground : createPattern(context, pattern, foreground, background, 0.5)

@@ -1,4 +1,5 @@
 import { rollup } from 'd3-array'
+import { distinctItems } from '../../../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { formatTruncatedNameList } from '../../../../protocols/mesos/messages.ts'
 import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
@@ -33,9 +34,18 @@ export function describeAgentCell(cell: AgentCellViewModel): string {
   return `${name}: ${parts.length === 0 ? 'idle' : parts.join(', ')}`
 }
 
-/** Summarizes all agents in one line: "100 agents: 52 allocated, 40 offered, 8 idle". */
+const MAX_NAMED_RECEIVERS = 2
+
+/** Summarizes all agents in one line: "100 agents: 52 allocated, 40 offered to MPI, 8 idle". */
 export function summarizeAgentUsage(cells: readonly AgentCellViewModel[]): string {
-  const counts = rollup(cells, ({ length }) => formatWithSeparators(length), getAgentActivityCategory)
-  const parts = AGENT_CELL_STATES.filter((state) => counts.has(state)).map((state) => `${counts.get(state)} ${state}`)
+  const offers = distinctItems(cells.flatMap(({ offeredTo }) => offeredTo)).map((name) => `offered to ${name}`)
+  // An agent whose rest is on offer counts as offered, even if it runs tasks.
+  const labelOf = (cell: AgentCellViewModel) => {
+    if (cell.status !== 'member' || cell.offeredTo.length === 0) return getAgentActivityCategory(cell)
+    return offers.length > MAX_NAMED_RECEIVERS ? 'offered' : `offered to ${cell.offeredTo[0]}`
+  }
+  const counts = rollup(cells, ({ length }) => formatWithSeparators(length), labelOf)
+  const labels = AGENT_CELL_STATES.flatMap((state) => (state === 'offered' ? [state, ...offers] : state))
+  const parts = labels.filter((label) => counts.has(label)).map((label) => `${counts.get(label)} ${label}`)
   return `${formatWithSeparators(cells.length)} agents: ${parts.join(', ')}`
 }

@@ -57,7 +57,7 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
   const next = slots.findLast(({ state }) => state === 'next')
   const unused = pickTextThatFits(
     [`${formatAmountInWords(kind, freeAmount)} ${next ? `left after ${next.label}` : 'unused'}`, 'unused'],
-    freeAmount * unit - 6,
+    freeAmount * unit - 14,
     14,
   )
   const isFull = freeAmount <= 0 && slots.every(({ state }) => state !== 'next')
@@ -75,13 +75,20 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
         {splitIntoResourceCells(...free, unit / 2).map(([from, to]) => (
           <rect key={from} {...inset(box.x + from * unit, (to - from) * unit)} />
         ))}
-        {/* The gaps between the cells would cut through the label. */}
-        {unused && (
-          <rect
-            {...rectCenteredAt(rectCenter(freeBox), Math.min(freeBox.width, estimateTextWidth(unused, 14) + 12), 24)}
-          />
-        )}
       </g>
+      {/* The label is a tag on top of the cells, because their gaps would cut through it. */}
+      {unused && (
+        <rect
+          {...rectCenteredAt(
+            rectCenter(freeBox),
+            Math.min(freeBox.width, estimateTextWidth(unused, 14) + 22),
+            Math.min(28, box.height),
+          )}
+          rx={14}
+          fill="var(--paper)"
+          stroke="var(--line-2)"
+        />
+      )}
       <MesosLabel {...rectCenter(freeBox)} text={unused} anchor="middle" />
       {slots.map(({ framework, label, amount, state, box: slot }) => {
         const { base, ink } = getFrameworkColors(framework.identity)

@@ -30,7 +30,7 @@ export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagr
   const title = pickTextThatFits(titles, body.width, titleSize) || identity.letters
   const indent = estimateTextWidth(title, titleSize) + 8
   const needs = demand && formatResourcesInWords(demand)
-  const demands = needs ? [`Each task needs ${needs.replace(/,(?!.*,)/, ' and')}.`, `${needs} per task`, needs] : []
+  const demands = needs ? [`Each task needs ${needs.replace(/, (?!.*, )/, ' and ')}.`, `${needs} per task`, needs] : []
   return (
     <>
       <MesosNodeCard node={{ ...framework, status: status === 'down' ? status : 'member', active: false }} box={box}>
@@ -52,6 +52,16 @@ export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagr
         />
         {isWide && chips.length > 0 && (
           <MesosLabel x={body.x} y={rectCenter(head).y} text="Waiting" size={size} fill="var(--ink-3)" />
+        )}
+        {framework.waiting.length === 0 && status !== 'down' && (
+          <MesosLabel
+            x={body.x}
+            y={rectCenter(head).y}
+            text={['No waiting tasks', 'None waiting']}
+            width={body.width}
+            size={size}
+            fill="var(--ink-3)"
+          />
         )}
         {chips.map((label, i) => (
           <MesosTaskChip

@@ -1,0 +1,63 @@
+import type { Address } from '../../engine/kernel/role.ts'
+import type { World } from '../../engine/kernel/world.ts'
+import { formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
+import { frameworkStateOf, type MesosWorld, mesosNodesWithRole } from '../../protocols/mesos/world.ts'
+
+/**
+ * Returns the letters of a framework's task labels: "H" for Hadoop, and "HB" for an HBase that was added after it.
+ * Later frameworks have no influence, so a task keeps its label for the whole run.
+ */
+export function abbreviateFrameworkName(name: string, allNames: readonly string[]): string {
+  const initial = name.slice(0, 1).toUpperCase()
+  const isFirst = allNames.find((other) => other.slice(0, 1).toUpperCase() === initial) === name
+  return isFirst && !/^.\d/.test(name) ? initial : `${initial}${name.slice(1, 2)}`
+}
+
+/** Returns a short label for a task: "H1" for task 1 of Hadoop, "J1·3" for task 3 of its job 1. */
+export function formatMesosTaskLabel(
+  style: { readonly letters: string } | undefined,
+  task: string,
+  job: string | null = null,
+): string {
+  // Do not shorten MapReduce task names such as "m1" and "r1". Their numbers alone would not tell the tasks apart.
+  if (/^[mr]\d+(?:\.\d+)?$/.test(task)) return task
+  const number = getNumericSuffix(task)
+  const jobs = formatJobLabel(job)
+  if (jobs !== undefined && number !== undefined) return `${jobs}·${number}`
+  return `${style?.letters ?? ''}${number ?? task.slice(0, 3)}`
+}
+
+/** Returns "J1" for job 1. Returns undefined for a job name without a number, which would be too long for a figure. */
+function formatJobLabel(job: string | null): string | undefined {
+  const number = job === null ? undefined : getNumericSuffix(job)
+  return number === undefined ? undefined : `${job?.slice(0, 1).toUpperCase()}${number}`
+}
+
+export const getNumericSuffix = (name: string): string | undefined => /(\d+)$/.exec(name)?.[1]
+
+/**
+ * Names a task in a sentence as the figure labels it: "task H1". A name without a number is kept, because its label
+ * is not a word: "the large task".
+ */
+export function formatMesosTask(world: World | undefined, framework: Address, task: string): string {
+  const cluster = world as MesosWorld | undefined
+  if (cluster === undefined || getNumericSuffix(task) === undefined) {
+    if (/^task\b|^\p{L}+ \d/iu.test(task)) return task
+    return /\btask\b/i.test(task) ? `the ${task}` : `task ${task}`
+  }
+  const names = mesosNodesWithRole(cluster, 'framework').map(([name]) => name)
+  const letters = abbreviateFrameworkName(String(framework), names)
+  return `task ${formatMesosTaskLabel({ letters }, task, frameworkStateOf(cluster, framework)?.tasks[task]?.job)}`
+}
+
+/** Names a task without an article, to follow a possessive such as "Hadoop’s". */
+export const formatMesosTaskAfterOwner = (world: World | undefined, framework: Address, task: string): string =>
+  formatMesosTask(world, framework, task).replace(/^the /, '')
+
+/** Names some tasks of one framework: "task H1", or "tasks H1, H2, H3 and 2 more". */
+export function formatMesosTasks(world: World | undefined, framework: Address, tasks: readonly string[]): string {
+  const names = tasks.map((task) => formatMesosTask(world, framework, task))
+  return names.length > 1 && names.every((name) => name.startsWith('task '))
+    ? `tasks ${formatTruncatedNameList(names.map((name) => name.slice('task '.length)))}`
+    : formatTruncatedNameList(names)
+}
