@@ -8,6 +8,7 @@ import { countWrappedLines, createTokenForPair } from './text/flowTokens.ts'
 
 /** The typical widths of the open boxes, in characters. */
 const COLUMNS = { split: 14, map: 24, partition: 24, values: 16 } as const
+const SKIPPED_LABEL_COLUMNS = 6
 
 /** Estimates the lines of each task from the view model of the finished job. */
 export function countLinesOfJobContent({ splits, maps, reduces, outputs, shape }: JobViewModel): JobContentLines {
@@ -15,7 +16,9 @@ export function countLinesOfJobContent({ splits, maps, reduces, outputs, shape }
     const [split, map] = [splits[index], maps[index]]
     if (split === undefined || map === undefined) return 0
     const partitions = (map.partitions ?? []).filter(({ records }) => records > 0)
-    const boundaryLines = Number(split.skipped !== '') + Number(split.borrowed !== undefined)
+    const skipped = split.skipped === '' ? [] : tokensOfInputText(split.skipped, 'words')
+    const boundaryLines =
+      countWrappedLines(skipped, widthOf('split') - SKIPPED_LABEL_COLUMNS) + Number(split.borrowed !== undefined)
     return Math.max(
       countWrappedLines(tokensOfInputText(split.text, shape.map), widthOf('split')) + boundaryLines,
       countWrappedLines(tokensOfEmittedPairs(map), widthOf('map')),

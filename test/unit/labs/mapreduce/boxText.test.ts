@@ -56,12 +56,12 @@ describe('a split boundary', () => {
     const { words, borrowed } = layOutSplitText(
       viewModel.splits[0],
       'words',
-      { x: 0, y: 0, width: 110, height: 110 },
+      { x: 0, y: 0, width: 130, height: 110 },
       layout,
     )
-    expect(textsOf(words)).toEqual(['…', 'the', 'boundary'])
+    expect(textsOf(words)).toEqual(['one', 'word', 'stands', '…', 'boundary'])
     expect(borrowed).toMatchObject([
-      { y: words[2].y, width: expect.closeTo(3 * monospaceCharWidth(words[2].fontSize)) },
+      { y: words[4].y, width: expect.closeTo(3 * monospaceCharWidth(words[4].fontSize)) },
     ])
   })
 })

@@ -1,4 +1,4 @@
-import { cumsum, sum } from 'd3-array'
+import { cumsum } from 'd3-array'
 import type { MapInputMode } from '../../../../protocols/mapreduce/state.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
@@ -38,6 +38,8 @@ const SKIPPED_LABEL = 'skipped'
 const MIN_COLUMNS_BESIDE_LABEL = 5
 /** A box with fewer lines does not give up any words to show where its split starts or ends. */
 const MIN_LINES_FOR_BOUNDARY = 3
+/** A text keeps this many lines of its start, so that the user recognizes it. */
+const MIN_HEAD_LINES = 2
 
 export function bodyOfSplitBox(box: PixelRect, layout: JobLayout): JobBoxBody {
   return bodyOfJobBox(box, layout, layout.columns.split.isOpen ? layout.fontSizes.mono : layout.fontSizes.text)
@@ -89,7 +91,7 @@ export function layOutSplitText(
 /** Wrapping drops spaces and may break words, so positions in a text count only its other characters. */
 const lengthWithoutSpaces = (text: string) => text.replace(/[ \n]/g, '').length
 
-/** Lays out the words that map reads. If they do not fit, the first lines give way to the end of the split. */
+/** Lays out the words that map reads. If they do not fit, the middle gives way to the end of the split. */
 function layOutWordsUpToEnd(
   { text, borrowed }: InputSplitViewModel,
   tokens: readonly (readonly WordOrPairToken[])[],
@@ -97,14 +99,19 @@ function layOutWordsUpToEnd(
 ): Pick<SplitTextLayout, 'words' | 'borrowed'> {
   if (borrowed === undefined) return { words: layOutTokensInBody(tokens, body), borrowed: [] }
   const end = lengthWithoutSpaces(text.slice(0, borrowed.at))
-  const lines = wrapTextTokensIntoLines(tokens, body.maxColumns, Number.POSITIVE_INFINITY)
-  const lineEnds = cumsum(lines, (line) => sum(line, (token) => lengthWithoutSpaces(token.text)))
-  // One more line follows the end of the split, so that a closing ellipsis does not replace the divided word.
-  const neededLines = Math.min(lines.length, lineEnds.findIndex((lineEnd) => lineEnd > end) + 2)
-  const hidden =
-    neededLines > body.maxLines && body.maxLines >= MIN_LINES_FOR_BOUNDARY ? neededLines - body.maxLines + 1 : 0
-  const words = layOutTokensInBody(hidden > 0 ? [[ELLIPSIS_TOKEN], ...lines.slice(hidden)] : lines, body)
-  return { words, borrowed: findAreasAfter(end - (lineEnds[hidden - 1] ?? 0), words.slice(Math.sign(hidden))) }
+  const words = layOutTokensInBody(tokens, body)
+  const fromStart = { words, borrowed: findAreasAfter(end, words) }
+  if (fromStart.borrowed.length > 0 || body.maxLines < MIN_LINES_FOR_BOUNDARY) return fromStart
+  const all = tokens.flat()
+  const wordEnds = cumsum(all, (token) => lengthWithoutSpaces(token.text))
+  const divided = wordEnds.findIndex((wordEnd) => wordEnd > end)
+  if (divided < 0) return fromStart
+  const tail = [[ELLIPSIS_TOKEN, ...all.slice(divided)]]
+  const headLines = Math.max(MIN_HEAD_LINES, body.maxLines - countWrappedLines(tail, body.maxColumns))
+  const head = wrapTextTokensIntoLines(tokens, body.maxColumns, Number.POSITIVE_INFINITY).slice(0, headLines)
+  const shortened = layOutTokensInBody([...head, ...tail], body)
+  const areas = findAreasAfter(end - (wordEnds[divided - 1] ?? 0), shortened.slice(head.flat().length + 1))
+  return areas.length > 0 ? { words: shortened, borrowed: areas } : fromStart
 }
 
 /** Returns the area of each line that comes after the first `length` characters. */
