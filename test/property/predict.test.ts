@@ -118,7 +118,7 @@ test.each([
   ['quorum-put-at-3-get-at-3', 29, 'stale', 0, /v2\W*$/],
   ['quorum-stale-read', 19, 'stale', 1, /v1\W*$/],
   ['mesos-two-frameworks', 26, 'offered', 1, /MPI/],
-  ['mesos-two-frameworks', 16, 'agent', 0, /2 CPU, 4 GB/],
+  ['mesos-two-frameworks', 16, 'agent', 0, /2 CPUs, 4 GB/],
   ['mapreduce-word-count', 116, 'reducer', 2, /\b2\b/],
 ])('the quiz of %s asks before step %i a question of kind %s', (name, step, kind, right, facts) => {
   const { trace, series } = quizOf(publicScenario(name))
