@@ -7,7 +7,7 @@ import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
 import styles from '../components/figure.module.css'
 import { HdfsBlockIcon, iconStyleOfDiskBlock } from '../components/HdfsBlockIcon.tsx'
-import { buildHdfsViewModel } from '../model/hdfsViewModel.ts'
+import { buildHdfsViewModel, hasUsableReplica } from '../model/hdfsViewModel.ts'
 import { formatRackName } from '../model/placementReasons.ts'
 
 export const RACK_OVERVIEW_HEIGHT = 88
@@ -20,7 +20,8 @@ interface RackOverviewProps {
 
 /** The racks of the main figure in one low row, with the replicas of a few blocks at the current step. */
 export function RackOverview({ opened: { frame, recording, scenario }, blocks, box }: RackOverviewProps) {
-  const { racks } = buildHdfsViewModel(frame, scenario.config)
+  const viewModel = buildHdfsViewModel(frame, scenario.config)
+  const { racks } = viewModel
   // A datanode that will recover is only restarting, so its replicas are not drawn as lost.
   const restarting = recording.steps.slice(frame.cursor).flatMap(({ kind, node }) => (kind === 'recover' ? [node] : []))
   return racks.map((rack, i) => {
@@ -49,6 +50,8 @@ export function RackOverview({ opened: { frame, recording, scenario }, blocks, b
               </CenteredText>
               {idsOfItems(blocks).map((id, slot) => {
                 const replica = findById(stored, id)
+                // The namenode may have ordered a copy from a datanode that is down. That copy never arrives.
+                if (replica?.status === 'coming' && !hasUsableReplica(viewModel, id)) return null
                 const look = replica && (isRestarting ? 'unavailable' : iconStyleOfDiskBlock(replica, true))
                 return (
                   look && <HdfsBlockIcon key={id} {...{ id, look }} box={columnOfRect(disk, blocks.length, 3, slot)} />
