@@ -48,7 +48,7 @@ export function buildTaskCard(
   const width = Math.min(gap - ARROW_SPACE, Math.max(128, cellsWidth + 2 * TASK_CARD_PADDING))
   const shrink = Math.min(1, (width - 2 * TASK_CARD_PADDING + 4) / cellsWidth)
   const y = Math.max(box.y, cellsAt.y - 38)
-  const bottom = Math.min(box.y + box.height, cellsAt.y + heightOfResourceCells(scale) + 32)
+  const bottom = Math.min(box.y + box.height, cellsAt.y + heightOfResourceCells(scale) + 37)
   return [
     {
       place,
