@@ -25,7 +25,11 @@ export class UrlSync {
   start(): () => void {
     const { opener, writer } = this
     const navigated = () => opener.openChangedUrl()
+    let isStopped = false
     const stop = combineCleanups(
+      () => {
+        isStopped = true
+      },
       () => opener.cancel(),
       () => writer.cancelScheduledWrite(),
       listenToWindow({ popstate: navigated, hashchange: navigated, pagehide: () => writer.flush() }),
@@ -39,7 +43,8 @@ export class UrlSync {
         if (lens !== before.lens) this.#onLayerChange(lens?.id)
       }),
     )
-    opener.openFirstUrl()
+    // In development, React starts and stops an effect once before it runs it. Two loads of the URL would race.
+    queueMicrotask(() => isStopped || opener.openFirstUrl())
     return stop
   }
 
