@@ -10,7 +10,7 @@ import { keyStepsOfRun } from '../../../store/player/keySteps.ts'
 import { useSteppingMode } from '../../../store/player/player.ts'
 import { useIsStudying } from '../../../store/presentedStop.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
-import { useView } from '../../../store/view.ts'
+import { useSidebar } from '../../../store/sidebar.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { isAtEndOfRun, SummaryCardContainer } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
@@ -92,7 +92,7 @@ function Stage({ opened }: { opened: ChordRun }) {
   const hasHopCounts = toggles.hopCounts === true && !toggles.table
   const hasMachines = useMemo(() => mapVirtualNodesToMachines(opened.scenario).size > 0, [opened.scenario])
   // The State panel has the same chart.
-  const isStateOpen = useView((view) => view.pane === 'State')
+  const isStateOpen = useSidebar(({ pane }) => pane === 'State')
   const hasLoad = hasMachines && !(frame.last && frame.next) && clicked === undefined && !toggles.table && !isStateOpen
   const hasChart = hasLists || hasHopCounts || hasLoad
   const hasTable =
