@@ -83,8 +83,6 @@ export interface DominantShareDiagramLayout {
   readonly captions: Readonly<Record<'agent' | 'master', PixelRect>>
   /** Whether all frameworks have the same nonzero share. */
   readonly isEqual: boolean
-  /** Whether a share of 0% has a bracket even while the master is not picking a framework. */
-  readonly showsZeroShares?: true
 }
 
 /** The minimum and maximum height of each kind of row. */
@@ -122,7 +120,7 @@ export function layOutDominantShareDiagram(
  * and all brackets start at the same edge, so shares of different resources can be compared by their length. Returns
  * undefined if the rows do not fit into the area.
  */
-export function layOutShareRows(
+function layOutShareRows(
   unsorted: readonly FrameworkInShareDiagram[],
   total: Resources,
   area: PixelRect,

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import {
+  EXAMPLE_TASK_SIZES,
   fillClusterByRule,
   getLargeTaskSizes,
-  tryRuleOnAllTaskSizes,
 } from '../../../../src/page-models/mesos/design/manualOffers.ts'
 import { rankFrameworks } from '../../../../src/protocols/mesos/master/allocation.ts'
 import { FIRST_MESOS_MASTER_NAME } from '../../../../src/protocols/mesos/state.ts'
@@ -311,7 +311,7 @@ test.each(['sum', 'drf'] as const)(
   'the chapter’s model of the rule %s starts the same tasks as the master',
   { tags: ['slow'] },
   (allocator) => {
-    const pairs = tryRuleOnAllTaskSizes(allocator).map(({ hadoop, pregel }) => [hadoop, pregel] as const)
+    const pairs = EXAMPLE_TASK_SIZES.flatMap((hadoop) => EXAMPLE_TASK_SIZES.map((pregel) => [hadoop, pregel] as const))
     for (const sizes of [...pairs, ...[1, 2, 3, 4, 5, 6].map(getLargeTaskSizes)]) {
       const { counts } = fillClusterByRule(allocator, sizes)
       const frameworks = counts.map(({ name }, i) => ({

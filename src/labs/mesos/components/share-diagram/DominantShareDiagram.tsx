@@ -40,7 +40,6 @@ export const DominantShareDiagram = memo(function DominantShareDiagram({
       : ['makes offers', 'offers']
   // A large 0% would distract from the only real share, unless the master is picking a framework.
   const isComparingZero =
-    diagram.showsZeroShares ||
     brackets.some(({ framework }) => framework.verdict.length > 0) ||
     brackets.every(({ framework }) => framework.fraction === 0)
   const isRowEmpty = brackets.length === 0 && queues.length > 0 && master.status !== 'down'
