@@ -24,7 +24,7 @@ test('a round reveals no outcome early, and never replaces a lost block', () => 
   const frames = recordFailureRound(2, 48)
   expect(listFailureOutcomes(frames, 40).map((outcome) => outcome?.kind)).toEqual(['passed', 'pending', undefined])
   const losses = frames.map(({ lost }) => lost)
-  expect(losses).toEqual(losses.toSorted())
+  expect(losses).toEqual(losses.toSorted((a, b) => a - b))
   expect(losses.at(-1)).toBe(2)
 })
 

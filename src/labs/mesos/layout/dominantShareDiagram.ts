@@ -32,7 +32,7 @@ interface SharedTask {
 }
 
 /** A framework, with the resources that it holds according to the master. */
-export interface FrameworkInShareDiagram extends MesosNodeAppearance {
+interface FrameworkInShareDiagram extends MesosNodeAppearance {
   readonly identity: FrameworkStyle
   readonly tasks: readonly SharedTask[]
   /** The labels of the tasks that the master has not allocated yet. */
