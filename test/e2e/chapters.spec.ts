@@ -101,6 +101,13 @@ for (const [device, viewport] of Object.entries({
     await open(page, '#/')
     await open(page, '#/chapter-quorums/study')
     await expectPosition(page, '6.0')
+
+    await open(page, '#/chapter-quorums')
+    await expect(study.mistakes(page)).toHaveCount(1)
+    await expect(study.mistakes(page)).toContainText(asked.choices.find(({ correct }) => correct).explanation)
+    await expectNoViolations(page, 'the review of mistakes')
+    await study.mistakes(page).getByRole('button').click()
+    await expectPosition(page, '5.0')
   })
 }
 

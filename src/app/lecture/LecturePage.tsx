@@ -6,7 +6,7 @@ import { Button } from '../../ui/controls/Button.tsx'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { openLectureExport } from '../export/openLectureExport.ts'
-import { findLectureStudyProgress, type LectureStudyProgress, useStudyProgress } from '../progress/studyProgress.ts'
+import { findLectureStudyProgress, useStudyProgress } from '../progress/studyProgress.ts'
 import { addHistoryEntry } from '../routing/links.ts'
 import { editLecture } from './editor/openDraft.ts'
 import styles from './LecturePage.module.css'
@@ -15,9 +15,10 @@ import { copyLectureLink } from './lectureLink.ts'
 import { countScreensBefore, withLectureStopIncluded } from './lectureScreens.ts'
 import { useLecture } from './lectureStore.ts'
 import { openLectureAt, presentLecture } from './presentLecture.ts'
+import { MistakeReview } from './study/MistakeReview.tsx'
 import { formatStudyProgressId } from './study/recordStudy.ts'
 import { studyLecture } from './study/studyLecture.ts'
-import { listStudyStops } from './study/studyStops.ts'
+import { listStudiedAnswers, listStudyStops } from './study/studyStops.ts'
 
 /** The overview of a lecture: its sections and stops, and the buttons to present, edit, share and export it. */
 export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lecture' }> }) {
@@ -32,6 +33,8 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
   const progress = useStudyProgress((all) => findLectureStudyProgress(all, formatStudyProgressId(id, lecture.title)))
   const finished = new Set(stops.filter(({ key }) => progress?.finished.includes(key)).map(({ stop }) => stop))
   const finishedCount = finished.size
+  const answers = listStudiedAnswers(stops, progress)
+  const mistakes = answers.filter(({ chosen }) => !chosen.correct)
   const study = (stopNumber?: number) => {
     addHistoryEntry()
     void studyLecture(id, lecture, stopNumber)
@@ -57,7 +60,14 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
             {formatCount(countNonOptionalLectureStops(lecture), 'stop')}, {formatCount(screens.length, 'screen')}. A
             stop is one run or page. Each press of → shows the next screen.
           </p>
-          {progress && <StudyResult lecture={lecture} progress={progress} finishedCount={finishedCount} />}
+          {progress && (
+            <p className={styles.result}>
+              You have finished {finishedCount} of {formatCount(stops.length, 'stop')}.
+              {answers.length > 0 &&
+                ` Your first answer was correct in ${answers.length - mistakes.length} of ${formatCount(answers.length, 'question')}.`}{' '}
+              <a href="#/">All chapters</a>
+            </p>
+          )}
         </div>
         <div className={styles.actions}>
           <Button weight={isChapter ? 'solid' : 'plain'} onClick={() => study()}>
@@ -91,6 +101,7 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
           </Button>
         </div>
       </header>
+      {mistakes.length > 0 && <MistakeReview mistakes={mistakes} onOpen={study} />}
       {lecture.sections.map((section, i) => (
         <LectureSectionOverview
           key={i}
@@ -104,26 +115,6 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
         />
       ))}
     </main>
-  )
-}
-
-function StudyResult(props: { lecture: LectureDocument; progress: LectureStudyProgress; finishedCount: number }) {
-  const stops = listStudyStops(props.lecture)
-  const answers = stops
-    .flatMap(({ stop }) => stop.beats)
-    .flatMap(({ claim, choices = [] }) =>
-      choices.filter(({ text }) =>
-        props.progress.answers.some(({ question, choice }) => question === claim && choice === text),
-      ),
-    )
-  const correctCount = answers.filter(({ correct }) => correct).length
-  return (
-    <p className={styles.result}>
-      You have finished {props.finishedCount} of {formatCount(stops.length, 'stop')}.
-      {answers.length > 0 &&
-        ` Your first answer was correct in ${correctCount} of ${formatCount(answers.length, 'question')}.`}{' '}
-      <a href="#/">All chapters</a>
-    </p>
   )
 }
 

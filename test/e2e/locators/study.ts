@@ -10,6 +10,7 @@ export const study = {
   openInLab: button('Open in the lab'),
   backToChapter: button('Back to the chapter'),
   finishedTick: byRole('img', 'Finished:'),
+  mistakes: (scope: Scope) => scope.getByRole('region', { name: 'Your mistakes' }).getByRole('listitem'),
   result: (scope: Scope, finished: number, stops: number) =>
     scope.getByText(`You have finished ${finished} of ${stops} stops`),
 }

@@ -4,7 +4,7 @@ import {
   type LectureScreen,
   type LectureStop,
 } from '../../../engine/lecture/lecture.ts'
-import { formatStopKey } from '../../progress/studyProgress.ts'
+import { formatStopKey, type LectureStudyProgress } from '../../progress/studyProgress.ts'
 
 export interface StudyStop {
   readonly stop: LectureStop
@@ -19,6 +19,19 @@ export function listStudyStops({ sections }: LectureDocument): StudyStop[] {
   return sections.flatMap((section, i) =>
     section.stops.flatMap((stop, j) =>
       stop.optional ? [] : { stop, key: formatStopKey(section, stop), screen: { section: i, stop: j, keyStep: 0 } },
+    ),
+  )
+}
+
+export type StudiedAnswer = ReturnType<typeof listStudiedAnswers>[number]
+
+/** Lists the student's first answers in the order of the lecture. Questions that the author has changed are omitted. */
+export function listStudiedAnswers(stops: readonly StudyStop[], progress: LectureStudyProgress | undefined) {
+  return stops.flatMap(({ stop }, i) =>
+    stop.beats.flatMap(({ claim, choices = [] }) =>
+      choices
+        .filter(({ text }) => progress?.answers.some(({ question, choice }) => question === claim && choice === text))
+        .map((chosen) => ({ stopNumber: i + 1, title: stop.title, claim, choices, chosen })),
     ),
   )
 }

@@ -1,0 +1,47 @@
+import { Check, X } from 'lucide-react'
+import { formatCount } from '../../../engine/text/plural.ts'
+import { stripHeadlineMarkup } from '../../../narration/story/keyStepClaims.ts'
+import page from '../LecturePage.module.css'
+import styles from './MistakeReview.module.css'
+import type { StudiedAnswer } from './studyStops.ts'
+
+interface MistakeReviewProps {
+  mistakes: readonly StudiedAnswer[]
+  onOpen: (stopNumber: number) => void
+}
+
+/** Repeats each question that the student first answered incorrectly, with the correct choice and its reason. */
+export function MistakeReview({ mistakes, onOpen }: MistakeReviewProps) {
+  return (
+    <section className={page.section} aria-label="Your mistakes">
+      <div>
+        <h2>Your mistakes</h2>
+        <p>{formatCount(mistakes.length, 'question')} to review</p>
+      </div>
+      <ol className={styles.mistakes}>
+        {mistakes.map(({ stopNumber, title, claim, choices, chosen }) => (
+          <li key={`${stopNumber} ${claim}`}>
+            <button type="button" onClick={() => onOpen(stopNumber)}>
+              Stop {stopNumber}
+              {title && `: ${title}`}
+            </button>
+            <h3>{stripHeadlineMarkup(claim)}</h3>
+            <div className={styles.wrong}>
+              <X size={16} role="img" aria-label="Your answer" />
+              {chosen.text}
+            </div>
+            {choices
+              .filter(({ correct }) => correct)
+              .map(({ text, explanation }) => (
+                <div key={text}>
+                  <Check size={16} role="img" aria-label="Correct answer" />
+                  <b>{text}</b>
+                  <span>{explanation}</span>
+                </div>
+              ))}
+          </li>
+        ))}
+      </ol>
+    </section>
+  )
+}
