@@ -61,7 +61,12 @@ test('the remaining columns fill the width of the hidden columns', () => {
 })
 
 test('the pairs of all phases stay open beside the results, except on a phone', () => {
-  const job = { maps: 3, reducers: 2, lines: { maps: [3, 3, 2], reducers: [1, 1] }, wantsAllPhases: true }
+  const job = {
+    maps: 3,
+    reducers: 2,
+    lines: { maps: [3, 3, 2], reducers: [1, 1], measureMap: () => 3 },
+    wantsAllPhases: true,
+  }
   const openColumns = (width: number) => {
     const { columns } = layOutJobFigure({ width, height: 552 }, 1, job, 'output')
     return JOB_COLUMNS.filter((column) => columns[column].isOpen)
