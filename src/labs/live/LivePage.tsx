@@ -130,17 +130,17 @@ export function LivePage<State>({
   )
   const failure = error && [`The live system has stopped. ${error}. Reset starts it again.`]
   const hint = topic.findHint?.(latest?.settings ?? state)
-  const areGoalsMet = hasGoals && latest?.goals.every((goal) => goal === 'met')
-  // Weak settings can meet the goals for a moment. A conclusion would praise them and then disappear.
-  const isSolved = areGoalsMet && hint === undefined
+  // Weak settings can meet the goals for a moment. The page must not announce a success and then take it back.
+  const isUnreliable = hint !== undefined && latest?.goals.includes('missed') === false
+  const isSolved = hasGoals && !isUnreliable && latest?.goals.every((goal) => goal === 'met')
   const result = hasGoals ? isSolved && conclusion : shown && concludeSandbox?.(shown.figure)
   const success = (isStudying || explanation) && result && parseKeyStepHeadline(result, [])
   const sentence = latest?.sentence ?? [topic.introduction]
   const notice = isSolved
     ? explanation && { kind: 'success', title: '✓ Why it works:', text: explanation }
-    : (areGoalsMet || wantsHint) && {
+    : (isUnreliable || wantsHint) && {
         kind: 'hint',
-        title: areGoalsMet ? 'The goals are met only by chance.' : 'Hint:',
+        title: isUnreliable ? 'Close, but not reliable.' : 'Hint:',
         text: hint ?? 'These settings are good. Keep all nodes up, and wait for the gauges to confirm the goals.',
       }
   const lectureHeadline = useContext(LectureHeadlineContext)
@@ -195,7 +195,7 @@ export function LivePage<State>({
         <div className={styles.controls}>
           <LiveSliders topic={topic} settings={state} onChange={changeSetting} />
           <div className={styles.legend}>{shown && <Legend snapshot={shown} />}</div>
-          {hasGoals && <LiveGoals topic={topic} snapshot={latest} speed={speed} />}
+          {hasGoals && <LiveGoals topic={topic} snapshot={latest} speed={speed} isUnreliable={isUnreliable} />}
         </div>
         {((task && hasGoals) || notice) && (
           <p className={styles.change} aria-live="polite" data-live-change={notice ? notice.kind : ''}>

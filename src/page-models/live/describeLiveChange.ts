@@ -91,6 +91,10 @@ function describeMovements(
 ): string {
   const metrics = topic.gauges
   const { before, after, shown = after } = measured
+  const lagging = metrics.find(
+    ({ name, whenLagging }) => whenLagging && effects.at(-1)?.[name] === -1 && (shown[name] ?? 0) > (before[name] ?? 0),
+  )
+  if (lagging && !measured.isFinal) return ` ${lagging.whenLagging}`
   const contradictsGauge = ({ name }: LiveGauge) =>
     ((after[name] ?? 0) - (before[name] ?? 0)) * ((shown[name] ?? 0) - (before[name] ?? 0)) < 0
   const isPossible = (metric: LiveGauge, values: LiveChangeMeasurement) =>

@@ -45,6 +45,8 @@ export interface LiveGauge {
   /** Clauses for the narration, such as "more reads are stale". */
   readonly rose: string
   readonly fell: string
+  /** A sentence that explains why the gauge can keep rising after a change that should lower it. */
+  readonly whenLagging?: string
   readonly isHigherBetter?: boolean
   readonly label: string
   /** Follows a value, including any space. */

@@ -175,6 +175,7 @@ export const liveMesosLargeTaskTopic: LiveTopic<LiveMesosSetting> = {
       minChange: 10,
       rose: 'Pregel waits longer',
       fell: 'Pregel’s tasks start sooner',
+      whenLagging: 'The wait can rise at first, because tasks that were already waiting must still start.',
     },
     {
       name: 'hadoopCpus',
@@ -197,6 +198,8 @@ export const liveMesosLargeTaskTopic: LiveTopic<LiveMesosSetting> = {
   findHint({ rule, minimum, task }) {
     if (minimum < 3) return 'Hadoop refills each gap before 3 CPUs are free on one agent. Which setting saves up CPUs?'
     if (rule === 0) return 'The master saves up enough CPUs, but Hadoop gets every offer first and takes these CPUs.'
+    if (task === 30 && rule === 1)
+      return `Pregel sometimes waits more than ${LARGE_TASK_WAIT_GOAL_s} s. Make Hadoop’s tasks shorter still.`
     if (task > 15)
       return 'An agent has 3 free CPUs only after several tasks of Hadoop have ended. How can they end sooner?'
     if (rule === 2) return 'Pregel gets every offer first, so it can take every agent. Which rule protects Hadoop?'

@@ -73,12 +73,29 @@ test('the sentence does not report a shorter wait while the gauge shows a longer
   expect(textAt(52)).not.toContain('start sooner')
 })
 
+test('the sentence explains a wait that still rises after a good change', () => {
+  const change = { setting: 'task', from: 30, to: 15 }
+  const textAt = (wait, isFinal) =>
+    sentenceToText(
+      describeLiveChange(liveMesosLargeTaskTopic, change, {
+        before: { wait: 59 },
+        after: { wait },
+        noise: {},
+        isFinal,
+      }),
+    )
+  expect(textAt(111, false)).toContain('already waiting')
+  expect(textAt(111, true)).not.toContain('already waiting')
+  expect(textAt(30, false)).not.toContain('already waiting')
+})
+
 test.each([
   ['rule=1&minimum=3&task=15', undefined],
   ['rule=1&minimum=4&task=15', 'needs only 3 CPUs'],
   ['rule=1&minimum=2&task=15', 'saves up CPUs?'],
   ['rule=0&minimum=3&task=15', 'Hadoop gets every offer'],
-  ['rule=1&minimum=3&task=30', 'end sooner'],
+  ['rule=1&minimum=3&task=30', 'shorter still'],
+  ['rule=1&minimum=3&task=60', 'end sooner'],
   ['rule=2&minimum=3&task=15', 'protects Hadoop'],
 ])('the settings %s have a hint only if they do not keep the goals met', async (url, expected) => {
   const sessions = await Promise.all([1, 2, 3].map((seed) => startLive('mesos-large', `${url}&seed=${seed}`)))
