@@ -7,6 +7,7 @@ type MesosToggleName =
   | 'times'
   | 'utilization'
   | 'offers'
+  | 'locks'
   | 'tasks'
   | 'executors'
   | 'shares'
@@ -22,6 +23,7 @@ const togglesWithDrf = (isDrfOn: boolean): readonly FigureToggle<MesosToggleName
   { name: 'times', label: 'Time chart', on: false },
   { name: 'utilization', label: 'Utilization in the time chart', on: false },
   { name: 'offers', label: 'Offers', on: true },
+  { name: 'locks', label: 'Locks on offered resources', on: false },
   { name: 'tasks', label: 'Task lists', on: true },
   { name: 'executors', label: 'Executors', on: true },
   { name: 'shares', label: 'Shares', on: true },

@@ -1,3 +1,4 @@
+import { Lock } from 'lucide-react'
 import { type MouseEvent, memo } from 'react'
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
@@ -85,6 +86,7 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
               to={box}
               place={place}
               hasLabel={box === labeledBand?.box}
+              hasLock={shapes.showsLocks}
               isHighlighted={isHighlighted}
               isFaded={place && shapes.agents[i]?.isFaded}
             />
@@ -124,18 +126,21 @@ interface OfferBandProps {
   /** Undefined if the band comes from a grid of agents. */
   place: AgentLayout | undefined
   hasLabel: boolean
+  hasLock: boolean
   isHighlighted: boolean
   isFaded: boolean | undefined
 }
 
 /** The band that carries an agent's free cells into its part of the offer. */
-function OfferBand({ from, to, place, hasLabel, isHighlighted, isFaded }: OfferBandProps) {
+function OfferBand({ from, to, place, hasLabel, hasLock, isHighlighted, isFaded }: OfferBandProps) {
   const [x, y] = [from.x + from.width, place?.middle ?? rectCenter(to).y]
   const [width, height] = [to.x - x, place ? heightOfResourceCells(place.scale) + 8 : 56]
+  const lockSize = Math.min(26, width - 2, height - 2)
   return (
     <g className={isFaded ? styles.faded : undefined}>
       <rect x={x} y={y - height / 2} width={width} height={height} fill="var(--msg-tint)" />
-      {hasLabel && (
+      {hasLock && <Lock x={x + (width - lockSize) / 2} y={y - lockSize / 2} size={lockSize} color="var(--msg-ink)" />}
+      {hasLabel && !hasLock && (
         <MesosLabel
           x={x + width / 2}
           y={y}
@@ -233,7 +238,8 @@ const FrameworkCard = memo(function FrameworkCard({ framework }: { framework: Fr
         y={y}
         text={note}
         size={13}
-        fill={isDown ? 'var(--fail-ink)' : 'var(--ink-3)'}
+        weight={status === 'member' ? 650 : 450}
+        fill={isDown ? 'var(--fail-ink)' : status === 'member' ? ink : 'var(--ink-3)'}
         anchor="end"
       />
       {lines.map(({ task, texts, isActive, demand }, i) => {

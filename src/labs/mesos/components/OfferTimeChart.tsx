@@ -47,6 +47,8 @@ interface OfferTimeChartProps {
   showsFiles?: boolean
   /** The framework whose wait is drawn even if it is very short. */
   watchedFramework?: string
+  /** The framework that never answers, so it does not wait for resources either. */
+  hungFramework?: string | undefined
 }
 
 /** Draws the master's offers, the tasks on each agent, and the time that each framework waits. */
@@ -58,6 +60,7 @@ export function OfferTimeChart({
   showsUtilization,
   showsFiles,
   watchedFramework,
+  hungFramework,
 }: OfferTimeChartProps) {
   const { barsOf, now_s } = scanTasks(frame, recording)
   const toSeconds = (time_us = frame.now_us) => now_s - (frame.now_us - time_us) / 1e6
@@ -81,13 +84,16 @@ export function OfferTimeChart({
       : { ...span, look: 'current', labels: [`${framework}’s offer locks ${cpus}`, `Offer to ${framework}`, framework] }
   })
   const drawnOffers = offerBars.filter((bar) => bar.isMark || isLong(bar))
+  // An amount that all declined offers share goes into the row's title, because the last mark has no space for it.
+  const [amount, otherAmount] = new Set(drawnOffers.map(({ labels }) => labels[1]))
+  const isAllDeclined = drawnOffers.length > 0 && drawnOffers.every(({ isMark }) => isMark)
+  const isUniform = isAllDeclined && drawnOffers.length > 1 && !otherAmount
   const offerRow = {
-    ...(drawnOffers.length > 0 && drawnOffers.every(({ isMark }) => isMark)
-      ? { titles: ['Declined'], subtitles: ['offers'] }
-      : { titles: ['Master'], subtitles: ['offers'] }),
+    titles: isAllDeclined ? ['Declined'] : ['Master'],
+    subtitles: isUniform ? [`offers of ${amount}`, `${amount}`] : ['offers'],
     // Locked resources are idle, so an offer is gray. Its usual blue would look like a framework's color.
     colors: { '--msg': 'var(--ink-2)' },
-    bars: assignTimeChartSlots(drawnOffers).bars,
+    bars: assignTimeChartSlots(drawnOffers.map((bar) => (isUniform ? { ...bar, labels: ['✕'] } : bar))).bars,
   }
   const agents = mesosNodesWithRole(frame, 'agent')
   const hasAgentRows = showsTasks && agents.length <= MAX_AGENT_ROWS
@@ -184,7 +190,9 @@ export function OfferTimeChart({
     // Delay scheduling is worth its wait only if the whole job ends sooner.
     const showsEnd = policy === 'delay' && Object.values(tasks).every(({ state }) => state === 'finished')
     const lastRun = showsEnd && hasAgentRows && barsOf(name).findLast(({ look }) => look === 'data')
-    const bars = barsOf(name).flatMap((bar) => {
+    const bars = barsOf(name).flatMap((bar): TimeChartBar[] => {
+      if (name === hungFramework && isLong(bar))
+        return [{ ...bar, look: 'plain', labels: ['Hangs and never answers', 'Hangs'] }]
       if (bar.look === 'planned') return splitAtDecisions(bar)
       return hasAgentRows ? [] : [bar]
     })

@@ -128,6 +128,7 @@ export function buildMesosShapes(
     rowCapacities: layout.hasRows ? capacities : [sumResources(capacities)],
     /** The frameworks to which the ticket is addressed. If there are none, the master is drawn as a plain card. */
     receivers,
+    showsLocks: toggles.locks,
     /** The offer that the user must answer, if any. */
     awaitedAnswer: findOffersAwaitingUser(frame)[0],
     /** The name of the scheduler architecture, or of the allocation module if its shares are shown. */

@@ -110,14 +110,14 @@ export const summarizeExampleAllocation = <Allocation extends ExampleAllocation>
   ...results
 }: Allocation) => ({ ...results, offerCount: offers.length, wrongOffer: mistake ? offers.indexOf(mistake) + 1 : null })
 
-/** DRF protects a fixed half exactly only if tasks are divisible. If Hadoop needs 4 CPUs, Pregel loses. */
-export const getLargeTaskSizes = (cpus: number): TaskSizes => [
-  { cpus, mem_gb: 2 },
-  { cpus: 1, mem_gb: 1 },
+/** DRF protects a fixed half exactly only if tasks are divisible. If Hadoop needs 7 GB, Pregel loses. */
+export const getLargeTaskSizes = (mem_gb: number): TaskSizes => [
+  { cpus: 1, mem_gb },
+  { cpus: 1, mem_gb: 3 },
 ]
 
 /** The task sizes that the user can choose, sorted by CPUs and then by memory. */
-export const EXAMPLE_TASK_SIZES = cross(
+const EXAMPLE_TASK_SIZES = cross(
   range(EXAMPLE_TASK_LIMITS.cpus),
   range(EXAMPLE_TASK_LIMITS.mem_gb),
   (cpus, mem_gb) => ({ cpus: cpus + 1, mem_gb: mem_gb + 1 }),

@@ -1,4 +1,3 @@
-import { min } from 'd3-array'
 import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
 import { createRecord } from '../../../engine/text/collections.ts'
 import type { SchedulerRunResult } from '../../../experiments/mesos/runScheduler.ts'
@@ -14,6 +13,7 @@ import {
   summarizeExampleAllocation,
 } from './manualOffers.ts'
 import {
+  getFirstStartOfFramework_s,
   getPartitionsAt,
   getStatusAtNewRule,
   getStatusBeforeOffer,
@@ -26,14 +26,12 @@ import { getRunWithOfferTimeout, getRunWithTaskLength } from './waitingRuns.ts'
 
 /** Returns the results that the chosen figure of the page “The design of Mesos” shows. */
 export async function computeMesosDesignPageResults(urlState: string): Promise<RunResultSnapshot> {
-  const { figure, now_s, load, stage, offers, length_s, timeout_s, cpus, rule, hadoop, pregel } =
+  const { figure, now_s, load, stage, offers, length_s, timeout_s, memory_gb, rule, hadoop, pregel } =
     mesosDesignUrlCodec.read(urlState)
   const partition = (...args: Parameters<typeof getTwoFrameworkRun>) => {
     const run = getTwoFrameworkRun(...args)
     const { makespan_s, utilization } = run
-    const firstStart_s = createRecord(run.frameworks, (name) =>
-      Math.round(min(run.tasks, ({ framework, from_s }) => (framework === name ? from_s : undefined)) ?? 0),
-    )
+    const firstStart_s = createRecord(run.frameworks, (name) => getFirstStartOfFramework_s(run, name))
     const partitions = getPartitionsAt(run, now_s)
     return { ...getTwoFrameworkStatusAt(run, now_s), partitions, makespan_s, utilization, firstStart_s }
   }
@@ -67,10 +65,8 @@ export async function computeMesosDesignPageResults(urlState: string): Promise<R
         ...summarizeExampleAllocation(fillClusterByRule(rule, [hadoop, pregel])),
         ...compareAllocationRules([hadoop, pregel]),
       }
-    case 'fairness-map':
-      return compareAllocationRules([hadoop, pregel])
     case 'large-tasks':
-      return summarizeExampleAllocation(fillClusterByRule('drf', getLargeTaskSizes(cpus)))
+      return summarizeExampleAllocation(fillClusterByRule('drf', getLargeTaskSizes(memory_gb)))
     case 'cycle':
       return getStatusBeforeOffer()
     case 'task-length':

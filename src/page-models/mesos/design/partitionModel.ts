@@ -145,6 +145,9 @@ function simulateJobs(
   return { frameworks, offers, tasks, makespan_s, utilization: work_s / (CPUS_IN_EXAMPLE_CLUSTER * makespan_s) }
 }
 
+export const getFirstStartOfFramework_s = ({ tasks }: TwoFrameworkRun, name: string): number =>
+  Math.round(min(tasks, ({ framework, from_s }) => (framework === name ? from_s : undefined)) ?? 0)
+
 /** Returns the tasks of each framework at one time, and the use of the nodes that form its static partition. */
 export function getPartitionsAt(run: TwoFrameworkRun, now_s: number) {
   const { running, waiting, nodes } = getTwoFrameworkStatusAt(run, now_s)

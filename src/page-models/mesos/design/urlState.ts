@@ -23,7 +23,6 @@ const MESOS_DESIGN_FIGURES = [
   'timeout',
   'turns',
   'fairness',
-  'fairness-map',
   'large-tasks',
   'cycle',
 ] as const
@@ -59,11 +58,11 @@ const taskSizeField = (initial: TaskSize) => ({
 /** The latest time that the user can choose, in seconds. All runs with a time slider have ended by then. */
 export const MESOS_DESIGN_TIME_SLIDER_MAX_s = 90
 
-/** The ranges of the sliders for the length of Hadoop's tasks, the offer timeout, and the CPUs of Hadoop's tasks. */
+/** The ranges of the sliders for the length of Hadoop's tasks, the offer timeout, and the memory of Hadoop's tasks. */
 export const MESOS_DESIGN_SLIDER_RANGES = {
   length_s: { min: 2, max: 60 },
   timeout_s: { min: 2, max: 15 },
-  cpus: { min: 1, max: 6 },
+  memory_gb: { min: 4, max: 10 },
 } as const
 
 /** Each task needs at least one of the 12 CPUs, so the cluster is full after this many offers. */
@@ -92,8 +91,8 @@ export interface MesosDesignUrlState {
   readonly offer: number
   readonly length_s: number
   readonly timeout_s: number
-  /** The CPUs of each task of Hadoop in the figure of the large tasks. */
-  readonly cpus: number
+  /** The memory of each task of Hadoop in the figure of the large tasks. */
+  readonly memory_gb: number
   readonly rule: ExampleAllocationRule
   readonly hadoop: TaskSize
   readonly pregel: TaskSize
@@ -116,7 +115,7 @@ export const mesosDesignUrlCodec = createUrlCodecFromFields<MesosDesignUrlState>
   offer: sliderField('offer', { min: 1, max: MAX_EXAMPLE_OFFERS + 1 }),
   length_s: sliderField('length', MESOS_DESIGN_SLIDER_RANGES.length_s),
   timeout_s: sliderField('timeout', MESOS_DESIGN_SLIDER_RANGES.timeout_s),
-  cpus: sliderField('cpus', MESOS_DESIGN_SLIDER_RANGES.cpus, 4),
+  memory_gb: sliderField('memory', MESOS_DESIGN_SLIDER_RANGES.memory_gb, 7),
   rule: optionalChoiceField(EXAMPLE_ALLOCATION_RULES, 'turns'),
   hadoop: taskSizeField({ cpus: 1, mem_gb: 1 }),
   pregel: taskSizeField({ cpus: 1, mem_gb: 5 }),

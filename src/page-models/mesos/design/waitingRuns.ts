@@ -12,8 +12,7 @@ const agents = { count: 3, cpus: 4, mem_gb: 8 }
 const task = { cpus: 4, mem_gb: 4 }
 /** The total length of Hadoop's tasks, which is more than the agents can run before the figure ends. */
 const HADOOP_WORK_s = 360
-const MAX_WAIT_s = 12
-const MIN_UTILIZATION_PERCENT = 90
+export const MESOS_WAITING_GOALS = { wait_s: 12, utilizationPercent: 90 }
 
 /** Runs the cluster, and measures it with the rounding of the time chart, so that a goal agrees with the picture. */
 function recordWait(config: MesosConfigInput, actions: readonly MesosActionInput[], until_ms: number) {
@@ -29,8 +28,8 @@ function recordWait(config: MesosConfigInput, actions: readonly MesosActionInput
     wait_s,
     hasStarted: started_us !== undefined,
     utilizationPercent,
-    isWaitShort: wait_s <= MAX_WAIT_s,
-    isUtilizationHigh: utilizationPercent >= MIN_UTILIZATION_PERCENT,
+    isWaitShort: wait_s <= MESOS_WAITING_GOALS.wait_s,
+    isUtilizationHigh: utilizationPercent >= MESOS_WAITING_GOALS.utilizationPercent,
     hasPregelTimedOut: getMesosOperationsAbout(frame, 'offer').some(
       (offer) => isPregel(offer) && Object(offer.result).outcome === 'rescinded',
     ),

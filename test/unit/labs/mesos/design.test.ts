@@ -182,9 +182,10 @@ const drawAt = (urlState: string) => {
 
 test.each([
   ['figure=master&offers=PP', 2, 'You served Pregel at a dominant share of 13%, but Hadoop had only 0%.'],
-  ['figure=fairness', 8, 'That leaves 4 GB for Hadoop, which needs 6 GB for 6 tasks.'],
-  ['figure=fairness&rule=sum&hadoop=1x2', 7, 'its sum of shares is 58% and Hadoop’s is 67%. That leaves 9 GB'],
-  ['figure=large-tasks', 6, 'Hadoop wins the tie. That leaves 4 CPUs for Pregel, which needs 6 CPUs for 6 tasks.'],
+  ['figure=fairness', 8, 'This offer leaves 4 GB for Hadoop, which needs 6 GB for 6 tasks.'],
+  ['figure=fairness&rule=sum&hadoop=1x2', 7, 'This offer leaves 9 GB'],
+  ['figure=fairness&rule=sum&hadoop=1x2&offer=7', 7, 'its sum of shares is 58% and Hadoop’s is 67%.'],
+  ['figure=large-tasks&offer=5', 5, 'is 29% and Pregel’s is 38%. This offer leaves 10 GB for Pregel'],
 ])('%s marks offer %i and explains it with its own numbers', (urlState, offer, explanation) => {
   expect(drawAt(urlState)).toContain(`data-wrong-offer="${offer}"`)
   expect(drawAt(urlState)).toContain(explanation)
@@ -202,12 +203,26 @@ test.each(EXAMPLE_ALLOCATION_RULES)('with the rule %s, an offer is unfair exactl
   }
 })
 
-test('the bars count the unfair pairs of task sizes', () => {
-  expect(drawAt('figure=fairness-map').match(/Unfair for \d+|Never unfair/g)).toEqual([
-    'Unfair for 80',
-    'Unfair for 14',
-    'Never unfair',
-  ])
+test.each([
+  ['figure=master&offers=HPPPHP', 'Pregel’s dominant share was 38%, and Hadoop’s was 67%.'],
+  ['figure=large-tasks&memory=8&offer=5', 'Hadoop’s next task does not fit'],
+  ['figure=fairness&rule=drf&hadoop=1x2&offer=7', 'Hadoop’s half still fits 2 tasks'],
+])('%s gives the reason that decided the offer', (urlState, reason) => {
+  expect(drawAt(urlState)).toContain(reason)
+})
+
+test('only DRF is fair for all pairs of small task sizes', async () => {
+  expect(await computeMesosDesignPageResults('figure=fairness')).toMatchObject({
+    losses: { pairs: 324, turns: 80, sum: 14, drf: 0 },
+  })
+})
+
+test('the plots of the trade-off start with only the current task length', () => {
+  expect(drawAt('figure=task-length').match(/<circle/g)).toHaveLength(2)
+})
+
+test('a hung framework is not drawn as waiting', () => {
+  expect(drawAt('figure=timeout').match(/Hangs|Waits \d+/g)).toEqual(['Hangs', 'Waits 15'])
 })
 
 test('sizes that defeat the sum still count while another rule is selected', async () => {
@@ -216,21 +231,22 @@ test('sizes that defeat the sum still count while another rule is selected', asy
   })
 })
 
-test('with tasks of 4 CPUs, a framework loses even under DRF', async () => {
+test('with tasks of 7 GB, a framework loses even under DRF', async () => {
   expect(await computeMesosDesignPageResults('figure=large-tasks')).toMatchObject({
-    counts: [{ shared: 2 }, { name: 'Pregel', shared: 4, fixed: 6 }],
+    counts: [{ shared: 2 }, { name: 'Pregel', shared: 3, fixed: 4 }],
   })
 })
 
-test('of all sizes on the slider, only 4 CPUs make a framework lose under DRF', async () => {
-  const results = [1, 2, 3, 4, 5, 6].map((cpus) => computeMesosDesignPageResults(`figure=large-tasks&cpus=${cpus}`))
-  expect((await Promise.all(results)).map(({ frameworks, loser }) => [frameworks[0].held.cpus, loser])).toEqual([
-    [6, null],
-    [6, null],
-    [6, null],
-    [8, 'Pregel'],
-    [5, null],
-    [6, null],
+test('of all sizes on the slider, only 7 GB make a framework lose under DRF', async () => {
+  const results = [4, 5, 6, 7, 8, 9, 10].map((gb) => computeMesosDesignPageResults(`figure=large-tasks&memory=${gb}`))
+  expect((await Promise.all(results)).map(({ frameworks, loser }) => [frameworks[0].held.mem_gb, loser])).toEqual([
+    [12, null],
+    [10, null],
+    [12, null],
+    [14, 'Pregel'],
+    [8, null],
+    [9, null],
+    [10, null],
   ])
 })
 

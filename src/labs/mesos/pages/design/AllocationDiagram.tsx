@@ -17,12 +17,14 @@ import { formatAmountInWords, formatResourcesInWords } from '../../text.ts'
 import styles from './MesosDesignPage.module.css'
 import { formatRuleMeasure } from './offerExplanations.ts'
 
-const SHORT_MEASURE_NAMES = { turns: 'tasks', sum: 'sum', drf: 'larger share' }
-const RESOURCE_NOUNS = { cpus: 'CPUs', mem_gb: 'memory' }
-
 function colorsOf({ name }: FrameworkWithOneTaskSize) {
   const { base, ink } = getFrameworkColors(getStyleOfExampleFramework(name))
-  return { base, ink, fill: `color-mix(in oklab, ${base} 64%, var(--paper))` }
+  return {
+    base,
+    ink,
+    tint: `color-mix(in oklab, ${base} 28%, var(--paper))`,
+    fill: `color-mix(in oklab, ${base} 64%, var(--paper))`,
+  }
 }
 
 interface AllocationDiagramProps {
@@ -31,7 +33,7 @@ interface AllocationDiagramProps {
   /** The offer that the master is about to make. Without it, the diagram shows the result. */
   current: ExampleOffer | undefined
   explanation: { title: string; text: string; isWrong?: boolean }
-  /** Whether the user applies the rule. The diagram then neither marks the compared shares nor the fixed half. */
+  /** Whether the user applies the rule. The diagram then leaves out the fixed half. */
   isManual?: boolean
   onSelect?: ((offer: number) => void) | undefined
 }
@@ -43,13 +45,16 @@ export function AllocationDiagram(props: AllocationDiagramProps) {
   const isWide = width > 600
   const growth = isWide ? clamp((height - 240) / 180, 0, 1.3) : 0
   const between = (min: number, max: number) => min + growth * (max - min)
-  const [fontSize, line, barHeight, gap] = [between(13, 16), between(17, 25), between(24, 52), between(3, 20)]
+  const [fontSize, line, barHeight, gap] = [between(13, 16), between(17, 25), between(28, 60), between(3, 18)]
   const top = between(0, 14)
   const barsY = top + 2 * line + gap
-  const offersY = barsY + 2 * (line + barHeight) + 6 + gap
-  const offersHeight = between(54, 88)
+  const labelHeight = line + 6
+  const barY = (row: number) => barsY + labelHeight + row * (barHeight + 6)
+  const offersY = barY(2) + line + gap
+  const offersHeight = between(30, 38)
   const textY = offersY + offersHeight + between(3, 12)
   const frameworks = current?.before ?? allocation.frameworks
+  const { rule } = allocation
   const showsHalf = !isManual && !current
   return (
     <>
@@ -64,6 +69,9 @@ export function AllocationDiagram(props: AllocationDiagramProps) {
         } as const
         const needs = formatResourcesInWords(task)
         const runs = `Runs ${formatCount(tasks, 'task')}`
+        const sum = `sum of shares ${formatRuleMeasure('sum', framework)}`
+        const fractionOf = (kind: keyof typeof held) => held[kind] / MANUAL_OFFER_CLUSTER[kind]
+        const dominant = EXAMPLE_RESOURCE_KINDS.findLast((kind) => fractionOf(kind) === share)
         const isLoser = showsHalf && tasks < fixed
         return (
           <g key={name} data-framework={name}>
@@ -81,46 +89,61 @@ export function AllocationDiagram(props: AllocationDiagramProps) {
               text={
                 showsHalf
                   ? [`${isLoser ? '✕' : '✓'} ${runs}, and a fixed half fits ${fixed}`, `${runs}, half fits ${fixed}`]
-                  : runs
+                  : rule === 'sum'
+                    ? [`${runs}, ${sum}`, sum]
+                    : runs
               }
+              {...(current && rule !== 'drf' && { fill: ink, weight: 700 })}
               {...(isLoser && { fill: 'var(--fail-ink)', weight: 650 })}
             />
             {EXAMPLE_RESOURCE_KINDS.map((kind, row) => {
-              const fraction = held[kind] / MANUAL_OFFER_CLUSTER[kind]
-              const { rule } = allocation
-              const isCompared = !isManual && (rule === 'sum' || (rule === 'drf' && fraction === share))
-              const percent = formatResourceShare(fraction)
+              const isCompared = tasks > 0 && (rule === 'sum' || (rule === 'drf' && kind === dominant))
+              const percent = formatResourceShare(fractionOf(kind))
+              const total = formatAmountInWords(kind, MANUAL_OFFER_CLUSTER[kind])
+              const length = (side ? -1 : 1) * (fractionOf(kind) * width - 4)
+              const [edge, tick] = row ? [barY(2) - 4, 4] : [barY(0) - 2, -4]
               return (
-                <MesosLabel
-                  key={kind}
-                  {...text}
-                  y={barsY + line / 2 + row * (line + 2 * barHeight + 6)}
-                  text={isWide ? `${percent} of the ${RESOURCE_NOUNS[kind]}` : percent}
-                  {...(isCompared && { weight: 700, fill: ink })}
-                />
+                <g key={kind}>
+                  {isCompared && (
+                    <path
+                      d={`M${text.x} ${edge}v${tick}h${length}v${-tick}`}
+                      fill="none"
+                      stroke={ink}
+                      strokeWidth={2}
+                    />
+                  )}
+                  <MesosLabel
+                    {...text}
+                    y={edge + tick * (1.2 + line / 8)}
+                    text={`${percent} of ${total}${row && isWide ? ' of memory' : ''}`}
+                    {...(isCompared ? { weight: 700, fill: ink } : { fill: 'var(--ink-3)' })}
+                  />
+                </g>
               )
             })}
           </g>
         )
       })}
       {EXAMPLE_RESOURCE_KINDS.map((kind, row) => (
-        <g key={kind}>
-          <AllocatedResourceBar
-            {...{ kind, frameworks, fontSize }}
-            next={current?.served}
-            marksHalf={!isManual}
-            box={{ x: 0, y: barsY + line + row * (barHeight + 6), width, height: barHeight }}
-          />
-          <MesosTitle
-            x={width / 2}
-            y={barsY + line / 2 + row * (line + 2 * barHeight + 6)}
-            text={formatAmountInWords(kind, MANUAL_OFFER_CLUSTER[kind]) + (row ? ' of memory' : '')}
-            size={fontSize}
-            anchor="middle"
-          />
-        </g>
+        <AllocatedResourceBar
+          key={kind}
+          {...{ kind, frameworks, fontSize }}
+          next={current?.served}
+          reservesHalf={rule === 'drf'}
+          marksHalf={!isManual}
+          box={{ x: 0, y: barY(row), width, height: barHeight }}
+        />
       ))}
-      <OfferTable {...props} fontSize={between(13, 15)} box={{ x: 0, y: offersY, width, height: offersHeight }} />
+      {!isManual && (
+        <MesosTitle
+          x={width / 2}
+          y={barY(0) - 7 - line / 2}
+          text={isWide ? '50%: a fixed half' : '50%'}
+          size={fontSize}
+          anchor="middle"
+        />
+      )}
+      <OfferChips {...props} fontSize={between(13, 15)} box={{ x: 0, y: offersY, width, height: offersHeight }} />
       <foreignObject y={textY} width={width} height={Math.max(height - textY, 50)}>
         <p className={styles.explanation} data-small={growth < 0.4 || undefined}>
           <b data-wrong={explanation.isWrong || undefined}>{explanation.title}</b> {explanation.text}
@@ -136,21 +159,26 @@ interface AllocatedResourceBarProps {
   /** The framework whose next task is drawn dashed. */
   next?: FrameworkWithOneTaskSize | undefined
   marksHalf?: boolean
+  /** Whether to tint the free part of the half of the framework `next`. */
+  reservesHalf?: boolean
   box: PixelRect
   /** A thumbnail has no text. */
   fontSize?: number
 }
 
-export function AllocatedResourceBar({ kind, frameworks, next, marksHalf, box, fontSize }: AllocatedResourceBarProps) {
+export function AllocatedResourceBar(props: AllocatedResourceBarProps) {
+  const { kind, frameworks, next, marksHalf, reservesHalf, box, fontSize } = props
   const unit = box.width / MANUAL_OFFER_CLUSTER[kind]
   const slot = (x: number, width: number) => ({ ...box, x: x + 1.5, width: width - 3, rx: Math.min(6, width / 5) })
   const countOf = (framework: FrameworkWithOneTaskSize) => framework.tasks + Number(framework === next)
   const [left = 0, right = 0] = frameworks.map((framework) => countOf(framework) * framework.task[kind])
   return (
     <g data-bar={kind}>
-      {range(left, MANUAL_OFFER_CLUSTER[kind] - right).map((i) => (
-        <rect key={i} {...slot(i * unit, unit)} className={styles.inner} />
-      ))}
+      {range(left, MANUAL_OFFER_CLUSTER[kind] - right).map((i) => {
+        const owner = frameworks[Number(i >= MANUAL_OFFER_CLUSTER[kind] / 2)]
+        const tint = reservesHalf && next && owner === next && colorsOf(next).tint
+        return <rect key={i} {...slot(i * unit, unit)} {...(tint ? { fill: tint } : { className: styles.inner })} />
+      })}
       {frameworks.flatMap((framework, side) =>
         range(countOf(framework)).map((i) => {
           const width = framework.task[kind] * unit
@@ -179,88 +207,42 @@ export function AllocatedResourceBar({ kind, frameworks, next, marksHalf, box, f
       {marksHalf && (
         <path
           className={styles.rule}
-          d={`M${box.width / 2} ${box.y}V${box.y + box.height / 2 - 10}m0 20V${box.y + box.height}`}
+          d={`M${box.width / 2} ${box.y - 6}V${box.y + box.height / 2 - 10}m0 20V${box.y + box.height + 6}`}
         />
       )}
     </g>
   )
 }
 
-/** One column for each offer, with the two numbers that the rule compared. The served framework's cell is filled. */
-function OfferTable(props: AllocationDiagramProps & { box: PixelRect; fontSize: number }) {
+/** One numbered chip for each offer so far, in the color of the framework that got the offer. */
+function OfferChips(props: AllocationDiagramProps & { box: PixelRect; fontSize: number }) {
   const { allocation, current, onSelect, box, fontSize } = props
-  const { rule, offers, frameworks, mistake } = allocation
-  const isWide = box.width > 600
-  const gutter = isWide ? 11.5 * fontSize : 16
-  const [pitch, row] = [(box.width - gutter) / MAX_EXAMPLE_OFFERS, box.height / 3]
-  const made = current ? offers.indexOf(current) + 1 : offers.length
+  const { offers, mistake } = allocation
+  const gutter = 3.6 * fontSize
+  const pitch = Math.min(box.height + 2, (box.width - gutter) / MAX_EXAMPLE_OFFERS)
+  // A figure without a selection may ask for a prediction, so it hides the later offers.
+  const shown = current && !onSelect ? offers.slice(0, offers.indexOf(current) + 1) : offers
   return (
-    <g transform={`translate(0 ${box.y})`}>
-      {isWide && <MesosLabel x={2} y={row / 2 + 1} text="Offer" size={fontSize} fill="var(--ink-3)" />}
-      {frameworks.map((framework, side) => (
-        <MesosTitle
-          key={side}
-          x={2}
-          y={(side + 1.5) * row}
-          text={isWide ? `${framework.name}’s ${SHORT_MEASURE_NAMES[rule]}` : framework.name.charAt(0)}
-          size={fontSize}
-          fill={colorsOf(framework).ink}
-        />
+    <g transform={`translate(0 ${box.y + box.height / 2})`}>
+      {shown.length > 0 && <MesosLabel x={2} y={0} text="Offers" size={fontSize} />}
+      {shown.map((offer, i) => (
+        // biome-ignore lint/a11y/noStaticElementInteractions: keyboard users have the slider or the table view
+        <g
+          key={i}
+          transform={`translate(${gutter + (i + 0.5) * pitch} 0)`}
+          className={onSelect && styles.offerChip}
+          data-wrong-offer={offer === mistake ? i + 1 : undefined}
+          onClick={() => onSelect?.(offer === current ? MAX_EXAMPLE_OFFERS + 1 : i + 1)}
+        >
+          <circle
+            r={0.42 * pitch}
+            fill={colorsOf(offer.served)[offer === current ? 'fill' : 'tint']}
+            stroke={offer === mistake ? 'var(--fail)' : offer === current ? 'var(--ink)' : 'none'}
+            strokeWidth={2}
+          />
+          <MesosTitle x={0} y={0} text={String(i + 1)} size={fontSize} anchor="middle" />
+        </g>
       ))}
-      {range(MAX_EXAMPLE_OFFERS).map((i) => {
-        const offer = i < made ? offers[i] : undefined
-        const isWrong = offer !== undefined && offer === mistake
-        const text = { x: pitch / 2, width: pitch, size: fontSize, anchor: 'middle' } as const
-        return (
-          // biome-ignore lint/a11y/noStaticElementInteractions: keyboard users choose the offer with the slider
-          <g
-            key={i}
-            transform={`translate(${gutter + i * pitch} 0)`}
-            className={onSelect && styles.offerColumn}
-            data-wrong-offer={isWrong ? i + 1 : undefined}
-            onClick={() => onSelect?.(offer && offer === current ? MAX_EXAMPLE_OFFERS + 1 : i + 1)}
-          >
-            <rect
-              width={pitch}
-              height={box.height + 2}
-              rx={6}
-              fill={isWrong ? 'var(--fail-tint)' : 'transparent'}
-              stroke={isWrong ? 'var(--fail)' : offer && offer === current ? 'var(--ink)' : 'none'}
-              strokeWidth={2}
-            />
-            <MesosLabel
-              {...text}
-              y={row / 2 + 1}
-              text={String(i + 1)}
-              fill={isWrong ? 'var(--fail-ink)' : 'var(--ink-3)'}
-            />
-            {offer?.before.map((framework, side) => {
-              const isServed = framework === offer.served
-              const value = formatRuleMeasure(rule, framework)
-              return (
-                <g key={side} transform={`translate(0 ${(side + 1) * row})`}>
-                  {isServed && (
-                    <rect
-                      x={isWide ? 4 : 1}
-                      width={pitch - (isWide ? 8 : 2)}
-                      height={row - 1}
-                      rx={5}
-                      fill={colorsOf(framework).fill}
-                    />
-                  )}
-                  <MesosLabel
-                    {...text}
-                    y={row / 2}
-                    width={Infinity}
-                    text={pitch > 40 ? value : value.replace('%', '')}
-                    {...(isServed && { weight: 650, fill: 'var(--ink)' })}
-                  />
-                </g>
-              )
-            })}
-          </g>
-        )
-      })}
     </g>
   )
 }

@@ -1,5 +1,4 @@
 import { Fragment, useMemo } from 'react'
-import { formatCount } from '../../../../engine/text/plural.ts'
 import { replayManualOffers } from '../../../../page-models/mesos/design/manualOffers.ts'
 import {
   EXAMPLE_TASK_LIMITS,
@@ -9,7 +8,7 @@ import {
   mesosDesignUrlCodec,
 } from '../../../../page-models/mesos/design/urlState.ts'
 import { mapRecordValues } from '../../../../protocols/collections.ts'
-import { useIsStudying, useLectureTask } from '../../../../store/presentedStop.ts'
+import { useCurrentLectureStopStore, useIsStudying, useLectureTask } from '../../../../store/presentedStop.ts'
 import { BREAKPOINTS } from '../../../../ui/breakpoints.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
@@ -23,12 +22,12 @@ import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import { useFigureZoom } from '../../../../ui/stage/zoom/figureZoom.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { SCHEDULER_WORKLOAD_LABELS } from '../schedulers/labels.ts'
-import { ALLOCATION_RULE_LABELS } from './fairnessMapFigure.tsx'
 import { MESOS_DESIGN_FIGURES_BY_NAME } from './figures.ts'
 import styles from './MesosDesignPage.module.css'
 import { DESIGN_PANEL_SIZE } from './panel.tsx'
 
 const FIGURE_TITLES = mapRecordValues(MESOS_DESIGN_FIGURES_BY_NAME, ({ title }) => title)
+const RULE_LABELS = { turns: 'Take turns', sum: 'Sum of shares', drf: 'Larger share' }
 const STAGE_LABELS = {
   absent: 'Not needed yet',
   arrived: 'Needed',
@@ -46,7 +45,7 @@ const SIZE_UNITS = [
 const SLIDER_LABELS = {
   length_s: 'Task length',
   timeout_s: 'Offer timeout',
-  cpus: 'Hadoop’s task size',
+  memory_gb: 'Hadoop’s task size',
 }
 /** On a phone, the task panel would cover the last row of a taller chart. */
 const MAX_TASK_CHART_HEIGHTS: Partial<Record<string, number>> = {
@@ -61,6 +60,8 @@ export function MesosDesignPage(props: LabPageProps) {
   // A task or a chapter's screen is about one figure, so the student cannot choose another.
   const isStudying = useIsStudying()
   const isTask = useLectureTask() !== undefined || isStudying
+  // A lecture's screen can hide the controls that it does not need.
+  const { rules = true, sizes = true } = useCurrentLectureStopStore(({ fixedToggles }) => fixedToggles) ?? {}
   const { title, setting, build } = MESOS_DESIGN_FIGURES_BY_NAME[state.figure]
   const { sentence, panels, draw, phoneHeights, table, offerCount } = useMemo(
     () => build(state, isPhone),
@@ -70,7 +71,7 @@ export function MesosDesignPage(props: LabPageProps) {
   const setAndShowResult = (changes: Partial<typeof state>) => set({ ...changes, offer: MAX_EXAMPLE_OFFERS + 1 })
   const zoom = useFigureZoom()
   const heights = isPhone ? phoneHeights : undefined
-  const hasSlider = setting === 'length_s' || setting === 'timeout_s' || setting === 'cpus'
+  const hasSlider = setting === 'length_s' || setting === 'timeout_s' || setting === 'memory_gb'
   const maxHeight = (isPhone && isTask && setting && MAX_TASK_CHART_HEIGHTS[setting]) || Infinity
   const controls = (
     <div className={styles.tools} data-aside>
@@ -111,15 +112,15 @@ export function MesosDesignPage(props: LabPageProps) {
           {!isTask && <Button onClick={() => set({ offers: '' })}>Start over</Button>}
         </>
       )}
-      {setting === 'rule' && (
+      {setting === 'rule' && rules && (
         <SegmentedControl
           label="Rule"
-          options={ALLOCATION_RULE_LABELS}
+          options={RULE_LABELS}
           value={state.rule}
           onChange={(rule) => setAndShowResult({ rule })}
         />
       )}
-      {setting === 'rule' && (
+      {setting === 'rule' && sizes && (
         <div className={styles.sizes}>
           {SIZE_FIELDS.map(([field, name]) => (
             <Fragment key={field}>
@@ -139,18 +140,18 @@ export function MesosDesignPage(props: LabPageProps) {
         </div>
       )}
       {hasSlider && (
-        <div className={styles.time} data-short={setting === 'cpus' || undefined}>
+        <div className={styles.time} data-short={setting === 'memory_gb' || undefined}>
           <ParameterSlider
             description={SLIDER_LABELS[setting]}
             {...MESOS_DESIGN_SLIDER_RANGES[setting]}
             value={state[setting]}
-            text={setting === 'cpus' ? formatCount(state.cpus, 'CPU') : `${state[setting]} s`}
+            text={`${state[setting]} ${setting === 'memory_gb' ? 'GB' : 's'}`}
             onChange={(value) => setAndShowResult({ [setting]: value })}
           />
         </div>
       )}
-      {/* A phone has no space for this slider. There, the user taps an offer in the figure. */}
-      {offerCount !== undefined && !isPhone && (
+      {/* On a phone and in a chapter, the user selects an offer in the figure, or reads the table view. */}
+      {offerCount !== undefined && !isPhone && !isTask && (
         <div className={styles.offer}>
           <ParameterSlider
             description="Offer"

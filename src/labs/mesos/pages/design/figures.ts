@@ -2,7 +2,6 @@ import { fillClusterByRule, getLargeTaskSizes } from '../../../../page-models/me
 import type { MesosDesignFigureName, MesosDesignUrlState } from '../../../../page-models/mesos/design/urlState.ts'
 import { getRunWithOfferTimeout, getRunWithTaskLength } from '../../../../page-models/mesos/design/waitingRuns.ts'
 import { buildAllocationCostFigure } from './allocationCostFigure.tsx'
-import { buildFairnessMapFigure } from './fairnessMapFigure.tsx'
 import { buildJobsAndExecutorsFigure } from './frameworkFigure.tsx'
 import { buildFairnessFigure, buildManualOffersFigure } from './manualOffersFigure.tsx'
 import { buildMultiprogrammingFigure } from './multiprogrammingFigure.tsx'
@@ -21,7 +20,7 @@ import { buildWaitingFigure } from './waitingFigure.tsx'
 interface FigureEntry {
   readonly title: string
   /** The setting that the user can change in this figure. */
-  readonly setting?: 'time' | 'load' | 'stage' | 'offers' | 'length_s' | 'timeout_s' | 'cpus' | 'rule'
+  readonly setting?: 'time' | 'load' | 'stage' | 'offers' | 'length_s' | 'timeout_s' | 'memory_gb' | 'rule'
   build(state: MesosDesignUrlState, isPhone?: boolean): MesosDesignFigure
 }
 
@@ -92,21 +91,20 @@ export const MESOS_DESIGN_FIGURES_BY_NAME: Readonly<Record<MesosDesignFigureName
     setting: 'rule',
     build: ({ rule, hadoop, pregel, offer }) => buildFairnessFigure(fillClusterByRule(rule, [hadoop, pregel]), offer),
   },
-  'fairness-map': { title: 'Allocation rules for all task sizes', build: buildFairnessMapFigure },
   'large-tasks': {
     title: 'DRF with large tasks',
-    setting: 'cpus',
-    build: ({ cpus, offer }) => buildFairnessFigure(fillClusterByRule('drf', getLargeTaskSizes(cpus)), offer),
+    setting: 'memory_gb',
+    build: ({ memory_gb, offer }) => buildFairnessFigure(fillClusterByRule('drf', getLargeTaskSizes(memory_gb)), offer),
   },
   master: { title: 'Make the offers', setting: 'offers', build: ({ offers }) => buildManualOffersFigure(offers) },
   'task-length': {
     title: 'Task length',
     setting: 'length_s',
-    build: ({ length_s }) => buildWaitingFigure(getRunWithTaskLength(length_s), 'task'),
+    build: ({ length_s }) => buildWaitingFigure(getRunWithTaskLength(length_s), length_s),
   },
   timeout: {
     title: 'Offer timeout',
     setting: 'timeout_s',
-    build: ({ timeout_s }) => buildWaitingFigure(getRunWithOfferTimeout(timeout_s), 'offer'),
+    build: ({ timeout_s }) => buildWaitingFigure(getRunWithOfferTimeout(timeout_s)),
   },
 }

@@ -6,13 +6,14 @@ import {
 import { AllocatedResourceBar, AllocationDiagram } from './AllocationDiagram.tsx'
 import {
   explainExampleOffer,
-  explainManualMistake,
+  explainManualOffer,
+  explainProtectedHalf,
   explainUnfairOffer,
   formatRuleMeasure,
 } from './offerExplanations.ts'
 import { DESIGN_PANEL_SIZE, type MesosDesignFigure } from './panel.tsx'
 
-/** Draws the user's offers. The compared shares appear only after each offer, because the user works them out. */
+/** Draws the user's offers, and says whether they followed DRF. */
 export function buildManualOffersFigure(initials: string): MesosDesignFigure {
   const allocation = replayManualOffers(initials)
   const { offers, mistake } = allocation
@@ -20,11 +21,11 @@ export function buildManualOffersFigure(initials: string): MesosDesignFigure {
   const explanation = mistake
     ? {
         title: `Offer ${offers.indexOf(mistake) + 1} breaks the rule.`,
-        text: explainManualMistake(mistake),
+        text: explainManualOffer(mistake),
         isWrong: true,
       }
     : last
-      ? { title: `✓ Offer ${offers.length}:`, text: explainExampleOffer('drf', last) }
+      ? { title: `✓ Offer ${offers.length}:`, text: explainManualOffer(last) }
       : { title: '', text: '' }
   return {
     sentence: '*You are the master.* Each offer starts one task.',
@@ -40,10 +41,15 @@ export function buildFairnessFigure(allocation: ExampleAllocation, offer: number
   const loser = frameworks.find(({ tasks, fixed }) => tasks < fixed)
   const explained = current ?? mistake
   const isWrong = explained === mistake
+  // Only a selected offer names the compared numbers, because only then do the bars show the same numbers.
+  const reason = current ? explainExampleOffer(rule, current) : ''
+  const protection = current && rule === 'drf' ? explainProtectedHalf(current) : ''
   const explanation = explained
     ? {
         title: `Offer ${offers.indexOf(explained) + 1}${isWrong ? ' is unfair.' : ':'}`,
-        text: (isWrong ? explainUnfairOffer : explainExampleOffer)(rule, explained),
+        text: isWrong
+          ? `${reason} ${explainUnfairOffer(explained)}${current ? '' : ' Select the offer to see why.'}`
+          : reason + protection,
         isWrong,
       }
     : { title: 'No framework loses.', text: 'Select an offer to see its reason.' }

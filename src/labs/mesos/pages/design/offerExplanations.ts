@@ -19,29 +19,45 @@ export function formatRuleMeasure(rule: ExampleAllocationRule, framework: Framew
 
 const otherOf = ({ served, before }: ExampleOffer) => before.find((one) => one !== served) as FrameworkWithOneTaskSize
 
-/** Says why the rule picks the framework, with the two numbers that it compares. */
+/** Says why the rule picks the framework. A task that does not fit is the reason only if it overrides the rule. */
 export function explainExampleOffer(rule: ExampleAllocationRule, offer: ExampleOffer): string {
   const [served, other] = [offer.served, otherOf(offer)]
   const [own, others] = [formatRuleMeasure(rule, served), formatRuleMeasure(rule, other)]
-  if (!other.fits) return `${other.name}’s next task does not fit, so ${served.name} gets the offer.`
+  if (isDecidedByFit(rule, offer)) return `${other.name}’s next task does not fit, so ${served.name} gets the offer.`
   if (rule === 'turns') return `It is ${served.name}’s turn.`
   return own === others
     ? `The ${RULE_MEASURE_NAMES[rule]} is ${own} for both frameworks, and ${served.name} wins the tie.`
     : `${served.name} gets the offer, because its ${RULE_MEASURE_NAMES[rule]} is ${own} and ${other.name}’s is ${others}.`
 }
 
-/** Says why the rule made an unfair offer, and which resource the losing framework then lacks. */
-export function explainUnfairOffer(rule: ExampleAllocationRule, offer: ExampleOffer): string {
+const isDecidedByFit = (rule: ExampleAllocationRule, offer: ExampleOffer) =>
+  !otherOf(offer).fits && measureFrameworkByRule(rule, otherOf(offer)) <= measureFrameworkByRule(rule, offer.served)
+
+/** Says how an offer of DRF protects a fixed half. Returns an empty text if the half is not at stake. */
+export function explainProtectedHalf(offer: ExampleOffer): string {
+  const [served, other] = [offer.served, otherOf(offer)]
+  const missing = served.fixed - served.tasks
+  return missing > 0 && other.tasks >= other.fixed
+    ? ` ${served.name}’s half still fits ${formatCount(missing, 'task')}, while ${other.name}’s next task would cross the line.`
+    : ''
+}
+
+/** Says which resource the losing framework lacks after an unfair offer. */
+export function explainUnfairOffer(offer: ExampleOffer): string {
   const [served, loser] = [offer.served, otherOf(offer)]
   const leftOf = (kind: keyof typeof MANUAL_OFFER_CLUSTER) =>
     MANUAL_OFFER_CLUSTER[kind] - served.held[kind] - served.task[kind]
   const kind = EXAMPLE_RESOURCE_KINDS.find((one) => leftOf(one) < loser.fixed * loser.task[one]) ?? 'cpus'
   const [left, needed] = [leftOf(kind), loser.fixed * loser.task[kind]].map((one) => formatAmountInWords(kind, one))
-  return `${explainExampleOffer(rule, offer)} That leaves ${left} for ${loser.name}, which needs ${needed} for ${formatCount(loser.fixed, 'task')}.`
+  return `This offer leaves ${left} for ${loser.name}, which needs ${needed} for ${formatCount(loser.fixed, 'task')}.`
 }
 
-/** Says why the user's offer did not follow DRF. */
-export function explainManualMistake(offer: ExampleOffer): string {
+/** Compares the shares before the user's offer. It uses the past tense, because the bars show the shares after it. */
+export function explainManualOffer(offer: ExampleOffer): string {
   const [served, other] = [offer.served, otherOf(offer)]
-  return `You served ${served.name} at a dominant share of ${formatResourceShare(served.share)}, but ${other.name} had only ${formatResourceShare(other.share)}.`
+  if (isDecidedByFit('drf', offer)) return `${other.name}’s next task did not fit, so you served ${served.name}.`
+  const [own, others] = [served, other].map(({ share }) => formatResourceShare(share))
+  return other.share < served.share
+    ? `You served ${served.name} at a dominant share of ${own}, but ${other.name} had only ${others}.`
+    : `Before this offer, ${served.name}’s dominant share was ${own}, and ${other.name}’s was ${others}.`
 }

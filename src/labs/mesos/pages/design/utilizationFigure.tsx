@@ -2,6 +2,7 @@ import { range, sum } from 'd3-array'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import {
   CPUS_IN_EXAMPLE_CLUSTER,
+  getFirstStartOfFramework_s,
   getTwoFrameworkRun,
   getTwoFrameworkStatusAt,
   type TwoFrameworkRun,
@@ -113,13 +114,14 @@ function PartitionsPanel({ run, now_s }: { run: TwoFrameworkRun; now_s: number }
 function ClusterUsagePanel({ run, isShared }: { run: TwoFrameworkRun; isShared: boolean }) {
   const [first, second] = run.frameworks
   const [top, middle] = [BOTTOM - CLUSTER_HEIGHT, BOTTOM - CLUSTER_HEIGHT / 2]
+  const delay_s = getFirstStartOfFramework_s(run, second)
   return (
     <>
       <PanelHeading title={isShared ? 'Shared cluster' : 'Static partitioning'} subtitle={describeRun(run)} />
-      <PanelLegendItem x={LEFT} y={top - 32} name={first} />
-      <PanelLegendItem x={LEFT + 140} y={top - 32} name={second} />
-      <rect className={styles.empty} x={LEFT + 266} y={top - 43} width={22} height={22} rx={4} />
-      <PanelText x={LEFT + 296} y={top - 32}>
+      <PanelLegendItem x={LEFT} y={top - 59} name={first} />
+      <PanelLegendItem x={LEFT + 140} y={top - 59} name={second} />
+      <rect className={styles.empty} x={LEFT + 266} y={top - 70} width={22} height={22} rx={4} />
+      <PanelText x={LEFT + 296} y={top - 59}>
         Idle CPUs
       </PanelText>
       <ShareGrid shares={[0, 0.5, 1]} bottom={BOTTOM} />
@@ -129,6 +131,14 @@ function ClusterUsagePanel({ run, isShared }: { run: TwoFrameworkRun; isShared: 
         fill={getFillOfExampleFramework(second)}
       />
       <path d={getUsagePath(run, [first], BOTTOM)} fill={getFillOfExampleFramework(first)} />
+      {delay_s > 0 && (
+        <>
+          <path className={styles.rule} d={`M${LEFT} ${top - 6}v-14H${xOf(delay_s)}v14`} />
+          <PanelText x={xOf(delay_s) + 10} y={top - 19} variant="strong">
+            {second} starts {delay_s} s later
+          </PanelText>
+        </>
+      )}
       {!isShared && <path className={styles.rule} d={`M${LEFT} ${middle}H${RIGHT}`} />}
       <PanelAxis ticks={TIME_TICKS_s} xOf={xOf} y={BOTTOM} />
     </>

@@ -4,11 +4,15 @@ import { mesosNodesWithRole } from '../../../../protocols/mesos/world.ts'
 import { OfferTimeChart } from '../../components/OfferTimeChart.tsx'
 import { getFillOfExampleFramework } from '../../model/frameworkStyle.ts'
 import { DESIGN_PANEL_SIZE, type MesosDesignFigure } from './panel.tsx'
+import { TaskLengthPlots } from './TaskLengthPlots.tsx'
 
-/** Draws how long Pregel waits, as the lab's time chart of the agents' tasks or of the master's offers. */
-export function buildWaitingFigure(run: MesosWaitingRun, subject: 'task' | 'offer'): MesosDesignFigure {
+/** A narrower figure has space only for the time chart. */
+const MIN_WIDTH_FOR_PLOTS = 700
+
+/** Draws how long Pregel waits, as a time chart of the agents' tasks of length `length_s`, or else of the offers. */
+export function buildWaitingFigure(run: MesosWaitingRun, length_s?: number): MesosDesignFigure {
   const { frame, results } = run
-  const showsTasks = subject === 'task'
+  const showsTasks = length_s !== undefined
   const agents = mesosNodesWithRole(frame, 'agent').map(([name]) => name)
   const xAt = (time_us = frame.now_us) => (DESIGN_PANEL_SIZE.width * time_us) / frame.now_us
   const rowHeight = DESIGN_PANEL_SIZE.height / agents.length
@@ -17,26 +21,39 @@ export function buildWaitingFigure(run: MesosWaitingRun, subject: 'task' | 'offe
     sentence: showsTasks
       ? `Pregel arrives at a full cluster and *waits ${wait}* until a task of Hadoop ends.`
       : `Hadoop never answers its offers, and Pregel needs 4 s to answer. Pregel ${results.hasStarted ? `*starts after ${wait}*` : '*never starts*'}.`,
-    draw: (size) => (
-      <OfferTimeChart
-        opened={run}
-        {...{ size, showsTasks }}
-        showsOffers={!showsTasks}
-        showsUtilization={showsTasks}
-        watchedFramework="Pregel"
-      />
-    ),
+    draw: ({ width, height }) => {
+      const hasPlots = showsTasks && width >= MIN_WIDTH_FOR_PLOTS
+      const chartWidth = hasPlots ? 0.62 * width : width
+      return (
+        <>
+          <OfferTimeChart
+            opened={run}
+            size={{ width: chartWidth, height }}
+            showsTasks={showsTasks}
+            showsOffers={!showsTasks}
+            showsUtilization={showsTasks && !hasPlots}
+            watchedFramework="Pregel"
+            hungFramework={showsTasks ? undefined : 'Hadoop'}
+          />
+          {hasPlots && (
+            <TaskLengthPlots length_s={length_s} box={{ x: chartWidth, y: 0, width: width - chartWidth, height }} />
+          )}
+        </>
+      )
+    },
     panels: [
-      getMesosOperationsAbout(frame, subject).map(({ id, description, invoked_us, returned_us }) => (
-        <rect
-          key={id}
-          x={xAt(invoked_us)}
-          y={rowHeight * ('agent' in description ? agents.indexOf(description.agent) : 1)}
-          width={xAt(returned_us) - xAt(invoked_us)}
-          height={rowHeight - 12}
-          fill={getFillOfExampleFramework(description.framework)}
-        />
-      )),
+      getMesosOperationsAbout(frame, showsTasks ? 'task' : 'offer').map(
+        ({ id, description, invoked_us, returned_us }) => (
+          <rect
+            key={id}
+            x={xAt(invoked_us)}
+            y={rowHeight * ('agent' in description ? agents.indexOf(description.agent) : 1)}
+            width={xAt(returned_us) - xAt(invoked_us)}
+            height={rowHeight - 12}
+            fill={getFillOfExampleFramework(description.framework)}
+          />
+        ),
+      ),
     ],
     table: {
       titles: ['Pregel’s wait', 'CPU utilization'],
