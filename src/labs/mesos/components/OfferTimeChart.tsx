@@ -80,7 +80,11 @@ export function OfferTimeChart({
     if (outcomeOf(offer) === 'declined')
       return { ...span, look: 'current', isMark: true, labels: [`${framework} declines ${cpus}`, cpus, '✕'] }
     return outcomeOf(offer) === 'rescinded'
-      ? { ...span, look: 'failed', labels: [`${framework}’s offer times out`, `${framework}: timeout`, framework] }
+      ? {
+          ...span,
+          look: 'failed',
+          labels: [`${framework}’s offer times out`, `${framework}: timeout`, framework, framework.charAt(0)],
+        }
       : { ...span, look: 'current', labels: [`${framework}’s offer locks ${cpus}`, `Offer to ${framework}`, framework] }
   })
   const drawnOffers = offerBars.filter((bar) => bar.isMark || isLong(bar))
