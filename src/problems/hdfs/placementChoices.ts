@@ -37,7 +37,7 @@ export function createInvalidReplicaPlacements(
           ],
           [
             [writer.name, near[0], far[1]],
-            'Two of these datanodes are in the writer’s rack, but the second and third replicas must share a remote rack.',
+            'This placement also survives a rack failure. But by default, the second and third replicas share a rack other than the writer’s rack.',
           ],
           random.pick<[(string | undefined)[], string]>([
             [[writer.name, near[0], near[1]], inOneRack],
