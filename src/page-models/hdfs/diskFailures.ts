@@ -60,11 +60,23 @@ export function simulateDiskFailures({ days, replicas, repair, run = 1 }: DiskFa
 export const countLostBlocksByRun = (settings: DiskFailuresSettings): number[] =>
   DISK_RUN_CHOICES.map((run) => simulateDiskFailures({ ...settings, run }).lost)
 
+/** Example prices in dollars, for one replica of the whole file and for one repair of the cluster. */
+const PRICES = { replica: 100_000, repair: 500 } as const
+const BUDGET = 400_000
+
+/** Puts one price on both remedies, so that more replicas can be traded for fewer repairs. */
+export function estimateDurabilityCost({ days, replicas, repair }: DiskFailuresSettings) {
+  const storage = replicas * PRICES.replica
+  const repairs = repair === 'never' ? 0 : Math.floor(days / DAYS_BETWEEN_REPAIRS[repair]) * PRICES.repair
+  return { storage, repairs, total: storage + repairs, isWithinBudget: storage + repairs <= BUDGET }
+}
+
 /** Computes the results of the page "A thousand disks" for a URL state. */
 export async function computeDiskFailuresPageResults(urlState: string): Promise<RunResultSnapshot> {
   const settings = diskFailuresUrlCodec.read(urlState)
   const { failed, lost, firstFailureDay } = simulateDiskFailures(settings)
   const has_at_most_three_replicas = settings.replicas <= 3
+  const cost = estimateDurabilityCost(settings)
   return {
     ...settings,
     disks: DISK_COUNT,
@@ -73,5 +85,7 @@ export async function computeDiskFailuresPageResults(urlState: string): Promise<
     lost_in_all_runs: sum(countLostBlocksByRun(settings)),
     first_failure_day: firstFailureDay,
     has_at_most_three_replicas,
+    cost: cost.total,
+    is_within_budget: cost.isWithinBudget,
   }
 }

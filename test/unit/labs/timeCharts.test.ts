@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
 import { evaluateTaskInRun } from '../../../src/engine/lecture/task.ts'
 import { hasCompletePipeline, PipelineRaceChart } from '../../../src/labs/hdfs/diagrams/PipelineRaceChart.tsx'
-import { buildRepairHistory } from '../../../src/labs/hdfs/model/repairHistory.ts'
+import { buildRepairHistory, foldRepairLanes } from '../../../src/labs/hdfs/model/repairHistory.ts'
 import { listDiagramToggles } from '../../../src/labs/mapreduce/diagrams/diagramToggles.ts'
 import { buildTaskScheduleChart } from '../../../src/labs/mapreduce/diagrams/taskScheduleChart.ts'
 import { OfferTimeChart } from '../../../src/labs/mesos/components/OfferTimeChart.tsx'
@@ -59,6 +59,12 @@ test.each([
   // Six datanodes are too few to keep the blocks apart in the second repair, so only the first copy counts.
   const rows = blocks.flatMap(({ replicas }) => replicas.slice(0, 3).map(({ datanode }) => datanode))
   expect(rows).toEqual([...new Set(rows)])
+  const folded = blocks.map(({ replicas }) => foldRepairLanes(replicas))
+  expect(folded.map((lanes) => lanes.flatMap(({ datanode }) => datanode ?? []))).toEqual([['w1', 'w4'], ['w5']])
+  expect(folded[1].at(-1).bars[0].labels[0].startsWith('Wasted copy to w')).toBe(wasted > 0)
+  // The wait spans the timeout, to within a heartbeat, even if the datanode returns earlier.
+  const [{ from_s, to_s }] = folded[1][0].waits
+  expect(Math.abs(to_s - from_s - timeout_s)).toBeLessThanOrEqual(1)
   // As in the stop before it, the datanode that restarted loses its replica.
   const deleted = blocks[1].replicas.filter((replica) => replica.bars.at(-1).labels.includes('Deleted'))
   expect(deleted.map(({ datanode }) => datanode)).toEqual(wasted ? ['w5'] : [])
@@ -108,7 +114,7 @@ test('the hops of a pipeline overlap, so it is almost three times as fast as thr
   expect(PipelineRaceChart({ opened: openedAt(recording, 0), size })).toBeNull()
 })
 
-test.each([1, 2, 4, 6])(
+test.each([1, 2, 3, 4, 5, 6])(
   'with %i replicas, only the time of the direct write grows in proportion',
   async (replication) => {
     const stops = (await publicLecture('chapter-hdfs')).sections.flatMap((section) => section.stops)
@@ -118,6 +124,10 @@ test.each([1, 2, 4, 6])(
     const [pipeline, direct] = rowsOf(PipelineRaceChart({ opened: openedAt(recording), size }))
     expect(pipeline.bars.at(-1).to_s / pipeline.bars[0].to_s).toBeLessThan(1.1)
     expect(direct.bars.at(-1).to_s / pipeline.bars[0].to_s).toBeCloseTo(replication)
+    // The chapter's prediction and task rely on these times.
+    const [pipeline_s, direct_s] = [pipeline, direct].map(({ bars }) => bars.at(-1).to_s)
+    expect([Math.round(pipeline_s), direct_s - pipeline_s >= 10]).toEqual([3, replication >= 5])
+    if (replication === 3) expect([pipeline_s.toFixed(1), direct_s.toFixed(1)]).toEqual(['2.8', '8.2'])
   },
 )
 

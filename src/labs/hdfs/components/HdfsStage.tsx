@@ -49,6 +49,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
     const layout = layOutHdfsFigure({ ...size, height }, zoom, viewModel.racks, {
       hasNamenode: toggles.namenode,
       hasClient: toggles.client,
+      hasTableFooter: toggles.durability,
     })
     return layOutHdfsFigureAtStep(frame, viewModel, layout, toggles, block, slots)
   }, [frame, viewModel, blocks, chosen, size, zoom, toggles, slots])

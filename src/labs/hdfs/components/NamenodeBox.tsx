@@ -49,7 +49,41 @@ function MetadataTable({ drawing }: { drawing: HdfsFigureAtStep }) {
           {!block && unfinishedFile && <UnallocatedRow file={unfinishedFile} box={box} drawing={drawing} />}
         </g>
       ))}
+      {table.footers.map((box) => (
+        <StorageLabels key={box.x} box={box} table={table} />
+      ))}
     </>
+  )
+}
+
+/** Divides the columns that survive a crash of the namenode from the columns that it must rebuild. */
+function StorageLabels({ box, table }: { box: PixelRect; table: HdfsFigureAtStep['table'] }) {
+  const offset = table.columns.get('locations')?.offset
+  if (offset === undefined) return null
+  const parts = [
+    { texts: ['On disk', 'Disk'], look: styles.workingDisks, x: box.x - 5, width: offset - 3 },
+    {
+      texts: ['Only in memory', 'Memory'],
+      look: styles.volatile,
+      x: box.x + offset - 3,
+      width: box.width - offset + 8,
+    },
+  ]
+  return (
+    <g textAnchor="middle">
+      <path
+        className={styles.volatile}
+        d={`M${box.x + offset - 5.5} ${(table.headings[0] ?? table.rows[0] ?? box).y}V${box.y}`}
+      />
+      {parts.map(({ texts, look, ...span }) => (
+        <g key={span.x}>
+          <rect className={look} {...box} {...span} rx={4} />
+          <CenteredText box={{ ...box, ...span }} className={styles.strong} fontSize={13}>
+            {firstTextThatFits(texts, span.width - 4, 13)}
+          </CenteredText>
+        </g>
+      ))}
+    </g>
   )
 }
 

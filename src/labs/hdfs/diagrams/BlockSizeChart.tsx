@@ -16,7 +16,7 @@ interface BlockSizeChartProps {
 
 /**
  * Draws both costs of a block size: the rows of the namenode's table, and the time of a read. Each is compared with one
- * equal block on each disk, because more blocks cannot make the read faster.
+ * equal block on each disk, because no other division is read faster.
  */
 export function BlockSizeChart({ viewModel, net_mb_s, size }: BlockSizeChartProps) {
   const { blocks } = viewModel
@@ -78,7 +78,7 @@ export function BlockSizeChart({ viewModel, net_mb_s, size }: BlockSizeChartProp
         y={isNarrow ? bottom + 1.4 * fontSize : middleY + 9}
         fontSize={isNarrow ? 13 : 14}
       >
-        {isNarrow ? 'One row per disk' : 'More rows cannot speed up the read'}
+        {isNarrow ? 'One row per disk' : `Extra rows cannot beat ${read_s.toFixed(1)} s`}
       </text>
       {heading(namesX, 'Time to read from all disks at once', `${total_s.toFixed(1)} s`, isSlow)}
       {lanes.map(({ name, reads }, i) => {

@@ -1,11 +1,18 @@
 import { sum, ticks } from 'd3-array'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { DiagramText } from '../../../ui/diagram/DiagramBox.tsx'
 import type { TimeChartBar } from '../../../ui/diagram/TimeChart.tsx'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
-import { type BlockRepairHistory, buildRepairHistory } from '../model/repairHistory.ts'
+import {
+  type BlockRepairHistory,
+  buildRepairHistory,
+  foldRepairLanes,
+  type NamenodeWait,
+  type RepairLane,
+} from '../model/repairHistory.ts'
 import { RACK_OVERVIEW_HEIGHT, RackOverview } from './RackOverview.tsx'
 import styles from './RepairTimeChart.module.css'
 
@@ -15,24 +22,35 @@ const MAX_LANE_HEIGHT = 92
 /** In a low stage, the racks give way to lanes of this height. */
 const MIN_LANE_HEIGHT = 26
 
+const countWaits = (lanes: readonly RepairLane[]) => lanes.filter(({ waits }) => waits.length > 0).length
+
 /** Draws the race between crashes and re-replication. Above the replicas of a block, a bar counts them. */
 export function RepairTimeChart({ opened, size }: { opened: MapReduceRun; size: ElementSize }) {
   const { timeout_s, replication } = opened.scenario.config
-  const { blocks, now_s } = buildRepairHistory(opened.frame, opened.recording, timeout_s)
+  const { blocks: histories, now_s } = buildRepairHistory(opened.frame, opened.recording, timeout_s)
+  // With several blocks, a lane for every replica would hide the race.
+  const isFolded = histories.length > 1
+  const blocks = histories.map((block) => (isFolded ? { ...block, replicas: foldRepairLanes(block.replicas) } : block))
   const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
   const [margin, fontSize, blockGap] = isNarrow ? [12, 13, 8] : [32, Math.max(15, size.width / 80), 22]
-  const left = margin + (isNarrow ? 3.4 : 7.6) * fontSize
+  const left = margin + (isNarrow ? 3.8 : 7.6) * fontSize
   const axis_s = now_s <= AXIS.min_s ? AXIS.min_s : AXIS.step_s * Math.ceil(now_s / AXIS.step_s)
   const xAt = (time_s: number) => left + (size.width - margin - left) * Math.min(1, time_s / axis_s)
   // One lane stays free for the first copy, so that the bars do not move when it starts.
-  const countLanes = ({ replicas }: BlockRepairHistory) => 1 + Math.max(replication + 1, replicas.length)
-  const room = size.height - 52 - blockGap * blocks.length - fontSize
+  const countLanes = ({ replicas }: BlockRepairHistory) =>
+    1 + Math.max(isFolded ? countWaits(replicas) + 1 : replication + 1, replicas.length)
+  const waitHeight = fontSize + 9
+  const waitsHeightOf = ({ replicas }: BlockRepairHistory) => waitHeight * countWaits(replicas)
+  const room = size.height - 52 - blockGap * blocks.length - fontSize - sum(blocks, waitsHeightOf)
   const racks = { x: margin, y: 8, width: size.width - 2 * margin, height: RACK_OVERVIEW_HEIGHT }
   const laneCount = Math.max(1, sum(blocks, countLanes))
   const racksBottom = room - racks.height > MIN_LANE_HEIGHT * laneCount ? racks.y + racks.height : 0
   const top = racksBottom + 40
   const pitch = Math.min(MAX_LANE_HEIGHT, (room - racksBottom) / laneCount)
-  const topOf = (i: number) => top + pitch * sum(blocks.slice(0, i), countLanes) + blockGap * i
+  const topOf = (i: number) =>
+    top + sum(blocks.slice(0, i), (block) => pitch * countLanes(block) + waitsHeightOf(block) + blockGap)
+  const laneYOf = (i: number, lanes: readonly RepairLane[], k: number) =>
+    topOf(i) + (k + 1) * pitch + waitHeight * countWaits(lanes.slice(0, k + 1))
   const axisY = topOf(blocks.length)
   const minSurplusWidth = (isNarrow ? 1.2 : 3.8) * fontSize
 
@@ -78,6 +96,21 @@ export function RepairTimeChart({ opened, size }: { opened: MapReduceRun; size: 
       </g>
     )
   }
+  // The label is above the lane, because a short wait is narrower than its label.
+  const drawWait = ({ from_s, to_s }: NamenodeWait, y: number, hasLabel: boolean) => {
+    const label = `Namenode waits up to ${timeout_s} s`
+    const x = Math.min(xAt(from_s) + 4, xAt(axis_s) - estimateTextWidth(label, fontSize))
+    return (
+      <g key={`${y} ${from_s}`} className={styles.wait}>
+        <text x={x} y={y - 10} fontSize={fontSize}>
+          {hasLabel && label}
+        </text>
+        <path d={`M${xAt(from_s)} ${y}v-5H${xAt(to_s)}${to_s <= axis_s ? 'v5' : ''}`} />
+      </g>
+    )
+  }
+  const titleOf = (datanode?: string) =>
+    datanode === undefined ? 'Copies' : isNarrow ? datanode : `Datanode ${datanode}`
   return (
     <g data-diagram="repair" data-key-object>
       {racksBottom > 0 && <RackOverview {...{ opened, blocks }} box={racks} />}
@@ -85,12 +118,15 @@ export function RepairTimeChart({ opened, size }: { opened: MapReduceRun; size: 
         {blocks.map(({ id, counts, replicas }, i) => (
           <g key={id}>
             {drawLane(isNarrow ? id : `Block ${id}`, counts, topOf(i), true)}
-            {replicas.map(({ datanode, bars }, k) =>
-              drawLane(isNarrow ? datanode : `Datanode ${datanode}`, bars, topOf(i) + (k + 1) * pitch),
-            )}
+            {replicas.map(({ datanode, bars }, k) => drawLane(titleOf(datanode), bars, laneYOf(i, replicas, k)))}
           </g>
         ))}
         <path className={styles.now} d={`M${xAt(now_s)} ${top - 8}V${axisY - 12}`} />
+        {blocks.flatMap(({ replicas }, i) =>
+          replicas.flatMap(({ waits }, k) =>
+            waits.map((wait) => drawWait(wait, laneYOf(i, replicas, k), wait === waits.at(-1))),
+          ),
+        )}
         {ticks(0, axis_s, isNarrow ? 4 : 7).map((time_s) => (
           <DiagramText
             key={time_s}

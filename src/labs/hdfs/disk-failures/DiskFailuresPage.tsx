@@ -7,6 +7,7 @@ import {
   DISK_REPLICA_CHOICES,
   DISK_RUN_CHOICES,
   diskFailuresUrlCodec,
+  estimateDurabilityCost,
   MEAN_DISK_LIFETIME_DAYS,
   simulateDiskFailures,
 } from '../../../page-models/hdfs/diskFailures.ts'
@@ -47,6 +48,7 @@ export function DiskFailuresPage(props: LabPageProps) {
   const daysAt = (at: unknown) => (typeof at === 'string' ? diskFailuresUrlCodec.read(at).days : undefined)
   // A task that is solved without another age needs only two sliders, which leaves more height to the grid.
   const isAgeFixed = daysAt(taskStep?.task?.solution?.at) === days && daysAt(taskStep?.at) === days
+  const cost = isAgeFixed ? estimateDurabilityCost(settings) : undefined
   const remedySliders = (
     <>
       <DiscreteValueSlider
@@ -70,7 +72,7 @@ export function DiskFailuresPage(props: LabPageProps) {
       title="A thousand disks"
       sentence={`Each disk stores ${formatCountWithSeparators(replicas, 'block')} of a file, and lasts ${lifetime} on average. After ${time}, the file has lost *${losses}*.`}
       tools={<Button onClick={() => update({ run: (run % DISK_RUN_CHOICES.length) + 1 })}>Run again</Button>}
-      figure={(size) => <BlockGrid {...{ liveReplicas, replicas, status, caption, lostByRun, run, size }} />}
+      figure={(size) => <BlockGrid {...{ liveReplicas, replicas, status, caption, cost, lostByRun, run, size }} />}
       table={
         <DataTable
           caption="Disk failures"
@@ -108,17 +110,21 @@ interface BlockGridProps {
   readonly replicas: number
   readonly status: string
   readonly caption: string
+  /** Only a task has a budget. */
+  readonly cost: ReturnType<typeof estimateDurabilityCost> | undefined
   readonly lostByRun: readonly number[]
   readonly run: number
   readonly size: ElementSize
 }
 
-function BlockGrid({ liveReplicas, replicas, status, caption, lostByRun, run, size }: BlockGridProps) {
+const formatDollars = (amount: number) => `$${amount.toLocaleString('en-US')}`
+
+function BlockGrid({ liveReplicas, replicas, status, caption, cost, lostByRun, run, size }: BlockGridProps) {
   const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
   // The columns do not depend on the height, so that a block keeps its position when a question opens or closes.
   const [margin, fontSize, columns] = isNarrow ? [12, 14, 40] : [32, 20, 50]
   const smallFontSize = Math.max(13, 0.8 * fontSize)
-  const top = 3.6 * fontSize + 8
+  const top = (cost ? 4.9 : 3.6) * fontSize + 8
   const rows = liveReplicas.length / columns
   // The results of all runs are beside the grid, or below it on a phone.
   const [runsWidth, runsHeight] = lostByRun.length === 0 ? [0, 0] : isNarrow ? [0, 3.5 * fontSize] : [14 * fontSize, 0]
@@ -151,6 +157,16 @@ function BlockGrid({ liveReplicas, replicas, status, caption, lostByRun, run, si
       <text className={styles.subtitle} x={left} y={3 * fontSize} fontSize={smallFontSize}>
         {caption}
       </text>
+      {cost && (
+        <text
+          className={cost.isWithinBudget ? styles.strong : styles.failure}
+          x={left}
+          y={4.3 * fontSize}
+          fontSize={smallFontSize}
+        >
+          {formatDollars(cost.storage)} storage + {formatDollars(cost.repairs)} repairs = {formatDollars(cost.total)}
+        </text>
+      )}
       {kinds.map(({ label, className, corners }, i) => (
         <g key={label}>
           <path className={className} d={corners.map(({ x, y }) => `M${x},${y}h${side}v${side}h${-side}z`).join('')} />

@@ -35,6 +35,7 @@ type HdfsViewToggles = Readonly<
     | 'racks'
     | 'uplinks'
     | 'outage'
+    | 'durability'
     | 'packets'
     | 'metadata'
     | 'pipeline'
@@ -184,7 +185,7 @@ export function layOutHdfsFigureAtStep(
     isWriteRefused: facts.some(({ kind }) => kind === 'writeRefused' || kind === 'appendToLeasedFile'),
     appendedBlocks: reserved.appendedBlocks,
     client: layOutClientCard(layout, viewModel, reserved, currentFile || undefined),
-    table: layOutMetadataTable(layout, viewModel, reserved, block),
+    table: layOutMetadataTable(layout, viewModel, reserved, block, toggles.durability),
     datanodes: layOutDatanodes(layout, viewModel, toggles, reserved),
     roles: toggles.reasons ? explainDatanodeRoles(frame, viewModel, block, transfers[0]) : new Map(),
     hops,

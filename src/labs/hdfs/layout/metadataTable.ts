@@ -6,7 +6,7 @@ import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import { listFileStrips } from '../model/fileStrips.ts'
 import type { HdfsBlockViewModel, HdfsViewModel } from '../model/hdfsViewModel.ts'
 import type { ReservedBlockPositions } from '../model/reservedSlots.ts'
-import { bodyOfHdfsCard, type HdfsLayout } from './hdfsLayout.ts'
+import { bodyOfHdfsCard, type HdfsLayout, TABLE_FOOTER_HEIGHT } from './hdfsLayout.ts'
 
 export type MetadataColumn = 'file' | 'block' | 'locations' | 'count' | 'queue'
 
@@ -28,6 +28,8 @@ export interface MetadataTableLayout {
   /** The row of headings above each part of the table. Empty if the headings do not fit. */
   readonly headings: readonly PixelRect[]
   readonly rows: readonly MetadataRowShape[]
+  /** The space below each part of the table that says where its columns are stored. Empty unless requested. */
+  readonly footers: readonly PixelRect[]
   /** The number of blocks that do not fit. */
   readonly hiddenCount: number
 }
@@ -47,10 +49,12 @@ export function layOutMetadataTable(
   viewModel: HdfsViewModel,
   reserved: ReservedBlockPositions,
   current: string | undefined,
+  hasFooter = false,
 ): MetadataTableLayout {
   const { blocks, datanodes, targetReplicas } = viewModel
   const unfinishedFiles = listFileStrips(viewModel).filter(({ pieces }) => pieces.some(({ block }) => !block))
-  const area = bodyOfHdfsCard(layout.namenode, layout)
+  const body = bodyOfHdfsCard(layout.namenode, layout)
+  const area = { ...body, height: body.height - (hasFooter ? TABLE_FOOTER_HEIGHT : 0) }
   const rowCount = Math.max(MIN_ROWS, reserved.blocks.length)
   const maxRows = Math.max(1, Math.floor(area.height / ROW_HEIGHT.min))
   const isLarge = area.width > 480 && area.height >= HEADING_HEIGHT + 28 * rowCount
@@ -99,6 +103,11 @@ export function layOutMetadataTable(
     fontSize,
     headings: top === 0 ? [] : range(parts).map((i) => ({ ...partAt(i), height: top - 5 })),
     rows,
+    footers: range(hasFooter ? parts : 0).map((i) => ({
+      ...partAt(i),
+      y: area.y + top + rowsPerPart * height + 2,
+      height: TABLE_FOOTER_HEIGHT - 1,
+    })),
     hiddenCount: blocks.length - rows.filter(({ block }) => block).length,
   }
 }

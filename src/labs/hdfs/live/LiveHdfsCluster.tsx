@@ -178,7 +178,7 @@ const STATUS_NOTES: Readonly<Record<LiveHdfsDatanode['status'], string>> = {
 type DatanodeProps = LiveHdfsDatanode & Pick<LiveHdfsFigureState, 'blocks'> & { box: PixelRect }
 
 /** A block has the same row on every disk, so that its replicas line up. */
-function Datanode({ name, status, box, blocks }: DatanodeProps) {
+function Datanode({ name, status, returnsIn_s, box, blocks }: DatanodeProps) {
   const inset = box.width > 70 ? 6 : 3
   const disk = { ...padRect(box, -inset), y: box.y + 28, height: box.height - 28 - inset }
   const lookOf = ({ holders, copies, lostOn }: DatanodeProps['blocks'][number]): BlockIconStyle | undefined => {
@@ -188,6 +188,8 @@ function Datanode({ name, status, box, blocks }: DatanodeProps) {
     return status === 'restarting' ? 'unavailable' : isCopied ? 'chosen' : 'plain'
   }
   const isDown = status === 'failed' || status === 'restarting'
+  const countdown = `back in ${Math.ceil(returnsIn_s)} s`
+  const failure = firstTextThatFits([`${STATUS_NOTES.failed}, ${countdown}`], box.width + 8, 13) ?? countdown
   return (
     <g className={`${figure.card} ${isDown ? figure.down : ''}`} data-off={status === 'restarting' || undefined}>
       <rect className={figure.frame} {...box} rx={8} />
@@ -196,7 +198,7 @@ function Datanode({ name, status, box, blocks }: DatanodeProps) {
         const row = rowOfRect(disk, blocks.length, disk.height > 130 ? 3 : 1, i)
         return look && <HdfsBlockIcon key={block.id} id={block.id} box={row} look={look} />
       })}
-      {wrapText(STATUS_NOTES[status], box.width + 8, 13, 2).map((line, i) => (
+      {wrapText(status === 'failed' ? failure : STATUS_NOTES[status], box.width + 8, 13, 2).map((line, i) => (
         <CenteredText
           key={line}
           box={{ ...box, y: box.y + box.height + 2 + 15 * i, height: 15 }}

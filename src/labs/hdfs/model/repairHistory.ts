@@ -8,11 +8,21 @@ import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { createStatusBarScanner, type TimeChartStatus } from '../../../ui/diagram/statusBars.ts'
 import type { TimeChartBar } from '../../../ui/diagram/TimeChart.tsx'
 
+/** The namenode's wait for a silent datanode. It spans the whole timeout, even if the datanode returns earlier. */
+export type NamenodeWait = Pick<TimeChartBar, 'from_s' | 'to_s'>
+
+export interface RepairLane {
+  /** Undefined in the lane that collects the copies to several datanodes. */
+  readonly datanode?: string
+  readonly bars: readonly TimeChartBar[]
+  readonly waits: readonly NamenodeWait[]
+}
+
 /** The history of one block: its number of live replicas, and the replica on each datanode. */
 export interface BlockRepairHistory {
   readonly id: string
   readonly counts: readonly TimeChartBar[]
-  readonly replicas: readonly { readonly datanode: string; readonly bars: readonly TimeChartBar[] }[]
+  readonly replicas: readonly RepairLane[]
 }
 
 const MAX_BLOCKS = 4
@@ -47,17 +57,32 @@ const scanReplicas = createStatusBarScanner<MapReduceState>((frame) => {
   ])
 })
 
-/** Counts a wait against the timeout, and outlines the time that a wait in progress has left. */
-function describeWait(bar: TimeChartBar, timeout_s: number, now_s: number): TimeChartBar[] {
-  const waited_s = Math.min(timeout_s, Math.round(bar.to_s - bar.from_s))
-  const count = waited_s === timeout_s ? `${timeout_s} s` : `${waited_s} of ${timeout_s} s`
-  // A datanode stays down after its timeout, so the length of such a wait is not the length of the outage.
-  const short = waited_s === timeout_s ? [`Waits ${count}`, 'Waits'] : [`Down ${waited_s} s`, `${waited_s} s`]
-  const labels = [`Down: the namenode waits ${count}`, `Down: waits ${count}`, ...short]
-  const wait = { ...bar, labels }
-  if (bar.to_s < now_s || waited_s === timeout_s) return [wait]
-  const left = `${timeout_s - waited_s} s left`
-  return [wait, { from_s: now_s, to_s: bar.from_s + timeout_s, look: 'planned', labels: [`Timeout: ${left}`, left] }]
+/** Labels an outage, and adds the time that the namenode's wait has left. */
+function describeOutage(bar: TimeChartBar, timeout_s: number, now_s: number): TimeChartBar[] {
+  const down_s = Math.round(bar.to_s - bar.from_s)
+  // A datanode stays down after its timeout, so the length of such a bar is not the length of the outage.
+  if (down_s >= timeout_s) return [bar]
+  const outage = { ...bar, labels: [`Down for ${down_s} s`, `Down ${down_s} s`, `${down_s} s`] }
+  if (bar.to_s < now_s) return [outage]
+  const left = `${timeout_s - down_s} s left`
+  return [outage, { from_s: now_s, to_s: bar.from_s + timeout_s, look: 'planned', labels: [`Timeout: ${left}`, left] }]
+}
+
+/** Keeps the lanes of the datanodes that go down. Of all other lanes, only the copies remain, in one shared lane. */
+export function foldRepairLanes(lanes: readonly RepairLane[]): RepairLane[] {
+  const copies = lanes.flatMap(({ datanode, bars, waits }) =>
+    bars
+      .filter(({ look }) => waits.length === 0 && (look === 'current' || look === 'strong'))
+      .map((bar) => ({
+        ...bar,
+        labels: [
+          ...bar.labels.filter((text) => /copy$/i.test(text)).map((text) => `${text} to ${datanode}`),
+          ...bar.labels,
+        ],
+      })),
+  )
+  const shared = copies.length > 0 ? [{ bars: sort(copies, ({ from_s }) => from_s), waits: [] }] : []
+  return [...lanes.filter(({ waits }) => waits.length > 0), ...shared]
 }
 
 /** Returns the race between crashes and re-replication for the first blocks, up to the frame's step. */
@@ -78,7 +103,7 @@ export function buildRepairHistory(
     const describe = (bar: TimeChartBar, i: number, lane: readonly TimeChartBar[]): TimeChartBar[] => {
       if (bar.look === 'data' && i === lane.length - 1 && bar.to_s < now_s)
         return [bar, { from_s: bar.to_s, to_s: now_s, look: 'plain', labels: ['Surplus replica deleted', 'Deleted'] }]
-      if (bar.look === 'failed') return describeWait(bar, timeout_s, now_s)
+      if (bar.look === 'failed') return describeOutage(bar, timeout_s, now_s)
       const isWasted =
         bar.look === 'current' && falseAlarms.some(({ from_s, to_s }) => from_s <= bar.from_s && bar.from_s < to_s)
       return [isWasted ? { ...bar, look: 'strong', labels: ['Wasted copy', 'Wasted'] } : bar]
@@ -87,7 +112,13 @@ export function buildRepairHistory(
     return {
       id,
       counts: barsOf(id),
-      replicas: replicas.map((lane) => ({ ...lane, bars: lane.bars.flatMap(describe) })),
+      replicas: replicas.map((lane) => ({
+        ...lane,
+        bars: lane.bars.flatMap(describe),
+        waits: lane.bars.flatMap(({ look, from_s, to_s }, i) =>
+          look === 'failed' ? { from_s, to_s: lane.bars[i + 1]?.look === 'group' ? to_s : from_s + timeout_s } : [],
+        ),
+      })),
     }
   })
   return { blocks, now_s }

@@ -5,7 +5,7 @@ import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import type { HdfsStorageViewModel } from './hdfsViewModel.ts'
 
-/** Returns the rack of each replica of the first block in pipeline order, and the hops between two racks. */
+/** Returns the datanode and the rack of each replica of the first block in pipeline order, and the hops between two racks. */
 export function summarizeFirstBlockPlacement(
   { blocks, datanodes }: HdfsStorageViewModel,
   { steps }: Recording<MapReduceState>,
@@ -15,7 +15,7 @@ export function summarizeFirstBlockPlacement(
     .find((input) => input?.kind === 'allocated')
   const pipeline = blocks.length > 0 ? (allocation?.pipeline ?? []) : []
   const racks = pipeline.flatMap((name) => findByName(datanodes, name)?.rack ?? [])
-  return { racks, crossings: pairs(racks).filter(([from, to]) => from !== to).length }
+  return { pipeline, racks, crossings: pairs(racks).filter(([from, to]) => from !== to).length }
 }
 
 /**

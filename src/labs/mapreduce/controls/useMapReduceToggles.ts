@@ -30,6 +30,7 @@ const HDFS_FIGURE_TOGGLES = [
   { name: 'outage', label: 'Crashes as power failures', on: false },
   { name: 'namenode', label: 'Namenode', on: true },
   { name: 'metadata', label: 'Namenode metadata', on: true },
+  { name: 'durability', label: 'Metadata on disk and in memory', on: false },
   { name: 'pipeline', label: 'Pipelines and copies', on: true },
   { name: 'packets', label: 'Packets', on: false },
   { name: 'readPath', label: 'Read path', on: true },

@@ -12,7 +12,7 @@ const DIAGRAM_LABELS = {
   repair: 'Repair time chart',
   race: 'Pipeline time chart',
   blockSize: 'Block size chart',
-  placement: 'Replica slots',
+  placement: 'Effects of the placement',
 } as const
 export type DiagramToggleName = keyof typeof DIAGRAM_LABELS
 

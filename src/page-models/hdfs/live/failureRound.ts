@@ -6,7 +6,7 @@ import type { LiveSettings } from '../../live/liveTopic.ts'
 import { createLiveUrlCodec, liveSliderUrlFields } from '../../live/liveUrlState.ts'
 import { LiveHdfs } from '../../live/systems/LiveHdfs.ts'
 import { liveHdfsTopic } from '../../live/topics/hdfs.ts'
-import type { FailureRoundTimes, LiveHdfsFigureState } from './liveCluster.ts'
+import { type FailureRoundTimes, LIVE_DOWNTIME_s, type LiveHdfsFigureState } from './liveCluster.ts'
 
 export const FAILURE_ROUND_TIMES: FailureRoundTimes = [4, 36, 81]
 export const FAILURE_ROUND_LENGTH_s = 120
@@ -84,5 +84,12 @@ export async function computeLiveHdfsPageResults(urlState: string): Promise<RunR
   const is_over = state.round === FAILURE_ROUND_LENGTH_s
   const end = is_over ? recordFailureRound(state.replicas, state.timeout).at(-1) : undefined
   const [lost, wasted] = [end?.lost ?? null, end?.figure.wastedCount ?? null]
-  return { ...state, is_over, lost, wasted, has_at_most_three_replicas: state.replicas <= 3 }
+  return {
+    ...state,
+    is_over,
+    lost,
+    wasted,
+    downtime_s: LIVE_DOWNTIME_s.diskFailure,
+    has_at_most_three_replicas: state.replicas <= 3,
+  }
 }

@@ -44,6 +44,8 @@ export interface LiveHdfsDatanode {
   readonly status: 'up' | 'restarting' | 'failed' | 'new'
   /** The time for which the namenode has missed the datanode, or 0. */
   readonly silent_s: number
+  /** The time until a datanode that is down returns, or 0. */
+  readonly returnsIn_s: number
   readonly isMarkedDead: boolean
   /** Whether the new disk came before the timeout expired, so that only a block report reveals the loss. */
   readonly isBackEarly: boolean

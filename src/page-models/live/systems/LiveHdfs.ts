@@ -82,6 +82,7 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
         rack: rackOfLiveDatanode(name),
         status: this.#restarting.has(name) ? 'restarting' : isDown ? 'failed' : isNew ? 'new' : 'up',
         silent_s: isDown ? this.now_s - from_s : 0,
+        returnsIn_s: isDown ? Math.max(0, until_s - this.now_s) : 0,
         isMarkedDead: isDown && !namenode.datanodes[name]?.alive,
         isBackEarly: !isDown && isNew && until_s - from_s < this.settings.timeout,
       }

@@ -1,6 +1,12 @@
-import { sum } from 'd3-array'
+import { cross, sum } from 'd3-array'
 import { expect, test } from 'vitest'
-import { countLostBlocksByRun, simulateDiskFailures } from '../../../../src/page-models/hdfs/diskFailures.ts'
+import {
+  countLostBlocksByRun,
+  DISK_REPAIR_CHOICES,
+  DISK_REPLICA_CHOICES,
+  estimateDurabilityCost,
+  simulateDiskFailures,
+} from '../../../../src/page-models/hdfs/diskFailures.ts'
 
 test.each([1, 2, 3])('without repair, a block with %i replicas is lost when all its disks have failed', (replicas) => {
   const { lost, failed } = simulateDiskFailures({ days: 365, replicas, repair: 'never' })
@@ -33,4 +39,14 @@ test.each([
 test('with three replicas, the ten runs of the chapter lose blocks with monthly repair, but not with weekly repair', () => {
   const lostOf = (repair: 'monthly' | 'weekly') => sum(countLostBlocksByRun({ days: 1000, replicas: 3, repair }))
   expect([lostOf('monthly') > 0, lostOf('weekly')]).toEqual([true, 0])
+})
+
+test('only three replicas with weekly repair keep every block within the budget', () => {
+  const affordable = cross(DISK_REPLICA_CHOICES, DISK_REPAIR_CHOICES)
+    .map(([replicas, repair]) => ({ days: 1000, replicas, repair }))
+    .filter((settings) => estimateDurabilityCost(settings).isWithinBudget)
+  const winners = affordable.filter((settings) => sum(countLostBlocksByRun(settings)) === 0)
+  expect(winners).toEqual([{ days: 1000, replicas: 3, repair: 'weekly' }])
+  expect(estimateDurabilityCost(winners[0])).toMatchObject({ storage: 3 * 100_000, repairs: 142 * 500 })
+  expect(sum(countLostBlocksByRun({ days: 1000, replicas: 4, repair: 'monthly' }))).toBe(0)
 })

@@ -139,6 +139,7 @@ test('the goals of the block size task agree with the chart for every size', () 
     const { lanes, total_s, serial_s } = estimateParallelRead(view, scenario.config.costs.net_mb_s)
     expect(view.met).toEqual([lanes.every(({ reads }) => reads.length > 0), view.blocks.length <= lanes.length])
     expect(goals.map(({ says }) => Number(says.match(/\d+/)))).toEqual([lanes.length, lanes.length])
+    expect(total_s).toBeGreaterThan(serial_s / lanes.length - 1e-9)
     if (view.met.every(Boolean)) expect(total_s).toBeCloseTo(serial_s / lanes.length)
   }
 })
