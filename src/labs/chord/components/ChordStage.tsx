@@ -11,6 +11,7 @@ import { useSteppingMode } from '../../../store/player/player.ts'
 import { useIsStudying } from '../../../store/presentedStop.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSidebar } from '../../../store/sidebar.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { isAtEndOfRun, SummaryCardContainer } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
@@ -91,9 +92,10 @@ function Stage({ opened }: { opened: ChordRun }) {
   const hasLists = toggles.lists === true && !toggles.table
   const hasHopCounts = toggles.hopCounts === true && !toggles.table
   const hasMachines = useMemo(() => mapVirtualNodesToMachines(opened.scenario).size > 0, [opened.scenario])
-  // The State panel has the same chart.
+  // The State panel has the same chart, and a phone has no space for it below the ring.
   const isStateOpen = useSidebar(({ pane }) => pane === 'State')
-  const hasLoad = hasMachines && !(frame.last && frame.next) && clicked === undefined && !toggles.table && !isStateOpen
+  const hasSpaceForLoad = !isStateOpen && !toggles.table && (size?.width ?? 0) >= STAGE_PHONE_BREAKPOINT_px
+  const hasLoad = hasMachines && hasSpaceForLoad && !(frame.last && frame.next) && clicked === undefined
   const hasChart = hasLists || hasHopCounts || hasLoad
   const hasTable =
     showsFingers && !hasChart && !toggles.table && (comparison === undefined || isSearching || clicked !== undefined)
