@@ -156,18 +156,12 @@ function solve(question: HdfsPlacementQuestion): SolvedProblem {
         },
   ]
   const racks = groupDatanodesByRack(datanodes)
-  const hints = ['The last block takes only the space of its data, and each replica takes that space again.']
-  // Other placements also survive a rack failure, so the problem states the policy by which it grades.
+  const hints = listHdfsPlacementRules(write)
   const rules = [
     ...hints,
-    ...(placements
-      ? [
-          `Use the default policy of HDFS: replica 1 stays on the writer, and ${replication === 2 ? 'replica 2 goes to another rack' : 'replicas 2 and 3 go together to one other rack'}.`,
-        ]
-      : [
-          ...listHdfsPlacementRules(write),
-          'If the cluster has no such datanode, any other datanode is used. 1 GB is 1,024 MB.',
-        ]),
+    placements
+      ? 'Exactly one of the listed placements follows the default placement policy of HDFS.'
+      : 'If the cluster has no such datanode, any other datanode is used. 1 GB is 1,024 MB.',
   ].join(' ')
   const task = `${writer === 'client' ? 'A client' : `Datanode ${writer}`} writes ${isOneFile ? 'a file' : 'files'} of ${joinItemsWithAnd(sizes.map((size) => (placements ? `${file_mb} MB` : formatByteSizeForInput(size))))} to HDFS, in blocks of ${block_mb} MB with replication factor ${replication}.`
   const rackList = Object.entries(racks)
