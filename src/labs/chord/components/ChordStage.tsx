@@ -4,7 +4,7 @@ import { distinctItems, isNotUndefined } from '../../../engine/text/collections.
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { mapVirtualNodesToMachines } from '../../../protocols/chord/virtualNodes.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
 import { keyStepsOfRun } from '../../../store/player/keySteps.ts'
 import { useSteppingMode } from '../../../store/player/player.ts'
@@ -23,7 +23,7 @@ import { findRingNodeAtPoint } from '../layout/ringShapes.ts'
 import { layOutChordStage } from '../layout/stageLayout.ts'
 import { buildChordStageShapes } from '../layout/stageShapes.ts'
 import { assignNodeCardSlots } from '../model/cardSlots.ts'
-import { withNodesOfHeadline } from '../model/headlineNodes.ts'
+import { getStepDetailsWithHeadline } from '../model/headlineNodes.ts'
 import { findCurrentWrongLookupResult, findVisibleSameKeyLookupPair } from '../model/lookupComparison.ts'
 import { findLookupDistances } from '../model/lookupDistances.ts'
 import { findPointerChangesSinceCrashOrStart } from '../model/pointerChanges.ts'
@@ -115,17 +115,18 @@ function Stage({ opened }: { opened: ChordRun }) {
   const hasPageControls =
     !presenting && use(ComparedRunLetterContext) === undefined && use(NodeMenusInStackLayerContext) === undefined
 
-  const keyStep = keyStepsOfRun(opened).find(({ step, isDerived }) => step === opened.cursor && !isDerived)
-  const hasHeadline = useSteppingMode() === 'keySteps' && keyStep !== undefined
-  // A chapter chooses its marks with toggles, because further arrows could answer its questions.
-  const headline = hasHeadline && !isStudying ? keyStep.definition.claim : undefined
-  const stepFocus = useMemo(
-    () => withNodesOfHeadline(getDisplayedStepDetails(frame), frame, headline),
-    [frame, headline],
-  )
+  const keySteps = keyStepsOfRun(opened)
+  const isByKeySteps = useSteppingMode() === 'keySteps'
+  const hasHeadline = isByKeySteps && keySteps.some(({ step, isDerived }) => step === opened.cursor && !isDerived)
+  const headlines = useMemo(() => {
+    // A chapter chooses its marks with toggles, because further arrows could answer its questions.
+    const written = isByKeySteps && !isStudying ? keySteps.filter(({ isDerived }) => !isDerived) : []
+    return new Map(written.map(({ step, definition }) => [step, definition.claim]))
+  }, [keySteps, isByKeySteps, isStudying])
+  const stepFocus = useMemo(() => getStepDetailsWithHeadline(frame, headlines), [frame, headlines])
   const cards = useMemo(
-    () => (hasSidePanel ? undefined : chooseNodeCards(frame, stepFocus, clicked, isAtEnd, isBelowRing)),
-    [frame, stepFocus, clicked, isAtEnd, hasSidePanel, isBelowRing],
+    () => (hasSidePanel ? undefined : chooseNodeCards(frame, stepFocus, clicked, isAtEnd, isBelowRing, headlines)),
+    [frame, stepFocus, clicked, isAtEnd, hasSidePanel, isBelowRing, headlines],
   )
   const { focus = stepFocus, runChanges, slots = [] } = cards ?? {}
 
@@ -312,11 +313,12 @@ function chooseNodeCards(
   clicked: DhtId | undefined,
   isAtEnd: boolean,
   isInRow: boolean,
+  headlines: ReadonlyMap<number, string>,
 ) {
   const runChanges = isAtEnd ? findPointerChangesSinceCrashOrStart(frame) : undefined
   const changes = runChanges?.changes ?? step.changes
   const nodes = runChanges ? changes.map(({ node }) => node) : step.nodes
-  const slots = assignNodeCardSlots(frame, clicked, { ...step, changes, nodes }, isInRow)
+  const slots = assignNodeCardSlots(frame, clicked, { ...step, changes, nodes }, isInRow, headlines)
   const withCards = distinctItems([...nodes, ...slots]).filter(isNotUndefined)
   return { slots, runChanges, focus: { ...step, changes, nodes: withCards } }
 }

@@ -3,8 +3,9 @@ import { distinctItems, isNotUndefined, withoutItem } from '../../../engine/text
 import type { ChordCommand, ChordMessage, ChordState } from '../../../protocols/chord/messages.ts'
 import { countIdsBelow, type DhtId } from '../../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
-import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { ChordFrame } from '../typedRun.ts'
+import { getStepDetailsWithHeadline } from './headlineNodes.ts'
 import { findNextJoiningNode } from './ringSnapshot.ts'
 
 const SLOTS = [0, 1, 2] as const
@@ -29,6 +30,7 @@ export function assignNodeCardSlots(
   chosen: DhtId | undefined,
   focus = getDisplayedStepDetails(frame),
   isInRow = false,
+  headlines?: ReadonlyMap<number, string>,
 ): NodeCardSlots {
   const recording = frame.recording as Recording<ChordState>
   const number = Math.floor(recording.timelinePositionOf(frame.cursor))
@@ -39,7 +41,12 @@ export function assignNodeCardSlots(
   for (let stop = number - (number % CARD_SLOT_RESET_INTERVAL_STEPS); stop <= number; stop++) {
     const current = stop === number ? frame : recording.frame(recording.stopAt(stop), frame.revealsFuture)
     joinNodes = updateNodesAroundJoin(joinNodes, current)
-    ids = listNodesWithCards(current, chosen, joinNodes, stop === number ? focus : undefined)
+    ids = listNodesWithCards(
+      current,
+      chosen,
+      joinNodes,
+      stop === number ? focus : getStepDetailsWithHeadline(current, headlines),
+    )
     // The nodes of a join choose first, so that their cards are in the same order as they are on the ring.
     // A row is read from the left, so it starts with the predecessor.
     const inOrder = [...(isInRow ? joinNodes.toReversed() : joinNodes).filter((id) => ids.includes(id)), ...ids]
@@ -67,7 +74,7 @@ function listNodesWithCards(
   frame: ChordFrame,
   chosen: DhtId | undefined,
   joinNodes: readonly DhtId[],
-  { nodes, changes, lastStep } = getDisplayedStepDetails(frame),
+  { nodes, changes, lastStep }: DisplayedStepDetails,
 ): DhtId[] {
   // A node that only passes the join request on would replace a card for a single step.
   const isPassingOn = lastStep?.kind === 'message' && ['join', 'query'].includes((lastStep.input as ChordMessage).kind)
