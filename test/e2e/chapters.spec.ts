@@ -146,7 +146,7 @@ test('a student edits map and reduce in a task, and sees errors, wrong results a
 })
 
 test('a task’s slider can be dragged in one motion, and the goals follow it', async ({ page }) => {
-  await open(page, '#/chapter-hdfs/study/13')
+  await open(page, '#/chapter-hdfs/study/14')
   const panel = task.panel(page)
   const { x, y, width, height } = await panel.getByRole('slider').boundingBox()
   await page.mouse.move(x + width - 10, y + height / 2)

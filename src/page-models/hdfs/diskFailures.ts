@@ -14,8 +14,10 @@ const REPLICA_DISTANCE = 317
 const MAX_DAYS = Math.max(...DISK_FAILURE_DAY_CHOICES)
 
 export const DISK_REPLICA_CHOICES = [1, 2, 3, 4, 5] as const
-export const DISK_REPAIR_CHOICES = ['never', 'yearly', 'monthly', 'weekly', 'daily'] as const
+export const DISK_REPAIR_CHOICES = ['never', 'yearly', 'monthly', 'weekly', 'daily', 'automatic'] as const
 const DAYS_BETWEEN_REPAIRS = { never: MAX_DAYS, yearly: 365, monthly: 30, weekly: 7, daily: 1 }
+/** Automatic repair needs no technician, and takes at most an hour. */
+const AUTOMATIC_REPAIRS_PER_DAY = 24
 
 interface DiskFailuresSettings {
   readonly days: number
@@ -36,38 +38,47 @@ export const diskFailuresUrlCodec = createUrlCodecFromFields<Required<DiskFailur
  * replaces the disks that have failed since the previous repair, and restores every block that still has a replica.
  */
 export function simulateDiskFailures({ days, replicas, repair, run = 1 }: DiskFailuresSettings) {
-  const period = DAYS_BETWEEN_REPAIRS[repair]
-  const nextRepairDay = (day: number) => period * Math.ceil(day / period)
+  // Time passes in whole ticks, which are days unless repair is faster than that.
+  const [ticksPerDay, period] =
+    repair === 'automatic' ? [AUTOMATIC_REPAIRS_PER_DAY, 1] : [1, DAYS_BETWEEN_REPAIRS[repair]]
+  const now = days * ticksPerDay
+  const nextRepair = (tick: number) => period * Math.ceil(tick / period)
   const random = new RandomStream(run, 'workload')
   const daySurvival = Math.log(1 - 1 / MEAN_DISK_LIFETIME_DAYS)
-  const drawLifetime = () => 1 + Math.floor(Math.log(1 - random.float()) / daySurvival)
-  const firstDays = createArray(DISK_COUNT, drawLifetime)
-  const repairDays = firstDays.map((first) => {
+  const drawLifetime = () => 1 + Math.floor((ticksPerDay * Math.log(1 - random.float())) / daySurvival)
+  const firstFailures = createArray(DISK_COUNT, drawLifetime)
+  const repairTicks = firstFailures.map((first) => {
     const own: number[] = []
-    for (let day = first; day <= MAX_DAYS; day = nextRepairDay(day) + drawLifetime()) own.push(day)
-    return own.filter((day) => day <= days).map(nextRepairDay)
+    for (let tick = first; tick <= MAX_DAYS * ticksPerDay; tick = nextRepair(tick) + drawLifetime()) own.push(tick)
+    return own.filter((tick) => tick <= now).map(nextRepair)
   })
   const liveReplicas = createArray(DISK_COUNT, (block) => {
-    const disks = createArray(replicas, (i) => repairDays[(block + i * REPLICA_DISTANCE) % DISK_COUNT] ?? [])
-    const countLiveBefore = (day: number) => disks.filter((own) => !own.includes(day)).length
-    return disks.flat().some((day) => countLiveBefore(day) === 0) ? 0 : countLiveBefore(nextRepairDay(days))
+    const disks = createArray(replicas, (i) => repairTicks[(block + i * REPLICA_DISTANCE) % DISK_COUNT] ?? [])
+    const countLiveBefore = (tick: number) => disks.filter((own) => !own.includes(tick)).length
+    return disks.flat().some((tick) => countLiveBefore(tick) === 0) ? 0 : countLiveBefore(nextRepair(now))
   })
   const lost = liveReplicas.filter((count) => count === 0).length
-  return { liveReplicas, lost, failed: repairDays.flat().length, firstFailureDay: min(firstDays) ?? null }
+  return {
+    liveReplicas,
+    lost,
+    failed: repairTicks.flat().length,
+    firstFailureDay: min(firstFailures, (tick) => Math.ceil(tick / ticksPerDay)) ?? null,
+  }
 }
 
 /** Returns the number of lost blocks in each run, because a single run can be lucky. */
 export const countLostBlocksByRun = (settings: DiskFailuresSettings): number[] =>
   DISK_RUN_CHOICES.map((run) => simulateDiskFailures({ ...settings, run }).lost)
 
-/** Example prices in dollars, for one replica of the whole file and for one repair of the cluster. */
+/** Example prices in dollars, for one replica of the whole file and for one visit of a technician. */
 const PRICES = { replica: 100_000, repair: 500 } as const
 const BUDGET = 400_000
 
 /** Puts one price on both remedies, so that more replicas can be traded for fewer repairs. */
 export function estimateDurabilityCost({ days, replicas, repair }: DiskFailuresSettings) {
   const storage = replicas * PRICES.replica
-  const repairs = repair === 'never' ? 0 : Math.floor(days / DAYS_BETWEEN_REPAIRS[repair]) * PRICES.repair
+  const repairs =
+    repair === 'never' || repair === 'automatic' ? 0 : Math.floor(days / DAYS_BETWEEN_REPAIRS[repair]) * PRICES.repair
   return { storage, repairs, total: storage + repairs, isWithinBudget: storage + repairs <= BUDGET }
 }
 

@@ -32,21 +32,20 @@ test('the repair chart shows a crash, the wait and the copy, and nothing after t
     labels: ['Wasted copy', 'Wasted'],
   })
   const beforeCrash = recording.steps.findIndex(({ kind }) => kind === 'crash')
-  const [, wait, timeLeft] = blocksAt(beforeCrash + 1)[0].replicas[0].bars
-  expect(timeLeft.to_s - wait.from_s).toBeCloseTo(config.timeout_s)
+  const [wait] = blocksAt(beforeCrash + 1)[0].replicas[0].waits
+  expect(wait.to_s - wait.from_s).toBeCloseTo(config.timeout_s)
   const early = blocksAt(beforeCrash).flatMap(({ replicas }) => replicas.flatMap(({ bars }) => bars))
   expect(new Set(early.map(({ look }) => look))).toEqual(new Set(['data']))
 })
 
 test.each([
-  [3, ['2 live replicas', '2 live replicas'], 1],
-  [5, ['2 live replicas', '2 live replicas'], 1],
-  [8, ['2 live replicas', '2 live replicas'], 1],
+  [6, ['2 live replicas', '2 live replicas'], 1],
+  [9, ['2 live replicas', '2 live replicas'], 1],
   [30, ['No live replica: lost', '2 live replicas'], 0],
-  [20, ['2 live replicas', '2 live replicas'], 0],
-  [15, ['2 live replicas', '2 live replicas'], 0],
-  [35, ['No live replica: lost', '2 live replicas'], 0],
-  [40, ['No live replica: lost', '2 live replicas'], 0],
+  [27, ['2 live replicas', '2 live replicas'], 0],
+  [12, ['2 live replicas', '2 live replicas'], 0],
+  [33, ['No live replica: lost', '2 live replicas'], 0],
+  [36, ['No live replica: lost', '2 live replicas'], 0],
 ])('in the chapter, a timeout of %i s ends with %j and wastes %i copies', async (timeout_s, counts, wasted) => {
   const stops = (await publicLecture('chapter-hdfs')).sections.flatMap((section) => section.stops)
   const { scenario } = stops.find(({ title }) => title === 'Choose the timeout')
@@ -62,7 +61,7 @@ test.each([
   const folded = blocks.map(({ replicas }) => foldRepairLanes(replicas))
   expect(folded.map((lanes) => lanes.flatMap(({ datanode }) => datanode ?? []))).toEqual([['w1', 'w4'], ['w5']])
   expect(folded[1].at(-1).bars[0].labels[0].startsWith('Wasted copy to w')).toBe(wasted > 0)
-  // The wait spans the timeout, to within a heartbeat, even if the datanode returns earlier.
+  // The wait spans the timeout, to within a second, even if the datanode returns earlier.
   const [{ from_s, to_s }] = folded[1][0].waits
   expect(Math.abs(to_s - from_s - timeout_s)).toBeLessThanOrEqual(1)
   // As in the stop before it, the datanode that restarted loses its replica.
@@ -124,9 +123,10 @@ test.each([1, 2, 3, 4, 5, 6])(
     const [pipeline, direct] = rowsOf(PipelineRaceChart({ opened: openedAt(recording), size }))
     expect(pipeline.bars.at(-1).to_s / pipeline.bars[0].to_s).toBeLessThan(1.1)
     expect(direct.bars.at(-1).to_s / pipeline.bars[0].to_s).toBeCloseTo(replication)
-    // The chapter's prediction and task rely on these times.
+    // The chapter's prediction and its answer rely on these times.
     const [pipeline_s, direct_s] = [pipeline, direct].map(({ bars }) => bars.at(-1).to_s)
-    expect([Math.round(pipeline_s), direct_s - pipeline_s >= 10]).toEqual([3, replication >= 5])
+    expect(Math.round(pipeline_s)).toBe(3)
+    if (replication === 6) expect(Math.round(direct_s)).toBe(16)
     if (replication === 3) expect([pipeline_s.toFixed(1), direct_s.toFixed(1)]).toEqual(['2.8', '8.2'])
   },
 )

@@ -6,7 +6,7 @@ import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import styles from '../components/figure.module.css'
 import { HdfsBlockIcon } from '../components/HdfsBlockIcon.tsx'
 import { type HdfsViewModel, shortenBlockId } from '../model/hdfsViewModel.ts'
-import { estimateParallelRead } from '../model/tradeOffs.ts'
+import { estimateNamenodeMemory_gb, estimateParallelRead, NAMENODE_MEMORY_gb } from '../model/tradeOffs.ts'
 
 interface BlockSizeChartProps {
   viewModel: HdfsViewModel
@@ -14,14 +14,13 @@ interface BlockSizeChartProps {
   size: ElementSize
 }
 
-/**
- * Draws both costs of a block size: the rows of the namenode's table, and the time of a read. Each is compared with one
- * equal block on each disk, because no other division is read faster.
- */
+/** Draws both costs of a block size: the memory for the namenode's table, and the time of a read. */
 export function BlockSizeChart({ viewModel, net_mb_s, size }: BlockSizeChartProps) {
   const { blocks } = viewModel
   const { lanes, total_s, serial_s } = estimateParallelRead(viewModel, net_mb_s)
-  const [rows, read_s] = [lanes.length, serial_s / lanes.length]
+  const read_s = serial_s / lanes.length
+  const rows = Math.floor(NAMENODE_MEMORY_gb / estimateNamenodeMemory_gb(1))
+  const memory = `${estimateNamenodeMemory_gb(blocks.length)} GB`
   const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
   const [margin, fontSize] = isNarrow ? [10, 13] : [32, 16]
   const top = 4.5 * fontSize
@@ -47,11 +46,18 @@ export function BlockSizeChart({ viewModel, net_mb_s, size }: BlockSizeChartProp
       </text>
     </>
   )
-  const [isFull, isSlow] = [blocks.length > rows, blocks.length < rows]
+  const [isFull, isSlow] = [blocks.length > rows, blocks.length < lanes.length]
   const middleY = table.y + table.height / 2
   return (
     <g className={styles.figure} fontSize={fontSize} data-diagram="blockSize" data-key-object>
-      {heading(table.x, 'Namenode’s table', formatCount(blocks.length, 'row'), isFull)}
+      {isNarrow
+        ? heading(table.x, 'A million files', memory, isFull)
+        : heading(
+            table.x,
+            'Memory for a million such files',
+            `${memory} (${formatCount(blocks.length, 'row')} each)`,
+            isFull,
+          )}
       <rect className={styles.rack} {...halves[0]} rx={4} />
       {blocks.slice(0, 2 * rows).map(({ id, locations }, i) => {
         const isOver = i >= rows
@@ -78,7 +84,7 @@ export function BlockSizeChart({ viewModel, net_mb_s, size }: BlockSizeChartProp
         y={isNarrow ? bottom + 1.4 * fontSize : middleY + 9}
         fontSize={isNarrow ? 13 : 14}
       >
-        {isNarrow ? 'One row per disk' : `Extra rows cannot beat ${read_s.toFixed(1)} s`}
+        {isNarrow ? 'Limit:' : 'The namenode’s limit:'} {NAMENODE_MEMORY_gb} GB
       </text>
       {heading(namesX, 'Time to read from all disks at once', `${total_s.toFixed(1)} s`, isSlow)}
       {lanes.map(({ name, reads }, i) => {
@@ -123,7 +129,7 @@ export function BlockSizeChart({ viewModel, net_mb_s, size }: BlockSizeChartProp
         0 s
       </text>
       <text className={styles.strong} x={limitX - 4} y={bottom + 1.4 * fontSize}>
-        {read_s.toFixed(1)} s with {formatCount(rows, 'disk')}
+        {read_s.toFixed(1)} s with {formatCount(lanes.length, 'disk')}
       </text>
     </g>
   )

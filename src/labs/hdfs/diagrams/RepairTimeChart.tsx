@@ -71,8 +71,7 @@ export function RepairTimeChart({ opened, size }: { opened: MapReduceRun; size: 
         <rect className={styles.track} x={left} y={y} width={xAt(axis_s) - left} height={height} rx={4} />
         {bars.map(({ from_s, to_s, look, labels }, k) => {
           const x = Math.max(xAt(from_s), minEndOf(k - 1))
-          // The future has only a label, so that no bar extends past the present.
-          const width = look === 'planned' ? 0 : Math.max(2, xAt(to_s) - x, minEndOf(k) - x)
+          const width = Math.max(2, xAt(to_s) - x, minEndOf(k) - x)
           // A copy is too short for its label, which uses the empty lane before it.
           const isCopy = !isCount && (look === 'current' || look === 'strong')
           const inside = !isCopy && firstTextThatFits(labels, width - (isNarrow ? 2 : 10), fontSize)
@@ -109,6 +108,7 @@ export function RepairTimeChart({ opened, size }: { opened: MapReduceRun; size: 
       </g>
     )
   }
+  const [labeledWait] = blocks.flatMap(({ replicas }) => replicas.flatMap(({ waits }) => waits))
   const titleOf = (datanode?: string) =>
     datanode === undefined ? 'Copies' : isNarrow ? datanode : `Datanode ${datanode}`
   return (
@@ -124,7 +124,7 @@ export function RepairTimeChart({ opened, size }: { opened: MapReduceRun; size: 
         <path className={styles.now} d={`M${xAt(now_s)} ${top - 8}V${axisY - 12}`} />
         {blocks.flatMap(({ replicas }, i) =>
           replicas.flatMap(({ waits }, k) =>
-            waits.map((wait) => drawWait(wait, laneYOf(i, replicas, k), wait === waits.at(-1))),
+            waits.map((wait) => drawWait(wait, laneYOf(i, replicas, k), wait === labeledWait)),
           ),
         )}
         {ticks(0, axis_s, isNarrow ? 4 : 7).map((time_s) => (

@@ -48,7 +48,9 @@ export function DiskFailuresPage(props: LabPageProps) {
   const daysAt = (at: unknown) => (typeof at === 'string' ? diskFailuresUrlCodec.read(at).days : undefined)
   // A task that is solved without another age needs only two sliders, which leaves more height to the grid.
   const isAgeFixed = daysAt(taskStep?.task?.solution?.at) === days && daysAt(taskStep?.at) === days
-  const cost = isAgeFixed ? estimateDurabilityCost(settings) : undefined
+  const cost = isAgeFixed || repair === 'automatic' ? estimateDurabilityCost(settings) : undefined
+  // Automatic repair is free, so it would take the trade-off out of a task.
+  const repairChoices = DISK_REPAIR_CHOICES.filter((choice) => !isAgeFixed || choice !== 'automatic')
   const remedySliders = (
     <>
       <DiscreteValueSlider
@@ -60,7 +62,7 @@ export function DiskFailuresPage(props: LabPageProps) {
       />
       <DiscreteValueSlider
         description="Repair"
-        stops={[...DISK_REPAIR_CHOICES.keys()]}
+        stops={[...repairChoices.keys()]}
         value={DISK_REPAIR_CHOICES.indexOf(repair)}
         text={repair}
         onChange={(to) => update({ repair: DISK_REPAIR_CHOICES[to] ?? repair })}
@@ -110,7 +112,6 @@ interface BlockGridProps {
   readonly replicas: number
   readonly status: string
   readonly caption: string
-  /** Only a task has a budget. */
   readonly cost: ReturnType<typeof estimateDurabilityCost> | undefined
   readonly lostByRun: readonly number[]
   readonly run: number
@@ -164,7 +165,7 @@ function BlockGrid({ liveReplicas, replicas, status, caption, cost, lostByRun, r
           y={4.3 * fontSize}
           fontSize={smallFontSize}
         >
-          {formatDollars(cost.storage)} storage + {formatDollars(cost.repairs)} repairs = {formatDollars(cost.total)}
+          {formatDollars(cost.storage)} storage + {formatDollars(cost.repairs)} visits = {formatDollars(cost.total)}
         </text>
       )}
       {kinds.map(({ label, className, corners }, i) => (

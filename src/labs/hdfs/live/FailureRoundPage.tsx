@@ -75,7 +75,9 @@ export function FailureRoundPage(props: LabPageProps) {
         </div>
         <RoundTimeline frames={frames} now_s={now_s} onSeek={seek} />
         <div className={styles.cluster}>
-          {frame && <LiveHdfsCluster snapshot={{ figure: frame.figure, settings }} />}
+          {frame && (
+            <LiveHdfsCluster snapshot={{ figure: frame.figure, settings }} target={frame.figure.blocks[0]?.id} />
+          )}
         </div>
       </div>
     </LabPageFrame>

@@ -22,21 +22,23 @@ interface Props {
   /** Without `nodes`, the cluster is a recording, in which the user cannot crash anything. */
   readonly snapshot: Pick<LiveSnapshot<LiveHdfsFigureState>, 'figure' | 'settings'> &
     Partial<Pick<LiveSnapshot, 'nodes'>>
+  /** The block whose datanodes the failures attack. */
+  readonly target?: string
 }
 
 const positionOf = ({ x, y, width, height }: PixelRect) => ({ left: x, top: y, width, height })
 
 /** The cluster as the lessons draw it: the file and the namenode above, and the racks below. */
-export function LiveHdfsCluster({ snapshot }: Props) {
+export function LiveHdfsCluster({ snapshot, target }: Props) {
   const [box, size] = useMeasuredSize()
   return (
     <div ref={box} className={styles.cluster}>
-      {size && <Cluster snapshot={snapshot} size={size} />}
+      {size && <Cluster {...{ snapshot, target, size }} />}
     </div>
   )
 }
 
-function Cluster({ snapshot, size }: Props & { size: ElementSize }) {
+function Cluster({ snapshot, target, size }: Props & { size: ElementSize }) {
   const { nodes } = snapshot
   const isNamenodeDown = snapshot.figure.namenode === 'down'
   const namenodeAction = isNamenodeDown ? 'Restart' : 'Crash'
@@ -59,7 +61,7 @@ function Cluster({ snapshot, size }: Props & { size: ElementSize }) {
   const xOf = (node: string) => rectCenter(cards.find(({ name }) => name === node)?.box ?? file).x
   const running = datanodes.flatMap(({ name, status }) => (status === 'up' || status === 'new' ? name : []))
   const copies = blocks.flatMap(({ copies }) => copies)
-  const captions = listLiveFileCaptions(snapshot.figure)
+  const captions = target ? [`Failures attack the datanodes of ${target}`] : listLiveFileCaptions(snapshot.figure)
   return (
     <>
       <svg className={figure.figure} {...size} fontSize={13} role="img" aria-label="The blocks and their replicas">
@@ -83,6 +85,19 @@ function Cluster({ snapshot, size }: Props & { size: ElementSize }) {
             />
           )
         })}
+        {blocks.map(
+          ({ id }, i) =>
+            id === target && (
+              <rect
+                key={id}
+                {...columnOfRect(file, blocks.length, 4, i)}
+                rx={3}
+                fill="none"
+                stroke="var(--ink)"
+                strokeWidth={3}
+              />
+            ),
+        )}
         {racks.map(({ name, box }) => (
           <g key={name}>
             <rect className={figure.rack} {...box} rx={12} />

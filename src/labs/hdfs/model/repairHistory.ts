@@ -57,15 +57,11 @@ const scanReplicas = createStatusBarScanner<MapReduceState>((frame) => {
   ])
 })
 
-/** Labels an outage, and adds the time that the namenode's wait has left. */
-function describeOutage(bar: TimeChartBar, timeout_s: number, now_s: number): TimeChartBar[] {
+function describeOutage(bar: TimeChartBar, timeout_s: number): TimeChartBar {
   const down_s = Math.round(bar.to_s - bar.from_s)
   // A datanode stays down after its timeout, so the length of such a bar is not the length of the outage.
-  if (down_s >= timeout_s) return [bar]
-  const outage = { ...bar, labels: [`Down for ${down_s} s`, `Down ${down_s} s`, `${down_s} s`] }
-  if (bar.to_s < now_s) return [outage]
-  const left = `${timeout_s - down_s} s left`
-  return [outage, { from_s: now_s, to_s: bar.from_s + timeout_s, look: 'planned', labels: [`Timeout: ${left}`, left] }]
+  if (down_s === 0 || down_s >= timeout_s) return bar
+  return { ...bar, labels: [`Down for ${down_s} s`, `Down ${down_s} s`, `${down_s} s`] }
 }
 
 /** Keeps the lanes of the datanodes that go down. Of all other lanes, only the copies remain, in one shared lane. */
@@ -103,7 +99,7 @@ export function buildRepairHistory(
     const describe = (bar: TimeChartBar, i: number, lane: readonly TimeChartBar[]): TimeChartBar[] => {
       if (bar.look === 'data' && i === lane.length - 1 && bar.to_s < now_s)
         return [bar, { from_s: bar.to_s, to_s: now_s, look: 'plain', labels: ['Surplus replica deleted', 'Deleted'] }]
-      if (bar.look === 'failed') return describeOutage(bar, timeout_s, now_s)
+      if (bar.look === 'failed') return [describeOutage(bar, timeout_s)]
       const isWasted =
         bar.look === 'current' && falseAlarms.some(({ from_s, to_s }) => from_s <= bar.from_s && bar.from_s < to_s)
       return [isWasted ? { ...bar, look: 'strong', labels: ['Wasted copy', 'Wasted'] } : bar]

@@ -18,6 +18,13 @@ export function summarizeFirstBlockPlacement(
   return { pipeline, racks, crossings: pairs(racks).filter(([from, to]) => from !== to).length }
 }
 
+/** The usual rule of thumb for one block in the namenode's memory. */
+const ROW_BYTES = 150
+export const NAMENODE_MEMORY_gb = 1
+
+/** Estimates the namenode's memory for a million files that each have `rows` blocks. */
+export const estimateNamenodeMemory_gb = (rows: number) => (rows * ROW_BYTES * 1e6) / 1e9
+
 /**
  * Estimates a read in which all datanodes send at the same time, as they do for a MapReduce job. Each datanode sends
  * the blocks whose first replica it stores, one after the other.

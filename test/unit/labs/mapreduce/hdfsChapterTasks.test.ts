@@ -9,7 +9,12 @@ import {
   hasUsableReplica,
 } from '../../../../src/labs/hdfs/model/hdfsViewModel.ts'
 import { reserveBlockPositionsForRun } from '../../../../src/labs/hdfs/model/reservedSlots.ts'
-import { estimateParallelRead, summarizeFirstBlockPlacement } from '../../../../src/labs/hdfs/model/tradeOffs.ts'
+import {
+  estimateNamenodeMemory_gb,
+  estimateParallelRead,
+  NAMENODE_MEMORY_gb,
+  summarizeFirstBlockPlacement,
+} from '../../../../src/labs/hdfs/model/tradeOffs.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { publicLecture } from '../../../support/lectures.ts'
 import { recordJob } from './support.ts'
@@ -125,7 +130,7 @@ test('the write that the crash of w4 interrupts stores blk_1 on w1 and w5', () =
 test.each([
   ['Losing a rack', 'blk_1', ['w1']],
   ['Losing a rack', 'blk_3', ['w2']],
-  ['A long timeout', 'blk_1', []],
+  ['The last replica', 'blk_1', ['w2', 'w3', 'w6']],
 ])('at the end of the stop %j, the running datanodes with %s are %j', (stopTitle, block, expected) => {
   const { datanodes } = play([], stops.find(({ title }) => title === stopTitle).scenario)
   const holders = datanodes.filter(({ isUp, blocks }) => isUp && blocks.some(({ id }) => id === block))
@@ -137,8 +142,11 @@ test('the goals of the block size task agree with the chart for every size', () 
   for (const block_bytes of settings[0].values) {
     const view = play(goals, { ...scenario, config: { ...scenario.config, block_bytes } })
     const { lanes, total_s, serial_s } = estimateParallelRead(view, scenario.config.costs.net_mb_s)
-    expect(view.met).toEqual([lanes.every(({ reads }) => reads.length > 0), view.blocks.length <= lanes.length])
-    expect(goals.map(({ says }) => Number(says.match(/\d+/)))).toEqual([lanes.length, lanes.length])
+    expect(view.met).toEqual([
+      lanes.every(({ reads }) => reads.length > 0),
+      estimateNamenodeMemory_gb(view.blocks.length) <= NAMENODE_MEMORY_gb,
+    ])
+    expect(goals.map(({ says }) => Number(says.match(/\d+/)))).toEqual([lanes.length, NAMENODE_MEMORY_gb])
     expect(total_s).toBeGreaterThan(serial_s / lanes.length - 1e-9)
     if (view.met.every(Boolean)) expect(total_s).toBeCloseTo(serial_s / lanes.length)
   }
@@ -154,9 +162,10 @@ test('any two further crashes are repaired, and only the original datanodes of b
       do: 'advance',
       seconds: 17,
     })
-    const { met, blocks } = play(goals, { ...scenario, actions })
+    // The task ends before the repair, which the next stop shows.
+    const { met, blocks } = play(goals, { ...scenario, actions, until_ms: undefined })
     expect(blocks.map(countLiveReplicas), pair.join()).toEqual([3, 3, 3])
-    expect(met, pair.join()).toEqual([pair.toSorted().join() === 'w4,w5'])
+    expect(met, pair.join()).toEqual([pair.includes('w4'), pair.includes('w5')])
   }
 })
 
