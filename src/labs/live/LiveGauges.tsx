@@ -86,6 +86,9 @@ export const LiveGauges = memo(function LiveGauges({ topic, snapshot }: Pick<Gau
   )
 })
 
+/** The value of a goal that lies lower, in percent of the chart's height, would run into the axis's lowest value. */
+const MAX_GOAL_DEPTH = 95
+
 interface GaugeProps {
   readonly topic: LiveTopic
   readonly gauge: LiveGauge
@@ -145,7 +148,7 @@ function Gauge({ topic, gauge, row, snapshot, before }: GaugeProps) {
           {gauge.isAxisFixed && '+'}
           {suffix}
         </span>
-        <span>
+        <span hidden={goal !== undefined && yOf(goal) > MAX_GOAL_DEPTH}>
           {axis[0]}
           {axis[0] > 0 && suffix}
         </span>

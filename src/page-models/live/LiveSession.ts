@@ -159,7 +159,7 @@ export class LiveSession<Figure = unknown> {
               last.change,
               topic.isSandbox?.(system.settings)
                 ? undefined
-                : last.measured && { ...last.measured, shown: this.#points.at(-1) },
+                : last.measured && { ...last.measured, shown: this.#points.at(-1), settings: system.settings },
               this.#changes.slice(firstRecent, -1).map(({ change }) => change),
             ),
       incident: system.incident && { ...system.incident, at_s: system.incident.at_s - this.#start_s },

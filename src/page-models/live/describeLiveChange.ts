@@ -3,7 +3,7 @@ import { findByName } from '../../engine/text/collections.ts'
 import { capitalize, LIST_WITHOUT_SERIAL_COMMA } from '../../engine/text/plural.ts'
 import { changedValueInSentence, say } from '../../narration/sentence.ts'
 import { mapRecordValues } from '../../protocols/collections.ts'
-import type { LiveGauge, LiveNodeCondition, LiveSlider, LiveTopic, PossibleEffects } from './liveTopic.ts'
+import type { LiveGauge, LiveNodeCondition, LiveSettings, LiveSlider, LiveTopic, PossibleEffects } from './liveTopic.ts'
 
 export type LiveChange =
   | { readonly setting: string; readonly from: number; readonly to: number }
@@ -22,6 +22,7 @@ export interface LiveChangeMeasurement {
   readonly isFinal: boolean
   /** The values that the gauges show now. They cover another period than `after`, so they can disagree with it. */
   readonly shown?: LiveMetricValues | undefined
+  readonly settings?: LiveSettings
 }
 
 interface ChangeWording {
@@ -94,6 +95,8 @@ function describeMovements(
   const lagging = metrics.find(
     ({ name, whenLagging }) => whenLagging && effects.at(-1)?.[name] === -1 && (shown[name] ?? 0) > (before[name] ?? 0),
   )
+  const obstacle = measured.settings && lagging?.explainLastingRise?.(measured.settings)
+  if (obstacle) return ` ${obstacle}`
   if (lagging && !measured.isFinal) return ` ${lagging.whenLagging}`
   const contradictsGauge = ({ name }: LiveGauge) =>
     ((after[name] ?? 0) - (before[name] ?? 0)) * ((shown[name] ?? 0) - (before[name] ?? 0)) < 0

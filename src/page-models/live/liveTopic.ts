@@ -47,6 +47,8 @@ export interface LiveGauge {
   readonly fell: string
   /** A sentence that explains why the gauge can keep rising after a change that should lower it. */
   readonly whenLagging?: string
+  /** Returns a sentence if these settings keep the gauge rising for good. It replaces `whenLagging`. */
+  explainLastingRise?(settings: LiveSettings): string | undefined
   readonly isHigherBetter?: boolean
   readonly label: string
   /** Follows a value, including any space. */

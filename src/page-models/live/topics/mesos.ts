@@ -160,9 +160,16 @@ export const liveMesosLargeTaskTopic: LiveTopic<LiveMesosSetting> = {
       initial: 1,
       whenRaised: 'The master now saves up more CPUs on an agent before it offers them',
       whenLowered: 'The master now offers smaller gaps',
-      effects: { wait: -1, utilization: -1, hadoopCpus: -1 },
+      effects: { wait: -1, hadoopCpus: -1 },
     },
-    { ...TASK_LENGTH, label: 'Task length', meaning: 'of Hadoop, in seconds', stops: [15, 30, 60, 120], initial: 120 },
+    {
+      ...TASK_LENGTH,
+      label: 'Task length',
+      meaning: 'of Hadoop, in seconds',
+      stops: [15, 30, 60, 120],
+      initial: 120,
+      effects: { wait: 1 },
+    },
   ],
   gauges: [
     {
@@ -176,6 +183,10 @@ export const liveMesosLargeTaskTopic: LiveTopic<LiveMesosSetting> = {
       rose: 'Pregel waits longer',
       fell: 'Pregel’s tasks start sooner',
       whenLagging: 'The wait can rise at first, because tasks that were already waiting must still start.',
+      explainLastingRise({ rule, minimum = 0 }) {
+        if (rule === 0) return 'But Hadoop still gets every offer first, so Pregel keeps waiting.'
+        return minimum < 3 ? 'But Pregel declines offers of fewer than 3 CPUs, because they are too small.' : undefined
+      },
     },
     {
       name: 'hadoopCpus',
@@ -188,7 +199,6 @@ export const liveMesosLargeTaskTopic: LiveTopic<LiveMesosSetting> = {
       rose: 'Hadoop keeps more CPUs',
       fell: 'Hadoop keeps fewer CPUs',
     },
-    UTILIZATION,
   ],
   goals: [
     { label: `Pregel waits ≤ ${LARGE_TASK_WAIT_GOAL_s} s`, limits: { wait: LARGE_TASK_WAIT_GOAL_s } },

@@ -89,6 +89,14 @@ test('the sentence explains a wait that still rises after a good change', () => 
   expect(textAt(30, false)).not.toContain('already waiting')
 })
 
+test('with DRF alone, the sentence says why Pregel still starves', async () => {
+  const session = await startLive('mesos-large', '')
+  session.changeSettings({ ...session.snapshot().settings, rule: 1 })
+  const texts = watchLive('mesos-large', session, 12).map(({ sentence }) => sentenceToText(sentence))
+  expect(texts.at(-1)).toContain('too small')
+  expect(texts.join()).not.toContain('at first')
+})
+
 test.each([
   ['rule=1&minimum=3&task=15', undefined],
   ['rule=1&minimum=4&task=15', 'needs only 3 CPUs'],
