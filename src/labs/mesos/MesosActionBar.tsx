@@ -57,12 +57,12 @@ const POLICIES: readonly ActionFieldOption[] = [
 /** The maximum number of agents that the task form lists. A larger cluster gets a "Find an agent" form instead. */
 const MAX_LISTED_AGENTS = 8
 
-/** An Answer and a Decline button for each manual framework that has an open offer. */
+/** A Place and a Decline button for each manual framework that has an open offer. */
 function OfferAnswerButtons({ world }: { world: MesosWorld }) {
   return findOffersAwaitingUser(world).map((answer) => (
     <Fragment key={answer.framework}>
       <Button weight="solid" onClick={() => openOfferAnswerEditor(answer)}>
-        Answer for {answer.framework}
+        Place {answer.framework}’s tasks
       </Button>
       <Button
         title={`Decline everything offered to ${answer.framework}, so that other frameworks can use it`}
@@ -98,7 +98,7 @@ export function MesosActionBar() {
   const { agents, frameworks } = getMesosAgentsAndFrameworks(world)
   const live = frameworks.filter((name) => isNodeUp(world, name))
   const names = namesOfItems(agents)
-  // Whether an offer is waiting for the user's answer. The Answer and Decline buttons then need the space, so the other
+  // Whether an offer is waiting for the user's answer. The Place and Decline buttons then need the space, so the other
   // actions move into the overflow menu.
   const isAnswering = findOffersAwaitingUser(world).length > 0
   const clusterActions = (

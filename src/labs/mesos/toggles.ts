@@ -9,6 +9,7 @@ type MesosToggleName =
   | 'offers'
   | 'locks'
   | 'tasks'
+  | 'blocked'
   | 'executors'
   | 'shares'
   | 'files'
@@ -25,6 +26,7 @@ const togglesWithDrf = (isDrfOn: boolean): readonly FigureToggle<MesosToggleName
   { name: 'offers', label: 'Offers', on: true },
   { name: 'locks', label: 'Locks on offered resources', on: false },
   { name: 'tasks', label: 'Task lists', on: true },
+  { name: 'blocked', label: 'Tasks that must start together', on: false },
   { name: 'executors', label: 'Executors', on: true },
   { name: 'shares', label: 'Shares', on: true },
   { name: 'files', label: 'Input files', on: true },

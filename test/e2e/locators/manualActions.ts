@@ -45,7 +45,7 @@ export const dragging = {
   toolbar: byRole('toolbar', /^Move/),
   moveOn: button(/Move forward/),
   release: button(/^Apply/),
-  answerOffer: button(/Answer for Hadoop/),
+  answerOffer: button(/Place Hadoop’s tasks/),
   offerSheet: byRole('region', /Answer for Hadoop/),
   firstTask: button(/task 1/),
   agent: (scope: Scope, name: string) => button(new RegExp(`^(Agent|Place .+ on agent) ${name}:`))(scope),

@@ -55,7 +55,7 @@ export const mesos = {
   makeManual: button('Manual mode'),
   makeAutomatic: button('Automatic mode'),
   declineAll: button('Decline all'),
-  answerButton: (scope: Scope, framework: string) => button(`Answer for ${framework}`)(scope),
+  answerButton: (scope: Scope, framework: string) => button(`Place ${framework}’s tasks`)(scope),
   answerSheet: (scope: Scope, framework: string) => byRole('region', `Answer for ${framework}`)(scope),
   goal: byRole('region', 'Your goal'),
   placeAutomatically: button('Place automatically'),

@@ -55,10 +55,14 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
     master.status === 'down'
       ? [`${title} crashed`, 'Crashed']
       : layout.isWide
-        ? [...(scheduling ? [`Allocation: ${scheduling}`, scheduling] : []), 'No open offer']
+        ? [...(scheduling ? [`Allocation: ${scheduling}`, `Rule: ${scheduling}`, scheduling] : []), 'No open offer']
         : [title]
   const isAwaited = awaitedAnswer !== undefined && isTicket
-  const titles = isAwaited ? [`Answer for ${awaitedAnswer.framework}`, 'Answer'] : isTicket ? offerTitles : idleTitles
+  const titles = isAwaited
+    ? [`Place ${awaitedAnswer.framework}’s tasks`, 'Place tasks', 'Place']
+    : isTicket
+      ? offerTitles
+      : idleTitles
   const size = box.width > 200 ? 15 : 13
   const text = pickTextThatFits(titles, box.width - (isTicket || box.width < 170 ? 18 : 36), size)
   const tab = rectCenteredAt(
@@ -106,7 +110,7 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
             />
           ))}
       </MesosNodeCard>
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: keyboard users have the Answer button */}
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: keyboard users have the Place button */}
       <g className={onAnswer ? styles.clickable : styles.label} data-ticket={receivers[0]} onClick={onAnswer}>
         <rect
           className={

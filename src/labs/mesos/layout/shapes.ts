@@ -102,7 +102,7 @@ export function buildMesosShapes(
       box,
       lineHeight,
       lines: toggles.tasks
-        ? listFrameworkTaskLines(frame, identity, Math.floor((box.height - 6) / lineHeight) - 1)
+        ? listFrameworkTaskLines(frame, identity, Math.floor((box.height - 6) / lineHeight) - 1, toggles.blocked)
         : [],
       share: now === undefined || !toggles.shares ? [] : [noun + now, now],
       hasShareChanged: before !== undefined && before !== now,

@@ -19,20 +19,24 @@ export interface FrameworkTaskLine {
 
 /**
  * Describes a framework's tasks in at most `maxLines` lines: one line for each task, or else for each job and state, or
- * else one line for all tasks.
+ * else one line for all tasks. If the tasks `mustStartTogether`, a launched task is blocked while another task waits.
  */
 export function listFrameworkTaskLines(
   world: MesosWorld,
   identity: FrameworkStyle,
   maxLines: number,
+  mustStartTogether = false,
 ): FrameworkTaskLine[] {
   const { tasks } = frameworkStateOf(world, identity.name)
   const entries = Object.entries(tasks)
   if (maxLines < 1) return []
   if (entries.length === 0) return [{ texts: ['No tasks yet'] }]
+  const isIncomplete = mustStartTogether && entries.some(([, { state }]) => state === 'waiting')
+  const statusOf = (task: FrameworkTask) =>
+    isIncomplete && task.state === 'running' ? 'blocked' : statusOfTask(world, task)
   if (entries.length <= maxLines)
     return entries.map(([name, task]) => {
-      const status = statusOf(world, task)
+      const status = statusOf(task)
       const isActive = status === 'launching' || status === 'running'
       const needs = formatResourcesInWords(task)
       const texts =
@@ -42,17 +46,13 @@ export function listFrameworkTaskLines(
       const demand = status === 'waiting' ? copyResources(task) : undefined
       return { task: formatMesosTaskLabel(identity, name, task.job), texts: [...texts, status], isActive, demand }
     })
-  const lines = groups(
-    Object.values(tasks),
-    ({ job }) => job,
-    (task) => statusOf(world, task),
-  ).flatMap(([job, statuses]) =>
+  const lines = groups(Object.values(tasks), ({ job }) => job, statusOf).flatMap(([job, statuses]) =>
     statuses.map(([status, { length }]) => ({ texts: [`${job === null ? '' : `${job}: `}${length} ${status}`] })),
   )
   return lines.length <= maxLines ? lines : [{ texts: [formatFrameworkTaskCounts(tasks), `${entries.length} tasks`] }]
 }
 
-function statusOf(world: MesosWorld, { state, agent }: FrameworkTask): string {
+function statusOfTask(world: MesosWorld, { state, agent }: FrameworkTask): string {
   if (state === 'staging') return 'launching'
   // The framework believes that a task on a crashed agent is running, until the master marks the agent dead.
   return state === 'running' && !isNodeUp(world, agent ?? '') ? 'lost' : state

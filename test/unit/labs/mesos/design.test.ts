@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { StaticPartitionRow } from '../../../../src/labs/mesos/components/share-diagram/StaticPartitionRow.tsx'
 import { drawMesosDesignThumbnail } from '../../../../src/labs/mesos/pages/design/drawThumbnail.tsx'
 import { MESOS_DESIGN_FIGURES_BY_NAME } from '../../../../src/labs/mesos/pages/design/figures.ts'
+import { labelLargeTaskSizes } from '../../../../src/labs/mesos/pages/design/LargeTaskSizePicker.tsx'
 import { countFrameworkComparisonsPerRound } from '../../../../src/page-models/mesos/design/allocationCost.ts'
 import { placeExampleJobs } from '../../../../src/page-models/mesos/design/frameworkModel.ts'
 import { fillClusterByRule } from '../../../../src/page-models/mesos/design/manualOffers.ts'
@@ -284,6 +285,17 @@ test.each([
     frameworks: tasks.map((cpus) => ({ held: { cpus }, fits: false })),
     loser,
   })
+})
+
+test('only the tried task sizes have a mark until the unfair size is found', () => {
+  const marksAfter = (...tried) => Object.values(labelLargeTaskSizes(tried)).join(', ')
+  expect(marksAfter(4, 10)).toBe('4 ✓, 5 ?, 6 ?, 7 ?, 8 ?, 9 ?, 10 ✓')
+  expect(marksAfter(4, 7)).toBe('4 ✓, 5 ✓, 6 ✓, 7 ✕, 8 ✓, 9 ✓, 10 ✓')
+})
+
+test.each([8, 9, 10])('a second task of %i GB no longer fits when Hadoop is behind again', async (size_gb) => {
+  const results = await computeMesosDesignPageResults(`figure=large-tasks&memory=${size_gb}`)
+  expect(results).toMatchObject({ counts: [{ name: 'Hadoop', shared: 1 }, { name: 'Pregel' }], loser: null })
 })
 
 test('a link keeps the task sizes, and cannot exceed their limits', () => {

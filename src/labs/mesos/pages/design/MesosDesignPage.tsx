@@ -23,6 +23,7 @@ import { useFigureZoom } from '../../../../ui/stage/zoom/figureZoom.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { SCHEDULER_WORKLOAD_LABELS } from '../schedulers/labels.ts'
 import { MESOS_DESIGN_FIGURES_BY_NAME } from './figures.ts'
+import { LargeTaskSizePicker } from './LargeTaskSizePicker.tsx'
 import styles from './MesosDesignPage.module.css'
 import { DESIGN_PANEL_SIZE } from './panel.tsx'
 
@@ -45,7 +46,6 @@ const SIZE_UNITS = [
 const SLIDER_LABELS = {
   length_s: 'Task length',
   timeout_s: 'Offer timeout',
-  memory_gb: 'Hadoop’s task size',
 }
 /** On a phone, the task panel would cover the last row of a taller chart. */
 const MAX_TASK_CHART_HEIGHTS: Partial<Record<string, number>> = {
@@ -71,7 +71,7 @@ export function MesosDesignPage(props: LabPageProps) {
   const setAndShowResult = (changes: Partial<typeof state>) => set({ ...changes, offer: MAX_EXAMPLE_OFFERS + 1 })
   const zoom = useFigureZoom()
   const heights = isPhone ? phoneHeights : undefined
-  const hasSlider = setting === 'length_s' || setting === 'timeout_s' || setting === 'memory_gb'
+  const hasSlider = setting === 'length_s' || setting === 'timeout_s'
   const maxHeight = (isPhone && isTask && setting && MAX_TASK_CHART_HEIGHTS[setting]) || Infinity
   const controls = (
     <div className={styles.tools} data-aside>
@@ -139,13 +139,16 @@ export function MesosDesignPage(props: LabPageProps) {
           ))}
         </div>
       )}
+      {setting === 'memory_gb' && (
+        <LargeTaskSizePicker size_gb={state.memory_gb} onChange={(memory_gb) => setAndShowResult({ memory_gb })} />
+      )}
       {hasSlider && (
-        <div className={styles.time} data-short={setting === 'memory_gb' || undefined}>
+        <div className={styles.time}>
           <ParameterSlider
             description={SLIDER_LABELS[setting]}
             {...MESOS_DESIGN_SLIDER_RANGES[setting]}
             value={state[setting]}
-            text={`${state[setting]} ${setting === 'memory_gb' ? 'GB' : 's'}`}
+            text={`${state[setting]} s`}
             onChange={(value) => setAndShowResult({ [setting]: value })}
           />
         </div>
