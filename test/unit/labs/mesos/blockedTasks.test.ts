@@ -11,7 +11,9 @@ test.each([
     agents: [{ name: 'S1', cpus: 4, mem_gb: 8 }],
     frameworks: [{ name: 'Pregel', tasks: [{ name: 'task 1', cpus: 3, mem_gb: 3, count }] }],
   }
-  const recording = recordedMesos(read({ schema: 'clusterscope/1', lab: 'mesos', config, actions: [], until_ms: 3000 }))
+  const recording = recordedMesos(
+    read({ schema: 'clusterscope/1', lab: 'mesos', title: 'Blocked tasks', config, actions: [], until_ms: 3000 }),
+  )
   const { marks } = layOutMesosFrame(recording, recording.length, undefined, { blocked })
   expect(taskLinesOf(marks.frameworks[0])[0]).toBe(expected)
 })
