@@ -11,7 +11,7 @@ import {
   summarizeFrameworkRanking,
 } from '../../src/labs/mesos/text.ts'
 import { ALLOCATION_MODULES } from '../../src/protocols/mesos/allocator/modules.ts'
-import { formatResourceShare, formatResources } from '../../src/protocols/mesos/resources.ts'
+import { formatResourceShare, formatResourcesInWords } from '../../src/protocols/mesos/resources.ts'
 import { publicText } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { mesos as ui } from './locators/mesos.ts'
@@ -226,7 +226,7 @@ test('a quota is set in Settings, reserves resources for a framework, and can be
   await common.settings(page).click()
   await ui.quotaRole(page).selectOption('MPI')
   await expect(ui.quota(page)).toHaveValue('none')
-  await ui.quota(page).selectOption({ label: formatResources({ cpus: 16, mem_gb: 20 }) })
+  await ui.quota(page).selectOption({ label: formatResourcesInWords({ cpus: 16, mem_gb: 20 }) })
   await expect(page).toHaveTitle(ui.quotaTitle)
   await page.keyboard.press('Escape')
   await goToEnd(page)
@@ -359,9 +359,9 @@ test('menus drop a message, crash and recover the master, and crash an agent; al
 test('the table view matches the figure, and changing a parameter reruns the scenario', async ({ page }) => {
   await open(page, `#/mesos/${LECTURE}/26`)
   await setTableView(page)
-  await expect(ui.cell(page, 'S1', 'allocated')).toHaveText(formatResources({ cpus: 2, mem_gb: 4 }))
-  await expect(ui.cell(page, 'S1', 'offered')).toHaveText(formatResources({ cpus: 6, mem_gb: 4 }))
-  await expect(ui.cell(page, 'S1', 'free')).toHaveText(formatResources({ cpus: 0, mem_gb: 0 }))
+  await expect(ui.cell(page, 'S1', 'allocated')).toHaveText(formatResourcesInWords({ cpus: 2, mem_gb: 4 }))
+  await expect(ui.cell(page, 'S1', 'offered')).toHaveText(formatResourcesInWords({ cpus: 6, mem_gb: 4 }))
+  await expect(ui.cell(page, 'S1', 'free')).toHaveText(formatResourcesInWords({ cpus: 0, mem_gb: 0 }))
   await expect(ui.cell(page, 'MPI task 1', 'state')).toHaveText('waiting')
   await expect(ui.jobColumn(page)).toHaveCount(0)
   await setTableView(page, false)
@@ -402,7 +402,7 @@ test('a user builds a new cluster on the page by adding an agent, a framework an
 })
 
 test('hundreds of agents are drawn as squares, and clicking one shows its tasks', async ({ page }) => {
-  const allocated = Array(200).fill({ status: 'member', held: [{ framework: 'Hadoop', share: 1 }] })
+  const allocated = Array(200).fill({ status: 'member', held: [{ framework: 'Hadoop', share: 1 }], offeredTo: [] })
   await open(page, '#/mesos/mesos-200-agents/2604')
   await expect(page.getByText(summarizeAgentUsage(allocated))).toBeVisible()
   // This step involves S151, which is outlined. S150 is to its left.

@@ -161,7 +161,9 @@ const TicketRow = memo(function TicketRow({
   const size = box.width > 200 ? 15 : 13
   const nameWidth = Math.min(width, estimateTextWidth(name, size) + 8)
   // The amount moves to a line of its own if it does not fit beside the name. The cells are the first part to go.
-  const isWrapped = pickTextThatFits(amounts, width - nameWidth, size) === ''
+  // A row for many agents always uses that line if it has space, so that its cells stay in place as the amount grows.
+  const isSum = agentMiddle === undefined && box.height > 120
+  const isWrapped = isSum || pickTextThatFits(amounts, width - nameWidth, size) === ''
   const line = size + (box.height > 120 ? 10 : 3)
   const textHeight = (isWrapped ? 3 : 2) * line
   // The units are left out if they would squeeze the cells into slivers.
