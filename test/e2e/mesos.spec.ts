@@ -5,11 +5,7 @@ import { summarizeAgentUsage } from '../../src/labs/mesos/components/agent-map/s
 import { getActiveFrameworkStyles } from '../../src/labs/mesos/model/frameworkStyle.ts'
 import { findOffersAwaitingUser } from '../../src/labs/mesos/model/openOffers.ts'
 import { listFrameworkTaskLines } from '../../src/labs/mesos/model/taskLines.ts'
-import {
-  explainWhyFrameworkWasPicked,
-  formatResourcesInWords,
-  summarizeFrameworkRanking,
-} from '../../src/labs/mesos/text.ts'
+import { explainWhyFrameworkWasPicked, summarizeFrameworkRanking } from '../../src/labs/mesos/text.ts'
 import { ALLOCATION_MODULES } from '../../src/protocols/mesos/allocator/modules.ts'
 import { formatResourceShare, formatResourcesInWords } from '../../src/protocols/mesos/resources.ts'
 import { publicText } from '../support/scenarios.ts'

@@ -165,7 +165,8 @@ function BlockGrid({ liveReplicas, replicas, status, caption, cost, lostByRun, r
           y={4.3 * fontSize}
           fontSize={smallFontSize}
         >
-          {formatDollars(cost.storage)} storage + {formatDollars(cost.repairs)} visits = {formatDollars(cost.total)}
+          {formatDollars(cost.storage)} storage
+          {cost.repairs > 0 && ` + ${formatDollars(cost.repairs)} visits = ${formatDollars(cost.total)}`}
         </text>
       )}
       {kinds.map(({ label, className, corners }, i) => (

@@ -14,7 +14,7 @@ const STEPS = [
   [
     'The master picks a framework',
     'DRF serves the lowest dominant share.',
-    'With divisible tasks, nobody loses by sharing.',
+    'With small tasks, nobody loses by sharing.',
   ],
   [
     'The framework picks the agents',
