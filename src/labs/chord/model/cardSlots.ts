@@ -35,6 +35,7 @@ export function assignNodeCardSlots(
   const recording = frame.recording as Recording<ChordState>
   const number = Math.floor(recording.timelinePositionOf(frame.cursor))
   let owners: NodeCardSlots = SLOTS.map(() => undefined)
+  let ownersAtKeyStep: NodeCardSlots | undefined
   let joinNodes: readonly DhtId[] = []
   let ids: readonly DhtId[] = []
   const lastSlot = new Map<DhtId | undefined, number>()
@@ -50,7 +51,10 @@ export function assignNodeCardSlots(
     // The nodes of a join choose first, so that their cards are in the same order as they are on the ring.
     // A row is read from the left, so it starts with the predecessor.
     const inOrder = [...(isInRow ? joinNodes.toReversed() : joinNodes).filter((id) => ids.includes(id)), ...ids]
-    owners = assignSlots(owners, inOrder, lastSlot)
+    // The user compares a key step with the previous key step, and not with the steps that flashed by between them.
+    const isKeyStep = headlines?.has(current.cursor)
+    owners = assignSlots((isKeyStep && ownersAtKeyStep) || owners, inOrder, lastSlot)
+    if (isKeyStep) ownersAtKeyStep = owners
     for (const [slot, id] of owners.entries()) lastSlot.set(id, slot)
   }
   return owners.map((id) => (id !== undefined && ids.includes(id) ? id : undefined))
