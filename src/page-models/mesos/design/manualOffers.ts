@@ -117,7 +117,7 @@ export const getLargeTaskSizes = (mem_gb: number): TaskSizes => [
 ]
 
 /** The task sizes that the user can choose, sorted by CPUs and then by memory. */
-const EXAMPLE_TASK_SIZES = cross(
+export const EXAMPLE_TASK_SIZES = cross(
   range(EXAMPLE_TASK_LIMITS.cpus),
   range(EXAMPLE_TASK_LIMITS.mem_gb),
   (cpus, mem_gb) => ({ cpus: cpus + 1, mem_gb: mem_gb + 1 }),

@@ -312,7 +312,7 @@ test.each(['sum', 'drf'] as const)(
   { tags: ['slow'] },
   (allocator) => {
     const pairs = EXAMPLE_TASK_SIZES.flatMap((hadoop) => EXAMPLE_TASK_SIZES.map((pregel) => [hadoop, pregel] as const))
-    for (const sizes of [...pairs, ...[1, 2, 3, 4, 5, 6].map(getLargeTaskSizes)]) {
+    for (const sizes of [...pairs, ...[4, 5, 6, 7, 8, 9, 10].map(getLargeTaskSizes)]) {
       const { counts } = fillClusterByRule(allocator, sizes)
       const frameworks = counts.map(({ name }, i) => ({
         name,
