@@ -111,6 +111,14 @@ for (const [device, viewport] of Object.entries({
   })
 }
 
+test('after a chapter, a lesson that is loaded in the same tab opens at its first key step', async ({ page }) => {
+  await open(page, '#/chapter-quorums/study/5')
+  await expectPosition(page, '5.0')
+  await page.goto('about:blank')
+  await page.goto('#/quorum/quorum-sloppy')
+  await expect(page.locator('main')).toContainText('Key step 1 of')
+})
+
 test('a question stays while the student tries other settings', async ({ page }) => {
   const [asked] = (await stopsOf('chapter-mesos'))[10].beats
   await open(page, '#/chapter-mesos/study/11')
