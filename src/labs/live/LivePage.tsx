@@ -140,7 +140,7 @@ export function LivePage<State>({
     ? explanation && { kind: 'success', title: '✓ Why it works:', text: explanation }
     : (isUnreliable || wantsHint) && {
         kind: 'hint',
-        title: isUnreliable ? 'Close, but not reliable.' : 'Hint:',
+        title: isUnreliable ? 'These settings are not reliable.' : 'Hint:',
         text: hint ?? 'These settings are good. Keep all nodes up, and wait for the gauges to confirm the goals.',
       }
   const lectureHeadline = useContext(LectureHeadlineContext)

@@ -10,7 +10,8 @@ import { frameworkStateOf, type MesosWorld, mesosNodesWithRole } from '../../pro
 export function abbreviateFrameworkName(name: string, allNames: readonly string[]): string {
   const initial = name.slice(0, 1).toUpperCase()
   const isFirst = allNames.find((other) => other.slice(0, 1).toUpperCase() === initial) === name
-  return isFirst && !/^.\d/.test(name) ? initial : `${initial}${name.slice(1, 2)}`
+  // A task S1 would have the name of an agent.
+  return isFirst && initial !== 'S' && !/^.\d/.test(name) ? initial : `${initial}${name.slice(1, 2)}`
 }
 
 /** Returns a short label for a task: "H1" for task 1 of Hadoop, "J1·3" for task 3 of its job 1. */
@@ -36,12 +37,12 @@ function formatJobLabel(job: string | null): string | undefined {
 export const getNumericSuffix = (name: string): string | undefined => /(\d+)$/.exec(name)?.[1]
 
 /**
- * Names a task in a sentence as the figure labels it: "task H1". A name without a number is kept, because its label
- * is not a word: "the large task".
+ * Names a task in a sentence as the figure labels it: "task H1". Any name other than "task 1" is kept, because its label
+ * says less: "the large task", "reduce 1".
  */
 export function formatMesosTask(world: World | undefined, framework: Address, task: string): string {
   const cluster = world as MesosWorld | undefined
-  if (cluster === undefined || getNumericSuffix(task) === undefined) {
+  if (cluster === undefined || !/^task \d+$/.test(task)) {
     if (/^task\b|^\p{L}+ \d/iu.test(task)) return task
     return /\btask\b/i.test(task) ? `the ${task}` : `task ${task}`
   }

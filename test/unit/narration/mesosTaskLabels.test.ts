@@ -4,8 +4,8 @@ import { formatResourcesInWords } from '../../../src/protocols/mesos/resources.t
 import { publicRun } from '../labs/mesos/support.ts'
 
 test('a framework keeps its letters when another with the same initial is added', () => {
-  const names = ['Hadoop', 'MPI', 'HBase', 'F1', 'F2']
-  expect(names.map((name) => abbreviateFrameworkName(name, names))).toEqual(['H', 'M', 'HB', 'F1', 'F2'])
+  const names = ['Hadoop', 'MPI', 'HBase', 'F1', 'F2', 'Spark']
+  expect(names.map((name) => abbreviateFrameworkName(name, names))).toEqual(['H', 'M', 'HB', 'F1', 'F2', 'Sp'])
 })
 
 test('sentences name tasks as the figure labels them', () => {
@@ -14,6 +14,7 @@ test('sentences name tasks as the figure labels them', () => {
   expect(formatMesosTask(world, 'MPI', 'task 1')).toBe('task M1')
   expect(formatMesosTasks(world, 'Hadoop', ['task 1', 'task 5'])).toBe('tasks J1·1, J2·5')
   expect(formatMesosTask(world, 'MPI', 'large task')).toBe('the large task')
+  expect(formatMesosTasks(world, 'MPI', ['map 1', 'reduce 1'])).toBe('map 1, reduce 1')
 })
 
 test('large amounts have thousands separators', () => {

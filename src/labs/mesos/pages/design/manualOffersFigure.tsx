@@ -48,11 +48,11 @@ export function buildFairnessFigure(allocation: ExampleAllocation, offer: number
     ? {
         title: `Offer ${offers.indexOf(explained) + 1}${isWrong ? ' is unfair.' : ':'}`,
         text: isWrong
-          ? `${reason} ${explainUnfairOffer(explained)}${current ? '' : ' Select the offer to see why.'}`
+          ? `${reason} ${explainUnfairOffer(explained)}${current || isStill ? '' : ' Select the offer to see why.'}`
           : reason + protection,
         isWrong,
       }
-    : { title: 'No framework loses.', text: 'Select an offer to see its reason.' }
+    : { title: 'No framework loses.', text: isStill ? '' : 'Select an offer to see its reason.' }
   return {
     sentence: loser
       ? `With this rule, *${loser.name} runs fewer tasks* than in a fixed half of the cluster.`
@@ -84,7 +84,7 @@ function buildThumbnailAndTable({ rule, frameworks, offers, mistake }: ExampleAl
       rows: offers.map((offer, i) => [
         i + 1,
         ...offer.before.map((framework) => formatRuleMeasure(rule, framework)),
-        offer.served.name + (offer === mistake ? ' (unfair)' : ''),
+        offer.served.name + (offer === mistake ? ' (mistake)' : ''),
       ]),
     },
   }

@@ -37,7 +37,7 @@ const isDecidedByFit = (rule: ExampleAllocationRule, offer: ExampleOffer) =>
 export function explainProtectedHalf(offer: ExampleOffer): string {
   const [served, other] = [offer.served, otherOf(offer)]
   const missing = served.fixed - served.tasks
-  return missing > 0 && other.tasks >= other.fixed
+  return missing > 0 && other.fits && other.tasks >= other.fixed
     ? ` ${served.name}’s half still fits ${formatCount(missing, 'task')}, while ${other.name}’s next task would cross the line.`
     : ''
 }
