@@ -22,8 +22,8 @@ describe('the key steps of a scenario', () => {
     const beats = scenario.beats ?? []
     const recording = recorded(getLoadedProtocol(scenario.lab), scenario)
     const placed = locateKeySteps(recording, beats, true)
-    // This run stops at its first offer and waits for the user.
-    expect(beats.length).toBeGreaterThanOrEqual(name === 'mesos-place-tasks' ? 1 : 5)
+    // These runs stop at their first offer and wait for the user.
+    expect(beats.length).toBeGreaterThanOrEqual(['mesos-place-tasks', 'mesos-answer-yourself'].includes(name) ? 1 : 5)
     expect(beats.length).toBeLessThanOrEqual(9)
     expect(placed.map(({ definition }) => definition.at)).toEqual(beats.map(({ at }) => at))
     expect(new Set(placed.map(({ step }) => step)).size).toBe(beats.length)
