@@ -116,7 +116,10 @@ test('after a chapter, a lesson that is loaded in the same tab opens at its firs
   await expectPosition(page, '5.0')
   await page.goto('about:blank')
   await page.goto('#/quorum/quorum-sloppy')
-  await expect(page.locator('main')).toContainText('Key step 1 of')
+  await waitUntilReady(page)
+  await page.keyboard.press('ArrowRight')
+  // In All messages mode, the key would lead to step 1.
+  await expect(page.locator('main')).toHaveAttribute('data-step', '9')
 })
 
 test('a question stays while the student tries other settings', async ({ page }) => {
