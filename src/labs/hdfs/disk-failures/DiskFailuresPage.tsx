@@ -21,6 +21,7 @@ import { DataTable } from '../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../lab.ts'
 import styles from '../components/figure.module.css'
 import controls from '../controls/pageControls.module.css'
+import grid from './DiskFailuresPage.module.css'
 import {
   DISK_REPAIR_LABELS,
   type DiskSettings,
@@ -162,8 +163,8 @@ function BlockGrid({ liveReplicas, settings, status, caption, tries, size }: Blo
   const kindOf = (live: number) => (live === 0 ? 2 : live < replicas ? 1 : 0)
   const kinds = [
     { label: 'intact', className: styles.workingDisks },
-    { label: 'missing a replica', className: styles.weakBlocks },
-    { label: 'lost', className: styles.failedDisks },
+    { label: 'missing a replica', className: grid.weakBlocks },
+    { label: 'lost', className: grid.failedDisks },
   ].map((kind, index) => ({
     ...kind,
     corners: liveReplicas.flatMap((live, i) =>

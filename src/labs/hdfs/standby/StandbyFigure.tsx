@@ -10,6 +10,7 @@ import styles from '../components/figure.module.css'
 import { HdfsBlockIcon } from '../components/HdfsBlockIcon.tsx'
 import { HdfsCardFrame } from '../components/HdfsCardFrame.tsx'
 import { LocationChip } from '../components/NamenodeBox.tsx'
+import feeds from './StandbyFigure.module.css'
 
 interface StandbyFigureProps {
   readonly model: ReturnType<typeof simulateStandby>
@@ -57,7 +58,7 @@ export function StandbyFigure({ model, hasFailed, result, size, hidesUnusedLog }
     return `${stubs.join('')}V${bottomOf(middle) + 3}`
   }
   const [writeX, replayX] = [0.8 * cardWidth, right.x + 0.12 * cardWidth]
-  const arrow = (d: string, isOn: boolean) => <path className={isOn ? styles.feed : styles.unallocated} d={d} />
+  const arrow = (d: string, isOn: boolean) => <path className={isOn ? feeds.feed : styles.unallocated} d={d} />
   const label = (text: string, x: number, y: number, isOn: boolean, textAnchor?: 'end') => (
     <text className={isOn ? styles.order : styles.faint} {...{ x, y, textAnchor }} dy="0.35em">
       {text}
@@ -113,7 +114,7 @@ export function StandbyFigure({ model, hasFailed, result, size, hidesUnusedLog }
     >
       <g transform={`scale(${zoom})`} fontSize={fontSize}>
         {!hasReports && arrow(reportsTo(right), false)}
-        {!hasFailed && <path className={styles.feed} data-muted d={reportsTo(left)} />}
+        {!hasFailed && <path className={feeds.feed} data-muted d={reportsTo(left)} />}
         {hasReports && arrow(reportsTo(right), true)}
         {label(
           `${hasReports ? '' : 'no '}block reports`,
