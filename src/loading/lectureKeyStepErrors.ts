@@ -11,7 +11,7 @@ export function findKeyStepErrors({ scenario, page, text, practice, beats = [] }
     if (hasFigure && at === undefined) return [createExpectedGotError(`${path}.at`, 'a text', at)]
     const { actions, config, at: solvedPage } = task?.solution ?? {}
     const rules: readonly (readonly [isBroken: unknown, field: string, text: string])[] = [
-      [body && !text, 'body', 'only a stop with "text": true can have a body'],
+      [practice && body, 'body', 'a practice problem cannot have a body'],
       [text && at, 'at', 'a text screen has no step to show'],
       [practice && at && !/^\d{1,15}$/.test(at), 'at', 'expected the seed of a problem, such as "4821"'],
       [!hasFigure && check.length > 0, 'check', 'only a run or a page has results to check'],

@@ -21,7 +21,7 @@ interface PresentedStop {
   readonly task: LectureKeyStep | undefined
   /** The View options of the screen, if they must outlast the student's changes, as in self-study mode or a task. */
   readonly fixedToggles: LectureKeyStep['show']
-  /** Whether a question or a task is shown beside the run or page. */
+  /** Whether a text, a question or a task is shown beside the run or page. */
   readonly hasActivity: boolean
   /** Whether the page is in self-study mode, which hides the controls that the lecture has not asked for. */
   readonly isStudying: boolean

@@ -1,13 +1,12 @@
-import type { CSSProperties } from 'react'
 import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
-import type { TextScreenBody } from '../../engine/lecture/lectureKeyStep.ts'
-import { HEADLINE_HIGHLIGHT_MARKUP_REGEX, parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
+import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { useIsStudying } from '../../store/presentedStop.ts'
 import { Narration } from '../../ui/narration/Narration.tsx'
 import { QuestionPanel } from './activity/QuestionPanel.tsx'
 import { findQuestionOfScreen } from './activity/questionState.ts'
 import { LectureNavigationBar } from './LectureNavigationBar.tsx'
 import { findKeyStepOfScreen, formatLectureBreadcrumb } from './lectureScreens.ts'
+import { ScreenBody } from './ScreenBody.tsx'
 import styles from './TextScreenPage.module.css'
 
 /** A screen of a lecture that has no figure: a headline with a list, code, an image or the choices of a question. */
@@ -24,7 +23,7 @@ export function TextScreenPage({ lecture, screen }: { lecture: LectureDocument; 
         </div>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a long text */}
         <div className={styles.content} role="group" aria-label="Content" tabIndex={0}>
-          {body && <Body body={body} />}
+          {body && <ScreenBody body={body} />}
           {question && (
             <div className={styles.question}>
               <QuestionPanel question={question} />
@@ -34,37 +33,5 @@ export function TextScreenPage({ lecture, screen }: { lecture: LectureDocument; 
       </div>
       {!isStudying && <LectureNavigationBar />}
     </main>
-  )
-}
-
-function Body({ body: { paragraph, list, code, image } }: { body: TextScreenBody }) {
-  return (
-    <>
-      {(paragraph || list) && (
-        <div className={styles.text}>
-          {paragraph && <p>{paragraph}</p>}
-          {list && (
-            <ul>
-              {list.map((item, i) => (
-                <li key={i}>
-                  {item
-                    .split(HEADLINE_HIGHLIGHT_MARKUP_REGEX)
-                    .map((part, j) => (j % 2 === 1 ? <b key={j}>{part.slice(1, -1)}</b> : part))}
-                </li>
-              ))}
-            </ul>
-          )}
-        </div>
-      )}
-      {code && (
-        <pre style={{ '--lines': code.split('\n').length } as CSSProperties}>
-          {/* An export draws each text node without its indentation, so each line gets its own element. */}
-          {code.split('\n').map((line, i) => (
-            <code key={i}>{line || ' '}</code>
-          ))}
-        </pre>
-      )}
-      {image && <img src={image.src} alt={image.alt} />}
-    </>
   )
 }

@@ -52,7 +52,7 @@ function publishScreen(): void {
     // While a task loads, the previous run may still be open, and the task must not evaluate it.
     task: current?.task && (!isLoading || current === useCurrentLectureStopStore.getState().task) ? current : undefined,
     fixedToggles: isStudying || current?.task ? current?.show : undefined,
-    hasActivity: !stop?.text && Boolean(current?.choices ?? current?.answer ?? current?.task),
+    hasActivity: !stop?.text && Boolean(current?.choices ?? current?.answer ?? current?.task ?? current?.body),
     isStudying: isShown && isStudying && !mainView.getState().presenting,
   })
 }

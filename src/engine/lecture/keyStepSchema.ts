@@ -140,7 +140,7 @@ export const lectureKeyStepSchema = strictObjectSchema({
     runResultCheckListSchema('Conditions that the run or page must meet for the headline to be true.', 0),
     [],
   ),
-  body: optionalField('The content below the headline. Only the screens of a text stop can have it.', body),
+  body: optionalField('The content below the headline of a text screen, or beside the figure of a run or page.', body),
   choices: optionalField(
     'Makes the headline a question with these choices.',
     v.pipe(limitedListSchema(choice, limits.choices, 'choices'), v.minLength(2, 'at least 2 choices')),

@@ -2,7 +2,7 @@ import type { RunResultCheck, ScenarioKeyStep } from '../scenario/scenario.ts'
 
 /** One screen of a lecture. It has at most one of `choices` and `task`. */
 export interface LectureKeyStep extends ScenarioKeyStep {
-  /** The content below the headline of a text screen. */
+  /** The content below the headline of a text screen, or beside the figure of a run or page. */
   readonly body?: TextScreenBody
   /** Makes the headline a question. */
   readonly choices?: readonly QuestionChoice[]

@@ -119,7 +119,7 @@ describe('text, questions, tasks and practice problems', () => {
       image('data:image/png;base64,AAAA'),
       inText({ choices }),
       inRun({ answer: true }),
-      inRun({ task: { hints: ['Look.'] } }),
+      inRun({ task: { hints: ['Look.'] }, body: { list: ['Beside the figure'] } }),
       { title: 'Practice', practice: 'chord-lookup' },
     ]
     const { lecture } = await read(lectureOf(stops))
@@ -129,7 +129,11 @@ describe('text, questions, tasks and practice problems', () => {
 
   test.each([
     ['a run without a step', inRun({ at: undefined }), '.beats[0].at'],
-    ['a body beside a run', inRun({ body: { code: 'x' } }), '.beats[0].body'],
+    [
+      'a body beside a practice problem',
+      { title: 'Practice', practice: 'chord-lookup', beats: [{ claim: 'Solve it', body: { code: 'x' } }] },
+      '.beats[0].body',
+    ],
     ['a question without a correct choice', inRun({ choices: [choices[1], choices[1]] }), '.beats[0].choices'],
     ['a question that is also a task', inRun({ choices, task: {} }), '.beats[0]'],
     ['an answer without a question', inRun({ answer: true }), '.beats[0].answer'],

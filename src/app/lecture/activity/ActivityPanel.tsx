@@ -1,17 +1,21 @@
 import { useEffect, useRef } from 'react'
 import { useCurrentLectureStopStore } from '../../../store/presentedStop.ts'
+import { findKeyStepOfScreen } from '../lectureScreens.ts'
 import { findLectureStopOfScreen, useLecture } from '../lectureStore.ts'
+import { ScreenBody } from '../ScreenBody.tsx'
+import text from '../TextScreenPage.module.css'
 import styles from './ActivityPanel.module.css'
 import { LectureTaskPanel } from './LectureTaskPanel.tsx'
 import { QuestionPanel } from './QuestionPanel.tsx'
 import { findQuestionOfScreen } from './questionState.ts'
 
-/** The question or task of a lecture's screen, beside its run or page. */
+/** The text, question or task of a lecture's screen, beside its run or page. */
 export function ActivityPanel() {
   const { lecture, screen } = useLecture()
   const keyStep = useCurrentLectureStopStore((stop) => stop.task)
   const stop = lecture && screen && findLectureStopOfScreen(lecture, screen)
   const question = lecture && screen && findQuestionOfScreen(lecture, screen)
+  const body = lecture && screen && findKeyStepOfScreen(lecture, screen)?.body
   const panel = useRef<HTMLElement>(null)
   // On a phone, the page scrolls together with the panel, and each new screen starts with its figure.
   // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever the screen changes
@@ -22,10 +26,16 @@ export function ActivityPanel() {
     <aside
       ref={panel}
       className={styles.activity}
-      aria-label={question ? 'Question' : 'Task'}
+      aria-label={question ? 'Question' : keyStep?.task ? 'Task' : 'Text'}
       data-activity={question?.isAnswerScreen === false ? 'question' : ''}
     >
-      <div>
+      <div data-has-body={body !== undefined}>
+        {body && (
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a long text
+          <div className={`${text.content} ${text.beside}`} role="group" aria-label="Content" tabIndex={0}>
+            <ScreenBody body={body} />
+          </div>
+        )}
         {question && <QuestionPanel question={question} />}
         {keyStep?.task && stop?.beats.includes(keyStep) && (
           <LectureTaskPanel key={keyStep.claim} stop={stop} keyStep={keyStep} task={keyStep.task} />

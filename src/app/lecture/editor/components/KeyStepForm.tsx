@@ -58,10 +58,10 @@ export function KeyStepForm({ section, stop, keyStep, analysis, error }: Props) 
         {choices && <QuestionChoiceFields id={id} choices={choices} />}
         {task && <TaskFields keyStep={keyStep} task={task} analysis={analysis} />}
         {stop.practice && <PracticeProblemFields stop={stop} keyStep={keyStep} />}
-        {stop.text &&
-          (choices ? (
+        {!stop.practice &&
+          (choices || hasFigure ? (
             <details className={styles.group}>
-              <summary>Text, code or image for the question</summary>
+              <summary>Text, code or image {hasFigure ? 'beside the figure' : 'for the question'}</summary>
               <TextBodyFields keyStep={keyStep} />
             </details>
           ) : (
