@@ -63,6 +63,8 @@ for (const [device, viewport] of Object.entries({
           await expectPosition(page, `${i + 1}.${j}`)
           if (stop.practice) await expect(page.locator(`[data-problem^="${stop.practice}/"]`)).toBeVisible()
           else await expectHeadline(page, keyStep.claim)
+          for (const item of keyStep.body?.list ?? [])
+            await expect(page.getByText(item.replaceAll('*', ''))).toBeVisible()
           // A live system and a random problem look different in each run.
           if (!stop.practice && !isLiveSystemPage(stop.page)) {
             await waitUntilReady(page)
@@ -78,6 +80,8 @@ for (const [device, viewport] of Object.entries({
       await expect(study.result(page, stops.length - 1, stops.length)).toBeVisible()
       await expect(study.finishedTick(page)).toHaveCount(stops.length - 1)
       expect(collisions).toEqual([])
+      await study.nextChapter(page).press('Enter')
+      await expect(page).not.toHaveURL(new RegExp(id))
     })
   }
 
@@ -176,8 +180,8 @@ test('a student edits map and reduce in a task, and sees errors, wrong results a
 test('a click on a cell of the risk chart tries its settings, and the solution reveals every cell', async ({
   page,
 }) => {
-  await open(page, '#/chapter-hdfs/study/15')
-  for (const position of ['15.0', '15.1', '15.2']) {
+  await open(page, '#/chapter-hdfs/study/14')
+  for (const position of ['14.0', '14.1', '14.2']) {
     await expectPosition(page, position)
     await page.keyboard.press('ArrowRight')
   }
@@ -190,12 +194,12 @@ test('a click on a cell of the risk chart tries its settings, and the solution r
 })
 
 test('a task’s slider can be dragged in one motion, and the goals follow it', async ({ page }) => {
-  await open(page, '#/chapter-hdfs/study/14')
-  await expectPosition(page, '14.0')
+  await open(page, '#/chapter-hdfs/study/13')
+  await expectPosition(page, '13.0')
   await page.keyboard.press('ArrowRight')
-  await expectPosition(page, '14.1')
+  await expectPosition(page, '13.1')
   await page.keyboard.press('ArrowRight')
-  await expectPosition(page, '14.2')
+  await expectPosition(page, '13.2')
   const panel = task.panel(page)
   const { x, y, width, height } = await panel.getByRole('slider').boundingBox()
   await page.mouse.move(x + width - 10, y + height / 2)

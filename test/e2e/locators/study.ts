@@ -6,6 +6,7 @@ export const study = {
   footer: byRole('region', 'Chapter navigation'),
   next: button(/^(Next|Skip|Reveal|Finish)$/),
   reveal: button('Reveal'),
+  nextChapter: button(/^(Next chapter: |Practice for the exam)/),
   back: button('Back'),
   openInLab: button('Open in the lab'),
   backToChapter: button('Back to the chapter'),

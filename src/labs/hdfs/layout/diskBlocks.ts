@@ -40,7 +40,8 @@ export function layOutDatanodes(
       ? Math.floor(disk / blockBytes)
       : undefined
   const lastSlot = max(disks.values(), (slots) => max(slots.values())) ?? 0
-  const slotCount = Math.max(appendedBlocks.size > 0 ? 2 : 3, lastSlot + 1, max(datanodes, capacityOf) ?? 0)
+  const capacity = max(datanodes, capacityOf)
+  const slotCount = Math.max(appendedBlocks.size > 0 || capacity ? 2 : 3, lastSlot + 1, capacity ?? 0)
   const area = cards[0] && layOutDatanodeCard(cards[0], toggles.daemons).disk
   if (area === undefined) return []
   const grids = inclusiveIntegerRange(1, Math.min(slotCount, 24)).map((columns) => {

@@ -39,6 +39,7 @@ export interface HdfsLayout {
 /** On a stage that is larger than this, the whole figure grows in proportion. */
 const NOMINAL_SIZE = { width: 1366, height: 552 } as const
 const MAX_SINGLE_CARD_WIDTH = 600
+const SOLE_CLIENT_HEIGHT = 152
 export const TABLE_FOOTER_HEIGHT = 20
 export const NOTE_LINE_HEIGHT = 15
 
@@ -55,10 +56,10 @@ export function layOutHdfsFigure(
   const x = isNarrow ? 8 : 32 / zoom
   const [y, bottomMargin] = size.height > 500 ? [20, 14] : [10, 12]
   const [width, height] = [size.width - 2 * x, Math.max(190, size.height - y - bottomMargin)]
-  const head = {
-    y,
-    height: clamp(0.33 * height, 84, 176) + (size.height > 540 ? 26 : 0) + (hasTableFooter ? TABLE_FOOTER_HEIGHT : 0),
-  }
+  const tableHeight =
+    clamp(0.33 * height, 84, 176) + (size.height > 540 ? 26 : 0) + (hasTableFooter ? TABLE_FOOTER_HEIGHT : 0)
+  // Without the namenode's table, the datanodes get the height that the client's file does not need.
+  const head = { y, height: hasNamenode ? tableHeight : Math.min(tableHeight, SOLE_CLIENT_HEIGHT) }
   const corridor = clamp(0.23 * (size.height - 22), 40, 108)
   // On a wide stage, the messages between the client and the namenode have their own gap.
   const gap = isWide ? clamp(0.24 * width, 244, 310) : 8
