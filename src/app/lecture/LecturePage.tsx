@@ -8,12 +8,14 @@ import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { openLectureExport } from '../export/openLectureExport.ts'
 import { findLectureStudyProgress, useStudyProgress } from '../progress/studyProgress.ts'
 import { addHistoryEntry } from '../routing/links.ts'
+import { navigateToPath } from '../routing/openPath.ts'
 import { editLecture } from './editor/openDraft.ts'
 import styles from './LecturePage.module.css'
 import { LectureSectionOverview } from './LectureSectionOverview.tsx'
 import { copyLectureLink } from './lectureLink.ts'
-import { countScreensBefore, withLectureStopIncluded } from './lectureScreens.ts'
+import { countScreensBefore, findAdjacentScreen, withLectureStopIncluded } from './lectureScreens.ts'
 import { useLecture } from './lectureStore.ts'
+import { CHAPTER_TITLES } from './lectureTitles.ts'
 import { openLectureAt, presentLecture } from './presentLecture.ts'
 import { MistakeReview } from './study/MistakeReview.tsx'
 import { formatStudyProgressId } from './study/recordStudy.ts'
@@ -35,6 +37,8 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
   const finishedCount = finished.size
   const answers = listStudiedAnswers(stops, progress)
   const mistakes = answers.filter(({ chosen }) => !chosen.correct)
+  const isAtEnd = isChapter && current !== undefined && findAdjacentScreen(lecture, current, 1) === undefined
+  const nextChapter = CHAPTER_TITLES[CHAPTER_TITLES.findIndex((chapter) => chapter.id === id) + 1]
   const study = (stopNumber?: number) => {
     addHistoryEntry()
     void studyLecture(id, lecture, stopNumber)
@@ -70,7 +74,15 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
           )}
         </div>
         <div className={styles.actions}>
-          <Button weight={isChapter ? 'solid' : 'plain'} onClick={() => study()}>
+          {isAtEnd && (
+            <Button
+              weight="solid"
+              onClick={() => navigateToPath(nextChapter ? `/${nextChapter.id}/study` : '/practice')}
+            >
+              {nextChapter ? `Next chapter: ${nextChapter.title}` : 'Practice for the exam'}
+            </Button>
+          )}
+          <Button weight={isChapter && !isAtEnd ? 'solid' : 'plain'} onClick={() => study()}>
             <BookOpen size={16} />
             {finishedCount === 0
               ? 'Study on your own'
