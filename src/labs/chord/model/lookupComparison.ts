@@ -24,8 +24,8 @@ export interface ChordLookupProgress {
   /** The nodes visited so far, beginning with the starting node. A finished lookup ends with the owner. */
   readonly path: readonly DhtId[]
   readonly hops: number
-  /** `failed` means that no node was left to try. */
-  readonly state: 'pending' | 'found' | 'failed'
+  /** `failed` means that no node was left to try. `lost` means that a message was lost, and no node will retry. */
+  readonly state: 'pending' | 'found' | 'failed' | 'lost'
   /** Present if the lookup ended at a node that does not own the key. */
   readonly wrong?: WrongLookupResult | undefined
   /** Distinguishes this lookup from an earlier one with the same routing, such as "again, after node 20 crashed". */
@@ -139,29 +139,21 @@ function getLookupProgress(
     const wrong = findWrongLookupResult(frame, operation)
     return { operation: id, routing, path, hops: countLookupHops(answer.owner, answer), state: 'found', wrong }
   }
-  const path = answer?.path ?? pathSoFar(frame, operation)
-  return { operation: id, routing, path, hops: path.length - 1, state: answer ? 'failed' : 'pending' }
+  const sent = frame.recording.messages.filter(
+    ({ sentStep, message }) => sentStep <= frame.cursor && getChordQueryFromMessage(message)?.operation === id,
+  )
+  // Each copy of the query carries the nodes that it has visited.
+  const paths = sent.map(({ message }) => getChordQueryFromMessage(message)?.path ?? [])
+  const path = answer?.path ?? greatest([[operation.node as DhtId], ...paths], ({ length }) => length) ?? []
+  const isLost =
+    sent.at(-1)?.lost && sent.every(({ endStep }) => endStep <= frame.cursor) && !isAnyNodeWaitingFor(frame, id)
+  return { operation: id, routing, path, hops: path.length - 1, state: answer ? 'failed' : isLost ? 'lost' : 'pending' }
 }
 
-/**
- * Returns the nodes that an unfinished lookup has visited. Each copy of its query carries a path, so this function
- * takes the longest one. It searches the messages in flight, the last step, and the nodes that are waiting for a reply.
- */
-function pathSoFar(frame: ChordFrame, { id, node }: UserOperation): readonly DhtId[] {
-  const longestPath = (queries: readonly (ChordQuery | undefined)[]) =>
-    greatest(
-      queries.flatMap((query) => (query?.operation === id && query.path.length > 1 ? [query.path] : [])),
-      (path) => path.length,
-    )
-  const inMessages = [...frame.inFlight.map(({ message }) => getChordQueryFromMessage(message)), queryOf(frame.last)]
-  return longestPath(inMessages) ?? longestPath(listWaitingQueries(frame)) ?? [node as DhtId]
-}
-
-function listWaitingQueries(frame: ChordFrame): ChordQuery[] {
-  return frame.addresses
+const isAnyNodeWaitingFor = (frame: ChordFrame, id: OperationId): boolean =>
+  frame.addresses
     .flatMap((address) => Object.values(frame.state(address)?.waiting ?? {}))
-    .flatMap((request) => (request.for === 'hop' ? [request.query] : []))
-}
+    .some((request) => request.for === 'hop' && request.query.operation === id)
 
 /**
  * Formats a lookup's progress, such as "Fingers: 3 hops", "Successors only: 2 hops so far" or "Fingers: 1 hop, wrong
@@ -170,7 +162,7 @@ function listWaitingQueries(frame: ChordFrame): ChordQuery[] {
 export function formatLookupProgress({ routing, hops, state, wrong, repeatNote }: ChordLookupProgress): string {
   const routingText = routing === 'finger' ? 'Fingers' : 'Successors only'
   const label = repeatNote === undefined ? routingText : `${routingText} ${repeatNote}`
-  if (state === 'failed') return `${label}: failed after ${formatHopCount(hops)}`
+  if (state === 'failed' || state === 'lost') return `${label}: ${state} after ${formatHopCount(hops)}`
   if (wrong !== undefined)
     return `${label}: ${formatHopCount(hops)}, wrong result (node ${wrong.owner} owns key ${wrong.key})`
   return `${label}: ${formatHopCount(hops)}${state === 'found' ? '' : ' so far'}`

@@ -1,7 +1,7 @@
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import { isNodeCrashed, isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, isNotUndefined } from '../../../engine/text/collections.ts'
 import { capitalize } from '../../../engine/text/plural.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type DhtOperation, formatHopCount, toCheckedDhtLookup } from '../../../protocols/dht/lookupResults.ts'
@@ -28,6 +28,16 @@ const MAX_EXPLAINED_REQUESTS = 8
 
 const nameDhtRequest = ({ do: verb, key }: DhtOperation): string => `${REQUEST_NOUNS[verb]} of key ${key}`
 const routingOf = ({ description }: UserOperation) => (description as { routing?: string }).routing
+
+/** Returns the latest request for the same key with another routing method. A lesson compares the two. */
+const findRival = ({ end }: FinishedDhtRun, operation: UserOperation) =>
+  end.operations.findLast(
+    (other) =>
+      toCheckedDhtLookup(other).key === toCheckedDhtLookup(operation).key && routingOf(other) !== routingOf(operation),
+  )
+
+const nameWithRouting = (run: FinishedDhtRun, operation: UserOperation): string =>
+  `${nameDhtRequest(operation.description as DhtOperation)}${(findRival(run, operation) && ROUTING_SUFFIXES[routingOf(operation) ?? '']) || ''}`
 
 export interface DhtRequestFinding extends RunFinding {
   /** Such as "the lookup of key 54". */
@@ -82,10 +92,7 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
   const crashedHolders = holders.filter((id) => !isNodeUp(frame, id))
   const liveHolders = holders.filter((id) => isNodeUp(frame, id))
   const membershipChanges = listMembershipChanges(run).filter(({ index }) => index <= endStep)
-  const hasRival = run.end.operations.some(
-    (other) => toCheckedDhtLookup(other).key === key && routingOf(other) !== routingOf(operation),
-  )
-  const name = `${nameDhtRequest(request)}${(hasRival && ROUTING_SUFFIXES[routingOf(operation) ?? '']) || ''}`
+  const name = nameWithRouting(run, operation)
   const report = (kind: string, outcome: string, cause: Sentence, isBad = true): DhtRequestFinding => ({
     kind,
     outcome: `The ${name} ${outcome}`,
@@ -163,6 +170,13 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
     const cause = say`${node(oldOwner)} ${describeDhtAbsence(run, oldOwner)}, which makes ${node(owner)} responsible for the key`
     return report('requestAnswered', `${outcome} instead of node ${oldOwner}`, cause, false)
   }
+  // The figure shows the end of the run, where a node that has joined since may own the key.
+  const newOwner = rules.findOwner(run.end, key) ?? owner
+  const hasTakenKey = mapDhtKeysToHolders(run.end).get(key)?.includes(newOwner) ?? true
+  if (verb !== 'get' && newOwner !== owner && hasTakenKey && isNodeUp(run.end, owner)) {
+    const cause = say`${node(newOwner)} became responsible for the key only later`
+    return report('requestAnswered', `ended at the previous owner, node ${owner}`, cause, false)
+  }
   if (stepOfFirstChange(run) > endStep)
     return report('requestAnswered', `${outcome} in ${distance}`, ['it had finished before your change'], false)
   const cause = isReplica
@@ -211,21 +225,21 @@ export function listFeaturedDhtRequest({ recording, changes, end }: FinishedDhtR
 }
 
 export function measureFeaturedDhtRequest(run: FinishedDhtRun): RunMeasure[] {
-  const { end } = run
-  return listFeaturedDhtRequest(run).map((operation) => {
+  const featured = listFeaturedDhtRequest(run).flatMap((operation) => [operation, findRival(run, operation)])
+  return featured.filter(isNotUndefined).map((operation) => {
     const request = toCheckedDhtLookup(operation)
     const { hops, ok, owner, from, value } = request
     const isEmpty = request.do === 'get' && value === null
     const isWrong = !ok && request.do !== 'get'
     return {
-      label: capitalize(nameDhtRequest(request)),
+      label: capitalize(nameWithRouting(run, operation)),
       value:
         hops === null
           ? 'No answer'
           : isEmpty
             ? 'No value'
             : isWrong
-              ? isNodeCrashed(end, owner ?? from)
+              ? isNodeCrashed(run.end, owner ?? from)
                 ? 'Crashed node'
                 : 'Wrong node'
               : formatHopCount(hops),

@@ -73,7 +73,7 @@ describe('C4 (CS162 slide 29): comparing a lookup by fingers with a lookup by su
     const after = lookups([look, { do: 'fail', node: 20 }, look])
     expect(after.comparison(after.recording.length)?.lookups[1]?.repeatNote).toContain('20')
     expect(after.texts(after.recording.length)?.[1]).toMatchInlineSnapshot(
-      `"Fingers again, after node 20 crashed: 0 hops so far"`,
+      `"Fingers again, after node 20 crashed: lost after 0 hops"`,
     )
   })
 
@@ -222,4 +222,11 @@ describe('the explanation of the chosen finger', () => {
       '',
     ])
   })
+})
+
+test('a lookup whose message is lost keeps the hops that it has made', () => {
+  const look = { do: 'lookup', key: 42, from: 80, routing: 'successor' }
+  const { recording, progress } = lookups([{ do: 'fail', node: 20 }, look])
+  expect(progress(recording.length - 1)).toEqual([['successor', 'pending', 2, '80 96 112']])
+  expect(progress(recording.length)).toEqual([['successor', 'lost', 2, '80 96 112']])
 })

@@ -159,3 +159,18 @@ test('the figure does not go back to a step before the user’s partition', () =
   const others = [1, 14, 21, 32, 38, 42, 48, 51, 56]
   expect(continueLesson('chord-lookup-54', [{ do: 'partition', groups: [[8], others] }]).moment).toBeUndefined()
 })
+
+test('each of two compared lookups has its own measure', () => {
+  const edit = (old) => ({ ...old, actions: old.actions.toSpliced(1, 0, { do: 'fail', node: 96 }) })
+  expect(changeLesson('chord-lookup-42', { edit }).measures.slice(0, 2)).toMatchObject([
+    { label: 'Lookup of key 42 without fingers', value: 'No answer' },
+    { label: 'Lookup of key 42 with fingers', value: '3 hops' },
+  ])
+})
+
+test('a lookup that ended before a join names the previous owner and the new owner', () => {
+  const actions = [{ do: 'join', node: 20, via: 36, at_step: 1 }]
+  expect(changeLesson('overlays-pastry-lookup', { actions }).conclusion).toContain(
+    'ended at the previous owner, node 21, because node 20 became responsible for the key only later',
+  )
+})
