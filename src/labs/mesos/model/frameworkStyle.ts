@@ -1,4 +1,4 @@
-import { abbreviateFrameworkName, getNumericSuffix } from '../../../narration/mesos/taskLabels.ts'
+import { abbreviateFrameworkName, EXAMPLE_FRAMEWORKS, getNumericSuffix } from '../../../narration/mesos/taskLabels.ts'
 import { type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 
 export { formatMesosTaskLabel } from '../../../narration/mesos/taskLabels.ts'
@@ -6,8 +6,6 @@ export { formatMesosTaskLabel } from '../../../narration/mesos/taskLabels.ts'
 /** There are 15 framework styles, because each of five colors can be solid, striped or dotted. */
 const [COLOR_COUNT, STYLE_COUNT] = [5, 15]
 const PATTERNS = ['solid', 'stripes', 'dots'] as const
-/** The frameworks of the predefined examples, which have the first three styles in every figure. */
-const EXAMPLE_FRAMEWORKS = ['Hadoop', 'MPI', 'Pregel']
 
 /** How a framework is drawn everywhere on the page: a color with a pattern, and the letters that label its tasks. */
 export interface FrameworkStyle {
