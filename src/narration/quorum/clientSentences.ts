@@ -278,7 +278,7 @@ export const quorumClientSentences: SentencesByFactKind<QuorumClientFact> = {
     }
   },
   repairRefusalIgnored: ({ op, from }, self) => ({
-    says: say`${clientAtSentenceStart(self)} learns that replica ${nodeInSentence(from)} refused the repair. The result of ${quorumCallInSentence(op)} does not depend on that repair`,
+    says: say`${clientAtSentenceStart(self)} learns that replica ${nodeInSentence(from)} refused to store the value. The result of ${quorumCallInSentence(op)} does not depend on that replica`,
   }),
   repairRefusalCounted({ op, from }, self) {
     const { value, progress } = describeRepair(op)

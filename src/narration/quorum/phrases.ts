@@ -1,6 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { formatCount } from '../../engine/text/plural.ts'
+import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import type { WriteArrivingAtReplica } from '../../protocols/quorum/facts.ts'
 import { formatReplicaValue, type QuorumOperationState, type QuorumRequest } from '../../protocols/quorum/messages.ts'
 import type { ReplicaValue, ReplicaValueOrNil } from '../../protocols/quorum/versions.ts'
@@ -24,6 +25,9 @@ export function replicasInSentence(names: readonly Address[]): Sentence {
   if (names.length > MAX_NAMES) return [`${names.length} replicas`]
   return nodesInSentence(names)
 }
+
+/** Names the writes of a read. In an atomic read (ABD), they are a phase of every read and not a repair. */
+export const nameWritesOfRead = ({ read }: QuorumConfig) => (read === 'writeBack' ? 'write-back' : 'read repair')
 
 /** Client names that describe a role. A sentence says "the writer" for such a name, not "client writer". */
 const ROLE_NAMES: ReadonlySet<Address> = new Set(['writer', 'reader', 'client'])

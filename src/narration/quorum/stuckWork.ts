@@ -26,7 +26,13 @@ import { replicasByAccessedKey } from '../../protocols/quorum/result.ts'
 import { hasNewerVersion, hasVersionOrNewer, listVersions } from '../../protocols/quorum/versions.ts'
 import { sendersOfReplies } from '../../protocols/quorum/votes.ts'
 import { keyInSentence, nodeInSentence, say } from '../sentence.ts'
-import { clientInSentence, quorumCallInSentence, replicasInSentence, replicaValueInSentence } from './phrases.ts'
+import {
+  clientInSentence,
+  nameWritesOfRead,
+  quorumCallInSentence,
+  replicasInSentence,
+  replicaValueInSentence,
+} from './phrases.ts'
 
 type QuorumWorld = World<QuorumNodeState>
 
@@ -70,20 +76,16 @@ function findUnsuccessfulOperations({ operations }: QuorumWorld): UserOperation[
   })
 }
 
-function suggestRetry(
-  operation: UserOperation,
-  world: QuorumWorld,
-  { read, scheme }: QuorumConfig,
-): BlockedWorkExplanation {
+function suggestRetry(operation: UserOperation, world: QuorumWorld, config: QuorumConfig): BlockedWorkExplanation {
   const { node: client, result } = operation
   const request = quorumRequestOf(operation)
   // A get also writes if it repairs replicas before it returns.
-  const isWriting = request.do === 'put' || read === 'blockingRepair' || read === 'writeBack'
+  const isWriting = request.do === 'put' || config.read === 'blockingRepair' || config.read === 'writeBack'
   const findObstacles = isWriting ? obstaclesToWrites : obstaclesBetween
   const clientObstacles = isNodeUp(world, client) ? [] : [crashObstacle(client)]
   const obstacles = [...clientObstacles, ...request.replicas.flatMap((home) => findObstacles(client, home, world))]
   const call = say`The call ${quorumCallInSentence(request)} by ${clientInSentence(client)}`
-  const { why, missing } = explainFailure(operation, world, scheme)
+  const { why, missing } = explainFailure(operation, world, config)
   // These obstacles exist at the end of the run, but may have appeared after the operation failed. So the sentence
   // mentions an obstacle without claiming that it caused the failure.
   const [obstacle] = missing.flatMap((home) => findObstacles(client, home, world))
@@ -107,11 +109,11 @@ function suggestRetry(
 function explainFailure(
   { id, node, description, result }: UserOperation,
   world: QuorumWorld,
-  scheme: QuorumConfig['scheme'],
+  config: QuorumConfig,
 ): { readonly why: Sentence; readonly missing: readonly QuorumNodeName[] } {
   const { do: verb, replicas } = description as QuorumRequest
   const { status, acks = [], answers = [] } = (result ?? {}) as Partial<QuorumPutResult & QuorumGetResult>
-  if (scheme === 'leader') {
+  if (config.scheme === 'leader') {
     const why = status === 'failed' ? say`the leader refused the write` : say`no reply from a leader arrived in time`
     return { why, missing: replicas }
   }
@@ -124,8 +126,9 @@ function explainFailure(
   // The status `failed` means that too many replicas refused. The replies of the other replicas may still have been in
   // flight, so those replicas are not reported as silent.
   const silent = status === 'failed' ? [] : withoutItems(replicas, [...counted, ...refused])
-  const reply = verb === 'put' ? 'acknowledgment' : repair ? 'acknowledgment of the repair' : 'response'
-  const refusal = refused.length > 0 && say`${replicasInSentence(refused)} refused the ${repair ? 'repair' : 'write'}`
+  const write = repair ? nameWritesOfRead(config) : 'write'
+  const reply = verb === 'put' ? 'acknowledgment' : repair ? `acknowledgment of the ${write}` : 'response'
+  const refusal = refused.length > 0 && say`${replicasInSentence(refused)} refused the ${write}`
   const silence = silent.length > 0 && say`no ${reply} arrived in time from ${replicasInSentence(silent)}`
   const why = refusal && silence ? say`${refusal} and ${silence}` : refusal || silence || NO_QUORUM
   return { why, missing: [...silent, ...refused] }

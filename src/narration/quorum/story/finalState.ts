@@ -71,7 +71,7 @@ export function explainFinalReplicas(run: FinishedQuorumRun): (RunFinding & { re
       isBad: isUnordered,
     }
   }
-  const repair = findLastReplicaRepair(recording.steps, key)
+  const repair = findLastReplicaRepair(run, recording.steps, key)
   return (
     repair && {
       kind: 'repaired',

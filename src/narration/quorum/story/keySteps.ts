@@ -33,7 +33,7 @@ export function chooseQuorumKeySteps(run: FinishedQuorumRun): StoryStep[] {
       ? [
           {
             step: state.step,
-            label: 'Repair',
+            label: 'Replicas agree',
             headline: stateQuorumOutcome({ ...state, outcome: state.outcome.replace('in the end,', 'now') }),
           },
         ]

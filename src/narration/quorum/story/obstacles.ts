@@ -15,7 +15,7 @@ import {
   type WriteVersion,
 } from '../../../protocols/quorum/versions.ts'
 import { joinSentences, say } from '../../sentence.ts'
-import { replicasInSentence } from '../phrases.ts'
+import { nameWritesOfRead, replicasInSentence } from '../phrases.ts'
 import { type FinishedQuorumRun, formatShortReplicaValue } from './finding.ts'
 
 /** A clause about one node. Nodes with the same words before and after them share a clause. */
@@ -29,7 +29,6 @@ const MESSAGE_NOUNS: Readonly<Record<string, string>> = {
   write: 'write to',
   read: 'read request to',
   request: 'request to',
-  repair: 'read repair to',
   handoff: 'hint for',
   forward: 'forwarded write to',
   ack: 'acknowledgment from',
@@ -41,36 +40,40 @@ const MESSAGE_NOUNS: Readonly<Record<string, string>> = {
   collected: 'failover reply from',
 }
 
-const REPAIR_NAMES: Readonly<Record<string, string>> = {
-  repair: 'read repair',
-  handoff: 'hinted handoff',
-  copies: 'anti-entropy',
-}
-
 export const quorumMessageOf = ({ message }: MessageRecord): QuorumMessage => message as QuorumMessage
 
 const replicaValueInState = (state: QuorumNodeState | undefined, key: string): ReplicaValue | undefined =>
   state?.role === 'replica' ? state.copies[key] : undefined
 
 /** Returns the last of these steps that changed a key's value, if that step was a repair. */
-export function findLastReplicaRepair(steps: readonly Step<QuorumNodeState>[], key: string) {
+export function findLastReplicaRepair(
+  { scenario }: FinishedQuorumRun,
+  steps: readonly Step<QuorumNodeState>[],
+  key: string,
+) {
   const update = steps.findLast(
     ({ before, after }) => replicaValueInState(before, key) !== replicaValueInState(after, key),
   )
-  const name = REPAIR_NAMES[(update?.input as QuorumMessage | undefined)?.kind ?? '']
+  const names: Record<string, string> = {
+    repair: nameWritesOfRead(scenario.config),
+    handoff: 'hinted handoff',
+    copies: 'anti-entropy',
+  }
+  const name = names[(update?.input as QuorumMessage | undefined)?.kind ?? '']
   if (!update?.node || !name) return undefined
   return { step: update.index, cause: say`${name} brought the value to ${replicasInSentence([update.node])}` }
 }
 
 /** Returns the reason why a message has had no effect by a step, or undefined if it was handled normally. */
 export function findObstacleToMessage(
-  { recording }: FinishedQuorumRun,
+  { recording, scenario }: FinishedQuorumRun,
   record: MessageRecord,
   step: number = recording.length,
 ): ReplicaObstacle | undefined {
   const { from, to, lost, endStep } = record
   const message = quorumMessageOf(record)
-  const noun = MESSAGE_NOUNS[message.kind] ?? 'message to'
+  const noun =
+    MESSAGE_NOUNS[message.kind] ?? `${message.kind === 'repair' ? nameWritesOfRead(scenario.config) : 'message'} to`
   const node = noun.endsWith('from') ? from : to
   if (endStep > step) return { before: `the ${noun} `, node, after: ' was still in flight' }
   if (lost === 'receiverDown') return { node: to, after: ' was down' }

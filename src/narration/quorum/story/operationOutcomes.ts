@@ -22,7 +22,7 @@ import {
 import { countVotes, formsQuorum, sendersOfReplies } from '../../../protocols/quorum/votes.ts'
 import { say } from '../../sentence.ts'
 import { createBadFinding, createFinding, type RunFinding } from '../../story/storyParts.ts'
-import { clientInSentence, replicasInSentence } from '../phrases.ts'
+import { clientInSentence, nameWritesOfRead, replicasInSentence } from '../phrases.ts'
 import { type FinishedQuorumRun, formatShortReplicaValue } from './finding.ts'
 import {
   describeReplicaObstacles,
@@ -73,7 +73,11 @@ export function explainQuorumOperation(run: FinishedQuorumRun, record: Operation
   )
 
   if (status !== 'ok') {
-    const progressNote = isLeaderBased ? '' : hasQuorum ? ' during its read repair' : ` with ${progress}`
+    const progressNote = isLeaderBased
+      ? ''
+      : hasQuorum
+        ? ` during its ${nameWritesOfRead(run.scenario.config)}`
+        : ` with ${progress}`
     return createBadFinding(
       acks ? 'writeFails' : 'readFails',
       `${subject} ${status === 'failed' ? 'fails' : `times out${progressNote}`}`,
@@ -175,6 +179,7 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
   const holders = sendersOfReplies(answers.filter((answer) => includesAllVersions(answer.copy, copy))).toSorted()
   const holderNames = replicasInSentence(holders)
   const repair = findLastReplicaRepair(
+    run,
     recording.stateChangingSteps(holders[0] ?? '').filter(({ index }) => index < returnedStep),
     key,
   )

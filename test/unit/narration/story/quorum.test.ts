@@ -109,3 +109,15 @@ test('a read that the user adds after a failure leads the conclusion', () => {
   expect(conclusion).toMatch(/^The fourth read returns v2/)
   expect(moment).toBeUndefined()
 })
+
+test.each([
+  ['writeBack', 'write-back', 'read repair'],
+  ['blockingRepair', 'read repair', 'write-back'],
+])('with the policy %s, the writes of a read are called %s', (read, name, otherName) => {
+  const { run } = changeLesson('quorum-write-back', { config: { read } })
+  const { sentStep } = run.recording.messages.find(({ message }) => message.kind === 'repair')
+  const actions = ['N2', 'N3'].map((node, i) => ({ do: 'crash', node, at_step: sentStep + i }))
+  const { conclusion } = changeLesson('quorum-write-back', { config: { read }, actions })
+  expect(conclusion).toContain(name)
+  expect(conclusion).not.toContain(otherName)
+})

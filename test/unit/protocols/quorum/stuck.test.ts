@@ -79,9 +79,9 @@ describe('a run reports its unfinished work', () => {
       {
         "crashAfterLoss": "The call put(K14, V14) by the writer did not succeed, because no acknowledgment arrived in time from N1. At this point, N1 is down",
         "crashAfterRefusals": "The call put(K14, V14) by the writer did not succeed, because N1 and N3 refused the write",
-        "refusedWriteBack": "The call get(K14) by the reader did not succeed, because N1 and N3 refused the repair",
+        "refusedWriteBack": "The call get(K14) by the reader did not succeed, because N1 and N3 refused the write-back",
         "refusingLeader": "The call put(K14, V14) by the writer did not succeed, because the leader refused the write",
-        "silentWriteBack": "The call get(K14) by the reader did not succeed, because N1 refused the repair and no acknowledgment of the repair arrived in time from N3. At this point, N3 is down",
+        "silentWriteBack": "The call get(K14) by the reader did not succeed, because N1 refused the write-back and no acknowledgment of the write-back arrived in time from N3. At this point, N3 is down",
       }
     `)
   })
