@@ -14,6 +14,10 @@ export function QuorumReplica({ replica, layout }: { replica: QuorumReplicaShape
   const { name, at, look, lines, status, statusTone, hint, note } = replica
   const { radius, captionYs, titleSize } = layout
   const isFilled = replica.isNewest && look === 'value'
+  const outline = (gap: number) => ({
+    ...rectCenteredAt(ORIGIN_POINT, replica.width + 2 * gap, 2 * (radius + gap)),
+    rx: radius + gap,
+  })
   return (
     <g
       className={`${styles.replica} ${styles[look] ?? ''} ${replica.isOutdated ? styles.outdated : isFilled ? styles.newest : ''}`}
@@ -27,8 +31,8 @@ export function QuorumReplica({ replica, layout }: { replica: QuorumReplicaShape
     >
       {replica.title && <title>{replica.title}</title>}
       <circle className={styles.target} r={Math.max(radius + 4, 13)} />
-      <circle className={styles.disc} r={radius} />
-      {replica.selected && <circle className={styles.halo} r={radius + 4.5} />}
+      <rect className={styles.disc} {...outline(0)} />
+      {replica.selected && <rect className={styles.halo} {...outline(4.5)} />}
       {look === 'down' && (
         <>
           <circle className={styles.crossBackground} r={radius * 0.45} />

@@ -63,6 +63,9 @@ export const SHARED_REPLICA_STATUSES = ['in both quorums', 'in both']
 
 const MIN_FONT_SIZE = 13
 const MAX_VALUE_WIDTH_IN_RADII = 1.75
+/** A circle widens for a long value, up to this width. */
+const MAX_REPLICA_WIDTH = 140
+const VALUE_PADDING = 5
 /** The smallest circles that have space for a value, for two siblings, and for the old value above the new value. */
 const MIN_RADIUS = { value: 12, siblings: 22, before: 29 } as const
 
@@ -71,12 +74,21 @@ export function fitReplica(name: QuorumNodeName, content: ReplicaContent, layout
   const { values, statuses, before, note, ...rest } = content
   const { radius, cell, titleSize, captionSize, captionYs } = layout
   const valueWidth = MAX_VALUE_WIDTH_IN_RADII * radius
-  // A value may come close to the circle's edge before it is truncated.
-  const fitValue = (value: string) => truncateTextToWidth(value, Math.max(valueWidth, 2 * radius - 4), MIN_FONT_SIZE)
-  const [first = 'NIL', ...others] = values
-  // A circle fits at most two lines, so the second line may be a count such as "+2".
-  const siblings = [first, ...(others.length > 1 ? [`+${others.length}`] : others)]
-  const lines = (radius < MIN_RADIUS.siblings ? [siblings.join(' | ')] : siblings).map(fitValue)
+  const maxTextWidth = Math.max(2 * radius - 4, Math.min(cell.width, MAX_REPLICA_WIDTH) - 2 * VALUE_PADDING - 6)
+  const widthOf = (text: string) => estimateTextWidth(text, MIN_FONT_SIZE)
+  /** Lists the values if they all fit. Otherwise, counts the others after the first: "book +2". */
+  function fitLine([first = 'NIL', ...others]: readonly string[]): string {
+    const all = [first, ...others].join(' | ')
+    const count = others.length > 0 ? ` +${others.length}` : ''
+    return widthOf(all) <= maxTextWidth
+      ? all
+      : truncateTextToWidth(first, maxTextWidth - widthOf(count), MIN_FONT_SIZE) + count
+  }
+  const hasTwoLines = values.length > 1 && radius >= MIN_RADIUS.siblings
+  const lines = (hasTwoLines ? [values.slice(0, 1), values.slice(1)] : [values]).map(fitLine)
+  const oldValue = before && !hasTwoLines && radius >= MIN_RADIUS.before ? fitLine([before]) : undefined
+  const showsValue = radius >= MIN_RADIUS.value && rest.look !== 'down' && rest.look !== 'other'
+  const textWidth = showsValue ? Math.max(...[...lines, oldValue ?? ''].map(widthOf)) : 0
   const fittingSizes = lines.map((line) => valueWidth / estimateTextWidth(line, 1))
   const captionWidth = cell.width - 2
   // The status of a shared replica keeps its distance from the outline of the overlap.
@@ -88,13 +100,15 @@ export function fitReplica(name: QuorumNodeName, content: ReplicaContent, layout
     at: layout.positions.get(name) as Point,
     /** The name, truncated to fit. */
     label: truncateTextToWidth(name, captionWidth, titleSize),
-    /** The text in the circle: the value, or one line per sibling. */
+    /** The text in the circle: the value, or the siblings in at most two lines. */
     lines,
-    showsValue: radius >= MIN_RADIUS.value && rest.look !== 'down' && rest.look !== 'other',
-    valueSize: Math.max(MIN_FONT_SIZE, Math.min(radius * (lines.length > 1 ? 0.4 : 0.58), ...fittingSizes)),
+    showsValue,
+    /** A value may come close to the circle's edge before the circle widens. */
+    width: textWidth > 2 * radius - 4 ? textWidth + 2 * VALUE_PADDING : 2 * radius,
+    valueSize: Math.max(MIN_FONT_SIZE, Math.min(radius * (hasTwoLines ? 0.4 : 0.58), ...fittingSizes)),
     /** Whether the last step changed the replica's data. */
     changed: before !== undefined,
-    before: before && lines.length === 1 && radius >= MIN_RADIUS.before ? fitValue(before) : undefined,
+    before: oldValue,
     status: (captionYs.status && statuses.find((text) => estimateTextWidth(text, captionSize) <= statusWidth)) || '',
     note: note && { ...note, text: truncateTextToWidth(note.text, captionWidth, captionSize) },
   }
