@@ -201,12 +201,14 @@ interface FrameworkCardProps {
 }
 
 const FrameworkCard = memo(function FrameworkCard({ framework, hasShortShare }: FrameworkCardProps) {
-  const { identity, box, lineHeight, lines, status, share } = framework
+  const { identity, box, lineHeight, lines, status, share, waiting } = framework
   const { x, right, size, title, noteWidth } = measureFrameworkTitle(framework)
   const y = box.y + Math.min(box.height / 2, lineHeight * 0.75)
   const isDown = status === 'down'
   const note = pickTextThatFits(
-    { down: ['Crashed'], joining: ['not registered'], member: hasShortShare ? share.slice(-1) : share }[status],
+    { down: ['Crashed'], joining: ['not registered'], member: waiting ?? (hasShortShare ? share.slice(-1) : share) }[
+      status
+    ],
     noteWidth,
     13,
   )

@@ -6,6 +6,7 @@ import { frameworkStateOf, mesosNodesWithRole } from '../../../protocols/mesos/w
 import { createStatusBarScanner, type TimeChartStatus } from '../../../ui/diagram/statusBars.ts'
 import { TimeChart, type TimeChartBar } from '../../../ui/diagram/TimeChart.tsx'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { getAgentInputFiles } from '../layout/agentShapes.ts'
 import { assignTimeChartSlots } from '../layout/timeChartSlots.ts'
 import { formatMesosTaskLabel, getAllFrameworkStyles, getFrameworkColors } from '../model/frameworkStyle.ts'
@@ -46,6 +47,12 @@ const MAX_AGENT_ROWS = 6
 const MAX_LABELED_TASKS = 12
 const MAX_SLOTS_PER_AGENT = 8
 const INPUT_NOTES = { local: ['reads its local input', 'local'], remote: ['reads over the network', 'remote'] }
+
+/** On a phone, the waits of two tasks share a low row, where a border would touch the label. */
+const BORDERLESS_WAIT = {
+  look: 'data',
+  colors: { '--key': 'transparent', '--key-tint': 'var(--line)', '--key-ink': 'var(--ink-2)' },
+} as const
 
 const isLong = ({ from_s, to_s }: Pick<TimeChartBar, 'from_s' | 'to_s'>) => to_s - from_s >= MIN_DURATION_s
 /** Timeouts put many short bars side by side, so a long label must keep clear of its bar's edges. */
@@ -190,7 +197,7 @@ export function OfferTimeChart({
           length > 0
             ? [`${label} waits ${duration}`, `${label}: ${duration}`]
             : [`${label} waits ${duration} for a free agent`, `${label}: no free agent`, 'No free agent']
-        return { ...bar, labels: [...labels, duration] }
+        return { ...bar, ...(size.width < STAGE_PHONE_BREAKPOINT_px && BORDERLESS_WAIT), labels: [...labels, duration] }
       }
       const declines = length > 0 ? [`Waits ${duration} and declines ${formatCount(length, 'offer')}`] : []
       return { ...bar, labels: [...declines, `Waits ${duration}`, duration] }

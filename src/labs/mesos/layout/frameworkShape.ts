@@ -11,6 +11,8 @@ export interface FrameworkShape extends MesosNodeAppearance {
   readonly lines: readonly FrameworkTaskLine[]
   /** The value by which the master ranks the framework, from the longest version to the shortest. */
   readonly share: readonly string[]
+  /** Takes the place of a hidden share if the card is too low for `lines`. */
+  readonly waiting: readonly string[] | undefined
   readonly hasShareChanged: boolean
   /** Whether the framework has received an offer and has not answered it yet. */
   readonly holdsOffer: boolean

@@ -12,7 +12,7 @@ import { findOffersAwaitingUser, getUnansweredOffers } from '../model/openOffers
 import { getMesosAgentsAndFrameworks } from '../model/participants.ts'
 import { getSharesBeforeAndAfterStep } from '../model/sharesAroundStep.ts'
 import type { MesosStepFocus } from '../model/stepFocus.ts'
-import { listFrameworkTaskLines } from '../model/taskLines.ts'
+import { listFrameworkTaskLines, summarizeWaitingTasks } from '../model/taskLines.ts'
 import { SCHEDULER_RUN_LABELS } from '../pages/schedulers/labels.ts'
 import type { MesosToggles } from '../toggles.ts'
 import type { MesosFrame } from '../typedRun.ts'
@@ -108,7 +108,8 @@ export function buildMesosShapes(
       lineHeight,
       lines: toggles.tasks ? listFrameworkTaskLines(frame, identity, maxLines, toggles.blocked) : [],
       share: now === undefined || !toggles.shares ? [] : [noun + now, now],
-      hasShareChanged: before !== undefined && before !== now,
+      waiting: toggles.tasks && !toggles.shares && maxLines < 1 ? summarizeWaitingTasks(frame, identity) : undefined,
+      hasShareChanged: toggles.shares && before !== undefined && before !== now,
       holdsOffer: toggles.offers && getUnansweredOffers(frame, name).length > 0,
     }
   })

@@ -57,3 +57,9 @@ function statusOfTask(world: MesosWorld, { state, agent }: FrameworkTask): strin
   // The framework believes that a task on a crashed agent is running, until the master marks the agent dead.
   return state === 'running' && !isNodeUp(world, agent ?? '') ? 'lost' : state
 }
+
+/** Names the waiting tasks, for a card that has no space for lines: "P2 waits", or else "3 waiting". */
+export function summarizeWaitingTasks(world: MesosWorld, identity: FrameworkStyle): string[] {
+  const labels = listFrameworkTaskLines(world, identity, Infinity).flatMap(({ task, demand }) => (demand ? [task] : []))
+  return labels.length === 0 ? [] : [labels.length === 1 ? `${labels[0]} waits` : `${labels.length} waiting`]
+}
