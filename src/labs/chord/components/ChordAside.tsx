@@ -1,0 +1,114 @@
+import { type CSSProperties, useMemo } from 'react'
+import { isNodeCrashed } from '../../../engine/kernel/world.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { useIsStudying } from '../../../store/presentedStop.ts'
+import { isFingerTableLong } from '../layout/fingerTableLayout.ts'
+import type { RingAsideLayout } from '../layout/stageLayout.ts'
+import type { ChordStageInputs } from '../layout/stageShapes.ts'
+import type { NodeCardSlots } from '../model/cardSlots.ts'
+import { findCurrentWrongLookupResult } from '../model/lookupComparison.ts'
+import { findFinishedLookupDistances, findLookupDistances } from '../model/lookupDistances.ts'
+import { describeWrongLookup } from '../model/wrongLookupResult.ts'
+import type { ChordScenario } from '../typedRun.ts'
+import { ChordNodeCards } from './ChordNodeCards.tsx'
+import styles from './ChordStage.module.css'
+import { FingerTablePanel } from './finger-table/FingerTablePanel.tsx'
+import { HopCountHistogram } from './HopCountHistogram.tsx'
+import { KeysPerMachineChart } from './KeysPerMachineChart.tsx'
+import { LookupPathComparisonPanel } from './LookupPathComparisonPanel.tsx'
+import { LookupSuccessRateNotice } from './LookupSuccessRateNotice.tsx'
+import { SuccessorListPanel } from './successor-lists/SuccessorListPanel.tsx'
+import type { ChordSidePanel } from './useChordSidePanel.ts'
+
+/** Three cards and a notice below them need this height, in pixels before scaling. */
+const MIN_HEIGHT_FOR_NOTICE = 290
+
+interface ChordAsideProps {
+  inputs: ChordStageInputs
+  scenario: ChordScenario
+  panel: ChordSidePanel
+  aside: RingAsideLayout | undefined
+  slots: NodeCardSlots | undefined
+  listOwner: DhtId | undefined
+  ids: readonly DhtId[]
+  hasPageControls: boolean
+  /** Whether a zoomed ring extends under the panel. */
+  isOnRing: boolean
+}
+
+/** The panel or the node cards beside the ring, and the notice about a wrong result or about crashed nodes. */
+export function ChordAside({
+  inputs,
+  scenario,
+  panel,
+  aside,
+  slots = [],
+  listOwner,
+  ids,
+  hasPageControls,
+  isOnRing,
+}: ChordAsideProps) {
+  const { frame, focus, toggles, clicked, broken } = inputs
+  const { kind, fingers, comparison } = panel
+  const { bits } = scenario.config
+  const isStudying = useIsStudying()
+  const wrongAnswer = useMemo(() => findCurrentWrongLookupResult(frame), [frame])
+  const warning = wrongAnswer && (
+    <p className={styles.wrong} role="status" data-wrong-answer={wrongAnswer.key}>
+      {describeWrongLookup(wrongAnswer)}
+    </p>
+  )
+  if (aside === undefined) return warning && <div className={styles.notice}>{warning}</div>
+
+  const { x, y, width, height, scale, isBelowRing, cardSize } = aside
+  const isFull = isBelowRing || (!kind && height < MIN_HEIGHT_FOR_NOTICE * scale)
+  // On a phone, the notice about crashed nodes and the lookup success rate appears in the State pane instead.
+  const showsSuccessRate =
+    toggles.successRate && !toggles.table && kind !== 'lists' && frame.addresses.some((id) => isNodeCrashed(frame, id))
+  const notice =
+    warning || (showsSuccessRate && !isFull && <LookupSuccessRateNotice {...{ frame, scenario, broken }} />)
+  return (
+    <div
+      className={`${styles.aside} ${isOnRing ? styles.onRing : ''}`}
+      style={{ left: x, top: y, width, height, '--scale': scale } as CSSProperties}
+      data-below-ring={isBelowRing || undefined}
+      data-short-aside={cardSize !== 'full' || undefined}
+    >
+      {/* If there is space for only one thing, a wrong result matters most. */}
+      {isFull && warning ? (
+        warning
+      ) : fingers ? (
+        <FingerTablePanel
+          view={fingers}
+          frame={frame}
+          panel={aside}
+          canSkip={hasPageControls && !isStudying}
+          hasIntervals={toggles.fingerIntervals}
+          canExplain={!isStudying}
+          notice={notice}
+          distances={toggles.distances ? findLookupDistances(frame, 2 ** bits) : undefined}
+          finished={
+            toggles.distances && clicked === undefined && isFingerTableLong(fingers.table)
+              ? findFinishedLookupDistances(frame, 2 ** bits)
+              : undefined
+          }
+        />
+      ) : (
+        <>
+          {kind === 'lists' ? (
+            <SuccessorListPanel {...{ frame, focus, ids }} owner={listOwner} />
+          ) : kind === 'hopCounts' ? (
+            <HopCountHistogram {...{ frame, scenario }} />
+          ) : kind === 'load' ? (
+            <KeysPerMachineChart world={frame} scenario={scenario} className={styles.load} />
+          ) : comparison ? (
+            <LookupPathComparisonPanel {...{ comparison, frame, scenario }} />
+          ) : (
+            <ChordNodeCards {...{ slots, frame, focus, bits }} size={cardSize} />
+          )}
+          {notice && <div className={styles.notice}>{notice}</div>}
+        </>
+      )}
+    </div>
+  )
+}
