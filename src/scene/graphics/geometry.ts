@@ -135,3 +135,8 @@ export function createCrossMarkSvgPath({ x, y }: Point, reach: number): string {
   const side = 2 * reach
   return `M${formatSvgPoint({ x: x - reach, y: y - reach })}l${side} ${side}m0 ${-side}l${-side} ${side}`
 }
+
+/** Returns a curve that leaves `from` and reaches `to` horizontally. Both control points lie at `x`. */
+export function curveBetweenColumns(from: Point, to: Point, x = (from.x + to.x) / 2): BezierCurve {
+  return { from, control: { x, y: from.y }, control2: { x, y: to.y }, to }
+}

@@ -253,20 +253,18 @@ function createIntervalCaption(
   layout: RingLayout,
 ): CaptionRequest[] {
   const [start, span] = [ringAngleAtId(layout, from), clockwiseAngle(layout, from, to)]
-  const anchors = [0.62, 0.52, 0.7, 0.42].flatMap((share) =>
-    [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2].map((t) =>
-      ringPointAtAngle(layout, start + t * span, (share - 1) * layout.radius),
-    ),
-  )
+  const pointsInSector = (radiusShares: number[], spanShares: number[]) =>
+    radiusShares.flatMap((share) =>
+      spanShares.map((t) => ringPointAtAngle(layout, start + t * span, (share - 1) * layout.radius)),
+    )
+  const anchors = pointsInSector([0.62, 0.52, 0.7, 0.42], [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2])
   const size = layout.radius > 180 * layout.zoom ? 24 : 18
   const caption = { text: notation, heading, tone, size }
   const onEdges = [0.4, 0.25, 0.55, 0.1, 0].flatMap((share) =>
     [to, from].map((id) => ringPointAtId(layout, id, (share - 1) * layout.radius)),
   )
   const short = { text: notation, tone, size: 16 }
-  const awayFromRing = [0.52, 0.56].flatMap((share) =>
-    [0.5, 0.62, 0.66, 0.38, 0.34].map((t) => ringPointAtAngle(layout, start + t * span, (share - 1) * layout.radius)),
-  )
+  const awayFromRing = pointsInSector([0.52, 0.56], [0.5, 0.62, 0.66, 0.38, 0.34])
   return firstThatFits([
     { ...caption, anchors },
     // Beside a wide sector, a caption would be too far from its arc, so the notation alone goes inside.

@@ -2,8 +2,8 @@ import { groups } from 'd3-array'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../../../narration/sentence.ts'
+import { formatKeysBriefly } from '../../../problems/chord/ringText.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
-import { formatKeyListOrKeyCount } from './nodeText.ts'
 import { isLiveRingStatus, listStoredRingKeys, type RingSnapshot } from './ringSnapshot.ts'
 
 /** A key that would get a new owner. */
@@ -53,7 +53,7 @@ export function findKeysReassignedByNodeMove(snapshot: RingSnapshot, id: DhtId, 
 export function narrateNodeMove(id: DhtId, newId: DhtId, moves: readonly KeyMove[]): Sentence {
   const [first, second] = groups(moves, ({ to }) => to).map(([to, group]) => {
     const keys = group.map(({ key }) => key)
-    const clause = `${formatKeyListOrKeyCount(keys, MAX_NAMED_KEYS)} ${keys.length === 1 ? 'moves' : 'move'}`
+    const clause = `${formatKeysBriefly(keys, MAX_NAMED_KEYS)} ${keys.length === 1 ? 'moves' : 'move'}`
     return say`${changedValueInSentence(clause)} from node ${group[0]?.from ?? id} to node ${to}`
   })
   return say`Release to move node ${nodeInSentence(id)} to identifier ${newId}: ${first ?? 'no keys move'}${second ? say`, and ${second}` : ''}.`

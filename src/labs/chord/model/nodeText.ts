@@ -1,4 +1,3 @@
-import { formatIdsWithNoun } from '../../../problems/chord/ringText.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { NodeChipStyle } from '../../../ui/narration/NodeChip.tsx'
@@ -16,10 +15,6 @@ export function chipStyleForRingNodeStatus(status: RingNodeStatus): NodeChipStyl
   if (status === 'left') return 'faint'
   return status === 'member' ? 'plain' : status
 }
-
-/** Returns "key 5" or "keys 5 and 18". If there are more than `maxListed` keys, returns their count: "9 keys". */
-export const formatKeyListOrKeyCount = (keys: readonly DhtId[], maxListed: number): string =>
-  keys.length > maxListed ? `${keys.length} keys` : formatIdsWithNoun('key', keys)
 
 /** Formats the value of a pointer, which is an identifier or null. */
 export function formatNodeIdOrNil(pointer: unknown): string {

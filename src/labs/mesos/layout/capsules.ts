@@ -7,6 +7,7 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import {
   type BezierCurve,
   clamp,
+  curveBetweenColumns,
   isRectClearOfObstacles,
   type PixelRect,
   type Point,
@@ -158,12 +159,6 @@ export function layOutMesosMessages(
     (message) => !message.small || isRectClearOfObstacles(getMessageRectBetweenSteps(message, 1), labelBoxes),
   )
   return convertMessagesToScreenPixels(drawn, layout.zoom)
-}
-
-/** Returns a curve that leaves `from` and reaches `to` horizontally. */
-function curveBetweenColumns(from: Point, to: Point): BezierCurve {
-  const x = (from.x + to.x) / 2
-  return { from, control: { x, y: from.y }, control2: { x, y: to.y }, to }
 }
 
 /** Returns the resources that an offer or a reply is about. */

@@ -4,7 +4,7 @@ import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { countIdsInRange, isInIdRange } from '../../../protocols/overlays/idRanges.ts'
 import type { KademliaNodeState } from '../../../protocols/overlays/kademlia/buckets.ts'
 import { getBucketRange } from '../../../protocols/overlays/kademlia/buckets.ts'
-import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { curveBetweenColumns, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import { listMessageEndpoints } from '../../dht/ring/requestRoute.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import type { IdTreeLayout } from './idTree.ts'
@@ -83,8 +83,7 @@ export function layOutKademlia(
     pathBetween(from, to, variant) {
       const beside = ({ at, width }: OverlayNodeShape) => ({ x: at.x + width / 2 + 5, y: at.y })
       const [a, b] = [beside(from), beside(to)]
-      const x = a.x + (end - a.x) * (0.5 + 0.16 * variant)
-      return { from: a, control: { x, y: a.y }, control2: { x, y: b.y }, to: b }
+      return curveBetweenColumns(a, b, a.x + (end - a.x) * (0.5 + 0.16 * variant))
     },
     nodeAt: (point) =>
       Math.abs(point.x - leaf) < 30 ? rows[Math.floor((point.y - bounds.y) / tree.pitch)] : undefined,

@@ -56,12 +56,7 @@ export function ScheduleGanttPanel({ title, subtitle, run, end_s, showsLocks = f
       <PanelLegendItem x={LEFT} y={435} name="Hadoop" />
       <PanelLegendItem x={LEFT + 138} y={435} name="MPI" />
       {locked.length > 0 && (
-        <>
-          <rect className={styles.locked} x={LEFT + 236} y={424} width={22} height={22} rx={4} />
-          <PanelText x={LEFT + 266} y={435}>
-            Offered, no answer yet
-          </PanelText>
-        </>
+        <PanelLegendItem x={LEFT + 236} y={435} name="Offered, no answer yet" className={styles.locked} />
       )}
     </>
   )

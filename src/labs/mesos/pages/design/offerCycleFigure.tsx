@@ -78,9 +78,7 @@ export function buildOfferCycleFigure(): MesosDesignFigure {
         <PanelArrow x={0} y={0} length={152} />
       </g>
       <NumberedLabel x={284} y={192} step={3} text="tasks" />
-      <g transform="translate(20 306) scale(1 -1)">
-        <PanelArrow x={0} y={0} length={96} down />
-      </g>
+      <PanelArrow x={20} y={306} length={96} up />
       <NumberedLabel x={50} y={260} step={1} text="reports" />
       <PanelArrow x={210} y={210} length={96} down />
       <NumberedLabel x={240} y={260} step={4} text="tasks start on the agents" />

@@ -61,17 +61,18 @@ export function PanelHeading({ title, subtitle }: { title: string; subtitle?: st
 interface PanelArrowProps extends Point {
   length: number
   down?: boolean
+  up?: boolean
   /** Whether the arrow points to the other panel. It is then hidden on a phone, where the panels are stacked. */
   toNextPanel?: true
 }
 
-/** An arrow that points right or down from (x, y). */
-export function PanelArrow({ x, y, length, down = false, toNextPanel }: PanelArrowProps) {
+/** An arrow that points right, down or up from (x, y). */
+export function PanelArrow({ x, y, length, down, up, toNextPanel }: PanelArrowProps) {
   return (
     <g
       className={styles.arrow}
       data-to-next-panel={toNextPanel}
-      transform={`translate(${x} ${y}) rotate(${down ? 90 : 0})`}
+      transform={`translate(${x} ${y}) rotate(${up ? -90 : down ? 90 : 0})`}
     >
       <path d={`M0 0H${length - 10}`} />
       <path d={`M${length - 2} 0l-11 -6v12z`} />
@@ -124,10 +125,24 @@ export function PanelNode({ x, y, tasks, paused }: Point & { tasks: readonly str
 }
 
 /** A framework's color and name, as in a legend. */
-export function PanelLegendItem({ x, y, name, label = name }: Point & { name: string; label?: string }) {
+export function PanelLegendItem({
+  x,
+  y,
+  name,
+  label = name,
+  className,
+}: Point & { name: string; label?: string; className?: string | undefined }) {
   return (
     <>
-      <rect x={x} y={y - 11} width={22} height={22} rx={4} fill={getFillOfExampleFramework(name)} />
+      <rect
+        x={x}
+        y={y - 11}
+        width={22}
+        height={22}
+        rx={4}
+        className={className}
+        fill={getFillOfExampleFramework(name)}
+      />
       <PanelText x={x + 30} y={y}>
         {label}
       </PanelText>

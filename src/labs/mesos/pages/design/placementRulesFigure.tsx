@@ -151,9 +151,7 @@ function SchedulerPanel({ rules, nodes, isMesos, paused }: SchedulerPanelProps) 
               />
             </g>
           ))}
-      <g transform={`translate(365 ${(bottom + 314) / 2}) scale(1 ${isMesos ? -1 : 1})`}>
-        <PanelArrow x={0} y={(bottom - 306) / 2} length={306 - bottom} down />
-      </g>
+      <PanelArrow x={365} y={isMesos ? 310 : bottom + 4} length={306 - bottom} up={isMesos} down />
       <PanelText x={350} y={(bottom + 314) / 2} variant="muted" anchor="end">
         {isMesos ? 'Machines report free resources' : 'It places every task on a machine'}
       </PanelText>

@@ -123,10 +123,7 @@ function ClusterUsagePanel({ run, split, isShared }: { run: TwoFrameworkRun; spl
       <PanelHeading title={isShared ? 'Shared cluster' : 'Static partitioning'} subtitle={describeRun(run)} />
       <PanelLegendItem x={LEFT} y={top - 59} name={first} />
       <PanelLegendItem x={LEFT + 140} y={top - 59} name={second} />
-      <rect className={styles.empty} x={LEFT + 266} y={top - 70} width={22} height={22} rx={4} />
-      <PanelText x={LEFT + 296} y={top - 59}>
-        Idle CPUs
-      </PanelText>
+      <PanelLegendItem x={LEFT + 266} y={top - 59} name="Idle CPUs" className={styles.empty} />
       <ShareGrid shares={[0, 0.5, 1]} bottom={BOTTOM} />
       <rect className={styles.empty} x={LEFT} y={top} width={xOf(run.makespan_s) - LEFT} height={CLUSTER_HEIGHT} />
       <path

@@ -7,7 +7,7 @@ import {
   liveQuorumTopic,
 } from '../../../../page-models/live/topics/quorum.ts'
 import { mapRecordValues } from '../../../../protocols/collections.ts'
-import { type BezierCurve, clamp, curveToSvgPath, type Point } from '../../../../scene/graphics/geometry.ts'
+import { clamp, curveBetweenColumns, curveToSvgPath } from '../../../../scene/graphics/geometry.ts'
 import { type ElementSize, useMeasuredSize } from '../../../../ui/hooks/useElementSize.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { LiveNodeButton } from '../../../live/LiveNodes.tsx'
@@ -49,11 +49,6 @@ function OverlapRule({ snapshot }: Props) {
 
 const NAME_HEIGHT = 20
 
-function link(from: Point, to: Point): BezierCurve {
-  const x = (from.x + to.x) / 2
-  return { from, control: { x, y: from.y }, control2: { x, y: to.y }, to }
-}
-
 /** The writers are on the left, the replicas in a column, and the readers on the right. */
 function layOutReplicas({ width, height }: ElementSize, count: number) {
   const spacing = Math.min(height / count, 150)
@@ -64,8 +59,8 @@ function layOutReplicas({ width, height }: ElementSize, count: number) {
     const offset = i - (count - 1) / 2
     const [x, y] = [width / 2, (height - NAME_HEIGHT) / 2 + offset * spacing]
     const clientY = (height - NAME_HEIGHT) / 2 + offset * 8
-    const write = link({ x: clientWidth, y: clientY }, { x: x - reach, y })
-    return { x, y, write, read: link({ x: x + reach, y }, { x: width - clientWidth, y: clientY }) }
+    const write = curveBetweenColumns({ x: clientWidth, y: clientY }, { x: x - reach, y })
+    return { x, y, write, read: curveBetweenColumns({ x: x + reach, y }, { x: width - clientWidth, y: clientY }) }
   })
   const sizes = { '--radius': radius, '--client-width': clientWidth, '--middle': (height - NAME_HEIGHT) / 2 }
   return { replicas, style: mapRecordValues(sizes, (px) => `${px}px`) }
