@@ -11,7 +11,7 @@ import { findPointerChangesSinceCrashOrStart } from '../model/pointerChanges.ts'
 import type { ChordFrame, ChordRun } from '../typedRun.ts'
 
 /**
- * Chooses the nodes and changes that stand out. `stepFocus` describes the step and its headline. `focus` adds the nodes
+ * Chooses the nodes and changes to highlight. `stepFocus` describes the step and its headline. `focus` adds the nodes
  * that have a card. If the stage `sumsUp`, `focus` holds the changes of the whole run.
  */
 export function useChordFocus(

@@ -76,7 +76,7 @@ export function fitReplica(name: QuorumNodeName, content: ReplicaContent, layout
   const valueWidth = MAX_VALUE_WIDTH_IN_RADII * radius
   const maxTextWidth = Math.max(2 * radius - 4, Math.min(cell.width, MAX_REPLICA_WIDTH) - 2 * VALUE_PADDING - 6)
   const widthOf = (text: string) => estimateTextWidth(text, MIN_FONT_SIZE)
-  /** Lists the values if they all fit. Otherwise, counts the others after the first: "book +2". */
+  /** Lists the values if they all fit. Otherwise, counts the others after the first: "pen +2". */
   function fitLine([first = 'NIL', ...others]: readonly string[]): string {
     const all = [first, ...others].join(' | ')
     const count = others.length > 0 ? ` +${others.length}` : ''
