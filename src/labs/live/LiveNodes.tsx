@@ -58,16 +58,21 @@ interface LiveNodeButtonProps extends LiveNode {
   readonly x?: number
   readonly y?: number
   readonly text?: string
+  /** Replaces "Crash" in the menu, if a crash does more than stop the node. */
+  readonly crashLabel?: string
   /** The menu must not open under the pointer, because the same click would then choose an item. */
   readonly menuSide?: 'top' | 'bottom'
 }
 
 /** A node with its menu. Its props are primitive values, so that only the nodes that have changed are drawn again. */
 export const LiveNodeButton = memo(function LiveNodeButton(props: LiveNodeButtonProps) {
-  const { id, condition, className = '', x, y, text, menuSide = 'bottom' } = props
+  const { id, condition, className = '', x, y, text, crashLabel = ACTION_LABELS.down, menuSide = 'bottom' } = props
   const { noun, onChange } = useContext(LiveNodeGroupContext)
   const name = `${capitalize(noun)} ${id}`
-  const items = NEXT_CONDITIONS[condition].map((to) => ({ label: ACTION_LABELS[to], run: () => onChange(to, id) }))
+  const items = NEXT_CONDITIONS[condition].map((to) => ({
+    label: to === 'down' ? crashLabel : ACTION_LABELS[to],
+    run: () => onChange(to, id),
+  }))
   return (
     <DropdownMenu.Root modal={false}>
       <Toolbar.Button asChild>

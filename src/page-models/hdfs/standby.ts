@@ -71,27 +71,28 @@ function replay({ edits, reports }: RecordedInputs): NamenodeTableRow[] {
 /** Returns the tables of both namenodes, and the result of a read from the namenode that is in charge. */
 export function simulateStandby({ log, reports, phase }: StandbySettings) {
   recorded ??= recordEditsAndReports()
-  const edits = log === 'on' ? recorded.edits : []
+  const { edits } = recorded
+  const [hasLog, hasFailed] = [log === 'on', phase !== 'before']
   // After a failover, the datanodes report to the new active namenode in any case.
   const received = recorded.reports.filter(({ time_us }) =>
     time_us < FAILURE_us ? reports === 'on' : phase === 'later',
   )
-  const [active, standby] = [replay(recorded), replay({ edits, reports: received })]
-  const blocks = (phase === 'before' ? active : standby).filter(({ file }) => file === STANDBY_FILE)
+  const [active, standby] = [replay(recorded), replay({ edits: hasLog ? edits : [], reports: received })]
+  const blocks = (hasFailed ? standby : active).filter(({ file }) => file === STANDBY_FILE)
   const hasLocations = blocks.every(({ locations }) => locations.length > 0)
   const read = blocks.length === 0 ? 'notFound' : hasLocations ? 'succeeds' : 'waits'
-  return { edits, active, standby, read, hasReports: received.length > 0 } as const
+  return { edits, active, standby, read, hasFailed, hasLog, hasReports: received.length > 0 } as const
 }
 
 /** Computes the results of the page "The standby namenode" for a URL state. */
 export async function computeStandbyPageResults(urlState: string): Promise<RunResultSnapshot> {
   const settings = standbyUrlCodec.read(urlState)
-  const { standby, read } = simulateStandby(settings)
+  const { standby, read, hasFailed } = simulateStandby(settings)
   return {
     ...settings,
     read,
     rows: standby.length,
-    has_failed_over: settings.phase !== 'before',
+    has_failed_over: hasFailed,
     read_at_failover: simulateStandby({ ...settings, phase: 'failover' }).read,
   }
 }

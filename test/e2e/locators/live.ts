@@ -14,7 +14,7 @@ export const live = {
   pause: button('Pause'),
   reset: button('Reset'),
   updateFigure: button('Refresh still picture'),
-  crashItem: menuItem(/^Crash /),
+  crashItem: menuItem(/^(Crash|Destroy disk of) /),
   recoverItem: menuItem(/^Recover /),
   recoverButton: button(/^Recover/),
   stepThrough: button('Step through it'),

@@ -53,7 +53,7 @@ test.each([
   expect(blocks.map((block) => block.counts.at(-1).labels[0])).toEqual(counts)
   const bars = blocks.flatMap(({ repairs }) => repairs)
   expect(bars.filter(({ labels }) => labels[0] === 'Wasted copy')).toHaveLength(wasted)
-  expect(blocks[1].counts.filter(({ labels }) => labels.includes('3'))).toHaveLength(wasted)
+  expect(blocks[1].counts.filter(({ labels }) => labels.includes('3 live'))).toHaveLength(wasted)
   const failures = blocks.map((block) => block.failures.map(({ datanode, isRestart }) => `${datanode} ${isRestart}`))
   expect(failures).toEqual([['w1 false', 'w4 false'], ['w5 true']])
   // The first wait spans the timeout, to within a second, and the bars of a lane never overlap.

@@ -1,70 +1,83 @@
-import { sort } from 'd3-array'
-import { findById, idsOfItems } from '../../../engine/text/collections.ts'
-import { columnOfRect } from '../../../scene/graphics/evenDivision.ts'
+import { groups } from 'd3-array'
+import { capitalize } from '../../../engine/text/plural.ts'
+import { columnOfRect, rowOfRect } from '../../../scene/graphics/evenDivision.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
-import { type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
+import { clamp, type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
 import { CenteredText } from '../../mapreduce/components/shapes.tsx'
-import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
 import styles from '../components/figure.module.css'
-import { HdfsBlockIcon, iconStyleOfDiskBlock } from '../components/HdfsBlockIcon.tsx'
-import { findPermanentlyFailedNodes } from '../model/datanodeNotes.ts'
-import { buildHdfsViewModel, hasUsableReplica } from '../model/hdfsViewModel.ts'
+import { type BlockIconStyle, HdfsBlockIcon } from '../components/HdfsBlockIcon.tsx'
 import { formatRackName } from '../model/placementReasons.ts'
 
-export const RACK_OVERVIEW_HEIGHT = 88
-
-interface RackOverviewProps {
-  readonly opened: MapReduceRun
-  readonly blocks: readonly { readonly id: string }[]
-  readonly box: PixelRect
-  /** The words for a datanode that never recovers. */
-  readonly failure: string
+export interface OverviewDatanode {
+  readonly name: string
+  readonly rack: string
+  /** The reason why the datanode is down. */
+  readonly failure?: string
+  readonly isRestarting?: boolean
+  /** A block has the same slot on every disk, so that its replicas line up. An empty slot has no look. */
+  readonly slots: readonly { readonly id: string; readonly look?: BlockIconStyle }[]
 }
 
-/** The racks of the main figure in one low row, with the replicas of a few blocks at the current step. */
-export function RackOverview({ opened: { frame, scenario }, blocks, box, failure }: RackOverviewProps) {
-  const viewModel = buildHdfsViewModel(frame, scenario.config)
-  const { racks } = viewModel
-  // A datanode that will recover is only restarting, so its replicas are not drawn as lost.
-  const failed = findPermanentlyFailedNodes(frame)
-  return racks.map((rack, i) => {
-    const rackBox = columnOfRect(box, racks.length, 12, i)
-    const inside = { ...padRect(rackBox, -5), height: box.height - 27 }
-    return (
-      <g key={rack.name} className={styles.figure} fontSize={13}>
-        <rect className={styles.rack} {...rackBox} rx={10} />
-        <CenteredText box={{ ...rackBox, y: inside.y + inside.height, height: 22 }} className={styles.rackName}>
-          {formatRackName(rack.name).replace('r', 'R')}
-        </CenteredText>
-        {sort(rack.datanodes, ({ name }) => name).map(({ name, isUp, blocks: stored }, k) => {
-          const card = columnOfRect(inside, rack.datanodes.length, 5, k)
-          const disk = { ...padRect(card, -5), y: card.y + 26, height: card.height - 31 }
-          const isRestarting = !isUp && !failed.has(name)
-          const titles = [isUp ? `Datanode ${name}` : `${name}: ${isRestarting ? 'restarts' : failure}`, name]
-          return (
-            <g
-              key={name}
-              className={isUp ? undefined : `${styles.card} ${styles.down}`}
-              data-disk-failed={failed.has(name) || undefined}
-              data-off={isRestarting || undefined}
-            >
-              <rect className={styles.frame} {...card} rx={8} />
-              <CenteredText box={{ ...card, height: 26 }} className={styles.name} textAnchor="middle">
-                {firstTextThatFits(titles, card.width - 6, 13)}
-              </CenteredText>
-              {idsOfItems(blocks).map((id, slot) => {
-                const replica = findById(stored, id)
-                // The namenode may have ordered a copy from a datanode that is down. That copy never arrives.
-                if (replica?.status === 'coming' && !hasUsableReplica(viewModel, id)) return null
-                const look = replica && (isRestarting ? 'unavailable' : iconStyleOfDiskBlock(replica, true))
-                return (
-                  look && <HdfsBlockIcon key={id} {...{ id, look }} box={columnOfRect(disk, blocks.length, 3, slot)} />
-                )
-              })}
-            </g>
-          )
-        })}
-      </g>
-    )
+/** Places the racks side by side, and the datanodes in their racks. Each rack has a footer for its name or for notes. */
+export function layOutRackRow<Datanode extends OverviewDatanode>(
+  datanodes: readonly Datanode[],
+  area: PixelRect,
+  footerHeight = 24,
+) {
+  const gap = clamp(area.width / 90, 3, 12)
+  return groups(datanodes, ({ rack }) => rack).map(([name, members], i, all) => {
+    const box = columnOfRect(area, all.length, 2 * gap, i)
+    const inside = { ...padRect(box, -gap), height: box.height - gap - footerHeight }
+    const cards = members.map((member, k) => ({ ...member, box: columnOfRect(inside, members.length, gap, k) }))
+    return { name, box, cards }
   })
+}
+
+const titleHeightOf = (card: PixelRect) => (card.width > 100 ? 28 : 19)
+
+export function slotOnDisk(card: PixelRect, slotCount: number, index: number): PixelRect {
+  const [top, inset] = [titleHeightOf(card), card.width > 70 ? 6 : 3]
+  const disk = { ...padRect(card, -inset), y: card.y + top, height: card.height - top - inset }
+  return rowOfRect(disk, slotCount, disk.height > 20 * slotCount ? 3 : 1, index)
+}
+
+interface RackOverviewProps {
+  readonly racks: ReturnType<typeof layOutRackRow>
+  readonly hasNames?: boolean
+}
+
+/** The racks of the main figure in one row, with the replicas of a few blocks. */
+export function RackOverview({ racks, hasNames = true }: RackOverviewProps) {
+  return racks.map(({ name, box, cards }) => (
+    <g key={name} className={styles.figure} fontSize={box.width > 380 ? 15 : 13}>
+      <rect className={styles.rack} {...box} rx={12} />
+      {hasNames && (
+        <text className={styles.rackName} x={box.x + box.width / 2} y={box.y + box.height - 7}>
+          {capitalize(formatRackName(name))}
+        </text>
+      )}
+      {cards.map(({ name, box, failure, isRestarting, slots }) => (
+        <g
+          key={name}
+          className={failure && `${styles.card} ${styles.down}`}
+          data-static
+          data-disk-failed={failure}
+          data-off={isRestarting || undefined}
+        >
+          <rect className={styles.frame} {...box} rx={8} />
+          <CenteredText box={{ ...box, height: titleHeightOf(box) }} className={styles.name} textAnchor="middle">
+            {firstTextThatFits([failure ? `${name}: ${failure}` : `Datanode ${name}`, name], box.width - 6, 15)}
+          </CenteredText>
+          {slots.map(({ id, look }, i) => {
+            const slot = slotOnDisk(box, slots.length, i)
+            return look ? (
+              <HdfsBlockIcon key={id} {...{ id, look }} box={slot} />
+            ) : (
+              <rect key={id} className={styles.free} {...slot} rx={3} />
+            )
+          })}
+        </g>
+      ))}
+    </g>
+  ))
 }

@@ -25,7 +25,7 @@ import { LiveHdfsCluster } from './LiveHdfsCluster.tsx'
 const SPEED = 8
 const [, ONE_DISK_s, TWO_DISKS_s] = FAILURE_ROUND_TIMES
 const EVENTS = [
-  `A restart of ${LIVE_DOWNTIME_s.restart} s`,
+  `A restart takes ${LIVE_DOWNTIME_s.restart} s`,
   'One disk fails',
   `${TWO_DISKS_s - ONE_DISK_s} s later, two more fail`,
 ]
@@ -71,26 +71,22 @@ export function FailureRoundPage(props: LabPageProps) {
           <NarrationOrLectureHeadline sentence={[failureRoundTopic.introduction]} />
         )
       }
-    >
-      <div className={styles.round} data-tall-task>
+      tools={
         <div className={styles.controls}>
           <LiveSliders topic={failureRoundTopic} settings={settings} onChange={changeSetting} />
           <Button weight="solid" onClick={togglePlayback}>
-            {isPlaying ? 'Pause' : isOver ? 'Replay the round' : now_s > 0 ? 'Continue' : 'Start the round'}
+            {isPlaying ? 'Pause' : isOver ? 'Replay' : now_s > 0 ? 'Continue' : 'Start'}
           </Button>
-          <span>
-            <b>{now_s} s</b> at {SPEED}× speed
-          </span>
         </div>
+      }
+    >
+      <div className={styles.round} data-tall-task="medium">
+        <p>
+          <b>Failures at the datanodes of {frame?.figure.blocks[0]?.id}</b> {now_s} s at {SPEED}× speed
+        </p>
         <RoundTimeline frames={frames} now_s={now_s} onSeek={seek} />
         <div className={styles.cluster}>
-          {frame && (
-            <LiveHdfsCluster
-              snapshot={{ figure: frame.figure, settings }}
-              target={frame.figure.blocks[0]?.id}
-              result={conclusion?.namenode}
-            />
-          )}
+          {frame && <LiveHdfsCluster snapshot={{ figure: frame.figure, settings }} result={conclusion?.namenode} />}
         </div>
       </div>
     </LabPageFrame>
@@ -103,7 +99,7 @@ interface RoundTimelineProps {
   onSeek(second: number): void
 }
 
-/** A bar with the colors of the file's weakest block over time. Each event hangs from its moment, with its outcome. */
+/** A bar with the colors of the weakest block over time. Each event is above the bar, and its outcome below. */
 function RoundTimeline({ frames, now_s, onSeek }: RoundTimelineProps) {
   const outcomes = listFailureOutcomes(frames, now_s)
   const columns = [...FAILURE_ROUND_TIMES, FAILURE_ROUND_LENGTH_s].map(

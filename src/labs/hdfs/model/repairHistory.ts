@@ -27,8 +27,8 @@ const firstBlocksOf = (frame: Frame<MapReduceState>) =>
   Object.values(mapReduceClusterOf(frame).namenode.files).flat().slice(0, MAX_BLOCKS)
 
 function describeCount(live: number, wanted: number): TimeChartStatus {
-  if (live === 0) return { look: 'failed', labels: ['No live replica: lost', 'Lost', '0'] }
-  const labels = [formatCount(live, 'live replica'), `${live} live`, `${live}`]
+  if (live === 0) return { look: 'failed', labels: ['No live replica: lost', 'Lost'] }
+  const labels = [formatCount(live, 'live replica'), `${live} live`]
   if (live > wanted) return { look: 'strong', labels: [`${labels[0]}: too many`, ...labels] }
   return live < wanted ? { look: 'changed', labels: [`${labels[0]}: at risk`, ...labels] } : { look: 'data', labels }
 }

@@ -1,216 +1,221 @@
-import { LIVE_DATANODES } from '../../../page-models/hdfs/live/liveCluster.ts'
+import type { ReactNode } from 'react'
+import { LIVE_DATANODES, rackOfLiveDatanode } from '../../../page-models/hdfs/live/liveCluster.ts'
 import type { NamenodeTableRow, simulateStandby } from '../../../page-models/hdfs/standby.ts'
-import { columnOfRect } from '../../../scene/graphics/evenDivision.ts'
-import { wrapText } from '../../../scene/graphics/fitText.ts'
+import { columnOfRect, rowOfRect } from '../../../scene/graphics/evenDivision.ts'
 import { type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { CenteredText } from '../../mapreduce/components/shapes.tsx'
-import styles from '../components/figure.module.css'
-import { HdfsBlockIcon } from '../components/HdfsBlockIcon.tsx'
+import figure from '../components/figure.module.css'
 import { HdfsCardFrame } from '../components/HdfsCardFrame.tsx'
 import { LocationChip } from '../components/NamenodeBox.tsx'
-import feeds from './StandbyFigure.module.css'
+import { layOutRackRow, RackOverview } from '../diagrams/RackOverview.tsx'
+import styles from './StandbyFigure.module.css'
 
 interface StandbyFigureProps {
   readonly model: ReturnType<typeof simulateStandby>
-  readonly hasFailed: boolean
   /** The result of the client's read, in words. */
   readonly result: string
   readonly size: ElementSize
-  /** Whether an edit log that the standby does not receive is left out, because it has not been introduced yet. */
-  readonly hidesUnusedLog?: boolean
+  /** The switches of the two feeds. Without them, an edit log that the standby does not receive is left out. */
+  readonly switches?: readonly ReactNode[]
 }
 
-/** The positions of the table's columns, as shares of its width. */
-const COLUMNS = { File: 0, Block: 0.27, Datanodes: 0.52 }
+/** In a narrower figure, the edit log has no space between the namenodes, so it is above them. */
+const MIN_WIDTH_FOR_ONE_ROW = 800
+
 const bottomOf = ({ y, height }: PixelRect) => y + height
 
-/** Draws two namenodes. The files enter the standby's table from above, and the locations from below. */
-export function StandbyFigure({ model, hasFailed, result, size, hidesUnusedLog }: StandbyFigureProps) {
-  const { edits, active, standby, read, hasReports } = model
-  const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
-  const zoom = Math.max(1, Math.min(size.width / 900, size.height / 480))
-  const [width, height] = [size.width / zoom, Math.min(size.height / zoom, 520)]
-  const [fontSize, inset, titleHeight] = isNarrow ? [13, 6, 22] : [15, 14, 34]
+/** Draws two namenodes. The edit log fills the left half of the standby's table, and block reports the right half. */
+export function StandbyFigure({ model, result, size, switches }: StandbyFigureProps) {
+  const { edits, active, standby, read, hasFailed, hasLog, hasReports } = model
+  const isNarrow = size.width < MIN_WIDTH_FOR_ONE_ROW
+  const zoom = Math.max(1, Math.min(size.width / 1000, size.height / 520))
+  const [width, height] = [size.width / zoom, Math.min(size.height / zoom, 560)]
+  const [fontSize, inset, titleHeight] = width < 860 ? [13, 5, 22] : [15, 10, 34]
   const layout = { inset, titleHeight }
-  const band = (top: number, bottom: number) => ({
-    x: 1,
+  const band = (top: number, bottom: number, share = 0.995) => ({
+    x: ((1 - share) * width) / 2,
     y: top * height,
-    width: width - 2,
+    width: share * width,
     height: (bottom - top) * height,
   })
-  const [top, middle, disks] = isNarrow
-    ? [band(0.01, 0.16), band(0.24, 0.57), band(0.68, 0.88)]
-    : [band(0.01, 0.18), band(0.27, 0.64), band(0.76, 0.99)]
-  const cardWidth = Math.min(350, (isNarrow ? 0.49 : 0.36) * middle.width)
-  const [left, right] = [
-    { ...middle, width: cardWidth },
-    { ...middle, x: width - 1 - cardWidth, width: cardWidth },
+  const [client, log, middle, floor] = isNarrow
+    ? [band(0, 0.07), band(0.08, 0.22), band(0.345, 0.66), band(0.805, 1)]
+    : [band(0.02, 0.11, 0.36), band(0.16, 0.5, 0.156), band(0.16, 0.5), band(0.665, 0.99)]
+  const left = columnOfRect(middle, 2, isNarrow ? 6 : 0.39 * width, 0)
+  const right = { ...left, x: width - left.x - left.width }
+  const bodyOf = (card: PixelRect, top = titleHeight + 20) => ({
+    ...padRect(card, -inset),
+    y: card.y + top,
+    height: card.height - top - inset,
+  })
+  const halfOf = (box: PixelRect, index: number) => columnOfRect(box, 2, 3, index)
+  const rowOf = (card: PixelRect, index: number) => rowOfRect(bodyOf(card), edits.length, 3, index)
+  const datanodes = LIVE_DATANODES.map((name) => ({
+    name,
+    rack: rackOfLiveDatanode(name),
+    slots: active.map(({ id, locations }) => ({
+      id,
+      look: locations.includes(name) ? ('chosen' as const) : undefined,
+    })),
+  }))
+  const [busY, logY] = [
+    floor.y - 0.02 * height,
+    isNarrow ? (bottomOf(log) + middle.y) / 2 : rectCenter(rowOf(log, 1)).y,
   ]
-  const log = isNarrow ? top : { ...top, x: 0.6 * cardWidth, width: right.x - 0.2 * cardWidth }
-  const client = isNarrow ? band(0.9, 0.995) : { ...middle, x: cardWidth + 36, width: right.x - cardWidth - 71 }
-  const busY = bottomOf(middle) + 0.62 * (disks.y - bottomOf(middle))
-  const cards = LIVE_DATANODES.map((name, i) => ({ name, box: columnOfRect(disks, 6, isNarrow ? 4 : 12, i) }))
-  const reportsTo = ({ x }: PixelRect) => {
-    const end = x + 0.72 * cardWidth
-    const stubs = cards.map(({ box }) => `M${rectCenter(box).x} ${box.y}V${busY}H${end}`)
-    return `${stubs.join('')}V${bottomOf(middle) + 3}`
-  }
-  const [writeX, replayX] = [0.8 * cardWidth, right.x + 0.12 * cardWidth]
-  const arrow = (d: string, isOn: boolean) => <path className={isOn ? feeds.feed : styles.unallocated} d={d} />
-  const label = (text: string, x: number, y: number, isOn: boolean, textAnchor?: 'end') => (
-    <text className={isOn ? styles.order : styles.faint} {...{ x, y, textAnchor }} dy="0.35em">
-      {text}
-    </text>
+  const racks = layOutRackRow(datanodes, floor, isNarrow ? 3 : 24)
+  const ports = racks.flatMap(({ cards }) => cards).map(({ box }) => ({ ...rectCenter(box), y: box.y }))
+  // The reports rise from the datanodes that are below the tables' right halves.
+  const [activeX, standbyX = 0] = [ports[isNarrow ? 2 : 1]?.x, ports.at(-1)?.x]
+  const replayX = isNarrow ? right.x + 0.25 * left.width : (log.x + log.width + right.x) / 2 - 7
+  const clientY = rectCenter(client).y
+  const drawLine = (d: string, isOn: boolean) => (
+    <g data-feed={isOn}>
+      <path className={styles.line} d={d} />
+    </g>
   )
-  const [hasLog, gapY] = [edits.length > 0, (bottomOf(top) + middle.y) / 2]
-  const entries = {
-    ...padRect(log, -inset),
-    y: log.y + titleHeight + 2,
-    height: log.height - titleHeight - 2 - 0.7 * inset,
-  }
-  const clientY = rectCenter(middle).y
 
-  const drawTable = (card: PixelRect, rows: readonly NamenodeTableRow[]) => {
-    const { x, width } = padRect(card, -inset)
-    const pitch = (card.height - titleHeight - inset / 2) / (active.length + 0.8)
-    const rowAt = (i: number) => ({ x, width, y: card.y + titleHeight + (i + 0.8) * pitch, height: pitch })
-    const cell = (i: number, share: number, look: string, text: string) => (
-      <CenteredText key={share} box={rowAt(i)} x={x + share * width} className={styles[look]}>
+  const drawNamenode = (card: PixelRect, title: string, rows: readonly NamenodeTableRow[], note: string) => {
+    const isLost = hasFailed && card === left
+    const { x, width } = bodyOf(card)
+    const drawCell = (row: number, share: number, look: string, text: string) => (
+      <CenteredText box={rowOf(card, row)} x={x + share * width + inset / 2} className={figure[look]}>
         {text}
       </CenteredText>
     )
-    const [chipPitch, chipHeight] = [Math.min(42, 0.165 * width), Math.min(24, pitch - 3)]
     return (
-      <>
-        <g fontSize={13}>{Object.entries(COLUMNS).map(([name, share]) => cell(-0.9, share, 'faint', name))}</g>
-        {active.map((_, i) => (
-          <path key={i} className={styles.hairline} d={`M${x} ${rowAt(i).y}h${width}`} />
-        ))}
-        {rows.map(({ id, file, locations }, i) => (
-          <g key={id}>
-            {cell(i, COLUMNS.File, file ? 'subtitle' : 'failure', file ?? (width < 270 ? '?' : 'unknown'))}
-            {cell(i, COLUMNS.Block, 'strong', id)}
-            {locations.length === 0 && cell(i, COLUMNS.Datanodes, 'failure', 'unknown')}
-            {locations.map((datanode, k) => {
-              const at = { x: x + COLUMNS.Datanodes * width + k * chipPitch, y: rowAt(i).y + (pitch - chipHeight) / 2 }
-              const box = { ...at, width: 0.93 * chipPitch, height: chipHeight }
-              return <LocationChip key={datanode} {...{ datanode, box, fontSize }} status="live" />
+      <g className={`${figure.card} ${isLost ? figure.down : figure.active}`} data-static>
+        <HdfsCardFrame
+          layout={layout}
+          box={card}
+          title={isNarrow ? title : `${title} namenode`}
+          subtitles={hasFailed ? [note] : []}
+        />
+        {isLost ? (
+          <CenteredText box={card} className={figure.failure} textAnchor="middle">
+            Its table is lost.
+          </CenteredText>
+        ) : (
+          <>
+            <g fontSize={13}>
+              {drawCell(-0.85, 0, 'faint', 'File')}
+              {drawCell(-0.85, 0.265, 'faint', 'Block')}
+              {drawCell(-0.85, 0.51, 'faint', 'Datanodes')}
+            </g>
+            {edits.map((_, i) => {
+              const { id, file, locations = [] } = rows[i] ?? {}
+              const [names, places] = [halfOf(rowOf(card, i), 0), halfOf(rowOf(card, i), 1)]
+              return (
+                <g key={i}>
+                  <g className={styles.log} data-feed={Boolean(file)}>
+                    <rect className={styles.cell} {...names} rx={5} />
+                    {id && drawCell(i, 0, file ? 'subtitle' : 'failure', file ?? '?')}
+                    {id && drawCell(i, 0.265, 'blockId', id)}
+                  </g>
+                  <g className={styles.reports} data-feed={locations.length > 0}>
+                    <rect className={styles.cell} {...places} rx={5} />
+                    {id && locations.length === 0 && drawCell(i, 0.51, 'failure', 'unknown')}
+                    {locations.map((datanode, k) => {
+                      const box = columnOfRect(padRect(places, 2 - 0.6 * inset), locations.length, inset / 3, k)
+                      return <LocationChip key={datanode} {...{ datanode, box, fontSize }} status="live" />
+                    })}
+                  </g>
+                </g>
+              )
             })}
-          </g>
-        ))}
-      </>
+          </>
+        )}
+      </g>
     )
   }
 
   return (
     <svg
-      className={styles.figure}
+      className={figure.figure}
       {...size}
-      role="img"
+      role="group"
       aria-label={`Two namenodes. The client ${result}.`}
       data-key-object
     >
+      <marker id="head-edit" orient="auto" overflow="visible">
+        <path d="M1 0l-5 -2.5v5z" fill="var(--key)" />
+      </marker>
       <g transform={`scale(${zoom})`} fontSize={fontSize}>
-        {!hasReports && arrow(reportsTo(right), false)}
-        {!hasFailed && <path className={feeds.feed} data-muted d={reportsTo(left)} />}
-        {hasReports && arrow(reportsTo(right), true)}
-        {label(
-          `${hasReports ? '' : 'no '}block reports`,
-          right.x + 0.72 * cardWidth - 10,
-          busY - 0.85 * fontSize,
-          hasReports,
-          'end',
+        {!isNarrow && (
+          <>
+            {drawLine(`M${width / 2} ${clientY}H${rectCenter(hasFailed ? right : left).x}V${middle.y - 3}`, true)}
+            <rect className={figure.frame} {...client} rx={12} />
+          </>
         )}
-        <g data-involved={hasLog} display={hidesUnusedLog && !hasLog ? 'none' : undefined}>
-          {arrow(`M${writeX} ${middle.y}V${bottomOf(top) + 3}`, hasLog && !hasFailed)}
-          {arrow(`M${replayX} ${bottomOf(top)}V${middle.y - 3}`, hasLog)}
-          {hasLog && !hasFailed && label('writes', writeX - 10, gapY, hasLog, 'end')}
-          {label(hasLog ? 'files and their blocks' : 'no edit log', replayX + 10, gapY, hasLog)}
-          <HdfsCardFrame
-            box={log}
-            layout={layout}
-            title="Edit log"
-            subtitles={[hasLog ? 'shared, on three JournalNodes' : 'not shared with the standby']}
+        <CenteredText box={client} className={read === 'succeeds' ? figure.strong : figure.failure} textAnchor="middle">
+          The client {result}
+        </CenteredText>
+        <RackOverview racks={racks} hasNames={!isNarrow} />
+        <g className={styles.reports}>
+          {drawLine(`M${standbyX} ${busY}V${bottomOf(middle) + 3}`, hasReports)}
+          {drawLine(`M${activeX} ${busY}V${bottomOf(middle) + 3}`, !hasFailed)}
+          <path
+            d={ports.map(({ x, y }) => `M${x} ${y}V${busY}H${standbyX}`).join('')}
+            fill="none"
+            stroke="var(--hue)"
+            strokeWidth={1.5}
           />
-          {edits.map(({ id, file }, i) => {
-            const box = columnOfRect(entries, edits.length, 5, i)
-            return (
-              <g key={id} textAnchor="middle">
-                <rect className={styles.workingDisks} {...box} rx={5} />
-                <CenteredText box={box} className={styles.blockId}>
-                  {file} + {id}
-                </CenteredText>
-              </g>
-            )
-          })}
+          <foreignObject
+            x={standbyX - (switches ? 146 : 180)}
+            y={(bottomOf(middle) + busY) / 2 - 21}
+            width={170}
+            height={44}
+          >
+            {switches?.[1] ?? (
+              <span className={styles.switch}>{hasReports ? 'Block reports' : 'No block reports'}</span>
+            )}
+          </foreignObject>
         </g>
-        <g className={`${styles.card} ${hasFailed ? styles.down : styles.active}`} data-static>
-          <HdfsCardFrame
-            box={left}
-            layout={layout}
-            title={isNarrow ? 'Active' : 'Active namenode'}
-            subtitles={hasFailed ? ['disk failed'] : []}
-          />
-          {hasFailed ? (
-            <CenteredText box={left} className={styles.failure} textAnchor="middle">
-              Its table is lost.
-            </CenteredText>
-          ) : (
-            drawTable(left, active)
-          )}
-        </g>
-        <g className={`${styles.card} ${hasFailed ? styles.active : ''}`} data-static>
-          <HdfsCardFrame
-            box={right}
-            layout={layout}
-            title={isNarrow ? 'Standby' : 'Standby namenode'}
-            subtitles={hasFailed ? ['has taken over', 'took over'] : []}
-          />
-          {drawTable(right, standby)}
-        </g>
-        <HdfsCardFrame
-          box={isNarrow ? client : { ...client, y: clientY - 52, height: 104 }}
-          layout={layout}
-          title="Client"
-          subtitles={[]}
-        />
-        <text className={read === 'succeeds' ? styles.blockId : styles.failure}>
-          {wrapText(result, client.width - 2 * inset, fontSize, 3).map((line, i) => (
-            <tspan
-              key={line}
-              x={client.x + (isNarrow ? 58 : inset)}
-              y={isNarrow ? client.y + 18 : clientY + 4 + 20 * i}
+        {(hasLog || switches) && (
+          <g className={styles.log}>
+            {drawLine(
+              isNarrow
+                ? `M${width - replayX} ${middle.y}V${bottomOf(log) + 3}`
+                : `M${left.x + left.width} ${logY}H${log.x - 3}`,
+              !hasFailed,
+            )}
+            {drawLine(
+              isNarrow
+                ? `M${replayX} ${bottomOf(log)}V${middle.y - 3}`
+                : `M${log.x + log.width} ${logY}H${right.x - 3}`,
+              hasLog,
+            )}
+            <HdfsCardFrame box={log} layout={layout} title="Edit log" subtitles={[]} />
+            <text
+              className={figure.faint}
+              x={log.x + (isNarrow ? 70 : inset)}
+              y={isNarrow ? log.y + 18 : bodyOf(log).y - 8}
+              fontSize={13}
             >
-              {line}
-            </tspan>
-          ))}
-        </text>
-        {!isNarrow &&
-          arrow(hasFailed ? `M${client.x + client.width} ${clientY}h32` : `M${client.x} ${clientY}h-32`, true)}
-        {cards.map(({ name, box }) => {
-          const disk = { ...padRect(box, -0.7 * inset), y: box.y + titleHeight }
-          const pitch = (box.height - titleHeight - inset / 2) / 2
-          return (
-            <g key={name}>
-              <rect className={styles.frame} {...box} rx={10} />
-              <CenteredText box={{ ...box, height: titleHeight }} className={styles.name} textAnchor="middle">
-                {box.width > 115 ? `Datanode ${name}` : name}
-              </CenteredText>
-              {active
-                .filter(({ locations }) => locations.includes(name))
-                .map(({ id }, i) => (
-                  <HdfsBlockIcon
-                    key={id}
-                    id={id}
-                    look="plain"
-                    box={{ ...disk, y: disk.y + i * pitch, height: pitch - 3 }}
-                  />
-                ))}
-            </g>
-          )
-        })}
+              on 3 JournalNodes
+            </text>
+            {edits.map(({ id, file }, i) => {
+              const box = isNarrow ? columnOfRect(bodyOf(log, titleHeight), edits.length, 3, i) : rowOf(log, i)
+              return (
+                <g key={id}>
+                  <rect className={styles.cell} {...box} rx={5} />
+                  <CenteredText box={box} className={figure.blockId} textAnchor="middle">
+                    {file} + {id}
+                  </CenteredText>
+                </g>
+              )
+            })}
+            <foreignObject
+              {...(isNarrow
+                ? { x: replayX - 88, y: logY - 22, width: 112, height: 44 }
+                : { x: replayX - 35, y: logY - 39, width: 70, height: 62 })}
+            >
+              {switches?.[0]}
+            </foreignObject>
+          </g>
+        )}
+        {drawNamenode(left, 'Active', active, 'disk failed')}
+        {drawNamenode(right, 'Standby', standby, 'took over')}
       </g>
     </svg>
   )

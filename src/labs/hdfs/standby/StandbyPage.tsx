@@ -7,11 +7,11 @@ import { CalculatorPage } from '../../../ui/page/CalculatorPage.tsx'
 import { usePageState } from '../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../lab.ts'
-import styles from '../controls/pageControls.module.css'
+import styles from './StandbyFigure.module.css'
 import { StandbyFigure } from './StandbyFigure.tsx'
 
 const SOURCES = [
-  ['log', 'Edit log'],
+  ['log', 'Replay'],
   ['reports', 'Block reports'],
 ] as const
 
@@ -22,11 +22,10 @@ const RESULTS = {
 }
 
 export function drawStandbyThumbnail(urlState: string, size: ElementSize) {
-  const settings = standbyUrlCodec.read(urlState)
-  const [model, full] = [simulateStandby(settings), { width: 900, height: 480 }]
+  const [model, full] = [simulateStandby(standbyUrlCodec.read(urlState)), { width: 900, height: 480 }]
   return (
     <svg {...size} viewBox={`0 0 ${full.width} ${full.height}`} aria-hidden="true">
-      <StandbyFigure model={model} result={RESULTS[model.read]} size={full} hasFailed={settings.phase !== 'before'} />
+      <StandbyFigure model={model} result={RESULTS[model.read]} size={full} />
     </svg>
   )
 }
@@ -35,7 +34,7 @@ export function drawStandbyThumbnail(urlState: string, size: ElementSize) {
 export function StandbyPage(props: LabPageProps) {
   const [settings, update] = usePageState(props, standbyUrlCodec)
   const isTask = useLectureTask() !== undefined
-  const hidesUnusedLog = useIsStudying() && !isTask
+  const hasSwitches = !useIsStudying() || isTask
   const model = simulateStandby(settings)
   const result = RESULTS[model.read]
   const [action, phase] =
@@ -44,39 +43,43 @@ export function StandbyPage(props: LabPageProps) {
       : model.hasReports
         ? (['Undo the failure', 'before'] as const)
         : (['Wait for block reports', 'later'] as const)
+  const switches = SOURCES.map(([name, label]) => (
+    <LabeledCheckbox
+      key={name}
+      className={`${styles.switch} ${styles[name]}`}
+      label={label}
+      checked={settings[name] === 'on'}
+      // A source that is added after the failure would come too late.
+      onChange={(isOn) => update({ [name]: isOn ? 'on' : 'off', phase: 'before' })}
+    />
+  ))
   return (
     <CalculatorPage
       title="The standby namenode"
-      sentence={`${settings.phase === 'before' ? 'The active namenode answers all requests' : 'The standby has taken over'}. *The client ${result}*.`}
+      sentence={`${model.hasFailed ? 'The standby has taken over' : 'The active namenode answers all requests'}. *The client ${result}*.`}
       tools={
-        <div className={styles.sources} data-tall-task={isTask ? 'medium' : undefined}>
-          {SOURCES.map(([name, label]) => (
-            <LabeledCheckbox
-              key={name}
-              label={label}
-              checked={settings[name] === 'on'}
-              // A source that is added after the failure would come too late.
-              onChange={(isOn) => update({ [name]: isOn ? 'on' : 'off', phase: 'before' })}
-            />
-          ))}
-          <Button weight={phase === 'before' ? 'plain' : 'solid'} onClick={() => update({ phase })}>
-            {action}
-          </Button>
-        </div>
+        <Button
+          weight={phase === 'before' ? 'plain' : 'solid'}
+          onClick={() => update({ phase })}
+          data-tall-task={isTask ? 'medium' : undefined}
+        >
+          {action}
+        </Button>
       }
-      figure={(size) => (
-        <StandbyFigure {...{ model, result, size, hidesUnusedLog }} hasFailed={settings.phase !== 'before'} />
-      )}
+      figure={(size) => <StandbyFigure {...{ model, result, size }} switches={hasSwitches ? switches : undefined} />}
       table={
-        <DataTable
-          caption="The standby’s table"
-          titles={['Block', 'File', 'Datanodes']}
-          rows={model.standby.map(({ id, file, locations }) => [
-            id,
-            file ?? 'unknown',
-            locations.join(', ') || 'unknown',
-          ])}
-        />
+        <>
+          {switches}
+          <DataTable
+            caption="The standby’s table"
+            titles={['Block', 'File', 'Datanodes']}
+            rows={model.standby.map(({ id, file, locations }) => [
+              id,
+              file ?? 'unknown',
+              locations.join(', ') || 'unknown',
+            ])}
+          />
+        </>
       }
     />
   )

@@ -48,7 +48,7 @@ export const liveHdfsTopic: LiveTopic<LiveHdfsSetting> = {
       initial: 1,
       isSwitch: true,
       whenRaised: 'Datanodes now restart and lose their disks on their own',
-      whenLowered: 'A datanode now fails only if you crash it',
+      whenLowered: 'A datanode now fails only if you destroy its disk',
       effects: { lost: 1, wasted: 1 },
     },
   ],

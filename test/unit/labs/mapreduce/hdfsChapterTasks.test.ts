@@ -284,6 +284,8 @@ test.each([
     simulateStandby({ log, reports, phase }),
   )
   expect([before.read, failover.read, later.read]).toEqual(['succeeds', ...reads])
+  // The active namenode writes its log even if the standby does not replay it.
+  expect(before.edits.map(({ id }) => id)).toEqual(before.active.map(({ id }) => id))
   expect(failover.standby.some(({ file }) => file)).toBe(log === 'on')
   expect(failover.standby.flatMap(({ locations }) => locations)).toHaveLength(reports === 'on' ? 9 : 0)
   expect(later.standby.map(({ locations }) => locations)).toEqual(before.active.map(({ locations }) => locations))
