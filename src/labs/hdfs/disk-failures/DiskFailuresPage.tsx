@@ -9,7 +9,7 @@ import {
   MEAN_DISK_LIFETIME_DAYS,
   simulateDiskFailures,
 } from '../../../page-models/hdfs/diskFailures.ts'
-import { createCrossMarkSvgPath } from '../../../scene/graphics/geometry.ts'
+import { createCrossMarkSvgPath, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { useLectureTask } from '../../../store/presentedStop.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { DiscreteValueSlider } from '../../../ui/controls/DiscreteValueSlider.tsx'
@@ -57,7 +57,7 @@ export function DiskFailuresPage(props: LabPageProps) {
   const caption =
     replicas > 1 || hasTries
       ? `${hasTries ? 'One run: ' : ''}${formatCountWithSeparators(replicas, 'replica')} (${replicas}× space), ${repair === 'never' ? 'no repair' : `repair in ${DISK_REPAIR_LABELS[repair]}`}`
-      : 'Squares are blocks, one on each of 1,000 disks'
+      : 'Each tile is a block on one of 1,000 disks'
   const sliders = (
     <>
       <DiscreteValueSlider
@@ -137,65 +137,60 @@ function BlockGrid({ liveReplicas, settings, status, caption, tries, size }: Blo
   const { replicas } = settings
   const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
   // The columns do not depend on the height, so that a block keeps its position when a question opens or closes.
-  const [margin, fontSize, columns] = isNarrow ? [12, 14, 40] : [32, 20, tries ? 40 : 50]
-  const smallFontSize = Math.max(13, 0.8 * fontSize)
-  const top = 3.6 * fontSize + 8
-  const rows = liveReplicas.length / columns
-  // The chart of tries is beside the grid, or below it on a phone.
-  const [triesWidth, triesHeight] = !tries ? [0, 0] : isNarrow ? [0, 140] : [Math.min(420, size.width / 2), 0]
-  const width = size.width - triesWidth
-  const fittingPitch = Math.min(
-    (width - 2 * margin) / columns,
-    (size.height - top - 2.5 * fontSize - triesHeight) / rows,
-  )
-  // Smaller squares show nothing, so they leave their space to the chart.
-  const pitch = tries && fittingPitch < 4 ? 0 : fittingPitch
-  const left =
-    pitch === 0 ? margin : Math.min((width - columns * pitch) / 2, Math.max(margin, width / 2 - 12 * fontSize))
-  const triesTop = isNarrow ? top + (pitch && rows * pitch + 2 * fontSize) : 0.5 * fontSize
-  const triesBox = {
-    x: isNarrow ? margin : width,
-    y: triesTop,
-    width: (isNarrow ? width - margin : triesWidth) - margin,
-    height: Math.min(370, size.height - triesTop),
-  }
-  const side = 0.78 * pitch
-  const kindOf = (live: number) => (live === 0 ? 2 : live < replicas ? 1 : 0)
+  const [fontSize, columns] = isNarrow ? [14, 40] : [20, tries ? 40 : 50]
+  const smallFontSize = Math.max(13, 0.75 * fontSize)
+  const top = 3 * fontSize
+  // The chart of tries is beside the grid. On a phone, it takes the grid's place, unless there is height for both.
+  const hasGrid = !(tries && isNarrow && size.height < 400)
+  const width = tries && !isNarrow ? size.width / 2 - 16 : size.width
+  const bottom = hasGrid ? size.height - (tries && isNarrow ? 190 : 0) : top
+  const triesBox = isNarrow
+    ? { x: 0, y: bottom, width, height: size.height - bottom }
+    : { x: width + 32, y: 4, width, height: bottom - 4 }
+  const pitch = { x: width / columns, y: (bottom - top - 28) / (liveReplicas.length / columns) }
+  const tile = { width: 0.82 * pitch.x, height: pitch.y - 0.18 * pitch.x }
+  const crossRadius = Math.min(tile.width, tile.height) / 4
+  const kindOf = (live: number) => (live === 0 ? 1 : live < replicas ? 2 : 0)
   const kinds = [
-    { label: 'intact', className: styles.workingDisks },
-    { label: 'missing a replica', className: grid.weakBlocks },
-    { label: 'lost', className: grid.failedDisks },
+    { label: 'intact', className: grid.intact },
+    { label: 'lost', className: grid.lost },
+    { label: 'missing a replica', className: grid.atRisk },
   ].map((kind, index) => ({
     ...kind,
     corners: liveReplicas.flatMap((live, i) =>
-      kindOf(live) === index ? { x: left + (i % columns) * pitch, y: top + Math.floor(i / columns) * pitch } : [],
+      kindOf(live) === index ? { x: (i % columns) * pitch.x, y: top + Math.floor(i / columns) * pitch.y } : [],
     ),
   }))
-  const crosses = (kinds[2]?.corners ?? []).map(({ x, y }) =>
-    createCrossMarkSvgPath({ x: x + side / 2, y: y + side / 2 }, side / 4),
+  const crosses = (kinds[1]?.corners ?? []).map(({ x, y }) =>
+    createCrossMarkSvgPath(rectCenter({ x, y, ...tile }), crossRadius),
   )
   return (
     <svg className={styles.figure} {...size} fontSize={fontSize} role="img" aria-label={status} data-key-object>
-      <text className={crosses.length > 0 ? styles.failure : styles.strong} x={left} y={1.5 * fontSize}>
+      <text className={crosses.length > 0 ? styles.failure : styles.strong} y={fontSize}>
         {status}
       </text>
-      <text className={styles.subtitle} x={left} y={3 * fontSize} fontSize={smallFontSize}>
+      <text className={styles.subtitle} y={2.3 * fontSize} fontSize={smallFontSize}>
         {caption}
       </text>
-      {kinds.map(({ label, className, corners }, i) => (
-        <g key={label}>
-          <path className={className} d={corners.map(({ x, y }) => `M${x},${y}h${side}v${side}h${-side}z`).join('')} />
-          {replicas > 1 && pitch > 0 && (
-            <g transform={`translate(${left + i * (5.5 + 2.5 * i) * smallFontSize},${top + rows * pitch + 8})`}>
-              <rect className={className} width={12} height={12} />
-              <text className={styles.subtitle} x={17} y={11} fontSize={smallFontSize}>
-                {formatCountWithSeparators(corners.length, label, label)}
-              </text>
-            </g>
-          )}
-        </g>
-      ))}
-      <path d={crosses.join('')} stroke="var(--paper)" strokeWidth={pitch / 9} />
+      <g display={hasGrid ? undefined : 'none'} fontSize={smallFontSize}>
+        {kinds.map(({ label, className, corners }, i) => (
+          <g key={label}>
+            <path
+              className={className}
+              d={corners.map(({ x, y }) => `M${x},${y}h${tile.width}v${tile.height}H${x}z`).join('')}
+            />
+            {(replicas > 1 || i < 2) && (
+              <g transform={`translate(${i * 7 * smallFontSize},${bottom - 18})`}>
+                <rect className={className} width={12} height={12} />
+                <text className={styles.subtitle} x={17} y={11}>
+                  {formatCountWithSeparators(corners.length, label, label)}
+                </text>
+              </g>
+            )}
+          </g>
+        ))}
+        <path d={crosses.join('')} stroke="var(--paper)" strokeWidth={crossRadius / 2} />
+      </g>
       {tries && <LossRiskChart {...{ tries, settings }} box={triesBox} />}
     </svg>
   )
