@@ -77,9 +77,9 @@ export function StandbyFigure({ model, result, size, switches }: StandbyFigurePr
 
   const drawNamenode = (card: PixelRect, title: string, rows: readonly NamenodeTableRow[], note: string) => {
     const isLost = hasFailed && card === left
-    const { x, width } = bodyOf(card)
-    const drawCell = (row: number, share: number, look: string, text: string) => (
-      <CenteredText box={rowOf(card, row)} x={x + share * width + inset / 2} className={figure[look]}>
+    const heading = { ...bodyOf(card, titleHeight), height: 20 }
+    const drawCell = (row: PixelRect, share: number, look: string, text: string) => (
+      <CenteredText box={row} x={row.x + share * heading.width + inset / 2} className={figure[look]}>
         {text}
       </CenteredText>
     )
@@ -98,9 +98,9 @@ export function StandbyFigure({ model, result, size, switches }: StandbyFigurePr
         ) : (
           <>
             <g fontSize={13}>
-              {drawCell(-0.85, 0, 'faint', 'File')}
-              {drawCell(-0.85, 0.265, 'faint', 'Block')}
-              {drawCell(-0.85, 0.51, 'faint', 'Datanodes')}
+              {drawCell(heading, 0, 'faint', 'File')}
+              {drawCell(heading, 0.265, 'faint', 'Block')}
+              {drawCell(heading, 0.51, 'faint', 'Datanodes')}
             </g>
             {edits.map((_, i) => {
               const { id, file, locations = [] } = rows[i] ?? {}
@@ -109,12 +109,12 @@ export function StandbyFigure({ model, result, size, switches }: StandbyFigurePr
                 <g key={i}>
                   <g className={styles.log} data-feed={Boolean(file)}>
                     <rect className={styles.cell} {...names} rx={5} />
-                    {id && drawCell(i, 0, file ? 'subtitle' : 'failure', file ?? '?')}
-                    {id && drawCell(i, 0.265, 'blockId', id)}
+                    {id && drawCell(names, 0, file ? 'subtitle' : 'failure', file ?? '?')}
+                    {id && drawCell(names, 0.265, 'blockId', id)}
                   </g>
                   <g className={styles.reports} data-feed={locations.length > 0}>
                     <rect className={styles.cell} {...places} rx={5} />
-                    {id && locations.length === 0 && drawCell(i, 0.51, 'failure', 'unknown')}
+                    {id && locations.length === 0 && drawCell(names, 0.51, 'failure', 'unknown')}
                     {locations.map((datanode, k) => {
                       const box = columnOfRect(padRect(places, 2 - 0.6 * inset), locations.length, inset / 3, k)
                       return <LocationChip key={datanode} {...{ datanode, box, fontSize }} status="live" />
