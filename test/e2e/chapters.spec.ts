@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
-import { isLiveSystemPage } from '../../src/engine/lecture/lecture.ts'
+import { isLiveSystemPage, listLectureScreens } from '../../src/engine/lecture/lecture.ts'
 import { stripHeadlineMarkup } from '../../src/narration/story/keyStepClaims.ts'
 import { CHAPTER_IDS, publicLecture } from '../support/lectures.ts'
 import { common } from './locators/common.ts'
@@ -12,7 +12,9 @@ import { expectNoViolations } from './support/accessibility.ts'
 import { downloadExport } from './support/downloadExport.ts'
 import { findCollisions } from './support/findCollisions.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
-import { expectScreen, openLectureFile } from './support/lectures.ts'
+import { headlinePattern } from './support/headlinePattern.ts'
+import { expectScreen, openLectureFile, pressToNextScreen } from './support/lectures.ts'
+import { withoutPainting } from './support/painting.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -43,6 +45,33 @@ async function showSolution(page: Page) {
   await task.showSolution(panel).press('Enter')
   await expect(task.solved(panel)).toBeVisible()
   await expectAboveFooter(page, task.tryAgain(panel))
+}
+
+for (const id of CHAPTER_IDS) {
+  test(`${id} can be presented, each task has its controls, and nothing collides`, async ({ page }) => {
+    test.slow()
+    const file = await publicLecture(id)
+    await page.setViewportSize({ width: 1366, height: 768 })
+    await open(page, `#/${id}`)
+    await lecture.start(page).click()
+    const problems: string[] = []
+    await withoutPainting(page, async () => {
+      for (const screen of listLectureScreens(file)) {
+        const stop = file.sections[screen.section].stops[screen.stop]
+        const keyStep = stop?.beats[screen.keyStep]
+        // The remaining stops look different in each run.
+        if (stop?.practice) break
+        await expectScreen(page, keyStep ? headlinePattern(keyStep.claim) : file.sections[screen.section].title)
+        await expect(page.locator('main[inert], [aria-busy=true]')).toHaveCount(0)
+        await waitUntilReady(page)
+        problems.push(...(await findCollisions(page, `${stop?.title}, screen ${screen.keyStep + 1}`)))
+        if (keyStep?.task && (stop.page || keyStep.show?.controls))
+          if (!(await study.pageControls(page).count())) problems.push(`${stop.title}: the task has no controls`)
+        await pressToNextScreen(page, keyStep)
+      }
+    })
+    expect(problems).toEqual([])
+  })
 }
 
 for (const [device, viewport] of Object.entries({

@@ -99,15 +99,15 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   const { isStudying, hasActivity } = useCurrentLectureStopStore()
   // The lecture explains its own screens, and a notice or summary could give away an answer.
   const isGuided = isStudying || hasActivity
-  const showsControls = useView((view) => !isStudying || view.toggles.controls === true)
+  const showsControls = useView((view) => !(isStudying || presenting) || view.toggles.controls === true)
   const summaryTarget = useSummaryCardContainer(isLayer || isGuided ? undefined : opened)
   const currentLab = useMemo(() => ({ views, scenarios: lab.scenarios ?? [] }), [views, lab.scenarios])
   const { scenario } = opened
   const { panes, open } = useSidePanes(views, scenario)
   const [target, setTarget] = useState<HTMLElement | null>(null)
   const actions = useMemo(
-    () => ({ target, TryIt: isLayer ? undefined : TryItList, opensMenuOnFirstClick: isStudying && hasActivity }),
-    [target, isLayer, isStudying, hasActivity],
+    () => ({ target, TryIt: isLayer ? undefined : TryItList, opensMenuOnFirstClick: hasActivity }),
+    [target, isLayer, hasActivity],
   )
   const [badge, setBadge] = useState<HTMLElement | null>(null)
   const [alert, setAlert] = useState<HTMLElement | null>(null)
@@ -175,7 +175,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
                         <RunFailureNotice opened={opened} views={views} presenting={presenting} />
                       )}
                     </div>
-                    {!presenting && showsControls && (
+                    {showsControls && (
                       <div ref={setTarget} className={styles.actions} data-control>
                         {editor && <editor.OpenButton />}
                         {logicalTime && <MoreActionsMenu />}

@@ -8,7 +8,7 @@ import type { LabPageProps, LabWithContents } from '../../labs/lab.ts'
 import { findCourseTopic } from '../../labs/topics.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
-import { useCurrentLectureStopStore, useLectureTask } from '../../store/presentedStop.ts'
+import { useAreControlsRequested, useCurrentLectureStopStore, useIsStudying } from '../../store/presentedStop.ts'
 import { type PageRoute, useIsPresenting } from '../../store/view.ts'
 import { LectureHeadlineContext } from '../../ui/narration/lectureClaimContext.ts'
 import { LabPageTopicContext } from '../../ui/page/LabPageFrame.tsx'
@@ -41,11 +41,8 @@ export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPage
   }, [entry])
   const claim = useKeyStepHeadline(page)
   const isKeyStep = useCurrentLectureStopStore((stop) => stop.page !== undefined)
-  const hidesControls = useCurrentLectureStopStore(
-    ({ isStudying, task, page }) =>
-      isStudying && !(page?.keySteps[page.currentIndex]?.show?.controls ?? task ?? entry?.isLive),
-  )
-  const isTask = useLectureTask() !== undefined
+  const needsControls = useAreControlsRequested(entry?.isLive)
+  const hidesControls = useIsStudying() && !needsControls
   const presenting = useIsPresenting()
   const topic = findCourseTopic(lab.id, page.id)?.title ?? lab.title
   return (
@@ -54,7 +51,7 @@ export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPage
       tabIndex={-1}
       data-page={`${page.lab}/${page.id}`}
       data-key-step={isKeyStep || undefined}
-      data-task={isTask || undefined}
+      data-needs-controls={needsControls || undefined}
       data-controls-hidden={hidesControls || undefined}
       data-ready={Content ? 'true' : undefined}
     >

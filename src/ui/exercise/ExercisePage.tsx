@@ -2,6 +2,7 @@ import { ArrowRight } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
+import { useAreControlsRequested } from '../../store/presentedStop.ts'
 import { openExerciseAsRun, type UnvalidatedExerciseScenario } from '../../store/url/openExerciseAsRun.ts'
 import { Button } from '../controls/Button.tsx'
 import { NarrationOrLectureHeadline } from '../narration/Narration.tsx'
@@ -45,6 +46,7 @@ export function ExercisePage(props: ExercisePageProps) {
     figure,
     children,
   } = props
+  const needsControls = useAreControlsRequested()
   return (
     <LabPageFrame
       title="Your own exercise"
@@ -85,7 +87,12 @@ export function ExercisePage(props: ExercisePageProps) {
       }
     >
       <div>
-        <form className={styles.fields} aria-label="Exercise" data-aside onSubmit={(event) => event.preventDefault()}>
+        <form
+          className={styles.fields}
+          aria-label="Exercise"
+          data-aside={!needsControls || undefined}
+          onSubmit={(event) => event.preventDefault()}
+        >
           {fields}
         </form>
         {note && <div className={styles.note}>{note}</div>}

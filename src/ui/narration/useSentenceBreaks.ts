@@ -1,4 +1,5 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react'
+import { useIsPresenting } from '../../store/view.ts'
 import { useFontsLoaded } from '../hooks/useFontsLoaded.ts'
 
 /**
@@ -8,11 +9,12 @@ import { useFontsLoaded } from '../hooks/useFontsLoaded.ts'
 export function useSentenceBreaks(text: string): RefObject<HTMLParagraphElement | null> {
   const ref = useRef<HTMLParagraphElement>(null)
   const fontsLoaded = useFontsLoaded()
+  const isPresenting = useIsPresenting()
   // biome-ignore lint/correctness/useExhaustiveDependencies: the text and its font determine the line breaks
   useLayoutEffect(() => {
     const paragraph = ref.current
-    if (!paragraph?.querySelector('br')) return
-    chooseBreaks(paragraph)
+    if (!paragraph || !(isPresenting || paragraph.querySelector('br'))) return
+    chooseBreaks(paragraph, isPresenting)
     let knownSize = sizeOf(paragraph)
     let frame = 0
     // A resize inside the observer's callback would be reported as an error, so wait for the next frame.
@@ -21,14 +23,14 @@ export function useSentenceBreaks(text: string): RefObject<HTMLParagraphElement 
       if (sizeOf(paragraph) === knownSize) return
       knownSize = sizeOf(paragraph)
       cancelAnimationFrame(frame)
-      frame = requestAnimationFrame(() => chooseBreaks(paragraph))
+      frame = requestAnimationFrame(() => chooseBreaks(paragraph, isPresenting))
     })
     observer.observe(paragraph)
     return () => {
       observer.disconnect()
       cancelAnimationFrame(frame)
     }
-  }, [text, fontsLoaded])
+  }, [text, fontsLoaded, isPresenting])
   return ref
 }
 
@@ -37,9 +39,13 @@ const sizeOf = ({ clientWidth, clientHeight }: HTMLElement): string => `${client
 /** Chips and highlights can change the height of a line by a few pixels, which is not an extra line. */
 const HEIGHT_TOLERANCE_PX = 6
 
-function chooseBreaks(paragraph: HTMLElement): void {
+function chooseBreaks(paragraph: HTMLElement, isPresenting: boolean): void {
   const breaks = paragraph.querySelectorAll('br')
   for (const lineBreak of breaks) lineBreak.hidden = true
+  // Presenter mode has room for two lines, so a longer headline gets a smaller font.
+  paragraph.removeAttribute('data-exceeds-two-lines')
+  if (isPresenting && paragraph.scrollHeight > 2.5 * Number.parseFloat(getComputedStyle(paragraph).lineHeight))
+    paragraph.setAttribute('data-exceeds-two-lines', '')
   const maxHeight = paragraph.scrollHeight + HEIGHT_TOLERANCE_PX
   for (const lineBreak of breaks) {
     lineBreak.hidden = false

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
-import { useLectureTask } from '../../store/presentedStop.ts'
+import { useAreControlsRequested } from '../../store/presentedStop.ts'
 import { useIsPresenting } from '../../store/view.ts'
 import { LabeledCheckbox } from '../controls/LabeledCheckbox.tsx'
 import { type ElementSize, useMeasuredSize } from '../hooks/useElementSize.ts'
@@ -43,8 +43,7 @@ export function CalculatorPage({
   const [asTable, setAsTable] = useState(false)
   const [showsDetails, setShowsDetails] = useState(false)
   const isPresenting = useIsPresenting()
-  // A task needs the controls in the footer, also in presenter mode.
-  const isTask = useLectureTask() !== undefined
+  const needsControls = useAreControlsRequested()
   return (
     <LabPageFrame
       title={title}
@@ -64,7 +63,7 @@ export function CalculatorPage({
       sidebar={(!isSidebarOptional || showsDetails || isPresenting) && sidebar}
       footer={
         footer && (
-          <LabPageFooter className={styles.footer} data-aside={isTask ? undefined : true}>
+          <LabPageFooter className={styles.footer} data-aside={!needsControls || undefined}>
             {footer}
           </LabPageFooter>
         )

@@ -10,6 +10,8 @@ export const study = {
   back: button('Back'),
   openInLab: button('Open in the lab'),
   backToChapter: button('Back to the chapter'),
+  pageControls: (scope: Scope) =>
+    scope.locator('main :is(button, input, textarea):visible:not([data-part=timeline] *)'),
   liveSettings: byRole('group', 'Settings'),
   finishedTick: byRole('img', 'Finished:'),
   mistakes: (scope: Scope) => scope.getByRole('region', { name: 'Your mistakes' }).getByRole('listitem'),

@@ -11,9 +11,11 @@ interface VoteCountInputProps extends VoteCountEntry {
 /** A field for the number of raised hands. Enter moves to the next choice of the same vote. */
 export function VoteCountInput({ round, choice, count, onChange, onStep }: VoteCountInputProps) {
   const onKeyDown = ({ key, currentTarget }: KeyboardEvent<HTMLInputElement>) => {
-    if (!['Enter', 'PageDown', 'PageUp'].includes(key)) return
+    // At the end of the number, → cannot move the caret, so it steps as it does everywhere else.
+    const isPastEnd = key === 'ArrowRight' && currentTarget.selectionStart === currentTarget.value.length
+    if (!isPastEnd && !['Enter', 'PageDown', 'PageUp'].includes(key)) return
     currentTarget.blur()
-    if (key !== 'Enter') onStep(key === 'PageDown' ? 1 : -1)
+    if (key !== 'Enter') onStep(key === 'PageUp' ? -1 : 1)
     else document.querySelector<HTMLElement>(`[data-votes="${round}/${choice + 1}"]`)?.focus()
   }
   return (

@@ -2,7 +2,7 @@ import { use, useMemo } from 'react'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
-import { useIsStudying } from '../../../store/presentedStop.ts'
+import { useIsStudying, useLectureTask } from '../../../store/presentedStop.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { isAtEndOfRun, SummaryCardContainer } from '../../../ui/stage/SummaryCardContainer.tsx'
@@ -56,6 +56,7 @@ function Stage({ opened }: { opened: ChordRun }) {
 
   // A chapter's headline says what to look at, so its last step does not sum up the whole run.
   const isStudying = useIsStudying()
+  const isTask = useLectureTask() !== undefined
   const isAtEnd = isAtEndOfRun(opened) && !isStudying
   const panel = useChordSidePanel(opened, frame, stage, isAtEnd)
   const { fingers, comparison } = panel
@@ -110,7 +111,7 @@ function Stage({ opened }: { opened: ChordRun }) {
       ids={ids}
       moment={moment}
       menuOf={(id) =>
-        (isStudying && getChordTaskMenuItems(id as DhtId, frame, opened.scenario)) || [
+        (isTask && getChordTaskMenuItems(id as DhtId, frame, opened.scenario)) || [
           ...getChordNodeMenuItems(id as DhtId, opened.frame, opened.scenario),
           ...getMoveNodeMenuItems(visibleShapes, id as DhtId),
         ]

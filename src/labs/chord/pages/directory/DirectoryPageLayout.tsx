@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import type { Sentence } from '../../../../engine/record/stepNote.ts'
 import type { DirectoryPageState } from '../../../../page-models/chord/directory/directoryState.ts'
+import { useAreControlsRequested } from '../../../../store/presentedStop.ts'
 import { NarrationOrLectureHeadline } from '../../../../ui/narration/Narration.tsx'
 import { LabPageFooter, LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
 import styles from './DirectoryPageLayout.module.css'
@@ -35,6 +36,7 @@ interface DirectoryPageLayoutProps {
 /** Lays out a section of the page like a lab: narration on top, then the figure, then the controls. */
 export function DirectoryPageLayout({ part, onPart, sentence, children, steps, bar }: DirectoryPageLayoutProps) {
   const isTask = useIsLoadShown()
+  const needsControls = useAreControlsRequested()
   return (
     <LabPageFrame
       className={styles.page}
@@ -54,7 +56,7 @@ export function DirectoryPageLayout({ part, onPart, sentence, children, steps, b
         )
       }
       footer={
-        <LabPageFooter className={styles.bottom} data-aside>
+        <LabPageFooter className={styles.bottom} data-aside={!needsControls || undefined}>
           {!isTask && <div className={styles.steps}>{steps}</div>}
           <div className={styles.bar}>{bar}</div>
         </LabPageFooter>

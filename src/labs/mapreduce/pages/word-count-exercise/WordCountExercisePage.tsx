@@ -81,7 +81,7 @@ export function WordCountExercisePage(props: LabPageProps) {
             value={exercise.partitioner}
             onChange={(partitioner) => update({ partitioner })}
           />
-          {!isStudying && (
+          {!isStudying && !isTask && (
             <ExerciseChoiceField
               label="Case and punctuation"
               options={{ plain: 'Ignore', asTheyStand: 'Keep' }}

@@ -7,7 +7,7 @@ import {
   MESOS_DESIGN_TIME_SLIDER_MAX_s,
 } from '../../../../page-models/mesos/design/urlState.ts'
 import { mapRecordValues } from '../../../../protocols/collections.ts'
-import { useCurrentLectureStopStore, useIsStudying, useLectureTask } from '../../../../store/presentedStop.ts'
+import { useAreControlsRequested, useCurrentLectureStopStore, useIsStudying } from '../../../../store/presentedStop.ts'
 import { BREAKPOINTS } from '../../../../ui/breakpoints.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
@@ -60,8 +60,8 @@ export function MesosDesignPage(props: LabPageProps) {
   const [state, set, passedCounterexample] = useMesosDesignState(props)
   const isPhone = useMediaQuery(BREAKPOINTS.phone)
   // A task or a chapter's screen is about one figure, so the student cannot choose another.
-  const isStudying = useIsStudying()
-  const isTask = useLectureTask() !== undefined || isStudying
+  const needsControls = useAreControlsRequested()
+  const isTask = useIsStudying() || needsControls
   // A lecture's screen can hide the controls that it does not need.
   const { rules = true, sizes = true } = useCurrentLectureStopStore(({ fixedToggles }) => fixedToggles) ?? {}
   const { title, setting, build } = MESOS_DESIGN_FIGURES_BY_NAME[state.figure]
@@ -89,7 +89,7 @@ export function MesosDesignPage(props: LabPageProps) {
   const hasSlider = setting === 'split' || setting === 'length_s' || setting === 'timeout_s' || setting === 'memory_gb'
   const maxHeight = (isPhone && isTask && setting && MAX_TASK_CHART_HEIGHTS[setting]) || Infinity
   const controls = (
-    <div className={styles.tools} data-aside>
+    <div className={styles.tools} data-aside={!needsControls || undefined}>
       {!isTask && (
         <LabeledSelect
           label="Figure"
