@@ -58,7 +58,7 @@ const MIN_HEIGHT_FOR_DETAIL = 34
 /** Chooses the longest texts that fit on a card. The status has priority over the arguments of the call. */
 export function fitClientCard(card: ClientCardBounds, { calls, statuses, detail = '', ...content }: ClientCardContent) {
   const hasTwoLines = card.width < TWO_LINE_CARD.width && card.height >= TWO_LINE_CARD.height && calls.length > 0
-  const isSmall = card.width < TWO_LINE_CARD.width || card.height < 32
+  const isSmall = card.width < TWO_LINE_CARD.width || card.height < (detail ? 40 : 32)
   const [nameSize, fontSize, padding] = isSmall ? [13, 13, 8] : card.height < 44 ? [15, 14, 12] : [17, 15, 16]
   const inner = card.width - 2 * padding
   const maxNameWidth = calls.length === 0 ? inner : Math.min(inner, Math.max(MIN_NAME_WIDTH, inner * 0.4))

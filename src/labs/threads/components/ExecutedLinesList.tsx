@@ -25,7 +25,9 @@ export function ExecutedLinesList({ picture }: { picture: ThreadsViewModel }) {
   const { threads } = picture.survey.code
   return (
     <section ref={box} className={styles.trace} aria-label="Lines run so far">
-      <h2>Lines run so far</h2>
+      <h2>
+        {(rows[0]?.number ?? 1) > 1 ? `The last ${rows.length} of ${rows.at(-1)?.number} lines` : 'Lines run so far'}
+      </h2>
       <TableWithColumnTitles titles={['Thread', 'Line', variable]}>
         {rows.map(({ number, thread, text, result, watched }) => (
           <tr key={number}>

@@ -52,7 +52,7 @@ export function FingerTable({
       'Start'
     ),
     interval: 'Interval',
-    jump: 'Jump',
+    jump: 'Offset',
     node: 'Node',
     result: 'Position',
   }

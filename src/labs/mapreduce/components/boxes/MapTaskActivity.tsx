@@ -1,3 +1,4 @@
+import { firstTextThatFits } from '../../../../scene/graphics/firstTextThatFits.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import type { JobFigureAtStep } from '../../layout/jobFrameLayout.ts'
 import { bodyOfJobBox } from '../../layout/text/boxText.ts'
@@ -27,10 +28,11 @@ export function MapTaskActivity({ map, box, drawing: { layout, viewModel } }: Ma
     return <WrappedBoxText text={describeActivity(map, viewModel)} box={box} layout={layout} />
   return map.progress.map(({ worker, fraction }, i) => {
     const bar = { x, y: y + i * rowHeight + 19 * zoom, height: 6 * zoom, rx: 3 * zoom }
+    const labels = hasBackup ? [`${i > 0 ? 'Backup' : 'Original'} on ${worker}`, worker] : ['Running map', 'Running']
     return (
       <g key={worker} className={styles.progress} data-backup={i > 0}>
         <text className={ink.faint} x={x} y={bar.y - 6 * zoom} fontSize={fontSizes.text}>
-          {hasBackup ? `${i > 0 ? 'Backup' : 'Original'} on ${worker}` : 'Running map'}
+          {firstTextThatFits(labels, width, fontSizes.text)}
         </text>
         <rect {...bar} width={width} />
         <rect {...bar} width={Math.max(bar.height, width * fraction)} />

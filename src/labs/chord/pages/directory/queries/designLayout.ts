@@ -22,6 +22,7 @@ const MAX_BARS = 128
 const MAX_DRAWN_NODES = 128
 /** A path with more hops than this is drawn as a single arc. */
 const MAX_DRAWN_HOPS = 40
+const MIN_CROSS_DISTANCE = 16
 
 /** The size of the box that represents the central directory, in pixels. */
 export const CENTRAL_DIRECTORY_BOX_SIZE: ElementSize = { width: 92, height: 46 }
@@ -41,6 +42,10 @@ export function layOutLookupMethodFigure(measured: LookupMeasurement, size: Elem
   const { example, crashed, nodes } = measured
   const [first, last] = [example[0], example.at(-1)] as [DhtId, DhtId]
   const isLong = example.length > MAX_DRAWN_HOPS
+  // The crashed node can be the start node's neighbor. Its cross then moves clockwise, so that it does not hide the start.
+  const minGap = (layout.size * MIN_CROSS_DISTANCE) / (2 * Math.PI * layout.radius)
+  const crossAt = (id: DhtId) =>
+    ringPointAtId(layout, first + Math.max(minGap, (id - first + layout.size) % layout.size))
   return {
     layout,
     ...layOutLoadBars(measured, layout, fullBarLength),
@@ -56,7 +61,7 @@ export function layOutLookupMethodFigure(measured: LookupMeasurement, size: Elem
      * The position of the crashed node. Undefined if nothing crashed, or if the directory crashed, because the
      * directory's own box shows that.
      */
-    crashed: crashed === undefined || crashed === CENTRAL_DIRECTORY_ADDRESS ? undefined : positionOf(crashed),
+    crashed: crashed === undefined || crashed === CENTRAL_DIRECTORY_ADDRESS ? undefined : crossAt(crashed as DhtId),
     /** The path of a query that is lost because the directory has crashed. Undefined if the directory is up. */
     lost: crashed === CENTRAL_DIRECTORY_ADDRESS ? directoryHop(first, CENTRAL_DIRECTORY_ADDRESS, layout) : undefined,
   }
