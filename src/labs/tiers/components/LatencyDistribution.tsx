@@ -4,8 +4,8 @@ import { minOverItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { type MultiTierLoadTestStats, slowRequestProbability } from '../../../experiments/tiers/loadTest.ts'
 import { SLOW_REPLY_THRESHOLD_ms } from '../../../protocols/tiers/latencies.ts'
+import { clamp } from '../../../scene/graphics/geometry.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
-import type { WebTiersLayout } from '../layout/tiersLayout.ts'
 import { useLoadTestGroupId, useLoadTestProgressStore } from '../load-test/loadTestStore.ts'
 import { formatPercentOneDecimal } from '../model/text.ts'
 import styles from './figure.module.css'
@@ -44,8 +44,18 @@ export function LoadTestLatencyDistribution({
     <g aria-busy={state === 'playing'}>
       {hasDots &&
         tallies.map((tally, i) => {
+          const { slow, answered, lost, hits, misses } = tally
           const name = tallies.length === 1 ? '' : i > 0 ? 'Hedged: ' : 'Not hedged: '
-          const lines = summaryLines(tally, name, note, plan).slice(0, Math.max(1, Math.floor(height / 26)))
+          // On a phone, the lower histogram is beside the index, so only the upper histogram states the threshold.
+          const threshold = isTiny && i > 0 ? '' : ` ${name ? '' : 'took '}≥ ${SLOW_REPLY_THRESHOLD_ms} ms`
+          // The most important line comes first, because later lines may not fit.
+          const lines = [
+            lost > 0
+              ? `${name}${formatPercentOneDecimal(lost / (lost + answered))} ${isTiny ? 'lost' : 'unanswered'}`
+              : `${name}${formatPercentOneDecimal(slow / answered)}${threshold}`,
+            `${formatChartNumber(answered + lost)} requests`,
+            misses > 0 ? `hit rate: ${formatPercentOneDecimal(hits / (hits + misses))}` : note,
+          ].slice(0, clamp(Math.floor(height / 26), 1, isTiny ? 2 : 3))
           return (
             <g key={i} transform={`translate(0 ${plan.border + (i + 1) * height})`} data-tail={i}>
               <Dots tally={tally} height={height} below={16 * lines.length + 4} isHedged={i > 0} {...scale} />
@@ -75,25 +85,6 @@ export function LoadTestLatencyDistribution({
       ))}
     </g>
   )
-}
-
-/** Returns the text beside a histogram. The most important line comes first, because later lines may not fit. */
-function summaryLines(
-  { slow, answered, lost, hits, misses }: MultiTierLoadTestStats,
-  name: string,
-  note: string,
-  { isTiny }: WebTiersLayout,
-): string[] {
-  const share =
-    lost > 0
-      ? `${formatPercentOneDecimal(lost / (lost + answered))} unanswered`
-      : `${formatPercentOneDecimal(slow / answered)} ${isTiny || name ? '' : 'took '}≥ ${SLOW_REPLY_THRESHOLD_ms} ms`
-  if (isTiny) return [share, `${formatChartNumber(answered + lost)} requests`]
-  return [
-    name + share,
-    `${formatChartNumber(answered + lost)} requests sent`,
-    misses > 0 ? `hit rate: ${formatPercentOneDecimal(hits / (hits + misses))}` : note,
-  ]
 }
 
 type DotsProps = Scale & { tally: MultiTierLoadTestStats; height: number; below: number; isHedged: boolean }

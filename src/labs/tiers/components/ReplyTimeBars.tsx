@@ -9,6 +9,8 @@ import type { WebTiersFigureProps } from './WebTiersNodeShapes.tsx'
  * the total replaces the heading.
  */
 const BOTH_HEADINGS_WIDTH = 230
+/** A label with less space than this before the line of the current time moves behind that line. */
+const LABEL_SPACE = 30
 
 interface ReplyTimeBarsProps extends WebTiersFigureProps {
   xOf(ms: number): number
@@ -17,6 +19,7 @@ interface ReplyTimeBarsProps extends WebTiersFigureProps {
 /** Draws the time that the web server has waited for each reply, in the row of the reply's shard. */
 export function ReplyTimeBars({ picture: { waits, operation, elapsed_ms }, plan, xOf }: ReplyTimeBarsProps) {
   const latest_ms = maxOverItems(waits, ({ to_ms }) => to_ms)
+  const nowX = xOf(elapsed_ms)
   // The total time that the user waited. It is longer than the longest bar, because the response must still travel from
   // the web server through the load balancer to the user.
   const total = operation?.returned_us === undefined ? undefined : `${Math.round(elapsed_ms)} ms`
@@ -33,12 +36,11 @@ export function ReplyTimeBars({ picture: { waits, operation, elapsed_ms }, plan,
         )}
       </g>
       <path className={styles.rule} d={`M${xOf(0)} ${WEB_TIERS_HEADER_HEIGHT}V${plan.border - 6}`} />
-      {operation && (
-        <path className={styles.line} d={`M${xOf(elapsed_ms)} ${WEB_TIERS_HEADER_HEIGHT}V${plan.border - 6}`} />
-      )}
+      {operation && <path className={styles.line} d={`M${nowX} ${WEB_TIERS_HEADER_HEIGHT}V${plan.border - 6}`} />}
       {[...group(waits, ({ shard }) => shard)].map(([shard, row]) => {
         const height = Math.min(14, (plan.pitch * 0.8) / row.length)
         const end_ms = maxOverItems(row, ({ to_ms }) => to_ms)
+        const endX = xOf(end_ms)
         const isOver =
           row.every(({ outcome }) => outcome !== 'waiting') && row.some(({ outcome }) => outcome === 'answered')
         return (
@@ -61,7 +63,7 @@ export function ReplyTimeBars({ picture: { waits, operation, elapsed_ms }, plan,
               />
             ))}
             {isOver && plan.hasRowLabels && (
-              <text className={styles.clear} x={xOf(end_ms) + 8} y={4}>
+              <text x={(nowX - endX < LABEL_SPACE ? nowX : endX) + 6} y={4}>
                 {Math.round(end_ms)}
               </text>
             )}

@@ -46,7 +46,7 @@ export function WebTiersNodeShapes({
       />
       {[...plan.nodeBoxes].map(([name, box]) => {
         const { width, height, depth } = box
-        const rx = depth === 1 || depth === 4 ? 8 : height / 2
+        const rx = depth === 1 || depth === 4 ? 8 : height / (height < 20 ? 4 : 2)
         const isDown = !isNodeUp(frame, name)
         const activity = plan.isNarrow ? undefined : describeActivity(frame.state(name))
         const isThin = depth === 3 && !plan.hasRowLabels

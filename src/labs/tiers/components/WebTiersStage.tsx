@@ -108,7 +108,7 @@ function TiersHeadings({ plan, shards }: { plan: WebTiersLayout; shards: number 
           </text>
         )}
         <text x={nodeBoxes.get(WEB_SERVER_NODES[0])?.x} textAnchor="middle">
-          {isNarrow ? 'Web' : 'Web servers'}
+          {isNarrow || x.shards < 300 ? 'Web' : 'Web servers'}
         </text>
         <text x={x.caches - 7} textAnchor="end">
           {hasRowLabels ? 'Shards' : `${shards} shards`}

@@ -36,6 +36,7 @@ export interface WebTiersLayout extends ElementSize {
 }
 
 export const WEB_TIERS_HEADER_HEIGHT = 22
+const MIN_LABELED_ROW_HEIGHT = 16
 
 export function layOutWebTiers(config: WebTiersConfig, width: number, height: number): WebTiersLayout {
   const isNarrow = width < 760
@@ -46,6 +47,7 @@ export function layOutWebTiers(config: WebTiersConfig, width: number, height: nu
   const shards = caches - config.replicas * step - 4
   const border = height - clamp(height * 0.3, 84, 150)
   const pitch = Math.min(52, (border - WEB_TIERS_HEADER_HEIGHT - 6) / config.shards)
+  const hasRowLabels = pitch >= MIN_LABELED_ROW_HEIGHT
   const middle = (WEB_TIERS_HEADER_HEIGHT + border - 6) / 2
   const rowOf = (shard: number) => middle + (shard - (config.shards + 1) / 2) * pitch
   const nodeBoxes = new Map<Address, WebTiersNodeBox>()
@@ -71,7 +73,7 @@ export function layOutWebTiers(config: WebTiersConfig, width: number, height: nu
         x: shards + (i + 0.5) * step,
         y: rowOf(shard),
         width: step - 7,
-        height: Math.min(28, pitch * 0.78),
+        height: hasRowLabels ? clamp(pitch * 0.78, MIN_LABELED_ROW_HEIGHT - 1, 28) : pitch * 0.78,
         depth: 3,
       })
   const box = Math.min(132, shaft / 3.9)
@@ -88,7 +90,7 @@ export function layOutWebTiers(config: WebTiersConfig, width: number, height: nu
     height,
     isNarrow,
     isTiny,
-    hasRowLabels: pitch >= 16,
+    hasRowLabels,
     nodeBoxes,
     pitch,
     border,

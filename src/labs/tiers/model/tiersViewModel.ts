@@ -1,4 +1,4 @@
-import { group } from 'd3-array'
+import { group, least } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
@@ -15,8 +15,8 @@ interface ShardReplyWait {
   readonly target: Address
   readonly from_ms: number
   /**
-   * The time at which the wait ended. This is when the reply arrived, or when the web server answered the user without
-   * this reply. If the server is still waiting, it is the current time.
+   * The time at which the wait ended. This is when the shard's first reply arrived, or when the web server answered the
+   * user without it. If the server is still waiting, it is the current time.
    */
   readonly to_ms: number
   readonly outcome: 'answered' | 'waiting' | 'unused'
@@ -63,21 +63,30 @@ export function buildWebTiersViewModel(frame: Frame<WebTiersNodeState>, config: 
 
 function waitsOf(frame: Frame<WebTiersNodeState>, sent: readonly MessageRecord[], start_us: number): ShardReplyWait[] {
   const kindOf = ({ message }: MessageRecord) => (message as WebTiersMessage).kind
-  const shardOf = ({ message, to }: MessageRecord): number => Object(message).shard ?? Number.parseInt(String(to), 10)
+  const shardOf = ({ message }: MessageRecord, node: Address): number =>
+    Object(message).shard ?? Number.parseInt(String(node), 10)
   const reply = sent.find((item) => kindOf(item) === 'page' || kindOf(item) === 'ok')
   const bySender = group(sent, ({ from }) => from)
   const requests = sent.filter(
     (item) => frame.state(item.from)?.role === 'web' && ['ask', 'put', 'find'].includes(kindOf(item)),
   )
+  const arrivedByShard = group(
+    sent.filter(
+      ({ to, lost, endStep, message }) =>
+        to === requests[0]?.from &&
+        !lost &&
+        endStep <= (reply?.sentStep ?? frame.cursor) &&
+        Object(message).version !== null,
+    ),
+    (item) => shardOf(item, item.from),
+  )
   return requests.map((request) => {
-    const shard = shardOf(request)
-    const sentByTarget = bySender.get(request.to) ?? []
-    const answer = sentByTarget.find(
-      (item) =>
-        item.to === request.from &&
-        shardOf(item) === shard &&
-        item.lost === undefined &&
-        item.endStep <= (reply?.sentStep ?? frame.cursor),
+    const shard = shardOf(request, request.to)
+    const [firstSent] = bySender.get(request.to) ?? []
+    // An update needs a reply from every replica, but a read uses only the first reply of the shard.
+    const answer = least(
+      arrivedByShard.get(shard)?.filter(({ from }) => from === request.to || kindOf(request) !== 'put') ?? [],
+      ({ endStep }) => endStep,
     )
     const end_us = (answer && frame.recording.step(answer.endStep)?.time_us) ?? reply?.sentAt_us ?? frame.now_us
     return {
@@ -85,12 +94,9 @@ function waitsOf(frame: Frame<WebTiersNodeState>, sent: readonly MessageRecord[]
       target: request.to,
       from_ms: (request.sentAt_us - start_us) / 1000,
       to_ms: (end_us - start_us) / 1000,
-      outcome: answer ? 'answered' : reply ? 'unused' : 'waiting',
+      outcome: answer?.from === request.to ? 'answered' : answer || reply ? 'unused' : 'waiting',
       isRetry: request.sentStep !== requests[0]?.sentStep,
-      found:
-        request.lost && request.endStep <= frame.cursor
-          ? 'lost'
-          : sentByTarget[0] && cacheResultOf(frame, sentByTarget[0]),
+      found: request.lost && request.endStep <= frame.cursor ? 'lost' : firstSent && cacheResultOf(frame, firstSent),
     }
   })
 }

@@ -53,10 +53,23 @@ export function explainWebTiersMessageLoss({ lost, from, to, message }: MessageR
   return say`the message ${messageInSentence(formatWebTiersMessage(message as WebTiersMessage))} to ${nameWebTiersNode(to)} was lost`
 }
 
+const messagesOf = ({ recording }: FinishedWebTiersRun, { operation }: OperationRecord) =>
+  recording.messages.filter(({ message }) => Object(message).op === operation.id) as Message[]
+
+/** Returns a sentence if hedging is on, but the request was answered before the hedge timer fired. */
+export function explainUnusedHedging(run: FinishedWebTiersRun, request: OperationRecord): Sentence | undefined {
+  const { hedge_ms } = run.scenario.config
+  const [ask, ...later] = ofKind(messagesOf(run, request), 'ask', 'page')
+  const [page] = ofKind(later, 'page')
+  return ask && page && page.sentAt_us - ask.sentAt_us < hedge_ms * 1000
+    ? say` No hedged request was sent for it, because every reply came within ${hedge_ms} ms.`
+    : undefined
+}
+
 /** Explains one request in one sentence, from the messages that carry its ID. */
-export function explainWebRequest(run: FinishedWebTiersRun, { operation }: OperationRecord): Conclusion {
-  const all = run.recording.messages as Message[]
-  const messages = all.filter(({ message }) => 'op' in message && message.op === operation.id)
+export function explainWebRequest(run: FinishedWebTiersRun, request: OperationRecord): Conclusion {
+  const { operation } = request
+  const messages = messagesOf(run, request)
   const { do: verb, key } = getWebTiersRequest(operation)
   const response = getWebTiersResponse(operation)
   const user = `User ${operation.node}`
@@ -100,7 +113,7 @@ export function explainWebRequest(run: FinishedWebTiersRun, { operation }: Opera
     const replica = ofKind(messages, 'part').find(
       ({ message }) => 'version' in message && message.version === response.version,
     )?.from
-    const put = ofKind(all, 'put').findLast(
+    const put = ofKind(run.recording.messages as Message[], 'put').findLast(
       ({ to, message, sentAt_us }) =>
         to === replica && 'key' in message && message.key === key && sentAt_us <= operation.invoked_us,
     )
@@ -140,8 +153,7 @@ function explainLatency({ scenario }: FinishedWebTiersRun, messages: readonly Me
   if (last.message.kind === 'ack')
     return ['updated', say`the web server waits for every replica, and ${replica} was the slowest`]
   const shard = 'shard' in last.message ? last.message.shard : 0
-  const asks = ofKind(messages, 'ask')
-  const ofShard = asks.filter(({ to }) => Number.parseInt(String(to), 10) === shard)
+  const ofShard = ofKind(messages, 'ask').filter(({ to }) => Number.parseInt(String(to), 10) === shard)
   const first = ofShard[0] as Message
   const describeProblem = ({ to: asked }: Message) => {
     const lost = messages.find(({ lost, to, from }) => lost && (to === asked || from === asked))
@@ -165,18 +177,17 @@ function explainLatency({ scenario }: FinishedWebTiersRun, messages: readonly Me
       : ['retried', say`${problem}, so the web server timed out and then asked ${replica}`]
   }
   if (ofKind(messages, 'find').some(({ from }) => from === last.from))
-    return ['cacheMiss', say`replica ${replica} had a cache miss and had to wait for the database’s disk`]
+    return [
+      'cacheMiss',
+      say`replica ${replica} had a cache miss and had to wait for the database’s disk${ofShard.length > 1 ? ', and the second replica was no faster' : ''}`,
+    ]
   const hedge = ofShard.find(({ lost }) => lost)
-  if (isSlow && hedge)
-    return [
-      'slow',
-      say`replica ${replica} was slow and the hedged request failed: ${explainWebTiersMessageLoss(hedge)}`,
-    ]
-  if (isSlow)
-    return [
-      'slow',
-      say`replica ${replica} was slow${fanOut > 1 ? `, and the page must wait for the last of its ${fanOut} parts` : ''}`,
-    ]
+  const consequence = hedge
+    ? say` and the hedged request failed: ${explainWebTiersMessageLoss(hedge)}`
+    : fanOut > 1
+      ? `, and the page must wait for the last of its ${fanOut} parts`
+      : ''
+  if (isSlow) return ['slow', say`replica ${replica} was slow${consequence}`]
   return [
     'fast',
     fanOut > 1

@@ -4,9 +4,10 @@ import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
 import { ascendingBy, findById, findByKind, maxOverItems } from '../../../engine/text/collections.ts'
+import { SLOW_REPLY_THRESHOLD_ms } from '../../../protocols/tiers/latencies.ts'
 import type { WebTiersMessage } from '../../../protocols/tiers/messages.ts'
 import { BACKGROUND_JOBS_NODE } from '../../../protocols/tiers/names.ts'
-import { getWebTiersResponse, wasStaleRead } from '../../../protocols/tiers/properties.ts'
+import { getWebTiersRequest, getWebTiersResponse, wasStaleRead } from '../../../protocols/tiers/properties.ts'
 import { webTiersProtocol } from '../../../protocols/tiers/protocol.ts'
 import { getRequestLatency_ms, getWebTiersCacheStats } from '../../../protocols/tiers/result.ts'
 import { changedValueInSentence, say } from '../../sentence.ts'
@@ -14,6 +15,7 @@ import { narrateStep } from '../../stepSentence.ts'
 import type { LabStory, StoryStep } from '../../story/labStory.ts'
 import { createStartStep } from '../../story/storyParts.ts'
 import {
+  explainUnusedHedging,
   explainWebRequest,
   explainWebTiersMessageLoss,
   type FinishedWebTiersRun,
@@ -25,7 +27,7 @@ import {
 const MAX_EXPLAINED_REQUESTS = 20
 
 /** A second sentence would make a longer conclusion too long for the headline. */
-const MAX_LENGTH_BEFORE_LATER_REQUEST = 200
+const MAX_LENGTH_BEFORE_DETAIL = 180
 
 const MILESTONE_LABELS: Readonly<Record<string, string>> = {
   askShard: 'One shard',
@@ -47,8 +49,13 @@ function endsAsBefore({ original }: FinishedWebTiersRun, operation: UserOperatio
   )
 }
 
-/** Returns the most remarkable request. A request that ends differently than in the original run comes first. */
+/**
+ * Returns the request that the user has just sent, or else the most remarkable request. A request that ends differently
+ * than in the original run comes first.
+ */
 function findMainRequest(run: FinishedWebTiersRun): OperationRecord | undefined {
+  const sent = run.recording.operationRecords.find(({ invokedStep }) => invokedStep === run.changes.at(-1)?.step.index)
+  if (sent) return sent
   const candidates = run.recording.operationRecords.slice(-MAX_EXPLAINED_REQUESTS).map((record) => {
     const rank = WEB_REQUEST_ENDINGS.indexOf(explainWebRequest(run, record).kind)
     return { record, rank: endsAsBefore(run, record.operation) ? rank - WEB_REQUEST_ENDINGS.length : rank }
@@ -66,6 +73,11 @@ function explainSideEffect(run: FinishedWebTiersRun): Sentence {
     return say` The crash stopped the index rebuild, but no user waits for that job.`
   if (changes.at(-1)?.step.kind === 'crash' && changes.at(-1)?.step.node === BACKGROUND_JOBS_NODE)
     return say` The crashed node runs only background jobs, so no request waits for it.`
+  const { kind, node, index } = changes.at(-2)?.step ?? {}
+  if (kind === 'recover' && node && changes.at(-1)?.action.do === 'request')
+    return recording.messages.some(({ to, sentStep }) => to === node && sentStep > Number(index))
+      ? say` This time, ${nameWebTiersNode(node)} was running when it was asked.`
+      : say` This request did not need ${nameWebTiersNode(node)}, so the recovery made no difference.`
   const cleared = changes.findLast(({ action }) => action.do === 'clear')?.step
   const refill =
     cleared &&
@@ -134,8 +146,14 @@ export const webTiersStory: LabStory<FinishedWebTiersRun> = {
       }
     const { kind, says } = explainWebRequest(run, request)
     const sideEffect = explainSideEffect(run)
-    const canAddLaterRequest = sideEffect.length === 0 && sentenceToText(says).length <= MAX_LENGTH_BEFORE_LATER_REQUEST
-    return { kind, says: [...says, ...(canAddLaterRequest ? describeLaterRequest(run, request) : sideEffect)] }
+    const canAddDetail = sideEffect.length === 0 && sentenceToText(says).length <= MAX_LENGTH_BEFORE_DETAIL
+    return {
+      kind,
+      says: [
+        ...says,
+        ...(canAddDetail ? (explainUnusedHedging(run, request) ?? describeLaterRequest(run, request)) : sideEffect),
+      ],
+    }
   },
 
   measure({ end }) {
@@ -167,7 +185,12 @@ export const webTiersStory: LabStory<FinishedWebTiersRun> = {
         label: `Recover ${down} and retry`,
         actions: [{ do: 'recover', node: down }, request],
       }
-    if (config.hedge_ms === 0 && config.fanOut > 1)
+    const hasSlowRead = end.operations.some(
+      (operation) =>
+        getWebTiersRequest(operation).do === 'request' &&
+        Number(getRequestLatency_ms(operation)) >= SLOW_REPLY_THRESHOLD_ms,
+    )
+    if (config.hedge_ms === 0 && hasSlowRead)
       return {
         question: 'Does a hedged request to a second replica shorten the wait?',
         label: 'Hedge after 40 ms',

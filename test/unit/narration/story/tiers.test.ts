@@ -36,6 +36,23 @@ describe('the conclusion of a run of the cloud tiers', () => {
     expect(changeLesson('tiers-fan-out', { actions }).conclusion).toMatch(/219 ms, because the message .* was lost/)
   })
 
+  it('explains the retry after a recovery, and not the slower request before it', () => {
+    const config = { replicas: 3 }
+    const { suggestion, run } = changeLesson('tiers-lost-shard', { config })
+    const actions = suggestion.actions.map((action, i) => ({ ...action, at_step: run.recording.length + i }))
+    expect(changeLesson('tiers-lost-shard', { config, actions }).conclusion).toMatch(
+      /^User u2 gets page 1 after 19 ms, because .*did not need replica 2a/,
+    )
+  })
+
+  it('suggests hedging only after a slow read, and says when the hedge timer never fires', () => {
+    expect(changeLesson('tiers-cold-cache').suggestion.label).toMatch(/Hedge/)
+    expect(changeLesson('tiers-cold-cache', { config: { warm: true } }).suggestion.label).not.toMatch(/Hedge/)
+    expect(changeLesson('tiers-cold-cache', { config: { warm: true, hedge_ms: 40, replicas: 2 } }).conclusion).toMatch(
+      /No hedged request was sent.*within 40 ms/,
+    )
+  })
+
   it.each(LESSONS)('is well formed for %s', (name) => {
     expect(findFlawsOfExplanation(changeLesson(name))).toEqual([])
   })
