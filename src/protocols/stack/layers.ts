@@ -106,3 +106,8 @@ export function layerConsidersMachineAlive(world: World, layer: CombinedSystemsL
       )
   }
 }
+
+export function listJobTasksInStack(world: World) {
+  const { maps = [], reduces = [] } = getMapReduceClusterInStack(world).master.job ?? {}
+  return [...maps, ...reduces]
+}

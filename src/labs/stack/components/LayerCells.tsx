@@ -1,5 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { withoutItem } from '../../../engine/text/collections.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { HADOOP_FRAMEWORK_NAME } from '../../../protocols/stack/addresses.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
@@ -9,7 +10,7 @@ import { attemptIdToTaskId } from '../model/machineContents.ts'
 import type { CombinedSystemsViewModel, StackMachineViewModel } from '../model/stackViewModel.ts'
 import { roundedSumBy } from '../model/statusText.ts'
 import styles from './figure.module.css'
-import { TaskOrBlockTile, type TaskOrBlockTileStyle } from './TaskOrBlockTile.tsx'
+import { type StackTileProps, TaskOrBlockTile, type TaskOrBlockTileStyle } from './TaskOrBlockTile.tsx'
 
 /** The props that all parts of the stack figure share. */
 export interface StackFigureProps {
@@ -26,25 +27,40 @@ export interface MachineCellProps extends StackFigureProps {
   readonly cell: PixelRect
 }
 
-export const layOutTaskTiles = ({ cell, extent, machine }: MachineCellProps): PixelRect[] =>
-  layOutCellTiles(cell, Math.max(extent.tasks, machine.tasks.length), 1.7)
-export const layOutBlockTiles = ({ cell, extent, machine }: MachineCellProps): PixelRect[] =>
-  layOutCellTiles(cell, Math.max(extent.blocks, machine.blocks.length + machine.incomingBlocks.length), 1)
+type TileNoun = 'task' | 'block'
+
+/** Lays out the tasks or the blocks of a machine. The cell has space for the largest number of them in the run. */
+export const layOutTiles = ({ cell, extent, machine }: MachineCellProps, noun: TileNoun): PixelRect[] =>
+  noun === 'task'
+    ? layOutCellTiles(cell, Math.max(extent.tasks, machine.tasks.length), 1.7)
+    : layOutCellTiles(cell, Math.max(extent.blocks, machine.blocks.length + machine.incomingBlocks.length), 1)
 
 const isCurrentTask = ({ picture: { currentTask }, machine }: MachineCellProps, task: string) =>
   currentTask?.machine === machine.name && currentTask.task === task
 
+interface CellTilesProps extends MachineCellProps {
+  noun: TileNoun
+  tiles: readonly Omit<StackTileProps, 'box'>[]
+}
+
+/** Draws a tile for each item. If the cell is too small for their labels, one tile counts the items instead. */
+function CellTiles({ noun, tiles, ...props }: CellTilesProps) {
+  const rects = layOutTiles(props, noun)
+  const notable = tiles.find(({ tone }) => tone !== 'plain' && tone !== 'done') ?? tiles[0]
+  const shown =
+    notable && rects[0] === props.cell
+      ? [{ ...notable, wordings: [formatCount(tiles.length, noun), `×${tiles.length}`] }]
+      : tiles
+  return shown.map((tile, i) => <TaskOrBlockTile key={i} box={rects[i] as PixelRect} {...tile} />)
+}
+
 export function MapReduceTasksCell(props: MachineCellProps) {
-  const rects = layOutTaskTiles(props)
-  return props.machine.tasks.map(({ id, task, is }, i) => (
-    <TaskOrBlockTile
-      key={id}
-      box={rects[i] as PixelRect}
-      round={12}
-      tone={isCurrentTask(props, task) && (is === 'running' || is === 'done') ? 'new' : is}
-      wordings={[task + { done: ' ✓', again: ' rerun', running: '', lost: '' }[is], task]}
-    />
-  ))
+  const tiles = props.machine.tasks.map(({ task, is }) => ({
+    round: 12,
+    tone: isCurrentTask(props, task) && (is === 'running' || is === 'done') ? ('new' as const) : is,
+    wordings: [task + { done: ' ✓', again: ' rerun', running: '', lost: '' }[is], task],
+  }))
+  return <CellTiles {...props} noun="task" tiles={tiles} />
 }
 
 const BARS = [
@@ -106,7 +122,6 @@ export function MesosResourcesCell(props: MachineCellProps) {
 export function HdfsBlocksCell(props: MachineCellProps) {
   const { name, isUp, blocks, incomingBlocks, before, inherited } = props.machine
   const { currentTask } = props.picture
-  const rects = layOutBlockTiles(props)
   const toneOf = (id: string): TaskOrBlockTileStyle => {
     if (!isUp) return 'lost'
     if (incomingBlocks.includes(id)) return 'due'
@@ -114,13 +129,12 @@ export function HdfsBlocksCell(props: MachineCellProps) {
     if (id === currentTask?.block) return name === currentTask.machine ? 'read' : 'held'
     return inherited.blocks.includes(id) ? 'again' : 'plain'
   }
-  return [...blocks, ...incomingBlocks].map((id, i) => (
-    <TaskOrBlockTile key={id} box={rects[i] as PixelRect} tone={toneOf(id)} wordings={[id.replace('blk_', '')]} />
-  ))
+  const tiles = [...blocks, ...incomingBlocks].map((id) => ({ tone: toneOf(id), wordings: [id.replace('blk_', '')] }))
+  return <CellTiles {...props} noun="block" tiles={tiles} />
 }
 
 /** Draws the word that the store is currently reading or writing, and lists the machine's other words above it. */
-export function WordCountsCell({ cell, machine, picture: { request } }: MachineCellProps) {
+export function WordCountsCell({ cell, machine, picture: { request, machines } }: MachineCellProps) {
   const { name, isUp, words, before, inherited } = machine
   const word = [...words.keys()].find((item) => !before.words.has(item)) ?? request?.word
   if (word === undefined) return null
@@ -134,13 +148,15 @@ export function WordCountsCell({ cell, machine, picture: { request } }: MachineC
     if (request?.responders.includes(name)) return 'read'
     return inherited.words.includes(word) ? 'again' : 'held'
   }
+  // A count that no running machine has will never arrive, unless it is being written.
+  const canArrive = request?.answer === undefined || machines.some((other) => other.isUp && other.words.has(word))
   const others = withoutItem([...words.keys()], word)
   const lists = [3, 2, 1].map(
     (maxCount) => others.slice(0, maxCount).join(', ') + (others.length > maxCount ? ' …' : ''),
   )
   return (
     <>
-      {(count !== undefined || request?.replicas.includes(name)) && (
+      {(count !== undefined || (canArrive && request?.replicas.includes(name))) && (
         <TaskOrBlockTile
           box={box}
           round={5}
@@ -148,11 +164,7 @@ export function WordCountsCell({ cell, machine, picture: { request } }: MachineC
           wordings={
             count === undefined
               ? [truncateTextToWidth(word, cell.width - 2, 13)]
-              : [
-                  `${word} ${count}`,
-                  `${truncateTextToWidth(word, cell.width - estimateTextWidth(` ${count} `, 13), 13)} ${count}`,
-                  count,
-                ]
+              : [`${truncateTextToWidth(word, cell.width - estimateTextWidth(` ${count} `, 13), 13)} ${count}`, count]
           }
         />
       )}

@@ -6,14 +6,7 @@ import { nodeOfLayerOnMachine } from '../model/layerNodes.ts'
 import { ChordNodeCell, ChordSuccessorArrows } from './ChordRow.tsx'
 import styles from './figure.module.css'
 import type { StackFigureProps } from './LayerCells.tsx'
-import {
-  HdfsBlocksCell,
-  layOutBlockTiles,
-  layOutTaskTiles,
-  MapReduceTasksCell,
-  MesosResourcesCell,
-  WordCountsCell,
-} from './LayerCells.tsx'
+import { HdfsBlocksCell, layOutTiles, MapReduceTasksCell, MesosResourcesCell, WordCountsCell } from './LayerCells.tsx'
 
 const OVERHANG = 8
 
@@ -119,8 +112,8 @@ function BlockReadArrow(props: StackFigureProps) {
     machine,
     cell: machineCellRect(plan, layer, machine.name),
   })
-  const block = layOutBlockTiles(inRow('hdfs'))[machine.blocks.indexOf(currentTask.block)]
-  const task = layOutTaskTiles(inRow('mapreduce'))[
+  const block = layOutTiles(inRow('hdfs'), 'block')[machine.blocks.indexOf(currentTask.block)]
+  const task = layOutTiles(inRow('mapreduce'), 'task')[
     machine.tasks.findLastIndex((task) => task.task === currentTask.task)
   ]
   if (block === undefined || task === undefined) return null

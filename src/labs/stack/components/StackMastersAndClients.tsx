@@ -78,32 +78,27 @@ function RequestSummary({ request, plan }: { request: KeyValueStoreRequest; plan
   const word = truncateTextToWidth(request.word, 46, 13)
   const call = formatKeyValueStoreCall({ ...request, word })
   const answer = formatKeyValueStoreResult(request)
-  const hash = `hash: ${ringIdOfMachineOrWord(request.word)}`
-  if (masterPlacement === 'above')
-    return (
-      <g className={styles.asked} textAnchor="end" data-request>
-        <text x={width} y={chord.head + 16}>
-          {hash}
-        </text>
-        <text x={width - 56} y={quorum.head + 16}>
-          {call} {answer}
-        </text>
-      </g>
-    )
+  const isAbove = masterPlacement === 'above'
   const x = (right + GAP_BESIDE_MACHINE_COLUMNS + width) / 2
   const bottom = quorum.y + quorum.height - 5
   const isCount = request.verb === 'get' && request.answer !== undefined && answer.length < 6
   return (
-    <g className={styles.asked} textAnchor="middle" data-request>
-      <text x={x} y={chord.y + chord.height - 13}>
-        {hash}
+    <g
+      className={request.isOutdated ? styles.quiet : styles.asked}
+      textAnchor={isAbove ? 'end' : 'middle'}
+      data-request
+    >
+      <text x={isAbove ? width : x} y={isAbove ? chord.head + 16 : chord.y + chord.height - 13}>
+        hash: {ringIdOfMachineOrWord(request.word)}
       </text>
-      <text x={x} y={bottom - 26}>
-        {call}{' '}
+      <text x={isAbove ? width - 56 : x} y={isAbove ? quorum.head + 16 : bottom - 26}>
+        {call} {isAbove && answer}
       </text>
-      <text x={x} y={bottom - (isCount ? 0 : 5)} fontSize={isCount ? 26 : 15}>
-        {truncateTextToWidth(answer, 96, 15)}
-      </text>
+      {!isAbove && (
+        <text x={x} y={bottom - (isCount ? 0 : 5)} fontSize={isCount ? 26 : 15}>
+          {truncateTextToWidth(answer, 96, 15)}
+        </text>
+      )}
     </g>
   )
 }

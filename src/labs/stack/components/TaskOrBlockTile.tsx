@@ -16,7 +16,7 @@ export type TaskOrBlockTileStyle =
   | 'read'
   | 'due'
 
-interface StackTileProps {
+export interface StackTileProps {
   box: PixelRect
   tone: TaskOrBlockTileStyle
   round?: number

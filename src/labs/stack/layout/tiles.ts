@@ -21,10 +21,11 @@ export function findMaxTasksAndBlocksPerMachine(steps: readonly Step[]): MaxTask
 }
 
 const GAP = 2
+const MIN_LABEL_SIZE = 13
 
 /**
  * Lays out `count` tiles in a cell, from the bottom up. It chooses the grid that best fits labels with the given aspect
- * ratio.
+ * ratio. If no grid has space for the labels, every tile gets the cell itself.
  */
 export function layOutCellTiles(cell: PixelRect, count: number, aspect: number): PixelRect[] {
   const grids = inclusiveIntegerRange(1, count).map((across) => ({
@@ -34,10 +35,11 @@ export function layOutCellTiles(cell: PixelRect, count: number, aspect: number):
   }))
   const sizeOf = ({ width, height }: ElementSize) => Math.min(width / aspect, height)
   const { across, width, height } = grids.reduce((best, one) => (sizeOf(one) >= sizeOf(best) ? one : best))
+  if (width < MIN_LABEL_SIZE * aspect || height < MIN_LABEL_SIZE) return grids.map(() => cell)
   return grids.map((_, i) => ({
     x: cell.x + (i % across) * (width + GAP),
     y: cell.y + cell.height - height - Math.floor(i / across) * (height + GAP),
-    width: Math.max(1, width),
-    height: Math.max(1, height),
+    width,
+    height,
   }))
 }

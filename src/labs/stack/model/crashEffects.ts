@@ -10,6 +10,7 @@ import {
   type CombinedSystemsLayer,
   getMapReduceClusterInStack,
   layerConsidersMachineAlive,
+  listJobTasksInStack,
 } from '../../../protocols/stack/layers.ts'
 import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 import { combinedSystemsProperties, HEALTH_PROPERTY_NAME_BY_LAYER } from '../../../protocols/stack/properties.ts'
@@ -131,12 +132,8 @@ function repairs(
   failure: Failure,
 ): Record<CombinedSystemsLayer, string | false> {
   const { machine, crashStep, detectionSteps, recoveryStep, world } = failure
-  const tasksAt = (at: Frame) => {
-    const { job } = getMapReduceClusterInStack(at).master
-    return [...(job?.maps ?? []), ...(job?.reduces ?? [])]
-  }
-  const then = tasksAt(world)
-  const restarted = tasksAt(frame).filter(({ attempts }, i) =>
+  const then = listJobTasksInStack(world)
+  const restarted = listJobTasksInStack(frame).filter(({ attempts }, i) =>
     attempts.slice((then[i]?.attempts.length || 1) - 1, -1).some(({ worker }) => worker === machine),
   )
   const hasRemovedMachine = (layer: CombinedSystemsLayer) =>

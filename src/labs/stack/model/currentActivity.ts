@@ -72,11 +72,14 @@ export interface KeyValueStoreRequest {
   readonly responders: readonly string[]
   readonly need: number
   readonly answer: string | undefined
+  /** Whether a machine has crashed since the answer, so that the same request may now end differently. */
+  readonly isOutdated?: boolean
 }
 
 export function currentKeyValueStoreRequest(
   frame: Frame,
   { parts: { quorum } }: CombinedSystemsConfig,
+  lastCrashStep: number,
 ): KeyValueStoreRequest | undefined {
   const { errands, lookupTimer, operations } = getStoreClientState(frame)
   const [errand] = errands
@@ -99,5 +102,6 @@ export function currentKeyValueStoreRequest(
     ...describeRequest(description.do, description.key),
     responders: 'acks' in soFar ? soFar.acks : soFar.answers.map(({ from }) => from),
     answer: result?.status === 'ok' && 'copy' in result ? formatReplicaValue(result.copy) : result?.status,
+    isOutdated: lastCrashStep > frame.recording.returnedStep(operation.id),
   }
 }

@@ -69,6 +69,6 @@ export function buildCombinedSystemsViewModel(
           : layerOfNode(last.node, last.input),
       machine: currentTask?.machine ?? findMachineOfNode(last?.node, config),
     },
-    request: currentKeyValueStoreRequest(frame, config),
+    request: currentKeyValueStoreRequest(frame, config, world.cursor),
   }
 }

@@ -16,8 +16,8 @@ export const roundedSumBy = <T>(items: readonly T[], amount: (one: T) => number)
   Number(sum(items, amount).toFixed(3))
 
 export const formatKeyValueStoreCall = ({ verb, word }: KeyValueStoreRequest): string => `${verb}("${word}")`
-export const formatKeyValueStoreResult = ({ answer, responders, need }: KeyValueStoreRequest): string =>
-  answer === undefined ? `${responders.length} of ${need}` : `→ ${answer}`
+export const formatKeyValueStoreResult = ({ answer, responders, need, isOutdated }: KeyValueStoreRequest): string =>
+  answer === undefined ? `${responders.length} of ${need}` : `${isOutdated ? 'earlier:' : '→'} ${answer}`
 
 /** Describes the data that one layer has on a machine. */
 export function describeLayerOnMachine(

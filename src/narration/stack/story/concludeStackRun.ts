@@ -9,6 +9,7 @@ import {
   getStoreClientState,
   getStoreReplicaOnMachine,
   isMachineUp,
+  listJobTasksInStack,
   liveMachinesInRingOrder,
   machineNamesInWorld,
   wordCountsWrittenToStore,
@@ -36,10 +37,8 @@ export const listCrashedMachines = ({ end }: FinishedStackRun): string[] =>
 export const listWordsOnLiveMachines = ({ end }: FinishedStackRun): string[] =>
   distinctItems(liveMachinesInRingOrder(end).flatMap((name) => Object.keys(getStoreReplicaOnMachine(end, name).copies)))
 
-export function listRepeatedTasks({ end }: FinishedStackRun): string[] {
-  const { maps = [], reduces = [] } = getMapReduceClusterInStack(end).master.job ?? {}
-  return [...maps, ...reduces].flatMap(({ id, attempts }) => (attempts.length > 1 ? id : []))
-}
+export const listRepeatedTasks = ({ end }: FinishedStackRun) =>
+  listJobTasksInStack(end).filter(({ attempts }) => attempts.length > 1)
 
 /** The requests between layers that are sent only once. */
 const UNREPEATED_REQUESTS = ['submit', 'launched', 'lost', 'finish', 'results']
@@ -136,21 +135,33 @@ function describeRead({ changes, end, scenario, original }: FinishedStackRun): F
 
 /** Describes a new W or a new replication factor of HDFS, in a run that has stored all counts. */
 function describeReplicationChange(run: FinishedStackRun): Finding | undefined {
-  const { w } = run.scenario.config.parts.quorum
-  if (w !== (run.original?.scenario.config.parts.quorum.w ?? w) && run.changes.length === 0)
+  const {
+    quorum: { w },
+    mapreduce: { replication },
+  } = run.scenario.config.parts
+  const before = run.original?.scenario.config.parts
+  if (before === undefined || run.changes.length > 0) return undefined
+  if (w !== before.quorum.w)
     return good(
       'quorumSufficed',
       `Every count is stored with W = ${w}`,
       ', because enough replicas acknowledged its write',
     )
-  const { replication } = run.scenario.config.parts.mapreduce
-  const before = run.original?.scenario.config.parts.mapreduce.replication ?? replication
-  if (replication === before || run.changes.length > 0) return undefined
+  if (replication === before.mapreduce.replication) return undefined
   return good(
     'replicationSufficed',
     `A replication factor of ${replication} was enough for HDFS`,
     `, because the job found a live replica of every block that it read${formatCrashes(run, 'despite')}`,
   )
+}
+
+/** Explains the block replicas that disappear from the figure after the user has recovered a machine. */
+function describeSurplusReplicas({ changes, recording }: FinishedStackRun): Finding | undefined {
+  const { action, step } = changes.at(-1) ?? {}
+  return action?.do === 'recover' &&
+    recording.steps.slice(step?.index).some(({ input }) => Object(input).kind === 'discard')
+    ? good('surplusRemoved', 'HDFS deleted the surplus block replicas', '')
+    : undefined
 }
 
 export function concludeStackRun(run: FinishedStackRun): Conclusion {
@@ -166,7 +177,11 @@ export function concludeStackRun(run: FinishedStackRun): Conclusion {
     : (describeRead(run) ?? (store?.isBad === false ? describeReplicationChange(run) : undefined))
   const isJobAffected =
     job.kind === 'tasksRepeated' && !store?.isBad && run.changes.every(({ action }) => action.do !== 'recover')
-  const findings = job.isBad ? [job] : isJobAffected ? [latest, job, store] : [latest, store, job]
+  const findings = job.isBad
+    ? [job]
+    : isJobAffected
+      ? [latest, job, store]
+      : [latest, store, describeSurplusReplicas(run) ?? job]
   const [first, second] = findings.filter(Boolean) as [Finding, Finding?]
   return {
     kind: first.kind,

@@ -60,7 +60,7 @@ export const stackStory: LabStory<FinishedStackRun> = {
     const [down] = listCrashedMachines(run)
     if (down !== undefined)
       return {
-        question: `What does each layer do when ${down} comes back?`,
+        question: `How many replicas does each count have after ${down} comes back?`,
         label: `Recover ${down}`,
         actions: [{ do: 'recover', node: down }],
       }

@@ -3,6 +3,7 @@ import { isRoutineStep } from '../../../../src/engine/record/step.ts'
 import { withMachineCount, withSubprotocolConfig } from '../../../../src/labs/stack/edits.ts'
 import { layOutCombinedSystemsMessages } from '../../../../src/labs/stack/layout/messages.ts'
 import { layOutCombinedSystems } from '../../../../src/labs/stack/layout/stackLayout.ts'
+import { layOutCellTiles } from '../../../../src/labs/stack/layout/tiles.ts'
 import { getCrashEffectsOnLayers } from '../../../../src/labs/stack/model/crashEffects.ts'
 import { machineOutagesOf } from '../../../../src/labs/stack/model/outages.ts'
 import { buildCombinedSystemsViewModel } from '../../../../src/labs/stack/model/stackViewModel.ts'
@@ -128,6 +129,18 @@ test('a task is traced down to its block, and a get to its result', () => {
   const [answer] = describeStatusOfEachLayer(marked('getOk(4)')).quorum
   expect(answer).toMatch(/rose\D+4/)
   expect(answer).toMatchInlineSnapshot(`"get("rose") → 4"`)
+})
+
+test('the answer to a request is marked as old after a later crash', () => {
+  const later = { ...outage, crashStep: { ...outage.crashStep, index: recording.length } }
+  const model = buildCombinedSystemsViewModel(recording.frame(recording.length), scenario.config, later)
+  expect(describeStatusOfEachLayer(model).quorum[0]).toBe('get("rose") earlier: 4')
+})
+
+test('tiles that are too small for their labels give way to one tile for the cell', () => {
+  const cell = { x: 0, y: 0, width: 56, height: 24 }
+  expect(layOutCellTiles(cell, 3, 1)[0].width).toBeCloseTo(52 / 3)
+  expect(layOutCellTiles(cell, 5, 1)[0]).toBe(cell)
 })
 
 test('at every stop, the messages are inside the figure and the narrated message has a label', {
