@@ -3,22 +3,15 @@ import type { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import { type DiningTableLayout, PHILOSOPHER_RADIUS, pointAtDiningSeat } from '../layout/threadsLayout.ts'
-import type { ThreadsViewModel } from '../model/threadsViewModel.ts'
 import styles from './figure.module.css'
-import { threadCssClasses, WaitForGraphArrow } from './threadShapes.tsx'
+import { ThreadShape, type ThreadsFigureProps, WaitForGraphArrow } from './threadShapes.tsx'
 
 /** The SVG path of a dinner fork that points down and is 40 units long. */
 const FORK = 'M0 -20V20M-6 20V9a6 6 0 0 1 12 0V20'
 
-interface DiningPhilosophersProps {
-  picture: ThreadsViewModel
-  table: DiningTableLayout
-  chosen?: unknown
-}
-
 /** Draws the philosophers at their table. The arrows around the table are the wait-for graph. */
-export function DiningPhilosophers({ picture, table, chosen }: DiningPhilosophersProps) {
-  const { survey, lastAccess } = picture
+export function DiningPhilosophers({ table, ...figure }: ThreadsFigureProps & { table: DiningTableLayout }) {
+  const { survey, lastAccess } = figure.picture
   const { radius, seats } = table
 
   const tableRadius = radius - PHILOSOPHER_RADIUS - 6
@@ -93,14 +86,7 @@ export function DiningPhilosophers({ picture, table, chosen }: DiningPhilosopher
                 </text>
               </>
             )}
-            <g
-              className={threadCssClasses(picture, thread)}
-              transform={`translate(${formatSvgPoint(pointAtDiningSeat(table, survey.code.threads.indexOf(name), radius))})`}
-              data-node={name}
-              data-phase={thread.phase}
-            >
-              {name === chosen && <circle className={styles.halo} r={PHILOSOPHER_RADIUS + 4} />}
-              <circle className={styles.body} r={PHILOSOPHER_RADIUS} />
+            <ThreadShape {...figure} thread={thread}>
               <text className={styles.name} dy="0.35em">
                 {name}
               </text>
@@ -113,7 +99,7 @@ export function DiningPhilosophers({ picture, table, chosen }: DiningPhilosopher
                   {thread.phase === 'done' ? '✓' : '✕'}
                 </text>
               )}
-            </g>
+            </ThreadShape>
           </g>
         )
       })}

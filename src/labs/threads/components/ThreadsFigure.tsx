@@ -1,4 +1,3 @@
-import type { ThreadStatus } from '../../../protocols/threads/snapshot.ts'
 import { SHARED_MEMORY_ADDRESS } from '../../../protocols/threads/state.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import {
@@ -6,16 +5,10 @@ import {
   curveToSvgPath,
   formatSvgPoint,
   ORIGIN_POINT,
-  padRect,
   pointOnCurve,
   rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
-import {
-  type CenteredBox,
-  curveBetweenShapes,
-  curveOfWaitForGraphEdge,
-  type ThreadsLayout,
-} from '../layout/threadsLayout.ts'
+import { type CenteredBox, curveBetweenShapes, curveOfWaitForGraphEdge } from '../layout/threadsLayout.ts'
 import {
   formatSharedObjectValue,
   formatThreadLocals,
@@ -24,16 +17,7 @@ import {
 } from '../model/threadsViewModel.ts'
 import { DiningPhilosophers } from './DiningPhilosophers.tsx'
 import styles from './figure.module.css'
-import { threadCssClasses, WaitForGraphArrow } from './threadShapes.tsx'
-
-const centeredRect = ({ width, height }: CenteredBox, padding = 0) =>
-  padRect(rectCenteredAt(ORIGIN_POINT, width, height), padding)
-
-interface ThreadsFigureProps {
-  picture: ThreadsViewModel
-  plan: ThreadsLayout
-  chosen?: unknown
-}
+import { ThreadShape, type ThreadsFigureProps, WaitForGraphArrow } from './threadShapes.tsx'
 
 /** Draws the dining philosophers at their table, and any other program as threads above their shared memory. */
 export function ThreadsFigure(props: ThreadsFigureProps) {
@@ -51,16 +35,10 @@ function SharedMemoryFigure({ picture, plan, chosen }: ThreadsFigureProps) {
   const isLastAccess = (name: string, on: string) => name === actor && on === lastAccess?.on
   return (
     <>
-      {band && (
-        <rect
-          className={styles.ground}
-          transform={`translate(${formatSvgPoint(band)})`}
-          {...centeredRect(band)}
-          rx={12}
-        />
-      )}
+      {band && <rect className={styles.ground} {...rectCenteredAt(band, band.width, band.height)} rx={12} />}
       {survey.threads.map((seen) => {
         const { name, holds, waitsAt } = seen
+        const locals = formatThreadLocals(seen).join('  ')
         const isDead = blockedForever.includes(name)
         return (
           <g key={name}>
@@ -83,12 +61,17 @@ function SharedMemoryFigure({ picture, plan, chosen }: ThreadsFigureProps) {
                 d={curveToSvgPath(curveBetweenShapes(at(name), cell(waitsAt)))}
               />
             )}
-            <ThreadCard
-              seen={seen}
-              spot={at(name)}
-              className={threadCssClasses(picture, seen)}
-              isChosen={name === chosen}
-            />
+            <ThreadShape picture={picture} thread={seen} plan={plan} chosen={chosen}>
+              <text className={styles.name} y={-12}>
+                {name}
+              </text>
+              <text className={styles.text} y={6}>
+                {THREAD_PHASE_LABELS[seen.phase]}
+              </text>
+              <text className={styles.code} y={25}>
+                {estimateTextWidth(locals, 14, 'code') > at(name).width - 8 ? locals.replaceAll(' = ', '=') : locals}
+              </text>
+            </ThreadShape>
           </g>
         )
       })}
@@ -104,7 +87,10 @@ function SharedMemoryFigure({ picture, plan, chosen }: ThreadsFigureProps) {
             className={`${styles.cell} ${styles[kind] ?? ''} ${isChanged ? styles.changed : ''}`}
             data-shared={name}
           >
-            <rect {...centeredRect(spot)} rx={kind === 'variable' || kind === 'tally' ? 4 : 21} />
+            <rect
+              {...rectCenteredAt(ORIGIN_POINT, spot.width, spot.height)}
+              rx={kind === 'variable' || kind === 'tally' ? 4 : 21}
+            />
             <text
               className={styles.value}
               data-value-is={isChanged ? 'new' : undefined}
@@ -124,37 +110,6 @@ function SharedMemoryFigure({ picture, plan, chosen }: ThreadsFigureProps) {
       })}
       {actor && lastAccess && <AccessArrow thread={at(actor)} cell={cell(lastAccess.on)} used={lastAccess} />}
     </>
-  )
-}
-
-interface ThreadCardProps {
-  seen: ThreadStatus
-  spot: CenteredBox
-  className: string
-  isChosen: boolean
-}
-
-function ThreadCard({ seen, spot, className, isChosen }: ThreadCardProps) {
-  const locals = formatThreadLocals(seen).join('  ')
-  return (
-    <g
-      className={className}
-      transform={`translate(${formatSvgPoint(spot)})`}
-      data-node={seen.name}
-      data-phase={seen.phase}
-    >
-      {isChosen && <rect className={styles.halo} {...centeredRect(spot, 4)} rx={18} />}
-      <rect className={styles.body} {...centeredRect(spot)} rx={14} />
-      <text className={styles.name} y={-12}>
-        {seen.name}
-      </text>
-      <text className={styles.text} y={6}>
-        {THREAD_PHASE_LABELS[seen.phase]}
-      </text>
-      <text className={styles.code} y={25}>
-        {estimateTextWidth(locals, 14, 'code') > spot.width - 8 ? locals.replaceAll(' = ', '=') : locals}
-      </text>
-    </g>
   )
 }
 

@@ -4,7 +4,7 @@ import type { ThreadsMessage } from '../../../protocols/threads/state.ts'
 import { formatThreadsMessage } from '../../../protocols/threads/text.ts'
 import {
   candidatePositionsAlongPaths,
-  type MessageDrawingModel,
+  convertMessagesToScreenPixels,
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
@@ -191,22 +191,14 @@ function ThreadsTables({ survey }: { survey: ThreadsSnapshot }) {
 }
 
 /** Lays out the messages in flight, in screen pixels. */
-function layOutThreadMessages(
-  { frame }: ThreadsViewModel,
-  { nodes }: ThreadsLayout,
-  zoom: number,
-): MessageDrawingModel[] {
-  const onScreen = (name: string): CenteredBox => {
-    const { x, y, width, height } = nodes.get(name) as CenteredBox
-    return { x: x * zoom, y: y * zoom, width: width * zoom, height: height * zoom }
-  }
+function layOutThreadMessages({ frame }: ThreadsViewModel, { nodes }: ThreadsLayout, zoom: number) {
+  const boxOf = (address: unknown) => nodes.get(String(address)) as CenteredBox
   const routes = visibleMessages(frame).map(({ record, look }) => ({
     record,
     look,
     label: formatThreadsMessage(record.message as ThreadsMessage),
     mayOverlap: true,
-    candidates: () =>
-      candidatePositionsAlongPaths([curveBetweenShapes(onScreen(String(record.from)), onScreen(String(record.to)))]),
+    candidates: () => candidatePositionsAlongPaths([curveBetweenShapes(boxOf(record.from), boxOf(record.to))]),
   }))
-  return placeMessages(routes, { zoom })
+  return convertMessagesToScreenPixels(placeMessages(routes, {}), zoom)
 }

@@ -1,3 +1,4 @@
+import { createMap } from '../../../engine/text/collections.ts'
 import type { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
 import { SHARED_MEMORY_ADDRESS } from '../../../protocols/threads/state.ts'
 import {
@@ -46,14 +47,16 @@ export function layOutThreads({ code, memory }: ThreadsSnapshot, area: PixelRect
   if (memory.setup.program === 'philosophers') {
     const radius = Math.min(area.width, area.height) / 2 - PHILOSOPHER_RADIUS - 6
     const table = { ...middle, radius, seats: code.threads.length }
-    const seats = code.threads.map((name, i): [string, CenteredBox] => [
-      name,
-      { ...pointAtDiningSeat(table, i, table.radius), width: 2 * PHILOSOPHER_RADIUS, height: 2 * PHILOSOPHER_RADIUS },
-    ])
+    const size = 2 * PHILOSOPHER_RADIUS
+    const nodes = createMap(code.threads, (_, i) => ({
+      ...pointAtDiningSeat(table, i, radius),
+      width: size,
+      height: size,
+    }))
     return {
       area,
       table,
-      nodes: new Map([...seats, [SHARED_MEMORY_ADDRESS, { ...middle, width: 0, height: 0 }]]),
+      nodes: nodes.set(SHARED_MEMORY_ADDRESS, { ...middle, width: 0, height: 0 }),
       cells: new Map(),
     }
   }

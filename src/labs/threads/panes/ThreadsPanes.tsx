@@ -12,7 +12,7 @@ import { useThreadsViewModel } from '../model/useThreadsViewModel.ts'
 /** Shows the whole program, and marks the line that each thread will run next. */
 export function ThreadsCodePane() {
   const model = useThreadsViewModel()
-  const unfinished = model?.survey.threads.filter(({ state }) => state.line !== null) ?? []
+  const unfinished = model?.survey.threads.filter(({ state, phase }) => state.line !== null && phase !== 'killed') ?? []
   const threadsByLine = rollup(
     unfinished,
     (threads) => namesOfItems(threads),

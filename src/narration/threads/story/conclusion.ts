@@ -124,12 +124,16 @@ export function concludeThreadsRun(run: FinishedThreadsRun): Conclusion {
     )
   }
   const violation = describeThreadViolation(snapshot)
-  if (violation) {
-    const { threads, rounds } = memory.setup
-    const total =
-      outcome?.kind === 'counter' ? ` The counter ends at ${outcome.count} instead of ${threads * rounds}.` : ''
-    return conclude('violation', say`${violation}${total}`)
+  if (violation && outcome?.kind === 'counter') {
+    const expected = memory.setup.threads * memory.setup.rounds
+    const lost = expected - outcome.count
+    const cause =
+      lost > 1
+        ? say`${wrongValueInSentence(`${lost} updates are lost`)}, because ${nodesInSentence(snapshot.violators)} overwrote other threads’ increments after reading an old value${disabled ? ` (${disabled})` : ''}.`
+        : violation
+    return conclude('violation', say`${cause} The counter ends at ${outcome.count} instead of ${expected}.`)
   }
+  if (violation) return conclude('violation', violation)
   if (outcome === undefined) {
     if (livelocked.length > 0)
       return conclude(

@@ -11,6 +11,7 @@ test.each(LESSONS)('%s has a well-formed explanation', (name) => {
 
 test.each([
   ['threads-counter', {}, /B overwrites an update, because .* ends at 1 instead of 2/],
+  ['threads-counter', { config: { threads: 4, rounds: 2 } }, /^4 updates are lost, because .* ends at 4 instead of 8/],
   ['threads-barber', {}, /deadlock, because .* the signal was lost/],
   ['threads-buffer', { config: { variant: 'lockFirst' } }, /deadlock, because .* while it holds the lock/],
   ['threads-counter-lock', { edit: (old) => ({ ...old, without: ['add.unlock'] }) }, /unlock\(m\) is disabled/],

@@ -41,7 +41,7 @@ export function DivideAndConquerFigure({
           </p>
         ))}
       </div>
-      <FlowArrows from={columns} to={columns} />
+      <FlowArrows from={columns} />
       <div className={styles.row}>
         {parts.map((_, i) => (
           <p key={i} className={styles.worker}>
@@ -49,7 +49,7 @@ export function DivideAndConquerFigure({
           </p>
         ))}
       </div>
-      <FlowArrows from={columns} to={columns} />
+      <FlowArrows from={columns} />
       <div className={styles.row}>
         {parts.map(({ count }, i) => (
           <p key={i} className={styles.value} data-pending={!hasCounts} data-new={phase === 'compute'}>
@@ -78,12 +78,12 @@ function TextLine({ line, markedLetter }: { line: string; markedLetter: string |
 interface FlowArrowsProps {
   /** The x positions of the arrows' tails, in percent of the width. */
   from: readonly number[]
-  /** The x positions of the arrows' heads, in percent of the width. */
-  to: readonly number[]
+  /** The x positions of the arrows' heads, in percent of the width. By default, the arrows are vertical. */
+  to?: readonly number[]
   label?: string
 }
 
-function FlowArrows({ from, to, label }: FlowArrowsProps) {
+function FlowArrows({ from, to = from, label }: FlowArrowsProps) {
   const headId = useId()
   return (
     <div className={styles.arrows}>
