@@ -9,7 +9,7 @@ import {
 } from '../layout/nodeBoxes.ts'
 import type { NodeCard } from '../model/nodeCards.ts'
 import type { ValueColors } from '../model/valueColors.ts'
-import { ChangedFieldHighlight, FieldTooltip, FieldValueText, measureFieldValueLineWidth } from './cardParts.tsx'
+import { FieldRow, FieldValueText, measureFieldValueLineWidth } from './cardParts.tsx'
 import styles from './figure.module.css'
 
 /** Draws the circle of a node that has no card. */
@@ -51,18 +51,14 @@ export function NodeStateCaption({ card, rect, colors }: { card: NodeCard; rect:
     const left = rect.x + (rect.width - width) / 2
     const y = rect.y + (index + 0.5) * NODE_CAPTION_LINE_HEIGHT
     return (
-      <g key={field.name} data-field={field.name}>
-        <FieldTooltip field={field} />
-        {field.oldValue !== undefined && (
-          <ChangedFieldHighlight x={left - 3} y={y - 8.5} width={width + 6} height={17} />
-        )}
+      <FieldRow key={field.name} field={field} rect={{ x: left - 3, y: y - 8.5, width: width + 6, height: 17 }}>
         {hasName && (
           <text className={field.isWorded ? undefined : styles.code} x={left} y={y + 4.5}>
             {field.name}
           </text>
         )}
         <FieldValueText field={field} line={line} colors={colors} x={left + width} y={y} />
-      </g>
+      </FieldRow>
     )
   })
 }

@@ -5,13 +5,7 @@ import { type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
 import { layOutFieldRows, measureCardText, NODE_CARD_SIZES, shortenCardText } from '../layout/cardLines.ts'
 import type { NodeCard } from '../model/nodeCards.ts'
 import type { ValueColors } from '../model/valueColors.ts'
-import {
-  ChangedFieldHighlight,
-  DurableFieldIcon,
-  FieldTooltip,
-  FieldValueText,
-  RunningTimerIcon,
-} from './cardParts.tsx'
+import { DurableFieldIcon, FieldRow, FieldValueText, RunningTimerIcon } from './cardParts.tsx'
 import styles from './figure.module.css'
 
 const { font, line, header, padding, bottom, icon, gap } = NODE_CARD_SIZES
@@ -47,7 +41,7 @@ const STATUS_ICONS: Partial<Record<CustomStatusTone | 'crashed', string>> = {
   blocked: 'M-4-1h8v6h-8zM-2.5-1v-2a2.5 2.5 0 0 1 5 0v2',
   crashed: 'M-4-4l8 8m0-8l-8 8',
 }
-/** In a narrower card, a status has no icon. */
+/** In a narrower card, a status has no icon and smaller margins. */
 const MIN_WIDTH_FOR_ICON = 150
 
 /** Draws the node's circle, its role and its status. If space is short, the role is left out. */
@@ -56,9 +50,10 @@ function CardHeader({ card, width, y, note }: { card: NodeCard; width: number; y
   const radius = y - 3.5
   const name = shortenCardText(card.node, 0.4 * width, 'ui')
   const nameWidth = Math.max(2 * radius, measureCardText(name, 'ui') + 8)
-  const [left, right] = [6 + nameWidth + 7, width - padding]
-  const icon = width < MIN_WIDTH_FOR_ICON ? undefined : STATUS_ICONS[tone]
-  const status = shortenCardText(word, right - left - (icon ? 16 : -4), 'ui')
+  const isNarrow = width < MIN_WIDTH_FOR_ICON
+  const [left, right] = [6 + nameWidth + 7, width - (isNarrow ? 6 : padding)]
+  const icon = isNarrow ? undefined : STATUS_ICONS[tone]
+  const status = shortenCardText(word, right - left - (icon ? 16 : -6), 'ui')
   const statusLeft = right - measureCardText(status, 'ui') - (icon ? 16 : 0)
   const role = shortenCardText(card.role ?? '', statusLeft - left - gap, 'ui')
   return (
@@ -125,16 +120,11 @@ export function NodeStateCard({ card, rect, colors, spacing = 1, isChosen }: Nod
         const first = sum(rows.slice(0, index), (row) => row.lines.length)
         const y = topOfLine(first + 0.5)
         return (
-          <g key={field.name} data-field={field.name}>
-            <FieldTooltip field={field} />
-            {field.oldValue !== undefined && (
-              <ChangedFieldHighlight
-                x={5}
-                y={topOfLine(first)}
-                width={rect.width - 10}
-                height={lines.length * line * spacing}
-              />
-            )}
+          <FieldRow
+            key={field.name}
+            field={field}
+            rect={{ x: 5, y: topOfLine(first), width: rect.width - 10, height: lines.length * line * spacing }}
+          >
             <text className={field.isWorded ? undefined : styles.code} x={padding} y={y + 4.5}>
               {name}
             </text>
@@ -149,7 +139,7 @@ export function NodeStateCard({ card, rect, colors, spacing = 1, isChosen }: Nod
                 y={topOfLine(first + offset + 0.5)}
               />
             ))}
-          </g>
+          </FieldRow>
         )
       })}
       {hasTimerRow && <TimerRow timers={timers} left={padding} right={right} y={topOfLine(lineCount - 0.5)} />}

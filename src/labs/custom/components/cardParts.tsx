@@ -1,4 +1,5 @@
 import { sum } from 'd3-array'
+import type { ReactNode } from 'react'
 import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import {
   type FieldValueLine,
@@ -29,12 +30,24 @@ export const RunningTimerIcon = ({ x, y }: Point) => (
   <path className={styles.icon} d={`M${x - 5.5} ${y}a5.5 5.5 0 0 0 11 0a5.5 5.5 0 0 0-11 0m5.5-3v3l2 1.5`} />
 )
 
-export function FieldTooltip({ field: { name, value, oldValue, isDurable, isLost } }: { field: NodeCardField }) {
+interface FieldRowProps {
+  field: NodeCardField
+  /** The area that is shaded if the step has changed the field. */
+  rect: PixelRect
+  children: ReactNode
+}
+
+/** Wraps the text of a field with its tooltip and its highlight. */
+export function FieldRow({ field: { name, value, oldValue, isDurable, isLost }, rect, children }: FieldRowProps) {
   const shorten = (text: string) =>
     text.length > MAX_TOOLTIP_CHARACTERS ? `${text.slice(0, MAX_TOOLTIP_CHARACTERS)}…` : text
   const change = oldValue === undefined ? '' : shorten(oldValue) + OLD_TO_NEW_VALUE_ARROW
   return (
-    <title>{`${name}${isDurable ? ' (durable)' : ''}: ${isLost ? LOST_FIELD_TEXT : change + shorten(value)}`}</title>
+    <g data-field={name}>
+      <title>{`${name}${isDurable ? ' (durable)' : ''}: ${isLost ? LOST_FIELD_TEXT : change + shorten(value)}`}</title>
+      {change && <ChangedFieldHighlight {...rect} />}
+      {children}
+    </g>
   )
 }
 
@@ -102,9 +115,9 @@ export function FieldValueText({ field, line, colors, x, y }: FieldValueProps) {
 }
 
 /** Shades the lines of a field that the step has changed. */
-export const ChangedFieldHighlight = ({ x, y, width, height }: PixelRect) => (
+export const ChangedFieldHighlight = (rect: PixelRect) => (
   <>
-    <rect className={styles.highlight} x={x} y={y} width={width} height={height} rx={3} />
-    <path className={styles.underline} d={`M${x} ${y + height - 0.75}h${width}`} />
+    <rect className={styles.highlight} {...rect} rx={3} />
+    <path className={styles.underline} d={`M${rect.x} ${rect.y + rect.height - 0.75}h${rect.width}`} />
   </>
 )
