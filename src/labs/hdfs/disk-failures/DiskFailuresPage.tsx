@@ -172,25 +172,27 @@ function BlockGrid({ liveReplicas, settings, status, caption, tries, size }: Blo
       <text className={styles.subtitle} y={2.3 * fontSize} fontSize={smallFontSize}>
         {caption}
       </text>
-      <g display={hasGrid ? undefined : 'none'} fontSize={smallFontSize}>
-        {kinds.map(({ label, className, corners }, i) => (
-          <g key={label}>
-            <path
-              className={className}
-              d={corners.map(({ x, y }) => `M${x},${y}h${tile.width}v${tile.height}H${x}z`).join('')}
-            />
-            {(replicas > 1 || i < 2) && (
-              <g transform={`translate(${i * 7 * smallFontSize},${bottom - 18})`}>
-                <rect className={className} width={12} height={12} />
-                <text className={styles.subtitle} x={17} y={11}>
-                  {formatCountWithSeparators(corners.length, label, label)}
-                </text>
-              </g>
-            )}
-          </g>
-        ))}
-        <path d={crosses.join('')} stroke="var(--paper)" strokeWidth={crossRadius / 2} />
-      </g>
+      {hasGrid && (
+        <g fontSize={smallFontSize}>
+          {kinds.map(({ label, className, corners }, i) => (
+            <g key={label}>
+              <path
+                className={className}
+                d={corners.map(({ x, y }) => `M${x},${y}h${tile.width}v${tile.height}H${x}z`).join('')}
+              />
+              {(replicas > 1 || i < 2) && (
+                <g transform={`translate(${i * 7 * smallFontSize},${bottom - 18})`}>
+                  <rect className={className} width={12} height={12} />
+                  <text className={styles.subtitle} x={17} y={11}>
+                    {formatCountWithSeparators(corners.length, label, label)}
+                  </text>
+                </g>
+              )}
+            </g>
+          ))}
+          <path d={crosses.join('')} stroke="var(--paper)" strokeWidth={crossRadius / 2} />
+        </g>
+      )}
       {tries && <LossRiskChart {...{ tries, settings }} box={triesBox} />}
     </svg>
   )
