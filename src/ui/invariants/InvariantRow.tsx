@@ -20,6 +20,7 @@ const UNCHANGING = {
 /** An invariant and its status at the current step. */
 export interface InvariantRowModel {
   readonly property: Property
+  /** Names the failure if the invariant is violated. The alert shows this label, and the row names the property. */
   readonly label: string
   readonly verdict: PropertyVerdict
   readonly status: InvariantStatus
@@ -48,17 +49,7 @@ interface Props extends InvariantRowModel {
 }
 
 /** One invariant with its status and definition. A click goes to the next step at which the status changes. */
-export function InvariantRow({
-  property,
-  label,
-  verdict,
-  status,
-  turns,
-  pane,
-  opened,
-  statusContent,
-  children,
-}: Props) {
+export function InvariantRow({ property, verdict, status, turns, pane, opened, statusContent, children }: Props) {
   const numberOf = useStepNumberFormatter()
   const showPane = useView((view) => view.showPane)
   const target = nextPropertyStatusChange(turns, opened.cursor)
@@ -82,7 +73,7 @@ export function InvariantRow({
         data-holds={verdict.holds}
       >
         <InvariantStatusIcon state={status} />
-        <span className={styles.label}>{label}</span>
+        <span className={styles.label}>{property.label}</span>
         {statusContent ?? <b>{formatInvariantStatus(property, verdict, status)}</b>}
       </button>
       {children}

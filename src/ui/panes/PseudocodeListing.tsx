@@ -112,7 +112,11 @@ export function PseudocodeListing({
               </em>
             )}
             {step && (
-              <em>running on {step.node !== null && <NodeChip address={step.node} tone={toneOf(step.node)} />}</em>
+              <em>
+                {/* A node that pauses between lines may have blocked or finished in this step. */}
+                {nodesAtLine ? 'last run by' : 'running on'}{' '}
+                {step.node !== null && <NodeChip address={step.node} tone={toneOf(step.node)} />}
+              </em>
             )}
           </div>
           {procedure.lines.map((line) => (
