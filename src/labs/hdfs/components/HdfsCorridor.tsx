@@ -13,16 +13,13 @@ import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import { routeAcrossGap } from '../layout/messageRoutes.ts'
 import styles from './figure.module.css'
 
-/** Draws a band along each path of data. The cards cover the ends of the bands. */
-export function HdfsDataBands({ drawing: { hops, uplinks } }: { drawing: HdfsFigureAtStep }) {
+/** Draws a band along each slow link. The cards cover the ends of the bands. */
+export function HdfsSlowLinks({ drawing: { hops, uplinks } }: { drawing: HdfsFigureAtStep }) {
   return (
     <g className={styles.corridor}>
-      {hops.map(({ route, status }, i) => (
-        <path key={i} className={styles.band} data-status={status} d={curveToSvgPath(route)} />
-      ))}
       {uplinks.map((route, i) => (
         <g key={i}>
-          <path className={styles.band} data-uplink d={curveToSvgPath(route)} />
+          <path className={styles.band} d={curveToSvgPath(route)} />
           {hops.length === 0 && <path className={styles.uplink} d={curveToSvgPath(route)} />}
         </g>
       ))}
@@ -43,7 +40,7 @@ export function HdfsCorridor({
       <marker
         id="head-block-data"
         viewBox="0 0 10 10"
-        refX="8"
+        refX="7"
         refY="5"
         markerWidth={hasBoldLines ? 16 : 13}
         markerHeight={19}

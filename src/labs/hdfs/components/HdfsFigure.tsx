@@ -10,7 +10,7 @@ import { formatRackName } from '../model/placementReasons.ts'
 import { DatanodeCard } from './DatanodeCard.tsx'
 import styles from './figure.module.css'
 import { HdfsClientCard } from './HdfsClientCard.tsx'
-import { HdfsCorridor, HdfsDataBands } from './HdfsCorridor.tsx'
+import { HdfsCorridor, HdfsSlowLinks } from './HdfsCorridor.tsx'
 import { NamenodeBox } from './NamenodeBox.tsx'
 
 /**
@@ -42,7 +42,7 @@ export const HdfsFigure = memo(function HdfsFigure({
             </CenteredText>
           </g>
         ))}
-      <HdfsDataBands drawing={drawing} />
+      <HdfsSlowLinks drawing={drawing} />
       {layout.hasClient && <HdfsClientCard drawing={drawing} />}
       {layout.hasNamenode && <NamenodeBox drawing={drawing} />}
       {datanodes.map((mark) => (

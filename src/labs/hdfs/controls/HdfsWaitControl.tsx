@@ -16,7 +16,7 @@ export function HdfsWaitControl({ opened: { frame, recording, scenario, isRecord
         aria-disabled={!endStep}
         onClick={() => endStep && usePlayer.getState().animateTo(endStep)}
       >
-        Wait
+        {phase === 'copying' ? 'Wait for the copy' : 'Wait for the timeout'}
       </Button>
       <div>
         {/* The text depends on later steps. */}

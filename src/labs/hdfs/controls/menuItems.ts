@@ -26,29 +26,6 @@ function createCrashRetryItem(node: string): MenuItem | undefined {
   }
 }
 
-/** If a task about an outage allows a whole rack to crash, each try is one failure: of the machine, or of its rack. */
-function createOutageItems(node: string, { racks }: HdfsViewModel): MenuItem[] | undefined {
-  const run = getRunOfMainSession()
-  const rack = racks.find(({ datanodes }) => findByName(datanodes, node))
-  if (!run || !rack || !useCurrentLectureStopStore.getState().task?.show?.outage) return undefined
-  const start = userActionsInBranch(run.tree, run.branch)[0]?.at_step ?? run.cursor
-  const crashes = rack.datanodes.map(({ name }, i) => ({ do: 'crash', node: name, at_step: start + i }))
-  const [action, ...later] = crashes
-  if (!action || countRemainingChallengeMoves(run.scenario.allowed ?? [], crashes) !== 0) return undefined
-  return [
-    {
-      label: `Cut power to ${node}`,
-      hint: 'The machine stops, but its disk stays intact',
-      run: () => mainSession.getState().addBranch({ parent: 0, action: { ...action, node } }),
-    },
-    {
-      label: `Cut power to rack ${rack.name}`,
-      hint: 'Its machines stop, but their disks stay intact',
-      run: () => mainSession.getState().addBranch({ parent: 0, action, later }),
-    },
-  ]
-}
-
 /** In a task, the menu names the kind of failure that the figure will show. */
 function wordingOfCrash() {
   const { outage, diskFailure } = useCurrentLectureStopStore.getState().task?.show ?? {}
@@ -73,8 +50,6 @@ export function buildHdfsNodeOrBlockMenu(
       run: () =>
         editScenarioConfig(label, (config: object) => ({ ...config, [name]: rack }), getRunOfMainSession()?.cursor),
     }))
-  const outages = createOutageItems(id, viewModel)
-  if (outages) return outages
   const retry = world.status(id) === 'up' ? createCrashRetryItem(id) : undefined
   if (world.status(id) !== undefined) {
     const items = retry ? [retry] : buildMapReduceNodeMenu(id, world, { hasJob: false })

@@ -154,8 +154,6 @@ export function describeRepairRace(
   )
   const last = beforeLoss.findLast((step) => orderIn(step) || isArrival(step))
   const order = last && orderIn(last)
-  const cause = order
-    ? `The copy to ${order.to} was ordered, but not finished`
-    : 'The timeout had not ended, so no copy had started'
-  return { phase: 'lost', text: `${RACING_BLOCK} is lost. ${cause}.`, progress: 0 }
+  const cause = order ? `before the copy to ${order.to} was finished` : 'before the namenode had ordered a copy'
+  return { phase: 'lost', text: `${RACING_BLOCK} is lost. Its last disk failed ${cause}.`, progress: 0 }
 }

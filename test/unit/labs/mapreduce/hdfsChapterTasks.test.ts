@@ -97,8 +97,9 @@ test.each(['garbage', 'coming', 'lost'])('a replica with the status %s does not 
   expect(hasUsableReplica({ datanodes: [{ isUp: true, blocks: [{ id: 'blk_1', status }] }] }, 'blk_1')).toBe(false)
 })
 
-test('every stop has the same racks', () => {
-  const workers = stops.flatMap(({ scenario }) => scenario?.config.workers ?? [])
+test('every stop has the same racks, except the stop that shows why one rack is not enough', () => {
+  const others = stops.filter(({ title }) => title !== 'All replicas in one rack')
+  const workers = others.flatMap(({ scenario }) => scenario?.config.workers ?? [])
   const places = new Set(workers.map(({ name, rack }) => `${name} ${rack}`))
   expect([...places].sort()).toEqual(['w1 r1', 'w2 r1', 'w3 r1', 'w4 r2', 'w5 r2', 'w6 r2'])
 })
@@ -245,8 +246,8 @@ test('only a node that never recovers counts as a disk failure', () => {
 })
 
 test.each([
-  [0, 'blk_1 is lost. The timeout had not ended, so no copy had started.'],
-  [1, 'blk_1 is lost. The copy to w2 was ordered, but not finished.'],
+  [0, 'blk_1 is lost. Its last disk failed before the namenode had ordered a copy.'],
+  [1, 'blk_1 is lost. Its last disk failed before the copy to w2 was finished.'],
   [2, 'blk_1 has 2 live replicas.'],
 ])('if w4 and w5 fail %i waits after w3, the race ends with %j', (waits, ending) => {
   const { scenario } = taskOf('Replacing a replica')
