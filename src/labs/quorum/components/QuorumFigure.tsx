@@ -70,9 +70,14 @@ export const QuorumFigure = memo(function QuorumFigure({
         <g className={styles.rowCaption} transform={`translate(${rowCaption.at.x} ${rowCaption.at.y})`}>
           <text>{rowCaption.title}</text>
           <text y={22}>{rowCaption.size}</text>
+          {overlapNote?.lines?.map((line, i) => (
+            <text key={line} className={styles.note} y={72 + 28 * i} fontSize={21} data-verdict={overlapNote.tone}>
+              {line}
+            </text>
+          ))}
         </g>
       )}
-      {overlapNote && <Note {...overlapNote} />}
+      {overlapNote && !(rowCaption && overlapNote.lines) && <Note {...overlapNote} />}
       {shapes.outsideBracket && <Note {...shapes.outsideBracket} />}
     </g>
   )

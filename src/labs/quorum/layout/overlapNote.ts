@@ -15,6 +15,8 @@ interface OverlapVerdict {
   readonly tone: 'overlap' | 'neutral' | 'failed'
   /** Forms of the verdict, from the longest to the shortest. */
   readonly texts: readonly string[]
+  /** The verdict with its inequality, as short lines for the left margin. */
+  readonly lines?: readonly string[]
 }
 
 /** Says whether the quorums overlap, below the read quorum. In a short box, the note is beside the quorum's label. */
@@ -36,7 +38,7 @@ export function layOutOverlapNote(scene: QuorumDrawingContext, label: PixelRect)
         footerY === undefined
           ? { x: x + towardCenter * ((cleared + width) / 2 + NOTE.gap), y }
           : { x: clamp(x, width / 2 + 1, stageWidth - width / 2 - 1), y: footerY }
-      return { text, tone: verdict.tone, fontSize, bounds: rectCenteredAt(at, width, fontSize + 5) }
+      return { ...verdict, text, fontSize, bounds: rectCenteredAt(at, width, fontSize + 5) }
     })
     .find(({ bounds }) => bounds.x >= 0 && bounds.x + bounds.width <= stageWidth)
 }
@@ -74,11 +76,18 @@ function describeOverlap({ frame, shown, participants, toggles }: QuorumDrawingC
   // Quorums that are too small, or incomplete, overlap only by luck.
   if (shared && (sign === '≤' || writeQuorum.length < put.need || readQuorum.length < get.need)) return undefined
   const [verdict, sum] = [shared ? 'Overlap' : 'No overlap', `${put.need} + ${get.need} ${sign} ${replicas.length}`]
-  const reasons =
-    !shared && sign === '>'
-      ? explainMissingOverlap(writeQuorum, readQuorum, put.need, get.need, replicas)
-      : [`W + R ${sign} N (${sum})`, sum]
-  return { tone: shared ? 'overlap' : 'failed', texts: [...reasons.map((reason) => `${verdict}: ${reason}`), verdict] }
+  const withVerdict = (reasons: string[]) => [...reasons.map((reason) => `${verdict}: ${reason}`), verdict]
+  if (!shared && sign === '>')
+    return {
+      tone: 'failed',
+      texts: withVerdict(explainMissingOverlap(writeQuorum, readQuorum, put.need, get.need, replicas)),
+    }
+  const rule = `W + R ${sign} N`
+  return {
+    tone: shared ? 'overlap' : 'failed',
+    texts: withVerdict([`${rule} (${sum})`, sum]),
+    lines: [verdict, rule, sum],
+  }
 }
 
 /**
