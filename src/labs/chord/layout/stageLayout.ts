@@ -51,7 +51,7 @@ const PANEL_WIDTH = { min: 280, max: 488, share: 0.42 } as const
 /** With long identifiers, the finger table below the ring wraps onto three lines. */
 const HEIGHT_BELOW_RING = { oneLine: 88, wrapped: 140, maxBitsInOneLine: 10 } as const
 /** The space around the ring: for pointers only, for arcs, for node labels, and for replicas or machine letters. */
-const OUTSIDE_RING = { pointers: 34, arcs: 46, labels: 54, stacks: 62, beside: 76, besideOnPhone: 60 } as const
+const OUTSIDE_RING = { pointers: 34, arcs: 46, labels: 54, stacks: 62, beside: 76, besideOnPhone: 64 } as const
 /** In a tall box, the arcs get this share of the height, so that they stay clear of the sentence. */
 const ARC_MARGIN_SHARE = 0.1
 /** In a very short box, the ring matters more than the arrows around it. Node labels always keep their space. */

@@ -20,7 +20,7 @@ import {
 } from './ringGeometry.ts'
 
 /** The distance that a pointer keeps from the edges of the figure, in pixels. */
-const LINE_MARGIN = { side: 20, topOrBottom: 8 } as const
+const LINE_MARGIN = { side: 11, topOrBottom: 8 } as const
 
 const smoothLine = line<Point>(
   (p) => roundToTenth(p.x),

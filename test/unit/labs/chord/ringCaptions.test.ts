@@ -59,9 +59,9 @@ describe('C3: the figure of join(50)', () => {
   })
 
   test('labels a short successor arrow beside it, and a changed one in its color', () => {
-    const captionAt = (step: number) => shapesAt(step).captions.find(({ text }) => text === 'successor')
-    expect(captionAt(2)).toMatchObject({ isOnLine: false })
-    expect(captionAt(7)).toMatchObject({ tone: 'changed' })
+    const captionAt = (step: number) => shapesAt(step).captions.find(({ text }) => text.endsWith('successor'))
+    expect(captionAt(2)).toMatchObject({ text: 'successor', isOnLine: false })
+    expect(captionAt(7)).toMatchObject({ text: 'new successor', tone: 'changed' })
   })
 
   test('keeps the path of the reply that has arrived', () => {
