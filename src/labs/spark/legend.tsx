@@ -65,6 +65,6 @@ export const sparkLegend: readonly LegendEntry[] = [
     ),
     name: 'Shuffle file',
     meaning:
-      'A task’s output on the executor’s disk. It has one block for each partition of the next RDD. If space allows, a block shows its records; “3 ×” means three equal records.',
+      'A task’s output on the executor’s disk. It has one block for each partition of the next RDD. If space allows, a block shows its records; “3 ×” means three equal records. A junction before the file shows the values that the task has combined.',
   },
 ]

@@ -16,9 +16,9 @@ import { formatShuffleBlock } from '../model/recordText.ts'
 import { colorOfShuffleTarget as colorOf } from '../model/shuffleColors.ts'
 import styles from './lineage.module.css'
 import { fileIconSvgPath } from './RddPartitionBox.tsx'
+import { RecordPill } from './RecordPill.tsx'
 
-/** The styles of arrows, in drawing order, so that the important arrows are on top. */
-const TONES = ['band', 'planned', 'pale', 'used', 'computing', 'recomputed', 'new'] as const
+/** The styles of arrows and their heads, in drawing order, so that the important arrows are on top. */
 const ARROWHEADS = {
   band: undefined,
   planned: undefined,
@@ -29,7 +29,7 @@ const ARROWHEADS = {
   new: 'head-new',
 }
 
-function toneOf({ dependency, source, target }: DependencyArrow, model: LineageModel): (typeof TONES)[number] {
+function toneOf({ dependency, source, target }: DependencyArrow, model: LineageModel): keyof typeof ARROWHEADS {
   if (target.rdd === model.newestRdd) return 'new'
   const partition = model.partitions.get(rddBlockId(target.rdd, target.partition))
   // The many lines of a shuffle are soft bands without heads, unless they matter in this step.
@@ -55,8 +55,9 @@ export function DependencyArrows(props: LineageDrawingProps & ReturnType<typeof 
   const styleOf = ({ dependency, source, target }: DependencyArrow) => {
     if (dependency.kind !== 'shuffle') return undefined
     const file = model.shuffleFiles.get(shuffleFileId(dependency.shuffle, source))
-    if (!files[0]?.sheet || file?.status !== 'stored') return undefined
-    if (!file.blocks[target.partition]?.count) return { display: 'none' }
+    if (!files[0]?.sheet || model.shuffleFiles.size === 0 || file?.status === 'lost') return undefined
+    // Once the first file is written, only the blocks that exist have a line.
+    if (!file?.blocks[target.partition]?.count) return { display: 'none' }
     const isDimmed =
       isPartitionOutsideStep(model, dependency.parent, source) &&
       isPartitionOutsideStep(model, target.rdd, target.partition)
@@ -72,13 +73,13 @@ export function DependencyArrows(props: LineageDrawingProps & ReturnType<typeof 
       {layout.slots.map(
         (slot, index) => isDefined(slot.rddId) && <OpenFilesColumn key={index} {...props} slot={slot} />,
       )}
-      {TONES.map((tone) => (
+      {Object.entries(ARROWHEADS).map(([tone, head]) => (
         <g key={tone} className={styles.arrows} data-tone={tone}>
           {arrowsWith(tone).map((arrow, index) => (
             <path
               key={index}
               d={arrow.path}
-              markerEnd={ARROWHEADS[tone] && `url(#${ARROWHEADS[tone]})`}
+              markerEnd={head && `url(#${head})`}
               data-dependency={arrow.dependency.kind}
               style={tone === 'recomputed' ? undefined : styleOf(arrow)}
             />
@@ -88,12 +89,7 @@ export function DependencyArrows(props: LineageDrawingProps & ReturnType<typeof 
       {files.map(
         (placed) =>
           isDefined(placed.rdd) && (
-            <ShuffleFile
-              key={shuffleFileId(placed.shuffle, placed.partition)}
-              model={model}
-              placed={placed}
-              maxFontSize={layout.hasNotes ? 17 : 13}
-            />
+            <ShuffleFile key={shuffleFileId(placed.shuffle, placed.partition)} {...props} placed={placed} />
           ),
       )}
     </>
@@ -115,12 +111,12 @@ function OpenFilesColumn({ model, layout, slot }: LineageDrawingProps & { slot: 
   const count = `${computed} → ${formatCount(written, 'pair')}`
   // If the lines that merge the pairs are long enough, the count is a callout below them, like the total of the rows
   // above it. Otherwise, or if the footer needs that space for a result, the count is above the files.
-  const size = Math.min(18, (gap - 44) / estimateTextWidth(count, 1))
+  const size = Math.min(18, (gap - 28) / estimateTextWidth(count, 1))
   const lastRow = lane.rows.findLast(({ partition }) => stored.some(({ task }) => task.partition === partition))
   const hasSpaceBelow = lane.bottom === layout.bottom && model.results.length + model.printedLines.length === 0
   const isInStep = stored.some(({ task }) => !isPartitionOutsideStep(model, rddId, task.partition))
-  const isCallout = isInStep && layout.hasInlineOperations && layout.hasNotes && size >= 15 && lastRow && hasSpaceBelow
-  const center = { x: x - gap / 2, y: lastRow ? lastRow.y + lastRow.height + 8 : 0 }
+  const isCallout = isInStep && layout.hasInlineOperations && layout.hasNotes && size >= 13 && lastRow && hasSpaceBelow
+  const center = { x: x - gap / 2, y: lastRow ? lastRow.y + lastRow.height + (lastRow.height > 200 ? -24 : 8) : 0 }
   const callout = rectCenteredAt(center, estimateTextWidth(count, size) + 20, size * 1.45)
   return (
     <g>
@@ -145,15 +141,7 @@ function OpenFilesColumn({ model, layout, slot }: LineageDrawingProps & { slot: 
   )
 }
 
-function ShuffleFile({
-  model,
-  placed,
-  maxFontSize,
-}: {
-  model: LineageModel
-  placed: ShuffleFileShape
-  maxFontSize: number
-}) {
+function ShuffleFile({ model, layout, placed }: LineageDrawingProps & { placed: ShuffleFileShape }) {
   const { shuffle, partition, blocks, sheet } = placed
   const id = shuffleFileId(shuffle, partition)
   const file = model.shuffleFiles.get(id)
@@ -162,11 +150,11 @@ function ShuffleFile({
   const shownBlocks = blocks.filter((_, i) => texts[i])
   const size = clamp(
     Math.min(
-      ((sheet?.width ?? 0) - 36) / maxOverItems(texts, (text) => estimateTextWidth(text, 1, 'code'), 1),
+      ((sheet?.width ?? 0) - 26) / maxOverItems(texts, (text) => estimateTextWidth(text, 1, 'code'), 1),
       minOverItems(shownBlocks, ({ height }) => height / 1.9),
     ),
     13,
-    maxFontSize,
+    layout.hasNotes ? 18 : 13,
   )
   // A pair stays vivid while the task of this step writes it or fetches it.
   const isDimmed = (target: number) =>
@@ -188,25 +176,19 @@ function ShuffleFile({
         blocks.map(
           (block, i) =>
             texts[i] && (
-              <g key={i}>
-                <rect
-                  {...rectCenteredAt(
-                    rectCenter(block),
-                    Math.max(block.width - 2 * RECORD_INSET, estimateTextWidth(texts[i], 13, 'code') + 8),
-                    Math.min(2 * size, block.height),
-                  )}
-                  rx={Math.min(size, block.height / 2)}
-                  fill={colorOf(i, isDimmed(i) ? '-tint' : '-ink')}
-                />
-                <text
-                  className={styles.block}
-                  fontSize={size}
-                  fill={isDimmed(i) ? colorOf(i, '-ink') : 'var(--paper)'}
-                  {...rectCenter(block)}
-                >
-                  {texts[i]}
-                </text>
-              </g>
+              <RecordPill
+                key={i}
+                rect={rectCenteredAt(
+                  rectCenter(block),
+                  Math.max(block.width - 2 * RECORD_INSET, estimateTextWidth(texts[i], 13, 'code') + 8),
+                  Math.min(2 * size, block.height),
+                )}
+                target={i}
+                look={isDimmed(i) ? 'dimmed' : 'solid'}
+                fontSize={size}
+              >
+                {texts[i]}
+              </RecordPill>
             ),
         )}
     </g>
@@ -223,12 +205,9 @@ export function SlotsOfUnfetchedBlocks({ model, arrows }: { model: LineageModel;
     const text = block && formatShuffleBlock(block)
     if (!text || estimateTextWidth(text, 14, 'code') > slot.width - 12) return null
     return (
-      <g key={index}>
-        <rect {...slot} rx={slot.height / 2} fill="none" stroke={colorOf(target.partition)} strokeDasharray="3 3" />
-        <text className={styles.block} fontSize={14} fill={colorOf(target.partition, '-ink')} {...rectCenter(slot)}>
-          {text}
-        </text>
-      </g>
+      <RecordPill key={index} rect={slot} target={target.partition} look="unfetched" fontSize={14}>
+        {text}
+      </RecordPill>
     )
   })
 }

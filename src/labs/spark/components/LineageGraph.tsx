@@ -56,14 +56,14 @@ export function LineageGraph(props: LineageGraphProps) {
   )
 }
 
-/** Shades the partitions that the tasks of this step compute or read. Neighbors in one task share a band. */
+/** Shades the partitions that the tasks of this step compute or read. One band covers a task's partitions and its shuffle file. */
 function TaskBands({ model, layout: { slots, hasNotes, hasNotesInBoxes, noteGap } }: LineageDrawingProps) {
   const above = hasNotesInBoxes ? 6 : hasNotes ? noteGap + 14 : 2
   return slots.flatMap((slot, index) =>
     slot.lane.rows.map(({ partition, y, height }) => {
       const taskOf = ({ rddId }: typeof slot) => model.tasksOfStep.get(rddBlockId(rddId, partition))
       const next = slots.find(({ strip, lane }) => strip === slot.strip + 1 && lane === slot.lane)
-      const last = next && taskOf(next) === taskOf(slot) ? next : slot
+      const last = next && taskOf(next) === taskOf(slot) ? next : (taskOf(slot)?.shuffle !== null && slot.file) || slot
       return (
         taskOf(slot) && (
           <rect

@@ -43,13 +43,19 @@ export function RddColumn({
     (record) => estimateTextWidth(formatRecordForFigure(record), 1, 'code'),
     1,
   )
-  const notes = boxes.map(({ partition }) => locations && choosePartitionCaption(model, layout, index, partition))
+  // A box that is not level with the label of its row names its partition.
+  const notes = boxes.map(
+    ({ partition, height }, position) =>
+      (locations && choosePartitionCaption(model, layout, index, partition)) ||
+      (layout.hasNotes && fetchesOpenFiles && height !== layout.rows[position]?.height && `partition ${partition}`),
+  )
   const noteHeight = layout.hasNotesInBoxes && notes.some(Boolean) ? NOTE_IN_BOX_HEIGHT : 0
   // The boxes of a column share one font size.
-  const lineHeight = ((boxes[0]?.height ?? 0) - 14 - noteHeight) / maxOverItems(samples, ({ length }) => length, 1)
+  const lineHeight =
+    (maxOverItems(boxes, ({ height }) => height) - 14 - noteHeight) / maxOverItems(samples, ({ length }) => length, 1)
   const maxFontSize =
     layout.hasNotes && layout.slots.length <= MAX_COLUMNS_WITH_LARGE_TEXT
-      ? Math.min((width - 32) / widestRecord, lineHeight * 0.7)
+      ? Math.min((width - 22) / widestRecord, lineHeight * 0.7)
       : 0
 
   return (
@@ -81,6 +87,7 @@ export function RddColumn({
         const id = rddBlockId(rdd.id, row)
         const partition = model.partitions.get(id)
         const file = files?.find((shape) => shape.sheet && shape.rdd === rdd.id && shape.partition === row)
+        const written = file && model.shuffleFiles.get(shuffleFileId(file.shuffle, row))
         const input = previous && model.partitions.get(rddBlockId(previous.rddId, row))
         return (
           <g
@@ -111,7 +118,7 @@ export function RddColumn({
               noteHeight={noteHeight}
               noteGap={layout.noteGap}
               openFile={file}
-              isFileStored={file && model.shuffleFiles.get(shuffleFileId(file.shuffle, row))?.status === 'stored'}
+              storedBlocks={written?.status === 'stored' ? written.blocks : undefined}
               showsRecords={records}
               targetOf={(record) => writer && findTargetOfShuffledRecord(model, writer.rddId, record)}
             />

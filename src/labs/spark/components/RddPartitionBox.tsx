@@ -1,17 +1,21 @@
 import { maxOverItems } from '../../../engine/text/collections.ts'
 import type { RddPartitionStatus } from '../../../protocols/spark/partitionStatus.ts'
 import type { SparkRecord } from '../../../protocols/spark/program/types.ts'
+import type { SparkRecordsSummary } from '../../../protocols/spark/state.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import { clamp, formatSvgPoint, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { clamp, type PixelRect, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { horizontalCurveTo, RECORD_INSET, type ShuffleFileShape } from '../layout/dependencyArrows.ts'
 import { describePartitionLocation, isPartitionRecomputed } from '../model/lineageModel.ts'
-import { formatRecordForFigure, formatRecordsAsLines } from '../model/recordText.ts'
+import { formatCombinedValues, formatRecordForFigure, formatRecordsAsLines } from '../model/recordText.ts'
 import { colorOfShuffleTarget } from '../model/shuffleColors.ts'
 import styles from './lineage.module.css'
+import { RecordPill } from './RecordPill.tsx'
 
 /** A box uses a smaller line height, down to this minimum, if another record then fits. */
 const MIN_LINE_HEIGHT = 13
-const MAX_FONT_SIZE = 17
+const MAX_FONT_SIZE = 18
+/** The width that the lines before a junction need for their curves. */
+const MIN_MERGE_WIDTH = 36
 
 const STATUS_WORDS = { computing: 'computing', unpersisted: 'dropped', lost: '✕ lost' } as const
 
@@ -39,7 +43,8 @@ interface PartitionBoxProps {
   noteGap: number
   /** The partition's shuffle file, if the file shows its records. */
   openFile: ShuffleFileShape | undefined
-  isFileStored: boolean | undefined
+  /** The contents of the shuffle file, once it is written. */
+  storedBlocks: readonly SparkRecordsSummary[] | undefined
   showsRecords: boolean | undefined
   /** Set if there is no space above the box to name the executor. */
   namesExecutor: boolean | undefined
@@ -58,7 +63,7 @@ export function RddPartitionBox({
   noteHeight,
   noteGap,
   openFile,
-  isFileStored,
+  storedBlocks,
   showsRecords,
   namesExecutor,
   targetOf,
@@ -80,7 +85,7 @@ export function RddPartitionBox({
               ? estimateTextWidth(pendingText, 13) + 4 <= rect.width
                 ? pendingText
                 : ''
-              : status === 'computing' && continuesTask
+              : status === 'computing' && (continuesTask || rect.height < 2 * noteHeight)
                 ? ''
                 : STATUS_WORDS[status],
         }
@@ -95,7 +100,12 @@ export function RddPartitionBox({
   const leftOf = (textWidth: number) => rect.x + clamp((rect.width - textWidth) / 2, 1, RECORD_INSET + 4)
   const left = hasTag ? rect.x + tagWidth : leftOf(linesWidth)
   const lineCount = lines.length + (rest ? 1 : 0)
-  const lineHeight = clamp((rect.height - noteHeight - 14) / lineCount, MIN_LINE_HEIGHT, size * 1.55)
+  const lineHeight = clamp(
+    (rect.height - noteHeight - 14) / lineCount,
+    MIN_LINE_HEIGHT,
+    Math.max(rect.height / 5, size * 1.55),
+  )
+  const chipHeight = Math.min(lineHeight - 2, size * 1.7)
   // A few records stay level with the arrows. Many records move down to make space for the note.
   const middle = Math.max(center.y, noteHeight && rect.y + noteHeight + 7 + (lineCount * lineHeight) / 2)
   const baseline = (line: number) => middle + size * 0.35 + lineHeight * (line - (lineCount - 1) / 2)
@@ -106,7 +116,22 @@ export function RddPartitionBox({
       : rest
   const targets = lines.map((_, index) => targetOf(sample.sample[index]))
   // If every record is visible, each has its own line to its block, which shows how a combiner merges them.
-  const blocks = isFileStored && !isDimmed && !rest && !targets.includes(undefined) ? openFile?.blocks : undefined
+  const isWritten = storedBlocks && !isDimmed
+  const blocks = isWritten && !rest && !targets.includes(undefined) ? openFile?.blocks : undefined
+  const right = rect.x + rect.width
+  const gap = (openFile?.sheet?.x ?? 0) - right
+  const junctionSize = Math.max(13, size - 2)
+  const junctions = (blocks ?? []).map((block, target) => {
+    const text = formatCombinedValues(
+      sample.sample.filter((_, index) => targets[index] === target),
+      storedBlocks?.[target],
+    )
+    const width = estimateTextWidth(text ?? '', junctionSize, 'code') + 16
+    const fits = width + MIN_MERGE_WIDTH < gap && block.height >= 20
+    return { text: fits && text, width, x: block.x - 10 - width / 2, y: rectCenter(block).y }
+  })
+  // All curves end before the first junction, so that no line crosses its label.
+  const curveEnd = right + gap - maxOverItems(junctions, ({ text, width }) => (text ? width + 10 : 0))
   return (
     <g
       data-status={status}
@@ -124,9 +149,9 @@ export function RddPartitionBox({
       {openFile?.sheet && !blocks && (
         <path
           className={styles.arrows}
-          d={`M${rect.x + rect.width} ${center.y}H${openFile.sheet.x - 1}`}
-          markerEnd={`url(#head-${isFileStored && !isDimmed ? 'route' : 'pale'})`}
-          data-tone={isFileStored && !isDimmed ? 'used' : 'pale'}
+          d={`M${right} ${center.y}H${openFile.sheet.x - 1}`}
+          markerEnd={`url(#head-${isWritten ? 'route' : 'pale'})`}
+          data-tone={isWritten ? 'used' : 'pale'}
         />
       )}
       {note && (
@@ -146,34 +171,51 @@ export function RddPartitionBox({
       )}
       {lines.map((line, index) => {
         const target = targets[index]
-        const block = blocks?.[target ?? -1]
-        const start = { x: linesWidth + 4, y: -size * 0.35 }
-        const fill = target === undefined ? undefined : colorOfShuffleTarget(target, '-ink')
+        const junction = junctions[target ?? -1]
+        const y = baseline(index) - size * 0.35
         return (
-          <g key={index} transform={`translate(${left} ${baseline(index)})`}>
-            {block && (
+          <g key={index}>
+            {junction && (
               <path
                 className={styles.merge}
                 stroke={colorOfShuffleTarget(target ?? 0)}
-                d={`M${formatSvgPoint(start)}H${rect.x + rect.width - left}${horizontalCurveTo({ ...start, x: rect.x + rect.width - left }, { x: block.x + RECORD_INSET - left, y: rectCenter(block).y - baseline(index) })}`}
+                d={`M${left + linesWidth} ${y}${horizontalCurveTo({ x: left + linesWidth + 8, y }, { x: curveEnd, y: junction.y })}H${right + gap + RECORD_INSET}`}
               />
             )}
             {target !== undefined && (
               <rect
-                x={-4}
-                y={1 - size * 0.35 - lineHeight / 2}
-                width={linesWidth + 8}
-                height={lineHeight - 2}
+                {...rectCenteredAt({ x: left + linesWidth / 2, y }, linesWidth + 8, chipHeight)}
                 rx={6}
                 fill={colorOfShuffleTarget(target, '-tint')}
               />
             )}
-            <text className={styles.record} style={{ fill }} fontSize={size} data-record>
+            <text
+              className={styles.record}
+              style={{ fill: target === undefined ? undefined : colorOfShuffleTarget(target, '-ink') }}
+              x={left}
+              y={baseline(index)}
+              fontSize={size}
+              data-record
+            >
               {line}
             </text>
           </g>
         )
       })}
+      {junctions.map(
+        ({ text, width, ...point }, target) =>
+          text && (
+            <RecordPill
+              key={target}
+              rect={rectCenteredAt(point, width, junctionSize * 1.8)}
+              target={target}
+              look="junction"
+              fontSize={junctionSize}
+            >
+              {text}
+            </RecordPill>
+          ),
+      )}
       {summary && (
         <text
           className={styles.summary}

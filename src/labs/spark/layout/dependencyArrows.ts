@@ -8,7 +8,7 @@ import { NOTE_IN_BOX_HEIGHT } from './lineageLanes.ts'
 import type { LineageLayout, PositionedRddColumnOrPlaceholder } from './lineageLayout.ts'
 
 const MIN_BLOCK_PITCH = 8
-const MAX_BLOCK_PITCH = 46
+const MAX_BLOCK_PITCH = 72
 /** The distance between the arrows that arrive from open shuffle files, which leaves space for a slot at each. */
 const FETCH_PITCH = { min: 25, max: 34 }
 /** The place of a shuffle file that does not show its records, measured from its partition. */
@@ -45,13 +45,7 @@ export interface ShuffleFileShape {
 /** Returns the SVG path commands for a curve that leaves and arrives horizontally. */
 export function horizontalCurveTo(from: Point, to: Point): string {
   const middle = (from.x + to.x) / 2
-  return `C${[
-    { x: middle, y: from.y },
-    { x: middle, y: to.y },
-    { x: to.x - 6, y: to.y },
-  ]
-    .map(formatSvgPoint)
-    .join(' ')}H${to.x}`
+  return `C${middle} ${from.y} ${middle} ${to.y} ${to.x - 6} ${to.y}H${to.x}`
 }
 
 /** Centers the blocks in `area`. A block that is not shown has no height. */

@@ -16,6 +16,8 @@ const MIN_FULL_BOX_HEIGHT = 55
 const MIN_PITCH = MIN_BOX_HEIGHT + BYPASS_HEIGHT
 /** In a row of this height, a box fits a note and four records. */
 const MIN_PITCH_FOR_NOTES_IN_BOXES = 110
+/** The height of a box whose task has no records yet, while other rows have records. */
+const FOLDED_BOX_HEIGHT = 30
 /** The height that a note takes from the records of its box. */
 export const NOTE_IN_BOX_HEIGHT = 18
 
@@ -37,6 +39,20 @@ function pitchOf({ laneRows, mergedRows }: LineageGrid, height: number, header: 
 
 export const canShowAllLineageRows = (grid: LineageGrid, height: number): boolean =>
   pitchOf(grid, height, HEADER_HEIGHT.tall) >= MIN_PITCH
+
+/** Gives the height of the rows without records to the rows with records. */
+export function foldEmptyLineageRows(lane: LineageLane, hasRecords: (partition: number) => boolean): LineageLane {
+  const full = sum(lane.rows, ({ partition }) => Number(hasRecords(partition)))
+  const spare = (lane.rows[0]?.height ?? 0) - FOLDED_BOX_HEIGHT
+  if (full === 0 || spare <= 0) return lane
+  let shift = 0
+  const rows = lane.rows.map(({ partition, y, height }) => {
+    const growth = hasRecords(partition) ? (spare * (lane.rows.length - full)) / full : -spare
+    shift += growth
+    return { partition, y: y + shift - growth, height: height + growth }
+  })
+  return { ...lane, rows }
+}
 
 /** Divides the height among the lanes. If a single lane has too many rows, it shows the page with `focusedRow`. */
 export function layOutLineageLanes(

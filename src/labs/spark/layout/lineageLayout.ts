@@ -1,6 +1,6 @@
 import { sort, sum } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { SparkStage } from '../../../protocols/spark/state.ts'
+import { rddBlockId, type SparkStage } from '../../../protocols/spark/state.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
@@ -8,7 +8,7 @@ import { formatRddTitle, type LineageColumn } from '../model/lineageColumns.ts'
 import type { LineageModel, LineageOfWholeRun } from '../model/lineageModel.ts'
 import type { LineageToggles } from '../model/lineageToggles.ts'
 import { arrangeLineageGrid, OPEN_FILE_GAP, partitionCountOfSlot, widthOfLineageGrid } from './lineageGrid.ts'
-import { canShowAllLineageRows, type LineageLane, layOutLineageLanes } from './lineageLanes.ts'
+import { canShowAllLineageRows, foldEmptyLineageRows, type LineageLane, layOutLineageLanes } from './lineageLanes.ts'
 import { measureOpenShuffleFiles } from './shuffleFileWidths.ts'
 import { chooseVisibleLineageColumns, RDD_CACHE_BADGE_WIDTH, type RddColumnOrPlaceholder } from './visibleColumns.ts'
 
@@ -21,7 +21,7 @@ const MESSAGES_HEIGHT = { full: 70, compact: 42, none: 8 }
 /** The width that a box needs to name its executor beside its records. */
 const EXECUTOR_TAG_WIDTH = 28
 /** To fill the width, the columns take this share of the spare width, up to a limit. The gaps take the rest. */
-const COLUMN_SHARE_OF_SPARE_WIDTH = { default: 0.35, shuffle: 0.22 }
+const COLUMN_SHARE_OF_SPARE_WIDTH = 0.36
 const MAX_COLUMN_STRETCH = 1.8
 
 export interface PositionedRddColumnOrPlaceholder extends RddColumnOrPlaceholder {
@@ -129,7 +129,7 @@ function layOutWithShuffleFiles(
   const fitsFile = ([rdd, { width, height }]: [number, ElementSize]) =>
     open.slots.some(
       ({ rddId, file, boxes }) =>
-        rddId === rdd && file && file.width >= width && boxes.every((box) => box.height >= height),
+        rddId === rdd && file && file.width >= width && sum(boxes, (box) => box.height) >= height * boxes.length,
     )
   const hidesTooMuch = files.size > 1 && open.slots.some(({ isFold }) => isFold)
   return [...files].every(fitsFile) && !hidesTooMuch ? open : placeColumns(outline, model, options, new Map())
@@ -160,7 +160,7 @@ function placeColumns(
   // Columns trade spare width for height.
   const hasInlineOperations = (isStacked || isRoomy) && fits(visible.map((slot) => widenForInlineText(slot, true)))
   // A single shuffle is the subject of its figure, so its lines get the width that the columns do not need.
-  const isAboutShuffle = hasInlineOperations && !isStacked && openFiles.size === 1
+  const isAboutShuffle = !isStacked && openFiles.size === 1
   const chosen = hasInlineOperations ? visible.map((slot) => widenForInlineText(slot, !isAboutShuffle)) : visible
   const grid = arrange(chosen)
 
@@ -177,31 +177,35 @@ function placeColumns(
     prefersRecords: isStacked || openFiles.size > 0,
     hasWideBoxes: hasInlineOperations && openFiles.size === 1,
   })
-  const rows = lanes.flatMap((lane) => lane.rows)
+  // The columns up to the first open shuffle files fold together. The later columns have other partitions.
+  // Only a chain of RDDs can fold, because an arrow that passes a column needs level rows.
+  const isChain = outline.rdds.every(
+    ({ id, dependencies }) => id === 0 || (dependencies[0]?.parent === id - 1 && !dependencies[1]),
+  )
+  const lastFolding = isChain ? chosen.findIndex((slot) => openFiles.has(rddOf(slot))) : -1
+  const writer = chosen[lastFolding]
+  const folded = foldEmptyLineageRows(
+    lanes[0] as LineageLane,
+    (row) => !!writer && !!model.partitions.get(rddBlockId(rddOf(writer), row))?.records,
+  )
 
-  // Beside open shuffle files, only the sides of the shuffle grow, so that the input does not dominate.
-  const canGrow = (strip: number) =>
-    openFiles.size === 0 || [strip, isAboutShuffle ? strip : strip - 1].some((index) => grid.strips[index]?.fileWidth)
-  const growing = sum(grid.strips, ({ width, fileWidth }, index) => (canGrow(index) ? width + fileWidth : 0)) || 1
+  const growing = sum(grid.strips, ({ width, fileWidth }) => width + fileWidth) || 1
   const spareWidth = widthForGrid - widthOfLineageGrid(grid)
-  const forColumns =
-    spareWidth > 0 ? spareWidth * COLUMN_SHARE_OF_SPARE_WIDTH[isAboutShuffle ? 'shuffle' : 'default'] : spareWidth
+  const forColumns = spareWidth * (spareWidth > 0 ? COLUMN_SHARE_OF_SPARE_WIDTH : 1)
   const columnStretch = Math.min(1 + forColumns / growing, MAX_COLUMN_STRETCH)
   // Gaps grow with the square of their width, because the arrows of a shuffle need the most space.
-  const shuffleWeight = isStacked ? 2 : isAboutShuffle ? 1.45 : 1
+  const shuffleWeight = isStacked ? 2 : 1.3
   const weightOf = (gap: number, strip: number) => gap * (grid.strips[strip - 1]?.fileWidth ? shuffleWeight : 1)
-  // The count of the merged pairs stands in the gap before the files.
-  const mergeWeight = OPEN_FILE_GAP.after * (isAboutShuffle ? 1.5 : 1)
+  // The junctions of the merged pairs are in the gap before the files.
+  const mergeWeight = OPEN_FILE_GAP.after * (isAboutShuffle ? 1.9 : 1)
   const weights =
     sum(grid.strips, ({ gap, fileWidth }, index) => weightOf(gap, index) ** 2 + (fileWidth && mergeWeight ** 2)) || 1
   const widen = (gap: number, weight = gap) =>
     gap + ((spareWidth - growing * (columnStretch - 1)) * weight ** 2) / weights
   let right = gutter
   const strips = grid.strips.map((strip, index) => {
-    const [gap, width] = [
-      widen(strip.gap, weightOf(strip.gap, index)),
-      strip.width * (canGrow(index) ? columnStretch : 1),
-    ]
+    const gap = widen(strip.gap, weightOf(strip.gap, index))
+    const width = strip.width * columnStretch
     const x = right + gap
     const file = {
       x: x + width + widen(OPEN_FILE_GAP.before, mergeWeight),
@@ -213,7 +217,8 @@ function placeColumns(
   const slots = grid.cells.map((cell, index) => {
     const slot = chosen[index] as RddColumnOrPlaceholder
     const [strip, next] = [strips[cell.strip] as (typeof strips)[number], strips[cell.strip + 1]]
-    const lane = cell.strip >= grid.mergeStrip ? merged : (lanes[cell.lane] as LineageLane)
+    const lane =
+      index <= lastFolding ? folded : cell.strip >= grid.mergeStrip ? merged : (lanes[cell.lane] as LineageLane)
     const rddId = rddOf(slot)
     const boxes = lane.rows
       .filter(({ partition }) => partition < partitionCountOfSlot(slot))
@@ -233,7 +238,7 @@ function placeColumns(
     ...heights,
     width,
     slots,
-    rows,
+    rows: [folded, ...lanes.slice(1)].flatMap((lane) => lane.rows),
     rowCount: sum(grid.laneRows),
     gutter,
     hasInlineOperations,
@@ -255,11 +260,8 @@ function widenForInlineText(slot: RddColumnOrPlaceholder, hasTag: boolean): RddC
 function placeHeaders(slots: readonly PositionedRddColumnOrPlaceholder[], model: LineageModel): StageHeaderShape[] {
   const stageOf = (slot: PositionedRddColumnOrPlaceholder | undefined) => slot && model.stageOfRdd.get(slot.rddId)
   return slots.flatMap((first) => {
-    const {
-      x,
-      strip,
-      lane: { headerTop: y },
-    } = first
+    const { x, strip, lane } = first
+    const y = lane.headerTop
     const slotAt = (index: number) => slots.find((slot) => slot.strip === index && slot.lane.headerTop === y)
     const [stage, previous] = [stageOf(first), stageOf(slotAt(strip - 1))]
     if (stage === undefined || stage === previous) return []

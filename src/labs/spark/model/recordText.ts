@@ -1,4 +1,4 @@
-import { groups } from 'd3-array'
+import { groups, sum } from 'd3-array'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { SparkRecord } from '../../../protocols/spark/program/types.ts'
 import type { SparkRecordsSummary } from '../../../protocols/spark/state.ts'
@@ -33,6 +33,18 @@ export function formatShuffleBlock({ count, sample }: SparkRecordsSummary): stri
   return groups(sample, formatRecordForFigure)
     .map(([text, { length }]) => (length > 1 ? `${length} × ${text}` : text))
     .join(', ')
+}
+
+/**
+ * Writes the values that a combiner merged into the only pair of a block: "1 + 1 + 1" if the pair holds their sum, or
+ * else "4, 9". Returns undefined if the block is not the result of such a merge.
+ */
+export function formatCombinedValues(pairs: readonly SparkRecord[], block: SparkRecordsSummary | undefined) {
+  if (block?.count !== 1 || pairs.length < 2) return undefined
+  const [merged, ...values] = [...block.sample, ...pairs].map((pair) =>
+    Array.isArray(pair) ? (pair[1] ?? null) : pair,
+  )
+  return values.map(formatValue).join(sum(values, Number) === merged ? ' + ' : ', ')
 }
 
 /** Fits a partition into `maxLines` lines: its first records, and a line that counts the others. */

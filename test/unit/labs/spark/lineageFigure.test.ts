@@ -6,6 +6,7 @@ import { layOutLineage } from '../../../../src/labs/spark/layout/lineageLayout.t
 import { choosePartitionCaption } from '../../../../src/labs/spark/layout/partitionNotes.ts'
 import { buildLineageModel, buildLineageOfWholeRun } from '../../../../src/labs/spark/model/lineageModel.ts'
 import {
+  formatCombinedValues,
   formatRecordForFigure,
   formatRecordsAsLines,
   formatShuffleBlock,
@@ -250,6 +251,26 @@ test('each written block has its own slot inside the partition that fetches it',
     expect(overlapArea(slot, box)).toBeCloseTo(slot.width * slot.height)
     expect(slots.filter((other) => rectsOverlap(other.slot, slot))).toHaveLength(1)
   }
+})
+
+test('while one task has written its file, the rows without records fold, but the next stage keeps equal rows', () => {
+  const { at, recording } = recordScenario(publicScenario('spark-reduce-by-key'))
+  const { index } = recording.steps.find(({ kind, input }) => kind === 'timer' && input.kind === 'taskComputed')
+  const size = { width: 1240, height: 500, clusterParts: 'none' }
+  const heightsOf = ({ boxes }) => boxes.map(({ height }) => height)
+  const [folded, final] = [at(size, index).layout, at(size).layout]
+  const [full, ...empty] = heightsOf(folded.slots[0])
+  expect(full).toBeGreaterThan(3 * (empty[0] + empty[1]))
+  expect(folded.rows.at(-1).y + empty[1]).toBeCloseTo(final.rows.at(-1).y + final.rows.at(-1).height)
+  expect(heightsOf(folded.slots.at(-1))).toEqual(heightsOf(final.slots[0]))
+})
+
+test('a junction shows a sum only if the combined pair holds that sum', () => {
+  const pairs = [4, 9].map((value) => ['a', value])
+  const combined = (...sample) => formatCombinedValues(pairs, { count: sample.length, bytes: 0, sample })
+  expect(combined(['a', 13])).toBe('4 + 9')
+  expect(combined(['a', 9])).toBe('4, 9')
+  expect(combined(...pairs)).toBeUndefined()
 })
 
 test('a stage counts a task as done as soon as the task’s note says that it ran', () => {
