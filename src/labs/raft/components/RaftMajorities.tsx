@@ -4,7 +4,6 @@ import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import {
-  getCountPosition,
   groupAdjacentRows,
   type RaftNodePositionAndSize,
   type RaftViewModelAndLayoutProps,
@@ -21,7 +20,7 @@ const LARGE_COUNT_HEIGHT = 116
  * a log entry, or else the column of the servers. A bracket beside the count spans the same rows.
  */
 export function RaftMajorities({ model, layout, majorities, indices, toggles }: RaftViewModelAndLayoutProps) {
-  const { x, top, rowHeight, nodes, cardHeight, cell } = layout
+  const { x, top, rowHeight, nodes, cardHeight, cell, hasCountAfterLog } = layout
   const nodeOf = (name: string) => nodes.get(name) as RaftNodePositionAndSize
   const countMargin = LARGE_COUNT_HEIGHT / 2 + 18
   const rowsHeight = rowHeight * model.servers.length
@@ -32,29 +31,26 @@ export function RaftMajorities({ model, layout, majorities, indices, toggles }: 
   return majorities.toReversed().map((majority) => {
     // The number of available servers explains something only if a server is missing.
     if (isEveryServerAvailable(majority)) return null
-    const { collector, counted, index = 0 } = majority
+    const { collector, counted, index = 0, isSettled } = majority
     const owner = nodeOf(collector)
-    const rows = counted.map((name) => nodeOf(name).row)
-    const kind = majority === majorities[0] ? majority.kind : 'other'
+    const rows = isSettled ? [] : counted.map((name) => nodeOf(name).row)
+    const kind = majority === majorities[0] && !isSettled ? majority.kind : 'other'
     const log = findByName(model.servers, collector)?.log ?? []
     // The count of an entry has that entry's color.
     const term = kind === 'entry' ? log[index - 1]?.term : undefined
-    const position = getCountPosition(majority, layout)
-    // In a card, the first line is the server's role.
-    const roleHeight = position === 'card' ? 17 : 0
     // A count stays in its collector's row if it could meet another count or the line of a partition.
     const isLarge =
-      position === 'column' && majorities.length === 1 && !model.frame.networkPartition && rowsHeight > 2 * countMargin
-    const countX = position === 'card' ? x.roles : x.logsEnd + (isLarge ? 44 : 22)
+      !isSettled && majorities.length === 1 && !model.frame.networkPartition && rowsHeight > 2 * countMargin
+    const countX = x.logsEnd + (isLarge ? 44 : 22)
     const middle = rowY((Math.min(...rows, owner.row) + Math.max(...rows, owner.row)) / 2)
-    const countY = isLarge ? clamp(middle, top + countMargin, top + rowsHeight - countMargin) : owner.y + roleHeight / 2
+    const countY = isLarge ? clamp(middle, top + countMargin, top + rowsHeight - countMargin) : owner.y
     const column = toggles.logs ? indices.indexOf(index) : -1
     const [center, width] =
       column < 0
         ? [owner.x, owner.width + (layout.isNarrow ? 8 : 14)]
         : [x.logs + (column + 0.5) * cell.width - cell.gap / 2, cell.width + cell.gap / 2]
     const countEdge = countX - (isLarge ? 22 : 9)
-    const countHeight = isLarge ? LARGE_COUNT_HEIGHT : cardHeight - roleHeight
+    const countHeight = isLarge ? LARGE_COUNT_HEIGHT : Math.min(cardHeight, isSettled ? 42 : Infinity)
     return (
       <g
         key={collector}
@@ -73,17 +69,13 @@ export function RaftMajorities({ model, layout, majorities, indices, toggles }: 
               data-behind-text={(layout.isStacked && column >= 0) || undefined}
             >
               <rect x={center - width / 2} y={y} width={width} height={bottom - y} rx={Math.min(10, width / 5)} />
-              {position === 'column' && <path d={`M${countEdge - 7} ${y + 6}h7V${bottom - 6}h-7`} />}
+              {hasCountAfterLog && <path d={`M${countEdge - 7} ${y + 6}h7V${bottom - 6}h-7`} />}
             </g>
           )
         })}
-        {position !== 'caption' && (
+        {hasCountAfterLog && (
           <g transform={`translate(${countX} ${countY})`}>
-            <MajorityCount
-              majority={majority}
-              width={(position === 'card' ? x.rolesEnd : layout.width - 4) - countX}
-              height={countHeight}
-            />
+            <MajorityCount majority={majority} width={layout.width - 4 - countX} height={countHeight} />
           </g>
         )}
       </g>

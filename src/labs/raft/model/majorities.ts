@@ -18,6 +18,8 @@ export interface RaftMajorityProgress {
   readonly counted: readonly string[]
   /** The index of the log entry. Only for the kind `entry`. */
   readonly index?: number
+  /** Set if the entry was committed before this step, so its count no longer decides anything. */
+  readonly isSettled?: boolean
   readonly isReached: boolean
   /** For example "2 of 5". A joint configuration has two counts. */
   readonly count: string
@@ -62,7 +64,8 @@ function findProgress(
     (index) => index > settled && hasMajorityInConfiguration(configuration, stores(index)),
   )
   const index = max(onMajority) ?? log.length
-  return [{ ...countServers(server, stores(index)), kind: 'entry', noun: `confirm entry ${index}`, index }]
+  const isSettled = index <= server.committedBefore
+  return [{ ...countServers(server, stores(index)), kind: 'entry', noun: `confirm entry ${index}`, index, isSettled }]
 }
 
 /**
