@@ -5,8 +5,8 @@ export const mesosLegend: readonly LegendEntry[] = [
   {
     drawing: (
       <>
-        <rect x="1" y="9" width="13" height="13" rx="3" fill="var(--cat-1)" />
-        <rect x="17" y="9" width="13" height="13" rx="3" fill="none" stroke="var(--cat-1)" strokeDasharray="3 2" />
+        <rect x="1" y="9" width="13" height="13" rx="3" fill="var(--cat-3)" />
+        <rect x="17" y="9" width="13" height="13" rx="3" fill="none" stroke="var(--cat-3)" strokeDasharray="3 2" />
         <rect x="33" y="9" width="13" height="13" rx="3" fill="var(--msg-tint)" stroke="var(--msg)" />
         <rect x="49" y="9" width="13" height="13" rx="3" fill="var(--sunken)" />
       </>
@@ -18,8 +18,8 @@ export const mesosLegend: readonly LegendEntry[] = [
   {
     drawing: (
       <>
-        <rect x="6" y="6" width="52" height="20" rx="6" fill="var(--cat-1-tint)" />
-        <rect x="36" y="9" width="19" height="14" rx="5" fill="var(--cat-1-ink)" />
+        <rect x="6" y="6" width="52" height="20" rx="6" fill="var(--cat-3-tint)" />
+        <rect x="36" y="9" width="19" height="14" rx="5" fill="var(--cat-3-ink)" />
       </>
     ),
     name: 'Executor',

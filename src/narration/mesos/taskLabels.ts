@@ -4,8 +4,8 @@ import { formatMesosMessage, formatTruncatedNameList, type MesosMessage } from '
 import type { MesosTaskAttempt } from '../../protocols/mesos/state.ts'
 import { frameworkStateOf, type MesosWorld, mesosNodesWithRole } from '../../protocols/mesos/world.ts'
 
-/** The frameworks of the predefined examples, which have the first three styles in every figure. */
-export const EXAMPLE_FRAMEWORKS = ['Hadoop', 'MPI', 'Pregel']
+/** The frameworks of the predefined examples, which have the same letters in every figure. */
+const EXAMPLE_FRAMEWORKS = ['Hadoop', 'MPI', 'Pregel']
 
 const NUMBERED_TASK = /^task \d+$/
 

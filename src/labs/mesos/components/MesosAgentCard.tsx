@@ -9,7 +9,14 @@ import type { AgentShape, ExecutorShape } from '../layout/agentShapes.ts'
 import { heightOfResourceCells, widthOfResourceCells } from '../layout/resourceCells.ts'
 import { getFrameworkColors } from '../model/frameworkStyle.ts'
 import { formatResourcesInWords, RESOURCE_TITLES } from '../text.ts'
-import { MesosLabel, MesosNodeCard, MesosTaskChip, MesosTitle, widthOfMesosTaskChip } from './figureParts.tsx'
+import {
+  getFadingClassOfAgent,
+  MesosLabel,
+  MesosNodeCard,
+  MesosTaskChip,
+  MesosTitle,
+  widthOfMesosTaskChip,
+} from './figureParts.tsx'
 import styles from './MesosFigure.module.css'
 import { ResourceCells } from './ResourceCells.tsx'
 
@@ -25,11 +32,12 @@ export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: A
   const title = truncateTextToWidth(width > 240 ? `Agent ${name}` : name, width, size)
   const titleWidth = estimateTextWidth(title, size) + 10
   const fileName = file && truncateTextToWidth(file.replaceAll(REPEATED_LAST_WORD, ''), (width - titleWidth) * 0.6, 13)
-  const fileColor = getFrameworkColors(agent.fileReader).ink
+  // The lecture's “blue file” keeps the default color, which is blue.
+  const fileColor = getFrameworkColors(file === 'blue file' ? undefined : agent.fileReader).ink
   const fileWidth = fileName && width > 130 ? estimateTextWidth(fileName, 13) + 20 : 0
   const isDown = status === 'down'
   return (
-    <MesosNodeCard node={agent} box={box} isFaded={agent.isFaded}>
+    <MesosNodeCard node={agent} box={box} className={getFadingClassOfAgent(agent)}>
       <MesosTitle x={x} y={titleY} text={title} size={size} />
       <MesosLabel
         x={x + titleWidth}

@@ -5,14 +5,18 @@ import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
-import type { OfferArrow } from '../layout/capsules.ts'
+import type { AgentShape } from '../layout/agentShapes.ts'
+import { MESOS_ARROW, type OfferArrow } from '../layout/capsules.ts'
 import type { FrameworkShape } from '../layout/frameworkShape.ts'
-import { fitResourceCells, heightOfResourceCells, widthOfResourceCells } from '../layout/resourceCells.ts'
-import type { AgentLayout, MesosStageLayout } from '../layout/stageLayout.ts'
+import { fitResourceCells, heightOfResourceCells } from '../layout/resourceCells.ts'
+import type { MesosStageLayout } from '../layout/stageLayout.ts'
 import { TASK_CARD_PADDING, type TaskCardShape } from '../layout/taskCards.ts'
+import type { OfferTicketRow } from '../layout/ticketRows.ts'
 import { getFrameworkColors, getFrameworkFill } from '../model/frameworkStyle.ts'
 import { formatMesosMasterTitle, formatResourcesInWords } from '../text.ts'
 import {
+  getFadingClassOfAgent,
+  MesosArrowhead,
   MesosDottedArrow,
   MesosHighlight,
   MesosLabel,
@@ -67,24 +71,13 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
           )}
         </>
       )}
-      {shapes.rows.map(({ name, box, isOffered, isDeclined, isHighlighted }, i) => {
-        const place = layout.hasRows ? layout.agents[i] : undefined
-        return (
-          isOffered &&
-          !isDeclined && (
-            <OfferBand
-              key={box.y}
-              from={place?.box ?? agentArea}
-              to={box}
-              place={place}
-              hasLabel={!shapes.taskCards.some((card) => card.place.name === name)}
-              hasLock={shapes.showsLocks}
-              isHighlighted={isHighlighted}
-              isFaded={place && shapes.agents[i]?.isFaded}
-            />
-          )
-        )
-      })}
+      {shapes.rows.map(
+        (row, i) =>
+          row.isOffered &&
+          !row.isDeclined && (
+            <OfferBand key={row.box.y} row={row} agent={layout.hasRows ? shapes.agents[i] : undefined} {...props} />
+          ),
+      )}
       {shapes.agents.map((agent) => (
         <MesosAgentCard key={agent.name} agent={agent} />
       ))}
@@ -131,27 +124,26 @@ function Heading({ box, title, notes }: { box: PixelRect; title: string; notes: 
   )
 }
 
-interface OfferBandProps {
-  from: PixelRect
-  to: PixelRect
+interface OfferBandProps extends MesosFigureProps {
+  row: OfferTicketRow
   /** Undefined if the band comes from a grid of agents. */
-  place: AgentLayout | undefined
-  hasLabel: boolean
-  hasLock: boolean
-  isHighlighted: boolean
-  isFaded: boolean | undefined
+  agent: AgentShape | undefined
 }
 
 /** The band that carries an agent's free cells into its part of the offer. */
-function OfferBand({ from, to, place, hasLabel, hasLock, isHighlighted, isFaded }: OfferBandProps) {
+function OfferBand({ row: { name, box: to, isHighlighted }, agent, shapes, layout }: OfferBandProps) {
+  const place = agent?.place
+  const from = place?.box ?? layout.agentArea
   const [x, y] = [from.x + from.width, place?.middle ?? rectCenter(to).y]
   const [width, height] = [to.x - x, place ? heightOfResourceCells(place.scale) + 8 : 56]
   const lockSize = Math.min(26, width - 2, height - 2)
   return (
-    <g className={isFaded ? styles.faded : undefined}>
+    <g className={getFadingClassOfAgent(agent)}>
       <rect x={x} y={y - height / 2} width={width} height={height} fill="var(--msg-tint)" />
-      {hasLock && <Lock x={x + (width - lockSize) / 2} y={y - lockSize / 2} size={lockSize} color="var(--msg-ink)" />}
-      {hasLabel && !hasLock && (
+      {shapes.showsLocks && (
+        <Lock x={x + (width - lockSize) / 2} y={y - lockSize / 2} size={lockSize} color="var(--msg-ink)" />
+      )}
+      {!shapes.showsLocks && !shapes.taskCards.some((card) => card.place.name === name) && (
         <MesosLabel
           x={x + width / 2}
           y={y}
@@ -167,13 +159,12 @@ function OfferBand({ from, to, place, hasLabel, hasLock, isHighlighted, isFaded 
   )
 }
 
-function LabeledArrow({ arrow: { curve, head, label, labelBox, reply } }: { arrow: OfferArrow }) {
-  const { to } = curve
+function LabeledArrow({ arrow: { curve, tip, label, labelBox, reply } }: { arrow: OfferArrow }) {
   const color = reply ? 'var(--msg)' : 'var(--ink-3)'
   return (
     <g className={styles.call} data-sent-now={reply?.look.sentNow}>
-      <path d={travelPathToSvg(curve)} fill="none" stroke={color} strokeWidth={reply ? 3 : 1.5} />
-      <path d={`M${to.x + head} ${to.y}l${-head} ${-head / 2}v${head}z`} fill={color} />
+      <path d={travelPathToSvg(curve)} fill="none" stroke={color} strokeWidth={reply ? 3.5 : 1.5} />
+      <MesosArrowhead base={curve.to} tip={tip} fill={color} />
       <MesosLabel
         {...rectCenter(labelBox)}
         text={label}
@@ -221,18 +212,10 @@ const FrameworkCard = memo(function FrameworkCard({ framework, hasShortShare }: 
   const blockPadding = blockPitch > 72 ? 17 : 13
   const scale = fitResourceCells(demands, right - x - 10, 9, blockPitch > 68 ? 16 : blockPitch > 58 ? 13 : 10)
   const hasBlocks = demands.length > 0 && heightOfResourceCells(scale) + 28 <= blockPitch
-  const { ink, tint } = getFrameworkColors(identity)
+  const { base, ink, tint } = getFrameworkColors(identity)
   return (
     <MesosNodeCard node={framework} box={box}>
-      <rect
-        x={x}
-        y={y - size / 2}
-        width={size}
-        height={size}
-        rx={4}
-        fill={getFrameworkFill(identity)}
-        stroke={getFrameworkColors(identity).base}
-      />
+      <rect x={x} y={y - size / 2} width={size} height={size} rx={4} fill={getFrameworkFill(identity)} stroke={base} />
       <MesosTitle x={x + size + 7} y={y} text={title} size={size} />
       {framework.hasShareChanged && note && (
         <MesosHighlight x={right - highlightWidth + 3} y={y - 10} width={highlightWidth} height={21} />
@@ -306,7 +289,6 @@ function TaskCard({ card, layout, onOpen }: TaskCardProps) {
   const lines = estimateTextWidth(words, 13) <= width + 4 ? [words] : words.split(', ')
   const cellsBottom = place.middle + heightOfResourceCells(scale) / 2
   const spaceBelow = box.y + box.height - cellsBottom
-  const cellsEnd = place.cellsAt.x + widthOfResourceCells(place.scale, place.total)
   const source = layout.frameworks.get(identity.name) ?? layout.master
   const isLanding = isForwarded && look.arrives && launches.length === 1
   const open = (event: MouseEvent) => {
@@ -322,7 +304,10 @@ function TaskCard({ card, layout, onOpen }: TaskCardProps) {
             d={`M${layout.master.x} ${place.middle}H${box.x + box.width}`}
           />
         )}
-        <MesosDottedArrow from={{ x: box.x, y: place.middle }} to={{ x: cellsEnd + 6, y: place.middle }} />
+        <MesosDottedArrow
+          from={{ x: box.x, y: place.middle }}
+          to={{ x: place.box.x + place.box.width + MESOS_ARROW.gap, y: place.middle }}
+        />
       </g>
       <MesosMovingShapes
         during={isLanding ? 'landing' : !isForwarded && look.sentNow && 'settingOut'}

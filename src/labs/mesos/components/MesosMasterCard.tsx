@@ -3,6 +3,7 @@ import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { RESOURCE_UNITS, type Resources, sumResources } from '../../../protocols/mesos/resources.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import type { AgentShape } from '../layout/agentShapes.ts'
 import { fitResourceCells, heightOfResourceCells, MIN_RESOURCE_CELL_WIDTH } from '../layout/resourceCells.ts'
 import type { MesosShapes } from '../layout/shapes.ts'
 import type { MesosStageLayout } from '../layout/stageLayout.ts'
@@ -10,6 +11,7 @@ import type { OfferTicketRow } from '../layout/ticketRows.ts'
 import { getFrameworkColors } from '../model/frameworkStyle.ts'
 import { formatMesosMasterTitle } from '../text.ts'
 import {
+  getFadingClassOfAgent,
   MesosHighlight,
   MesosLabel,
   MesosMovingShapes,
@@ -30,7 +32,8 @@ export interface MesosFigureProps {
 const NOTCH_RADIUS = 8
 /** How far the card's title reaches into the first row. */
 const TAB_OVERHANG = 11
-const UNIT_LABEL = { width: 33, height: 15 }
+const MIN_CLEAR_CELL_WIDTH = 11
+const UNIT_LABEL = { width: 36, height: 15 }
 
 /**
  * Draws the master with its record of each agent's free resources. A ticket with one perforated part for each agent
@@ -105,10 +108,8 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
               row={row}
               hasTitle={row === titleRow}
               isOnlySubject={subjects.length === 1 && subjects[0] === row}
-              isFaded={layout.hasRows && shapes.agents[i]?.isFaded}
               capacities={shapes.rowCapacities}
-              agentX={layout.agents[i]?.cellsAt.x}
-              agentMiddle={layout.hasRows ? layout.agents[i]?.middle : undefined}
+              agent={layout.hasRows ? shapes.agents[i] : undefined}
             />
           ))}
       </MesosNodeCard>
@@ -137,26 +138,15 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
 interface TicketRowProps {
   row: OfferTicketRow
   hasTitle: boolean
-  /** Whether the step is about this row alone. Its cells can then be larger without distorting a comparison. */
+  /** Whether the step is about this row alone. Its cells can then be enlarged if the common size is too small. */
   isOnlySubject: boolean
-  isFaded: boolean | undefined
   /** The capacities of all rows, which determine the size of the cells. */
   capacities: readonly Resources[]
-  /** Where the agent's own cells start. The cells of a new offer slide in from there. */
-  agentX: number | undefined
-  /** The vertical center of the agent's own cells. In a high row, the ticket's cells line up with them. */
-  agentMiddle: number | undefined
+  /** Undefined if the row adds up several agents. The cells of a new offer slide in from the agent's own cells. */
+  agent: AgentShape | undefined
 }
 
-const TicketRow = memo(function TicketRow({
-  row,
-  hasTitle,
-  isOnlySubject,
-  isFaded,
-  capacities,
-  agentX,
-  agentMiddle,
-}: TicketRowProps) {
+const TicketRow = memo(function TicketRow({ row, hasTitle, isOnlySubject, capacities, agent }: TicketRowProps) {
   const { name, box, amounts, cells, notes, acceptedBy, isOffered, isNewOffer, isHighlighted } = row
   const padding = box.width > 200 ? 14 : 11
   const [x, width] = [box.x + padding, box.width - 2 * padding]
@@ -164,14 +154,14 @@ const TicketRow = memo(function TicketRow({
   const nameWidth = Math.min(width, estimateTextWidth(name, size) + 8)
   // The amount moves to a line of its own if it does not fit beside the name. The cells are the first part to go.
   // A row for many agents always uses that line if it has space, so that its cells stay in place as the amount grows.
-  const isSum = agentMiddle === undefined && box.height > 120
+  const isSum = !agent && box.height > 120
   const isWrapped = isSum || pickTextThatFits(amounts, width - nameWidth, size) === ''
   const line = size + (box.height > 120 ? 10 : 3)
   const textHeight = (isWrapped ? 3 : 2) * line
   // The units are left out if they would squeeze the cells into slivers.
   const { rows } = fitResourceCells(capacities, width + 3, 0, width)
   const squeeze = 1 - UNIT_LABEL.width / (width + 3)
-  const hasSlivers = rows.some(({ unit }) => unit >= MIN_RESOURCE_CELL_WIDTH && unit * squeeze < 11)
+  const hasSlivers = rows.some(({ unit }) => unit >= MIN_RESOURCE_CELL_WIDTH && unit * squeeze < MIN_CLEAR_CELL_WIDTH)
   const hasUnits = width > 95 && !hasSlivers && textHeight + 2 * UNIT_LABEL.height + 22 <= box.height
   const [unitWidth, minPitch] = hasUnits ? [UNIT_LABEL.width, UNIT_LABEL.height] : [0, 9]
   const cellsWidth = width + 3 - unitWidth
@@ -179,24 +169,27 @@ const TicketRow = memo(function TicketRow({
     capacities,
     cellsWidth,
     minPitch,
-    box.height > 240 && agentMiddle ? 36 : box.height > 120 ? 18 : 12,
+    box.height > 240 && agent ? 36 : box.height > 120 ? 18 : 12,
   )
   const ownPitch = Math.max(shared.pitch, Math.min(20, (box.height - textHeight - 22) / shared.rows.length))
   const own = fitResourceCells([sumResources(cells.map(({ amount }) => amount))], cellsWidth, minPitch, ownPitch)
-  const scale = isOnlySubject || (isHighlighted && box.width <= 200) ? own : shared
+  const scale = isOnlySubject && shared.rows.some(({ unit }) => unit < MIN_CLEAR_CELL_WIDTH) ? own : shared
   const cellsHeight =
     textHeight + heightOfResourceCells(scale) + 22 <= box.height ? heightOfResourceCells(scale) + 4 : 0
   const centeredTop = box.y + (box.height - textHeight - cellsHeight) / 2 + 5
-  const alignedTop = (agentMiddle ?? 0) - cellsHeight / 2 - textHeight + line
-  const isAligned = agentMiddle !== undefined && box.height > 140 && !isWrapped
-  const top = Math.max(box.y + (hasTitle ? TAB_OVERHANG : 0), isAligned ? alignedTop : centeredTop)
+  // In a high row, the ticket's cells line up with the agent's cells.
+  const isAligned = agent && box.height > 140 && !isWrapped
+  const top = Math.max(
+    box.y + (hasTitle ? TAB_OVERHANG : 0),
+    isAligned ? agent.place.middle - cellsHeight / 2 - textHeight + line : centeredTop,
+  )
   const cellsY = top + textHeight - line
   // On a phone with an open panel, the card can be too low for any text.
   if (cellsY > box.y + box.height + 4) return null
   const amountX = isWrapped ? x : x + nameWidth
   const amount = pickTextThatFits([...amounts, String(amounts[0]).replace(/, .*/, '')], x + width - amountX, size)
   return (
-    <g data-offered={isOffered ? name : undefined} className={isFaded ? styles.faded : undefined}>
+    <g data-offered={isOffered ? name : undefined} className={getFadingClassOfAgent(agent)}>
       {isHighlighted && amount && (
         <MesosHighlight
           x={amountX - 4}
@@ -230,7 +223,7 @@ const TicketRow = memo(function TicketRow({
       {cellsHeight > 0 && (
         <MesosMovingShapes
           during={isNewOffer && 'changing'}
-          offset={{ x: (agentX ?? box.x - 100) - x - unitWidth, y: 0 }}
+          offset={{ x: (agent?.place.cellsAt.x ?? box.x - 100) - x - unitWidth, y: 0 }}
         >
           <ResourceCells x={x + unitWidth} y={cellsY + 2} groups={cells} scale={scale} />
         </MesosMovingShapes>

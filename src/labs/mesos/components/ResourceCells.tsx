@@ -46,7 +46,8 @@ function paintOf({ use, identity, isHighlighted }: ResourceCellGroup, pitch: num
   if (use === 'free' || use === 'offered')
     return { className: styles[isHighlighted && use === 'offered' ? 'highlighted' : use] }
   const { base, ink } = getFrameworkColors(identity)
-  if (use === 'planned') return { fill: base, fillOpacity: 0.32, stroke: ink, strokeWidth: 1.5, strokeDasharray: '4 3' }
+  if (use === 'planned')
+    return { fill: base, fillOpacity: 0.32, stroke: ink, strokeWidth: 1.25, strokeDasharray: '3 2' }
   // A pattern cannot be recognized in a small cell.
   return { fill: pitch < 18 ? base : getFrameworkFill(identity), stroke: base, strokeWidth: 1.25 }
 }

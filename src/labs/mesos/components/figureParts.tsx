@@ -12,7 +12,8 @@ import {
 import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
 import type { StepAnimationPhase } from '../../../store/player/stepAnimation.ts'
 import { useAnimatedNumber } from '../../../ui/hooks/useStepAnimation.ts'
-import type { MesosNodeAppearance } from '../layout/agentShapes.ts'
+import type { AgentShape, MesosNodeAppearance } from '../layout/agentShapes.ts'
+import { MESOS_ARROW } from '../layout/capsules.ts'
 import { type FrameworkStyle, getFrameworkColors } from '../model/frameworkStyle.ts'
 import styles from './MesosFigure.module.css'
 
@@ -101,23 +102,26 @@ export function MesosHighlight({ x, y, width, height }: PixelRect) {
   )
 }
 
+export function MesosArrowhead({ base, tip, fill = 'var(--msg)' }: { base: Point; tip: Point; fill?: string }) {
+  const [dx, dy] = [(tip.y - base.y) / 2, (base.x - tip.x) / 2]
+  return <path fill={fill} d={`M${tip.x} ${tip.y}L${base.x + dx} ${base.y + dy}L${base.x - dx} ${base.y - dy}z`} />
+}
+
 /** The path that a task has not traveled yet. */
 export function MesosDottedArrow({ from, via = [], to }: { from: Point; via?: readonly Point[]; to: Point }) {
   const last = via.at(-1) ?? from
-  const degrees = (Math.atan2(to.y - last.y, to.x - last.x) * 180) / Math.PI
-  const head = Math.min(14, distance(to, last) / 2)
-  const corners = [from, ...via, pointBeforeEndOfLine(last, to, head)]
+  const base = pointBeforeEndOfLine(last, to, Math.min(MESOS_ARROW.head, distance(to, last)))
   return (
     <>
-      <path className={styles.ahead} d={travelPathToSvg({ corners })} />
-      <path
-        fill="var(--msg)"
-        transform={`translate(${to.x} ${to.y}) rotate(${degrees})`}
-        d={`M0 0l${-head} ${-head / 2}v${head}z`}
-      />
+      <path className={styles.ahead} d={travelPathToSvg({ corners: [from, ...via, base] })} />
+      <MesosArrowhead base={base} tip={to} />
     </>
   )
 }
+
+/** Returns the class that lets an agent's card, its band and its row in the ticket recede together. */
+export const getFadingClassOfAgent = (agent?: AgentShape): string =>
+  agent?.isPassedOver ? `${styles.faded} ${styles.passedOver}` : agent?.isFaded ? `${styles.faded}` : ''
 
 interface MesosNodeCardProps {
   node: MesosNodeAppearance
@@ -126,16 +130,16 @@ interface MesosNodeCardProps {
   ticketPath?: string | undefined
   /** Whether the ticket replaces the whole card. */
   isAllTicket?: boolean
-  isFaded?: boolean | undefined
+  className?: string
   children: ReactNode
 }
 
 /** A selectable card, whose border shows the node's status. */
-export function MesosNodeCard({ node, box, ticketPath, isAllTicket, isFaded, children }: MesosNodeCardProps) {
+export function MesosNodeCard({ node, box, ticketPath, isAllTicket, className = '', children }: MesosNodeCardProps) {
   const { name, status, active, selected } = node
   const rx = Math.min(12, box.height / 4)
   return (
-    <g className={`${styles.clickable} ${isFaded ? styles.faded : ''}`} data-node={name} data-standing={status}>
+    <g className={`${styles.clickable} ${className}`} data-node={name} data-standing={status}>
       <title>{name}</title>
       {!(ticketPath && isAllTicket) && (
         <rect

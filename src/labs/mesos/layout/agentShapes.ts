@@ -35,6 +35,8 @@ export interface AgentShape extends MesosNodeAppearance {
   readonly showsTasks: boolean
   /** Whether the sentence is about other agents. */
   readonly isFaded?: boolean
+  /** Whether the framework has answered its offer and places no task on this agent. */
+  readonly isPassedOver?: boolean
   /** The name of the input file that this agent stores. */
   readonly file: string | undefined
   /** The framework that reads the file. The file has its color. */

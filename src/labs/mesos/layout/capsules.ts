@@ -39,6 +39,9 @@ const REST_POSITIONS = [0.5, 0.75, 0.25]
 /** If a path is occupied, a message takes a parallel path at one of these distances. */
 const PATH_OFFSETS = [0, 34, -34, 17, -17, 68, -68]
 
+/** The length of an arrowhead, and the distance that an arrow keeps from the cards at its ends. */
+export const MESOS_ARROW = { head: 12, gap: 6 } as const
+
 /** In a large cluster, messages to and from agents are counted instead of drawn if there are more than this. */
 const MAX_AGENT_MESSAGES = 12
 
@@ -59,8 +62,8 @@ export function countHiddenAgentMessages(
 /** A whole arrow between the master and a framework, with a label beside it. */
 export interface OfferArrow {
   readonly curve: BezierCurve
-  /** How far the arrowhead reaches beyond the end of the curve, along the x axis. */
-  readonly head: number
+  /** The tip of the arrowhead, which starts at the end of the curve. */
+  readonly tip: Point
   readonly label: string
   readonly labelBox: PixelRect
   /** The reply that the arrow shows. Undefined if the arrow recalls an offer that has arrived. */
@@ -83,8 +86,8 @@ export function layOutOfferArrows(
   const arrowAlong = (from: Point, to: Point, label: string, side: 1 | -1): OfferArrow => {
     const y = (side > 0 ? Math.max(from.y, to.y) : Math.min(from.y, to.y)) + side * 18
     const labelBox = rectCenteredAt({ x: (from.x + to.x) / 2, y }, estimateTextWidth(label, 14, 'code'), 18)
-    const head = to.x < from.x ? -14 : 10
-    return { curve: curveBetweenColumns(from, { ...to, x: to.x - head }), head, label, labelBox }
+    const head = Math.sign(to.x - from.x) * MESOS_ARROW.head
+    return { curve: curveBetweenColumns(from, { ...to, x: to.x - head }), tip: to, label, labelBox }
   }
   const launches = taskCards.flatMap((card) => card.launches)
   return frameworks.flatMap(({ name, box, holdsOffer }) => {
@@ -99,7 +102,7 @@ export function layOutOfferArrows(
     )
     if (!reply || !message) return holdsOffer && box.height >= 80 ? arrowAlong(atMaster, atFramework, 'offer', -1) : []
     const labels = listShortMesosMessageLabels(message, identities, frame)
-    const label = labels.find((text) => estimateTextWidth(text, 14, 'code') + 16 < atFramework.x - atMaster.x)
+    const label = labels.find((text) => estimateTextWidth(text, 14, 'code') + 8 < atFramework.x - atMaster.x)
     const y = atMaster.y + 44
     const hasSpaceBelow = atMaster.y === atFramework.y && y + 28 < box.y + box.height && parts.length > 0
     return [
@@ -134,14 +137,14 @@ export function layOutMesosMessages(
     const message = record.message as MesosMessage
     const labels = listShortMesosMessageLabels(message, identities, frame)
     // A label must leave both ends of its arrow visible.
-    const label = labels.find((text) => messageLabelWidth(text) + 44 < Math.abs(path.to.x - path.from.x))
+    const label = labels.find((text) => messageLabelWidth(text) + 36 < Math.abs(path.to.x - path.from.x))
     const content = { record, look, label: label ?? (labels.at(-1) as string) }
     const card = taskCards.find(({ launches }) => launches.some((one) => one.isForwarded && one.record === record))
     const y = card?.place.middle ?? 0
     const toCard = card && curveBetweenColumns({ x: master.x, y }, { x: card.box.x + card.box.width, y })
     const dotPath = toCard ?? arrows.find(({ reply }) => reply?.record === record)?.curve
     if (dotPath) {
-      const candidates = () => candidatePositionsAlongPaths([dotPath], toCard ? [1, 0.5, 0] : [0])
+      const candidates = () => candidatePositionsAlongPaths([dotPath], toCard ? [1, 0.5, 0] : [0.03])
       return [{ ...content, look: { ...look, isFeatured: undefined }, small: true, candidates }]
     }
     const small = look.tone !== 'lost' && (look.tone !== labeledTone || isRoutineMesosMessage(message))
@@ -184,8 +187,8 @@ function getFrameworkPathEnds(
   const rowY = subjectY === undefined ? nearest(beside) : beside.find(({ middle }) => middle === subjectY)?.middle
   const y = clamp((rowY ?? rectCenter(box).y) - offset, box.y + 8, box.y + box.height - 8)
   return [
-    { x: master.x + master.width + 2, y: subjectY ?? y },
-    { x: box.x - 2, y },
+    { x: master.x + master.width + MESOS_ARROW.gap, y: subjectY ?? y },
+    { x: box.x - MESOS_ARROW.gap, y },
   ]
 }
 

@@ -87,6 +87,7 @@ export function buildMesosShapes(
       executors: toggles.executors ? executors : undefined,
       showsTasks: toggles.tasks,
       isFaded: isAboutAgents && !isInvolved && isNodeUp(frame, name),
+      isPassedOver: part?.reply !== undefined && arriving.length === 0,
       file,
       fileReader,
     }

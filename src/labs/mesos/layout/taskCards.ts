@@ -58,7 +58,7 @@ export function buildTaskCard(
       titles:
         launches.length > 1 ? [`Tasks ${labels}`, labels, `${launches.length} tasks`] : [`Task ${labels}`, labels],
       amount,
-      box: { x: master.x - width - clamp((gap - width) / 2 - 6, 14, 110), y, width, height: bottom - y },
+      box: { x: master.x - width - clamp((gap - width) / 2 - 8, 8, 110), y, width, height: bottom - y },
       scale: {
         pitch: Math.max(12, scale.pitch * shrink),
         rows: scale.rows.map(({ kind, unit }) => ({ kind, unit: unit * shrink })),

@@ -1,4 +1,4 @@
-import { abbreviateFrameworkName, EXAMPLE_FRAMEWORKS, getNumericSuffix } from '../../../narration/mesos/taskLabels.ts'
+import { abbreviateFrameworkName, getNumericSuffix } from '../../../narration/mesos/taskLabels.ts'
 import { type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 
 export { formatMesosTaskLabel } from '../../../narration/mesos/taskLabels.ts'
@@ -6,6 +6,8 @@ export { formatMesosTaskLabel } from '../../../narration/mesos/taskLabels.ts'
 /** There are 15 framework styles, because each of five colors can be solid, striped or dotted. */
 const [COLOR_COUNT, STYLE_COUNT] = [5, 15]
 const PATTERNS = ['solid', 'stripes', 'dots'] as const
+/** The frameworks of the lessons are teal, brown and purple, because blue stands for offers and messages. */
+const LESSON_STYLES = new Map(Object.entries({ Hadoop: 12, MPI: 1, Pregel: 14, Spark: 14 }))
 
 /** How a framework is drawn everywhere on the page: a color with a pattern, and the letters that label its tasks. */
 export interface FrameworkStyle {
@@ -47,12 +49,11 @@ export function getFrameworkColors(style: FrameworkStyle | undefined): Record<'b
  * A, B or F1, F2, get consecutive indices. The constants are chosen so that A gets the first style.
  */
 function hashNameToStyle(name: string): number {
-  if (EXAMPLE_FRAMEWORKS.includes(name)) return EXAMPLE_FRAMEWORKS.indexOf(name)
   const number = getNumericSuffix(name) ?? ''
   const stem = name.slice(0, name.length - number.length)
   let hash = 0
   for (const letter of stem) hash = (hash * 404 + (letter.codePointAt(0) as number)) % 997
-  return (hash + 10 + Number(number)) % STYLE_COUNT
+  return LESSON_STYLES.get(name) ?? (hash + 10 + Number(number)) % STYLE_COUNT
 }
 
 /**

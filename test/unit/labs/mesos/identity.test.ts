@@ -21,7 +21,7 @@ test('a framework looks the same in every built-in scenario', { tags: ['slow'] }
       known.set(name, fill)
     }
   }
-  expect(known.get('Hadoop')).toBe('var(--cat-1)')
+  expect(known.get('Hadoop')).toBe('var(--cat-3)')
   expect(known.get('MPI')).toBe('url(#stripes-cat-2)')
 })
 

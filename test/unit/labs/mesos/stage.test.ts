@@ -71,6 +71,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
     // The rest stays on offer until the master receives the reply.
     expect(marks.agents.map((agent) => cellsOf(agent).at(-1)[0])).toEqual(['offered', 'offered', 'offered'])
     expect(marks.rows.map(({ isDeclined }) => isDeclined)).toEqual([false, false, false])
+    expect(marks.agents.map(({ isPassedOver }) => isPassedOver)).toEqual([false, true, true])
     expect(marks.taskCards).toMatchObject([{ amount: { cpus: 4, mem_gb: 2 }, scale: marks.agents[0].place.scale }])
     expect(marks.rows.map(({ notes }) => notes[0])).toMatchInlineSnapshot(`
       [

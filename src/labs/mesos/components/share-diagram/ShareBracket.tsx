@@ -50,6 +50,7 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
   const verdict = pickTextThatFits(verdicts, box.width - verdictX - 16, verdictSize)
   const verdictWidth = estimateTextWidth(verdict, verdictSize) + 16
   const during = fraction > 0 && fraction !== fractionBefore && 'changing'
+  const labelY = (-side * (depth + 2)) / 2
   const tick = Math.min(8, box.height / 9)
   return (
     <g
@@ -79,21 +80,14 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
         <MesosLabel
           x={(length - (isInside ? 56 : 0)) / 2}
           anchor="middle"
-          y={(-side * (depth + 2)) / 2}
+          y={labelY}
           text={label}
           size={labelSize}
           hasBoldPrefix
           fill={ink}
         />
         {isInside ? (
-          <MesosTitle
-            x={length - 10}
-            y={(-side * (depth + 2)) / 2}
-            text={percent}
-            size={Math.min(size, 20)}
-            fill={ink}
-            anchor="end"
-          />
+          <MesosTitle x={length - 10} y={labelY} text={percent} size={Math.min(size, 20)} fill={ink} anchor="end" />
         ) : (
           <MesosTitle x={percentX} y={0} text={percent} size={size} fill={ink} />
         )}

@@ -32,6 +32,7 @@ export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagr
   const titles = isWide && name.length < 3 ? [`Framework ${name}`] : [name]
   const title = pickTextThatFits(titles, titleWidth, titleSize) || identity.letters
   const indent = estimateTextWidth(title, titleSize) + (isWide ? 14 : 8)
+  const note = { x: body.x, y: rectCenter(head).y, size, fill: 'var(--ink-3)' }
   const needs = demand && formatResourcesInWords(demand)
   const demands = needs ? [`Each task needs ${needs.replace(/, (?!.*, )/, ' and ')}.`, `${needs} per task`, needs] : []
   return (
@@ -48,17 +49,12 @@ export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagr
           size={size}
           fill={status === 'down' ? 'var(--fail-ink)' : 'var(--ink-3)'}
         />
-        {isWide && chips.length > 0 && (
-          <MesosLabel x={body.x} y={rectCenter(head).y} text="Waiting" size={size} fill="var(--ink-3)" />
-        )}
+        {isWide && chips.length > 0 && <MesosLabel {...note} text="Waiting" />}
         {framework.waiting.length === 0 && diagram.partitions.length === 0 && status !== 'down' && (
           <MesosLabel
-            x={body.x}
-            y={rectCenter(head).y}
+            {...note}
             text={diagram.isPeak ? ['All tasks have finished', 'Finished'] : ['No waiting tasks', 'None waiting']}
             width={body.width}
-            size={size}
-            fill="var(--ink-3)"
           />
         )}
         {chips.map((label, i) => (
