@@ -9,10 +9,9 @@ import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import type { KeyValuePair, MapOutputPartition, MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
-import { type PixelRect, padRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { overlapArea, type PixelRect, padRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
-  MESSAGE_LABEL_DIMENSIONS,
   type MessageDrawingModel,
   type MessageWithCandidatePositions,
   messageLabelWidth,
@@ -27,7 +26,6 @@ import { JOB_COLUMNS } from './columnWidths.ts'
 import { findJobFigureBox } from './jobLayout.ts'
 import { type JobFigureShapes, pathOfJobMessage } from './messageCurves.ts'
 import { findJobMessageSourceAndTarget, shortJobMessageLabel } from './messageEndpoints.ts'
-import type { ShuffleLineShape } from './shuffleLines.ts'
 import { createTokenForPair } from './text/flowTokens.ts'
 
 const MAX_LISTED_PAIRS = 3
@@ -40,15 +38,17 @@ const MAX_LABELED_MESSAGES = 10
 const CONTROL_POSITIONS = range(0.02, 1, 0.02).sort((a, b) => Math.abs(a - 0.5) - Math.abs(b - 0.5))
 /** From this number on, task assignments share one label, because their labels would crowd the same corridor. */
 const MIN_GROUPED_ASSIGNMENTS = 3
-/** The enlarged pair rests past the middle of its lane. The other pairs stay as close to that position as they can. */
-const FIRST_PAIR_POSITION = 0.64
-const PAIR_POSITIONS = sort(range(0.08, 0.92, 0.02), (t) => Math.abs(t - FIRST_PAIR_POSITION))
+/** The positions to try for a pair. The best position is a little past the middle of its lane. */
+const PAIR_POSITIONS = sort(range(0.08, 0.92, 0.02), (t) => Math.abs(t - 0.64))
 /** With more lanes than this, a pair covers another lane wherever it rests. */
 const MAX_AVOIDED_LANES = 16
-/** A pair keeps this extra distance from a lane on which other pairs travel. */
-const BUSY_LANE_MARGIN = 24
+/** A pair treats a lane that carries other pairs or the marked key as a band of this width. */
+const BUSY_LANE_WIDTH = 24
+/** A pair keeps clear of a square of this size around each end of its lane. */
+const LANE_END_SIZE = 64
 /** The style sheet enlarges a pair with the marked key to about this size, if the lanes are long enough. */
 const LARGE_PAIR = { widthFactor: 1.8, height: 52, minLaneWidth: 400 } as const
+const SMALL_PAIR = { widthFactor: 1.1, height: 36 } as const
 
 /** The key that the figure marks in every phase, because the user follows it or the headline quotes it. */
 export interface MarkedJobKey {
@@ -106,23 +106,17 @@ export function layOutJobMessages(
         isMarked(first.key) &&
         largePair.length === 0 &&
         layout.columns.lanes.width >= LARGE_PAIR.minLaneWidth * layout.zoom
-      if (isLarge) {
-        const width = messageLabelWidth(first.label) * LARGE_PAIR.widthFactor * layout.zoom
-        largePair.push(
-          rectCenteredAt(pointOnTravelPath(path, FIRST_PAIR_POSITION), width, LARGE_PAIR.height * layout.zoom),
-        )
-      }
       const emphasisOf = (key: string | undefined, position: number) =>
         isLarge && position === 0 ? 'marked large' : isMarked(key) ? 'marked' : ''
       const isAside = subjects !== undefined && !partition && look.tone !== 'told' && look.tone !== 'lost'
-      const positionsOf = (label: string, position: number): number[] => {
-        if (isLarge && position === 0) return [FIRST_PAIR_POSITION, ...PAIR_POSITIONS]
-        const positions = sortPositionsByClearance(path, label, shapes.shuffle, layout.zoom)
-        if (position === 0 || first === undefined) return positions
+      const placesOf = (label: string, position: number): (PixelRect & { rest: number })[] => {
+        const places = listPlacesForPair(path, label, isLarge && position === 0, shapes)
+        if (position === 0 || first === undefined) return places
         // The path is solid up to the first pair, so the other pairs stay behind that pair if they can.
-        const [front = 1] = positionsOf(first.label, 0)
-        return sort(positions, (t) => Number(t > front))
+        const front = placesOf(first.label, 0)[0]?.rest ?? 1
+        return sort(places, ({ rest }) => Number(rest > front))
       }
+      if (isLarge) largePair.push(...placesOf(first.label, 0).slice(0, 1))
       return capsules.map(({ label, key }, position) => ({
         record,
         look,
@@ -138,7 +132,10 @@ export function layOutJobMessages(
           groupLabel === null ||
           (!keepsLabel && (crowded || layout.scale === 'tiles' || isHeartbeat(message))),
         candidates: () =>
-          candidatePositionsAlongPaths([path], partition ? positionsOf(label, position) : CONTROL_POSITIONS),
+          candidatePositionsAlongPaths(
+            [path],
+            partition ? placesOf(label, position).map(({ rest }) => rest) : CONTROL_POSITIONS,
+          ),
       }))
     },
   )
@@ -179,30 +176,27 @@ function labelGroupsOfAssignments(shown: readonly VisibleMessage[]): Map<Message
   )
 }
 
-/** Returns the positions for a pair's label, starting with those where it covers the least of the other lanes. */
-function sortPositionsByClearance(
-  path: MessageTravelPath,
-  label: string,
-  lanes: readonly ShuffleLineShape[],
-  zoom: number,
-): number[] {
-  if (lanes.length > MAX_AVOIDED_LANES) return PAIR_POSITIONS
-  const halfWidth = (messageLabelWidth(label) / 2 + 4) * zoom
-  const halfHeight = (MESSAGE_LABEL_DIMENSIONS.height / 2 + 4) * zoom
-  const points = lanes
-    .filter(({ curve }) => curve !== path)
-    .flatMap(({ curve, status }) =>
-      range(0, 1, 0.02).map((t) => ({
-        ...pointOnTravelPath(curve, t),
-        margin: status === 'moving' ? BUSY_LANE_MARGIN * zoom : 0,
-      })),
-    )
-  return sort(PAIR_POSITIONS, (t) => {
-    const center = pointOnTravelPath(path, t)
-    return points.filter(
-      ({ x, y, margin }) => Math.abs(x - center.x) < halfWidth + margin && Math.abs(y - center.y) < halfHeight + margin,
-    ).length
-  })
+/**
+ * Returns the places for a pair's label, starting with those where it covers the least of the other lanes and of the
+ * ends of its own lane. The enlarged pair avoids only the lanes of its key, so that it stays near the middle of the figure.
+ */
+function listPlacesForPair(curve: MessageTravelPath, label: string, isLarge: boolean, shapes: JobFigureShapes) {
+  const { zoom } = shapes.layout
+  const { widthFactor, height } = isLarge ? LARGE_PAIR : SMALL_PAIR
+  const lanes = shapes.shuffle.filter((lane) => lane.curve !== curve && (lane.hasMarkedKey || !isLarge))
+  const squareAt = (path: MessageTravelPath, t: number, side: number) =>
+    rectCenteredAt(pointOnTravelPath(path, t), side * zoom)
+  const avoided = (lanes.length > MAX_AVOIDED_LANES ? [] : lanes).flatMap((lane) =>
+    range(0, 1, 0.02).map((t) =>
+      squareAt(lane.curve, t, lane.status === 'moving' || lane.hasMarkedKey ? BUSY_LANE_WIDTH : 2),
+    ),
+  )
+  avoided.push(squareAt(curve, 0, LANE_END_SIZE), squareAt(curve, 1, LANE_END_SIZE))
+  const places = PAIR_POSITIONS.map((rest) => ({
+    rest,
+    ...rectCenteredAt(pointOnTravelPath(curve, rest), messageLabelWidth(label) * widthFactor * zoom, height * zoom),
+  }))
+  return sort(places, (place) => sum(avoided, (square) => overlapArea(place, square)))
 }
 
 function isHeartbeat({ kind }: MapReduceMessage): boolean {
@@ -227,6 +221,6 @@ function capsulesOfPartition(
   const [value] = markedKey === undefined ? [] : findValuesForKey(data, encodeUtf8(markedKey))
   if (markedKey === undefined || value === undefined) return [{ label: count, key: undefined }]
   const first = capsuleOf([markedKey, pairValueForDisplay(value)])
-  const summary = [{ ...first, label: `${first.label} +${records - 1}` }]
-  return fits(summary) ? summary : [{ label: count, key: markedKey }]
+  const label = [`${first.label} +${records - 1}`, first.label].find((label) => fits([{ ...first, label }]))
+  return [{ label: label ?? count, key: markedKey }]
 }

@@ -43,7 +43,7 @@ const PLANS: Readonly<Record<JobFocus | 'shortResults' | 'allPhases' | 'mapOnly'
     folded: ['result', 'output', 'reduce', 'lanes'],
   },
   shuffle: {
-    open: { partition: [180, 0.12], lanes: [220, 0.76], reduce: [160, 0.12] },
+    open: { partition: [180, 0.12], lanes: [220, 0.72], reduce: [160, 0.16] },
     folded: ['combined', 'split', 'result', 'output', 'map'],
   },
   output: {

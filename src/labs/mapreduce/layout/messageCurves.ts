@@ -53,7 +53,7 @@ function laneOf(
   shapes: JobFigureShapes,
 ): BezierCurve {
   const line = shapes.shuffle.find((other) => other.map === partition.map && other.reducer === partition.reducer)
-  return line?.curve ?? curveFromPartitionToReducer(endpointBox(partition, shapes), endpointBox(reducer, shapes), 0.5)
+  return line?.curve ?? curveFromPartitionToReducer(endpointBox(partition, shapes), endpointBox(reducer, shapes))
 }
 
 /** @param side -1 for the sender and 1 for the receiver, which keeps a node's message to itself visible. */

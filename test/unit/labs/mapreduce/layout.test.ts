@@ -236,6 +236,20 @@ describe('messages on the figure', () => {
     ])
   })
 
+  test('the lanes of the marked key end side by side, and its enlarged pair covers no other lane of that key', () => {
+    const recorded = runOf('mapreduce-word-count')
+    const cursor = arrivalStep(recorded, 'piece', ({ map, reducer }) => map === 2 && reducer === 'r0.0') - 1
+    const { messages, shuffle } = jobLayoutAt(recorded, cursor, SIZES[0], { hasNodes: false, markedKey: 'be' })
+    const [arrived, moving] = shuffle.filter(({ hasMarkedKey }) => hasMarkedKey).map(({ curve }) => curve)
+    expect(moving.to.y - arrived.to.y).toBeGreaterThan(10)
+    const pair = getMessageRectBetweenSteps(
+      messages.find(({ hasDiamond }) => hasDiamond),
+      1.3,
+    )
+    const points = Array.from({ length: 50 }, (_, i) => pointOnTravelPath(arrived, i / 50))
+    expect(points.filter((point) => overlaps(pair, { ...point, width: 1, height: 1 }))).toEqual([])
+  })
+
   test('shuffled data travels along the line from its map task’s row to the reducer', () => {
     const recorded = runOf('mapreduce-word-count')
     const arrival = arrivalStep(recorded, 'piece')
