@@ -29,7 +29,7 @@ const ARROWHEADS = {
   new: 'head-new',
 }
 
-function toneOf({ dependency, source, target }: DependencyArrow, model: LineageModel): keyof typeof ARROWHEADS {
+function toneOf({ dependency, target, block }: DependencyArrow, model: LineageModel): keyof typeof ARROWHEADS {
   if (target.rdd === model.newestRdd) return 'new'
   const partition = model.partitions.get(rddBlockId(target.rdd, target.partition))
   // The many lines of a shuffle are soft bands without heads, unless they matter in this step.
@@ -42,8 +42,7 @@ function toneOf({ dependency, source, target }: DependencyArrow, model: LineageM
   if (isPartitionRecomputed(partition) && isHighlighted) return 'recomputed'
   if (isPartitionOutsideStep(model, target.rdd, target.partition)) return quiet
   if (dependency.kind === 'narrow') return model.isAboutOneTask ? 'computing' : 'used'
-  const isLost = model.shuffleFiles.get(shuffleFileId(dependency.shuffle, source))?.status === 'lost'
-  return !isLost && model.isAboutOneTask ? 'computing' : quiet
+  return block && model.isAboutOneTask ? 'computing' : quiet
 }
 
 /** Draws the arrows between partitions, and the shuffle files at which the arrows of a wide dependency start. */
@@ -52,12 +51,10 @@ export function DependencyArrows(props: LineageDrawingProps & ReturnType<typeof 
   const isDefined = (rdd: number) => rdd < model.driver.definedRdds
   const arrowsWith = (tone: string) =>
     arrows.filter((arrow) => isDefined(arrow.target.rdd) && toneOf(arrow, model) === tone)
-  const styleOf = ({ dependency, source, target }: DependencyArrow) => {
-    if (dependency.kind !== 'shuffle') return undefined
-    const file = model.shuffleFiles.get(shuffleFileId(dependency.shuffle, source))
-    if (!files[0]?.sheet || model.shuffleFiles.size === 0 || file?.status === 'lost') return undefined
+  const styleOf = ({ dependency, source, target, block }: DependencyArrow) => {
+    if (dependency.kind !== 'shuffle' || !files[0]?.sheet || model.shuffleFiles.size === 0) return undefined
     // Once the first file is written, only the blocks that exist have a line.
-    if (!file?.blocks[target.partition]?.count) return { display: 'none' }
+    if (!block?.count) return { display: 'none' }
     const isDimmed =
       isPartitionOutsideStep(model, dependency.parent, source) &&
       isPartitionOutsideStep(model, target.rdd, target.partition)
@@ -142,11 +139,11 @@ function OpenFilesColumn({ model, layout, slot }: LineageDrawingProps & { slot: 
 }
 
 function ShuffleFile({ model, layout, placed }: LineageDrawingProps & { placed: ShuffleFileShape }) {
-  const { shuffle, partition, blocks, sheet } = placed
+  const { shuffle, partition, blocks, sheet, contents = [] } = placed
   const id = shuffleFileId(shuffle, partition)
   const file = model.shuffleFiles.get(id)
   const tone = file?.status === 'stored' && file.lostOn !== null ? 'recomputed' : (file?.status ?? 'pending')
-  const texts = file?.status === 'stored' ? file.blocks.map(formatShuffleBlock) : []
+  const texts = contents.map(formatShuffleBlock)
   const shownBlocks = blocks.filter((_, i) => texts[i])
   const size = clamp(
     Math.min(
@@ -197,11 +194,8 @@ function ShuffleFile({ model, layout, placed }: LineageDrawingProps & { placed: 
 
 /** Draws a dashed slot for each block that a partition has yet to fetch from an open shuffle file. */
 export function SlotsOfUnfetchedBlocks({ model, arrows }: { model: LineageModel; arrows: readonly DependencyArrow[] }) {
-  return arrows.map(({ dependency, source, target, slot }, index) => {
-    if (!slot || dependency.kind !== 'shuffle' || model.partitions.has(rddBlockId(target.rdd, target.partition)))
-      return null
-    const file = model.shuffleFiles.get(shuffleFileId(dependency.shuffle, source))
-    const block = file?.status === 'stored' ? file.blocks[target.partition] : undefined
+  return arrows.map(({ target, slot, block }, index) => {
+    if (!slot || model.partitions.has(rddBlockId(target.rdd, target.partition))) return null
     const text = block && formatShuffleBlock(block)
     if (!text || estimateTextWidth(text, 14, 'code') > slot.width - 12) return null
     return (

@@ -1,5 +1,5 @@
 import { maxOverItems } from '../../../engine/text/collections.ts'
-import { rddBlockId, shuffleFileId } from '../../../protocols/spark/state.ts'
+import { rddBlockId } from '../../../protocols/spark/state.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { ShuffleFileShape } from '../layout/dependencyArrows.ts'
 import { NOTE_IN_BOX_HEIGHT } from '../layout/lineageLanes.ts'
@@ -87,7 +87,6 @@ export function RddColumn({
         const id = rddBlockId(rdd.id, row)
         const partition = model.partitions.get(id)
         const file = files?.find((shape) => shape.sheet && shape.rdd === rdd.id && shape.partition === row)
-        const written = file && model.shuffleFiles.get(shuffleFileId(file.shuffle, row))
         const input = previous && model.partitions.get(rddBlockId(previous.rddId, row))
         return (
           <g
@@ -118,7 +117,6 @@ export function RddColumn({
               noteHeight={noteHeight}
               noteGap={layout.noteGap}
               openFile={file}
-              storedBlocks={written?.status === 'stored' ? written.blocks : undefined}
               showsRecords={records}
               targetOf={(record) => writer && findTargetOfShuffledRecord(model, writer.rddId, record)}
             />

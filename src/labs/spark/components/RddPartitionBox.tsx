@@ -1,7 +1,7 @@
 import { maxOverItems } from '../../../engine/text/collections.ts'
 import type { RddPartitionStatus } from '../../../protocols/spark/partitionStatus.ts'
 import type { SparkRecord } from '../../../protocols/spark/program/types.ts'
-import type { SparkRecordsSummary } from '../../../protocols/spark/state.ts'
+import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { horizontalCurveTo, RECORD_INSET, type ShuffleFileShape } from '../layout/dependencyArrows.ts'
@@ -43,8 +43,6 @@ interface PartitionBoxProps {
   noteGap: number
   /** The partition's shuffle file, if the file shows its records. */
   openFile: ShuffleFileShape | undefined
-  /** The contents of the shuffle file, once it is written. */
-  storedBlocks: readonly SparkRecordsSummary[] | undefined
   showsRecords: boolean | undefined
   /** Set if there is no space above the box to name the executor. */
   namesExecutor: boolean | undefined
@@ -63,7 +61,6 @@ export function RddPartitionBox({
   noteHeight,
   noteGap,
   openFile,
-  storedBlocks,
   showsRecords,
   namesExecutor,
   targetOf,
@@ -74,21 +71,15 @@ export function RddPartitionBox({
   // Hide the records that a crashed executor computed, because they would look as if they had survived the crash. The
   // input file does survive, so its records stay.
   const hidesRecords = status === 'computed' && partition?.isExecutorLost && !isFile
-  const { records, rest } = hidesRecords
-    ? { records: [], rest: 'not stored' }
-    : status === 'cached' || status === 'computed'
-      ? formatRecordsAsLines(sample, maxLines)
-      : {
-          records: [],
-          rest:
-            status === 'pending'
-              ? estimateTextWidth(pendingText, 13) + 4 <= rect.width
-                ? pendingText
-                : ''
-              : status === 'computing' && (continuesTask || rect.height < 2 * noteHeight)
-                ? ''
-                : STATUS_WORDS[status],
-        }
+  const describeStatus = () => {
+    if (status === 'cached' || status === 'computed') return formatRecordsAsLines(sample, maxLines)
+    if (status === 'pending') return { rest: firstTextThatFits([pendingText], rect.width - 4, 13) }
+    const isImplied = status === 'computing' && (continuesTask || rect.height < 2 * noteHeight)
+    return { rest: isImplied ? '' : STATUS_WORDS[status] }
+  }
+  const { records = [], rest }: { records?: string[]; rest?: string } = hidesRecords
+    ? { rest: 'not stored' }
+    : describeStatus()
   const center = rectCenter(rect)
   const size = clamp(Math.floor(maxFontSize), 13, MAX_FONT_SIZE)
   const lines = records.map((text) => truncateTextToWidth(text, rect.width - 10, size, 'code'))
@@ -116,7 +107,8 @@ export function RddPartitionBox({
       : rest
   const targets = lines.map((_, index) => targetOf(sample.sample[index]))
   // If every record is visible, each has its own line to its block, which shows how a combiner merges them.
-  const isWritten = storedBlocks && !isDimmed
+  const isRecomputed = isPartitionRecomputed(partition)
+  const isWritten = openFile?.contents && !isDimmed
   const blocks = isWritten && !rest && !targets.includes(undefined) ? openFile?.blocks : undefined
   const right = rect.x + rect.width
   const gap = (openFile?.sheet?.x ?? 0) - right
@@ -124,7 +116,7 @@ export function RddPartitionBox({
   const junctions = (blocks ?? []).map((block, target) => {
     const text = formatCombinedValues(
       sample.sample.filter((_, index) => targets[index] === target),
-      storedBlocks?.[target],
+      openFile?.contents?.[target],
     )
     const width = estimateTextWidth(text ?? '', junctionSize, 'code') + 16
     const fits = width + MIN_MERGE_WIDTH < gap && block.height >= 20
@@ -133,11 +125,7 @@ export function RddPartitionBox({
   // All curves end before the first junction, so that no line crosses its label.
   const curveEnd = right + gap - maxOverItems(junctions, ({ text, width }) => (text ? width + 10 : 0))
   return (
-    <g
-      data-status={status}
-      data-dimmed={isDimmed || undefined}
-      data-recomputed={isPartitionRecomputed(partition) || undefined}
-    >
+    <g data-status={status} data-dimmed={isDimmed || undefined} data-recomputed={isRecomputed || undefined}>
       {partition && (
         <title>{[describePartitionLocation(partition), ...sample.sample.map(formatRecordForFigure)].join('\n')}</title>
       )}
@@ -159,7 +147,7 @@ export function RddPartitionBox({
           className={styles.note}
           x={rect.x + (noteHeight && RECORD_INSET + 4)}
           y={rect.y + (noteHeight ? noteHeight + 2 : -noteGap)}
-          data-tone={isPartitionRecomputed(partition) ? 'recomputed' : partition?.status}
+          data-tone={isRecomputed ? 'recomputed' : partition?.status}
         >
           {note}
         </text>

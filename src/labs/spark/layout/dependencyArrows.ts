@@ -1,6 +1,6 @@
 import { range, sum } from 'd3-array'
 import type { RddDependency } from '../../../protocols/spark/program/types.ts'
-import { shuffleFileId } from '../../../protocols/spark/state.ts'
+import { type SparkRecordsSummary, shuffleFileId } from '../../../protocols/spark/state.ts'
 import { formatSvgPoint, type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { LineageColumn } from '../model/lineageColumns.ts'
 import type { LineageModel } from '../model/lineageModel.ts'
@@ -22,6 +22,8 @@ export interface DependencyArrow {
   readonly source: number
   readonly target: { readonly rdd: number; readonly partition: number }
   readonly path: string
+  /** The records that a wide dependency carries, while its shuffle file exists. */
+  readonly block: SparkRecordsSummary | undefined
   /** The place for the fetched block inside the target partition, if the file is open and there is space. */
   readonly slot: PixelRect | undefined
 }
@@ -38,6 +40,8 @@ export interface ShuffleFileShape {
   readonly rdd: number
   readonly partition: number
   readonly blocks: readonly PixelRect[]
+  /** The records of each block, while the file exists. */
+  readonly contents: readonly SparkRecordsSummary[] | undefined
   /** The outline of a file that shows its records. */
   readonly sheet: PixelRect | undefined
 }
@@ -80,13 +84,7 @@ function listSlotDependencies(slots: readonly PositionedRddColumnOrPlaceholder[]
 }
 
 /** Routes the arrows. An arrow between columns that are not neighbors passes below the boxes between them. */
-export function layOutDependencyArrows(
-  { slots }: LineageLayout,
-  { shuffleFiles }: LineageModel,
-): {
-  arrows: DependencyArrow[]
-  files: ShuffleFileShape[]
-} {
+export function layOutDependencyArrows({ slots }: LineageLayout, { shuffleFiles }: LineageModel) {
   const arrows: DependencyArrow[] = []
   const files = new Map<string, ShuffleFileShape>()
   for (const { from, to, child, dependency } of listSlotDependencies(slots)) {
@@ -97,11 +95,13 @@ export function layOutDependencyArrows(
     const parentCount = parentSlot.columns.find(({ rdd }) => rdd.id === dependency.parent)?.rdd.partitions ?? 0
     const sources = parentSlot.boxes.filter(({ partition }) => partition < parentCount)
     const targets = childSlot.boxes.filter(({ partition }) => partition < child.rdd.partitions)
-    const hasPairsFor = (source: number, target: number) =>
-      dependency.kind === 'shuffle' &&
-      shuffleFiles.get(shuffleFileId(dependency.shuffle, source))?.blocks[target]?.count !== 0
+    const fileOf = (source: number) =>
+      dependency.kind === 'shuffle' ? shuffleFiles.get(shuffleFileId(dependency.shuffle, source)) : undefined
+    const hasPairsFor = (source: number, target: number) => fileOf(source)?.blocks[target]?.count !== 0
     sources.forEach((box) => {
       const { partition } = box
+      const file = fileOf(partition)
+      const contents = file?.status === 'stored' ? file.blocks : undefined
       const hasFile = dependency.kind === 'shuffle' && !parentSlot.isFold
       const sheet = hasFile && parentSlot.file ? { ...box, ...parentSlot.file } : undefined
       const isShown = range(child.rdd.partitions).map((i) => hasPairsFor(partition, i))
@@ -116,6 +116,7 @@ export function layOutDependencyArrows(
           rdd: dependency.parent,
           partition,
           blocks,
+          contents,
           sheet,
         })
       for (const target of targets) {
@@ -162,6 +163,7 @@ export function layOutDependencyArrows(
           source: partition,
           target: { rdd: child.rdd.id, partition: target.partition },
           path,
+          block: contents?.[target.partition],
           slot,
         })
       }

@@ -99,5 +99,16 @@ export function layOutLineageLanes(
   const mergedHeight = grid.mergedRows * pitch
   const bottom = Math.max(lanes.at(-1)?.bottom ?? 0, header + mergedHeight)
   const merged = createLane(0, (header + bottom - mergedHeight) / 2, grid.mergedRows)
-  return { lanes, merged, bottom, hasNotes, hasNotesInBoxes, noteGap: Math.max(4, noteHeight / 4) }
+  return {
+    lanes,
+    merged,
+    /** The bottom of the last row. */
+    bottom,
+    /** Whether there is space above each box to name its executor. */
+    hasNotes,
+    /** Whether a note is the first line of its box instead, so that it does not crowd the column titles. */
+    hasNotesInBoxes,
+    /** The distance from a note's baseline to its box. */
+    noteGap: Math.max(4, noteHeight / 4),
+  }
 }

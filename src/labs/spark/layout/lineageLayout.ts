@@ -1,6 +1,6 @@
 import { sort, sum } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
-import { rddBlockId, type SparkStage } from '../../../protocols/spark/state.ts'
+import { rddBlockId } from '../../../protocols/spark/state.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
@@ -44,40 +44,7 @@ export interface PositionedRddColumnOrPlaceholder extends RddColumnOrPlaceholder
   readonly boxes: readonly (PixelRect & { readonly partition: number })[]
 }
 
-interface StageHeaderShape {
-  readonly stage: SparkStage
-  readonly x: number
-  readonly y: number
-  readonly width: number
-  readonly columns: readonly LineageColumn[]
-  /** The stage directly on the left, in the same lane. */
-  readonly previous: SparkStage | undefined
-}
-
-export interface LineageLayout {
-  readonly width: number
-  readonly slots: readonly PositionedRddColumnOrPlaceholder[]
-  /** The visible rows of all lanes. */
-  readonly rows: LineageLane['rows']
-  /** The number of rows, including those that do not fit. */
-  readonly rowCount: number
-  /** Whether an RDD's operation follows its name, instead of having its own line. */
-  readonly hasInlineOperations: boolean
-  /** The width of the row labels. */
-  readonly gutter: number
-  /** Whether there is space above each box to name its executor. */
-  readonly hasNotes: boolean
-  /** Whether a note is the first line of its box instead, so that it does not crowd the column titles. */
-  readonly hasNotesInBoxes: boolean
-  /** The distance from a note's baseline to its box. */
-  readonly noteGap: number
-  /** One header for each sequence of columns in the same stage. */
-  readonly headers: readonly StageHeaderShape[]
-  /** The bottom of the last row. */
-  readonly bottom: number
-  /** The area of the driver, the executors and their messages. Its height is 0 if they are left out. */
-  readonly cluster: PixelRect & { readonly cardHeight: number }
-}
+export type LineageLayout = ReturnType<typeof placeColumns>
 
 /** The props that the parts of the lineage graph share. */
 export interface LineageDrawingProps {
@@ -140,7 +107,7 @@ function placeColumns(
   model: LineageModel,
   options: LineageLayoutOptions,
   openFiles: ReadonlyMap<number, ElementSize>,
-): LineageLayout {
+) {
   const { width, height, showsEveryRdd = false, focusRdd = model.focus.rdd, clusterParts = 'messages' } = options
   const clusterHeightOf = (size: keyof typeof CARD_HEIGHT) =>
     clusterParts === 'none' ? 0 : CARD_HEIGHT[size] + MESSAGES_HEIGHT[clusterParts === 'messages' ? size : 'none']
@@ -214,7 +181,7 @@ function placeColumns(
     right = file.width > 0 ? file.x + file.width : x + width
     return { x, gap, width, file }
   })
-  const slots = grid.cells.map((cell, index) => {
+  const slots = grid.cells.map((cell, index): PositionedRddColumnOrPlaceholder => {
     const slot = chosen[index] as RddColumnOrPlaceholder
     const [strip, next] = [strips[cell.strip] as (typeof strips)[number], strips[cell.strip + 1]]
     const lane =
@@ -238,11 +205,16 @@ function placeColumns(
     ...heights,
     width,
     slots,
+    /** The visible rows of all lanes. */
     rows: [folded, ...lanes.slice(1)].flatMap((lane) => lane.rows),
+    /** The number of rows, including those that do not fit. */
     rowCount: sum(grid.laneRows),
+    /** The width of the row labels. */
     gutter,
+    /** Whether an RDD's operation follows its name, instead of having its own line. */
     hasInlineOperations,
     headers: placeHeaders(slots, model),
+    /** The area of the driver, the executors and their messages. Its height is 0 if they are left out. */
     cluster: { x: 0, y: height - clusterHeight, width, height: clusterHeight, cardHeight: CARD_HEIGHT[cardSize] },
   }
 }
@@ -257,7 +229,8 @@ function widenForInlineText(slot: RddColumnOrPlaceholder, hasTag: boolean): RddC
   }
 }
 
-function placeHeaders(slots: readonly PositionedRddColumnOrPlaceholder[], model: LineageModel): StageHeaderShape[] {
+/** Returns one header for each sequence of columns in the same stage. `previous` is the stage on its left. */
+function placeHeaders(slots: readonly PositionedRddColumnOrPlaceholder[], model: LineageModel) {
   const stageOf = (slot: PositionedRddColumnOrPlaceholder | undefined) => slot && model.stageOfRdd.get(slot.rddId)
   return slots.flatMap((first) => {
     const { x, strip, lane } = first

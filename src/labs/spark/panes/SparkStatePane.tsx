@@ -11,6 +11,7 @@ import {
   type SparkNodeState,
   sparkDriverOf,
 } from '../../../protocols/spark/state.ts'
+import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { useView } from '../../../store/view.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
@@ -25,9 +26,6 @@ import styles from './panes.module.css'
 const MAX_LISTED_ITEMS = 6
 const MAX_RECORD_CHARACTERS = 40
 const MAX_RESULT_CHARACTERS = 400
-
-const shorten = (text: string, maxLength: number): string =>
-  text.length > maxLength ? `${text.slice(0, maxLength)}…` : text
 
 /**
  * Shows the state of the selected node, or else of the current step's node. Below it are the results of the program's
@@ -138,7 +136,7 @@ function ExecutorFields({
   }))
   const records = fetched
     .slice(0, MAX_LISTED_ITEMS)
-    .map((record) => ({ text: shorten(formatRecordForFigure(record), MAX_RECORD_CHARACTERS) }))
+    .map((record) => ({ text: truncateLabel(formatRecordForFigure(record), MAX_RECORD_CHARACTERS) }))
   return (
     <>
       <ListField title="Fetched records" name="running" items={records} total={fetched.length} />
@@ -162,14 +160,14 @@ function ActionResults({ driver }: { driver: SparkDriverState }) {
             <span className={styles.muted}>
               {action ? `${action.operation}() in line ${action.line}` : `Action ${i + 1}`}:{' '}
             </span>
-            <code className={styles.data}>{shorten(JSON.stringify(value), MAX_RESULT_CHARACTERS)}</code>
+            <code className={styles.data}>{truncateLabel(JSON.stringify(value), MAX_RESULT_CHARACTERS)}</code>
           </p>
         )
       })}
       {savedFiles.map(({ name, text }) => (
         <p key={name}>
           <span className={styles.muted}>{name}: </span>
-          <code className={styles.data}>{shorten(JSON.stringify(text), MAX_RESULT_CHARACTERS)}</code>
+          <code className={styles.data}>{truncateLabel(JSON.stringify(text), MAX_RESULT_CHARACTERS)}</code>
         </p>
       ))}
     </section>
