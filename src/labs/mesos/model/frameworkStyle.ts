@@ -6,7 +6,7 @@ export { formatMesosTaskLabel } from '../../../narration/mesos/taskLabels.ts'
 /** There are 15 framework styles, because each of five colors can be solid, striped or dotted. */
 const [COLOR_COUNT, STYLE_COUNT] = [5, 15]
 const PATTERNS = ['solid', 'stripes', 'dots'] as const
-/** The frameworks of the lessons are teal, brown and purple, because blue stands for offers and messages. */
+/** The frameworks of the lessons are teal, brown and purple, because blue marks offers and messages. */
 const LESSON_STYLES = new Map(Object.entries({ Hadoop: 12, MPI: 1, Pregel: 14, Spark: 14 }))
 
 /** How a framework is drawn everywhere on the page: a color with a pattern, and the letters that label its tasks. */
