@@ -151,10 +151,11 @@ function placeColumns(
   )
   const lastFolding = isChain ? chosen.findIndex((slot) => openFiles.has(rddOf(slot))) : -1
   const writer = chosen[lastFolding]
-  const folded = foldEmptyLineageRows(
-    lanes[0] as LineageLane,
-    (row) => !!writer && !!model.partitions.get(rddBlockId(rddOf(writer), row))?.records,
-  )
+  const folded =
+    writer &&
+    foldEmptyLineageRows(lanes[0] as LineageLane, (row) =>
+      Boolean(model.partitions.get(rddBlockId(rddOf(writer), row))?.records),
+    )
 
   const growing = sum(grid.strips, ({ width, fileWidth }) => width + fileWidth) || 1
   const spareWidth = widthForGrid - widthOfLineageGrid(grid)
@@ -185,7 +186,11 @@ function placeColumns(
     const slot = chosen[index] as RddColumnOrPlaceholder
     const [strip, next] = [strips[cell.strip] as (typeof strips)[number], strips[cell.strip + 1]]
     const lane =
-      index <= lastFolding ? folded : cell.strip >= grid.mergeStrip ? merged : (lanes[cell.lane] as LineageLane)
+      folded && index <= lastFolding
+        ? folded
+        : cell.strip >= grid.mergeStrip
+          ? merged
+          : (lanes[cell.lane] as LineageLane)
     const rddId = rddOf(slot)
     const boxes = lane.rows
       .filter(({ partition }) => partition < partitionCountOfSlot(slot))
@@ -206,7 +211,7 @@ function placeColumns(
     width,
     slots,
     /** The visible rows of all lanes. */
-    rows: [folded, ...lanes.slice(1)].flatMap((lane) => lane.rows),
+    rows: folded?.rows ?? lanes.flatMap((lane) => lane.rows),
     /** The number of rows, including those that do not fit. */
     rowCount: sum(grid.laneRows),
     /** The width of the row labels. */

@@ -265,6 +265,10 @@ test('while one task has written its file, the rows without records fold, but th
   expect(heightsOf(folded.slots.at(-1))).toEqual(heightsOf(final.slots[0]))
 })
 
+test('a program without RDDs has a layout without rows', () => {
+  expect(recordProgram('const unused = 1').at().layout.rows).toEqual([])
+})
+
 test('a junction shows a sum only if the combined pair holds that sum', () => {
   const pairs = [4, 9].map((value) => ['a', value])
   const combined = (...sample) => formatCombinedValues(pairs, { count: sample.length, bytes: 0, sample })
