@@ -41,7 +41,7 @@ function ClientCard({ name, model: { frame }, layout, chosen }: RaftNodesProps &
   const last = listRaftClientRequests(frame).findLast(({ client }) => client === name)
   const isUp = isNodeUp(frame, name)
   const size = radius > 13 ? 15 : 13
-  const title = truncateTextToWidth(width >= 110 && name.length <= 2 ? `Client ${name}` : name, width - 20, size)
+  const title = truncateTextToWidth(width >= 140 && name.length <= 2 ? `Client ${name}` : name, width - 20, size)
   const statuses = isUp ? (last ? [`${last.asked} ${last.answer}`, last.answer] : ['idle']) : ['crashed']
   const statusWidth = width - 20 - estimateTextWidth(title, size)
   const box = rectCenteredAt(ORIGIN_POINT, width, 2 * radius)
