@@ -11,7 +11,7 @@ interface RecordPillProps {
   children: string
 }
 
-/** Draws records on their way through a shuffle: at a junction, in a shuffle file, or in the slot that awaits them. */
+/** Draws the records of a shuffle: at a junction, in a shuffle file, or in the slot that awaits them. */
 export function RecordPill({ rect, target, look, fontSize, children }: RecordPillProps) {
   return (
     <g className={styles.pill} color={colorOfShuffleTarget(target, '-ink')} data-look={look}>
