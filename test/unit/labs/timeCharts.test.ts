@@ -114,7 +114,6 @@ test.each([1, 2, 3, 4, 5, 6])(
     const { recording } = recordJob({ ...scenario, config: { ...scenario.config, replication } })
     expect(hasCompletePipeline(openedAt(recording))).toBe(true)
     const chart = PipelineRaceChart({ opened: openedAt(recording), size })
-    expect(chart.props.nowLabel).toContain(`Disk space: ${64 * replication} MB`)
     const [pipeline, direct] = rowsOf(chart)
     expect(pipeline.bars.at(-1).to_s / pipeline.bars[0].to_s).toBeLessThan(1.1)
     expect(direct.bars.at(-1).to_s / pipeline.bars[0].to_s).toBeCloseTo(replication)
@@ -166,7 +165,7 @@ test('with delay scheduling, each task has a bar for its own wait', async () => 
 test('each framework’s row has its own color, and the rows of offers can be hidden', () => {
   const rows = rowsOf(OfferTimeChart({ opened: openedAt(publicRun('mesos-two-frameworks')), size, showsOffers: false }))
   expect(rows.map(({ node, colors }) => [node, colors['--key']])).toEqual([
-    ['Hadoop', 'var(--cat-1)'],
+    ['Hadoop', 'var(--cat-3)'],
     ['MPI', 'var(--cat-2)'],
   ])
 })

@@ -1,7 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { formatBinarySize } from '../../../engine/text/binarySize.ts'
 import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
-import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import { TimeChart, type TimeChartBar } from '../../../ui/diagram/TimeChart.tsx'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
@@ -14,7 +12,7 @@ const listArrivals = ({ frame, recording }: MapReduceRun) =>
     const message = input as HdfsMessage
     if (kind !== 'message' || message.kind !== 'write' || message.block !== 'blk_1') return []
     const sent_us = recording.step(causedBy ?? 0)?.time_us ?? 0
-    return { node, route: message.route, bytes: message.data.length, time_us, sent_us }
+    return { node, route: message.route, time_us, sent_us }
   })
 
 /** The comparison is fair only after a pipeline that has met no failure, because only the pipeline would pay for it. */
@@ -33,10 +31,9 @@ export function PipelineRaceChart({ opened, size }: { opened: MapReduceRun; size
   const [first] = arrivals
   if (first === undefined) return null
   const hop_s = (first.time_us - first.sent_us) / 1e6
-  // The chart fits a replica on every datanode, so that it holds still while the replication factor changes.
-  const maxReplicas = mapReduceClusterOf(opened.frame).workers.length
+  const replicas = arrivals.length
   // In a low chart, the lanes are too thin for labels. Transfers that do not overlap can then share the whole row.
-  const isLow = size.height < MIN_HEIGHT_PER_REPLICA * maxReplicas
+  const isLow = size.height < MIN_HEIGHT_PER_REPLICA * replicas
   const barOf = (
     from: Address | undefined,
     to: Address | null,
@@ -46,7 +43,7 @@ export function PipelineRaceChart({ opened, size }: { opened: MapReduceRun; size
   ) => ({
     from_s: to_s - hop_s,
     to_s,
-    ...(isLow && look === 'planned' ? { slot: 0, span: maxReplicas } : { slot }),
+    ...(isLow && look === 'planned' ? { slot: 0, span: replicas } : { slot }),
     look,
     labels: isLow && look === 'data' ? [] : [`${from} → ${to}`, `to ${to}`, `${to}`],
   })
@@ -59,7 +56,7 @@ export function PipelineRaceChart({ opened, size }: { opened: MapReduceRun; size
     titles,
     subtitles: [`${endOf(bars).toFixed(1)} s`],
     bars,
-    minSlots: maxReplicas,
+    minSlots: replicas,
   })
   return (
     <TimeChart
@@ -67,8 +64,8 @@ export function PipelineRaceChart({ opened, size }: { opened: MapReduceRun; size
       size={size}
       rows={[rowOf(['Pipeline'], pipeline), rowOf(['Client sends all', 'Direct'], direct)]}
       now_s={endOf(pipeline)}
-      nowLabel={`Disk space: ${formatBinarySize(arrivals.length * first.bytes)}. Pipeline`}
-      axisStep_s={maxReplicas * hop_s}
+      nowLabel="Pipeline done"
+      axisStep_s={replicas * hop_s}
     />
   )
 }

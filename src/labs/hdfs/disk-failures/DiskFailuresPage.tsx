@@ -10,7 +10,7 @@ import {
   simulateDiskFailures,
 } from '../../../page-models/hdfs/diskFailures.ts'
 import { createCrossMarkSvgPath, rectCenter } from '../../../scene/graphics/geometry.ts'
-import { useLectureTask } from '../../../store/presentedStop.ts'
+import { useCurrentLectureStopStore, useLectureTask } from '../../../store/presentedStop.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { DiscreteValueSlider } from '../../../ui/controls/DiscreteValueSlider.tsx'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
@@ -48,7 +48,9 @@ export function DiskFailuresPage(props: LabPageProps) {
   // A task that is solved without another age needs no slider for it, which leaves more height to the figure.
   const isAgeFixed = solution?.days === days && start?.days === days
   const [tries, setTries] = useState<readonly string[]>([])
-  const hasTries = isAgeFixed || repair !== 'never'
+  // A lecture's screen without a task is about one run.
+  const isKeyStep = useCurrentLectureStopStore(({ page }) => page !== undefined)
+  const hasTries = isAgeFixed || (repair !== 'never' && !isKeyStep)
   // With repair, a loss is rare, so one run says little.
   if (hasTries && !tries.includes(keyOfDiskSettings(settings))) setTries([...tries, keyOfDiskSettings(settings)])
   // Once the task is solved, the other risks give nothing away.

@@ -79,7 +79,7 @@ export function LossRiskChart({
                 <rect
                   {...cell}
                   rx={5}
-                  fill={risk === undefined ? 'var(--page)' : isUnsafe ? 'var(--fail-tint)' : 'var(--key-tint)'}
+                  fill={risk === undefined ? 'var(--page)' : isUnsafe ? 'var(--fail-tint)' : 'var(--msg-tint)'}
                   stroke={keyOfDiskSettings(choice) === keyOfDiskSettings(settings) ? 'var(--ink)' : 'none'}
                   strokeWidth={2}
                 />

@@ -1,5 +1,5 @@
 import { STANDBY_FILE, simulateStandby, standbyUrlCodec } from '../../../page-models/hdfs/standby.ts'
-import { useIsStudying, useLectureTask } from '../../../store/presentedStop.ts'
+import { useAreControlsRequested, useIsStudying } from '../../../store/presentedStop.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { LabeledCheckbox } from '../../../ui/controls/LabeledCheckbox.tsx'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
@@ -33,8 +33,7 @@ export function drawStandbyThumbnail(urlState: string, size: ElementSize) {
 /** Shows which part of its table a standby namenode gets from the edit log, and which from block reports. */
 export function StandbyPage(props: LabPageProps) {
   const [settings, update] = usePageState(props, standbyUrlCodec)
-  const isTask = useLectureTask() !== undefined
-  const hasSwitches = !useIsStudying() || isTask
+  const hasSwitches = useAreControlsRequested(!useIsStudying())
   const model = simulateStandby(settings)
   const result = RESULTS[model.read]
   const [action, phase] =
@@ -61,7 +60,7 @@ export function StandbyPage(props: LabPageProps) {
         <Button
           weight={phase === 'before' ? 'plain' : 'solid'}
           onClick={() => update({ phase })}
-          data-tall-task={isTask ? 'medium' : undefined}
+          data-tall-task="medium"
         >
           {action}
         </Button>
