@@ -37,7 +37,7 @@ export const raftLegend: readonly LegendEntry[] = [
   {
     drawing: drawCell('committed'),
     name: 'Committed entries',
-    meaning: 'An entry is solid if the server knows that it is committed (up to the bar that marks its commitIndex).',
+    meaning: 'An entry is solid if the server knows that it is committed (up to its commitIndex).',
   },
   {
     drawing: drawCell('deleted'),

@@ -1,55 +1,52 @@
 import type { ReactNode } from 'react'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { hasLiveRaftNodeWithFrozenTimers } from '../../../protocols/raft/cluster.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, ORIGIN_POINT, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { layOutRaftPartition } from '../layout/partitionLayout.ts'
-import { hasSpaceForRaftLogLabels, type RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
+import { getCountPosition, type RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
 import { isEveryServerAvailable } from '../model/majorities.ts'
 import styles from './figure.module.css'
+import { hueOfRaftTerm } from './RaftLogEntryCell.tsx'
 
 type Caption = [text: string | false | undefined, sample?: ReactNode]
 
 const SAMPLE_WIDTH = 28
+/** The width of all captions that have a sample. */
+const CAPTIONS_WIDTH = 440
 
 /** Draws the annotations for the whole cluster: the network partition, and the captions below the rows. */
 export function RaftClusterAnnotations({
-  model,
+  model: { frame, servers },
   layout,
   majorities: [majority],
   toggles: { logs },
 }: RaftViewModelAndLayoutProps) {
-  const { frame, servers } = model
   const { lines, sides } = layOutRaftPartition(frame.networkPartition, layout)
   const { height, x } = layout
-  const hasOpenEntries = servers.some(({ s, log }) => log.length > s.commitIndex)
-  // On a phone, the count of a committed entry leaves its space to the other captions.
-  const hasCount =
-    majority &&
-    !(majority.isSettled && layout.isNarrow) &&
-    !layout.hasCountAfterLog &&
-    !isEveryServerAvailable(majority)
+  // A sample has the color of the newest entry that it explains.
+  const captionOfEntries = (text: string, isCommitted: boolean): Caption => {
+    const entries = servers.flatMap(({ s, log }) => log.filter((_, i) => i < s.commitIndex === isCommitted))
+    const hue = hueOfRaftTerm(maxOverItems(entries, ({ term }) => term, 1))
+    const sample = { y: -8, width: 22, height: 16, rx: 4, strokeDasharray: isCommitted ? undefined : '4 3' }
+    return [
+      logs && entries.length > 0 && text,
+      <rect
+        key="sample"
+        {...sample}
+        stroke={`var(--${hue}-ink)`}
+        fill={`var(--${hue}-${isCommitted ? 'ink' : 'tint'})`}
+      />,
+    ]
+  }
+  const hasCount = majority && getCountPosition(majority, layout) === 'caption' && !isEveryServerAvailable(majority)
   // The captions are in order of importance, because the last ones may not fit.
   const captions: Caption[] = [
     [hasCount && `${majority.count} ${majority.noun}${majority.isReached ? ' ✓' : ''}`],
     [lines.length > 0 && 'partition', <path key="sample" className={styles.partition} d="M0 0h22" />],
     [hasLiveRaftNodeWithFrozenTimers(frame) && 'timers frozen'],
-    [
-      logs && hasOpenEntries && !hasSpaceForRaftLogLabels(layout, model) && 'commit not yet known',
-      <rect
-        key="sample"
-        y={-8}
-        width={22}
-        height={16}
-        rx={4}
-        fill="none"
-        stroke="var(--ink-2)"
-        strokeDasharray="4 3"
-      />,
-    ],
-    [
-      logs && model.longestLogLength > 0 && !layout.hasCommitLabels && 'commitIndex',
-      <path key="sample" d="M20 -8v16" stroke="var(--ink-2)" strokeWidth={2} />,
-    ],
+    captionOfEntries('committed', true),
+    captionOfEntries('not known to be committed', false),
   ]
   let end = x.cards
   return (
@@ -71,7 +68,10 @@ export function RaftClusterAnnotations({
       ))}
       {captions.map(([text, sample]) => {
         if (!text) return null
-        const [start, indent] = [end, sample ? SAMPLE_WIDTH : 0]
+        // The samples start below the logs that they explain, if they fit there.
+        const [start, indent] = sample
+          ? [Math.max(end, layout.width - x.logs > CAPTIONS_WIDTH ? x.logs : 0), SAMPLE_WIDTH]
+          : [end, 0]
         const right = start + indent + estimateTextWidth(text, 13)
         if (right > layout.width) return null
         end = right + 20

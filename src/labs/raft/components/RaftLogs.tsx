@@ -1,12 +1,12 @@
+import { greatest } from 'd3-array'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
-import { layOutRaftPartition } from '../layout/partitionLayout.ts'
-import { hasSpaceForRaftLogLabels, type RaftLayout, type RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
+import type { RaftLayout, RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
 import type { RaftServerViewModel } from '../model/raftViewModel.ts'
 import { formatRaftStateMachine } from '../model/text.ts'
 import styles from './figure.module.css'
-import { hueOfRaftTerm, RaftLogEntryCell } from './RaftLogEntryCell.tsx'
+import { RaftLogEntryCell } from './RaftLogEntryCell.tsx'
 
 interface RowProps {
   readonly server: RaftServerViewModel
@@ -18,16 +18,16 @@ interface RowProps {
 export function RaftLogs({ model, layout, indices, majorities, toggles: { logs } }: RaftViewModelAndLayoutProps) {
   const { x, cell, top, rowHeight, cardHeight } = layout
   const [majority] = majorities
-  const { lines } = layOutRaftPartition(model.frame.networkPartition, layout)
   const every = Math.ceil((9 * String(indices.at(-1)).length + 3) / cell.width)
-  const hasLabels = hasSpaceForRaftLogLabels(layout, model)
-  // If all servers agree on the commitIndex, or if the step is about an election, one label is enough.
-  const namesEveryMarker = majority?.kind !== 'votes' && new Set(model.servers.map(({ s }) => s.commitIndex)).size > 1
-  // The line of a partition would cross the label above it.
-  const isAbovePartition = (row: number) => lines.includes(top + (row + 1) * rowHeight)
-  const lastWithLog = model.servers.findLast(({ log }) => log.length > 0)
+  const leader = greatest(
+    model.servers.filter(({ isUp, s }) => isUp && s.role === 'leader'),
+    ({ name, s }) => (name === majority?.collector ? Infinity : s.currentTerm),
+  )
   return (
     <>
+      {logs && leader && layout.hasCommitPointer && majority?.kind !== 'votes' && (
+        <CommitPointer server={leader} layout={layout} indices={indices} />
+      )}
       {indices.map(
         (index, i) =>
           logs &&
@@ -63,37 +63,23 @@ export function RaftLogs({ model, layout, indices, majorities, toggles: { logs }
           />
           {logs && (
             <g className={styles.log} transform={`translate(0 ${cell.y})`}>
-              {hasLabels && server.log.length > server.s.commitIndex ? (
-                <OpenEntriesLabel
-                  server={server}
-                  layout={layout}
-                  isSubject={majority?.isSettled && majority.counted.includes(server.name)}
-                />
-              ) : (
-                indices.map(
-                  (index, i) =>
-                    index > server.log.length && (
-                      <rect
-                        key={index}
-                        className={styles.slot}
-                        x={x.logs + i * cell.width}
-                        y={-cell.height / 2}
-                        width={cell.width - cell.gap}
-                        height={cell.height}
-                        rx={Math.min(7, cell.width / 6)}
-                        // The slots fade, because a log has no last index.
-                        opacity={0.62 ** Math.max(0, index - model.longestLogLength - 1)}
-                      />
-                    ),
-                )
+              {indices.map(
+                (index, i) =>
+                  index > server.log.length && (
+                    <rect
+                      key={index}
+                      className={styles.slot}
+                      x={x.logs + i * cell.width}
+                      y={-cell.height / 2}
+                      width={cell.width - cell.gap}
+                      height={cell.height}
+                      rx={Math.min(7, cell.width / 6)}
+                      // The slots fade, because a log has no last index.
+                      opacity={0.62 ** Math.max(0, index - model.longestLogLength - 1)}
+                    />
+                  ),
               )}
               <Entries server={server} layout={layout} indices={indices} />
-              <CommitMarker
-                server={server}
-                layout={layout}
-                indices={indices}
-                isNamed={(namesEveryMarker || server === lastWithLog) && !isAbovePartition(row)}
-              />
             </g>
           )}
         </g>
@@ -102,53 +88,23 @@ export function RaftLogs({ model, layout, indices, majorities, toggles: { logs }
   )
 }
 
-/** Says why the last entries of a log are dashed. */
-function OpenEntriesLabel({
-  server: { log },
-  layout: { x, cell },
-  isSubject,
-}: Omit<RowProps, 'indices'> & { isSubject: boolean | undefined }) {
-  const left = x.logs + log.length * cell.width + 2
-  const width = x.logsEnd - left
-  const size = isSubject && width > 270 ? 17 : 13
-  const fill = isSubject ? `var(--${hueOfRaftTerm(log.at(-1)?.term ?? 0)}-ink)` : undefined
-  const isWrapped = width < 200
+/** Points at the log index up to which a leader knows that its entries are committed. */
+function CommitPointer({ server: { name, s, log, committedBefore }, layout: { x, cell, width }, indices }: RowProps) {
+  const column = indices.indexOf(s.commitIndex)
+  const hasMoved = s.commitIndex > committedBefore
+  // No client waits for a no-op, so a pointer that rests on one would only distract from an election.
+  if (column < 0 || (!hasMoved && log[s.commitIndex - 1]?.command.do === 'noop')) return null
+  const text = `${name}’s commitIndex`
+  const tip = x.logs + (column + 0.5) * cell.width - cell.gap / 2
+  const half = estimateTextWidth(text, 14) / 2 + 10
+  const center = { x: clamp(tip, x.cards + half, width - half), y: 11 }
   return (
-    <text x={left} y={isWrapped ? -3 : size * 0.35} fill={fill} fontSize={size} fontWeight={isSubject ? 600 : 400}>
-      stored, commit <tspan {...(isWrapped && { x: left, dy: 15 })}>not yet known</tspan>
-    </text>
-  )
-}
-
-/** Marks the end of the entries that a server knows to be committed. */
-function CommitMarker({
-  server: { s, log, committedBefore },
-  layout,
-  indices,
-  isNamed,
-}: RowProps & { isNamed: boolean }) {
-  const { x, cell, hasCommitLabels } = layout
-  const column = s.commitIndex - (indices[0] as number) + 1
-  if (log.length === 0 || column < 0 || column > indices.length) return null
-  const text = `commitIndex ${s.commitIndex}`
-  const width = estimateTextWidth(text, 13) + 14
-  const center = { x: -width / 2 + 1, y: cell.height / 2 + 11 }
-  const hasLabel = hasCommitLabels && isNamed
-  return (
-    <g
-      className={styles.commitMarker}
-      transform={`translate(${x.logs + column * cell.width - cell.gap / 2} 0)`}
-      data-new={s.commitIndex > committedBefore || undefined}
-    >
-      {hasLabel && (
-        <>
-          <rect {...rectCenteredAt(center, width, 17)} rx={4} />
-          <text x={center.x} y={center.y + 4.5} textAnchor="middle">
-            {text}
-          </text>
-        </>
-      )}
-      <path d={`M0 ${-cell.height / 2 - 1}v${cell.height + (hasLabel ? 19 : 2)}`} />
+    <g className={styles.commitPointer} data-new={hasMoved || undefined}>
+      <rect {...rectCenteredAt(center, 2 * half, 22)} rx={7} />
+      <path d={`M${tip - 6} 22h12l-6 7z`} />
+      <text className={styles.strong} x={center.x} y={16} fontSize={14} textAnchor="middle">
+        {text}
+      </text>
     </g>
   )
 }

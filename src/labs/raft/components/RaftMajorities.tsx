@@ -1,9 +1,10 @@
-import { range } from 'd3-array'
+import { greatest, range } from 'd3-array'
 import { findByName } from '../../../engine/text/collections.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { clamp } from '../../../scene/graphics/geometry.ts'
+import { clamp, type Point } from '../../../scene/graphics/geometry.ts'
 import {
+  getCountPosition,
   groupAdjacentRows,
   type RaftNodePositionAndSize,
   type RaftViewModelAndLayoutProps,
@@ -20,7 +21,7 @@ const LARGE_COUNT_HEIGHT = 116
  * a log entry, or else the column of the servers. A bracket beside the count spans the same rows.
  */
 export function RaftMajorities({ model, layout, majorities, indices, toggles }: RaftViewModelAndLayoutProps) {
-  const { x, top, rowHeight, nodes, cardHeight, cell, hasCountAfterLog } = layout
+  const { x, top, rowHeight, nodes, cardHeight, cell } = layout
   const nodeOf = (name: string) => nodes.get(name) as RaftNodePositionAndSize
   const countMargin = LARGE_COUNT_HEIGHT / 2 + 18
   const rowsHeight = rowHeight * model.servers.length
@@ -31,26 +32,34 @@ export function RaftMajorities({ model, layout, majorities, indices, toggles }: 
   return majorities.toReversed().map((majority) => {
     // The number of available servers explains something only if a server is missing.
     if (isEveryServerAvailable(majority)) return null
-    const { collector, counted, index = 0, isSettled } = majority
+    const { collector, counted, unaware = [], index = 0 } = majority
     const owner = nodeOf(collector)
-    const rows = isSettled ? [] : counted.map((name) => nodeOf(name).row)
-    const kind = majority === majorities[0] && !isSettled ? majority.kind : 'other'
+    const rows = counted.map((name) => nodeOf(name).row)
+    const kind = majority === majorities[0] ? majority.kind : 'other'
     const log = findByName(model.servers, collector)?.log ?? []
     // The count of an entry has that entry's color.
     const term = kind === 'entry' ? log[index - 1]?.term : undefined
+    const position = getCountPosition(majority, layout)
+    // In a card, the first line is the server's role.
+    const roleHeight = position === 'card' ? 17 : 0
     // A count stays in its collector's row if it could meet another count or the line of a partition.
-    const isLarge =
-      !isSettled && majorities.length === 1 && !model.frame.networkPartition && rowsHeight > 2 * countMargin
-    const countX = x.logsEnd + (isLarge ? 44 : 22)
+    const hasColumn =
+      position === 'column' && majorities.length === 1 && !model.frame.networkPartition && rowsHeight > 2 * countMargin
+    // After a commit, the count decides nothing. The step is then about the servers that have not heard of the commit.
+    const isAboutNews = hasColumn && unaware.length > 0
+    const isLarge = hasColumn && !isAboutNews
+    const countX = position === 'card' ? x.roles : x.logsEnd + (hasColumn ? 44 : 22)
+    const groups = groupAdjacentRows(isAboutNews ? unaware.map((name) => nodeOf(name).row) : rows)
+    const [labelFrom, labelTo] = greatest(groups, ([first, last]) => last - first) ?? [0, 0]
     const middle = rowY((Math.min(...rows, owner.row) + Math.max(...rows, owner.row)) / 2)
-    const countY = isLarge ? clamp(middle, top + countMargin, top + rowsHeight - countMargin) : owner.y
+    const countY = isLarge ? clamp(middle, top + countMargin, top + rowsHeight - countMargin) : owner.y + roleHeight / 2
     const column = toggles.logs ? indices.indexOf(index) : -1
     const [center, width] =
       column < 0
         ? [owner.x, owner.width + (layout.isNarrow ? 8 : 14)]
         : [x.logs + (column + 0.5) * cell.width - cell.gap / 2, cell.width + cell.gap / 2]
-    const countEdge = countX - (isLarge ? 22 : 9)
-    const countHeight = isLarge ? LARGE_COUNT_HEIGHT : Math.min(cardHeight, isSettled ? 42 : Infinity)
+    const countEdge = countX - (hasColumn ? 22 : 9)
+    const countHeight = isLarge ? LARGE_COUNT_HEIGHT : cardHeight - roleHeight
     return (
       <g
         key={collector}
@@ -59,7 +68,7 @@ export function RaftMajorities({ model, layout, majorities, indices, toggles }: 
         data-kind={kind}
         data-count={collector}
       >
-        {groupAdjacentRows(rows).map(([first, last]) => {
+        {groups.map(([first, last]) => {
           const [y, bottom] = [rowY(first) - overhang, rowY(last) + overhang]
           return (
             <g
@@ -69,18 +78,41 @@ export function RaftMajorities({ model, layout, majorities, indices, toggles }: 
               data-behind-text={(layout.isStacked && column >= 0) || undefined}
             >
               <rect x={center - width / 2} y={y} width={width} height={bottom - y} rx={Math.min(10, width / 5)} />
-              {hasCountAfterLog && <path d={`M${countEdge - 7} ${y + 6}h7V${bottom - 6}h-7`} />}
+              {position === 'column' && <path d={`M${countEdge - 7} ${y + 6}h7V${bottom - 6}h-7`} />}
             </g>
           )
         })}
-        {hasCountAfterLog && (
+        {isAboutNews && (
+          <>
+            <BracketLabel x={countX} y={owner.y} title="Committed" detail={`stored on ${majority.count}`} />
+            <BracketLabel x={countX} y={rowY((labelFrom + labelTo) / 2)} title="Stored" detail="commit not yet known" />
+          </>
+        )}
+        {position !== 'caption' && !isAboutNews && (
           <g transform={`translate(${countX} ${countY})`}>
-            <MajorityCount majority={majority} width={layout.width - 4 - countX} height={countHeight} />
+            <MajorityCount
+              majority={majority}
+              width={(position === 'card' ? x.rolesEnd : layout.width - 4) - countX}
+              height={countHeight}
+            />
           </g>
         )}
       </g>
     )
   })
+}
+
+function BracketLabel({ x, y, title, detail }: Point & { title: string; detail: string }) {
+  return (
+    <text x={x} y={y - 2} fontSize={14}>
+      <tspan fontSize={22} fontWeight={650}>
+        {title}
+      </tspan>{' '}
+      <tspan x={x} dy={21}>
+        {detail}
+      </tspan>
+    </text>
+  )
 }
 
 /** Shows the count in words and, if there is space, as one dot for each voter, with a line after the last needed dot. */

@@ -3,8 +3,13 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import { ORIGIN_POINT, padRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
-import type { RaftLayout, RaftNodePositionAndSize, RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
+import { formatSvgPoint, ORIGIN_POINT, padRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import {
+  getCountPosition,
+  type RaftLayout,
+  type RaftNodePositionAndSize,
+  type RaftViewModelAndLayoutProps,
+} from '../layout/raftLayout.ts'
 import { getRaftDisplayedRole, type RaftServerViewModel } from '../model/raftViewModel.ts'
 import { fitRaftRoleAndTerm, formatRaftRole, listRaftClientRequests } from '../model/text.ts'
 import { listRaftClientsToDraw } from '../model/visibleClients.ts'
@@ -16,7 +21,7 @@ interface RaftNodesProps extends RaftViewModelAndLayoutProps {
 
 /** Draws the servers with their roles and election timers, and the clients with their latest request. */
 export function RaftNodes(props: RaftNodesProps) {
-  const { model, layout, chosen, toggles } = props
+  const { model, layout, chosen, toggles, majorities } = props
   const { servers } = model
   const nextToTimeOut = least(servers, ({ timeLeft }) => timeLeft?.ms)
   return (
@@ -28,23 +33,34 @@ export function RaftNodes(props: RaftNodesProps) {
           layout={layout}
           isChosen={server.name === chosen}
           timesOutNext={server === nextToTimeOut}
+          hasCount={majorities.some(
+            (other) => other.collector === server.name && getCountPosition(other, layout) === 'card',
+          )}
         />
       ))}
       {toggles.clients &&
-        listRaftClientsToDraw(model, chosen).map((name) => <ClientCard key={name} name={name} {...props} />)}
+        listRaftClientsToDraw(model, layout.x.lane > 0, chosen).map((name) => (
+          <ClientCard key={name} name={name} {...props} />
+        ))}
     </>
   )
 }
 
 function ClientCard({ name, model: { frame }, layout, chosen }: RaftNodesProps & { name: string }) {
-  const { x, y, width, radius } = layout.nodes.get(name) as RaftNodePositionAndSize
+  const { x, y, width, radius: fullRadius } = layout.nodes.get(name) as RaftNodePositionAndSize
   const last = listRaftClientRequests(frame).findLast(({ client }) => client === name)
   const isUp = isNodeUp(frame, name)
-  const size = radius > 13 ? 15 : 13
-  const title = truncateTextToWidth(width >= 140 && name.length <= 2 ? `Client ${name}` : name, width - 20, size)
+  // A client stays small until it sends a request.
+  const radius = last ? Math.min(fullRadius, 28) : 13
+  const isTall = radius >= 20
+  const size = radius >= 26 ? 15 : 13
+  const title = truncateTextToWidth(width >= 110 && name.length <= 2 ? `Client ${name}` : name, width - 20, size)
   const statuses = isUp ? (last ? [`${last.asked} ${last.answer}`, last.answer] : ['idle']) : ['crashed']
-  const statusWidth = width - 20 - estimateTextWidth(title, size)
-  const box = rectCenteredAt(ORIGIN_POINT, width, 2 * radius)
+  const statusWidth = width - 20 - (isTall ? 0 : estimateTextWidth(title, size))
+  const box = {
+    ...rectCenteredAt(ORIGIN_POINT, width, 2 * radius),
+    ...(!last && name.length <= 2 && { width: Math.min(width, 136) }),
+  }
   return (
     <g
       className={styles.node}
@@ -57,10 +73,10 @@ function ClientCard({ name, model: { frame }, layout, chosen }: RaftNodesProps &
     >
       {name === chosen && <rect className={styles.halo} {...padRect(box, 3)} rx={12} />}
       <rect className={styles.body} {...box} rx={9} />
-      {/* Centered text would move the name whenever the status changes. */}
-      <text x={box.x + 9} y={size * 0.35}>
+      {/* On one line, centered text would move the name whenever the status changes. */}
+      <text {...(isTall ? { y: -5, textAnchor: 'middle' } : { x: box.x + 8, y: 4.5 })}>
         <tspan className={styles.strong}>{title}</tspan>
-        <tspan className={last && styles.asked} dx={8}>
+        <tspan className={last && styles.asked} {...(isTall ? { x: 0, dy: size + 6 } : { dx: 8 })}>
           {firstTextThatFits(statuses, statusWidth, size)}
         </tspan>
       </text>
@@ -89,18 +105,20 @@ interface ServerShapeProps {
   isChosen: boolean
   /** Only the timer that fires next is labeled. */
   timesOutNext: boolean
+  /** Whether the count of the server's votes takes the rest of its card. */
+  hasCount: boolean
 }
 
-function ServerShape({ server, layout, isChosen, timesOutNext }: ServerShapeProps) {
+function ServerShape({ server, layout, isChosen, timesOutNext, hasCount }: ServerShapeProps) {
   const { name, s, isUp, timeLeft } = server
-  const { x, cardHeight, isStacked, lift } = layout
+  const { x, cardHeight, isStacked } = layout
   const box = layout.nodes.get(name) as RaftNodePositionAndSize
   const { radius } = box
   const role = getRaftDisplayedRole(server)
   const size = radius >= 18 && name.length < 4 ? 17 : 13
   const corner = radius * 0.74
   const textWidth = x.rolesEnd - x.roles - (layout.isNarrow ? 2 : 6)
-  const isOneLine = isStacked || cardHeight < 34
+  const isOneLine = hasCount || isStacked || cardHeight < 34
   const term = `term ${s.currentTerm}`
   // A vote matters only until the server knows the leader.
   const hasVoted = role === 'follower' && s.leaderId === null && s.votedFor !== null
@@ -110,9 +128,9 @@ function ServerShape({ server, layout, isChosen, timesOutNext }: ServerShapeProp
   const lines = isOneLine
     ? [fitRaftRoleAndTerm(formatRaftRole(server), s.currentTerm, textWidth)]
     : [formatRaftRole(server), status]
-  const textTop = isStacked && !lift ? 2 - cardHeight / 2 : -8.5 * lines.length
+  const textTop = isStacked ? 2 - cardHeight / 2 : hasCount ? (cardHeight < 59 ? -17 : -29) : -8.5 * lines.length
   return (
-    <g className={styles.node} transform={`translate(${box.x} ${box.y - lift})`} data-node={name} data-role={role}>
+    <g className={styles.node} transform={`translate(${formatSvgPoint(box)})`} data-node={name} data-role={role}>
       <rect
         fill={server.hasNewStatus ? 'var(--chg-tint)' : 'transparent'}
         x={x.roles - box.x - 4}

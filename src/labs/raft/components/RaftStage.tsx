@@ -44,6 +44,7 @@ function useRunExtent(): MaxLogLengthAndTerm {
     return {
       entries: max(servers, (s) => lastLogIndex(s)) ?? 0,
       term: max(servers, (s) => s.currentTerm) ?? 0,
+      hasIdleClients: !recording?.steps.slice(0, length).some(({ after }) => after?.role === 'client'),
       cut: scenario?.actions.find(({ groups }) => groups)?.groups as NetworkPartition | undefined,
     }
   }, [recording, length, scenario])

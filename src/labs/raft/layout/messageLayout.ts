@@ -42,20 +42,24 @@ function listPositions(
     RaftNodePositionAndSize,
   ]
   const isClient = asker.x < x.cards
+  const isAboveOrBelow = isClient && x.lane === 0
   // The offset separates a reply from its request, but must leave space for the labels of the neighboring rows.
   // A client's messages run between the two, so that they never share a line with the servers' messages.
   const offset = isClient ? 0 : clamp(rowHeight / 2 - 16.5, 3, 16.5) * (isReply ? 1 : -1)
   const port = { x: x.cards - 2, y: asked.y + offset }
   // A server asks from the corners of its card, which leaves the middle to the label of a client's message.
   const askerOffset = Math.sign(offset) * Math.max(Math.abs(offset), cardHeight / 2 - 7)
-  const start = isClient
+  const start = isAboveOrBelow
     ? { x: asker.x - asker.width / 2 + (isReply ? 20 : 10), y: asker.y + Math.sign(asked.y - asker.y) * asker.radius }
-    : { x: port.x, y: asker.y + askerOffset }
+    : { x: isClient ? x.lane + 2 : port.x, y: asker.y + askerOffset }
+  const laneWidth = x.cards - x.lane
   const halfLabel = messageLabelWidth(formatRaftMessageLabel(message as RaftMessage).slice(0, MAX_LABEL_LENGTH)) / 2
-  const middle = isNarrow ? x.cards / 2 - 4 : x.cards - Math.max(halfLabel + 16, x.cards * 0.4)
+  const middle = isNarrow ? x.cards / 2 - 4 : x.cards - Math.max(halfLabel + 16, laneWidth * 0.4)
   // Two candidates have separate lines, so that it is clear who asks whom.
-  const inset = isNarrow ? 2 : 16 + clamp(x.cards - 204, 0, 16) + asker.row * 3
-  const turn = isClient ? start.x : inset + (isReply ? clamp((x.cards - 200) / 4, 8, 40) : 0)
+  const inset = isNarrow ? 2 : laneWidth * 0.05 + (isClient ? 0 : 6 + asker.row * 3)
+  const turn = isAboveOrBelow
+    ? start.x
+    : x.lane + inset + (isReply && !isClient ? clamp((laneWidth - 200) / 3, 8, 40) : 0)
   const rest = { x: Math.max(middle, turn), y: port.y }
   const barrier = barriers.find((y) => y > asker.y !== y > asked.y)
   if (barrier !== undefined) {

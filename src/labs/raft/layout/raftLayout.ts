@@ -1,4 +1,4 @@
-import { range, sort } from 'd3-array'
+import { least, range, sort } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { areSeparatedByPartition, type NetworkPartition } from '../../../engine/network/partition.ts'
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
@@ -17,13 +17,15 @@ export interface MaxLogLengthAndTerm {
   readonly term: number
   /** The run's first network partition, which decides where the clients are drawn. */
   readonly cut?: NetworkPartition | undefined
+  /** Set if no client sends a request. The clients then leave their column to the logs. */
+  readonly hasIdleClients?: boolean
 }
 
 export interface RaftNodePositionAndSize extends Point {
   /** Half of the node's height. */
   readonly radius: number
   readonly width: number
-  /** A server's row index. A client has an index just outside the rows. */
+  /** A server's row index. A client has the index of the row beside it, or an index just outside the rows. */
   readonly row: number
 }
 
@@ -38,17 +40,15 @@ export interface RaftViewModelAndLayoutProps {
   toggles: RaftToggles
 }
 
-const MAX_CELL_WIDTH = 190
+const MAX_CELL_WIDTH = 124
 /** A short log is followed by one or two empty slots, so that it still looks like a log. */
 const SHORT_LOG = { slots: 3, minCellWidth: 84 }
-/** No width is reserved for the count if that would make the log entries narrower than this. */
-const MIN_CELL_WIDTH_FOR_COUNT = 40
-/** The width that the label after a log needs. */
-const MIN_LOG_LABEL_WIDTH = 106
+/** No width is reserved for the count or the clients if that would make the log entries narrower than this. */
+const MIN_CELL_WIDTH = { forCount: 40, forClients: 56 }
 
 /**
  * Gives each server one row: a lane for its messages, and a card with its role and its log. One horizontal line
- * can then mark a network partition. The clients are above and below the lane.
+ * can then mark a network partition. The clients have a column on the left, or else are above and below the lane.
  */
 export function layOutRaftStage(
   config: RaftConfig,
@@ -59,7 +59,8 @@ export function layOutRaftStage(
   const { servers, clients } = config
   const isNarrow = width < 560
   const margin = availableHeight / (servers.length + 2) > 56 ? 38 : 32
-  const top = margin > 32 && !isNarrow ? 46 : margin
+  const hasCommitPointer = availableHeight / (servers.length + 2) > 44
+  const top = hasCommitPointer ? 52 : margin
   const rowHeight = Math.min(130, (availableHeight - top - margin) / servers.length)
   const height = top + margin + rowHeight * servers.length
   /** Whether the role is above the log instead of beside it. */
@@ -70,49 +71,59 @@ export function layOutRaftStage(
     isStacked ? 104 : 80,
     rowHeight - (rowHeight > 56 ? (isStacked ? 8 : clamp(rowHeight - 60, 11, 16)) : 4),
   )
-  /** On a phone, a long log needs the whole width of its card, so the server moves up beside its role. */
-  const lift = isStacked && entries > 4 && cardHeight >= 44 ? cardHeight / 2 - 14 : 0
-  const radius = isNarrow
-    ? isStacked && !lift
-      ? 15
-      : clamp(rowHeight / 2 - 0.5, 10, 12)
-    : clamp(cardHeight * 0.35, 10, 26)
+  const radius = isNarrow ? (isStacked ? 15 : clamp(rowHeight / 2 - 0.5, 10, 12)) : clamp(cardHeight * 0.35, 10, 26)
   const nodeWidth = 2 * radius + (isNarrow ? 10 : 26)
   const roleWidth = isStacked ? 0 : isNarrow ? 106 : width < 1000 ? 152 : 166
-  const logs = laneWidth + (lift ? 5 : nodeWidth + roleWidth)
-  const available = width - logs - (isNarrow ? 6 : 16)
-  // The count is about as wide as the lane, which centers the cards.
-  const countWidth = clamp(width * 0.19, 196, 230)
-  const hasCountAfterLog = !isNarrow && (available - countWidth) / entries >= MIN_CELL_WIDTH_FOR_COUNT
-  const free = available - (hasCountAfterLog ? countWidth : 0)
+  let free = width - laneWidth - nodeWidth - roleWidth - (isNarrow ? 6 : 16)
+  const reserve = (wanted: number, minCellWidth: number) => {
+    if (isNarrow || (free - wanted) / entries < minCellWidth) return 0
+    free -= wanted
+    return wanted
+  }
+  const countWidth = reserve(clamp(width * 0.19, 196, 230), MIN_CELL_WIDTH.forCount)
+  const hasClientColumn = !extent.hasIdleClients && clients.length <= servers.length && cardHeight >= 40
+  const clientWidth = hasClientColumn ? reserve(124, MIN_CELL_WIDTH.forClients) : 0
   const filled = clamp(Math.floor(free / (5 + 9 * String(extent.term).length)), 1, entries)
   const columns = clamp(Math.floor(free / SHORT_LOG.minCellWidth), filled, Math.max(filled + 1, SHORT_LOG.slots))
   const logWidth = Math.min(free, columns * MAX_CELL_WIDTH)
   const cell = {
     width: logWidth / columns,
     gap: clamp(logWidth / columns / 10, 2, 9),
-    height: isStacked
-      ? Math.min(62, cardHeight - (lift ? 30 : 26))
-      : Math.max(15, cardHeight - clamp((cardHeight - 34) / 2, 2, 16)),
+    height: isStacked ? Math.min(62, cardHeight - 26) : Math.max(15, cardHeight - clamp((cardHeight - 34) / 2, 2, 16)),
     /** The offset of the cells from the middle of their row. */
-    y: lift ? 12 : isStacked ? 8 : 0,
+    y: isStacked ? 8 : 0,
   }
-  const logsEnd = logs + logWidth + (isStacked ? 6 : 0)
+  // The messages get the width that a short log leaves.
+  const cards = clientWidth + laneWidth + Math.min(free - logWidth, 110)
+  const roles = cards + nodeWidth
+  const logs = roles + roleWidth
+  const logsEnd = logs + columns * cell.width + (isStacked ? 6 : 0)
   const nodes = new Map<Address, RaftNodePositionAndSize>(
     servers.map((name, row) => [
       name,
-      { x: laneWidth + nodeWidth / 2, y: top + (row + 0.5) * rowHeight, radius, width: 2 * radius, row },
+      { x: cards + nodeWidth / 2, y: top + (row + 0.5) * rowHeight, radius, width: 2 * radius, row },
     ]),
   )
-  // The clients on the first server's side of the partition come first, so that they are above the rows.
-  const fromTop = sort(clients, (name) => areSeparatedByPartition(extent.cut, name, servers[0] as string))
-  const half = Math.ceil(clients.length / 2)
-  const clientWidth = Math.min(laneWidth / half - 6, 190)
-  fromTop.forEach((name, i) => {
-    const [radius, row] = i < half ? [top > margin ? 17 : 13, -1] : [13, servers.length]
-    const [x, y] = [(i % half) * (clientWidth + 6) + clientWidth / 2, row < 0 ? radius + 1 : height - 14]
-    nodes.set(name, { x, y, radius, width: clientWidth, row })
+  const freeRows = new Set(servers.keys())
+  clients.forEach((name, i) => {
+    // The clients are spread evenly from the top, but each stays on its side of the partition.
+    const preferred = (i * servers.length) / clients.length
+    const cost = (row: number) =>
+      Math.abs(row - preferred) + (areSeparatedByPartition(extent.cut, name, servers[row] as string) ? 100 : 0)
+    const row = least(freeRows, cost) ?? 0
+    freeRows.delete(row)
+    const y = top + (row + 0.5) * rowHeight
+    nodes.set(name, { x: clientWidth / 2, y, radius: cardHeight / 2, width: clientWidth, row })
   })
+  if (clientWidth === 0) {
+    const fromTop = sort(clients, (name) => nodes.get(name)?.row)
+    const half = Math.ceil(clients.length / 2)
+    const wide = Math.min(laneWidth / half - 6, extent.hasIdleClients ? 124 : Infinity)
+    fromTop.forEach((name, i) => {
+      const [y, row] = i < half ? [14, -1] : [height - 14, servers.length]
+      nodes.set(name, { x: (i % half) * (wide + 6) + wide / 2, y, radius: 13, width: wide, row })
+    })
+  }
   return {
     width,
     height,
@@ -120,22 +131,23 @@ export function layOutRaftStage(
     /** The top of the first row. */
     top,
     rowHeight,
-    /** Whether there is space below each log to name its commitIndex. */
-    hasCommitLabels: !isNarrow && rowHeight - cell.height >= 22,
-    /** The distance by which a server is drawn above the middle of its row. */
-    lift,
+    /** Whether there is space above the log indices to point at the leader's commitIndex. */
+    hasCommitPointer,
     cardHeight,
     isNarrow,
     isStacked,
     /** Whether a timer fits around its server. Otherwise it is drawn on the server's outline. */
-    hasTimerRing: !lift && rowHeight >= 2 * radius + 10,
-    /** Whether the counts of the majorities have a column after the logs. If not, a caption shows the first count. */
-    hasCountAfterLog,
+    hasTimerRing: rowHeight >= 2 * radius + 10,
+    /** Whether the counts of the majorities have a column after the logs. */
+    hasCountAfterLog: countWidth > 0,
+    /** Whether a candidate's count fits into its card. */
+    hasCountInCard: !isNarrow && cardHeight >= 34,
     cell,
     columns,
     x: {
-      cards: laneWidth,
-      roles: laneWidth + nodeWidth,
+      lane: clientWidth,
+      cards,
+      roles,
       logs,
       logsEnd,
       /** On a phone, the role is above the log and can be as wide. */
@@ -144,9 +156,11 @@ export function layOutRaftStage(
   }
 }
 
-/** Whether every log leaves space for a label. If not, a caption below the rows explains the dashed entries. */
-export const hasSpaceForRaftLogLabels = ({ columns, cell }: RaftLayout, model: RaftViewModel): boolean =>
-  cell.height >= 28 && (columns - model.longestLogLength) * cell.width >= MIN_LOG_LABEL_WIDTH
+/** Returns where the count of a majority is drawn: after the logs, in its collector's card, or below the rows. */
+export function getCountPosition({ kind }: RaftMajorityProgress, layout: RaftLayout) {
+  if (layout.hasCountAfterLog) return 'column'
+  return kind === 'votes' && layout.hasCountInCard ? 'card' : 'caption'
+}
 
 /**
  * Returns the log indices to show. If the logs are too long, returns a range that contains `index`. The range moves by

@@ -1,6 +1,6 @@
 import { greatest, max, sort } from 'd3-array'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
-import { includesKind } from '../../../engine/text/collections.ts'
+import { findByName, includesKind } from '../../../engine/text/collections.ts'
 import type { RaftFact } from '../../../protocols/raft/facts.ts'
 import {
   formatCountTowardMajority,
@@ -18,8 +18,8 @@ export interface RaftMajorityProgress {
   readonly counted: readonly string[]
   /** The index of the log entry. Only for the kind `entry`. */
   readonly index?: number
-  /** Set if the entry was committed before this step, so its count no longer decides anything. */
-  readonly isSettled?: boolean
+  /** The counted servers that have not learned of the entry's commit. Set only after the step of that commit. */
+  readonly unaware?: readonly string[]
   readonly isReached: boolean
   /** For example "2 of 5". A joint configuration has two counts. */
   readonly count: string
@@ -64,8 +64,10 @@ function findProgress(
     (index) => index > settled && hasMajorityInConfiguration(configuration, stores(index)),
   )
   const index = max(onMajority) ?? log.length
+  const counted = countServers(server, stores(index))
+  const unaware = counted.counted.filter((voter) => (findByName(servers, voter)?.s.commitIndex ?? index) < index)
   const isSettled = index <= server.committedBefore
-  return [{ ...countServers(server, stores(index)), kind: 'entry', noun: `confirm entry ${index}`, index, isSettled }]
+  return [{ ...counted, kind: 'entry', noun: `confirm entry ${index}`, index, ...(isSettled && { unaware }) }]
 }
 
 /**

@@ -74,18 +74,6 @@ test.each([370, 800, 1200])('no two nodes overlap at a width of %i, for any numb
     }
 })
 
-test('the count of an entry is settled from the step after its commit', () => {
-  const reached = listMajoritiesOfRun('raft-request').filter(({ majority }) => majority.index && majority.isReached)
-  expect(reached.map(({ majority }) => majority.isSettled)).toEqual(reached.map((_, i) => i > 0))
-})
-
-test('on a phone, a long log takes the whole width of its card, below its server', () => {
-  const { config } = listMajoritiesOfRun('raft-request')[0].model
-  const { x, cell, lift, nodes } = layOutRaftStage(config, { entries: 9, term: 3 }, 370, 440)
-  expect(x.logs - x.cards).toBeLessThan(10)
-  expect(nodes.get('S1').radius - lift).toBeLessThan(cell.y - cell.height / 2)
-})
-
 test('in a key step, the next delivery looks like the other waiting messages', () => {
   const { model } = listMajoritiesOfRun('raft-request').find(
     ({ majority }) => majority.index === 1 && majority.isReached,
@@ -105,8 +93,8 @@ test('adjacent rows of a majority share one band', () => {
 
 test('a client that has sent no request is drawn only while it is selected', () => {
   const { model } = listMajoritiesOfRun('raft-request').at(-1)
-  expect(listRaftClientsToDraw(model)).toEqual(['A'])
-  expect(listRaftClientsToDraw(model, 'B')).toEqual(['A', 'B'])
+  expect(listRaftClientsToDraw(model, true)).toEqual(['A'])
+  expect(listRaftClientsToDraw(model, true, 'B')).toEqual(['A', 'B'])
 })
 
 test.each([180, 200, 220, 250])('on a phone with a height of %i, servers stay apart and show their terms', (height) => {
