@@ -61,6 +61,9 @@ export function DependencyArrows(props: LineageDrawingProps & ReturnType<typeof 
     return {
       stroke: colorOf(target.partition),
       strokeWidth: 2.5,
+      // As for a message, the part of the route that lies ahead is dotted.
+      strokeDasharray: model.partitions.has(rddBlockId(target.rdd, target.partition)) ? undefined : '0.1 6',
+      strokeLinecap: 'round' as const,
       strokeOpacity: isDimmed ? 0.25 : 1,
       markerEnd: 'none',
     }
@@ -108,12 +111,12 @@ function OpenFilesColumn({ model, layout, slot }: LineageDrawingProps & { slot: 
   const count = `${computed} → ${formatCount(written, 'pair')}`
   // If the lines that merge the pairs are long enough, the count is a callout below them, like the total of the rows
   // above it. Otherwise, or if the footer needs that space for a result, the count is above the files.
-  const size = Math.min(18, (gap - 28) / estimateTextWidth(count, 1))
+  const size = Math.min(22, (gap - 28) / estimateTextWidth(count, 1))
   const lastRow = lane.rows.findLast(({ partition }) => stored.some(({ task }) => task.partition === partition))
   const hasSpaceBelow = lane.bottom === layout.bottom && model.results.length + model.printedLines.length === 0
   const isInStep = stored.some(({ task }) => !isPartitionOutsideStep(model, rddId, task.partition))
   const isCallout = isInStep && layout.hasInlineOperations && layout.hasNotes && size >= 13 && lastRow && hasSpaceBelow
-  const center = { x: x - gap / 2, y: lastRow ? lastRow.y + lastRow.height + (lastRow.height > 200 ? -24 : 8) : 0 }
+  const center = { x: x - gap / 2, y: lastRow ? lastRow.y + lastRow.height + (lastRow.height > 200 ? -28 : 8) : 0 }
   const callout = rectCenteredAt(center, estimateTextWidth(count, size) + 20, size * 1.45)
   return (
     <g>
@@ -147,7 +150,7 @@ function ShuffleFile({ model, layout, placed }: LineageDrawingProps & { placed: 
   const shownBlocks = blocks.filter((_, i) => texts[i])
   const size = clamp(
     Math.min(
-      ((sheet?.width ?? 0) - 26) / maxOverItems(texts, (text) => estimateTextWidth(text, 1, 'code'), 1),
+      ((sheet?.width ?? 0) - 34) / maxOverItems(texts, (text) => estimateTextWidth(text, 1, 'code'), 1),
       minOverItems(shownBlocks, ({ height }) => height / 1.9),
     ),
     13,

@@ -13,7 +13,7 @@ import { RecordPill } from './RecordPill.tsx'
 
 /** A box uses a smaller line height, down to this minimum, if another record then fits. */
 const MIN_LINE_HEIGHT = 13
-const MAX_FONT_SIZE = 18
+const MAX_FONT_SIZE = 17
 /** The width that the lines before a junction need for their curves. */
 const MIN_MERGE_WIDTH = 36
 
@@ -120,10 +120,10 @@ export function RddPartitionBox({
     )
     const width = estimateTextWidth(text ?? '', junctionSize, 'code') + 16
     const fits = width + MIN_MERGE_WIDTH < gap && block.height >= 20
-    return { text: fits && text, width, x: block.x - 10 - width / 2, y: rectCenter(block).y }
+    return { text: fits && text, width, x: block.x - 16 - width / 2, y: rectCenter(block).y }
   })
   // All curves end before the first junction, so that no line crosses its label.
-  const curveEnd = right + gap - maxOverItems(junctions, ({ text, width }) => (text ? width + 10 : 0))
+  const curveEnd = right + gap - maxOverItems(junctions, ({ text, width }) => (text ? width + 16 : 0))
   return (
     <g data-status={status} data-dimmed={isDimmed || undefined} data-recomputed={isRecomputed || undefined}>
       {partition && (
@@ -172,7 +172,11 @@ export function RddPartitionBox({
             )}
             {target !== undefined && (
               <rect
-                {...rectCenteredAt({ x: left + linesWidth / 2, y }, linesWidth + 8, chipHeight)}
+                {...rectCenteredAt(
+                  { x: left + linesWidth / 2, y },
+                  Math.min(linesWidth + 14, rect.width - 4),
+                  chipHeight,
+                )}
                 rx={6}
                 fill={colorOfShuffleTarget(target, '-tint')}
               />
