@@ -178,7 +178,7 @@ function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }
   const countLook = !isClosed || live === targetReplicas ? 'subtitle' : live < targetReplicas ? 'failure' : 'surplus'
   const position = lacking.findIndex((lack) => lack.block === block.id)
   const copy = lacking[position]?.copy
-  const repair = live === 0 ? 'no source' : `${position + 1}. ${copy ? `${copy.from} → ${copy.to}` : 'waiting'}`
+  const repair = live === 0 ? 'no source' : `${position + 1}. ${copy ? `${copy.from} → ${copy.to}` : 'queued'}`
   const isShaded = shadedBlocks.has(block.id)
   const cell = (name: MetadataColumn, look: string, text: string) => {
     const column = columns.get(name)

@@ -185,6 +185,13 @@ export function layOutHdfsFigureAtStep(
         routes: hops.flatMap(({ route, status }) => (status === 'failed' || uplinks.includes(route) ? [] : route)),
       },
       {
+        text: 'same machine',
+        look: 'control',
+        routes: hops.flatMap(({ from, to, route }) =>
+          toggles.uplinks && from === MAPREDUCE_CLIENT && to === clientHost ? route : [],
+        ),
+      },
+      {
         text: `${silent?.missedHeartbeats} of ${viewModel.heartbeatLimit} heartbeats missed`,
         look: 'failure',
         routes: silent && timeoutMarks.length === 0 ? [silent.route] : [],

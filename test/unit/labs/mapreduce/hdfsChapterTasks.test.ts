@@ -140,8 +140,8 @@ test('the write that the crash of w4 interrupts stores blk_1 on w1 and w5', () =
 })
 
 test.each([
-  ['Losing a rack', 'blk_1', ['w1']],
-  ['Losing a rack', 'blk_3', ['w2']],
+  ['Two racks', 'blk_1', ['w1']],
+  ['Two racks', 'blk_3', ['w2']],
   ['The most urgent repair', 'blk_2', ['w1', 'w3', 'w5']],
 ])('after the crashes of the stop %j, the running datanodes with %s are %j', (stopTitle, block, expected) => {
   const { scenario } = stops.find(({ title }) => title === stopTitle)
@@ -155,7 +155,7 @@ test.each([
 })
 
 test('a block that datanode w5 writes stays on w5, and has two replicas in rack r1', () => {
-  const { blocks } = play([], stops.find(({ title }) => title === 'Losing a rack').scenario)
+  const { blocks } = play([], stops.find(({ title }) => title === 'Two racks').scenario)
   expect(blocks.at(-1).locations.map(({ datanode }) => datanode)).toEqual(['w5', 'w3', 'w1'])
 })
 
