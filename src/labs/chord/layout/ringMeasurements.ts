@@ -1,5 +1,7 @@
+import { min } from 'd3-array'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
+import { type RingLayout, ringAngleAtId } from '../../dht/ring/ringGeometry.ts'
+import { distanceFromRingToFigureEdge } from '../../dht/ring/ringPointers.ts'
 import type { FingerRow } from '../model/fingerRows.ts'
 import type { FingerHighlight, FingerTableModel } from '../model/fingerTable.ts'
 import { getDistanceOpacity, type LookupDistances } from '../model/lookupDistances.ts'
@@ -88,24 +90,45 @@ export const FINGER_HIGHLIGHT_TONES = { changed: 'changed', used: 'test', select
 /** The starts of shorter jumps would merge into one dot. In pixels before zoom. */
 const MIN_JUMP_LENGTH = 8
 
-/** Lays out a ruler from a node to the starts of its fingers. The ruler grows while the node fills its table. */
+/** The largest distance between two nested arcs, and the space that a label needs outside them, before zoom. */
+const RULER = { maxStep: 11, minStep: 5, label: 22 } as const
+
+/**
+ * Lays out one arc from a node to each start of its fingers, the shortest outermost, so that the doubling is visible.
+ * Near the edge of the figure, the arcs merge into one ruler. The arcs grow in number while the node fills its table.
+ */
 export function layOutFingerStarts(
   { owner, rows }: FingerTableModel,
   highlight: FingerHighlight | undefined,
   layout: RingLayout,
 ): RingMeasurements {
-  const offset = getArcOffset(0, layout)
+  const { zoom, radius, size } = layout
+  const innermost = getArcOffset(0, layout)
+  const isLong = ({ i }: FingerRow) => (2 * Math.PI * (radius + innermost) * 2 ** i) / size >= MIN_JUMP_LENGTH * zoom
+  const levelOf = (i: number) => rows.length - 1 - i
+  const spaceAt = (id: number) =>
+    distanceFromRingToFigureEdge(layout, ringAngleAtId(layout, id)) - innermost - RULER.label * zoom
+  const nested = rows.slice(0, -1).filter(isLong)
+  const fit = min(nested, ({ i }) => Math.min(...[0, 0.5, 1].map((t) => spaceAt(owner + t * 2 ** i))) / levelOf(i)) ?? 0
+  const step = fit < RULER.minStep * zoom ? 0 : Math.min(fit, RULER.maxStep * zoom)
   const known = rows.filter(({ i, after }) => after !== undefined || i <= (highlight?.last ?? -1))
-  const shown = known.length > 0 ? known : rows
+  const shown = (known.length > 0 ? known : rows).filter((row) => isLong(row) || row.i === highlight?.last)
   const tone = highlight ? FINGER_HIGHLIGHT_TONES[highlight.tone] : 'changed'
-  const markers = shown.flatMap(({ i, start: id }): IdentifierMarker[] => {
-    if (i === highlight?.last)
-      return [{ id, offset, tone, isPinned: true, heading: `${owner} + ${2 ** i}`, text: `start ${id}` }]
-    const length = (2 * Math.PI * (layout.radius + offset) * 2 ** i) / layout.size
-    return length < MIN_JUMP_LENGTH * layout.zoom ? [] : [{ id, offset, tone, isPinned: false, text: `+${2 ** i}` }]
+  const markers = shown.toReversed().map(({ i, start: id }): IdentifierMarker => {
+    const marker = { id, tone, offset: innermost + step * Math.min(levelOf(i), nested.length) }
+    return i === highlight?.last
+      ? { ...marker, isPinned: true, heading: `${owner} + ${2 ** i}`, text: `start ${id}` }
+      : { ...marker, isPinned: false, text: `+${2 ** i}` }
   })
-  const to = (shown.at(-1) as FingerRow).start
-  return { arcs: [{ from: owner, to, offset, tone, opacity: 0.45, text: '' }], markers: markers.toReversed() }
+  const arcs = (step > 0 ? markers : markers.slice(0, 1)).map(({ id, offset, isPinned }) => ({
+    from: owner,
+    to: id,
+    offset,
+    tone,
+    opacity: isPinned && step > 0 ? 1 : 0.35,
+    text: '',
+  }))
+  return { arcs, markers }
 }
 
 /** Whether the ruler shows a node's jumps. They are distances, so they have the color of a lookup's distances. */

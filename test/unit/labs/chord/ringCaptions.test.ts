@@ -224,3 +224,10 @@ test('on a wide stage, the cards move toward the ring, and leave space for the s
   expect(aside.x).toBeGreaterThan(120)
   expect(summaryWidth).toBeCloseTo(264)
 })
+
+test('the arcs of the fingers are nested, with the shortest outermost', () => {
+  const { arcs } = openChordStage('chord-fingers-80', BOXES.desktop).shapesAt(17).measurements
+  const offsets = arcs.map(({ offset }) => offset)
+  expect(arcs.map(({ from, to }) => (to - from + 128) % 128).slice(-3)).toEqual([4, 2, 1])
+  expect(offsets).toEqual([...new Set(offsets)].sort((a, b) => a - b))
+})

@@ -95,7 +95,7 @@ export function FingerTablePanel({
             <p className={styles.footer}>
               {stale.size > 0
                 ? `* Stale: a closer node has joined. Node ${owner} corrects this when it runs fix_fingers().`
-                : 'Each finger starts twice as far ahead as the previous one, so a lookup can skip far ahead. Click a node to see its table.'}
+                : 'Each offset is twice the previous one. Click a node to see its table.'}
             </p>
           )}
           {completion !== undefined && (

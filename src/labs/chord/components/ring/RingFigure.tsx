@@ -220,7 +220,7 @@ const Route = memo(function Route({ route, zoom }: ShapeListProps<'route'>) {
     <g key={name} opacity={hop === undefined && !label ? 0.4 : 0.85} data-hop={name}>
       <HopArrow
         curve={curve}
-        width={(hop === undefined || isScallop ? 1.75 : 3.5) * zoom}
+        width={(hop === undefined || isScallop ? 1.75 : 4) * zoom}
         hasHead={!(isScallop && route[i + 1]?.isScallop)}
       />
     </g>
