@@ -138,7 +138,7 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
 interface TicketRowProps {
   row: OfferTicketRow
   hasTitle: boolean
-  /** Whether the step is about this row alone. Its cells can then be enlarged if the common size is too small. */
+  /** Whether the step is about this row alone. Its cells are then enlarged, if it is accepted or they are too small. */
   isOnlySubject: boolean
   /** The capacities of all rows, which determine the size of the cells. */
   capacities: readonly Resources[]
@@ -148,7 +148,7 @@ interface TicketRowProps {
 
 const TicketRow = memo(function TicketRow({ row, hasTitle, isOnlySubject, capacities, agent }: TicketRowProps) {
   const { name, box, amounts, cells, notes, acceptedBy, isOffered, isNewOffer, isHighlighted } = row
-  const padding = box.width > 200 ? 14 : 11
+  const padding = box.width > 200 ? 18 : 11
   const [x, width] = [box.x + padding, box.width - 2 * padding]
   const size = box.width > 200 ? 15 : 13
   const nameWidth = Math.min(width, estimateTextWidth(name, size) + 8)
@@ -171,11 +171,13 @@ const TicketRow = memo(function TicketRow({ row, hasTitle, isOnlySubject, capaci
     minPitch,
     box.height > 240 && agent ? 36 : box.height > 120 ? 18 : 12,
   )
-  const ownPitch = Math.max(shared.pitch, Math.min(20, (box.height - textHeight - 22) / shared.rows.length))
+  const ownPitch = Math.max(shared.pitch, Math.min(24, (box.height - textHeight - 22) / shared.rows.length))
   const own = fitResourceCells([sumResources(cells.map(({ amount }) => amount))], cellsWidth, minPitch, ownPitch)
-  const scale = isOnlySubject && shared.rows.some(({ unit }) => unit < MIN_CLEAR_CELL_WIDTH) ? own : shared
-  const cellsHeight =
-    textHeight + heightOfResourceCells(scale) + 22 <= box.height ? heightOfResourceCells(scale) + 4 : 0
+  const isTooSmall = shared.rows.some(({ unit }) => unit < MIN_CLEAR_CELL_WIDTH)
+  const scale = isOnlySubject && (isTooSmall || cells[0]?.use === 'task') ? own : shared
+  // A declined row needs no cells, because its agent's card shows them.
+  const hasCells = !agent?.isPassedOver && textHeight + heightOfResourceCells(scale) + 22 <= box.height
+  const cellsHeight = hasCells ? heightOfResourceCells(scale) + 4 : 0
   const centeredTop = box.y + (box.height - textHeight - cellsHeight) / 2 + 5
   // In a high row, the ticket's cells line up with the agent's cells.
   const isAligned = agent && box.height > 140 && !isWrapped

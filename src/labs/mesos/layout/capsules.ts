@@ -103,11 +103,12 @@ export function layOutOfferArrows(
     if (!reply || !message) return holdsOffer && box.height >= 80 ? arrowAlong(atMaster, atFramework, 'offer', -1) : []
     const labels = listShortMesosMessageLabels(message, identities, frame)
     const label = labels.find((text) => estimateTextWidth(text, 14, 'code') + 8 < atFramework.x - atMaster.x)
-    const y = atMaster.y + 44
-    const hasSpaceBelow = atMaster.y === atFramework.y && y + 28 < box.y + box.height && parts.length > 0
+    // The offer came first, so its arrow is above the reply.
+    const y = atMaster.y - 30
+    const hasSpaceAbove = atMaster.y === atFramework.y && y - 28 > box.y && parts.length > 0
     return [
-      { ...arrowAlong(atFramework, atMaster, label ?? 'accept', -1), reply },
-      ...(hasSpaceBelow ? [arrowAlong({ ...atMaster, y }, { ...atFramework, y }, 'offer', 1)] : []),
+      { ...arrowAlong(atFramework, atMaster, label ?? 'accept', hasSpaceAbove ? 1 : -1), reply },
+      ...(hasSpaceAbove ? [arrowAlong({ ...atMaster, y }, { ...atFramework, y }, 'offer', -1)] : []),
     ]
   })
 }
@@ -145,7 +146,7 @@ export function layOutMesosMessages(
     const dotPath = toCard ?? arrows.find(({ reply }) => reply?.record === record)?.curve
     if (dotPath) {
       const candidates = () => candidatePositionsAlongPaths([dotPath], toCard ? [1, 0.5, 0] : [0.03])
-      return [{ ...content, look: { ...look, isFeatured: undefined }, small: true, candidates }]
+      return [{ ...content, look: { ...look, isFeatured: undefined }, small: true, candidates, variant: 'onArrow' }]
     }
     const small = look.tone !== 'lost' && (look.tone !== labeledTone || isRoutineMesosMessage(message))
     return [{ ...content, small, candidates: () => candidatePositionsAlongPaths(paths, REST_POSITIONS) }]
