@@ -31,8 +31,7 @@ export const raftLegend: readonly LegendEntry[] = [
   {
     drawing: drawCell('open'),
     name: 'Log entry',
-    meaning:
-      'The number is the entry’s term. The entry is pale and dashed until the server knows that it is committed.',
+    meaning: 'The number is the entry’s term. The entry is pale until the server knows that it is committed.',
   },
   {
     drawing: drawCell('committed'),

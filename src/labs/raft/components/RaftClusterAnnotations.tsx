@@ -28,7 +28,7 @@ export function RaftClusterAnnotations({
   const captionOfEntries = (text: string, isCommitted: boolean): Caption => {
     const entries = servers.flatMap(({ s, log }) => log.filter((_, i) => i < s.commitIndex === isCommitted))
     const hue = hueOfRaftTerm(maxOverItems(entries, ({ term }) => term, 1))
-    const sample = { y: -8, width: 22, height: 16, rx: 4, strokeDasharray: isCommitted ? undefined : '4 3' }
+    const sample = { y: -8, width: 22, height: 16, rx: 4 }
     return [
       logs && entries.length > 0 && text,
       <rect

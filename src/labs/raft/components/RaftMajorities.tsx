@@ -68,7 +68,7 @@ export function RaftMajorities({ model, layout, majorities, indices, toggles }: 
         data-kind={kind}
         data-count={collector}
       >
-        {groups.map(([first, last]) => {
+        {groupAdjacentRows(rows).map(([first, last]) => {
           const [y, bottom] = [rowY(first) - overhang, rowY(last) + overhang]
           return (
             <g
@@ -78,13 +78,22 @@ export function RaftMajorities({ model, layout, majorities, indices, toggles }: 
               data-behind-text={(layout.isStacked && column >= 0) || undefined}
             >
               <rect x={center - width / 2} y={y} width={width} height={bottom - y} rx={Math.min(10, width / 5)} />
-              {position === 'column' && <path d={`M${countEdge - 7} ${y + 6}h7V${bottom - 6}h-7`} />}
             </g>
           )
         })}
+        {position === 'column' && (
+          <g className={styles.counted}>
+            {groups.map(([first, last]) => (
+              <path
+                key={first}
+                d={`M${countEdge - 7} ${rowY(first) - overhang + 6}h7V${rowY(last) + overhang - 6}h-7`}
+              />
+            ))}
+          </g>
+        )}
         {isAboutNews && (
           <>
-            <BracketLabel x={countX} y={owner.y} title="Committed" detail={`stored on ${majority.count}`} />
+            <BracketLabel x={countX} y={owner.y} title="Committed" detail={`${majority.count} is a majority`} />
             <BracketLabel x={countX} y={rowY((labelFrom + labelTo) / 2)} title="Stored" detail="commit not yet known" />
           </>
         )}
