@@ -26,6 +26,8 @@ interface QuorumFigureShapes
   readonly replicas: readonly QuorumReplicaShape[]
 }
 
+const INEQUALITY_COLORS = ['key-ink', 'ink', 'msg-ink']
+
 /** Draws everything except the messages in flight: the quorums, the replicas, the clients and past messages. */
 export const QuorumFigure = memo(function QuorumFigure({
   shapes,
@@ -72,7 +74,12 @@ export const QuorumFigure = memo(function QuorumFigure({
           <text y={22}>{rowCaption.size}</text>
           {overlapNote?.lines?.map((line, i) => (
             <text key={line} className={styles.note} y={72 + 28 * i} fontSize={21} data-verdict={overlapNote.tone}>
-              {line}
+              {/* In both inequalities, W and R have the colors of their quorums. */}
+              {line.split(' ').map((term, k) => (
+                <tspan key={k} fill={i === 0 ? undefined : `var(--${INEQUALITY_COLORS[k] ?? 'ink'})`}>
+                  {term}{' '}
+                </tspan>
+              ))}
             </text>
           ))}
         </g>
