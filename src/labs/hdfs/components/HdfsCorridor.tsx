@@ -20,7 +20,7 @@ export function HdfsSlowLinks({ drawing: { hops, uplinks } }: { drawing: HdfsFig
       {uplinks.map((route, i) => (
         <g key={i}>
           <path className={styles.band} d={curveToSvgPath(route)} />
-          {hops.length === 0 && <path className={styles.uplink} d={curveToSvgPath(route)} />}
+          {!hops.some((hop) => hop.route === route) && <path className={styles.uplink} d={curveToSvgPath(route)} />}
         </g>
       ))}
     </g>

@@ -77,7 +77,7 @@ export interface HdfsFigureAtStep {
   readonly hopNumbers: readonly HopNumber[]
   /** The hops on which an acknowledgment or a read request is traveling against the direction of the data. */
   readonly answeredHops: readonly HopShape[]
-  /** The slow links between racks. During a transfer, these are only the hops that leave a rack. */
+  /** The slow links between racks. If a transfer changes racks, these are only the hops that do so. */
   readonly uplinks: readonly BezierCurve[]
   readonly links: readonly NamenodeLink[]
   readonly timeoutMarks: readonly TimeoutMark[]
@@ -233,13 +233,20 @@ export function layOutHdfsFigureAtStep(
   }
 }
 
-function listUplinks(layout: HdfsLayout, { datanodes }: HdfsViewModel, hops: readonly HopShape[]): BezierCurve[] {
-  if (hops.length === 0)
-    return layout.racks.flatMap((a, i, cards) =>
-      cards.slice(i + 1).map((b) => routeThroughCorridor({ ...layout, cards }, a.name, b.name)),
-    )
-  return hops.flatMap(({ from, to, route }) => {
+function listUplinks(
+  layout: HdfsLayout,
+  { datanodes, racks }: HdfsViewModel,
+  hops: readonly HopShape[],
+): BezierCurve[] {
+  const crossing = hops.flatMap(({ from, to, route }) => {
     const [source, target] = [findByName(datanodes, from), findByName(datanodes, to)]
     return source && target && source.rack !== target.rack ? route : []
   })
+  if (crossing.length > 0 || hops.length === 1) return crossing
+  // An idle link joins the nearest datanodes of two racks, so that it stays clear of a pipeline inside a rack.
+  return racks.flatMap((a, i) =>
+    racks
+      .slice(i + 1)
+      .map((b) => routeThroughCorridor(layout, a.datanodes.at(-1)?.name ?? '', b.datanodes[0]?.name ?? '')),
+  )
 }

@@ -1,14 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { findByName } from '../../../engine/text/collections.ts'
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
-import {
-  type BezierCurve,
-  clamp,
-  interpolatePoints,
-  type PixelRect,
-  type Point,
-  rectCenter,
-} from '../../../scene/graphics/geometry.ts'
+import { type BezierCurve, clamp, interpolatePoints, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { BlockTransfer, TransferHop } from '../model/blockTransfers.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
 
@@ -27,13 +20,7 @@ export const ARC_HEIGHTS = [0.52, 0.84, 0.22]
  * @param pull shifts the curve toward the middle of the stage, so that a long label fits near an edge.
  */
 export function routeThroughCorridor(
-  {
-    cards,
-    client,
-    namenode,
-    corridor,
-    size,
-  }: Omit<HdfsLayout, 'cards'> & { cards: readonly (PixelRect & { name: string })[] },
+  { cards, client, namenode, corridor, size }: HdfsLayout,
   from: Address,
   to: Address,
   arcHeight = ARC_HEIGHTS[0] as number,

@@ -29,6 +29,7 @@ const EVENTS = [
   'One disk fails',
   `${TWO_DISKS_s - ONE_DISK_s} s later, two more fail`,
 ]
+const HEALTH_LABELS = { full: 'safe', atRisk: 'at risk', lost: 'lost' }
 const OUTCOME_MARKS = { pending: '', passed: '✓', late: '◐', failed: '✕' }
 
 /** One round of failures that the user starts. Each round has a new cluster, so a lost block is never replaced. */
@@ -82,7 +83,13 @@ export function FailureRoundPage(props: LabPageProps) {
     >
       <div className={styles.round} data-tall-task="medium">
         <p>
-          <b>Failures at the datanodes of {frame?.figure.blocks[0]?.id}</b> {now_s} s at {SPEED}× speed
+          <b>Weakest block</b>
+          {Object.entries(HEALTH_LABELS).map(([health, label]) => (
+            <span key={health} data-health={health}>
+              {label}
+            </span>
+          ))}
+          <span>{now_s} s</span>
         </p>
         <RoundTimeline frames={frames} now_s={now_s} onSeek={seek} />
         <div className={styles.cluster}>

@@ -16,8 +16,9 @@ interface StandbyFigureProps {
   /** The result of the client's read, in words. */
   readonly result: string
   readonly size: ElementSize
-  /** The switches of the two feeds. Without them, an edit log that the standby does not receive is left out. */
+  /** The switches of the two feeds. */
   readonly switches?: readonly ReactNode[]
+  readonly showsEditLog?: boolean
 }
 
 /** In a narrower figure, the edit log has no space between the namenodes, so it is above them. */
@@ -26,7 +27,7 @@ const MIN_WIDTH_FOR_ONE_ROW = 800
 const bottomOf = ({ y, height }: PixelRect) => y + height
 
 /** Draws two namenodes. The edit log fills the left half of the standby's table, and block reports the right half. */
-export function StandbyFigure({ model, result, size, switches }: StandbyFigureProps) {
+export function StandbyFigure({ model, result, size, switches, showsEditLog = true }: StandbyFigureProps) {
   const { edits, active, standby, read, hasFailed, hasLog, hasReports } = model
   const isNarrow = size.width < MIN_WIDTH_FOR_ONE_ROW
   const zoom = Math.max(1, Math.min(size.width / 1000, size.height / 520))
@@ -171,7 +172,7 @@ export function StandbyFigure({ model, result, size, switches }: StandbyFigurePr
             )}
           </foreignObject>
         </g>
-        {(hasLog || switches) && (
+        {showsEditLog && (
           <g className={styles.log}>
             {drawLine(
               isNarrow

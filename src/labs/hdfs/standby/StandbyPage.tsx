@@ -1,5 +1,5 @@
 import { STANDBY_FILE, simulateStandby, standbyUrlCodec } from '../../../page-models/hdfs/standby.ts'
-import { useAreControlsRequested, useIsStudying } from '../../../store/presentedStop.ts'
+import { useAreControlsRequested, useCurrentLectureStopStore, useIsStudying } from '../../../store/presentedStop.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { LabeledCheckbox } from '../../../ui/controls/LabeledCheckbox.tsx'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
@@ -34,6 +34,7 @@ export function drawStandbyThumbnail(urlState: string, size: ElementSize) {
 export function StandbyPage(props: LabPageProps) {
   const [settings, update] = usePageState(props, standbyUrlCodec)
   const hasSwitches = useAreControlsRequested(!useIsStudying())
+  const showsEditLog = useCurrentLectureStopStore(({ page }) => page?.keySteps[page.currentIndex]?.show?.editLog)
   const model = simulateStandby(settings)
   const result = RESULTS[model.read]
   const [action, phase] =
@@ -65,7 +66,9 @@ export function StandbyPage(props: LabPageProps) {
           {action}
         </Button>
       }
-      figure={(size) => <StandbyFigure {...{ model, result, size }} switches={hasSwitches ? switches : undefined} />}
+      figure={(size) => (
+        <StandbyFigure {...{ model, result, size, showsEditLog }} switches={hasSwitches ? switches : undefined} />
+      )}
       table={
         <>
           {switches}
