@@ -175,9 +175,8 @@ const TicketRow = memo(function TicketRow({ row, hasTitle, isOnlySubject, capaci
   const own = fitResourceCells([sumResources(cells.map(({ amount }) => amount))], cellsWidth, minPitch, ownPitch)
   const isTooSmall = shared.rows.some(({ unit }) => unit < MIN_CLEAR_CELL_WIDTH)
   const scale = isOnlySubject && (isTooSmall || cells[0]?.use === 'task') ? own : shared
-  // A declined row needs no cells, because its agent's card shows them.
-  const hasCells = !agent?.isPassedOver && textHeight + heightOfResourceCells(scale) + 22 <= box.height
-  const cellsHeight = hasCells ? heightOfResourceCells(scale) + 4 : 0
+  const cellsHeight =
+    textHeight + heightOfResourceCells(scale) + 22 <= box.height ? heightOfResourceCells(scale) + 4 : 0
   const centeredTop = box.y + (box.height - textHeight - cellsHeight) / 2 + 5
   // In a high row, the ticket's cells line up with the agent's cells.
   const isAligned = agent && box.height > 140 && !isWrapped

@@ -32,7 +32,7 @@ export function RaftMajorities({ model, layout, majorities, indices, toggles }: 
   return majorities.toReversed().map((majority) => {
     // The number of available servers explains something only if a server is missing.
     if (isEveryServerAvailable(majority)) return null
-    const { collector, counted, unaware = [], index = 0 } = majority
+    const { collector, counted, needed, unaware = [], index = 0 } = majority
     const owner = nodeOf(collector)
     const rows = counted.map((name) => nodeOf(name).row)
     const kind = majority === majorities[0] ? majority.kind : 'other'
@@ -93,7 +93,12 @@ export function RaftMajorities({ model, layout, majorities, indices, toggles }: 
         )}
         {isAboutNews && (
           <>
-            <BracketLabel x={countX} y={owner.y} title="Committed" detail={`${majority.count} is a majority`} />
+            <BracketLabel
+              x={countX}
+              y={owner.y}
+              title="Committed"
+              detail={needed ? `on ${majority.count}, ${needed} needed` : 'on both majorities'}
+            />
             <BracketLabel x={countX} y={rowY((labelFrom + labelTo) / 2)} title="Stored" detail="commit not yet known" />
           </>
         )}

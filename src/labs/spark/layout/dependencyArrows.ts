@@ -140,9 +140,9 @@ export function layOutDependencyArrows({ slots }: LineageLayout, { shuffleFiles 
         const slot = hasSlot
           ? {
               x: target.x + RECORD_INSET,
-              y: end.y - pitch / 2 + 3,
+              y: end.y - pitch / 2 + 1.5,
               width: target.width - 2 * RECORD_INSET,
-              height: pitch - 6,
+              height: pitch - 3,
             }
           : undefined
         let path: string
