@@ -33,7 +33,10 @@ export function layOutRackRow<Datanode extends OverviewDatanode>(
   })
 }
 
-const titleHeightOf = (card: PixelRect) => (card.width > 100 ? 28 : 19)
+const titleHeightOf = (card: PixelRect) => (card.width > 100 ? 28 : 22)
+
+export const formatOverviewTitle = (name: string, failure: string | undefined, card: PixelRect) =>
+  firstTextThatFits([failure ? `${name}: ${failure}` : `Datanode ${name}`, name], card.width - 6, 15)
 
 export function slotOnDisk(card: PixelRect, slotCount: number, index: number): PixelRect {
   const [top, inset] = [titleHeightOf(card), card.width > 70 ? 6 : 3]
@@ -44,10 +47,12 @@ export function slotOnDisk(card: PixelRect, slotCount: number, index: number): P
 interface RackOverviewProps {
   readonly racks: ReturnType<typeof layOutRackRow>
   readonly hasNames?: boolean
+  /** False if a button takes the place of each datanode's title. */
+  readonly hasTitles?: boolean
 }
 
 /** The racks of the main figure in one row, with the replicas of a few blocks. */
-export function RackOverview({ racks, hasNames = true }: RackOverviewProps) {
+export function RackOverview({ racks, hasNames = true, hasTitles = true }: RackOverviewProps) {
   return racks.map(({ name, box, cards }) => (
     <g key={name} className={styles.figure} fontSize={box.width > 380 ? 15 : 13}>
       <rect className={styles.rack} {...box} rx={12} />
@@ -65,9 +70,11 @@ export function RackOverview({ racks, hasNames = true }: RackOverviewProps) {
           data-off={isRestarting || undefined}
         >
           <rect className={styles.frame} {...box} rx={8} />
-          <CenteredText box={{ ...box, height: titleHeightOf(box) }} className={styles.name} textAnchor="middle">
-            {firstTextThatFits([failure ? `${name}: ${failure}` : `Datanode ${name}`, name], box.width - 6, 15)}
-          </CenteredText>
+          {hasTitles && (
+            <CenteredText box={{ ...box, height: titleHeightOf(box) }} className={styles.name} textAnchor="middle">
+              {formatOverviewTitle(name, failure, box)}
+            </CenteredText>
+          )}
           {slots.map(({ id, look }, i) => {
             const slot = slotOnDisk(box, slots.length, i)
             return look ? (

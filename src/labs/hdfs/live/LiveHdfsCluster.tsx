@@ -15,7 +15,13 @@ import { LiveNodeButton, LiveNodeGroupContext } from '../../live/LiveNodes.tsx'
 import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import figure from '../components/figure.module.css'
 import { HdfsBlockIcon } from '../components/HdfsBlockIcon.tsx'
-import { layOutRackRow, type OverviewDatanode, RackOverview, slotOnDisk } from '../diagrams/RackOverview.tsx'
+import {
+  formatOverviewTitle,
+  layOutRackRow,
+  type OverviewDatanode,
+  RackOverview,
+  slotOnDisk,
+} from '../diagrams/RackOverview.tsx'
 import { describeLiveNamenode, listLiveFileCaptions } from './describeNamenode.ts'
 import styles from './LiveHdfsPage.module.css'
 
@@ -94,7 +100,7 @@ function Cluster({ snapshot, result, size }: Props & { size: ElementSize }) {
             })}
           </>
         )}
-        <RackOverview racks={racks} hasNames={false} />
+        <RackOverview racks={racks} hasNames={false} hasTitles={!nodes} />
         <g className={figure.corridor}>
           {cards.map(({ name, box }) => (
             <g key={name} data-broken={isNamenodeDown || !running.includes(name)}>
@@ -149,11 +155,12 @@ function Cluster({ snapshot, result, size }: Props & { size: ElementSize }) {
         )}
       </p>
       {nodes &&
-        cards.map(({ name, box }) => (
+        cards.map(({ name, failure, box }) => (
           <div key={name} className={styles.target} style={positionOf(box)}>
             <LiveNodeButton
               id={name}
               condition={findById(nodes, name)?.condition ?? 'up'}
+              text={formatOverviewTitle(name, failure, box)}
               crashLabel="Destroy disk of"
               menuSide="top"
             />
