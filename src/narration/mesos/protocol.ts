@@ -15,24 +15,20 @@ import { mesosTimelineMarks } from './milestones.ts'
 import { masterAsSentenceSubject } from './phrases.ts'
 import { mesosStory } from './story/story.ts'
 import { diagnoseStuckMesosTasks } from './stuck.ts'
-import { labelMesosMessage } from './taskLabels.ts'
 
-export const narratedMesosProtocol = withNarration(
-  { ...mesosProtocol, label: labelMesosMessage },
-  {
-    facts: createFactNarration<MesosFact>(
-      { ...mesosAllocationSentences, ...mesosMembershipSentences, ...mesosAgentSentences, ...mesosFrameworkSentences },
-      mesosTimelineMarks,
-    ),
-    stuck: diagnoseStuckMesosTasks,
-    story: mesosStory,
+export const narratedMesosProtocol = withNarration(mesosProtocol, {
+  facts: createFactNarration<MesosFact>(
+    { ...mesosAllocationSentences, ...mesosMembershipSentences, ...mesosAgentSentences, ...mesosFrameworkSentences },
+    mesosTimelineMarks,
+  ),
+  stuck: diagnoseStuckMesosTasks,
+  story: mesosStory,
 
-    explainCrash: (node, world) => describeMesosCrash(String(node), world),
-    // The loss of these messages is not worth showing, because they are sent again anyway. For example, a new master
-    // repeats its announcement until every node has registered.
-    isLossRoutine: (message) => message.kind === 'newMaster' || isMesosBackgroundMessage(message),
-  },
-)
+  explainCrash: (node, world) => describeMesosCrash(String(node), world),
+  // The loss of these messages is not worth showing, because they are sent again anyway. For example, a new master
+  // repeats its announcement until every node has registered.
+  isLossRoutine: (message) => message.kind === 'newMaster' || isMesosBackgroundMessage(message),
+})
 
 /** Returns a sentence that says which node crashes, which node will detect the crash, and when. */
 function describeMesosCrash(name: string, world: MesosWorld): Sentence {

@@ -1,13 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { formatMesosMessage, formatTruncatedNameList, type MesosMessage } from '../../protocols/mesos/messages.ts'
-import type { MesosTaskAttempt } from '../../protocols/mesos/state.ts'
+import { formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
 import { frameworkStateOf, type MesosWorld, mesosNodesWithRole } from '../../protocols/mesos/world.ts'
-
-/** The frameworks of the predefined examples, which have the same letters in every figure. */
-const EXAMPLE_FRAMEWORKS = ['Hadoop', 'MPI', 'Pregel']
-
-const NUMBERED_TASK = /^task \d+$/
 
 /**
  * Returns the letters of a framework's task labels: "H" for Hadoop, and "HB" for an HBase that was added after it.
@@ -48,7 +42,7 @@ export const getNumericSuffix = (name: string): string | undefined => /(\d+)$/.e
  */
 export function formatMesosTask(world: World | undefined, framework: Address, task: string): string {
   const cluster = world as MesosWorld | undefined
-  if (cluster === undefined || !NUMBERED_TASK.test(task)) {
+  if (cluster === undefined || !/^task \d+$/.test(task)) {
     if (/^task\b|^\p{L}+ \d/iu.test(task)) return task
     return /\btask\b/i.test(task) ? `the ${task}` : `task ${task}`
   }
@@ -56,16 +50,6 @@ export function formatMesosTask(world: World | undefined, framework: Address, ta
   const letters = abbreviateFrameworkName(String(framework), names)
   return `task ${formatMesosTaskLabel({ letters }, task, frameworkStateOf(cluster, framework)?.tasks[task]?.job)}`
 }
-
-/**
- * Labels a message with its tasks named as in the figure: "run(H1)". A message does not list the other frameworks, so
- * the example frameworks keep their initials. Otherwise a task of HBase would get the label of Hadoop's task.
- */
-export const labelMesosMessage = (message: MesosMessage): string =>
-  formatMesosMessage(message, ({ framework, task, job }: MesosTaskAttempt & { job?: string | null }) => {
-    const letters = abbreviateFrameworkName(framework, [...EXAMPLE_FRAMEWORKS, framework])
-    return NUMBERED_TASK.test(task) ? formatMesosTaskLabel({ letters }, task, job) : task
-  })
 
 /** Names a task without an article, to follow a possessive such as "Hadoop’s". */
 export const formatMesosTaskAfterOwner = (world: World | undefined, framework: Address, task: string): string =>

@@ -197,7 +197,7 @@ export type MesosCommand = TaggedUnion<
 export type MesosCommandOf<Verb extends MesosCommand['do']> = Extract<MesosCommand, { do: Verb }>
 
 /** Returns the short label that the figure shows on a message. */
-export function formatMesosMessage(message: MesosMessage, nameOf = ({ task }: MesosTaskAttempt) => task): string {
+export function formatMesosMessage(message: MesosMessage): string {
   switch (message.kind) {
     case 'registerAgent':
       return `register(${formatResourcesInWords(message.total)})`
@@ -213,7 +213,7 @@ export function formatMesosMessage(message: MesosMessage, nameOf = ({ task }: Me
     case 'offer':
       return `offer(${formatAgentNamesInOffer(message.parts)})`
     case 'accept':
-      return `accept(${formatTruncatedNameList(message.launches.map((launch) => `${nameOf(launch)} on ${launch.agent}`))})`
+      return `accept(${formatTruncatedNameList(message.launches.map(({ task, agent }) => `${task} on ${agent}`))})`
     case 'decline':
       return message.agents === null ? 'decline' : `decline(${formatTruncatedNameList(message.agents)})`
 
@@ -222,11 +222,11 @@ export function formatMesosMessage(message: MesosMessage, nameOf = ({ task }: Me
     case 'conflict':
       return `conflict(${formatTruncatedNameList(message.tasks)})`
     case 'runTask':
-      return `run(${nameOf(message.launch)})`
+      return `run(${message.launch.task})`
     case 'statusUpdate':
-      return `${nameOf(message.update)}: ${message.update.state}`
+      return `${message.update.task}: ${message.update.state}`
     case 'acknowledge':
-      return `ack(${nameOf(message.update)})`
+      return `ack(${message.update.task})`
     case 'shutdownFramework':
       return `shutdown(${message.framework})`
     case 'shutdownAgent':

@@ -1,10 +1,5 @@
 import { expect, test } from 'vitest'
-import {
-  abbreviateFrameworkName,
-  formatMesosTask,
-  formatMesosTasks,
-  labelMesosMessage,
-} from '../../../src/narration/mesos/taskLabels.ts'
+import { abbreviateFrameworkName, formatMesosTask, formatMesosTasks } from '../../../src/narration/mesos/taskLabels.ts'
 import { formatResourcesInWords } from '../../../src/protocols/mesos/resources.ts'
 import { publicRun } from '../labs/mesos/support.ts'
 
@@ -24,13 +19,4 @@ test('sentences name tasks as the figure labels them', () => {
 
 test('large amounts have thousands separators', () => {
   expect(formatResourcesInWords({ cpus: 1, mem_gb: 1600 })).toBe('1 CPU, 1,600 GB')
-})
-
-test.each([
-  ['Hadoop', 'task 1', null, 'run(H1)'],
-  ['Hadoop', 'task 5', 'job 2', 'run(J2·5)'],
-  ['HBase', 'task 1', null, 'run(HB1)'],
-  ['MPI', 'large task', null, 'run(large task)'],
-])('a message names %s’s %s as the figure labels it', (framework, task, job, label) => {
-  expect(labelMesosMessage({ kind: 'runTask', launch: { framework, task, job } })).toBe(label)
 })
