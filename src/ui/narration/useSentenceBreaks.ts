@@ -42,7 +42,7 @@ const HEIGHT_TOLERANCE_PX = 6
 function chooseBreaks(paragraph: HTMLElement, isPresenting: boolean): void {
   const breaks = paragraph.querySelectorAll('br')
   for (const lineBreak of breaks) lineBreak.hidden = true
-  // Presenter mode has room for two lines, so a longer headline gets a smaller font.
+  // Presenter mode has space for two lines, so a longer headline gets a smaller font.
   paragraph.removeAttribute('data-exceeds-two-lines')
   if (isPresenting && paragraph.scrollHeight > 2.5 * Number.parseFloat(getComputedStyle(paragraph).lineHeight))
     paragraph.setAttribute('data-exceeds-two-lines', '')

@@ -59,7 +59,7 @@ export function reserveBlockPositions(snapshots: readonly HdfsStorageViewModel[]
   const blocks = snapshots.flatMap((snapshot) => snapshot.blocks)
   const datanodes = snapshots.flatMap((snapshot) => snapshot.datanodes)
   const onDisks = distinctItems(datanodes.flatMap((datanode) => idsOfItems(datanode.blocks)))
-  // On a disk of known size, a slot stands for real space, so the blocks fill the first slots.
+  // On a disk of known size, a slot represents real space, so the blocks fill the first slots.
   const isAligned = onDisks.length <= MAX_ALIGNED_BLOCKS && datanodes.every(({ disk }) => disk === undefined)
   const aligned = isAligned ? createMap(onDisks, (_, slot) => slot) : undefined
   return {

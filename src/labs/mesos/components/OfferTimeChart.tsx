@@ -125,7 +125,7 @@ export function OfferTimeChart({
   const offerRow = {
     titles: isAllDeclined ? ['Declined'] : ['Master'],
     subtitles: isUniform ? [`offers of ${amount}`, `${amount}`] : ['offers'],
-    // Locked resources are idle, so an offer is gray. Its usual blue would look like a framework's color.
+    // Locked resources are idle, so an offer is gray.
     colors: { '--msg': 'var(--ink-2)' },
     bars: assignTimeChartSlots(drawnOffers.map((bar) => (isUniform ? { ...bar, labels: ['✕'] } : bar))).bars,
   }

@@ -7,7 +7,7 @@ export { formatMesosTaskLabel } from '../../../narration/mesos/taskLabels.ts'
 const [COLOR_COUNT, STYLE_COUNT] = [5, 15]
 const PATTERNS = ['solid', 'stripes', 'dots'] as const
 /** The frameworks of the lessons are teal, brown and purple, because blue marks offers and messages. */
-const LESSON_STYLES = new Map(Object.entries({ Hadoop: 12, MPI: 1, Pregel: 14, Spark: 14 }))
+const LESSON_STYLES = new Map(Object.entries({ Hadoop: 12, MPI: 1, Pregel: 14, Spark: 9 }))
 
 /** How a framework is drawn everywhere on the page: a color with a pattern, and the letters that label its tasks. */
 export interface FrameworkStyle {

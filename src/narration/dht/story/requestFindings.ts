@@ -29,11 +29,13 @@ const MAX_EXPLAINED_REQUESTS = 8
 const nameDhtRequest = ({ do: verb, key }: DhtOperation): string => `${REQUEST_NOUNS[verb]} of key ${key}`
 const routingOf = ({ description }: UserOperation) => (description as { routing?: string }).routing
 
-/** Returns the latest request for the same key with another routing method. A lesson compares the two. */
+/** Returns the latest lookup of the same key with another routing method. A lesson compares the two. */
 const findRival = ({ end }: FinishedDhtRun, operation: UserOperation) =>
   end.operations.findLast(
     (other) =>
-      toCheckedDhtLookup(other).key === toCheckedDhtLookup(operation).key && routingOf(other) !== routingOf(operation),
+      toCheckedDhtLookup(other).key === toCheckedDhtLookup(operation).key &&
+      [other, operation].every((one) => toCheckedDhtLookup(one).do === 'lookup') &&
+      routingOf(other) !== routingOf(operation),
   )
 
 const nameWithRouting = (run: FinishedDhtRun, operation: UserOperation): string =>

@@ -160,7 +160,7 @@ function describeSurplusReplicas({ changes, recording }: FinishedStackRun): Find
   const { action, step } = changes.at(-1) ?? {}
   return action?.do === 'recover' &&
     recording.steps.slice(step?.index).some(({ input }) => Object(input).kind === 'discard')
-    ? good('surplusRemoved', 'HDFS deleted the surplus block replicas', '')
+    ? good('surplusRemoved', 'HDFS deleted the block replicas that it no longer needed', '')
     : undefined
 }
 
