@@ -37,7 +37,7 @@ test('a round reveals no outcome early, and never replaces a lost block', () => 
 })
 
 test('only a whole round with 3 replicas and a timeout of 24 s solves the last task', { tags: ['slow'] }, async () => {
-  const { goals } = (await publicLecture('chapter-hdfs')).sections.at(-1).stops.at(-1).beats.at(-1).task
+  const { goals } = (await publicLecture('chapter-hdfs')).sections.at(-1).stops.at(-1).beats[0].task
   const [replicaStops, timeoutStops] = failureRoundTopic.sliders.map(({ stops }) => stops)
   const solutions = []
   for (const [replicas, timeout] of cross(replicaStops, timeoutStops))

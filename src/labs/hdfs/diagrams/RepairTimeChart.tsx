@@ -116,7 +116,7 @@ export function RepairTimeChart(props: RepairTimeChartProps) {
         {blocks.map(({ id, counts, failures, repairs }, i) => (
           <g key={id}>
             {drawLane(isNarrow ? id : `Block ${id}`, counts, baselineOf(i), true)}
-            {drawLane(isNarrow ? 'Repair' : 'Its repair', repairs, baselineOf(i) + 1.2 * unit + 4)}
+            {drawLane(isNarrow ? 'Repair' : 'Repair', repairs, baselineOf(i) + 1.2 * unit + 4)}
             {failures.map(({ datanode, at_s, isRestart }, k) => (
               <g key={datanode + at_s} className={styles.failure} data-restart={isRestart}>
                 <path d={`M${xAt(at_s)} ${baselineOf(i)}V${top + i * pitch + 4}`} />
