@@ -183,7 +183,7 @@ function BlockGrid({ liveReplicas, settings, status, caption, tries, size }: Blo
                 d={corners.map(({ x, y }) => `M${x},${y}h${tile.width}v${tile.height}H${x}z`).join('')}
               />
               {(replicas > 1 || i < 2) && (
-                <g transform={`translate(${i * 7 * smallFontSize},${bottom - 18})`}>
+                <g transform={`translate(${i * 7.8 * smallFontSize},${bottom - 18})`}>
                   <rect className={className} width={12} height={12} />
                   <text className={styles.subtitle} x={17} y={11}>
                     {formatCountWithSeparators(corners.length, label, label)}

@@ -178,7 +178,7 @@ export function layOutHdfsFigureAtStep(
         look: 'control',
         routes: hasWorkingNamenode && layout.hasClient ? [routeAcrossGap(layout)] : [],
       },
-      { text: 'slow link', look: 'uplink', routes: uplinks },
+      { text: hops.length === 0 ? 'slow link between racks' : 'slow link', look: 'uplink', routes: uplinks },
       {
         text: toggles.packets ? `packets of ${block}` : transferName,
         look: isAcknowledging ? 'ack' : 'data',
