@@ -179,7 +179,7 @@ function explainLatency({ scenario }: FinishedWebTiersRun, messages: readonly Me
   if (ofKind(messages, 'find').some(({ from }) => from === last.from))
     return [
       'cacheMiss',
-      say`replica ${replica} had a cache miss and had to wait for the database’s disk${ofShard.length > 1 ? ', and no earlier reply came from the second replica' : ''}`,
+      say`replica ${replica} had a cache miss and had to wait for the database’s disk${ofShard.length > 1 ? ', and no other reply came first' : ''}`,
     ]
   const hedge = ofShard.find(({ lost }) => lost)
   const consequence = hedge
