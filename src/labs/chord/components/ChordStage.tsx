@@ -83,10 +83,15 @@ function Stage({ opened }: { opened: ChordRun }) {
   const selected = listOwner ?? fingers?.table.owner ?? inspected
   const ring = useRingViewport(box, { frame, focus, selected, layout, size, toggles })
   const { scene, hovered, movable } = ring
-  const view = { toggles, selected, clicked, hovered, shownPaths, hasHeadline }
-  const inputs = { ...view, frame, scenario, focus, comparison, broken, runChanges, fingers }
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `inputs` is new in every render, but its values are not
-  const shapes = useMemo(() => scene && buildChordStageShapes(scene, inputs), [scene, ...Object.values(inputs)])
+  const view = useMemo(
+    () => ({ toggles, selected, clicked, hovered, shownPaths, hasHeadline }),
+    [toggles, selected, clicked, hovered, shownPaths, hasHeadline],
+  )
+  const inputs = useMemo(
+    () => ({ ...view, frame, scenario, focus, comparison, broken, runChanges, fingers }),
+    [view, frame, scenario, focus, comparison, broken, runChanges, fingers],
+  )
+  const shapes = useMemo(() => scene && buildChordStageShapes(scene, inputs), [scene, inputs])
   const actions = useMemo(
     () => <ChordActionBar config={config} frame={opened.frame} selected={inspected} />,
     [config, opened.frame, inspected],
