@@ -57,9 +57,13 @@ export function layOutFingerArrows(
 ): FingerArrow[] {
   const state = frame.state(id)
   if (state === undefined || !isNodeUp(frame, id)) return []
+  const leavingAngles = frame.inFlight.flatMap(({ from, to }) =>
+    from === id ? clockwiseAngle(layout, id, to as DhtId) : [],
+  )
   const bendOf = (to: DhtId) => {
     const angle = clockwiseAngle(layout, id, to)
-    if (angle < 0.49 * Math.PI) return 0
+    // A bent finger would cross a message that leaves for a more distant node.
+    if (angle < 0.49 * Math.PI || leavingAngles.some((leaving) => leaving > angle)) return 0
     if (previous === undefined) return BEND_AROUND_CAPTION
     return BEND_AROUND_HOP[angle >= clockwiseAngle(layout, id, previous) ? 'after' : 'before']
   }

@@ -267,8 +267,9 @@ function createIntervalCaption(
   const awayFromRing = pointsInSector([0.52, 0.56], [0.5, 0.62, 0.66, 0.38, 0.34])
   return firstThatFits([
     { ...caption, anchors },
-    // Beside a wide sector, a caption would be too far from its arc, so the notation alone goes inside.
-    ...(span > Math.PI / 3 ? [{ ...short, anchors: [...awayFromRing, ...anchors] }] : []),
+    { ...caption, size: 18, anchors },
+    // On a small ring, a caption beside a wide sector would be too far from its arc, so the notation alone goes inside.
+    ...(span > Math.PI / 3 && size < 24 ? [{ ...short, anchors: [...awayFromRing, ...anchors] }] : []),
     { ...caption, anchors: onEdges, gap: 9 },
     { ...short, anchors },
     { ...short, anchors: onEdges, gap: 7 },

@@ -231,3 +231,10 @@ test('the arcs of the fingers are nested, with the shortest outermost', () => {
   expect(arcs.map(({ from, to }) => (to - from + 128) % 128).slice(-3)).toEqual([4, 2, 1])
   expect(offsets).toEqual([...new Set(offsets)].sort((a, b) => a - b))
 })
+
+test.each([
+  ['chord-key-mapping', 'key 62 is not in (44, 58]'],
+  ['chord-lookup-37', 'key 37 is not in (20, 32]'],
+])('a wide sector of %s still says whether it contains the key', (name, caption) => {
+  expect(textsOf(openChordStage(name).shapesAt(4))).toContain(caption)
+})
