@@ -1,6 +1,7 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { JobFigureAtStep } from '../layout/jobFrameLayout.ts'
 import type { JobFocus } from '../model/jobPhase.ts'
+import { countMapTasksBeforeBarrier } from '../model/mapTasks.ts'
 import styles from './JobPhaseHeadings.module.css'
 
 /** The phases as column headings. The current phase is bold, and a click on a heading opens its columns. */
@@ -23,8 +24,8 @@ export function JobPhaseHeadings({ drawing, onFocus }: { drawing: JobFigureAtSte
 export function ReduceBarrier({ layout, viewModel: { maps }, titles, subjects }: JobFigureAtStep) {
   const { columns, gap, top, bottom, zoom, fontSizes, focus } = layout
   const heading = titles.find((title) => title.focus === 'shuffle')
-  const unfinished = maps.filter(({ status }) => status !== 'done').length
   const isInShuffle = focus === 'shuffle'
+  const unfinished = countMapTasksBeforeBarrier(maps, isInShuffle)
   const isWaiting = isInShuffle ? unfinished > 0 : unfinished === 1 && maps.length > 2
   if (!heading || !(isInShuffle || focus === 'map') || !(isWaiting || subjects?.hasBarrier)) return null
   const x = isInShuffle ? columns.reduce.x + columns.reduce.width + gap / 2 : columns.reduce.x - 16 * zoom

@@ -66,6 +66,10 @@ export function buildMapTaskViewModels(
   return splits.map((split) => buildMapTask(world, job?.maps[split.index], split, functions))
 }
 
+/** Counts the map tasks that reduce waits for. Before the shuffle, no reducer has a copy of a crashed worker's output. */
+export const countMapTasksBeforeBarrier = (maps: readonly MapTaskViewModel[], isInShuffle: boolean): number =>
+  maps.filter(({ status, down }) => status !== 'done' || (down && !isInShuffle)).length
+
 function buildMapTask(
   world: Frame<MapReduceState>,
   task: MapTask | undefined,

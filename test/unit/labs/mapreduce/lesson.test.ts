@@ -10,6 +10,7 @@ import {
 } from '../../../../src/labs/mapreduce/layout/text/boxText.ts'
 import { findSubjectsOfHeadline } from '../../../../src/labs/mapreduce/model/headlineSubjects.ts'
 import { currentJobPhase } from '../../../../src/labs/mapreduce/model/jobPhase.ts'
+import { countMapTasksBeforeBarrier } from '../../../../src/labs/mapreduce/model/mapTasks.ts'
 import { buildPhaseDetails } from '../../../../src/labs/mapreduce/model/phaseDetails.ts'
 import { valuesInReduceOrder } from '../../../../src/labs/mapreduce/model/reduceTasks.ts'
 import { buildTaskTimelineBars, listMapReduceTimelineLanes } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
@@ -130,6 +131,13 @@ test('a crashed worker’s map task shows the pairs that are lost', () => {
   const { lostPairs, partitions } = jobViewModelAt(crash, keyStepsOf(crash)[2]).maps[2]
   expect(lostPairs.map(([key]) => key)).toEqual(['be', 'it', 'let'])
   expect(partitions).toBeUndefined()
+})
+
+test('the barrier does not count a lost output as done', () => {
+  const crash = runOf('mapreduce-worker-fails')
+  const { maps } = jobViewModelAt(crash, keyStepsOf(crash)[2])
+  expect(maps.map(({ status }) => status)).toEqual(['running', 'done', 'done', 'done'])
+  expect(countMapTasksBeforeBarrier(maps, false)).toBe(2)
 })
 
 describe('HDFS', () => {
