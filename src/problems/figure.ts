@@ -52,6 +52,16 @@ export interface ProblemFigure {
   /** The text alternative for screen readers. */
   readonly description: string
   readonly shapes: readonly FigureShape[]
+  /** The page draws these datanodes as the HDFS lab does, in place of the shapes. */
+  readonly hdfs?: HdfsRepairPicture
+}
+
+export interface HdfsRepairPicture {
+  readonly datanodes: readonly { readonly name: string; readonly rack: string }[]
+  readonly blocks: readonly { readonly id: string; readonly replicas: readonly string[] }[]
+  readonly failed: readonly string[]
+  /** Absent until the student has submitted an answer. */
+  readonly copy?: { readonly block: string; readonly from: string; readonly to: string }
 }
 
 /** Returns a text shape. By default, the text is centered at (x, y). */

@@ -2,13 +2,14 @@ import type { RunningWorld } from '../engine/kernel/world.ts'
 import type { LabProtocol } from '../engine/run/protocol.ts'
 import { ScenarioRun } from '../engine/run/run.ts'
 import { attachEventTraceToRun } from '../engine/run/runTrace.ts'
-import { stableNamesOfSteps } from '../engine/run/stableNamesOfSteps.ts'
+import { type EventTraceOfRun, stableNamesOfSteps } from '../engine/run/stableNamesOfSteps.ts'
 import { formatErrorSentences } from '../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../engine/scenario/parse.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../engine/scenario/scenario.ts'
 
 /** A finished run, with the values that an `observe` function read after each step. */
 interface ObservedRun<Observation> {
+  readonly trace: EventTraceOfRun
   /** The value that `observe` returned after the last step. */
   readonly last: Observation
   /** The name of the last step, as the `at` field of a key step writes it. */
@@ -41,6 +42,7 @@ export function runScenarioAndObserveSteps<S, M, T, C, Observation>(
   while (run.step()) observations.push(observe(run.kernel))
   const names = ['start', ...stableNamesOfSteps(trace)]
   return {
+    trace,
     last: observations.at(-1) as Observation,
     lastStep: names.at(-1) as string,
     firstStepWhere(condition) {

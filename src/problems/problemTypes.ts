@@ -69,6 +69,12 @@ export const PROBLEM_TYPES: readonly ProblemTypeWithDefinition[] = [
     async () => (await import('./hdfs/placementProblem.ts')).hdfsPlacementProblem,
   ),
   defineType(
+    'hdfs-repair',
+    'MapReduce and HDFS',
+    'HDFS repair',
+    async () => (await import('./hdfs/repairProblem.ts')).hdfsRepairProblem,
+  ),
+  defineType(
     'mapreduce-shuffle',
     'MapReduce and HDFS',
     'Shuffle',

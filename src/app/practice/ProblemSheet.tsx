@@ -1,12 +1,17 @@
-import { type ReactNode, useEffect, useId, useMemo, useRef } from 'react'
+import { type ReactNode, Suspense, useEffect, useId, useMemo, useRef } from 'react'
 import { ProblemFigureView } from '../../labs/ProblemFigureView.tsx'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { withoutProblemHints } from '../../problems/hints.ts'
 import { parseStudentAnswers } from '../../problems/marking.ts'
 import type { PracticeProblem } from '../../problems/problem.ts'
+import { lazyComponent } from '../../ui/lazyComponent.ts'
 import { NarrationWithoutAriaLive } from '../../ui/narration/Narration.tsx'
 import styles from './PracticePage.module.css'
 import { ProblemText } from './ProblemText.tsx'
+
+const HdfsRepairFigure = lazyComponent(
+  async () => (await import('../../labs/hdfs/exercise/HdfsRepairFigure.tsx')).HdfsRepairFigure,
+)
 
 interface Props {
   readonly problem: PracticeProblem
@@ -77,7 +82,13 @@ export function ProblemSheet({ problem, title, gradedEntries, draftEntries, scor
             <code>{problem.code}</code>
           </pre>
         )}
-        <ProblemFigureView figure={figure} />
+        {figure.hdfs ? (
+          <Suspense>
+            <HdfsRepairFigure {...figure.hdfs} description={figure.description} />
+          </Suspense>
+        ) : (
+          <ProblemFigureView figure={figure} />
+        )}
       </div>
       {children}
     </article>

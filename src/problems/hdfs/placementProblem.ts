@@ -23,6 +23,8 @@ import { formatReplicaDatanodeList } from './placementChoices.ts'
 import { drawHdfsPlacementFigure } from './placementFigure.ts'
 import {
   chooseHdfsPlacementQuestion,
+  describeDatanodesInRacks,
+  formatDatanodesInRacks,
   groupDatanodesByRack,
   type HdfsPlacementQuestion,
   listHdfsPlacementRules,
@@ -55,9 +57,7 @@ export const hdfsPlacementProblem: ProblemDefinition<HdfsPlacementQuestion> = {
     file: formatFileSizeList(sizes),
     block: formatByteSizeForInput(blockBytes),
     replication,
-    racks: Object.values(groupDatanodesByRack(datanodes))
-      .map((names) => names.join(', '))
-      .join('; '),
+    racks: formatDatanodesInRacks(datanodes),
     writer,
   }),
   generate: chooseHdfsPlacementQuestion,
@@ -164,9 +164,7 @@ function solve(question: HdfsPlacementQuestion): SolvedProblem {
       : 'If the cluster has no such datanode, any other datanode is used. 1 GB is 1,024 MB.',
   ].join(' ')
   const task = `${writer === 'client' ? 'A client' : `Datanode ${writer}`} writes ${isOneFile ? 'a file' : 'files'} of ${joinItemsWithAnd(sizes.map((size) => (placements ? `${file_mb} MB` : formatByteSizeForInput(size))))} to HDFS, in blocks of ${block_mb} MB with replication factor ${replication}.`
-  const rackList = Object.entries(racks)
-    .map(([rack, members]) => `Rack ${rack} has the datanodes ${members.join(', ')}.`)
-    .join(' ')
+  const rackList = describeDatanodesInRacks(datanodes)
   const choiceQuestion = placements
     ? ` Which of these placements is possible for the first block: ${placements.map((choice) => `(${choice})`).join(', ')}?`
     : ''

@@ -57,6 +57,16 @@ export function parseDatanodesInRacks(text: string): ParsedInput<DatanodeInRack[
     : invalidInputResult(`${quoteUserInput(invalid)} is not a unique name of up to 5 letters and digits, such as w1.`)
 }
 
+export const formatDatanodesInRacks = (datanodes: readonly DatanodeInRack[]): string =>
+  Object.values(groupDatanodesByRack(datanodes))
+    .map((names) => names.join(', '))
+    .join('; ')
+
+export const describeDatanodesInRacks = (datanodes: readonly DatanodeInRack[]): string =>
+  Object.entries(groupDatanodesByRack(datanodes))
+    .map(([rack, members]) => `Rack ${rack} has the datanodes ${members.join(', ')}.`)
+    .join(' ')
+
 export function groupDatanodesByRack(datanodes: readonly DatanodeInRack[]): Record<string, string[]> {
   const racks: Record<string, string[]> = {}
   for (const { name, rack } of datanodes) racks[rack] = [...(racks[rack] ?? []), name]

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { loadGenerator, testProblemType } from './support.ts'
+import { expectHeadlinesShown } from './keyStepChecks.ts'
+import { loadGenerator, testProblemType, wrongValuesFor } from './support.ts'
 
 function solve({ file_mb, block_mb, replication, racks, writer, placements }) {
   const rackOf = (name) => Object.keys(racks).find((rack) => racks[rack].includes(name))
@@ -68,4 +69,37 @@ it.each([
 ])('keeps the hdfs-placement problem of seed $seed', async ({ seed, given, answer }) => {
   const problem = (await loadGenerator('hdfs-placement'))(seed)
   expect([problem.given, problem.answer]).toEqual([given, answer])
+})
+
+function solveRepair({ datanodes, blocks, failed, candidates, timeout_s, copy_s, next, delay_s }) {
+  const rackOf = (name) => datanodes.find((datanode) => datanode.name === name).rack
+  const isLive = (name) => !failed.includes(name)
+  const urgent = blocks.filter(({ replicas }) => replicas.filter(isLive).length < 2)
+  const from = urgent[0].replicas.find(isLive)
+  const targets = candidates.filter((name) => isLive(name) && rackOf(name) !== rackOf(from))
+  expect([urgent.length, targets.length]).toEqual([1, 1])
+  const survives = next !== from || delay_s > timeout_s + copy_s
+  return {
+    answer: { block: urgent[0].id, from, to: targets[0], survives },
+    parts: [urgent[0].id, from, targets[0], survives ? 'Yes' : 'No'],
+  }
+}
+
+testProblemType(
+  'hdfs-repair',
+  solveRepair,
+  (problem) => {
+    const target = problem.parts[2]
+    const reasons = wrongValuesFor(target).map((name) => target.diagnose(name).replace(String(name), ''))
+    expect([reasons.length, new Set(reasons).size]).toEqual([3, 3])
+    expectHeadlinesShown(problem)
+  },
+  { quickSeeds: 12, hasSlowSweep: false },
+)
+
+it('keeps the hdfs-repair problem of seed 6', async () => {
+  expect((await loadGenerator('hdfs-repair'))(6)).toMatchObject({
+    given: { failed: ['w4', 'w5'], timeout_s: 15, copy_s: 15, next: 'w2', delay_s: 25 },
+    answer: { block: 'blk_1', from: 'w2', to: 'w6', survives: false },
+  })
 })

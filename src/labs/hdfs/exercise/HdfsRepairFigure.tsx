@@ -1,0 +1,69 @@
+import { findByName } from '../../../engine/text/collections.ts'
+import type { HdfsRepairPicture } from '../../../problems/figure.ts'
+import { rectCenter } from '../../../scene/graphics/geometry.ts'
+import styles from '../components/figure.module.css'
+import type { BlockIconStyle } from '../components/HdfsBlockIcon.tsx'
+import { layOutRackRow, RackOverview } from '../diagrams/RackOverview.tsx'
+
+/** A wider figure would shrink its text below 13 px on a phone. The space above the racks is for the copy's arrow. */
+const AREA = { x: 0, y: 42, width: 356, height: 214 } as const
+
+/** The datanodes of a repair problem. After the answer, an arrow leads to the new replica. */
+export function HdfsRepairFigure({
+  datanodes,
+  blocks,
+  failed,
+  copy,
+  description,
+}: HdfsRepairPicture & { description: string }) {
+  function lookOf(name: string, { id, replicas }: HdfsRepairPicture['blocks'][number]): BlockIconStyle | undefined {
+    if (!replicas.includes(name)) return name === copy?.to && id === copy.block ? 'coming' : undefined
+    if (failed.includes(name)) return 'lost'
+    return copy && id !== copy.block ? 'plain' : 'chosen'
+  }
+  const disks = datanodes.map(({ name, rack }) => ({
+    name,
+    rack,
+    failure: failed.includes(name) ? 'failed' : undefined,
+    slots: blocks.map((block) => ({ id: block.id, look: lookOf(name, block) })),
+  }))
+  const racks = layOutRackRow(disks, AREA, 42)
+  const cards = racks.flatMap((rack) => rack.cards)
+  const [from = 0, to = 0] = [copy?.from, copy?.to].map((name) => rectCenter(findByName(cards, name)?.box ?? AREA).x)
+  return (
+    <svg
+      className={styles.figure}
+      viewBox={`0 0 ${AREA.width} ${AREA.y + AREA.height}`}
+      role="img"
+      aria-label={description}
+      fontSize={13}
+    >
+      <RackOverview racks={racks} />
+      {cards.map(({ name, failure, box }) => (
+        <text
+          key={name}
+          className={styles.failure}
+          x={rectCenter(box).x}
+          y={box.y + box.height + 15}
+          textAnchor="middle"
+        >
+          {failure}
+        </text>
+      ))}
+      {copy && (
+        <g fill="var(--key)">
+          <path
+            d={`M${from} 46V32q0 -10 ${from < to ? 10 : -10} -10H${from < to ? to - 10 : to + 10}Q${to} 22 ${to} 32v5`}
+            fill="none"
+            stroke="var(--key)"
+            strokeWidth={2.5}
+          />
+          <path d={`M${to} 46l-5 -10h10z`} />
+          <text className={styles.caption} x={(from + to) / 2} y={14}>
+            copy of {copy.block}
+          </text>
+        </g>
+      )}
+    </svg>
+  )
+}
