@@ -19,12 +19,15 @@ export interface StandbySettings {
   readonly reports: 'off' | 'on'
   /** The time: before the active namenode is destroyed, directly after, or after the next block reports. */
   readonly phase: 'before' | 'failover' | 'later'
+  /** The progress of the file's last block through the edit log. */
+  readonly edit: 'ahead' | 'logged' | 'replayed' | 'done'
 }
 
 export const standbyUrlCodec = createUrlCodecFromFields<StandbySettings>({
   log: urlChoiceField(['off', 'on'], 'on'),
   reports: urlChoiceField(['off', 'on'], 'on'),
   phase: urlChoiceField(['before', 'failover', 'later'], 'before'),
+  edit: urlChoiceField(['ahead', 'logged', 'replayed', 'done'], 'done'),
 })
 
 export interface NamenodeTableRow {
@@ -69,29 +72,36 @@ function replay({ edits, reports }: RecordedInputs): NamenodeTableRow[] {
 }
 
 /** Returns the tables of both namenodes, and the result of a read from the namenode that is in charge. */
-export function simulateStandby({ log, reports, phase }: StandbySettings) {
+export function simulateStandby({ log, reports, phase, edit }: StandbySettings) {
   recorded ??= recordEditsAndReports()
   const { edits } = recorded
+  const withoutLastIf = <Row>(isMissing: boolean, rows: Row[]) => (isMissing ? rows.slice(0, -1) : rows)
   const [hasLog, hasFailed] = [log === 'on', phase !== 'before']
   // After a failover, the datanodes report to the new active namenode in any case.
   const received = recorded.reports.filter(({ time_us }) =>
     time_us < FAILURE_us ? reports === 'on' : phase === 'later',
   )
-  const [active, standby] = [replay(recorded), replay({ edits: hasLog ? edits : [], reports: received })]
+  const active = withoutLastIf(edit === 'ahead', replay(recorded))
+  const standby = withoutLastIf(
+    edit === 'ahead' || edit === 'logged',
+    replay({ edits: hasLog ? edits : [], reports: received }),
+  )
   const blocks = (hasFailed ? standby : active).filter(({ file }) => file === STANDBY_FILE)
   const hasLocations = blocks.every(({ locations }) => locations.length > 0)
   const read = blocks.length === 0 ? 'notFound' : hasLocations ? 'succeeds' : 'waits'
-  return { edits, active, standby, read, hasFailed, hasLog, hasReports: received.length > 0 } as const
+  const newBlock = edit === 'logged' || edit === 'replayed' ? edits.at(-1)?.id : undefined
+  return { edits, newBlock, active, standby, read, hasFailed, hasLog, hasReports: received.length > 0 } as const
 }
 
 /** Computes the results of the page "The standby namenode" for a URL state. */
 export async function computeStandbyPageResults(urlState: string): Promise<RunResultSnapshot> {
   const settings = standbyUrlCodec.read(urlState)
-  const { standby, read, hasFailed } = simulateStandby(settings)
+  const { active, standby, read, hasFailed } = simulateStandby(settings)
   return {
     ...settings,
     read,
     rows: standby.length,
+    active_rows: active.length,
     has_failed_over: hasFailed,
     read_at_failover: simulateStandby({ ...settings, phase: 'failover' }).read,
   }

@@ -5,45 +5,83 @@ import {
   computeLiveHdfsPageResults,
   concludeFailureRound,
   FAILURE_ROUND_LENGTH_s,
-  failureRoundTopic,
+  FAILURE_ROUND_SLIDERS,
+  failureRoundUrlCodec,
   listFailureOutcomes,
   recordFailureRound,
 } from '../../../src/page-models/hdfs/live/failureRound.ts'
 import { publicLecture } from '../../support/lectures.ts'
 
+const BEST = { replicas: 3, timeout: 24, racks: 2, standby: 'on' } as const
+const { at, task } = (await publicLecture('chapter-hdfs')).sections.at(-1).stops.at(-1).beats[0]
+
 test.each([
-  [2, 24, ['No copy wasted', 'Repaired in 27 s', '1 block lost']],
-  [3, 12, ['3 copies wasted', 'Repaired in 18 s', 'Repaired in 21 s']],
-  [3, 24, ['No copy wasted', 'Repaired in 30 s', 'Repaired in 33 s']],
-  [3, 48, ['No copy wasted', 'Not repaired yet', '1 block lost']],
-])('with %i replicas and a timeout of %i s, the events of a round end with %j', (replicas, timeout, expected) => {
-  const outcomes = listFailureOutcomes(recordFailureRound(replicas, timeout), FAILURE_ROUND_LENGTH_s)
-  expect(outcomes.map(({ text }) => text)).toEqual(expected)
+  [{ timeout: 12 }, ['Copies wasted', 'Repaired', 'Repaired', 'Repaired', 'Repaired'], undefined],
+  [{ racks: 1 }, ['No waste', 'Data lost'], 'every block, because *all replicas were in one rack'],
+  [{ timeout: 48 }, ['No waste', 'At risk', 'Data lost'], 'too late'],
+  [{ replicas: 2 }, ['No waste', 'Repaired', 'Repaired', 'Data lost'], 'same moment'],
+  [{ standby: 'off' }, ['No waste', 'Repaired', 'Repaired', 'At risk', 'Data lost'], 'no namenode'],
+  [{}, ['No waste', 'Repaired', 'Repaired', 'Repaired', 'Repaired'], 'outlived'],
+])('the best design with the change %j has the outcomes %j', (change, expected, headline) => {
+  const settings = { ...BEST, ...change }
+  const frames = recordFailureRound(settings)
+  expect(listFailureOutcomes(frames, FAILURE_ROUND_LENGTH_s).flatMap((outcome) => outcome?.text ?? [])).toEqual(
+    expected,
+  )
+  expect(concludeFailureRound(frames, settings)?.headline).toEqual(headline && expect.stringContaining(headline))
 })
 
-test('only a round that meets every goal ends with a conclusion', () => {
-  const conclude = (replicas, timeout) =>
-    concludeFailureRound(recordFailureRound(replicas, timeout), { replicas, timeout })
-  expect(conclude(3, 24).headline).toMatch(/No block is lost.*24 s timeout.*3 replicas/)
-  expect([conclude(2, 24), conclude(3, 12), conclude(4, 24)]).toEqual([undefined, undefined, undefined])
+test('a design with a spare replica has no conclusion', () => {
+  const settings = { ...BEST, replicas: 4 }
+  expect(concludeFailureRound(recordFailureRound(settings), settings)).toBeUndefined()
 })
 
-test('a round reveals no outcome early, and never replaces a lost block', () => {
-  const frames = recordFailureRound(2, 48)
-  expect(listFailureOutcomes(frames, 40).map((outcome) => outcome?.kind)).toEqual(['passed', 'pending', undefined])
-  const losses = frames.map(({ lost }) => lost)
-  expect(losses).toEqual(losses.toSorted((a, b) => a - b))
-  expect(losses.at(-1)).toBe(2)
+test('a round reveals no outcome early', () => {
+  const kinds = listFailureOutcomes(recordFailureRound(BEST), 40).map((outcome) => outcome?.kind)
+  expect(kinds).toEqual(['passed', 'pending', undefined, undefined, undefined])
 })
 
-test('only a whole round with 3 replicas and a timeout of 24 s solves the last task', { tags: ['slow'] }, async () => {
-  const { goals } = (await publicLecture('chapter-hdfs')).sections.at(-1).stops.at(-1).beats[0].task
-  const [replicaStops, timeoutStops] = failureRoundTopic.sliders.map(({ stops }) => stops)
+test('each correction of the first design gets further, and a round stops at its first loss', () => {
+  let settings = failureRoundUrlCodec.read(at)
+  const firstLosses = [{}, { racks: 2 }, { timeout: 24 }, { replicas: 3 }].map((change) => {
+    settings = { ...settings, ...change }
+    const frames = recordFailureRound(settings)
+    expect(frames.findIndex(({ lost }) => lost.length > 0)).toBe(frames.length - 1)
+    return frames.length - 1
+  })
+  expect(firstLosses).toEqual([37, 76, 115, 157])
+})
+
+test('the last task has one solution, and explains every loss truthfully', { tags: ['slow'] }, async () => {
+  const [replicaStops, timeoutStops] = FAILURE_ROUND_SLIDERS.map(({ stops }) => stops)
   const solutions = []
-  for (const [replicas, timeout] of cross(replicaStops, timeoutStops))
-    for (const round of [0, FAILURE_ROUND_LENGTH_s]) {
-      const url = `replicas=${replicas}&timeout=${timeout}&round=${round}`
-      if (evaluateTaskOnPage(goals, await computeLiveHdfsPageResults(url)).every(({ met }) => met)) solutions.push(url)
+  for (const [replicas, timeout, racks, standby] of cross(replicaStops, timeoutStops, [1, 2], ['off', 'on'])) {
+    const settings = { replicas, timeout, racks, standby }
+    const evaluate = async (round) =>
+      evaluateTaskOnPage(
+        task.goals,
+        await computeLiveHdfsPageResults(failureRoundUrlCodec.format({ ...settings, round })),
+      )
+    expect((await evaluate(0)).filter(({ met, reason }) => met || reason)).toEqual([])
+    const verdicts = await evaluate(FAILURE_ROUND_LENGTH_s)
+    const [loss, waste] = verdicts
+    if (verdicts.every(({ met }) => met)) solutions.push(settings)
+    expect(waste.met).toBe(timeout >= 24 || replicas === 1)
+    if (loss.met) continue
+    const frames = recordFailureRound(settings)
+    const { namenode, blocks } = frames.at(-1).figure
+    const lastHolders = blocks.filter(({ isLost }) => isLost).map(({ lostOn }) => lostOn.join())
+    const getsFurther = (change) => recordFailureRound({ ...settings, ...change }).length > frames.length
+    const facts = {
+      'all six datanodes': () => lastHolders.length === 6 && racks === 1,
+      'the only replica': () => lastHolders.every((nodes) => /^w[123]$/.test(nodes)),
+      'on w3 and w5': () => lastHolders.every((nodes) => /^w3,(w4,)?w5$/.test(nodes)) && getsFurther({ replicas: 3 }),
+      'the timeout delayed': () => getsFurther({ timeout: 24 }),
+      'still restarting when w6': () =>
+        namenode === 'down' && lastHolders.every((nodes) => nodes.endsWith('w6')) && getsFurther({ standby: 'on' }),
     }
-  expect(solutions).toEqual(['replicas=3&timeout=24&round=120'])
+    const [, isTrue] = Object.entries(facts).find(([words]) => loss.reason.includes(words))
+    expect(isTrue(), `${JSON.stringify(settings)}: ${loss.reason}`).toBe(true)
+  }
+  expect(solutions).toEqual([BEST])
 })

@@ -2,54 +2,69 @@ import { useMemo, useState } from 'react'
 import { parseKeyStepHeadline } from '../../../narration/story/keyStepClaims.ts'
 import {
   concludeFailureRound,
+  FAILURE_ROUND_EVENTS,
   FAILURE_ROUND_LENGTH_s,
-  FAILURE_ROUND_TIMES,
+  FAILURE_ROUND_SLIDERS,
   type FailureRoundFrame,
-  failureRoundTopic,
+  type FailureRoundSettings,
   failureRoundUrlCodec,
   listFailureOutcomes,
+  NAMENODE_CRASH_s,
+  NAMENODE_DOWNTIME_s,
   recordFailureRound,
 } from '../../../page-models/hdfs/live/failureRound.ts'
-import { LIVE_DOWNTIME_s } from '../../../page-models/hdfs/live/liveCluster.ts'
+import { liveHdfsTopic } from '../../../page-models/live/topics/hdfs.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
+import { SegmentedControl } from '../../../ui/controls/SegmentedControl.tsx'
+import { PHONE_MEDIA_QUERY, useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { Narration, NarrationOrLectureHeadline } from '../../../ui/narration/Narration.tsx'
 import { LabPageFrame } from '../../../ui/page/LabPageFrame.tsx'
 import { useAutoplay } from '../../../ui/page/useAutoplay.ts'
 import { usePageState } from '../../../ui/page/usePageState.ts'
 import { useTimelineKeyboardShortcuts } from '../../../ui/page/useTimelineKeyboardShortcuts.ts'
 import type { LabPageProps } from '../../lab.ts'
-import { LiveSliders } from '../../live/LiveControls.tsx'
 import styles from './FailureRoundPage.module.css'
 import { LiveHdfsCluster } from './LiveHdfsCluster.tsx'
 
-const SPEED = 8
-const [, ONE_DISK_s, TWO_DISKS_s] = FAILURE_ROUND_TIMES
-const EVENTS = [
-  `A restart takes ${LIVE_DOWNTIME_s.restart} s`,
-  'One disk fails',
-  `${TWO_DISKS_s - ONE_DISK_s} s later, two more fail`,
+const SPEED = 13
+const CONTROLS: readonly { name: keyof FailureRoundSettings; label: string; options: Record<string, string> }[] = [
+  ...FAILURE_ROUND_SLIDERS.map(({ name, label, stops, unit = '' }) => ({
+    name,
+    label,
+    options: Object.fromEntries(stops.map((stop) => [stop, stop + unit])),
+  })),
+  { name: 'racks', label: 'Racks', options: { 1: '1', 2: '2' } },
+  { name: 'standby', label: 'Standby', options: { off: 'No', on: 'Yes' } },
 ]
 const HEALTH_LABELS = { full: 'safe', atRisk: 'at risk', lost: 'lost' }
-const OUTCOME_MARKS = { pending: '', passed: '✓', late: '◐', failed: '✕' }
+const OUTCOME_MARKS = { pending: '◐', passed: '✓', failed: '✕' }
 
-/** One round of failures that the user starts. Each round has a new cluster, so a lost block is never replaced. */
+/** The user designs a cluster, and then watches it go through a fixed series of failures. */
 export function FailureRoundPage(props: LabPageProps) {
   const [settings, update] = usePageState(props, failureRoundUrlCodec)
-  const { replicas, timeout } = settings
-  const frames = useMemo(() => recordFailureRound(replicas, timeout), [replicas, timeout])
+  const { replicas, timeout, racks, standby } = settings
+  const frames = useMemo(
+    () => recordFailureRound({ replicas, timeout, racks, standby }),
+    [replicas, timeout, racks, standby],
+  )
+  // On a phone, only dropdowns fit in one row.
+  const isPhone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const Control = isPhone ? LabeledSelect : SegmentedControl
+  const end_s = frames.length - 1
   // Only the end of a round goes into the URL, so that a task keeps its verdict while the student looks back.
   const [playhead, setPlayhead] = useState({ settings, second: settings.round })
-  const now_s = playhead.settings === settings ? playhead.second : settings.round
-  const isOver = now_s === FAILURE_ROUND_LENGTH_s
+  const now_s = Math.min(end_s, playhead.settings === settings ? playhead.second : settings.round)
+  const isOver = now_s === end_s
   const moveTo = (second: number) =>
-    second === FAILURE_ROUND_LENGTH_s ? update({ round: second }) : setPlayhead({ settings, second })
+    second >= end_s ? update({ round: FAILURE_ROUND_LENGTH_s }) : setPlayhead({ settings, second })
   const [isPlaying, play] = useAutoplay(1000 / SPEED, () => {
     if (!isOver) moveTo(now_s + 1)
     return !isOver
   })
-  const changeSetting = (name: string, value: number) => {
+  const changeSetting = (name: string, value: string) => {
     play(false)
-    update({ [name]: value, round: 0 })
+    update({ [name]: name === 'standby' ? value : Number(value), round: 0 })
   }
   const seek = (second: number) => {
     play(false)
@@ -60,8 +75,16 @@ export function FailureRoundPage(props: LabPageProps) {
     play(!isPlaying)
   }
   useTimelineKeyboardShortcuts({ play: togglePlayback })
-  const frame = frames[now_s]
   const conclusion = isOver ? concludeFailureRound(frames, settings) : undefined
+  const { figure } = conclusion ?? frames[now_s] ?? {}
+  const downtime_s = NAMENODE_DOWNTIME_s[standby]
+  const remaining_s = NAMENODE_CRASH_s + downtime_s - now_s
+  const [standbyStatus, restartStatus] =
+    remaining_s > downtime_s
+      ? ['Standby is ready', 'No standby']
+      : remaining_s > 0
+        ? ['Standby takes over', `Back in ${remaining_s} s`]
+        : ['Standby took over', 'Restarted']
   return (
     <LabPageFrame
       title="A round of failures"
@@ -69,14 +92,23 @@ export function FailureRoundPage(props: LabPageProps) {
         conclusion ? (
           <Narration sentence={parseKeyStepHeadline(conclusion.headline, [])} />
         ) : (
-          <NarrationOrLectureHeadline sentence={[failureRoundTopic.introduction]} />
+          <NarrationOrLectureHeadline sentence={[liveHdfsTopic.introduction]} />
         )
       }
       tools={
         <div className={styles.controls}>
-          <LiveSliders topic={failureRoundTopic} settings={settings} onChange={changeSetting} />
+          {CONTROLS.map(({ name, label, options }) => (
+            <div key={name}>
+              {!isPhone && label}
+              <Control
+                {...{ label, options }}
+                value={String(settings[name])}
+                onChange={(value) => changeSetting(name, value)}
+              />
+            </div>
+          ))}
           <Button weight="solid" onClick={togglePlayback}>
-            {isPlaying ? 'Pause' : isOver ? 'Replay' : now_s > 0 ? 'Continue' : 'Start'}
+            {isPlaying ? 'Pause' : isOver ? 'Replay' : now_s > 0 ? 'Play' : 'Start'}
           </Button>
         </div>
       }
@@ -93,7 +125,13 @@ export function FailureRoundPage(props: LabPageProps) {
         </p>
         <RoundTimeline frames={frames} now_s={now_s} onSeek={seek} />
         <div className={styles.cluster}>
-          {frame && <LiveHdfsCluster snapshot={{ figure: frame.figure, settings }} result={conclusion?.namenode} />}
+          {figure && (
+            <LiveHdfsCluster snapshot={{ figure, settings: { replicas, timeout } }} result={conclusion?.namenode}>
+              <span className={styles.standby} data-standby={standby}>
+                {standby === 'on' ? standbyStatus : restartStatus}
+              </span>
+            </LiveHdfsCluster>
+          )}
         </div>
       </div>
     </LabPageFrame>
@@ -109,14 +147,21 @@ interface RoundTimelineProps {
 /** A bar with the colors of the weakest block over time. Each event is above the bar, and its outcome below. */
 function RoundTimeline({ frames, now_s, onSeek }: RoundTimelineProps) {
   const outcomes = listFailureOutcomes(frames, now_s)
-  const columns = [...FAILURE_ROUND_TIMES, FAILURE_ROUND_LENGTH_s].map(
+  const columns = [...FAILURE_ROUND_EVENTS.map(({ at_s }) => at_s), FAILURE_ROUND_LENGTH_s].map(
     (at_s, i, all) => `minmax(0, ${at_s - (all[i - 1] ?? 0)}fr)`,
   )
   return (
     <div className={styles.timeline}>
       <svg viewBox={`0 0 ${FAILURE_ROUND_LENGTH_s} 1`} preserveAspectRatio="none" aria-hidden="true">
-        {frames.slice(0, now_s).map(({ health }, second) => (
-          <rect key={second} x={second} width={1} height={1} data-health={health} />
+        {/* A loss is permanent, so it fills the rest of the bar. */}
+        {frames.slice(0, now_s + 1).map(({ lost, atRisk }, second) => (
+          <rect
+            key={second}
+            x={second}
+            width={lost.length > 0 ? FAILURE_ROUND_LENGTH_s : 1}
+            height={1}
+            data-health={lost.length > 0 ? 'lost' : atRisk.length > 0 ? 'atRisk' : 'full'}
+          />
         ))}
       </svg>
       <input
@@ -131,7 +176,7 @@ function RoundTimeline({ frames, now_s, onSeek }: RoundTimelineProps) {
       <ol aria-label="Events" aria-live="polite" style={{ gridTemplateColumns: columns.join(' ') }}>
         {outcomes.map((outcome, i) => (
           <li key={i} data-outcome={outcome?.kind}>
-            {EVENTS[i]}
+            {FAILURE_ROUND_EVENTS[i]?.label}
             <b>{outcome && `${OUTCOME_MARKS[outcome.kind]} ${outcome.text}`}</b>
           </li>
         ))}

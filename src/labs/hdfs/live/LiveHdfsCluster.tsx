@@ -1,5 +1,5 @@
 import { pairs } from 'd3-array'
-import { useContext } from 'react'
+import { type ReactNode, useContext } from 'react'
 import { findById } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { LiveHdfsDatanode, LiveHdfsFigureState } from '../../../page-models/hdfs/live/liveCluster.ts'
@@ -31,6 +31,8 @@ interface Props {
     Partial<Pick<LiveSnapshot, 'nodes'>>
   /** The namenode's result at the end of a recording. It replaces the current activity. */
   readonly result?: string
+  /** Appears at the end of the namenode's box. */
+  readonly children?: ReactNode
 }
 
 const positionOf = ({ x, y, width, height }: PixelRect) => ({ left: x, top: y, width, height })
@@ -45,21 +47,22 @@ export function LiveHdfsCluster(props: Props) {
   )
 }
 
-function Cluster({ snapshot, result, size }: Props & { size: ElementSize }) {
+function Cluster({ snapshot, result, children, size }: Props & { size: ElementSize }) {
   const { nodes } = snapshot
   const isNamenodeDown = snapshot.figure.namenode === 'down'
   const namenodeAction = isNamenodeDown ? 'Restart' : 'Crash'
   const { onChange } = useContext(LiveNodeGroupContext)
-  const { datanodes } = snapshot.figure
-  // A finished copy stays marked for a few seconds, which would contradict the result.
-  const blocks = snapshot.figure.blocks.map((block) => (result ? { ...block, copies: [] } : block))
+  const { datanodes, blocks } = snapshot.figure
   const { replicas = 0, timeout = 0 } = snapshot.settings
   const file = { x: 1, y: 22, width: size.width - 2, height: size.height > 420 ? 0.125 * size.height : 42 }
   // A recording has its own timeline for the state of the file.
   const namenode = { ...file, y: nodes ? 1.2 * file.height + file.y : 1, height: nodes ? 48 : 38 }
   const corridor = { y: namenode.y + namenode.height, height: Math.max(26, 0.12 * size.height) }
   const top = corridor.y + corridor.height
-  const footerHeight = (nodes ? 42 : 0) + (size.width < 700 ? 36 : 24)
+  const isNarrow = size.width < 700
+  // A narrow recording has space only for the names of the racks.
+  const hasNotes = nodes !== undefined || !isNarrow
+  const footerHeight = nodes ? (isNarrow ? 78 : 66) : hasNotes ? 40 : 24
   const running = datanodes.flatMap(({ name, status }) => (status === 'up' || status === 'new' ? name : []))
   const countLive = ({ holders }: LiveBlock) => holders.filter((name) => running.includes(name)).length
   const disks = datanodes.map((datanode) => ({
@@ -100,7 +103,7 @@ function Cluster({ snapshot, result, size }: Props & { size: ElementSize }) {
             })}
           </>
         )}
-        <RackOverview racks={racks} hasNames={false} hasTitles={!nodes} />
+        <RackOverview racks={racks} hasNames={!nodes} hasTitles={!nodes} />
         <g className={figure.corridor}>
           {cards.map(({ name, box }) => (
             <g key={name} data-broken={isNamenodeDown || !running.includes(name)}>
@@ -108,20 +111,21 @@ function Cluster({ snapshot, result, size }: Props & { size: ElementSize }) {
             </g>
           ))}
         </g>
-        {cards.map(({ name, status, returnsIn_s, box }) => (
-          <text key={name} className={figure.subtitle} textAnchor="middle">
-            {wrapText(
-              returnsIn_s > 0 ? `back in ${Math.ceil(returnsIn_s)} s` : status === 'new' ? 'new disk' : '',
-              box.width + 4,
-              13,
-              2,
-            ).map((line, i) => (
-              <tspan key={line} x={xOf(name)} y={box.y + box.height + 16 + 14 * i}>
-                {line}
-              </tspan>
-            ))}
-          </text>
-        ))}
+        {hasNotes &&
+          cards.map(({ name, status, returnsIn_s, box }) => (
+            <text key={name} className={figure.subtitle} textAnchor="middle">
+              {wrapText(
+                returnsIn_s > 0 ? `back in ${Math.ceil(returnsIn_s)} s` : status === 'new' ? 'new disk' : '',
+                box.width + 4,
+                13,
+                2,
+              ).map((line, i) => (
+                <tspan key={line} x={xOf(name)} y={box.y + box.height + 16 + 14 * i}>
+                  {line}
+                </tspan>
+              ))}
+            </text>
+          ))}
         {blocks.map((block, row) => (
           <CopyArrow key={block.id} {...{ block, cards }} rowOf={(card) => slotOnDisk(card, blocks.length, row)} />
         ))}
@@ -145,6 +149,7 @@ function Cluster({ snapshot, result, size }: Props & { size: ElementSize }) {
         <span>
           <b>Namenode</b> {result ?? describeLiveNamenode(snapshot.figure, timeout)}
         </span>
+        {children}
         {nodes && (
           <Button
             aria-label={`${namenodeAction} the namenode`}

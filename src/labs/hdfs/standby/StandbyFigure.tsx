@@ -28,7 +28,7 @@ const bottomOf = ({ y, height }: PixelRect) => y + height
 
 /** Draws two namenodes. The edit log fills the left half of the standby's table, and block reports the right half. */
 export function StandbyFigure({ model, result, size, switches, showsEditLog = true }: StandbyFigureProps) {
-  const { edits, active, standby, read, hasFailed, hasLog, hasReports } = model
+  const { edits, newBlock, active, standby, read, hasFailed, hasLog, hasReports } = model
   const isNarrow = size.width < MIN_WIDTH_FOR_ONE_ROW
   const zoom = Math.max(1, Math.min(size.width / 1000, size.height / 520))
   const [width, height] = [size.width / zoom, Math.min(size.height / zoom, 560)]
@@ -55,9 +55,9 @@ export function StandbyFigure({ model, result, size, switches, showsEditLog = tr
   const datanodes = LIVE_DATANODES.map((name) => ({
     name,
     rack: rackOfLiveDatanode(name),
-    slots: active.map(({ id, locations }) => ({
+    slots: edits.map(({ id }, i) => ({
       id,
-      look: locations.includes(name) ? ('chosen' as const) : undefined,
+      look: active[i]?.locations.includes(name) ? ('chosen' as const) : undefined,
     })),
   }))
   const [busY, logY] = [
@@ -69,6 +69,7 @@ export function StandbyFigure({ model, result, size, switches, showsEditLog = tr
   // The reports rise from the datanodes that are below the tables' right halves.
   const [activeX, standbyX = 0] = [ports[isNarrow ? 2 : 1]?.x, ports.at(-1)?.x]
   const replayX = isNarrow ? right.x + 0.25 * left.width : (log.x + log.width + right.x) / 2 - 7
+  const newestTable = standby.length < active.length ? left : right
   const clientY = rectCenter(client).y
   const drawLine = (d: string, isOn: boolean) => (
     <g data-feed={isOn}>
@@ -108,7 +109,11 @@ export function StandbyFigure({ model, result, size, switches, showsEditLog = tr
               const [names, places] = [halfOf(rowOf(card, i), 0), halfOf(rowOf(card, i), 1)]
               return (
                 <g key={i}>
-                  <g className={styles.log} data-feed={Boolean(file)}>
+                  <g
+                    className={styles.log}
+                    data-feed={Boolean(file)}
+                    data-new={Boolean(id) && id === newBlock && card === newestTable}
+                  >
                     <rect className={styles.cell} {...names} rx={5} />
                     {id && drawCell(names, 0, file ? 'subtitle' : 'failure', file ?? '?')}
                     {id && drawCell(names, 0.265, 'blockId', id)}
@@ -195,10 +200,10 @@ export function StandbyFigure({ model, result, size, switches, showsEditLog = tr
             >
               on 3 JournalNodes
             </text>
-            {edits.map(({ id, file }, i) => {
+            {active.map(({ id, file }, i) => {
               const box = isNarrow ? columnOfRect(bodyOf(log, titleHeight), edits.length, 3, i) : rowOf(log, i)
               return (
-                <g key={id}>
+                <g key={id} data-new={id === newBlock}>
                   <rect className={styles.cell} {...box} rx={5} />
                   <CenteredText box={box} className={figure.blockId} textAnchor="middle">
                     {file} + {id}

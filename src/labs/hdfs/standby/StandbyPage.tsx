@@ -36,7 +36,7 @@ export function StandbyPage(props: LabPageProps) {
   const hasSwitches = useAreControlsRequested(!useIsStudying())
   const showsEditLog = useCurrentLectureStopStore(({ page }) => page?.keySteps[page.currentIndex]?.show?.editLog)
   const model = simulateStandby(settings)
-  const result = RESULTS[model.read]
+  const result = model.newBlock ? `adds ${model.newBlock} to ${STANDBY_FILE}` : RESULTS[model.read]
   const [action, phase] =
     settings.phase === 'before'
       ? (['Destroy the active namenode', 'failover'] as const)
@@ -50,7 +50,7 @@ export function StandbyPage(props: LabPageProps) {
       label={label}
       checked={settings[name] === 'on'}
       // A source that is added after the failure would come too late.
-      onChange={(isOn) => update({ [name]: isOn ? 'on' : 'off', phase: 'before' })}
+      onChange={(isOn) => update({ [name]: isOn ? 'on' : 'off', phase: 'before', edit: 'done' })}
     />
   ))
   return (
@@ -60,7 +60,7 @@ export function StandbyPage(props: LabPageProps) {
       tools={
         <Button
           weight={phase === 'before' ? 'plain' : 'solid'}
-          onClick={() => update({ phase })}
+          onClick={() => update({ phase, edit: 'done' })}
           data-tall-task="medium"
         >
           {action}

@@ -1,32 +1,57 @@
 import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
-import { createArray } from '../../../engine/text/collections.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
+import { createArray, idsOfItems } from '../../../engine/text/collections.ts'
+import { LIST_WITHOUT_SERIAL_COMMA } from '../../../engine/text/plural.ts'
 import { createUrlCodecFromFields, type UrlField, urlChoiceField } from '../../../engine/text/urlCodec.ts'
-import type { LiveSettings } from '../../live/liveTopic.ts'
+import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import type { LiveSettings, LiveSlider } from '../../live/liveTopic.ts'
 import { createLiveUrlCodec, liveSliderUrlFields } from '../../live/liveUrlState.ts'
 import { LiveHdfs } from '../../live/systems/LiveHdfs.ts'
 import { liveHdfsTopic } from '../../live/topics/hdfs.ts'
-import { type FailureRoundTimes, LIVE_DOWNTIME_s, type LiveHdfsFigureState } from './liveCluster.ts'
+import { LIVE_DOWNTIME_s, type LiveHdfsDesign, type LiveHdfsFigureState } from './liveCluster.ts'
 
-export const FAILURE_ROUND_TIMES: FailureRoundTimes = [4, 36, 81]
-export const FAILURE_ROUND_LENGTH_s = 120
+export const NAMENODE_CRASH_s = 114
+/** The simulation has one namenode, so a failover to the standby is modeled as a very short restart. */
+export const NAMENODE_DOWNTIME_s = { off: 60, on: 3 }
+export const FAILURE_ROUND_LENGTH_s = 192
+
+interface FailureRoundEvent {
+  readonly at_s: number
+  readonly label: string
+  apply(system: LiveHdfs): void
+}
+
+const crash =
+  (...nodes: string[]) =>
+  (system: LiveHdfs) => {
+    for (const node of nodes) system.setCondition(node, 'down')
+  }
+
+/** Each event tests one choice: a short timeout, the racks, a long timeout, the replicas, and the standby. */
+export const FAILURE_ROUND_EVENTS: readonly FailureRoundEvent[] = [
+  { at_s: 1, label: `w2 restarts for ${LIVE_DOWNTIME_s.restart} s`, apply: (system) => system.restart('w2') },
+  { at_s: 36, label: 'Rack r1 burns', apply: (system) => system.crashGroup('r1') },
+  { at_s: 75, label: 'w4 fails', apply: crash('w4') },
+  { at_s: NAMENODE_CRASH_s, label: 'w3, w5, namenode fail', apply: crash(NAMENODE, 'w3', 'w5') },
+  { at_s: 156, label: 'w6 fails', apply: crash('w6') },
+]
 /** More replicas miss the task's goal for disk space. */
 const MAX_REPLICAS = 3
 /** The client has written the file by this time. */
 const WRITE_TIME_s = 30
 
-/** `round` is the second of the round that the page shows. */
-type FailureRoundState = LiveSettings<'replicas' | 'timeout' | 'round'>
+export type FailureRoundSettings = LiveSettings<'replicas' | 'timeout'> & LiveHdfsDesign
 
-export const failureRoundTopic = {
-  ...liveHdfsTopic,
-  sliders: liveHdfsTopic.sliders.filter(({ isSwitch }) => !isSwitch),
-}
-export const failureRoundUrlCodec = createUrlCodecFromFields<FailureRoundState>({
-  ...(liveSliderUrlFields(failureRoundTopic) as Record<
+export const FAILURE_ROUND_SLIDERS = liveHdfsTopic.sliders.filter(({ isSwitch }) => !isSwitch) as LiveSlider<
+  'replicas' | 'timeout'
+>[]
+/** `round` is the second of the round that the page shows. */
+export const failureRoundUrlCodec = createUrlCodecFromFields<FailureRoundSettings & { readonly round: number }>({
+  ...(liveSliderUrlFields({ ...liveHdfsTopic, sliders: FAILURE_ROUND_SLIDERS }) as Record<
     'replicas' | 'timeout',
-    (earlier: LiveSettings) => UrlField<number>
+    (earlier: object) => UrlField<number>
   >),
+  racks: urlChoiceField([1, 2], 2),
+  standby: urlChoiceField(['off', 'on'], 'off'),
   round: urlChoiceField(
     createArray(FAILURE_ROUND_LENGTH_s + 1, (second) => second),
     0,
@@ -36,28 +61,32 @@ export const isFailureRoundUrl = (urlState: string): boolean => new URLSearchPar
 
 export interface FailureRoundFrame {
   readonly figure: LiveHdfsFigureState
-  readonly lost: number
-  /** The state of the file's weakest block. */
-  readonly health: 'full' | 'atRisk' | 'lost'
+  readonly lost: readonly string[]
+  /** The blocks with too few replicas on running datanodes. */
+  readonly atRisk: readonly string[]
 }
 
-/** Runs one round on a new cluster, and returns a frame for each second. */
-export function recordFailureRound(replicas: number, timeout: number): FailureRoundFrame[] {
-  const system = new LiveHdfs({ replicas, timeout, failures: 0 }, 1)
-  system.advanceTo(WRITE_TIME_s)
-  system.planFailures(FAILURE_ROUND_TIMES)
-  return createArray(FAILURE_ROUND_LENGTH_s + 1, (second) => {
+/** Runs one round on a new cluster, and returns a frame for each second. The round ends at the first loss. */
+export function recordFailureRound({ replicas, timeout, ...design }: FailureRoundSettings): FailureRoundFrame[] {
+  const system = new LiveHdfs({ replicas, timeout, failures: 0 }, 1, design)
+  const isRunning = (node: string) => system.conditionOf(node) !== 'down'
+  const frames: FailureRoundFrame[] = []
+  for (let second = 0; second <= FAILURE_ROUND_LENGTH_s && !frames.at(-1)?.lost.length; second++) {
     system.advanceTo(WRITE_TIME_s + second)
+    FAILURE_ROUND_EVENTS.find(({ at_s }) => at_s === second)?.apply(system)
+    if (second === NAMENODE_CRASH_s + NAMENODE_DOWNTIME_s[design.standby]) system.setCondition(NAMENODE, 'up')
     const figure = system.figure()
-    const isRunning = (node: string) => system.conditionOf(node) !== 'down'
-    const isAtRisk = figure.blocks.some(({ holders }) => holders.filter(isRunning).length < replicas)
-    const lost = figure.blocks.filter(({ isLost }) => isLost).length
-    return { figure, lost, health: lost > 0 ? 'lost' : isAtRisk ? 'atRisk' : 'full' }
-  })
+    frames.push({
+      figure,
+      lost: idsOfItems(figure.blocks.filter(({ isLost }) => isLost)),
+      atRisk: idsOfItems(figure.blocks.filter(({ holders }) => holders.filter(isRunning).length < replicas)),
+    })
+  }
+  return frames
 }
 
 interface FailureOutcome {
-  readonly kind: 'pending' | 'passed' | 'late' | 'failed'
+  readonly kind: 'pending' | 'passed' | 'failed'
   readonly text: string
 }
 
@@ -66,27 +95,57 @@ export function listFailureOutcomes(
   frames: readonly FailureRoundFrame[],
   now_s: number,
 ): (FailureOutcome | undefined)[] {
-  return FAILURE_ROUND_TIMES.map((from_s, i) => {
-    const end_s = (FAILURE_ROUND_TIMES[i + 1] ?? frames.length) - 1
-    const since = frames.slice(from_s, Math.min(now_s, end_s) + 1)
-    const [before, last] = [frames[from_s - 1], since.at(-1)]
+  return FAILURE_ROUND_EVENTS.map(({ at_s }, i) => {
+    const since = frames.slice(at_s, Math.min(now_s + 1, FAILURE_ROUND_EVENTS[i + 1]?.at_s ?? frames.length))
+    const [before, last] = [frames[at_s - 1], since.at(-1)]
     if (!before || !last) return undefined
-    const [lost, wasted] = [last.lost - before.lost, last.figure.wastedCount - before.figure.wastedCount]
-    if (lost > 0) return { kind: 'failed', text: `${formatCount(lost, 'block')} lost` }
-    if (wasted > 0) return { kind: 'failed', text: `${formatCount(wasted, 'copy', 'copies')} wasted` }
-    const repair_s = since.findIndex(({ health }) => health === 'full')
-    if (repair_s >= 0) return { kind: 'passed', text: i === 0 ? 'No copy wasted' : `Repaired in ${repair_s} s` }
-    return now_s < end_s ? { kind: 'pending', text: 'Blocks at risk' } : { kind: 'late', text: 'Not repaired yet' }
+    if (last.lost.length > 0) return { kind: 'failed', text: 'Data lost' }
+    if (last.figure.wastedCount > before.figure.wastedCount) return { kind: 'failed', text: 'Copies wasted' }
+    if (last.atRisk.length > 0) return { kind: 'pending', text: 'At risk' }
+    return { kind: 'passed', text: i === 0 ? 'No waste' : 'Repaired' }
   })
 }
 
-/** Says what a winning round has achieved, and why. Any other round has no conclusion. */
-export function concludeFailureRound(frames: readonly FailureRoundFrame[], { replicas, timeout }: FailureRoundState) {
-  const outcomes = listFailureOutcomes(frames, FAILURE_ROUND_LENGTH_s)
-  if (replicas > MAX_REPLICAS || outcomes.some((outcome) => outcome?.kind !== 'passed')) return undefined
+/** Names the choice that lost a block, if one was lost. */
+function findCauseOfLoss(frames: readonly FailureRoundFrame[], { racks }: FailureRoundSettings) {
+  const { lost = [] } = frames.at(-1) ?? {}
+  const { at_s = 0 } = FAILURE_ROUND_EVENTS.findLast((event) => event.at_s < frames.length) ?? {}
+  const before = frames[at_s - 1]
+  if (!before || lost.length === 0) return null
+  if (racks === 1) return 'racks'
+  if (lost.some((id) => !before.atRisk.includes(id))) return 'replicas'
+  return before.figure.namenode === 'down' ? 'standby' : 'timeout'
+}
+
+const CAUSES_OF_LOSS = {
+  racks: 'all replicas were in one rack',
+  replicas: 'all replicas failed at the same moment',
+  timeout: 'the repair started too late',
+  standby: 'no namenode was there to order a repair',
+}
+
+/** Says why a round has ended with a loss, or that a design has won. Any other round has no conclusion. */
+export function concludeFailureRound(frames: readonly FailureRoundFrame[], settings: FailureRoundSettings) {
+  const { figure: last, lost } = frames.at(-1) as FailureRoundFrame
+  // Marks of finished copies and of replaced replicas would distract from the result.
+  const blocks = last.blocks.map((block) => ({ ...block, copies: [], lostOn: block.isLost ? block.lostOn : [] }))
+  const figure = { ...last, blocks }
+  const cause = findCauseOfLoss(frames, settings)
+  if (cause) {
+    const names = lost.length === blocks.length ? 'every block' : LIST_WITHOUT_SERIAL_COMMA.format(lost)
+    const reason =
+      settings.replicas === 1 && cause === 'replicas' ? 'there was no second replica' : CAUSES_OF_LOSS[cause]
+    return {
+      figure,
+      headline: `You have lost ${names}, because *${reason}*. Change one setting, and try to get further.`,
+    }
+  }
+  if (settings.replicas > MAX_REPLICAS || figure.wastedCount > 0) return undefined
   return {
-    headline: `*No block is lost, and no copy is wasted.* The ${timeout} s timeout outlasted the restart, and ${replicas} replicas survived two failures at once.`,
-    namenode: `has restored ${replicas} replicas of every block`,
+    figure,
+    headline:
+      '*Your file has outlived all six of its original disks*. Each block was repaired before its last replica could fail.',
+    namenode: `has restored ${settings.replicas} replicas of every block`,
   }
 }
 
@@ -94,14 +153,14 @@ export function concludeFailureRound(frames: readonly FailureRoundFrame[], { rep
 export async function computeLiveHdfsPageResults(urlState: string): Promise<RunResultSnapshot> {
   const state = { ...createLiveUrlCodec(liveHdfsTopic).read(urlState), ...failureRoundUrlCodec.read(urlState) }
   const is_over = state.round === FAILURE_ROUND_LENGTH_s
-  const end = is_over ? recordFailureRound(state.replicas, state.timeout).at(-1) : undefined
-  const [lost, wasted] = [end?.lost ?? null, end?.figure.wastedCount ?? null]
+  const frames = is_over ? recordFailureRound(state) : []
+  const end = frames.at(-1)
   return {
     ...state,
     is_over,
-    lost,
-    wasted,
+    lost: end?.lost.length ?? null,
+    wasted: end?.figure.wastedCount ?? null,
+    cause: findCauseOfLoss(frames, state),
     downtime_s: LIVE_DOWNTIME_s.diskFailure,
-    has_at_most_three_replicas: state.replicas <= MAX_REPLICAS,
   }
 }

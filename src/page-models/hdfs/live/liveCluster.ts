@@ -14,8 +14,11 @@ export const LIVE_HDFS_CONFIG = {
 /** A failed datanode stays down for longer than the initial timeout, and returns before the next round. */
 export const LIVE_DOWNTIME_s = { restart: 18, diskFailure: 60 }
 
-/** The times of a round's three events, from its start. */
-export type FailureRoundTimes = readonly [restart_s: number, oneDisk_s: number, twoDisks_s: number]
+/** The choices that are fixed when a cluster is built. */
+export interface LiveHdfsDesign {
+  readonly racks: number
+  readonly standby: 'off' | 'on'
+}
 
 interface LiveHdfsBlock {
   readonly id: string

@@ -8,12 +8,12 @@ import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../../.
 import { mapReduceProtocol } from '../../../protocols/mapreduce/protocol.ts'
 import { type MapReduceState, type MapReduceWorkerState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import {
-  type FailureRoundTimes,
   LIVE_DATANODES,
   LIVE_DOWNTIME_s,
   LIVE_HDFS_CONFIG,
   type LiveHdfsCopy,
   type LiveHdfsDatanode,
+  type LiveHdfsDesign,
   type LiveHdfsFigureState,
   rackOfLiveDatanode,
 } from '../../hdfs/live/liveCluster.ts'
@@ -44,6 +44,7 @@ interface StoredFile {
 /** An HDFS cluster with rounds of failures: a datanode restarts, then one disk fails, and then two disks at once. */
 export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
   readonly #kernel: LiveKernel<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceCommand>
+  readonly #design: LiveHdfsDesign | undefined
   readonly #files: StoredFile[]
   #keepsIncidentUntil_s = 0
   readonly #restarting = new Set<string>()
@@ -55,8 +56,9 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
   /** Counts the moves of the switch for automatic failures. Each move cancels the failures that were planned. */
   #switchCount = 0
 
-  constructor(settings: LiveSettings<LiveHdfsSetting>, seed: number) {
+  constructor(settings: LiveSettings<LiveHdfsSetting>, seed: number, design?: LiveHdfsDesign) {
     super(settings, seed)
+    this.#design = design
     this.#kernel = new LiveKernel(mapReduceProtocol, this.#scenario(), {
       delayOfMessage: (...message) => this.#delayOf(...message),
     })
@@ -79,7 +81,7 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
       const isNew = destroyed.length > 0 && this.now_s < until_s + AFTERGLOW_s
       return {
         name,
-        rack: rackOfLiveDatanode(name),
+        rack: this.#rackOf(name),
         status: this.#restarting.has(name) ? 'restarting' : isDown ? 'failed' : isNew ? 'new' : 'up',
         silent_s: isDown ? this.now_s - from_s : 0,
         returnsIn_s: isDown ? Math.max(0, until_s - this.now_s) : 0,
@@ -105,7 +107,7 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
 
   override crashGroup(rack: string): boolean {
     const intact = LIVE_DATANODES.filter(
-      (node) => rackOfLiveDatanode(node) === rack && (this.conditionOf(node) !== 'down' || this.#restarting.has(node)),
+      (node) => this.#rackOf(node) === rack && (this.conditionOf(node) !== 'down' || this.#restarting.has(node)),
     )
     for (const node of intact) {
       // A restarting datanode is already down, but still has its disk.
@@ -113,6 +115,12 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
       else this.setCondition(node, 'down')
     }
     return intact.length > 0
+  }
+
+  /** Stops a datanode for a short time, without harm to its disk. */
+  restart(node: string): void {
+    this.#restarting.add(node)
+    this.setCondition(node, 'down')
   }
 
   protected nodeIds(): readonly string[] {
@@ -168,9 +176,20 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     })
   }
 
+  #rackOf(node: string): string {
+    return this.#design?.racks === 1 ? 'r1' : rackOfLiveDatanode(node)
+  }
+
   #scenario(): LiveScenarioDraft {
     const { replicas, timeout } = this.settings
-    const config = { ...LIVE_HDFS_CONFIG, replication: replicas, timeout_s: timeout }
+    const config = {
+      ...LIVE_HDFS_CONFIG,
+      workers: LIVE_HDFS_CONFIG.workers.map(({ name }) => ({ name, rack: this.#rackOf(name) })),
+      // A standby has received all block reports, so it takes over with a complete table.
+      forgets_locations: this.#design?.standby !== 'on',
+      replication: replicas,
+      timeout_s: timeout,
+    }
     return { title: 'Live HDFS', seed: this.seed, config }
   }
 
@@ -201,24 +220,19 @@ export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
     }
     this.#plan(liveHdfsTopic.window_s, () => this.#startRound())
     const { restart_s, firstDisk_s, minGap_s, maxGap_s } = ROUND
+    // The failures hit one block's datanodes first. With so few blocks, random failures would let poor settings pass
+    // by luck.
     const target = this.pick(this.#files)
-    this.planFailures([restart_s, firstDisk_s, firstDisk_s + this.randomBetween(minGap_s, maxGap_s)], target)
-  }
-
-  /**
-   * The failures of a round hit one block's datanodes first. With so few blocks, random failures would let poor settings
-   * pass by luck.
-   */
-  planFailures([restart_s, oneDisk_s, twoDisks_s]: FailureRoundTimes, target = this.#files[0]): void {
+    const twoDisks_s = firstDisk_s + this.randomBetween(minGap_s, maxGap_s)
     const crash = (isRestart: boolean) => {
       const running = LIVE_DATANODES.filter((node) => this.conditionOf(node) !== 'down')
       const node = this.pick(running.filter((name) => target?.holders.includes(name))) ?? this.pick(running)
       if (node === undefined) return
-      if (isRestart) this.#restarting.add(node)
-      this.setCondition(node, 'down')
+      if (isRestart) this.restart(node)
+      else this.setCondition(node, 'down')
     }
     this.#plan(restart_s, () => crash(true))
-    for (const at_s of [oneDisk_s, twoDisks_s, twoDisks_s]) this.#plan(at_s, () => crash(false))
+    for (const at_s of [firstDisk_s, twoDisks_s, twoDisks_s]) this.#plan(at_s, () => crash(false))
   }
 
   /** Returns the files that had a replica on the disk. */

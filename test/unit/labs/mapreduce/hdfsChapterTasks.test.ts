@@ -282,7 +282,7 @@ test.each([
   ['off', 'off', 'notFound', 'notFound'],
 ] as const)('with the edit log %s and reports %s, a read from the standby: %s, later %s', (log, reports, ...reads) => {
   const [before, failover, later] = (['before', 'failover', 'later'] as const).map((phase) =>
-    simulateStandby({ log, reports, phase }),
+    simulateStandby({ log, reports, phase, edit: 'done' }),
   )
   expect([before.read, failover.read, later.read]).toEqual(['succeeds', ...reads])
   // The active namenode writes its log even if the standby does not replay it.
@@ -290,4 +290,17 @@ test.each([
   expect(failover.standby.some(({ file }) => file)).toBe(log === 'on')
   expect(failover.standby.flatMap(({ locations }) => locations)).toHaveLength(reports === 'on' ? 9 : 0)
   expect(later.standby.map(({ locations }) => locations)).toEqual(before.active.map(({ locations }) => locations))
+})
+
+test('a new block reaches the active namenode first, and the standby after the replay', () => {
+  const stages = (['ahead', 'logged', 'replayed', 'done'] as const).map((edit) => {
+    const { active, standby, newBlock } = simulateStandby({ log: 'on', reports: 'off', phase: 'before', edit })
+    return [active.length, standby.length, newBlock]
+  })
+  expect(stages).toEqual([
+    [2, 2, undefined],
+    [3, 2, 'blk_3'],
+    [3, 3, 'blk_3'],
+    [3, 3, undefined],
+  ])
 })
