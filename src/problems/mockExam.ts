@@ -29,8 +29,7 @@ const takeInTurns = <Item>(lists: readonly (readonly Item[])[], count: number): 
 
 /** Chooses the types so that the exam covers as many topics as its length allows. */
 export function planMockExam(offered: readonly ProblemType[], length: number, seed: number): MockExamPlan {
-  // A seed keeps its choice of types, so a later type is in an exam only if the link names it.
-  const shuffled = createProblemRandomGenerator('exam', seed).shuffle(offered.filter(({ id }) => id !== 'hdfs-repair'))
+  const shuffled = createProblemRandomGenerator('exam', seed).shuffle(offered)
   const topics = distinctItems(shuffled.map(({ topic }) => topic))
   const typesByTopic = topics.map((topic) => shuffled.filter((type) => type.topic === topic))
   return { seed, length, types: takeInTurns(typesByTopic, length) }

@@ -35,15 +35,10 @@ export const hdfsRepairProblem: ProblemDefinition<HdfsRepairQuestion> = {
     const next = fields.texts.next?.trim() ?? ''
     if (!findByName(datanodes, next) || failed.includes(next)) fields.refuse('next', 'Enter one live datanode.')
     const timeout_s = fields.integer('timeout_s', 9, 600)
-    return {
-      datanodes,
-      blockCount: fields.integer('blockCount', 1, 5),
-      failed,
-      timeout_s,
-      copy_s: fields.integer('copy_s', 1, 60),
-      next,
-      delay_s: fields.integer('delay_s', timeout_s + 1, 900),
-    }
+    const copy_s = fields.integer('copy_s', 1, 60)
+    const delay_s = fields.integer('delay_s', timeout_s + 1, 900)
+    if (delay_s === timeout_s + copy_s) fields.refuse('delay_s', 'Enter a time before or after the end of the copy.')
+    return { datanodes, blockCount: fields.integer('blockCount', 1, 5), failed, timeout_s, copy_s, next, delay_s }
   },
   format: ({ datanodes, failed, ...rest }) => ({
     ...rest,
@@ -55,7 +50,7 @@ export const hdfsRepairProblem: ProblemDefinition<HdfsRepairQuestion> = {
 }
 
 const HINTS = [
-  'The namenode first copies the block with the fewest live replicas, and keeps each block in at least two racks.',
+  'The namenode first copies the block with the fewest live replicas.',
   'A copy starts only after the timeout, and its source must work until the copy ends.',
 ]
 
@@ -81,6 +76,11 @@ function solve(question: HdfsRepairQuestion): SolvedProblem {
     next === from
       ? `Block ${block} ${survives ? 'survives' : 'is lost'}, because its copy needs ${next} for the first ${timeout_s + copy_s} s, and that disk fails after ${delay_s} s.`
       : `The file survives, because every block has a live replica on a datanode other than ${next}.`
+  // A block lists its three first datanodes even if they are dead, so a fourth entry is the finished copy.
+  const fateCheck = {
+    path: `blocks.${idsOfItems(blocks).indexOf(block)}.replicas.${survives ? 3 : 'length'}`,
+    equals: survives ? to : 3,
+  }
   const parts: ProblemPart[] = [
     {
       label: 'Block to copy first',
@@ -128,7 +128,7 @@ function solve(question: HdfsRepairQuestion): SolvedProblem {
     },
   ]
   const failure = `The disks of ${joinItemsWithAnd(failed)} fail together.`
-  const rules = `The heartbeat timeout is ${timeout_s} s, and copying a block takes ${copy_s} s. Exactly one of the listed targets is valid.`
+  const rules = `The heartbeat timeout is ${timeout_s} s, and copying a block takes ${copy_s} s. HDFS keeps each block in at least two racks.`
   const description = [
     describeDatanodesInRacks(datanodes),
     ...blocks.map(({ id, replicas }) => `Block ${id} is on ${joinItemsWithAnd(sort(replicas))}.`),
@@ -152,7 +152,7 @@ function solve(question: HdfsRepairQuestion): SolvedProblem {
           check: [{ path: 'event.node', equals: from }],
           show,
         },
-        { at: 'end', label: 'Result', claim: fate, check: [{ path: 'blocks.length', equals: blocks.length }], show },
+        { at: 'end', label: 'Result', claim: fate, check: [fateCheck], show },
       ],
     },
     partsTitle: 'Repair',

@@ -96,13 +96,15 @@ export function simulateHdfsRepair(question: HdfsRepairQuestion) {
       ],
     }
     const queues: UnderReplicatedBlock[][] = []
-    const { trace } = runScenarioAndObserveSteps(narratedMapReduceProtocol, scenario, (world) =>
-      queues.push([...(mapReduceClusterOf(world).namenode.lacking ?? [])]),
-    )
+    const times_us: number[] = []
+    const { trace } = runScenarioAndObserveSteps(narratedMapReduceProtocol, scenario, (world) => {
+      queues.push([...(mapReduceClusterOf(world).namenode.lacking ?? [])])
+      times_us.push(world.now_us)
+    })
     const queue = queues.find(([first]) => first?.copy) ?? []
-    return { scenario, trace, queue, survives: !queues.at(-1)?.some(({ live }) => live === 0) }
+    return { scenario, trace, times_us, queue, survives: !queues.at(-1)?.some(({ live }) => live === 0) }
   }
-  const { trace, queue } = run()
+  const { trace, times_us, queue } = run()
   const [first, ...others] = queue
   if (first?.copy?.reason.kind !== 'otherRack' || first.live > 1 || others.some(({ live }) => live < 2))
     throw new Error(
@@ -110,9 +112,9 @@ export function simulateHdfsRepair(question: HdfsRepairQuestion) {
     )
   const { from, to } = first.copy
   const at_ms = failure_ms + 1000 * delay_s
-  // The simulator delivers the messages of a crashed sender, but a failed disk cannot finish a copy.
-  const isInterrupted = next === from && delay_s <= timeout_s + copy_s
   const replica = trace.messages[stableNamesOfMessages(trace).indexOf(`replica ${from}>${to}`)]
+  // The simulator delivers the messages of a crashed sender, but a failed disk cannot finish a copy.
+  const isInterrupted = next === from && 1000 * at_ms < (times_us[replica?.endStep ?? 0] ?? 0)
   const drop = { do: 'drop', message: replica?.id, at_ms }
   return { block: first.block, from, to, ...run({ do: 'crash', node: next, at_ms }, ...(isInterrupted ? [drop] : [])) }
 }

@@ -85,17 +85,12 @@ function solveRepair({ datanodes, blocks, failed, candidates, timeout_s, copy_s,
   }
 }
 
-testProblemType(
-  'hdfs-repair',
-  solveRepair,
-  (problem) => {
-    const target = problem.parts[2]
-    const reasons = wrongValuesFor(target).map((name) => target.diagnose(name).replace(String(name), ''))
-    expect([reasons.length, new Set(reasons).size]).toEqual([3, 3])
-    expectHeadlinesShown(problem)
-  },
-  { quickSeeds: 12, hasSlowSweep: false },
-)
+testProblemType('hdfs-repair', solveRepair, (problem) => {
+  const target = problem.parts[2]
+  const reasons = wrongValuesFor(target).map((name) => target.diagnose(name).replace(String(name), ''))
+  expect([reasons.length, new Set(reasons).size]).toEqual([3, 3])
+  expectHeadlinesShown(problem)
+})
 
 it('keeps the hdfs-repair problem of seed 6', async () => {
   expect((await loadGenerator('hdfs-repair'))(6)).toMatchObject({

@@ -19,7 +19,7 @@ export async function loadGenerator(typeId: string) {
 }
 
 /**
- * Defines the tests that every problem type needs: by default, 5 seeds in the quick tier, and 1,000 seeds in the slow tier.
+ * Defines the tests that every problem type needs: 5 seeds in the quick tier, and 1,000 seeds in the slow tier.
  *
  * @param solve computes the solution from the problem's `given`. It must use nothing from `src`.
  * @param checkMore makes further assertions about each problem, for example that it is not trivial.
@@ -28,7 +28,6 @@ export function testProblemType<Given>(
   typeId: string,
   solve: (given: Given) => DirectSolution,
   checkMore?: (problem: PracticeProblem) => void,
-  { quickSeeds = 5, hasSlowSweep = true } = {},
 ): void {
   const checkSeeds = async (count: number) => {
     const generate = await loadGenerator(typeId)
@@ -59,8 +58,7 @@ export function testProblemType<Given>(
       expect(typed.error ?? typed.problem.answer, `${name}, entered as an exercise`).toEqual(solution.answer)
     }
   }
-  it(`${typeId} agrees with a direct computation for ${quickSeeds} seeds`, () => checkSeeds(quickSeeds))
-  if (!hasSlowSweep) return
+  it(`${typeId} agrees with a direct computation for 5 seeds`, () => checkSeeds(5))
   it(`${typeId} agrees with a direct computation for 1,000 seeds`, { tags: ['slow'], timeout: 900_000 }, () =>
     checkSeeds(1000),
   )

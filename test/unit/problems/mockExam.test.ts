@@ -75,8 +75,3 @@ test('an exam omits the hints, and its review draws an unanswered problem', { ta
     }
   }
 })
-
-test('a seed chooses the same types as before HDFS repair existed', () => {
-  const earlier = PROBLEM_TYPES.filter(({ id }) => id !== 'hdfs-repair')
-  expect(planMockExam(PROBLEM_TYPES, 20, 4821)).toEqual(planMockExam(earlier, 20, 4821))
-})
