@@ -45,6 +45,8 @@ export interface ChordMessageShape extends MessageDrawingModel {
   readonly to: DhtId
   /** The number of this hop, if the message is a user's request that the step has just sent on. */
   readonly hop?: number | undefined
+  /** The finger that the hop follows, such as "finger 3". */
+  readonly finger?: string | undefined
 }
 
 /** A hop that a lookup or join has already taken. */

@@ -123,14 +123,16 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     return tone === 'key' ? { ...caption, fallback: { ...caption, text: text.replace(/\D+/, '') } } : caption
   })
 
-  const hops = [...shapes.route, ...messages.map(({ curve, hop }) => ({ curve, hop, label: '' }))].map(
-    ({ curve, hop, label = '' }): CaptionRequest => {
-      const anchors = anchorsAlong(addLine(samplePointsOnCurve(curve)))
-      const text = hop === undefined || shapes.route.length > MAX_CAPTIONS_OF_A_KIND ? label : `hop ${hop}`
-      const caption = { text, tone: 'test', size: 15, anchors, gap: 8, isInward: true } as const
-      return { ...caption, clearance: HOP_CLEARANCE, fallback: caption }
-    },
-  )
+  const hops = [
+    ...shapes.route.map((hop) => ({ ...hop, finger: '' })),
+    ...messages.map((hop) => ({ ...hop, label: '' })),
+  ].flatMap(({ curve, hop, finger, label = '' }) => {
+    const anchors = anchorsAlong(addLine(samplePointsOnCurve(curve)))
+    const text = hop === undefined || shapes.route.length > MAX_CAPTIONS_OF_A_KIND ? label : `hop ${hop}`
+    const caption = { text, tone: 'test', size: 15, anchors, gap: 8, isInward: true } as const
+    const captions = text && finger ? [{ ...caption, text: `${text}: ${finger}` }, caption] : [caption]
+    return firstThatFits(captions.flatMap((one) => [{ ...one, clearance: HOP_CLEARANCE }, one]))
+  })
 
   const fingers = shapes.fingers.toReversed().flatMap(({ label, curve, tone }) => {
     const line = addLine(samplePointsOnCurve(curve))

@@ -10,6 +10,7 @@ import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import { RING_MESSAGE_CURVATURES, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
 import type { FingerTableWithHighlight } from '../components/finger-table/useFingerTable.ts'
 import type { VisibleLookupPaths } from '../components/useVisibleLookupPaths.ts'
+import { getFirstFingerNumber } from '../model/fingerRows.ts'
 import { type FingerHighlight, fingerRangesOverlap } from '../model/fingerTable.ts'
 import type { SameKeyLookupPair } from '../model/lookupComparison.ts'
 import { findLookupDistances, findOpeningRequest } from '../model/lookupDistances.ts'
@@ -121,13 +122,19 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
 
     fingers: fingers ? highlightFingers(shapes, fingers.highlight, isLookup && !toggles.receiver) : shapes.fingers,
     keys: shapes.keys.filter(({ at, tone }) => {
-      // Idle keys would disturb the patterns that tell the machines apart.
-      if (toggles.stores || (layout.lettered && tone === 'faint')) return false
+      // Idle keys would disturb the patterns that tell the machines apart, and they play no part in a search of fingers.
+      if (toggles.stores || ((layout.lettered || (fingers && distances)) && tone === 'faint')) return false
       if (tone === 'identifier' && (hidesNextRequest || !toggles.messages || runChanges)) return false
       // A key that was moved off the ring to clear a node would collide with that node's replicas, or with the arcs.
       return distance(at, layout.centre) < layout.radius + 1 || (replicas === 1 && !(fingers && tone === 'faint'))
     }),
-    messages,
+    messages: messages.map((message) =>
+      fingers?.highlight?.tone === 'used' &&
+      fingers.table.owner === message.from &&
+      fingers.table.rows[fingers.highlight.first]?.after === message.to
+        ? { ...message, finger: `finger ${fingers.highlight.last + getFirstFingerNumber(frame)}` }
+        : message,
+    ),
     replicaScale: toggles.stores && layout.radius >= MIN_RADIUS_FOR_LARGE_KEYS ? 1.25 : 1,
     replicas:
       toggles.keys && (replicas > 1 || toggles.stores)

@@ -91,7 +91,15 @@ describe('the figure of lookup(54)', () => {
   test('shows the shrinking distance, numbers the hops, and dims the unused fingers', () => {
     const shapes = shapesAt(2)
     expect(textsOf(shapes)).toEqual(
-      expect.arrayContaining(['key 54', 'distance 46', 'distance 12', 'distance 3', 'hop 1', 'hop 2', 'finger 4']),
+      expect.arrayContaining([
+        'key 54',
+        'distance 46',
+        'distance 12',
+        'distance 3',
+        'hop 1',
+        'hop 2: finger 3',
+        'finger 4',
+      ]),
     )
     expect(shapes.fingers.map(({ to, tone }) => `${to} ${tone}`)).toEqual(['48 faint', '1 faint', '14 faint'])
   })
@@ -237,4 +245,12 @@ test.each([
   ['chord-lookup-37', 'key 37 is not in (20, 32]'],
 ])('a wide sector of %s still says whether it contains the key', (name, caption) => {
   expect(textsOf(openChordStage(name).shapesAt(4))).toContain(caption)
+})
+
+test('a finger lookup draws no key except its target', () => {
+  expect(
+    openChordStage('chord-lookup-54')
+      .shapesAt(2)
+      .keys.map(({ key }) => key),
+  ).toEqual([54])
 })
