@@ -6,7 +6,7 @@ import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/
 import { type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
 import type { AgentShape } from '../layout/agentShapes.ts'
-import { MESOS_ARROW, type OfferArrow } from '../layout/capsules.ts'
+import { FIRST_OF_NUMBERED_ARROWS, MESOS_ARROW, type OfferArrow } from '../layout/capsules.ts'
 import type { FrameworkShape } from '../layout/frameworkShape.ts'
 import { fitResourceCells, heightOfResourceCells } from '../layout/resourceCells.ts'
 import type { MesosStageLayout } from '../layout/stageLayout.ts'
@@ -52,6 +52,7 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
   const hasShortShares = shapes.frameworks.some(
     (framework) => estimateTextWidth(framework.share[0] ?? '', 13) > measureFrameworkTitle(framework).noteWidth,
   )
+  const isNumbered = shapes.arrows.some(({ label }) => label === FIRST_OF_NUMBERED_ARROWS)
   return (
     <>
       {layout.isWide && (
@@ -108,7 +109,7 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
       })}
       <MesosMasterCard {...props} />
       {shapes.taskCards.map((card) => (
-        <TaskCard key={card.place.name} card={card} layout={layout} onOpen={onOpenMessage} />
+        <TaskCard key={card.place.name} card={card} layout={layout} isNumbered={isNumbered} onOpen={onOpenMessage} />
       ))}
     </>
   )
@@ -275,11 +276,13 @@ const FrameworkCard = memo(function FrameworkCard({ framework, hasShortShare }: 
 interface TaskCardProps {
   card: TaskCardShape
   layout: MesosStageLayout
+  /** Whether the offer and the reply are numbered, so that the launch is the third step. */
+  isNumbered: boolean
   onOpen: ClusterFigureProps['onOpenMessage']
 }
 
 /** Draws tasks that are in flight to an agent. Once the master has forwarded them, their message draws the path behind them. */
-function TaskCard({ card, layout, onOpen }: TaskCardProps) {
+function TaskCard({ card, layout, isNumbered, onOpen }: TaskCardProps) {
   const { place, launches, identity, titles, amount, box, scale } = card
   const [{ record, look, isForwarded }] = launches
   const { ink, tint } = getFrameworkColors(identity)
@@ -308,6 +311,20 @@ function TaskCard({ card, layout, onOpen }: TaskCardProps) {
           from={{ x: box.x, y: place.middle }}
           to={{ x: place.box.x + place.box.width + MESOS_ARROW.gap, y: place.middle }}
         />
+        {isNumbered && (
+          <g className={styles.call}>
+            <MesosLabel
+              x={(place.box.x + place.box.width + box.x) / 2}
+              y={place.middle - 18}
+              text={
+                box.x - place.box.x - place.box.width > estimateTextWidth('3. run', 14, 'code') + 12 ? '3. run' : ''
+              }
+              weight={600}
+              fill="var(--msg-ink)"
+              anchor="middle"
+            />
+          </g>
+        )}
       </g>
       <MesosMovingShapes
         during={isLanding ? 'landing' : !isForwarded && look.sentNow && 'settingOut'}

@@ -59,6 +59,8 @@ export function countHiddenAgentMessages(
   return count > MAX_AGENT_MESSAGES ? count : 0
 }
 
+export const FIRST_OF_NUMBERED_ARROWS = '1. offer'
+
 /** A whole arrow between the master and a framework, with a label beside it. */
 export interface OfferArrow {
   readonly curve: BezierCurve
@@ -102,13 +104,17 @@ export function layOutOfferArrows(
     )
     if (!reply || !message) return holdsOffer && box.height >= 80 ? arrowAlong(atMaster, atFramework, 'offer', -1) : []
     const labels = listShortMesosMessageLabels(message, identities, frame)
-    const label = labels.find((text) => estimateTextWidth(text, 14, 'code') + 8 < atFramework.x - atMaster.x)
     // The offer came first, so its arrow is above the reply.
     const y = atMaster.y - 30
     const hasSpaceAbove = atMaster.y === atFramework.y && y - 28 > box.y && parts.length > 0
+    const fits = (text: string) => estimateTextWidth(text, 14, 'code') + 8 < atFramework.x - atMaster.x
+    const isNumbered = hasSpaceAbove && fits(`2. ${labels[0]}`)
+    const label = isNumbered ? `2. ${labels[0]}` : labels.find(fits)
     return [
       { ...arrowAlong(atFramework, atMaster, label ?? 'accept', hasSpaceAbove ? 1 : -1), reply },
-      ...(hasSpaceAbove ? [arrowAlong({ ...atMaster, y }, { ...atFramework, y }, 'offer', -1)] : []),
+      ...(hasSpaceAbove
+        ? [arrowAlong({ ...atMaster, y }, { ...atFramework, y }, isNumbered ? FIRST_OF_NUMBERED_ARROWS : 'offer', -1)]
+        : []),
     ]
   })
 }

@@ -3,6 +3,7 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
+import { ShareBracket } from '../../../../src/labs/mesos/components/share-diagram/ShareBracket.tsx'
 import { StaticPartitionRow } from '../../../../src/labs/mesos/components/share-diagram/StaticPartitionRow.tsx'
 import { buildMesosShapes } from '../../../../src/labs/mesos/layout/shapes.ts'
 import { buildFrameworkRankingRows } from '../../../../src/labs/mesos/model/decisionRows.ts'
@@ -146,7 +147,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
 
   test('a reply whose task has a card is a whole arrow, and its message is only a dot', () => {
     const { marks } = layOutMesosFrame(lecture, at('accept(MPI)'))
-    expect(marks.arrows.map(({ label }) => label)).toEqual(['accept M1', 'offer'])
+    expect(marks.arrows.map(({ label }) => label)).toEqual(['2. accept M1', '1. offer'])
     expect(marks.messages.find((message) => messageOf(message).kind === 'accept').small).toBe(true)
   })
 
@@ -177,7 +178,12 @@ describe('the dominant share diagram', () => {
   const secondOfferToB = run.milestones.filter(({ id }) => id === 'offer(B)')[1].step
 
   test('fills a bar from the left with its dominant framework, and does not count the next task', () => {
-    const { bars, brackets } = layOutMesosFrame(run, secondOfferToB).marks.diagram
+    const { diagram } = layOutMesosFrame(run, secondOfferToB).marks
+    const { bars, brackets } = diagram
+    const minorShares = brackets.map(
+      (row) => /\w’s \w+ share: \d+%/.exec(renderToStaticMarkup(createElement(ShareBracket, { row, diagram })))?.[0],
+    )
+    expect(minorShares).toEqual(['A’s CPU share: 22%', 'B’s memory share: 6%'])
     const fromLeft = ({ slots }) => slots.toSorted((a, b) => a.box.x - b.box.x).map(({ label }) => label)
     expect(bars.map(fromLeft)).toEqual([
       ['B1', 'B2', 'A2', 'A1'],

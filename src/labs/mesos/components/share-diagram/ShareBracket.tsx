@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { findByKind } from '../../../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
@@ -5,7 +6,7 @@ import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import type { DominantShareDiagramLayout, ShareDiagramRow } from '../../layout/dominantShareDiagram.ts'
 import { getFrameworkColors } from '../../model/frameworkStyle.ts'
-import { formatAmountInWords } from '../../text.ts'
+import { formatAmountInWords, RESOURCE_TITLES } from '../../text.ts'
 import { MesosHighlight, MesosLabel, MesosMovingShapes, MesosTitle, pickTextThatFits } from '../figureParts.tsx'
 
 /** Measures a framework's share from the left edge of the bars. */
@@ -102,6 +103,9 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
           />
         )}
       </g>
+      {!addends && diagram.measure === 'dominant share' && (
+        <MinorShare row={row} diagram={diagram} y={labelY} minX={verdictX + (verdict ? verdictWidth : 0)} />
+      )}
       {verdict && (
         <g
           data-picked={!isEqualityShown}
@@ -120,6 +124,32 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
           />
         </g>
       )}
+    </g>
+  )
+}
+
+interface MinorShareProps {
+  row: ShareDiagramRow
+  diagram: DominantShareDiagramLayout
+  y: number
+  /** The space to the left of this position belongs to the dominant share. */
+  minX: number
+}
+
+/** Measures the other framework's part of this row's bar, which shows why that resource is not its dominant one. */
+function MinorShare({ row: { framework, box }, diagram: { bars, brackets }, y, minX }: MinorShareProps) {
+  const other = brackets.find((row) => row.framework.kind !== framework.kind)?.framework
+  const slots = findByKind(bars, framework.kind)?.slots ?? []
+  const length = sum(slots, (slot) => (slot.framework === other && slot.state !== 'next' ? slot.box.width : 0))
+  if (!other || brackets.length !== 2 || bars.length !== 2 || length === 0 || box.height < 60) return null
+  const resource = framework.kind === 'mem_gb' ? 'memory' : RESOURCE_TITLES[framework.kind]
+  const text = `${other.name}’s ${resource} share: ${formatResourceShare(length / box.width)}`
+  if (minX + estimateTextWidth(text, 14) + 12 > box.width) return null
+  const { ink } = getFrameworkColors(other.identity)
+  return (
+    <g data-sent-now={other.fraction !== other.fractionBefore}>
+      <path d={`M${box.width - 3} ${y + Math.sign(y) * 16}h${6 - length}`} stroke={ink} strokeWidth={1.5} />
+      <MesosLabel x={box.width - 3} y={y} text={text} fill={ink} anchor="end" />
     </g>
   )
 }
