@@ -159,7 +159,7 @@ function ReadQuorumDragHandles({ region: { pathAt, labelBounds } }: { region: Qu
 }
 
 function PastMessageArrow({ arrow }: { arrow: PastMessageArrowShape }) {
-  const { name, messages, path, tone, crossAt, label, isResult, isFaded, isInWriteQuorum } = arrow
+  const { name, messages, path, tone, crossAt, label, note, isResult, isNewValue, isFaded, isInWriteQuorum } = arrow
   const head = `url(#head-${tone === 'response' ? 'message' : isInWriteQuorum ? 'stored' : 'waiting'})`
   const isMarked = useView((view) => messages?.some((id) => view.markedMessages.has(id)))
   return (
@@ -169,7 +169,7 @@ function PastMessageArrow({ arrow }: { arrow: PastMessageArrowShape }) {
       data-way={name}
       data-lost={tone === 'lost' || undefined}
       data-marked={isMarked || undefined}
-      data-returned={isResult || undefined}
+      data-returned={isResult ? (isNewValue ? 'new' : 'old') : undefined}
     >
       <path d={path} markerEnd={crossAt ? undefined : head} />
       {label && (tone === 'response' || tone === 'surplus' || tone === 'ack') && (
@@ -179,6 +179,11 @@ function PastMessageArrow({ arrow }: { arrow: PastMessageArrowShape }) {
       {label && (
         <text dy="0.35em" {...rectCenter(label.bounds)}>
           {label.text}
+        </text>
+      )}
+      {note && (
+        <text className={styles.responseNote} dy="0.35em" {...rectCenter(note.bounds)}>
+          {note.text}
         </text>
       )}
     </g>

@@ -1,6 +1,5 @@
 import { group } from 'd3-array'
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
-import type { Frame } from '../../../engine/record/frame.ts'
 import { idsOfItems } from '../../../engine/text/collections.ts'
 import type { PhraseTable } from '../../../engine/text/phraseTable.ts'
 import type { QuorumMessage } from '../../../protocols/quorum/messages.ts'
@@ -13,13 +12,14 @@ import {
   rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
 import { pointOnTravelPath, travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
-import { type DisplayedPutAndGet, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
+import { readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
 import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
 import type { QuorumMessageRecord } from '../model/typedFrame.ts'
 import { formatGetResult, formatShortQuorumMessageLabel, type ReadRepairPolicy } from '../text.ts'
 import type { QuorumToggles } from '../toggles.ts'
 import { routeBetweenCardAndReplica, routeQuorumMessage, stopRouteAtPartition } from './messagePath.ts'
-import { findClientCard, type QuorumKind, type QuorumStageLayout } from './stageLayout.ts'
+import type { QuorumDrawingContext } from './replicaShapes.ts'
+import { findClientCard, type QuorumKind } from './stageLayout.ts'
 
 /** An arrow that sums up the finished messages between a client and one replica. */
 export interface PastMessageArrowShape {
@@ -35,12 +35,16 @@ export interface PastMessageArrowShape {
   readonly crossAt?: Point
   /** Whether this response carried the value that the get returned or, until then, the value of the put. */
   readonly isResult?: boolean
+  /** Whether this response carried the value of the put. Unordered writes have no new value. */
+  readonly isNewValue?: boolean
   /** Whether the arrow only shows an earlier put arriving, while the figure is about a get. */
   readonly isFaded?: boolean
   /** Whether the arrow carried a put to a member of its write quorum. */
   readonly isInWriteQuorum?: boolean
 
   readonly label?: { readonly text: string; readonly bounds: PixelRect }
+  /** Says why the get returned this response, if the responses differ. */
+  readonly note?: PastMessageArrowShape['label']
 }
 
 interface ExchangeSummary {
@@ -53,13 +57,9 @@ interface ExchangeSummary {
 
 /** Returns the arrows of the displayed put and get. Their labels avoid the rectangles in `obstacles`. */
 export function layOutPastMessages(
-  frame: Frame,
-  { put, get, handoff, current }: DisplayedPutAndGet,
-  layout: QuorumStageLayout,
-  read: ReadRepairPolicy | undefined,
+  { frame, shown: { put, get, handoff, current }, layout, read, scheme, toggles }: QuorumDrawingContext,
   obstacles: readonly PixelRect[],
   labelOf: (message: QuorumMessage) => string,
-  toggles: QuorumToggles,
 ): PastMessageArrowShape[] {
   const taken = [...obstacles]
   const labeledTexts = new Set<string>()
@@ -96,7 +96,7 @@ export function layOutPastMessages(
       messagesOfQuorumOperation(frame, operation.id).filter(({ from, to }) => [from, to].includes(card.name)),
       ({ from, to }) => (from === card.name ? to : from),
     )
-    return layout.row.flatMap((replica): PastMessageArrowShape[] => {
+    const arrows = layout.row.flatMap((replica): PastMessageArrowShape[] => {
       const records = exchanges.get(replica)
       // A message that is in flight, or was lost in the last step, draws its own path.
       if (records === undefined || records.some(({ endStep, lost }) => endStep > frame.cursor - (lost ? 1 : 0)))
@@ -126,10 +126,20 @@ export function layOutPastMessages(
           isResult:
             tone === 'response' &&
             summary.value === (get?.status === 'pending' ? put?.value : get && formatGetResult(get.status, get.copy)),
+          isNewValue: scheme !== 'everyone' && tone === 'response' && summary.value === put?.value,
           // The partition's line already explains why a message ends there.
           label: stopped ? undefined : placeLabel(summary, at),
         },
       ]
+    })
+    const responses = arrows.filter(({ tone }) => tone === 'response')
+    const isChoice = operation.status !== 'pending' && responses.some(({ isResult }) => !isResult)
+    const winner = isChoice ? responses.find(({ isResult, isNewValue }) => isResult && isNewValue) : undefined
+    return arrows.map((arrow) => {
+      if (arrow !== winner || !arrow.label) return arrow
+      const { x, y, width, height } = arrow.label.bounds
+      const beside = { x: x + width, y: y + height / 2 }
+      return { ...arrow, note: placeLabel({ destination: 'card', tone: 'plain', text: 'newest wins' }, beside) }
     })
   })
 }

@@ -55,7 +55,7 @@ export function layOutQuorumShapes(scene: QuorumDrawingContext) {
       // A client that writes and reads needs a second card only when that card has an operation to show.
       .filter(({ tone, isSecondary }) => tone !== 'idle' || !isSecondary),
     pastMessages: toggles.ways
-      ? layOutPastMessages(frame, withArrows, layout, read, [...obstacles, ...messageBounds], labelOf, toggles)
+      ? layOutPastMessages({ ...scene, shown: withArrows }, [...obstacles, ...messageBounds], labelOf)
       : [],
     messages,
     partitionLines,

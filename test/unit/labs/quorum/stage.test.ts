@@ -62,6 +62,12 @@ describe('the put and the get in the figure', () => {
     ])
   })
 
+  test('once the get returns, the response with the new value says why it was chosen', () => {
+    const { draw, recording } = recordQuorumRun('quorum-put-at-3-get-at-3')
+    const notesAt = (step) => draw(step).pastMessages.flatMap(({ name, note }) => (note ? `${name}: ${note.text}` : []))
+    expect([28, recording.length].map(notesAt)).toEqual([[], ['read N3: newest wins']])
+  })
+
   test('on request, the acks that have arrived stay visible, with or without their latency', () => {
     const { scenario, recording } = recordQuorumRun('quorum-put-k14')
     const labelsWith = (toggles) =>
