@@ -210,7 +210,7 @@ test('a click on a cell of the risk chart tries its settings, and the solution r
   page,
 }) => {
   await open(page, '#/chapter-hdfs/study/13')
-  for (const position of ['13.0', '13.1', '13.2']) {
+  for (const position of ['13.0', '13.1', '13.2', '13.3']) {
     await expectPosition(page, position)
     await page.keyboard.press('ArrowRight')
   }

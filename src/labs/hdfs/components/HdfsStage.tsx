@@ -4,6 +4,7 @@ import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.t
 
 import { useIsSteppingByKeySteps } from '../../../store/player/player.ts'
 import { useLectureTask } from '../../../store/presentedStop.ts'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../../mapreduce/controls/JobActionBar.tsx'
@@ -17,6 +18,7 @@ import { buildHdfsNodeOrBlockMenu } from '../controls/menuItems.ts'
 import { BlockSizeChart } from '../diagrams/BlockSizeChart.tsx'
 import { HadoopClusterDiagram } from '../diagrams/HadoopClusterDiagram.tsx'
 import { hasCompletePipeline, PipelineRaceChart } from '../diagrams/PipelineRaceChart.tsx'
+import { RackUsageChart } from '../diagrams/RackUsageChart.tsx'
 import { RepairTimeChart } from '../diagrams/RepairTimeChart.tsx'
 import { PLACEMENT_BOARD_HEIGHT, ReplicaPlacementBoard } from '../diagrams/ReplicaPlacementBoard.tsx'
 
@@ -61,7 +63,8 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
       hasClient: toggles.client,
       hasTableFooter: toggles.durability,
     })
-    return layOutHdfsFigureAtStep(frame, viewModel, layout, toggles, block, slots)
+    const shown = toggles.highlight ? viewModel : { ...viewModel, currentBlocks: [] }
+    return layOutHdfsFigureAtStep(frame, shown, layout, toggles, block, slots)
   }, [frame, viewModel, blocks, chosen, size, zoom, toggles, slots, canWait])
   const datanodes = namesOfItems(viewModel.datanodes)
   const area = findDiagramArea(size)
@@ -73,10 +76,14 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const failure = toggles.diskFailure ? 'disk failed' : 'crashed'
   const Chart = toggles.repair ? RepairTimeChart : PipelineRaceChart
   const hasChart = toggles.repair || (toggles.race && hasCompletePipeline(opened))
-  const blockSizeChart =
-    size && toggles.blockSize ? <BlockSizeChart {...{ viewModel, size }} net_mb_s={config.costs.net_mb_s} /> : undefined
-  const diagram =
-    size && hasChart ? <Chart opened={opened} size={size} {...{ failure }} /> : (blockSizeChart ?? cluster)
+  const drawChart = (size: ElementSize) => {
+    if (hasChart) return <Chart {...{ opened, size, failure }} />
+    if (toggles.blockSize) return <BlockSizeChart {...{ viewModel, size }} net_mb_s={config.costs.net_mb_s} />
+    if (toggles.busyWriter || toggles.busyWriterRules)
+      return <RackUsageChart size={size} hasHdfsRule={toggles.busyWriterRules} />
+    return cluster
+  }
+  const diagram = size && drawChart(size)
   const figure = frameLayout && (
     <>
       <HdfsFigure drawing={frameLayout} selected={chosen} />

@@ -82,13 +82,7 @@ export function DiskFailuresPage(props: LabPageProps) {
       title="A thousand disks"
       sentence={`Each disk stores ${formatCountWithSeparators(replicas, 'block')} of a file, and lasts ${lifetime} on average. After ${time}, the file has lost *${losses}*.`}
       tools={
-        isAgeFixed ? (
-          <div className={controls.sliders} data-tall-task="medium">
-            {sliders}
-          </div>
-        ) : (
-          <Button onClick={() => update({ run: (run % DISK_RUN_CHOICES.length) + 1 })}>Run again</Button>
-        )
+        !isAgeFixed && <Button onClick={() => update({ run: (run % DISK_RUN_CHOICES.length) + 1 })}>Run again</Button>
       }
       figure={(size) => (
         <BlockGrid
@@ -97,14 +91,18 @@ export function DiskFailuresPage(props: LabPageProps) {
         />
       )}
       table={
-        <DataTable
-          caption="Disk failures"
-          titles={['Day', 'Failed disks', 'Lost blocks']}
-          rows={DISK_FAILURE_DAY_CHOICES.map((day) => {
-            const result = simulateDiskFailures({ ...settings, days: day })
-            return [day, result.failed, result.lost]
-          })}
-        />
+        <>
+          {/* The chart is the only control of a task, and the table replaces the chart. */}
+          {isAgeFixed && <div className={controls.sliders}>{sliders}</div>}
+          <DataTable
+            caption="Disk failures"
+            titles={['Day', 'Failed disks', 'Lost blocks']}
+            rows={DISK_FAILURE_DAY_CHOICES.map((day) => {
+              const result = simulateDiskFailures({ ...settings, days: day })
+              return [day, result.failed, result.lost]
+            })}
+          />
+        </>
       }
       footer={
         !isAgeFixed && (
@@ -143,9 +141,9 @@ function BlockGrid({ liveReplicas, settings, status, caption, tries, size }: Blo
   const smallFontSize = Math.max(13, 0.75 * fontSize)
   const top = 3 * fontSize
   // The chart of tries is beside the grid. On a phone, it takes the grid's place, unless there is height for both.
-  const hasGrid = !(tries && isNarrow && size.height < 400)
+  const hasGrid = !(tries && isNarrow && size.height < 480)
   const width = tries && !isNarrow ? size.width / 2 - 16 : size.width
-  const bottom = hasGrid ? size.height - (tries && isNarrow ? 190 : 0) : top
+  const bottom = hasGrid ? size.height - (tries && isNarrow ? 270 : 0) : top
   const triesBox = isNarrow
     ? { x: 0, y: bottom, width, height: size.height - bottom }
     : { x: width + 32, y: 4, width, height: bottom - 4 }
@@ -167,7 +165,15 @@ function BlockGrid({ liveReplicas, settings, status, caption, tries, size }: Blo
     createCrossMarkSvgPath(rectCenter({ x, y, ...tile }), crossRadius),
   )
   return (
-    <svg className={styles.figure} {...size} fontSize={fontSize} role="img" aria-label={status} data-key-object>
+    <svg
+      className={styles.figure}
+      {...size}
+      fontSize={fontSize}
+      role="group"
+      aria-label={status}
+      data-tall-task={tries && 'medium'}
+      data-key-object
+    >
       <text className={crosses.length > 0 ? styles.failure : styles.strong} y={fontSize}>
         {status}
       </text>

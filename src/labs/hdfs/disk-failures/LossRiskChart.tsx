@@ -67,14 +67,22 @@ export function LossRiskChart({
           {DISK_REPAIR_CHOICES.map((repair, column) => {
             const [choice, cell] = [{ ...settings, replicas, repair }, cellAt(column, row)]
             const risk = tries.isRevealed(choice) ? calculateBlockLossRisk(choice) : undefined
+            const text = risk === undefined ? '?' : formatRisk(risk)
             const isUnsafe = risk !== undefined && risk >= MAX_SAFE_LOSS_RISK
             return (
-              // biome-ignore lint/a11y/noStaticElementInteractions: the sliders offer the same choice to the keyboard
               <g
                 key={repair}
                 className={styles.card}
                 data-risk-cell={`${replicas} ${repair}`}
+                role="button"
+                tabIndex={0}
+                aria-label={`Replicas: ${replicas}, repair: ${DISK_REPAIR_LABELS[repair]}, risk: ${text}`}
                 onClick={() => tries.onTry(choice)}
+                onKeyDown={(event) => {
+                  if (event.key !== 'Enter' && event.key !== ' ') return
+                  event.preventDefault()
+                  tries.onTry(choice)
+                }}
               >
                 <rect
                   {...cell}
@@ -88,7 +96,7 @@ export function LossRiskChart({
                   className={risk === undefined ? styles.faint : isUnsafe ? styles.failure : styles.strong}
                   fontSize={14}
                 >
-                  {risk === undefined ? '?' : formatRisk(risk)}
+                  {text}
                 </CenteredText>
               </g>
             )

@@ -13,7 +13,7 @@ import {
   NAMENODE_DOWNTIME_s,
   recordFailureRound,
 } from '../../../page-models/hdfs/live/failureRound.ts'
-import { liveHdfsTopic } from '../../../page-models/live/topics/hdfs.ts'
+import { LIVE_COPY_s } from '../../../page-models/hdfs/live/liveCluster.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { SegmentedControl } from '../../../ui/controls/SegmentedControl.tsx'
@@ -28,6 +28,7 @@ import styles from './FailureRoundPage.module.css'
 import { LiveHdfsCluster } from './LiveHdfsCluster.tsx'
 
 const SPEED = 13
+const INTRODUCTION = `A datanode restarts, a rack burns, disks fail and the namenode crashes. Copying a block takes ${LIVE_COPY_s.toFixed(1)} s. Lose no block, and waste no copy.`
 const CONTROLS: readonly { name: keyof FailureRoundSettings; label: string; options: Record<string, string> }[] = [
   ...FAILURE_ROUND_SLIDERS.map(({ name, label, stops, unit = '' }) => ({
     name,
@@ -92,7 +93,7 @@ export function FailureRoundPage(props: LabPageProps) {
         conclusion ? (
           <Narration sentence={parseKeyStepHeadline(conclusion.headline, [])} />
         ) : (
-          <NarrationOrLectureHeadline sentence={[liveHdfsTopic.introduction]} />
+          <NarrationOrLectureHeadline sentence={[INTRODUCTION]} />
         )
       }
       tools={
@@ -176,7 +177,9 @@ function RoundTimeline({ frames, now_s, onSeek }: RoundTimelineProps) {
       <ol aria-label="Events" aria-live="polite" style={{ gridTemplateColumns: columns.join(' ') }}>
         {outcomes.map((outcome, i) => (
           <li key={i} data-outcome={outcome?.kind}>
-            {FAILURE_ROUND_EVENTS[i]?.label}
+            <span>
+              <small>At {FAILURE_ROUND_EVENTS[i]?.at_s} s</small> {FAILURE_ROUND_EVENTS[i]?.label}
+            </span>
             <b>{outcome && `${OUTCOME_MARKS[outcome.kind]} ${outcome.text}`}</b>
           </li>
         ))}

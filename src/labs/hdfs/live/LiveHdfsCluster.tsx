@@ -7,7 +7,6 @@ import type { LiveSnapshot } from '../../../page-models/live/LiveSession.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { columnOfRect } from '../../../scene/graphics/evenDivision.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
-import { wrapText } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { type ElementSize, useMeasuredSize } from '../../../ui/hooks/useElementSize.ts'
@@ -62,7 +61,8 @@ function Cluster({ snapshot, result, children, size }: Props & { size: ElementSi
   const isNarrow = size.width < 700
   // A narrow recording has space only for the names of the racks.
   const hasNotes = nodes !== undefined || !isNarrow
-  const footerHeight = nodes ? (isNarrow ? 78 : 66) : hasNotes ? 40 : 24
+  const replacement = isNarrow ? 'new disk' : 'new empty disk'
+  const footerHeight = nodes ? 78 : hasNotes ? 54 : 24
   const running = datanodes.flatMap(({ name, status }) => (status === 'up' || status === 'new' ? name : []))
   const countLive = ({ holders }: LiveBlock) => holders.filter((name) => running.includes(name)).length
   const disks = datanodes.map((datanode) => ({
@@ -114,11 +114,9 @@ function Cluster({ snapshot, result, children, size }: Props & { size: ElementSi
         {hasNotes &&
           cards.map(({ name, status, returnsIn_s, box }) => (
             <text key={name} className={figure.subtitle} textAnchor="middle">
-              {wrapText(
-                returnsIn_s > 0 ? `back in ${Math.ceil(returnsIn_s)} s` : status === 'new' ? 'new disk' : '',
-                box.width + 4,
-                13,
-                2,
+              {(returnsIn_s > 0
+                ? [status === 'failed' ? replacement : 'back', `in ${Math.ceil(returnsIn_s)} s`]
+                : [status === 'new' ? 'new disk' : '']
               ).map((line, i) => (
                 <tspan key={line} x={xOf(name)} y={box.y + box.height + 16 + 14 * i}>
                   {line}

@@ -25,6 +25,7 @@ const JOB_FIGURE_TOGGLES = [
 const HDFS_FIGURE_TOGGLES = [
   { name: 'client', label: 'Client', on: true },
   { name: 'files', label: 'Files and their blocks', on: true },
+  { name: 'highlight', label: 'Highlight the current blocks', on: true },
   { name: 'racks', label: 'Racks', on: true },
   { name: 'uplinks', label: 'Links between racks', on: false },
   { name: 'outage', label: 'Crashes as power failures', on: false },

@@ -7,7 +7,7 @@ import type { LiveSettings, LiveSlider } from '../../live/liveTopic.ts'
 import { createLiveUrlCodec, liveSliderUrlFields } from '../../live/liveUrlState.ts'
 import { LiveHdfs } from '../../live/systems/LiveHdfs.ts'
 import { liveHdfsTopic } from '../../live/topics/hdfs.ts'
-import { LIVE_DOWNTIME_s, type LiveHdfsDesign, type LiveHdfsFigureState } from './liveCluster.ts'
+import { LIVE_COPY_s, LIVE_DOWNTIME_s, type LiveHdfsDesign, type LiveHdfsFigureState } from './liveCluster.ts'
 
 export const NAMENODE_CRASH_s = 114
 /** The simulation has one namenode, so a failover to the standby is modeled as a very short restart. */
@@ -161,6 +161,7 @@ export async function computeLiveHdfsPageResults(urlState: string): Promise<RunR
     lost: end?.lost.length ?? null,
     wasted: end?.figure.wastedCount ?? null,
     cause: findCauseOfLoss(frames, state),
+    copy_s: LIVE_COPY_s,
     downtime_s: LIVE_DOWNTIME_s.diskFailure,
   }
 }

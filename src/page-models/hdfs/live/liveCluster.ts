@@ -11,6 +11,7 @@ export const LIVE_HDFS_CONFIG = {
   // The namenode chooses datanodes in this order. It alternates between the racks, so that the disks fill evenly.
   workers: ['w1', 'w4', 'w2', 'w5', 'w3', 'w6'].map((name) => ({ name, rack: rackOfLiveDatanode(name) })),
 }
+export const LIVE_COPY_s = LIVE_BLOCK_mb / LIVE_HDFS_CONFIG.costs.net_mb_s
 /** A failed datanode stays down for longer than the initial timeout, and returns before the next round. */
 export const LIVE_DOWNTIME_s = { restart: 18, diskFailure: 60 }
 

@@ -18,6 +18,7 @@ import {
   summarizeFirstBlockPlacement,
 } from '../../../../src/labs/hdfs/model/tradeOffs.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
+import { simulateBusyWriter } from '../../../../src/page-models/hdfs/busyWriter.ts'
 import { simulateStandby } from '../../../../src/page-models/hdfs/standby.ts'
 import { publicLecture } from '../../../support/lectures.ts'
 import { recordJob } from './support.ts'
@@ -145,18 +146,20 @@ test.each([
   ['The most urgent repair', 'blk_2', ['w1', 'w3', 'w5']],
 ])('after the crashes of the stop %j, the running datanodes with %s are %j', (stopTitle, block, expected) => {
   const { scenario } = stops.find(({ title }) => title === stopTitle)
-  const recovery = scenario.actions.findIndex((action) => action.do === 'recover')
-  const { datanodes } = play([], {
-    ...scenario,
-    actions: scenario.actions.slice(0, recovery < 0 ? undefined : recovery),
-  })
+  const { datanodes } = play([], scenario)
   const holders = datanodes.filter(({ isUp, blocks }) => isUp && blocks.some(({ id }) => id === block))
   expect(holders.map(({ name }) => name)).toEqual(expected)
 })
 
-test('a block that datanode w5 writes stays on w5, and has two replicas in rack r1', () => {
-  const { blocks } = play([], stops.find(({ title }) => title === 'Two racks').scenario)
-  expect(blocks.at(-1).locations.map(({ datanode }) => datanode)).toEqual(['w5', 'w3', 'w1'])
+test.each([
+  [true, [1, 1, 1, 3, 6, 3, 1, 1, 1]],
+  [false, [2, 2, 2, 0, 6, 0, 2, 2, 2]],
+])('if keeping replica 2 in the rack of the writer w5 is %s, the datanodes get %j replicas', (keeps, counts) => {
+  const datanodes = simulateBusyWriter(keeps)
+  expect(datanodes.map(({ replicas }) => replicas.length)).toEqual(counts)
+  expect(datanodes.map(({ rack }) => rack).join(' ')).toBe('r1 r1 r1 r2 r2 r2 r3 r3 r3')
+  expect(datanodes[4].replicas).toEqual([1, 1, 1, 1, 1, 1])
+  expect(datanodes[3].replicas).toEqual(keeps ? [2, 2, 2] : [])
 })
 
 test('the goals of the block size task agree with the chart for every size', () => {
@@ -293,7 +296,7 @@ test.each([
 })
 
 test('a new block reaches the active namenode first, and the standby after the replay', () => {
-  const stages = (['ahead', 'logged', 'replayed', 'done'] as const).map((edit) => {
+  const stages = (['before', 'logged', 'replayed', 'done'] as const).map((edit) => {
     const { active, standby, newBlock } = simulateStandby({ log: 'on', reports: 'off', phase: 'before', edit })
     return [active.length, standby.length, newBlock]
   })
@@ -303,4 +306,9 @@ test('a new block reaches the active namenode first, and the standby after the r
     [3, 3, 'blk_3'],
     [3, 3, undefined],
   ])
+})
+
+test.each(['before', 'logged', 'replayed'] as const)('after the failure, edit=%s has no effect', (edit) => {
+  const settings = { log: 'on', reports: 'on', phase: 'failover' } as const
+  expect(simulateStandby({ ...settings, edit })).toEqual(simulateStandby({ ...settings, edit: 'done' }))
 })
