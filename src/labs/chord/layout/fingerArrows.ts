@@ -29,6 +29,8 @@ export interface FingerArrow {
   /** The finger numbers, such as "fingers 0 to 4". Empty for an old arrow. */
   readonly label: string
   readonly curve: BezierCurve
+  /** Whether the current search has rejected the finger, because it points past the key. */
+  readonly isPastKey?: boolean
   /**
    * `old` marks an arrow that is disappearing: after this step, no finger points to its target. `faint` is a finger
    * that the current lookup does not use. `test` and `selected` match the highlighted row of the table. `wrong` leads

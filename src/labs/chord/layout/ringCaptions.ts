@@ -134,10 +134,11 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     return firstThatFits(captions.flatMap((one) => [{ ...one, clearance: HOP_CLEARANCE }, one]))
   })
 
-  const fingers = shapes.fingers.toReversed().flatMap(({ label, curve, tone }) => {
+  const fingers = shapes.fingers.toReversed().flatMap(({ label, curve, tone, isPastKey }) => {
     const line = addLine(samplePointsOnCurve(curve))
     const captionTone = FINGER_CAPTION_TONES[tone]
-    const captions: CaptionRequest[] = captionsOfLine(label, captionTone, line)
+    const texts = isPastKey ? [`${label}: too far`, label] : [label]
+    const captions: CaptionRequest[] = texts.flatMap((text) => captionsOfLine(text, captionTone, line))
     if (label.startsWith('fingers')) {
       // Beside a short arrow, the label needs two lines, or has space only for the numbers.
       const numbers = captionsOfLine(label.replace('fingers ', ''), captionTone, line)

@@ -11,7 +11,7 @@ import { RING_MESSAGE_CURVATURES, ringMessageCurve } from '../../dht/ring/ringPo
 import type { FingerTableWithHighlight } from '../components/finger-table/useFingerTable.ts'
 import type { VisibleLookupPaths } from '../components/useVisibleLookupPaths.ts'
 import { getFirstFingerNumber } from '../model/fingerRows.ts'
-import { type FingerHighlight, fingerRangesOverlap } from '../model/fingerTable.ts'
+import { fingerRangesOverlap } from '../model/fingerTable.ts'
 import type { SameKeyLookupPair } from '../model/lookupComparison.ts'
 import { findLookupDistances, findOpeningRequest } from '../model/lookupDistances.ts'
 import type { PointerChangesSinceCrashOrStart } from '../model/pointerChanges.ts'
@@ -111,7 +111,7 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
     // Before the first step, only the successor of the node that acts first says what will happen.
     if (isAtStart && from !== clicked) return kind === 'successor' ? shown.pointers || !interval : toggles.predecessors
     // Without a last step, the focus describes a headline, which is about other pointers.
-    const isDistracting = isAsking || focus.lastStep === undefined
+    const isDistracting = isAsking || interval?.to === frame.state(from)?.successor || focus.lastStep === undefined
     if (kind === 'predecessor') return !isLookup && (!isDistracting || toggles.predecessors || from === clicked)
     const isAboutTarget = from === to || to === interval?.to || focus.nodes.includes(to)
     return shown.pointers || tone === 'wrong' || from === clicked || isAboutTarget
@@ -120,7 +120,7 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
     ...shapes,
     pointers: toggles.neighbors || shown.pointers ? shapes.pointers.filter(isPointerShown) : [],
 
-    fingers: fingers ? highlightFingers(shapes, fingers.highlight, isLookup && !toggles.receiver) : shapes.fingers,
+    fingers: fingers ? highlightFingers(shapes, fingers, isLookup && !toggles.receiver) : shapes.fingers,
     keys: shapes.keys.filter(({ at, tone }) => {
       // Idle keys would disturb the patterns that tell the machines apart, and they play no part in a search of fingers.
       if (toggles.stores || ((layout.lettered || (fingers && distances)) && tone === 'faint')) return false
@@ -202,12 +202,13 @@ function chooseShadedInterval({
 /** Gives the finger of the highlighted row its color. During a lookup, dims the other fingers. */
 function highlightFingers(
   { fingers, messages }: ChordRingShapes,
-  highlight: FingerHighlight | undefined,
+  { table, highlight }: NonNullable<ChordStageInputs['fingers']>,
   isLookup: boolean,
 ): FingerArrow[] {
   return fingers.flatMap((finger): FingerArrow[] => {
+    const isPastKey = finger.range && table.search?.results.get(finger.range.last) === 'no'
     if (!(highlight && finger.range && fingerRangesOverlap(finger.range, highlight)))
-      return [isLookup && finger.tone === 'plain' ? { ...finger, tone: 'faint' } : finger]
+      return [isLookup && finger.tone === 'plain' ? { ...finger, isPastKey, tone: 'faint' } : finger]
     if (highlight.tone === 'changed') return [finger]
     // The message that follows a finger is the finger's arrow, so a second arrow would only hide it.
     const isFollowed = messages.some(({ from, to }) => from === finger.from && to === finger.to)

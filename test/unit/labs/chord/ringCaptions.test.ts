@@ -36,14 +36,11 @@ describe('C3: the figure of join(50)', () => {
     ])
   })
 
-  test('draws only the pointers of the node that runs the step, and labels each kind of mark once', () => {
+  test('draws only the pointer that the step uses, and labels each kind of mark once', () => {
     const shapes = shapesAt(6)
-    expect(shapes.pointers.map(({ kind, from, to }) => `${kind} ${from} ${to}`)).toEqual([
-      'successor 44 58',
-      'predecessor 44 35',
-    ])
+    expect(shapes.pointers.map(({ kind, from, to }) => `${kind} ${from} ${to}`)).toEqual(['successor 44 58'])
     expect(textsOf(shapes).sort()).toEqual(
-      ['identifier 50 is in (44, 58]', 'successor', 'predecessor', 'key 55', '53', '48', '46', '0'].sort(),
+      ['identifier 50 is in (44, 58]', 'successor', 'key 55', '53', '48', '46', '0'].sort(),
     )
   })
 
@@ -98,7 +95,7 @@ describe('the figure of lookup(54)', () => {
         'distance 3',
         'hop 1',
         'hop 2: finger 3',
-        'finger 4',
+        'finger 4: too far',
       ]),
     )
     expect(shapes.fingers.map(({ to, tone }) => `${to} ${tone}`)).toEqual(['48 faint', '1 faint', '14 faint'])
