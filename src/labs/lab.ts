@@ -175,6 +175,8 @@ export interface LabViews<State = unknown, Config = unknown>
 
   /** Edits the functions that a lecture's task names in `functions`. */
   readonly TaskCodeEditor?: ComponentType<TaskCodeEditorProps>
+  /** Further controls in the panel of a lecture's task. */
+  readonly TaskControls?: ComponentType<{ readonly opened: LoadedRun<State, Config> }>
   readonly tryIt?: TryItTabOptions<LoadedRun<State, Config>>
   /**
    * Returns a button that fixes a stuck run by changing the scenario's settings. If it returns one, this button is

@@ -82,6 +82,7 @@ export const mapReduceViews = defineLabViews<MapReduceState, MapReduceConfig>({
   ],
   hiddenProperties: inapplicableOutputInvariantNames,
   TaskCodeEditor: lazyComponent(async () => (await import('./functions/TaskFunctionsEditor.tsx')).TaskFunctionsEditor),
+  TaskControls: lazyComponent(async () => (await import('../hdfs/controls/HdfsWaitControl.tsx')).HdfsWaitControl),
   tryIt: {
     planJobEditor: ({ scenario }) => (isJobEditable(scenario) ? { start: () => openJobEditor('edit') } : undefined),
   },

@@ -66,7 +66,7 @@ function TaskInRun({ stop, keyStep, task: written, opened }: TaskProps & { opene
   const outcome = useTaskOutcome(task, goals, isMiss)
   useEffect(() => showResultOfAttempt(attempt, stop, keyStep), [attempt, stop, keyStep])
   const { settings = [], functions, solution } = task
-  const TaskCodeEditor = useLabViews(findLabById(scenario.lab))?.TaskCodeEditor
+  const { TaskCodeEditor, TaskControls } = useLabViews(findLabById(scenario.lab)) ?? {}
   return (
     <TaskPanel
       task={keyStep.claim}
@@ -81,6 +81,7 @@ function TaskInRun({ stop, keyStep, task: written, opened }: TaskProps & { opene
             <TaskSettingControl key={setting.name} setting={setting} opened={opened} />
           ))}
           <Suspense>{functions && TaskCodeEditor && <TaskCodeEditor opened={opened} functions={functions} />}</Suspense>
+          <Suspense>{TaskControls && !isFinished && <TaskControls opened={opened} />}</Suspense>
           {/* The instruction keeps its space, so that the controls above it hold still. */}
           <div className={styles.instruction} data-done={goals.every(({ met }) => met)}>
             <AllowedChallengeMoves allowed={isFinished ? [] : scenario.allowed} how={task.how} />

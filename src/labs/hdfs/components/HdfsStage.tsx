@@ -3,7 +3,6 @@ import { distinctItems, idsOfItems, namesOfItems } from '../../../engine/text/co
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 
 import { useIsSteppingByKeySteps } from '../../../store/player/player.ts'
-import { useLectureTask } from '../../../store/presentedStop.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
@@ -12,7 +11,7 @@ import { useMapReduceToggles } from '../../mapreduce/controls/useMapReduceToggle
 import { findDiagramArea } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
 import { HdfsActionBar } from '../controls/HdfsActionBar.tsx'
-import { HdfsWaitControl, WAIT_CONTROL_HEIGHT } from '../controls/HdfsWaitControl.tsx'
+import { useIsRaceAgainstRepair } from '../controls/HdfsWaitControl.tsx'
 import { buildHdfsNodeOrBlockMenu } from '../controls/menuItems.ts'
 
 import { BlockSizeChart } from '../diagrams/BlockSizeChart.tsx'
@@ -50,14 +49,11 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
     () => (isRecording ? undefined : reserveBlockPositionsForRun(recording, config)),
     [isRecording, recording, config],
   )
-  const isTask = useLectureTask() !== undefined
-  const canWait =
-    isTask && toggles.diskFailure && (scenario.allowed ?? []).some((move) => move.do === 'crash' && move.times > 1)
+  const isRace = useIsRaceAgainstRepair(scenario)
   const frameLayout = useMemo(() => {
     if (size === undefined) return undefined
-    const block = blocks.find((id) => id === chosen) ?? (canWait ? RACING_BLOCK : undefined)
-    const height =
-      size.height - (toggles.placement ? PLACEMENT_BOARD_HEIGHT * zoom : 0) - (canWait ? WAIT_CONTROL_HEIGHT : 0)
+    const block = blocks.find((id) => id === chosen) ?? (isRace ? RACING_BLOCK : undefined)
+    const height = size.height - (toggles.placement ? PLACEMENT_BOARD_HEIGHT * zoom : 0)
     const layout = layOutHdfsFigure({ ...size, height }, zoom, viewModel.racks, {
       hasNamenode: toggles.namenode,
       hasClient: toggles.client,
@@ -65,7 +61,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
     })
     const shown = toggles.highlight ? viewModel : { ...viewModel, currentBlocks: [] }
     return layOutHdfsFigureAtStep(frame, shown, layout, toggles, block, slots)
-  }, [frame, viewModel, blocks, chosen, size, zoom, toggles, slots, canWait])
+  }, [frame, viewModel, blocks, chosen, size, zoom, toggles, slots, isRace])
   const datanodes = namesOfItems(viewModel.datanodes)
   const area = findDiagramArea(size)
   const cluster =
@@ -103,8 +99,6 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
       messages={diagram ? undefined : frameLayout?.messages}
       tableView={<HdfsTable model={viewModel} />}
       actions={<Actions world={frame} selected={chosen} />}
-    >
-      {canWait && <HdfsWaitControl opened={opened} />}
-    </StageFigure>
+    />
   )
 }

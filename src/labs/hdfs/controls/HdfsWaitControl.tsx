@@ -1,16 +1,25 @@
 import { usePlayer } from '../../../store/player/player.ts'
+import { useLectureTask } from '../../../store/presentedStop.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
 import { describeRepairRace } from '../model/repairHistory.ts'
 import styles from './pageControls.module.css'
 
-export const WAIT_CONTROL_HEIGHT = 56
+/** Whether the screen's task is to destroy several disks, so that the student may wait for a repair between them. */
+export function useIsRaceAgainstRepair({ allowed = [] }: MapReduceRun['scenario']): boolean {
+  const destroysDisks = useLectureTask()?.show?.diskFailure === true
+  return destroysDisks && allowed.some((move) => move.do === 'crash' && move.times > 1)
+}
 
 /** Shows the race between crashes and repair, and lets time pass until its next phase. */
 export function HdfsWaitControl({ opened: { frame, recording, scenario, isRecording } }: { opened: MapReduceRun }) {
+  if (!useIsRaceAgainstRepair(scenario)) return null
   const { phase, text, progress, endStep } = describeRepairRace(frame, recording.steps, scenario.config.timeout_s)
   return (
-    <div className={styles.clock} data-phase={phase}>
+    <div className={styles.clock} data-phase={phase} data-task-control="">
+      {/* The text depends on later steps. */}
+      <output>{!isRecording && text}</output>
+      <progress value={progress} aria-hidden="true" />
       <Button
         weight="solid"
         aria-disabled={!endStep}
@@ -18,11 +27,6 @@ export function HdfsWaitControl({ opened: { frame, recording, scenario, isRecord
       >
         {phase === 'copying' ? 'Wait for the copy' : 'Wait for the timeout'}
       </Button>
-      <div>
-        {/* The text depends on later steps. */}
-        <output>{!isRecording && text}</output>
-        <progress value={progress} aria-hidden="true" />
-      </div>
     </div>
   )
 }
