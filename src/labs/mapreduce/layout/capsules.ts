@@ -129,7 +129,6 @@ export function layOutJobMessages(
         obstacles: isLarge && position === 0 ? [] : largePair,
         small:
           isAside ||
-          (subjects?.key !== undefined && look.tone !== 'lost' && !isMarked(key)) ||
           groupLabel === null ||
           (!keepsLabel && (crowded || layout.scale === 'tiles' || isHeartbeat(message))),
         candidates: () =>

@@ -1,4 +1,3 @@
-import { range } from 'd3-array'
 import { formatResourceShare, resourceAmount, roundToThousandths } from '../../../../protocols/mesos/resources.ts'
 import { clamp, padRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
 import type { DominantShareDiagramLayout, ShareDiagramBar, ShareDiagramRow } from '../../layout/dominantShareDiagram.ts'
@@ -111,16 +110,6 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
             >
               {state !== 'next' && (
                 <rect {...shape} fill={`color-mix(in oklab, ${base} ${diagram.isPeak ? 42 : 64}%, var(--paper))`} />
-              )}
-              {state !== 'next' && unit >= MIN_FREE_CELL_WIDTH && (
-                // The notches make the units of a task countable, like the free cells.
-                <path
-                  d={range(1, slot.width / unit - 0.01)
-                    .map((i) => `M${slot.x + i * unit} ${box.y}v7m0 ${box.height - 14}v7`)
-                    .join('')}
-                  stroke="var(--paper)"
-                  strokeWidth={3}
-                />
               )}
               {caption(
                 center.x,
