@@ -33,7 +33,7 @@ const NOTCH_RADIUS = 8
 /** How far the card's title reaches into the first row. */
 const TAB_OVERHANG = 11
 const MIN_CLEAR_CELL_WIDTH = 11
-const UNIT_LABEL = { width: 36, height: 15 }
+const UNIT_LABEL = { width: 38, height: 15 }
 
 /**
  * Draws the master with its record of each agent's free resources. A ticket with one perforated part for each agent
@@ -138,7 +138,7 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
 interface TicketRowProps {
   row: OfferTicketRow
   hasTitle: boolean
-  /** Whether the step is about this row alone. Its cells are then enlarged, if it is accepted or they are too small. */
+  /** Whether the step is about this row alone. Its cells are then enlarged if they are too small. */
   isOnlySubject: boolean
   /** The capacities of all rows, which determine the size of the cells. */
   capacities: readonly Resources[]
@@ -174,7 +174,7 @@ const TicketRow = memo(function TicketRow({ row, hasTitle, isOnlySubject, capaci
   const ownPitch = Math.max(shared.pitch, Math.min(24, (box.height - textHeight - 22) / shared.rows.length))
   const own = fitResourceCells([sumResources(cells.map(({ amount }) => amount))], cellsWidth, minPitch, ownPitch)
   const isTooSmall = shared.rows.some(({ unit }) => unit < MIN_CLEAR_CELL_WIDTH)
-  const scale = isOnlySubject && (isTooSmall || cells[0]?.use === 'task') ? own : shared
+  const scale = isOnlySubject && isTooSmall ? own : shared
   const cellsHeight =
     textHeight + heightOfResourceCells(scale) + 22 <= box.height ? heightOfResourceCells(scale) + 4 : 0
   const centeredTop = box.y + (box.height - textHeight - cellsHeight) / 2 + 5
