@@ -10,8 +10,8 @@ const rotate = (names: string[], by: number) => names.map((_, i) => names[(i + b
 const workerOf = (name: string) => ({ name, rack: `r${Math.ceil(Number(name.slice(1)) / 3)}` })
 
 /**
- * Returns the replicas on each datanode after one datanode has written several blocks. A replica's number is its
- * position in the pipeline. The cluster has three racks, because with two, either rule puts two replicas in one of them.
+ * Returns the numbers of the blocks on each datanode after one datanode has written several blocks. The cluster has
+ * three racks, because with two, either rule puts two replicas in one of them.
  */
 export function simulateBusyWriter(keepsSecondReplica: boolean) {
   const pipelines = createArray(BUSY_WRITER_BLOCKS, (block) => {
@@ -26,6 +26,6 @@ export function simulateBusyWriter(keepsSecondReplica: boolean) {
   })
   return createArray(9, (i) => workerOf(`w${i + 1}`)).map((worker) => ({
     ...worker,
-    replicas: pipelines.map((pipeline = []) => pipeline.indexOf(worker.name) + 1).filter(Boolean),
+    blocks: pipelines.flatMap((pipeline, block) => (pipeline?.includes(worker.name) ? block + 1 : [])),
   }))
 }

@@ -66,6 +66,24 @@ export function simulateDiskFailures({ days, replicas, repair, run = 1 }: DiskFa
   }
 }
 
+const daysBetweenRepairs = (repair: DiskFailuresSettings['repair']): number =>
+  repair === 'automatic' ? 1 / AUTOMATIC_REPAIRS_PER_DAY : DAYS_BETWEEN_REPAIRS[repair]
+
+const chanceOfDiskFailureWithin = (days: number): number => 1 - (1 - 1 / MEAN_DISK_LIFETIME_DAYS) ** days
+
+/** Shows with two significant digits how the number of lost blocks follows from the settings. */
+export function explainExpectedBlockLosses({ days, replicas, repair }: DiskFailuresSettings): [string, string] {
+  const format = (value: number) => value.toLocaleString('en-US', { maximumSignificantDigits: 2 })
+  const period = Math.min(days, daysBetweenRepairs(repair))
+  const [chance, periods] = [chanceOfDiskFailureWithin(period), days / period]
+  const losses = DISK_COUNT * periods * chance ** replicas
+  const rounds = periods > 1 ? ` × ${format(periods)} repairs` : ''
+  return [
+    `A disk fails ${periods > 1 ? 'between two repairs' : 'in this time'} with a probability of ${format(chance)}.`,
+    `${format(DISK_COUNT)} blocks${rounds} × ${format(chance)}${' ²³⁴⁵'[replicas - 1]?.trim()} ${losses < 0.0001 ? '< 0.0001' : `≈ ${format(losses)}`} lost`,
+  ]
+}
+
 /** The chapter calls a file safe if the risk that it loses a block is below this value. */
 export const MAX_SAFE_LOSS_RISK = 0.01
 
@@ -74,8 +92,8 @@ export const MAX_SAFE_LOSS_RISK = 0.01
  * calculated: a block is lost if all its disks fail between two repairs. Blocks are treated as independent.
  */
 export function calculateBlockLossRisk({ days, replicas, repair }: DiskFailuresSettings): number {
-  const period = repair === 'automatic' ? 1 / AUTOMATIC_REPAIRS_PER_DAY : DAYS_BETWEEN_REPAIRS[repair]
-  const logSurvival = (length: number) => Math.log1p(-((1 - (1 - 1 / MEAN_DISK_LIFETIME_DAYS) ** length) ** replicas))
+  const period = daysBetweenRepairs(repair)
+  const logSurvival = (length: number) => Math.log1p(-(chanceOfDiskFailureWithin(length) ** replicas))
   const periods = Math.floor(days / period)
   return -Math.expm1(DISK_COUNT * (periods * logSurvival(period) + logSurvival(Math.max(0, days - periods * period))))
 }

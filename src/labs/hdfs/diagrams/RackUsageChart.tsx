@@ -9,7 +9,7 @@ import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.
 import styles from '../components/figure.module.css'
 import { layOutRackRow, RackOverview } from './RackOverview.tsx'
 
-const TITLES = ['Replica 2 (dark) in the writer’s rack', 'HDFS: replicas 2 (dark) and 3 in another rack']
+const TITLES = ['Two replicas in the writer’s rack', 'HDFS: two replicas in another rack']
 const TITLE_HEIGHT = 24
 const MIN_WIDTH_FOR_WORDS = 960
 
@@ -20,12 +20,13 @@ export function RackUsageChart({ size, hasHdfsRule }: { size: ElementSize; hasHd
   const area = { ...padRect({ x: 0, y: 0, ...size }, isNarrow ? -8 : -32), y: 6, height: size.height - 14 }
   return runs.map((datanodes, i) => {
     const row = rowOfRect(area, runs.length, 8, i)
-    const disks = datanodes.map(({ replicas, ...datanode }) => ({
+    const disks = datanodes.map(({ blocks, ...datanode }) => ({
       ...datanode,
-      usage: replicas.length / BUSY_WRITER_BLOCKS,
+      usage: blocks.length / BUSY_WRITER_BLOCKS,
       slots: createArray(BUSY_WRITER_BLOCKS, (slot) => ({
-        id: `${size.width < MIN_WIDTH_FOR_WORDS ? '' : 'replica '}${replicas[slot]}`,
-        look: ([undefined, 'plain', 'chosen', 'plain'] as const)[replicas[slot] ?? 0],
+        id: `${size.width < MIN_WIDTH_FOR_WORDS ? '' : 'blk_'}${blocks[slot]}`,
+        // The first block is dark, so that its three replicas can be followed.
+        look: ([undefined, 'chosen', 'plain'] as const)[Math.min(2, blocks[slot] ?? 0)],
       })),
     }))
     const racks = layOutRackRow(disks, { ...row, y: row.y + TITLE_HEIGHT, height: row.height - TITLE_HEIGHT })

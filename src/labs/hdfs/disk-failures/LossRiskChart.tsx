@@ -3,6 +3,7 @@ import {
   DISK_REPAIR_CHOICES,
   DISK_REPLICA_CHOICES,
   type diskFailuresUrlCodec,
+  explainExpectedBlockLosses,
   MAX_SAFE_LOSS_RISK,
 } from '../../../page-models/hdfs/diskFailures.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
@@ -42,7 +43,10 @@ export function LossRiskChart({
   box: PixelRect
 }) {
   const width = box.width / (DISK_REPAIR_CHOICES.length + 0.4)
-  const height = (box.height - 44) / DISK_REPLICA_CHOICES.length
+  // With a single replica, a repair has nothing to copy, so the calculation for repeated repairs does not apply.
+  const lines = explainExpectedBlockLosses(settings.replicas > 1 ? settings : { ...settings, repair: 'never' })
+  const hasLines = settings.days > 0 && box.height > 350 && box.width > 420
+  const height = (box.height - 44 - (hasLines ? 44 : 0)) / DISK_REPLICA_CHOICES.length
   const cellAt = (column: number, row: number) => ({
     x: box.x + (column + 0.4) * width,
     y: box.y + 44 + row * height,
@@ -54,6 +58,19 @@ export function LossRiskChart({
       <text className={styles.strong} x={box.x} y={box.y + 16} fontSize={14} textAnchor="start">
         Risk of losing any block, by replicas and repair
       </text>
+      {hasLines &&
+        lines.map((line, i) => (
+          <text
+            key={line}
+            className={i > 0 ? styles.strong : styles.subtitle}
+            x={box.x}
+            y={box.y + box.height - 26 + 20 * i}
+            fontSize={14}
+            textAnchor="start"
+          >
+            {line}
+          </text>
+        ))}
       {DISK_REPAIR_CHOICES.map((repair, column) => (
         <text key={repair} className={styles.subtitle} x={cellAt(column + 0.48, 0).x} y={box.y + 37}>
           {width < 58 ? DISK_REPAIR_LABELS[repair].replace('1 ', '') : DISK_REPAIR_LABELS[repair]}

@@ -198,7 +198,7 @@ export function StandbyFigure({ model, result, size, switches, showsEditLog = tr
               y={isNarrow ? log.y + 18 : bodyOf(log).y - 8}
               fontSize={13}
             >
-              on 3 JournalNodes
+              on 3 machines
             </text>
             {active.map(({ id, file }, i) => {
               const box = isNarrow ? columnOfRect(bodyOf(log, titleHeight), edits.length, 3, i) : rowOf(log, i)

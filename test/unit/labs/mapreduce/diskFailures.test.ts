@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import {
   calculateBlockLossRisk,
   DISK_RUN_CHOICES,
+  explainExpectedBlockLosses,
   simulateDiskFailures,
 } from '../../../../src/page-models/hdfs/diskFailures.ts'
 
@@ -58,4 +59,13 @@ test('the calculated risk agrees with the share of simulated runs that lose a bl
   const losses = range(200).filter((run) => simulateDiskFailures({ ...settings, run }).lost > 0)
   // Three standard deviations of the share are 0.1.
   expect(Math.abs(losses.length / 200 - calculateBlockLossRisk(settings))).toBeLessThan(0.1)
+})
+
+test.each([
+  [1, 'never', '1,000 blocks × 0.63 ≈ 630 lost'],
+  [2, 'daily', '1,000 blocks × 1,000 repairs × 0.001² ≈ 1 lost'],
+  [3, 'daily', '1,000 blocks × 1,000 repairs × 0.001³ ≈ 0.001 lost'],
+  [5, 'daily', '1,000 blocks × 1,000 repairs × 0.001⁵ < 0.0001 lost'],
+] as const)('%i replicas with the repair "%s" are explained as %s', (replicas, repair, calculation) => {
+  expect(explainExpectedBlockLosses({ days: 1000, replicas, repair })[1]).toBe(calculation)
 })

@@ -141,8 +141,8 @@ test('the write that the crash of w4 interrupts stores blk_1 on w1 and w5', () =
 })
 
 test.each([
-  ['Two racks', 'blk_1', ['w1']],
-  ['Two racks', 'blk_3', ['w2']],
+  ['The placement rule', 'blk_1', ['w1']],
+  ['The placement rule', 'blk_3', ['w2']],
   ['The most urgent repair', 'blk_2', ['w1', 'w3', 'w5']],
 ])('after the crashes of the stop %j, the running datanodes with %s are %j', (stopTitle, block, expected) => {
   const { scenario } = stops.find(({ title }) => title === stopTitle)
@@ -156,10 +156,10 @@ test.each([
   [false, [2, 2, 2, 0, 6, 0, 2, 2, 2]],
 ])('if keeping replica 2 in the rack of the writer w5 is %s, the datanodes get %j replicas', (keeps, counts) => {
   const datanodes = simulateBusyWriter(keeps)
-  expect(datanodes.map(({ replicas }) => replicas.length)).toEqual(counts)
+  expect(datanodes.map(({ blocks }) => blocks.length)).toEqual(counts)
   expect(datanodes.map(({ rack }) => rack).join(' ')).toBe('r1 r1 r1 r2 r2 r2 r3 r3 r3')
-  expect(datanodes[4].replicas).toEqual([1, 1, 1, 1, 1, 1])
-  expect(datanodes[3].replicas).toEqual(keeps ? [2, 2, 2] : [])
+  expect(datanodes[4].blocks).toEqual([1, 2, 3, 4, 5, 6])
+  expect(datanodes[3].blocks).toEqual(keeps ? [1, 3, 5] : [])
 })
 
 test('the goals of the block size task agree with the chart for every size', () => {
