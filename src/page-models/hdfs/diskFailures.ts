@@ -71,17 +71,34 @@ const daysBetweenRepairs = (repair: DiskFailuresSettings['repair']): number =>
 
 const chanceOfDiskFailureWithin = (days: number): number => 1 - (1 - 1 / MEAN_DISK_LIFETIME_DAYS) ** days
 
-/** Shows with two significant digits how the number of lost blocks follows from the settings. */
-export function explainExpectedBlockLosses({ days, replicas, repair }: DiskFailuresSettings): [string, string] {
-  const format = (value: number) => value.toLocaleString('en-US', { maximumSignificantDigits: 2 })
-  const period = Math.min(days, daysBetweenRepairs(repair))
+/** Returns the steps from the settings to the risk of a loss, each as a label and a value with two significant digits. */
+export function explainBlockLossRisk({ days, replicas, repair }: DiskFailuresSettings): [string, string][] {
+  const format = (value: number) =>
+    value.toLocaleString('en-US', {
+      maximumSignificantDigits: 2,
+      notation: value < 995_000 ? 'standard' : 'compact',
+      compactDisplay: 'long',
+    })
+  const formatChance = (chance: number) => (chance < 0.02 ? `1 in ${format(1 / chance)}` : `${format(100 * chance)}%`)
+  // A repair has nothing to copy from if there is only one replica.
+  const period = replicas > 1 ? Math.min(days, daysBetweenRepairs(repair)) : days
   const [chance, periods] = [chanceOfDiskFailureWithin(period), days / period]
-  const losses = DISK_COUNT * periods * chance ** replicas
-  const rounds = periods > 1 ? ` × ${format(periods)} repairs` : ''
-  return [
-    `A disk fails ${periods > 1 ? 'between two repairs' : 'in this time'} with a probability of ${format(chance)}.`,
-    `${format(DISK_COUNT)} blocks${rounds} × ${format(chance)}${' ²³⁴⁵'[replicas - 1]?.trim()} ${losses < 0.0001 ? '< 0.0001' : `≈ ${format(losses)}`} lost`,
+  const allFail = chance ** replicas
+  const steps: [string, string][] = [
+    [
+      periods > 1 ? 'One disk fails between two repairs' : `One disk fails in ${format(days)} days`,
+      formatChance(chance),
+    ],
+    [
+      `All ${replicas} disks of a block fail in that time`,
+      allFail < 1e-12 ? 'under 1 in 1 trillion' : formatChance(allFail),
+    ],
+    [
+      `Chances to lose a block: ${format(DISK_COUNT)} blocks${periods > 1 ? ` × ${format(periods)} repairs` : ''}`,
+      format(DISK_COUNT * periods),
+    ],
   ]
+  return replicas > 1 ? steps : steps.toSpliced(1, 1)
 }
 
 /** The chapter calls a file safe if the risk that it loses a block is below this value. */

@@ -128,7 +128,7 @@ function solve(question: HdfsRepairQuestion): SolvedProblem {
     },
   ]
   const failure = `The disks of ${joinItemsWithAnd(failed)} fail together.`
-  const rules = `The heartbeat timeout is ${timeout_s} s, and copying a block takes ${copy_s} s. HDFS keeps each block in at least two racks.`
+  const rules = `The heartbeat timeout is ${timeout_s} s, and copying a block takes ${copy_s} s. HDFS keeps each block in at least two racks. Only one listed target is valid.`
   const description = [
     describeDatanodesInRacks(datanodes),
     ...blocks.map(({ id, replicas }) => `Block ${id} is on ${joinItemsWithAnd(sort(replicas))}.`),

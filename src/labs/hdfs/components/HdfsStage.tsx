@@ -17,7 +17,6 @@ import { buildHdfsNodeOrBlockMenu } from '../controls/menuItems.ts'
 import { BlockSizeChart } from '../diagrams/BlockSizeChart.tsx'
 import { HadoopClusterDiagram } from '../diagrams/HadoopClusterDiagram.tsx'
 import { hasCompletePipeline, PipelineRaceChart } from '../diagrams/PipelineRaceChart.tsx'
-import { RackUsageChart } from '../diagrams/RackUsageChart.tsx'
 import { RepairTimeChart } from '../diagrams/RepairTimeChart.tsx'
 import { PLACEMENT_BOARD_HEIGHT, ReplicaPlacementBoard } from '../diagrams/ReplicaPlacementBoard.tsx'
 
@@ -75,8 +74,6 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const drawChart = (size: ElementSize) => {
     if (hasChart) return <Chart {...{ opened, size, failure }} />
     if (toggles.blockSize) return <BlockSizeChart {...{ viewModel, size }} net_mb_s={config.costs.net_mb_s} />
-    if (toggles.busyWriter || toggles.busyWriterRules)
-      return <RackUsageChart size={size} hasHdfsRule={toggles.busyWriterRules} />
     return cluster
   }
   const diagram = size && drawChart(size)

@@ -11,21 +11,19 @@ export function useIsRaceAgainstRepair({ allowed = [] }: MapReduceRun['scenario'
   return destroysDisks && allowed.some((move) => move.do === 'crash' && move.times > 1)
 }
 
-/** Shows the race between crashes and repair, and lets time pass until its next phase. */
+/** Shows the race between crashes and repair, and lets time pass until the next copy has arrived. */
 export function HdfsWaitControl({ opened: { frame, recording, scenario, isRecording } }: { opened: MapReduceRun }) {
   if (!useIsRaceAgainstRepair(scenario)) return null
-  const { phase, text, progress, endStep } = describeRepairRace(frame, recording.steps, scenario.config.timeout_s)
+  const raceAt = (step: number) => describeRepairRace(recording.frame(step), recording.steps, scenario.config.timeout_s)
+  const { phase, text, progress, endStep } = raceAt(frame.cursor)
+  const waitUntil = (end: number) => usePlayer.getState().animateTo((phase === 'waiting' && raceAt(end).endStep) || end)
   return (
     <div className={styles.clock} data-phase={phase} data-task-control="">
       {/* The text depends on later steps. */}
       <output>{!isRecording && text}</output>
       <progress value={progress} aria-hidden="true" />
-      <Button
-        weight="solid"
-        aria-disabled={!endStep}
-        onClick={() => endStep && usePlayer.getState().animateTo(endStep)}
-      >
-        {phase === 'copying' ? 'Wait for the copy' : 'Wait for the timeout'}
+      <Button weight="solid" aria-disabled={!endStep} onClick={() => endStep && waitUntil(endStep)}>
+        Wait for the repair
       </Button>
     </div>
   )

@@ -78,9 +78,9 @@ export function RackOverview({ racks, hasNames = true, hasTitles = true }: RackO
           {slots.map(({ id, look }, i) => {
             const slot = slotOnDisk(box, slots.length, i)
             return look ? (
-              <HdfsBlockIcon key={i} {...{ id, look }} box={slot} />
+              <HdfsBlockIcon key={id} {...{ id, look }} box={slot} />
             ) : (
-              <rect key={i} className={styles.free} {...slot} rx={3} />
+              <rect key={id} className={styles.free} {...slot} rx={3} />
             )
           })}
         </g>

@@ -27,6 +27,7 @@ import {
   type DiskSettings,
   keyOfDiskSettings,
   LossRiskChart,
+  LossRiskSteps,
   type RiskChartTries,
 } from './LossRiskChart.tsx'
 
@@ -87,6 +88,7 @@ export function DiskFailuresPage(props: LabPageProps) {
       figure={(size) => (
         <BlockGrid
           {...{ liveReplicas, settings, status, caption, size }}
+          explainsRisk={isAgeFixed}
           tries={hasTries ? { isRevealed, onTry: update } : undefined}
         />
       )}
@@ -130,10 +132,12 @@ interface BlockGridProps {
   readonly status: string
   readonly caption: string
   readonly tries: RiskChartTries | undefined
+  /** Whether the calculation of the risk replaces the grid, because a task is about the risk and not about one run. */
+  readonly explainsRisk: boolean
   readonly size: ElementSize
 }
 
-function BlockGrid({ liveReplicas, settings, status, caption, tries, size }: BlockGridProps) {
+function BlockGrid({ liveReplicas, settings, status, caption, tries, explainsRisk, size }: BlockGridProps) {
   const { replicas } = settings
   const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
   // The columns do not depend on the height, so that a block keeps its position when a question opens or closes.
@@ -144,6 +148,7 @@ function BlockGrid({ liveReplicas, settings, status, caption, tries, size }: Blo
   const hasGrid = !(tries && isNarrow && size.height < 480)
   const width = tries && !isNarrow ? size.width / 2 - 16 : size.width
   const bottom = hasGrid ? size.height - (tries && isNarrow ? 270 : 0) : top
+  const hasSteps = explainsRisk && width > 400 && bottom - top > 260
   const triesBox = isNarrow
     ? { x: 0, y: bottom, width, height: size.height - bottom }
     : { x: width + 32, y: 4, width, height: bottom - 4 }
@@ -180,7 +185,8 @@ function BlockGrid({ liveReplicas, settings, status, caption, tries, size }: Blo
       <text className={styles.subtitle} y={2.3 * fontSize} fontSize={smallFontSize}>
         {caption}
       </text>
-      {hasGrid && (
+      {hasSteps && <LossRiskSteps settings={settings} box={{ x: 0, y: top, width, height: bottom - top - 3 }} />}
+      {hasGrid && !hasSteps && (
         <g fontSize={smallFontSize}>
           {kinds.map(({ label, className, corners }, i) => (
             <g key={label}>

@@ -3,9 +3,10 @@ import {
   DISK_REPAIR_CHOICES,
   DISK_REPLICA_CHOICES,
   type diskFailuresUrlCodec,
-  explainExpectedBlockLosses,
+  explainBlockLossRisk,
   MAX_SAFE_LOSS_RISK,
 } from '../../../page-models/hdfs/diskFailures.ts'
+import { rowOfRect } from '../../../scene/graphics/evenDivision.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import styles from '../components/figure.module.css'
@@ -43,10 +44,7 @@ export function LossRiskChart({
   box: PixelRect
 }) {
   const width = box.width / (DISK_REPAIR_CHOICES.length + 0.4)
-  // With a single replica, a repair has nothing to copy, so the calculation for repeated repairs does not apply.
-  const lines = explainExpectedBlockLosses(settings.replicas > 1 ? settings : { ...settings, repair: 'never' })
-  const hasLines = settings.days > 0 && box.height > 350 && box.width > 420
-  const height = (box.height - 44 - (hasLines ? 44 : 0)) / DISK_REPLICA_CHOICES.length
+  const height = (box.height - 44) / DISK_REPLICA_CHOICES.length
   const cellAt = (column: number, row: number) => ({
     x: box.x + (column + 0.4) * width,
     y: box.y + 44 + row * height,
@@ -58,19 +56,6 @@ export function LossRiskChart({
       <text className={styles.strong} x={box.x} y={box.y + 16} fontSize={14} textAnchor="start">
         Risk of losing any block, by replicas and repair
       </text>
-      {hasLines &&
-        lines.map((line, i) => (
-          <text
-            key={line}
-            className={i > 0 ? styles.strong : styles.subtitle}
-            x={box.x}
-            y={box.y + box.height - 26 + 20 * i}
-            fontSize={14}
-            textAnchor="start"
-          >
-            {line}
-          </text>
-        ))}
       {DISK_REPAIR_CHOICES.map((repair, column) => (
         <text key={repair} className={styles.subtitle} x={cellAt(column + 0.48, 0).x} y={box.y + 37}>
           {width < 58 ? DISK_REPAIR_LABELS[repair].replace('1 ', '') : DISK_REPAIR_LABELS[repair]}
@@ -122,4 +107,30 @@ export function LossRiskChart({
       ))}
     </g>
   )
+}
+
+/** Derives the risk of the chosen cell step by step. */
+export function LossRiskSteps({ settings, box }: { settings: DiskSettings; box: PixelRect }) {
+  const risk = calculateBlockLossRisk(settings)
+  const steps = [...explainBlockLossRisk(settings), ['Risk of losing at least one block', formatRisk(risk)]]
+  return steps.map(([label, value], i) => {
+    const row = rowOfRect(box, 4, 8, i)
+    const isUnsafe = i === steps.length - 1 && risk >= MAX_SAFE_LOSS_RISK
+    return (
+      <g key={label} transform={`translate(${row.x} ${row.y})`}>
+        <rect width={row.width} height={row.height} rx={10} fill={isUnsafe ? 'var(--fail-tint)' : 'var(--page)'} />
+        <text className={styles.subtitle} x={14} y={0.36 * row.height} fontSize={15}>
+          {label}
+        </text>
+        <text
+          className={isUnsafe ? styles.failure : styles.strong}
+          x={14}
+          y={0.76 * row.height}
+          fontSize={Math.min(28, 0.36 * row.height)}
+        >
+          {value}
+        </text>
+      </g>
+    )
+  })
 }

@@ -13,8 +13,6 @@ const DIAGRAM_LABELS = {
   race: 'Pipeline time chart',
   blockSize: 'Block size chart',
   placement: 'Effects of the placement',
-  busyWriter: 'Example of a busy writer',
-  busyWriterRules: 'Example of two placement rules',
 } as const
 export type DiagramToggleName = keyof typeof DIAGRAM_LABELS
 
@@ -40,7 +38,6 @@ export function listDiagramToggles(
   const workers = workerConfigsOf(config)
   const hasJob = config.input !== undefined
   const hasFewMachines = workers.length <= MAX_MACHINES
-  const hasRackRule = !hasJob && config.replication === 3 && workers.some(({ rack }) => rack !== workers[0]?.rack)
   const isOffered: Record<DiagramToggleName, boolean> = {
     overview: !showsMachines && canDrawExecutionOverview(config),
     schedule: !showsMachines && workers.length <= MAX_SCHEDULE_ROWS,
@@ -49,8 +46,6 @@ export function listDiagramToggles(
     race: !hasJob && hasFewMachines && startsWithLargeRemoteWrite(scenario),
     blockSize: !hasJob && hasFewMachines && config.replication === 1,
     placement: !hasJob && hasFewMachines && config.third_replica_rack !== undefined,
-    busyWriter: hasRackRule,
-    busyWriterRules: hasRackRule,
   }
   return typedObjectKeys(DIAGRAM_LABELS)
     .filter((name) => isOffered[name])

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import {
   calculateBlockLossRisk,
   DISK_RUN_CHOICES,
-  explainExpectedBlockLosses,
+  explainBlockLossRisk,
   simulateDiskFailures,
 } from '../../../../src/page-models/hdfs/diskFailures.ts'
 
@@ -62,10 +62,11 @@ test('the calculated risk agrees with the share of simulated runs that lose a bl
 })
 
 test.each([
-  [1, 'never', '1,000 blocks × 0.63 ≈ 630 lost'],
-  [2, 'daily', '1,000 blocks × 1,000 repairs × 0.001² ≈ 1 lost'],
-  [3, 'daily', '1,000 blocks × 1,000 repairs × 0.001³ ≈ 0.001 lost'],
-  [5, 'daily', '1,000 blocks × 1,000 repairs × 0.001⁵ < 0.0001 lost'],
-] as const)('%i replicas with the repair "%s" are explained as %s', (replicas, repair, calculation) => {
-  expect(explainExpectedBlockLosses({ days: 1000, replicas, repair })[1]).toBe(calculation)
+  [1, 'daily', ['63%', '1,000']],
+  [2, 'daily', ['1 in 1,000', '1 in 1 million', '1 million']],
+  [3, 'weekly', ['1 in 140', '1 in 2.9 million', '140,000']],
+  [3, 'never', ['63%', '25%', '1,000']],
+  [5, 'automatic', ['1 in 24,000', 'under 1 in 1 trillion', '24 million']],
+] as const)('the risk of %i replicas with the repair "%s" follows from %j', (replicas, repair, values) => {
+  expect(explainBlockLossRisk({ days: 1000, replicas, repair }).map(([, value]) => value)).toEqual(values)
 })

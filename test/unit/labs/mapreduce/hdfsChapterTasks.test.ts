@@ -18,7 +18,6 @@ import {
   summarizeFirstBlockPlacement,
 } from '../../../../src/labs/hdfs/model/tradeOffs.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
-import { simulateBusyWriter } from '../../../../src/page-models/hdfs/busyWriter.ts'
 import { simulateStandby } from '../../../../src/page-models/hdfs/standby.ts'
 import { publicLecture } from '../../../support/lectures.ts'
 import { recordJob } from './support.ts'
@@ -149,17 +148,6 @@ test.each([
   const { datanodes } = play([], scenario)
   const holders = datanodes.filter(({ isUp, blocks }) => isUp && blocks.some(({ id }) => id === block))
   expect(holders.map(({ name }) => name)).toEqual(expected)
-})
-
-test.each([
-  [true, [1, 1, 1, 3, 6, 3, 1, 1, 1]],
-  [false, [2, 2, 2, 0, 6, 0, 2, 2, 2]],
-])('if keeping replica 2 in the rack of the writer w5 is %s, the datanodes get %j replicas', (keeps, counts) => {
-  const datanodes = simulateBusyWriter(keeps)
-  expect(datanodes.map(({ blocks }) => blocks.length)).toEqual(counts)
-  expect(datanodes.map(({ rack }) => rack).join(' ')).toBe('r1 r1 r1 r2 r2 r2 r3 r3 r3')
-  expect(datanodes[4].blocks).toEqual([1, 2, 3, 4, 5, 6])
-  expect(datanodes[3].blocks).toEqual(keeps ? [1, 3, 5] : [])
 })
 
 test('the goals of the block size task agree with the chart for every size', () => {
