@@ -90,7 +90,7 @@ export function explainBlockLossRisk({ days, replicas, repair }: DiskFailuresSet
       formatChance(chance),
     ],
     [
-      `All ${replicas} disks of a block fail in that time`,
+      `${replicas === 2 ? 'Both' : `All ${replicas}`} disks of a block fail in that time`,
       allFail < 1e-12 ? 'under 1 in 1 trillion' : formatChance(allFail),
     ],
     [

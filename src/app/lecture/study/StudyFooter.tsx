@@ -69,7 +69,8 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
           disabled={stop?.scenario === undefined && !isLive}
           onClick={() => runStepKey(' ')}
         >
-          {isLive ? (
+          {/* A round of failures waits for its start, while other live systems always run. */}
+          {isLive && !String(keyStep?.at).includes('round=') ? (
             <Pause size={14} fill="currentColor" />
           ) : (
             <Play size={14} fill="currentColor" className={transport.triangle} />

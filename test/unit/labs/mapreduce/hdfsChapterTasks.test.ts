@@ -1,6 +1,9 @@
 import { cross } from 'd3-array'
+import { createElement } from 'react'
+import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
 import { evaluateTaskInRun } from '../../../../src/engine/lecture/task.ts'
+import { RackSupply } from '../../../../src/labs/hdfs/components/RackSupply.tsx'
 import { layOutDatanodes } from '../../../../src/labs/hdfs/layout/diskBlocks.ts'
 import { layOutHdfsFigure } from '../../../../src/labs/hdfs/layout/hdfsLayout.ts'
 import { findPermanentlyFailedNodes } from '../../../../src/labs/hdfs/model/datanodeNotes.ts'
@@ -299,4 +302,16 @@ test('a new block reaches the active namenode first, and the standby after the r
 test.each(['before', 'logged', 'replayed'] as const)('after the failure, edit=%s has no effect', (edit) => {
   const settings = { log: 'on', reports: 'on', phase: 'failover' } as const
   expect(simulateStandby({ ...settings, edit })).toEqual(simulateStandby({ ...settings, edit: 'done' }))
+})
+
+test('the power supply of a single rack fails only when all its machines are down', () => {
+  const { recording, config } = recordJob(stops.find(({ title }) => title === 'All replicas in one rack').scenario)
+  const firstCrash = recording.steps.find(({ kind }) => kind === 'crash').index
+  const labels = [firstCrash, recording.length].map((step) => {
+    const viewModel = buildHdfsViewModel(recording.frame(step), config)
+    const layout = layOutHdfsFigure({ width: 970, height: 550 }, 1, viewModel.racks, { hasNamenode: false })
+    const drawing = { layout, viewModel, toggles: { outage: true, racks: true } }
+    return /[^>]*Power supply/.exec(renderToStaticMarkup(createElement(RackSupply, { drawing })))?.[0]
+  })
+  expect(labels).toEqual(['Power supply', '✕ Power supply'])
 })
