@@ -87,7 +87,7 @@ function solve(question: HdfsRepairQuestion): SolvedProblem {
       input: choose(idsOfItems(blocks)),
       expected: block,
       explanation: `Block ${block} comes first, because it has only one live replica left.`,
-      diagnose: (id) => `Block ${id} can wait: it is still on ${joinItemsWithAnd(liveReplicasOf(String(id)))}.`,
+      diagnose: (id) => `Block ${String(id)} can wait: it is still on ${joinItemsWithAnd(liveReplicasOf(String(id)))}.`,
       at,
     },
     {
@@ -97,8 +97,8 @@ function solve(question: HdfsRepairQuestion): SolvedProblem {
       explanation: `Datanode ${from} sends the copy, because it has the last replica of ${block}.`,
       diagnose: (name) =>
         live.includes(String(name))
-          ? `Datanode ${name} does not have the most urgent block.`
-          : `The disk of ${name} has failed, so its replicas cannot be read.`,
+          ? `Datanode ${String(name)} does not have the most urgent block.`
+          : `The disk of ${String(name)} has failed, so its replicas cannot be read.`,
       at,
     },
     {
@@ -106,9 +106,10 @@ function solve(question: HdfsRepairQuestion): SolvedProblem {
       input: candidates,
       expected: to,
       explanation: `Datanode ${to} gets the copy, because it is live and outside rack ${rackOf(from)}.`,
-      diagnose(name) {
+      diagnose(value) {
+        const name = String(value)
         if (name === from) return `Datanode ${name} already has the block.`
-        return live.includes(String(name))
+        return live.includes(name)
           ? `With ${name}, the block would stay in one rack, which can fail as a whole.`
           : `Datanode ${name} is dead, so it cannot store a replica.`
       },

@@ -178,7 +178,9 @@ function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }
   const countLook = !isClosed || live === targetReplicas ? 'subtitle' : live < targetReplicas ? 'failure' : 'surplus'
   const position = lacking.findIndex((lack) => lack.block === block.id)
   const copy = lacking[position]?.copy
-  const repair = live === 0 ? 'no source' : `${position + 1}. ${copy ? `${copy.from} → ${copy.to}` : 'queued'}`
+  const hasTarget = viewModel.datanodes.filter(({ isMarkedDead }) => !isMarkedDead).length > live
+  const order = `${position + 1}. ${copy ? `${copy.from} → ${copy.to}` : 'queued'}`
+  const repair = live === 0 ? 'no source' : hasTarget ? order : 'no target'
   const isShaded = shadedBlocks.has(block.id)
   const cell = (name: MetadataColumn, look: string, text: string) => {
     const column = columns.get(name)

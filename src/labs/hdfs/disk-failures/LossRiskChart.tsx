@@ -112,7 +112,7 @@ export function LossRiskChart({
 /** Derives the risk of the chosen cell step by step. */
 export function LossRiskSteps({ settings, box }: { settings: DiskSettings; box: PixelRect }) {
   const risk = calculateBlockLossRisk(settings)
-  const steps = [...explainBlockLossRisk(settings), ['Risk of losing at least one block', formatRisk(risk)]]
+  const steps = [...explainBlockLossRisk(settings), ['So the risk of losing at least one block is', formatRisk(risk)]]
   return steps.map(([label, value], i) => {
     const row = rowOfRect(box, 4, 8, i)
     const isUnsafe = i === steps.length - 1 && risk >= MAX_SAFE_LOSS_RISK
