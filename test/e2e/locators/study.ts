@@ -11,7 +11,9 @@ export const study = {
   openInLab: button('Open in the lab'),
   backToChapter: button('Back to the chapter'),
   pageControls: (scope: Scope) =>
-    scope.locator('main :is(button, input, textarea):visible:not([data-part=timeline] *)'),
+    scope.locator(
+      'main :is(button, input, textarea, [data-risk-cell][role=button]):visible:not([data-part=timeline] *)',
+    ),
   liveSettings: byRole('group', 'Settings'),
   finishedTick: byRole('img', 'Finished:'),
   mistakes: (scope: Scope) => scope.getByRole('region', { name: 'Your mistakes' }).getByRole('listitem'),
