@@ -66,41 +66,6 @@ export function simulateDiskFailures({ days, replicas, repair, run = 1 }: DiskFa
   }
 }
 
-const daysBetweenRepairs = (repair: DiskFailuresSettings['repair']): number =>
-  repair === 'automatic' ? 1 / AUTOMATIC_REPAIRS_PER_DAY : DAYS_BETWEEN_REPAIRS[repair]
-
-const chanceOfDiskFailureWithin = (days: number): number => 1 - (1 - 1 / MEAN_DISK_LIFETIME_DAYS) ** days
-
-/** Returns the steps from the settings to the risk of a loss, each as a label and a value with two significant digits. */
-export function explainBlockLossRisk({ days, replicas, repair }: DiskFailuresSettings): [string, string][] {
-  const format = (value: number) =>
-    value.toLocaleString('en-US', {
-      maximumSignificantDigits: 2,
-      notation: value < 995_000 ? 'standard' : 'compact',
-      compactDisplay: 'long',
-    })
-  const formatChance = (chance: number) => (chance < 0.02 ? `1 in ${format(1 / chance)}` : `${format(100 * chance)}%`)
-  // A repair has nothing to copy from if there is only one replica.
-  const period = replicas > 1 ? Math.min(days, daysBetweenRepairs(repair)) : days
-  const [chance, periods] = [chanceOfDiskFailureWithin(period), days / period]
-  const allFail = chance ** replicas
-  const steps: [string, string][] = [
-    [
-      periods > 1 ? 'One disk fails between two repairs' : `One disk fails in ${format(days)} days`,
-      formatChance(chance),
-    ],
-    [
-      `${replicas === 2 ? 'Both' : `All ${replicas}`} disks of a block fail in that time`,
-      allFail < 1e-12 ? 'under 1 in 1 trillion' : formatChance(allFail),
-    ],
-    [
-      `Chances to lose a block: ${format(DISK_COUNT)} blocks${periods > 1 ? ` × ${format(periods)} repairs` : ''}`,
-      format(DISK_COUNT * periods),
-    ],
-  ]
-  return replicas > 1 ? steps : steps.toSpliced(1, 1)
-}
-
 /** The chapter calls a file safe if the risk that it loses a block is below this value. */
 export const MAX_SAFE_LOSS_RISK = 0.01
 
@@ -109,8 +74,8 @@ export const MAX_SAFE_LOSS_RISK = 0.01
  * calculated: a block is lost if all its disks fail between two repairs. Blocks are treated as independent.
  */
 export function calculateBlockLossRisk({ days, replicas, repair }: DiskFailuresSettings): number {
-  const period = daysBetweenRepairs(repair)
-  const logSurvival = (length: number) => Math.log1p(-(chanceOfDiskFailureWithin(length) ** replicas))
+  const period = repair === 'automatic' ? 1 / AUTOMATIC_REPAIRS_PER_DAY : DAYS_BETWEEN_REPAIRS[repair]
+  const logSurvival = (length: number) => Math.log1p(-((1 - (1 - 1 / MEAN_DISK_LIFETIME_DAYS) ** length) ** replicas))
   const periods = Math.floor(days / period)
   return -Math.expm1(DISK_COUNT * (periods * logSurvival(period) + logSurvival(Math.max(0, days - periods * period))))
 }

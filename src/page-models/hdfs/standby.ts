@@ -1,11 +1,13 @@
 import { sort } from 'd3-array'
+import { Recorder } from '../../engine/record/recorder.ts'
 import type { RunResultSnapshot } from '../../engine/run/resultSnapshot.ts'
 import { distinctItems, findById } from '../../engine/text/collections.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../engine/text/urlCodec.ts'
+import { createMapReduceJobScenario } from '../../experiments/mapreduce/runJob.ts'
+import { narratedMapReduceProtocol } from '../../narration/mapreduce/protocol.ts'
 import type { HdfsFact } from '../../protocols/hdfs/facts.ts'
 import type { MapReduceMessage } from '../../protocols/mapreduce/messages.ts'
 import { LIVE_HDFS_CONFIG } from './live/liveCluster.ts'
-import { recordHdfsRun } from './recordHdfsRun.ts'
 
 export const STANDBY_FILE = 'log.txt'
 /** The file is complete and reported by this time. The datanodes report again before the run ends. */
@@ -18,14 +20,14 @@ export interface StandbySettings {
   /** The time: before the active namenode is destroyed, directly after, or after the next block reports. */
   readonly phase: 'before' | 'failover' | 'later'
   /** The progress of the file's last block through the edit log. */
-  readonly edit: 'before' | 'logged' | 'replayed' | 'done'
+  readonly edit: 'logged' | 'replayed' | 'done'
 }
 
 export const standbyUrlCodec = createUrlCodecFromFields<StandbySettings>({
   log: urlChoiceField(['off', 'on'], 'on'),
   reports: urlChoiceField(['off', 'on'], 'on'),
   phase: urlChoiceField(['before', 'failover', 'later'], 'before'),
-  edit: urlChoiceField(['before', 'logged', 'replayed', 'done'], 'done'),
+  edit: urlChoiceField(['logged', 'replayed', 'done'], 'done'),
 })
 
 export interface NamenodeTableRow {
@@ -36,10 +38,13 @@ export interface NamenodeTableRow {
 
 /** Writes a file in the HDFS simulation, and returns the namenode's edits and the block reports of that run. */
 function recordEditsAndReports() {
-  const steps = recordHdfsRun(LIVE_HDFS_CONFIG, [
+  const scenario = createMapReduceJobScenario('Standby', 1, LIVE_HDFS_CONFIG, [
     { do: 'write', file: STANDBY_FILE, bytes: 170e6 },
     { do: 'advance', seconds: 20 },
   ])
+  const recorder = new Recorder(narratedMapReduceProtocol, scenario)
+  recorder.advance(Number.POSITIVE_INFINITY)
+  const { steps } = recorder.recording
   const edits = steps
     .flatMap(({ facts }) => facts as readonly HdfsFact[])
     .flatMap((fact) => (fact.kind === 'blockAllocated' ? { id: fact.block, file: fact.file } : []))
@@ -67,7 +72,6 @@ function replay({ edits, reports }: RecordedInputs): NamenodeTableRow[] {
 export function simulateStandby({ log, reports, phase, edit: progress }: StandbySettings) {
   recorded ??= recordEditsAndReports()
   const { edits } = recorded
-  const withoutLastIf = <Row>(isMissing: boolean, rows: Row[]) => (isMissing ? rows.slice(0, -1) : rows)
   const [hasLog, hasFailed] = [log === 'on', phase !== 'before']
   // The file is complete before the active namenode is destroyed.
   const edit = hasFailed ? 'done' : progress
@@ -75,11 +79,9 @@ export function simulateStandby({ log, reports, phase, edit: progress }: Standby
   const received = recorded.reports.filter(({ time_us }) =>
     time_us < FAILURE_us ? reports === 'on' : phase === 'later',
   )
-  const active = withoutLastIf(edit === 'before', replay(recorded))
-  const standby = withoutLastIf(
-    edit === 'before' || edit === 'logged',
-    replay({ edits: hasLog ? edits : [], reports: received }),
-  )
+  const active = replay(recorded)
+  const replayed = replay({ edits: hasLog ? edits : [], reports: received })
+  const standby = edit === 'logged' ? replayed.slice(0, -1) : replayed
   const blocks = (hasFailed ? standby : active).filter(({ file }) => file === STANDBY_FILE)
   const hasLocations = blocks.every(({ locations }) => locations.length > 0)
   const read = blocks.length === 0 ? 'notFound' : hasLocations ? 'succeeds' : 'waits'

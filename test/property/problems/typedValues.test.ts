@@ -104,6 +104,11 @@ it.each([
   ['quorum-stale-read', { n: '3', w: '2', r: '2', requests: 'partition N1 | N1; get' }, 'requests'],
   ['mesos-drf', { cpus: '9', mem_gb: '18', frameworks: 'A' }, 'frameworks'],
   ['hdfs-placement', { ...HDFS, file: '1 GB', writer: 'w7' }, 'writer'],
+  [
+    'hdfs-repair',
+    { racks: '2 x 3', blockCount: '4', failed: 'w4, w5', timeout_s: '15', copy_s: '15', next: 'w2', delay_s: '30' },
+    'delay_s',
+  ],
   ['mapreduce-shuffle', { ...SHUFFLE, maps: '(a, 1), (b, 1.5)', key: 'a' }, 'maps'],
   ['spark-stages', { partitions: '2', program: 'sc.parallelize([1])' }, undefined],
   ['spark-stages', { partitions: '2', program: 'val x = sc.parallelize(List(1))' }, undefined],

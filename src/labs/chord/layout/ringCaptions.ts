@@ -137,7 +137,7 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
   const fingers = shapes.fingers.toReversed().flatMap(({ label, curve, tone, isPastKey }) => {
     const line = addLine(samplePointsOnCurve(curve))
     const captionTone = FINGER_CAPTION_TONES[tone]
-    const texts = isPastKey ? [`${label}: too far`, label] : [label]
+    const texts = isPastKey ? [`${label}: past the key`, label] : [label]
     const captions: CaptionRequest[] = texts.flatMap((text) => captionsOfLine(text, captionTone, line))
     if (label.startsWith('fingers')) {
       // Beside a short arrow, the label needs two lines, or has space only for the numbers.

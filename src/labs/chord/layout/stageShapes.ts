@@ -206,7 +206,8 @@ function highlightFingers(
   isLookup: boolean,
 ): FingerArrow[] {
   return fingers.flatMap((finger): FingerArrow[] => {
-    const isPastKey = finger.range && table.search?.results.get(finger.range.last) === 'no'
+    const isPastKey =
+      finger.range && finger.to !== table.search?.key && table.search?.results.get(finger.range.last) === 'no'
     if (!(highlight && finger.range && fingerRangesOverlap(finger.range, highlight)))
       return [isLookup && finger.tone === 'plain' ? { ...finger, isPastKey, tone: 'faint' } : finger]
     if (highlight.tone === 'changed') return [finger]

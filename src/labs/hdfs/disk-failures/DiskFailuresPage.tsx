@@ -27,7 +27,6 @@ import {
   type DiskSettings,
   keyOfDiskSettings,
   LossRiskChart,
-  LossRiskSteps,
   type RiskChartTries,
 } from './LossRiskChart.tsx'
 
@@ -88,7 +87,6 @@ export function DiskFailuresPage(props: LabPageProps) {
       figure={(size) => (
         <BlockGrid
           {...{ liveReplicas, settings, status, caption, size }}
-          explainsRisk={isAgeFixed}
           tries={hasTries ? { isRevealed, onTry: update } : undefined}
         />
       )}
@@ -132,12 +130,10 @@ interface BlockGridProps {
   readonly status: string
   readonly caption: string
   readonly tries: RiskChartTries | undefined
-  /** Whether the calculation of the risk replaces the grid, because a task is about the risk and not about one run. */
-  readonly explainsRisk: boolean
   readonly size: ElementSize
 }
 
-function BlockGrid({ liveReplicas, settings, status, caption, tries, explainsRisk, size }: BlockGridProps) {
+function BlockGrid({ liveReplicas, settings, status, caption, tries, size }: BlockGridProps) {
   const { replicas } = settings
   const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
   // The columns do not depend on the height, so that a block keeps its position when a question opens or closes.
@@ -148,7 +144,6 @@ function BlockGrid({ liveReplicas, settings, status, caption, tries, explainsRis
   const hasGrid = !(tries && isNarrow && size.height < 480)
   const width = tries && !isNarrow ? size.width / 2 - 16 : size.width
   const bottom = hasGrid ? size.height - (tries && isNarrow ? 270 : 0) : top
-  const hasSteps = explainsRisk && width > 400 && bottom - top > 260
   const triesBox = isNarrow
     ? { x: 0, y: bottom, width, height: size.height - bottom }
     : { x: width + 32, y: 4, width, height: bottom - 4 }
@@ -185,8 +180,7 @@ function BlockGrid({ liveReplicas, settings, status, caption, tries, explainsRis
       <text className={styles.subtitle} y={2.3 * fontSize} fontSize={smallFontSize}>
         {caption}
       </text>
-      {hasSteps && <LossRiskSteps settings={settings} box={{ x: 0, y: top, width, height: bottom - top - 3 }} />}
-      {hasGrid && !hasSteps && (
+      {hasGrid && (
         <g fontSize={smallFontSize}>
           {kinds.map(({ label, className, corners }, i) => (
             <g key={label}>

@@ -3,10 +3,8 @@ import {
   DISK_REPAIR_CHOICES,
   DISK_REPLICA_CHOICES,
   type diskFailuresUrlCodec,
-  explainBlockLossRisk,
   MAX_SAFE_LOSS_RISK,
 } from '../../../page-models/hdfs/diskFailures.ts'
-import { rowOfRect } from '../../../scene/graphics/evenDivision.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import styles from '../components/figure.module.css'
@@ -107,30 +105,4 @@ export function LossRiskChart({
       ))}
     </g>
   )
-}
-
-/** Derives the risk of the chosen cell step by step. */
-export function LossRiskSteps({ settings, box }: { settings: DiskSettings; box: PixelRect }) {
-  const risk = calculateBlockLossRisk(settings)
-  const steps = [...explainBlockLossRisk(settings), ['So the risk of losing at least one block is', formatRisk(risk)]]
-  return steps.map(([label, value], i) => {
-    const row = rowOfRect(box, 4, 8, i)
-    const isUnsafe = i === steps.length - 1 && risk >= MAX_SAFE_LOSS_RISK
-    return (
-      <g key={label} transform={`translate(${row.x} ${row.y})`}>
-        <rect width={row.width} height={row.height} rx={10} fill={isUnsafe ? 'var(--fail-tint)' : 'var(--page)'} />
-        <text className={styles.subtitle} x={14} y={0.36 * row.height} fontSize={15}>
-          {label}
-        </text>
-        <text
-          className={isUnsafe ? styles.failure : styles.strong}
-          x={14}
-          y={0.76 * row.height}
-          fontSize={Math.min(28, 0.36 * row.height)}
-        >
-          {value}
-        </text>
-      </g>
-    )
-  })
 }

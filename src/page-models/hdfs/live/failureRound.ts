@@ -162,6 +162,7 @@ export async function computeLiveHdfsPageResults(urlState: string): Promise<RunR
     wasted: end?.figure.wastedCount ?? null,
     cause: findCauseOfLoss(frames, state),
     copy_s: LIVE_COPY_s,
+    restart_s: LIVE_DOWNTIME_s.restart,
     downtime_s: LIVE_DOWNTIME_s.diskFailure,
   }
 }

@@ -95,7 +95,7 @@ describe('the figure of lookup(54)', () => {
         'distance 3',
         'hop 1',
         'hop 2: finger 3',
-        'finger 4: too far',
+        'finger 4: past the key',
       ]),
     )
     expect(shapes.fingers.map(({ to, tone }) => `${to} ${tone}`)).toEqual(['48 faint', '1 faint', '14 faint'])

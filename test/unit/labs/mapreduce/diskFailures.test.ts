@@ -3,7 +3,6 @@ import { expect, test } from 'vitest'
 import {
   calculateBlockLossRisk,
   DISK_RUN_CHOICES,
-  explainBlockLossRisk,
   simulateDiskFailures,
 } from '../../../../src/page-models/hdfs/diskFailures.ts'
 
@@ -59,14 +58,4 @@ test('the calculated risk agrees with the share of simulated runs that lose a bl
   const losses = range(200).filter((run) => simulateDiskFailures({ ...settings, run }).lost > 0)
   // Three standard deviations of the share are 0.1.
   expect(Math.abs(losses.length / 200 - calculateBlockLossRisk(settings))).toBeLessThan(0.1)
-})
-
-test.each([
-  [1, 'daily', ['63%', '1,000']],
-  [2, 'daily', ['1 in 1,000', '1 in 1 million', '1 million']],
-  [3, 'weekly', ['1 in 140', '1 in 2.9 million', '140,000']],
-  [3, 'never', ['63%', '25%', '1,000']],
-  [5, 'automatic', ['1 in 24,000', 'under 1 in 1 trillion', '24 million']],
-] as const)('the risk of %i replicas with the repair "%s" follows from %j', (replicas, repair, values) => {
-  expect(explainBlockLossRisk({ days: 1000, replicas, repair }).map(([, value]) => value)).toEqual(values)
 })

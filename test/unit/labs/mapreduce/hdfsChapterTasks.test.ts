@@ -287,19 +287,18 @@ test.each([
 })
 
 test('a new block reaches the active namenode first, and the standby after the replay', () => {
-  const stages = (['before', 'logged', 'replayed', 'done'] as const).map((edit) => {
+  const stages = (['logged', 'replayed', 'done'] as const).map((edit) => {
     const { active, standby, newBlock } = simulateStandby({ log: 'on', reports: 'off', phase: 'before', edit })
     return [active.length, standby.length, newBlock]
   })
   expect(stages).toEqual([
-    [2, 2, undefined],
     [3, 2, 'blk_3'],
     [3, 3, 'blk_3'],
     [3, 3, undefined],
   ])
 })
 
-test.each(['before', 'logged', 'replayed'] as const)('after the failure, edit=%s has no effect', (edit) => {
+test.each(['logged', 'replayed'] as const)('after the failure, edit=%s has no effect', (edit) => {
   const settings = { log: 'on', reports: 'on', phase: 'failover' } as const
   expect(simulateStandby({ ...settings, edit })).toEqual(simulateStandby({ ...settings, edit: 'done' }))
 })
