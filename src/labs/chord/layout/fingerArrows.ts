@@ -64,7 +64,7 @@ export function layOutFingerArrows(
   )
   const bendOf = (to: DhtId) => {
     const angle = clockwiseAngle(layout, id, to)
-    // A bent finger would cross a message that leaves for a more distant node.
+    // A more curved finger would cross a message that leaves for a more distant node.
     if (angle < 0.49 * Math.PI || leavingAngles.some((leaving) => leaving > angle)) return 0
     if (previous === undefined) return BEND_AROUND_CAPTION
     return BEND_AROUND_HOP[angle >= clockwiseAngle(layout, id, previous) ? 'after' : 'before']
