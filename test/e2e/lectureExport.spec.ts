@@ -148,6 +148,7 @@ test('the HTML file presents the lecture from disk, with keys, touch and hidden 
     await audience.keyboard.press('ArrowRight')
   }
   await audience.keyboard.press('ArrowLeft')
+  await expect(audience).toHaveURL(/#4$/)
   await audience.reload()
   await expect(headline).toHaveText(HEADLINES[3])
 

@@ -307,10 +307,9 @@ test('in a chapter, a common mistake is explained after the first try, but not o
   await openAsUser(page, `#/chapter-hdfs/study/${stops.findIndex((stop) => stop.practice) + 1}`)
   await expect(page.locator('[data-problem]')).toBeVisible()
   const problem = await shownProblem(page)
-  // The student counts the replicas instead of the blocks.
-  const wrong = problem.answer.blocks * problem.given.replication
-  await fillIn(page, problem)
-  await page.getByLabel(problem.parts[0].label, { exact: true }).fill(String(wrong))
+  // The student repairs a block that is not the most urgent.
+  const wrong = wrongValue(problem.parts[0])
+  await fillIn(page, problem, [0])
   await practice.check(page).click()
   await expect(page.locator('[data-diagnosis]')).toHaveText(problem.parts[0].diagnose(wrong))
   await study.openInLab(page).click()
