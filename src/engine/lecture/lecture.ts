@@ -77,3 +77,6 @@ export function serializeLecture(lecture: LectureDocument): string {
 
 /** Whether a page is a live system. `page` is its ID, with or without the lab before it. */
 export const isLiveSystemPage = (page = ''): boolean => page.endsWith('live')
+
+/** Whether a live system's URL state asks for one round of failures, which waits for the user to start it. */
+export const isFailureRoundUrl = (urlState: string): boolean => new URLSearchParams(urlState).has('round')

@@ -1,7 +1,7 @@
 import { ArrowRight, ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react'
 import { useEffect } from 'react'
 import type { LectureDocument, LectureScreen } from '../../../engine/lecture/lecture.ts'
-import { isLiveSystemPage } from '../../../engine/lecture/lecture.ts'
+import { isFailureRoundUrl, isLiveSystemPage } from '../../../engine/lecture/lecture.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { IconButton } from '../../../ui/controls/IconButton.tsx'
@@ -69,8 +69,7 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
           disabled={stop?.scenario === undefined && !isLive}
           onClick={() => runStepKey(' ')}
         >
-          {/* A round of failures waits for its start, while other live systems always run. */}
-          {isLive && !String(keyStep?.at).includes('round=') ? (
+          {isLive && !isFailureRoundUrl(String(keyStep?.at)) ? (
             <Pause size={14} fill="currentColor" />
           ) : (
             <Play size={14} fill="currentColor" className={transport.triangle} />

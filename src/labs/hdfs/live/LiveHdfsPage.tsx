@@ -1,4 +1,4 @@
-import { isFailureRoundUrl } from '../../../page-models/hdfs/live/failureRound.ts'
+import { isFailureRoundUrl } from '../../../engine/lecture/lecture.ts'
 import { liveHdfsTopic } from '../../../page-models/live/topics/hdfs.ts'
 import { useIsStudying, useLectureTask } from '../../../store/presentedStop.ts'
 import type { LabPageProps } from '../../lab.ts'

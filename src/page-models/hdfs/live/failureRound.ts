@@ -57,7 +57,6 @@ export const failureRoundUrlCodec = createUrlCodecFromFields<FailureRoundSetting
     0,
   ),
 })
-export const isFailureRoundUrl = (urlState: string): boolean => new URLSearchParams(urlState).has('round')
 
 export interface FailureRoundFrame {
   readonly figure: LiveHdfsFigureState
