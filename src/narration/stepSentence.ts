@@ -1,5 +1,6 @@
 import type { LossReason } from '../engine/kernel/observer.ts'
 import type { Address } from '../engine/kernel/role.ts'
+import type { World } from '../engine/kernel/world.ts'
 import { brokenLinks, hasOverlappingGroups, type NetworkPartition } from '../engine/network/partition.ts'
 import type { MessageRecord, Step } from '../engine/record/step.ts'
 import { type Sentence, type StepNote, sentenceToText } from '../engine/record/stepNote.ts'
@@ -9,7 +10,7 @@ import { messageInSentence, nodeInSentence, say } from './sentence.ts'
 
 /** The parts of a protocol that the narration needs to describe messages and events. */
 export interface NarratableProtocol {
-  label(message: unknown): string
+  label(message: unknown, world?: World): string
   readonly narration?: ProtocolNarration<unknown, unknown>
 }
 
@@ -21,7 +22,8 @@ const LOSS_DESCRIPTIONS: Readonly<Record<LossReason, string>> = {
 }
 
 /** Returns the full narration of a step: the node's decision, followed by the messages that it sends. */
-export function narrateStep<S>(step: Step<S>, labels: NarratableProtocol): Sentence {
+export function narrateStep<S>(step: Step<S>, protocol: NarratableProtocol, world?: World): Sentence {
+  const labels = { narration: protocol.narration, label: (message: unknown) => protocol.label(message, world) }
   const says = narrateStepWithoutSends(step, labels)
   const sends = joinClauses(step.notes, 'sends', ' and ')
   if (sends === undefined) return says === undefined ? defaultNarration(step, labels) : [...says, '.']
@@ -30,8 +32,8 @@ export function narrateStep<S>(step: Step<S>, labels: NarratableProtocol): Sente
 }
 
 /** Returns the narration as plain text, for the command line and the ARIA live region. */
-export function narrateStepAsText<S>(step: Step<S>, labels: NarratableProtocol): string {
-  return sentenceToText(narrateStep(step, labels))
+export function narrateStepAsText<S>(step: Step<S>, labels: NarratableProtocol, world?: World): string {
+  return sentenceToText(narrateStep(step, labels, world))
 }
 
 /** Returns the narration of a step's decision, without the messages that it sends and without a final period. */

@@ -416,7 +416,7 @@ test('hundreds of agents are drawn as squares, and clicking one shows its tasks'
     await expect(form).toContainText(/S999.*S1\b.*S200/)
     await ui.agentName(form).fill('s137')
     await form.getByRole('button').click()
-    await expect(page.locator('[data-inspected="S137"]')).toContainText(/Hadoop.*task 137/)
+    await expect(page.locator('[data-inspected="S137"]')).toContainText(/Hadoop.*H137/)
   })
 })
 

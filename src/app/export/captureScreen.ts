@@ -109,7 +109,7 @@ function describeRun(main: Element, { frame, protocol }: LoadedRun): string[] {
     .map((node) => (isNodeCrashed(frame, node) ? `${node} (crashed)` : String(node)))
   const messages = frame.inFlight
     .filter(({ id }) => drawnMessages.has(String(id)))
-    .map(({ message, from, to }) => `“${protocol.label(message)}” from ${from} to ${to}`)
+    .map(({ message, from, to }) => `“${protocol.label(message, frame)}” from ${from} to ${to}`)
   return [formatList('Nodes', nodes, 20), formatList('Messages in flight', messages, 5)]
 }
 

@@ -67,8 +67,8 @@ export interface Protocol<S, M, T, C> {
   instructions(action: ScenarioAction, world: World<S>, scenario: Scenario): Iterable<KernelInstruction<C>>
   /** Returns the pseudocode of the protocol variant that the scenario selects. */
   listing(scenario: Scenario): readonly PseudocodeProcedure[]
-  /** Returns the short label of a message, such as `notify(50)`. */
-  label(message: M): string
+  /** Returns the short label of a message, such as `notify(50)`. With `world`, it uses the names in the figure. */
+  label(message: M, world?: World): string
   /** Returns the lab-specific fields of the result that the command line prints. See docs/scenarios.md. */
   result(world: World<S>): Record<string, unknown>
 

@@ -43,9 +43,10 @@ export function describeLogicalEvent(event: LogicalEvent, { recording, protocol 
       ? `a local event at ${node}`
       : describeStepEvent(step, protocol)
   }
-  const label = protocol.label(first.record.message)
+  const world = recording.frame(event.step)
+  const label = protocol.label(first.record.message, world)
   if (event.kind === 'receive') return `${node} receives “${label}” from ${formatNodeName(first.record.from)}`
-  const isOneMessage = event.messages.every(({ record }) => protocol.label(record.message) === label)
+  const isOneMessage = event.messages.every(({ record }) => protocol.label(record.message, world) === label)
   const receivers = distinctItems(event.messages.map(({ record }) => formatNodeName(record.to)))
   const content = isOneMessage ? `“${label}”` : formatCount(event.messages.length, 'message')
   return `${node} sends ${content} to ${formatShortList(receivers)}`

@@ -78,7 +78,15 @@ export class DeliveryOrderEnumerator<S, M, T, C> {
       const { id, from, to, due_us } = event
       const message = event.message as M
       const isAwaited = behavior.isBackground?.(message) !== true
-      all.push({ id, from, to, label: protocol.label(message), kind: kindOfHandlerInput(message), due_us, isAwaited })
+      all.push({
+        id,
+        from,
+        to,
+        label: protocol.label(message, kernel),
+        kind: kindOfHandlerInput(message),
+        due_us,
+        isAwaited,
+      })
     })
     all.sort((a, b) => a.due_us - b.due_us || a.id - b.id)
     const awaited = all.filter(({ isAwaited }) => isAwaited)

@@ -1,6 +1,7 @@
 import { group } from 'd3-array'
 import { distinctItems } from '../../engine/text/collections.ts'
 import { NEXT_OFFER_CRITERION_TEXTS } from '../../narration/mesos/phrases.ts'
+import { formatShortMesosTask } from '../../narration/mesos/taskLabels.ts'
 import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
 import { formatTruncatedNameList, type MesosMessage } from '../../protocols/mesos/messages.ts'
 import type { ResourceKind } from '../../protocols/mesos/resources.ts'
@@ -52,18 +53,20 @@ export function listShortMesosMessageLabels(
   }
 }
 
-/** Describes the tasks on an agent: "Hadoop’s task 1", or the number of tasks. */
-export function describeRunningTasks(tasks: AgentState['tasks']): string {
+/** Describes the tasks on an agent: "Hadoop’s H1", or the number of tasks. */
+export function describeRunningTasks(tasks: AgentState['tasks'], world: MesosWorld): string {
   const [first] = tasks
   if (first === undefined) return 'no tasks'
-  return tasks.length === 1 ? `${first.framework}’s ${first.task}` : `${tasks.length} tasks`
+  return tasks.length === 1
+    ? `${first.framework}’s ${formatShortMesosTask(world, first.framework, first.task)}`
+    : `${tasks.length} tasks`
 }
 
-/** Lists the tasks of each executor on an agent: "Hadoop: task 1, task 4; MPI: idle". */
-export function describeAgentExecutors({ executors, tasks }: AgentState): string {
+/** Lists the tasks of each executor on an agent: "Hadoop: H1, H4; MPI: idle". */
+export function describeAgentExecutors({ executors, tasks }: AgentState, world?: MesosWorld): string {
   const parts = Object.keys(executors).map((framework) => {
     const own = tasks.filter((task) => task.framework === framework)
-    return `${framework}: ${formatTruncatedNameList(own.map(({ task }) => task)) || 'idle'}`
+    return `${framework}: ${formatTruncatedNameList(own.map(({ task }) => formatShortMesosTask(world, framework, task))) || 'idle'}`
   })
   return parts.join('; ') || 'none'
 }

@@ -15,8 +15,11 @@ import { mesosTimelineMarks } from './milestones.ts'
 import { masterAsSentenceSubject } from './phrases.ts'
 import { mesosStory } from './story/story.ts'
 import { diagnoseStuckMesosTasks } from './stuck.ts'
+import { labelMesosMessage } from './taskLabels.ts'
 
-export const narratedMesosProtocol = withNarration(mesosProtocol, {
+const labeledProtocol = { ...mesosProtocol, label: labelMesosMessage }
+
+export const narratedMesosProtocol = withNarration(labeledProtocol, {
   facts: createFactNarration<MesosFact>(
     { ...mesosAllocationSentences, ...mesosMembershipSentences, ...mesosAgentSentences, ...mesosFrameworkSentences },
     mesosTimelineMarks,

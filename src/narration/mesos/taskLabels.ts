@@ -1,6 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
+import { formatMesosMessage, formatTruncatedNameList, type MesosMessage } from '../../protocols/mesos/messages.ts'
 import { frameworkStateOf, type MesosWorld, mesosNodesWithRole } from '../../protocols/mesos/world.ts'
 
 /**
@@ -50,6 +50,14 @@ export function formatMesosTask(world: World | undefined, framework: Address, ta
   const letters = abbreviateFrameworkName(String(framework), names)
   return `task ${formatMesosTaskLabel({ letters }, task, frameworkStateOf(cluster, framework)?.tasks[task]?.job)}`
 }
+
+/** Returns the label of a message with the task names of the figure: "run(H1)". */
+export const labelMesosMessage = (message: MesosMessage, world?: World): string =>
+  formatMesosMessage(message, ({ framework, task }) => formatShortMesosTask(world, framework, task))
+
+/** Names a task in a list or a label: "H1", "reduce 1". */
+export const formatShortMesosTask = (world: World | undefined, framework: Address, task: string): string =>
+  world && /^task \d+$/.test(task) ? formatMesosTask(world, framework, task).slice('task '.length) : task
 
 /** Names a task without an article, to follow a possessive such as "Hadoop’s". */
 export const formatMesosTaskAfterOwner = (world: World | undefined, framework: Address, task: string): string =>

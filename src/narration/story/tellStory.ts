@@ -28,7 +28,11 @@ export function tellStoryOfRun(
     const { step } = change
     // A machine crashes one node at a time, and only its last step describes the crash.
     if (step.kind === 'crash' && isRoutineStep(step)) continue
-    byStep.set(step.index, { step: step.index, label: labelUserChange(change), headline: narrateStep(step, protocol) })
+    byStep.set(step.index, {
+      step: step.index,
+      label: labelUserChange(change),
+      headline: narrateStep(step, protocol, run.end),
+    })
   }
   // If the lab names a step twice, its first choice wins.
   for (const chosen of (protocol.story?.keySteps(run) ?? []).toReversed()) byStep.set(chosen.step, chosen)

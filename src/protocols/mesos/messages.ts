@@ -196,8 +196,8 @@ export type MesosCommand = TaggedUnion<
 
 export type MesosCommandOf<Verb extends MesosCommand['do']> = Extract<MesosCommand, { do: Verb }>
 
-/** Returns the short label that the figure shows on a message. */
-export function formatMesosMessage(message: MesosMessage): string {
+/** Returns the short label of a message. */
+export function formatMesosMessage(message: MesosMessage, nameOf = ({ task }: MesosTaskAttempt) => task): string {
   switch (message.kind) {
     case 'registerAgent':
       return `register(${formatResourcesInWords(message.total)})`
@@ -213,7 +213,7 @@ export function formatMesosMessage(message: MesosMessage): string {
     case 'offer':
       return `offer(${formatAgentNamesInOffer(message.parts)})`
     case 'accept':
-      return `accept(${formatTruncatedNameList(message.launches.map(({ task, agent }) => `${task} on ${agent}`))})`
+      return `accept(${formatTruncatedNameList(message.launches.map((one) => `${nameOf(one)} on ${one.agent}`))})`
     case 'decline':
       return message.agents === null ? 'decline' : `decline(${formatTruncatedNameList(message.agents)})`
 
@@ -222,11 +222,11 @@ export function formatMesosMessage(message: MesosMessage): string {
     case 'conflict':
       return `conflict(${formatTruncatedNameList(message.tasks)})`
     case 'runTask':
-      return `run(${message.launch.task})`
+      return `run(${nameOf(message.launch)})`
     case 'statusUpdate':
-      return `${message.update.task}: ${message.update.state}`
+      return `${nameOf(message.update)}: ${message.update.state}`
     case 'acknowledge':
-      return `ack(${message.update.task})`
+      return `ack(${nameOf(message.update)})`
     case 'shutdownFramework':
       return `shutdown(${message.framework})`
     case 'shutdownAgent':

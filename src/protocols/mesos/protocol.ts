@@ -118,7 +118,7 @@ export const mesosProtocol: MesosProtocol = {
     const mesosAction = parseMesosAction(action)
     return mesosAction === undefined ? [] : instructions(mesosAction, world, config as MesosConfig)
   },
-  label: formatMesosMessage,
+  label: (message) => formatMesosMessage(message),
   result: buildMesosResult,
   script: {
     skipsAction: shouldSkipMesosAction,

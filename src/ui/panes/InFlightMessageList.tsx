@@ -23,7 +23,7 @@ export function InFlightMessageList({ minShown = 1 }: { minShown?: number }) {
   if (opened === undefined) return null
   const inFlight = messagesByImportance(opened.frame).filter(({ look }) => look.tone !== 'lost')
   if (inFlight.length === 0) return <span className={styles.none}>no messages</span>
-  const firstTwoLabels = inFlight.slice(0, 2).map(({ record }) => opened.protocol.label(record.message))
+  const firstTwoLabels = inFlight.slice(0, 2).map(({ record }) => opened.protocol.label(record.message, opened.frame))
   const shown = Math.max(minShown, firstTwoLabels.join('').length <= MAX_ROW_CHARACTERS ? 2 : 1)
   return (
     <span className={`${styles.list} ${isExpanded || minShown > 1 ? styles.all : ''}`}>
@@ -35,7 +35,7 @@ export function InFlightMessageList({ minShown = 1 }: { minShown?: number }) {
           data-flying={record.id}
           data-tone={look.tone}
           aria-haspopup="menu"
-          aria-label={`${opened.protocol.label(record.message)} from ${record.from} to ${record.to}: open the message menu`}
+          aria-label={`${opened.protocol.label(record.message, opened.frame)} from ${record.from} to ${record.to}: open the message menu`}
           onClick={(event) => {
             const box = event.currentTarget.getBoundingClientRect()
             setMenu({ message: record.id, at: { x: box.left, y: box.bottom } })
@@ -45,7 +45,7 @@ export function InFlightMessageList({ minShown = 1 }: { minShown?: number }) {
           onFocus={() => hoverMessage(record.id)}
           onBlur={() => hoverMessage(undefined)}
         >
-          <bdi>{opened.protocol.label(record.message)}</bdi> <small>to {record.to}</small>
+          <bdi>{opened.protocol.label(record.message, opened.frame)}</bdi> <small>to {record.to}</small>
         </button>
       ))}
       {inFlight.length > shown && (

@@ -34,7 +34,7 @@ export function MessageMenu({ message, at, followableWords = [], instruction, on
     disabled: !isInFlight,
     run: () => performAction(action),
   })
-  const title = `${opened.protocol.label(record.message)} from ${record.from} to ${record.to}`
+  const title = `${opened.protocol.label(record.message, opened.frame)} from ${record.from} to ${record.to}`
   return (
     <ContextMenu
       at={at}

@@ -14,7 +14,10 @@ export function describeUserAction(
   if (verb === 'steady') return 'stop random message loss'
   if (message !== undefined) {
     const record = recording?.message(Number(message))
-    const label = record === undefined ? `message ${formatValue(message)}` : names.label(record.message)
+    const label =
+      record === undefined
+        ? `message ${formatValue(message)}`
+        : names.label(record.message, recording?.frame(record.sentStep))
     return ms === undefined ? `${verb} ${label}` : `${verb} ${label} by ${formatValue(ms)} ms`
   }
   return formatActionAsPhraseParts(action).join(' ')

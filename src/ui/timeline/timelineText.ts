@@ -1,4 +1,5 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
+import type { World } from '../../engine/kernel/world.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../engine/record/step.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -39,15 +40,15 @@ export function formatInFlightCount(inFlight: number): string {
 }
 
 /** Describes the kind of event in a step and the node at which it happens. */
-export function describeStepEvent(step: Step, names: NarratableProtocol): string {
+export function describeStepEvent(step: Step, names: NarratableProtocol, world?: World): string {
   const [node, from] = [formatNodeName(step.node), formatNodeName(step.from)]
   const customText = names.narration?.describeEvent?.(step)
   if (customText !== undefined) return customText
   switch (step.kind) {
     case 'message':
-      return `${node} receives “${names.label(step.input)}”`
+      return `${node} receives “${names.label(step.input, world)}”`
     case 'lost':
-      return `message “${names.label(step.input)}” from ${from} is lost`
+      return `message “${names.label(step.input, world)}” from ${from} is lost`
     case 'timer':
       return `a timer fires at ${node}`
     case 'command':
@@ -63,7 +64,7 @@ export function describeStepEvent(step: Step, names: NarratableProtocol): string
     case 'advance':
       return 'time passes'
     default:
-      return `message “${names.label(step.input)}” is ${MESSAGE_ACTION_RESULTS[step.kind]}`
+      return `message “${names.label(step.input, world)}” is ${MESSAGE_ACTION_RESULTS[step.kind]}`
   }
 }
 

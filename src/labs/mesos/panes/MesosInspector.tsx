@@ -1,4 +1,3 @@
-import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { EmptyInspector, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
@@ -19,9 +18,7 @@ export function MesosInspector() {
   const focus = getDisplayedStepDetails(world)
   return (
     <NodeInspector address={name} actions={getMesosNodeButtons(String(name), world)}>
-      {state.role === 'agent' && (
-        <MesosAgentFields name={name} state={state} focus={focus} isUp={isNodeUp(world, name)} />
-      )}
+      {state.role === 'agent' && <MesosAgentFields name={name} state={state} focus={focus} world={world} />}
       {state.role === 'framework' && <MesosFrameworkFields name={name} state={state} focus={focus} />}
       {state.role === 'master' && <MesosMasterFields state={state} identities={getActiveFrameworkStyles(world)} />}
     </NodeInspector>

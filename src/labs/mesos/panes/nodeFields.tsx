@@ -1,6 +1,8 @@
 import { use, useState } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { AgentState, FrameworkState, MesosMasterState } from '../../../protocols/mesos/state.ts'
+import type { MesosWorld } from '../../../protocols/mesos/world.ts'
 import { type DisplayedStepDetails, findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
@@ -24,16 +26,22 @@ interface NodeFieldsProps<State> {
 }
 
 /** The inspector fields for an agent's executors and running tasks. */
-export function MesosAgentFields({ name, state, focus, isUp }: NodeFieldsProps<AgentState> & { isUp: boolean }) {
+export function MesosAgentFields({ name, state, focus, world }: NodeFieldsProps<AgentState> & { world: MesosWorld }) {
+  const executors = describeAgentExecutors(state, world)
   return (
     <>
       <InspectorField title="executors" name="executors">
-        <span className={styles.executors} title={describeAgentExecutors(state)}>
-          {describeAgentExecutors(state)}
+        <span className={styles.executors} title={executors}>
+          {executors}
         </span>
       </InspectorField>
-      <InspectorField title={isUp ? 'running' : 'lost in the crash'} name="tasks">
-        <TaskSummary name={name} tasks={state.tasks} focus={focus} format={describeRunningTasks} />
+      <InspectorField title={isNodeUp(world, name) ? 'running' : 'lost in the crash'} name="tasks">
+        <TaskSummary
+          name={name}
+          tasks={state.tasks}
+          focus={focus}
+          format={(tasks) => describeRunningTasks(tasks, world)}
+        />
       </InspectorField>
     </>
   )

@@ -2,11 +2,12 @@ import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { isMesosLeaderUp, isPartitionedFromMesosLeader } from '../../../protocols/mesos/leader.ts'
-import { formatMesosMessage, formatTruncatedNameList, type MesosMessage } from '../../../protocols/mesos/messages.ts'
+import { formatTruncatedNameList, type MesosMessage } from '../../../protocols/mesos/messages.ts'
 import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../../sentence.ts'
 import { messageNounPhrase } from '../../stepSentence.ts'
 import type { Conclusion, StoryStep } from '../../story/labStory.ts'
+import { labelMesosMessage } from '../taskLabels.ts'
 import { type FinishedMesosRun, formatMesosSeconds, hasSameMesosProgress, summarizeMesosProgress } from './tasks.ts'
 
 const REPEATED_REPLY = 'a framework resends its reply after the master’s next heartbeat'
@@ -32,13 +33,13 @@ const OTHER_REPAIRS: typeof LAUNCH_REPAIRS = {
 }
 
 /** Tells when and how Mesos repairs the user's latest drop of a message that a launch has to wait for. */
-export function describeMesosRepair({ changes, recording, facts }: FinishedMesosRun): StoryStep[] {
+export function describeMesosRepair({ changes, recording, facts, end }: FinishedMesosRun): StoryStep[] {
   const drop = changes.findLast(({ step }) => step.kind === 'drop')?.step
   const message = drop?.input as MesosMessage | undefined
   const repair = message && LAUNCH_REPAIRS[message.kind]
   if (!drop || !repair) return []
   // Two frameworks can have tasks with the same name.
-  const identify = (one: MesosMessage) => `${formatMesosMessage(one)} ${one.kind === 'runTask' && one.launch.framework}`
+  const identify = (one: MesosMessage) => `${labelMesosMessage(one)} ${one.kind === 'runTask' && one.launch.framework}`
   // A lost offer or request for offers is not sent again. A heartbeat or its answer carries it.
   const carrier = { offer: 'heartbeat', revive: 'alive' }[message.kind as string]
   const copy = recording.messages.find(({ from, to, sentStep, lost, message: sent }) => {
@@ -51,7 +52,7 @@ export function describeMesosRepair({ changes, recording, facts }: FinishedMesos
     !facts('heartbeatAnswered')?.some(({ step }) => step.index === (carrier ? copy?.endStep : copy?.sentStep))
   if (!copy || isMoot) return []
   const wait = changedValueInSentence(`only after ${formatMesosSeconds(copy.sentAt_us - drop.time_us)}`)
-  const headline = say`${messageNounPhrase(formatMesosMessage(message), copy.from)} is repeated ${wait}: ${repair}.`
+  const headline = say`${messageNounPhrase(labelMesosMessage(message, end), copy.from)} is repeated ${wait}: ${repair}.`
   return [{ step: copy.sentStep, label: 'Repeated', headline }]
 }
 
@@ -80,7 +81,7 @@ export function concludeToleratedMesosFault(run: FinishedMesosRun): Conclusion |
 
 function explainMessageFault(run: FinishedMesosRun, { kind, input, from }: Step): Sentence {
   const message = input as MesosMessage
-  const subject = messageNounPhrase(formatMesosMessage(message), from as string)
+  const subject = messageNounPhrase(labelMesosMessage(message, run.end), from as string)
   const isHarmless = hasSameMesosProgress(run)
   if (kind === 'duplicate')
     return say`${subject} was duplicated, but Mesos ignores a message that it has already handled`

@@ -42,7 +42,7 @@ export function createMessageDragBehavior(
   const drawn = messages.findLast((message) => message.id === id)
   const others = messages.filter((message) => message.id !== id && message.tone !== 'lost')
   return {
-    title: `Move ${opened.protocol.label(record.message)}`,
+    title: `Move ${opened.protocol.label(record.message, opened.frame)}`,
     start: id,
     targetAt: (pull) => (drawn ? findDropTarget(drawn, others, pull, zoom) : id),
     adjacentTarget(target, side) {

@@ -36,7 +36,7 @@ export function createMessageDragPreview(
   const { frame, protocol } = opened
   const other = frame.inFlight.find(({ id }) => id === target && id !== dragged.id)
   const name = ({ message, from, to }: MessageRecord) =>
-    say`${messageInSentence(protocol.label(message))} ${dragged.to === other?.to ? say`from ${nodeInSentence(from)}` : say`to ${nodeInSentence(to)}`}`
+    say`${messageInSentence(protocol.label(message, frame))} ${dragged.to === other?.to ? say`from ${nodeInSentence(from)}` : say`to ${nodeInSentence(to)}`}`
   const deliverNow = (first: MessageRecord, second?: MessageRecord) => ({
     description: say`If you release now, ${name(first)} ${changedValueInSentence('arrives immediately')}${second ? say`, before ${name(second)}` : ''}.`,
     actions: [{ do: 'deliver', message: first.id }],

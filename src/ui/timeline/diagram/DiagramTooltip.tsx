@@ -51,7 +51,7 @@ function describeTarget({ recording, protocol }: LoadedRun, target: DiagramHover
   const record = 'message' in target ? recording.message(target.message) : undefined
   if (record !== undefined)
     return {
-      title: <code>{protocol.label(record.message)}</code>,
+      title: <code>{protocol.label(record.message, recording.frame(record.sentStep))}</code>,
       subtitle: `${record.from} → ${record.to}`,
       text: describeMessageTiming(record, (step) => recording.step(step)?.time_us, numberOf),
     }
@@ -60,6 +60,6 @@ function describeTarget({ recording, protocol }: LoadedRun, target: DiagramHover
   return {
     title: <b>Step {numberOf(step.index)}</b>,
     subtitle: formatSimulatedTime(step.time_us),
-    text: narrateStepAsText(step, protocol),
+    text: narrateStepAsText(step, protocol, recording.frame(step.index)),
   }
 }

@@ -33,7 +33,7 @@ export const ScreenReaderEventTable = memo(function ScreenReaderEventTable({
             <tr key={step.index}>
               <td>{formatStepNumber(recording, step.index)}</td>
               <td>{formatSimulatedTime(step.time_us)}</td>
-              <td>{describeStepEvent(step, names)}</td>
+              <td>{describeStepEvent(step, names, recording.frame(step.index))}</td>
             </tr>
           ))}
         </tbody>

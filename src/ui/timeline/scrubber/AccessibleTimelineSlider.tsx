@@ -39,7 +39,7 @@ export function AccessibleTimelineSlider({ opened }: { opened: LoadedRun }) {
       className={styles.input}
       aria-label="Step"
       aria-valuetext={
-        frame.last ? `${position}: ${narrateStepAsText(frame.last, protocol)}` : `${position}: start of the run`
+        frame.last ? `${position}: ${narrateStepAsText(frame.last, protocol, frame)}` : `${position}: start of the run`
       }
       min={0}
       max={length}
