@@ -37,7 +37,7 @@ export function listFrameworkTaskLines(
   if (entries.length <= maxLines)
     return entries.map(([name, task]) => {
       const status = statusOf(task)
-      const isActive = status === 'launching' || status === 'running'
+      const isActive = status === 'launched' || status === 'running'
       const needs = formatResourcesInWords(task)
       const texts =
         status === 'waiting'
@@ -53,7 +53,8 @@ export function listFrameworkTaskLines(
 }
 
 function statusOfTask(world: MesosWorld, { state, agent }: FrameworkTask): string {
-  if (state === 'staging') return 'launching'
+  // The task may already be running, but the framework has no status update yet.
+  if (state === 'staging') return 'launched'
   // The framework believes that a task on a crashed agent is running, until the master marks the agent dead.
   return state === 'running' && !isNodeUp(world, agent ?? '') ? 'lost' : state
 }
