@@ -121,8 +121,8 @@ function listExecutorVersions(executors: readonly ExecutorShape[]) {
     })
   return [
     version(' executor', 'name', true),
-    version(' executor', 'name', false),
     version('', 'name', true),
+    version(' executor', 'name', false),
     version('', 'name', false),
     version('', 'letters', false),
   ]

@@ -1,4 +1,4 @@
-import { group } from 'd3-array'
+import { group, max } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
@@ -118,8 +118,10 @@ export function buildMesosShapes(
   const diagram = toggles.drf
     ? layOutDominantShareDiagram(frame, layout.area, frameworks, launches, toggles)
     : undefined
+  // The cards of all tasks form one column.
+  const left = max(layout.agents, ({ name, box }) => (launchesByAgent.has(name) ? box.x + box.width : 0)) ?? 0
   const taskCards = agents.flatMap((agent) =>
-    buildTaskCard(agent, (toggles.messages && launchesByAgent.get(agent.name)) || [], identities, layout),
+    buildTaskCard(agent, (toggles.messages && launchesByAgent.get(agent.name)) || [], identities, layout, left),
   )
   const arrows = layOutOfferArrows(frame, layout, frameworks, offered, taskCards, identities)
   const receivers = distinctItems([...offered.values()].map(({ framework }) => framework))

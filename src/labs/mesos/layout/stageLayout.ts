@@ -123,9 +123,9 @@ export function layOutMesosStage(
 
   const frameworkWidth = clamp(0.16 * width, 164, 220)
   const masterWidth = isWide
-    ? clamp(Math.max(0.21 * width, 0.44 * width - 229), 168, 308)
+    ? clamp(Math.max(0.21 * width, 0.44 * width - 229), 168, 284)
     : clamp(0.3 * width, 132, 254)
-  const lanes = { task: clamp(0.2 * width - 120, 120, 220), offer: clamp(0.25 * width - 150, 116, 160) }
+  const lanes = { task: clamp(0.3 * width - 190, 120, 220), offer: clamp(0.25 * width - 150, 116, 160) }
   const cellsWidth = width - frameworkWidth - masterWidth - lanes.task - lanes.offer - 100
   const shortage = isWide ? Math.max(0, widthOfPreferredCells(agents) - cellsWidth) : 0
   const taskLane = width < 560 ? 26 : Math.max(MIN_LANE_WIDTHS.task, lanes.task - shortage / 2)

@@ -24,17 +24,19 @@ export const TASK_CARD_PADDING = 12
 const MIN_CARD_WIDTH = 70
 /** The space on both sides of a card that the arrow needs. */
 const ARROW_SPACE = 32
+const LABELED_ARROW_SPACE = 64
 
-/** Returns the card in the gap between an agent and the master, or nothing if the gap is too narrow. */
+/** Returns the card in the gap between `left` and the master, or nothing if the gap is too narrow. */
 export function buildTaskCard(
   { place, cells }: AgentShape,
   arriving: readonly LaunchInFlight[],
   identities: FrameworkStylesByName,
   { master, hasRows }: MesosStageLayout,
+  left: number,
 ): TaskCardShape[] {
   const { box, cellsAt, scale } = place
   const [first, ...others] = arriving
-  const gap = master.x - box.x - box.width
+  const gap = master.x - left
   if (first === undefined || !hasRows || gap - ARROW_SPACE < MIN_CARD_WIDTH) return []
   const launches = [
     first,
@@ -45,7 +47,7 @@ export function buildTaskCard(
   const labels = launches.map(({ task, job }) => formatMesosTaskLabel(identity, task, job)).join(', ')
   const amount = sumResources(launches)
   const cellsWidth = widthOfResourceCells(scale, amount)
-  const width = Math.min(gap - ARROW_SPACE, Math.max(128, cellsWidth + 2 * TASK_CARD_PADDING))
+  const width = Math.min(gap - ARROW_SPACE, Math.max(116, cellsWidth + 2 * TASK_CARD_PADDING))
   const shrink = Math.min(1, (width - 2 * TASK_CARD_PADDING + 4) / cellsWidth)
   const y = Math.max(box.y, cellsAt.y - 38)
   const bottom = Math.min(box.y + box.height, cellsAt.y + heightOfResourceCells(scale) + 37)
@@ -58,7 +60,12 @@ export function buildTaskCard(
       titles:
         launches.length > 1 ? [`Tasks ${labels}`, labels, `${launches.length} tasks`] : [`Task ${labels}`, labels],
       amount,
-      box: { x: master.x - width - clamp((gap - width) / 2 - 8, 8, 110), y, width, height: bottom - y },
+      box: {
+        x: master.x - width - clamp(gap - width - LABELED_ARROW_SPACE, 13, (gap - width) / 2),
+        y,
+        width,
+        height: bottom - y,
+      },
       scale: {
         pitch: Math.max(12, scale.pitch * shrink),
         rows: scale.rows.map(({ kind, unit }) => ({ kind, unit: unit * shrink })),

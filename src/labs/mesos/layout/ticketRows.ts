@@ -91,7 +91,9 @@ export function buildOfferTicketRows(
     const isOutdated = layout.hasRows && active.length > 0 && isNodeCrashed(world, group.join())
     const isLeftOut = receivers.length > 0 && parts.length === 0 && active.length > 0
     const otherNotes = isLeftOut ? explainWhyNotOffered(master, group.join(), amount, receivers) : offerNotes
-    const idleNotes = isOutdated ? ['Crash not noticed yet', 'Unnoticed'] : otherNotes
+    const tasks = offered.size === 0 ? active.flatMap(({ tasks }) => tasks) : []
+    const usage = [`Allocated: ${formatResourcesInWords(sumResources(tasks))}`]
+    const idleNotes = isOutdated ? ['Crash not noticed yet', 'Unnoticed'] : tasks.length > 0 ? usage : otherNotes
     return {
       name: layout.hasRows ? group.join() : formatCount(parts.length || active.length || group.length, 'agent'),
       box: { ...layout.master, y: layout.master.y + i * height, height },

@@ -89,6 +89,20 @@ describe('M7 (CS162 slide 60) on the stage', () => {
       expect(layOutMesosFrame(lecture, step).marks.frameworks.flatMap(taskLinesOf)).toContain('M1 launched on S1')
   })
 
+  test('the cards of H1 and H2 form one column, clear of the agents and the master', () => {
+    const { layout, marks } = layOutMesosFrame(lecture, at('accept(Hadoop)'))
+    const [first, second] = marks.taskCards.map(({ box }) => box)
+    const agent = layout.agents[1].box
+    expect(first.x).toBe(second.x)
+    expect(second.x - agent.x - agent.width).toBeGreaterThan(60)
+    expect(layout.master.x - second.x - second.width).toBeGreaterThan(18)
+  })
+
+  test('without an open offer, the master lists the resources that it has allocated', () => {
+    const { rows } = layOutMesosFrame(lecture, acceptArrives('MPI') + 1).marks
+    expect(rows.map(({ notes }) => notes[0])).toEqual(['Allocated: 6 CPUs, 6 GB', 'Allocated: 4 CPUs, 4 GB', undefined])
+  })
+
   test('all agents have the same cell size for CPU and memory', () => {
     const { agents } = layOutMesosFrame(lecture, 0).layout
     expect(new Set(agents.flatMap(({ scale }) => scale.rows.map(({ unit }) => unit))).size).toBe(1)
