@@ -1,6 +1,6 @@
 import { common } from './locators/common.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { enterPresenterMode, expect, open, openAsUser, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, openAsUser, showPanel, test } from './support/fixtures.ts'
 import { openTopic } from './support/header.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -54,4 +54,13 @@ test('a run ends with a summary that leads to the next topic, also in presenter 
   await summary.locator('[data-next-topic]').click()
   await expect(common.topicLine(page)).not.toHaveText(topic)
   await expect(summary).toHaveCount(0)
+})
+
+test('opening the State panel at the end of a lesson does not cut off the summary', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await openAsUser(page, '#/quorum/quorum-put-at-3-get-at-3')
+  await expect(page.locator('main')).toHaveAttribute('data-recording', 'false')
+  await page.keyboard.press('End')
+  await showPanel(page, 'State', 'Sizes')
+  await expect(common.summary(page)).toBeInViewport({ ratio: 0.99 })
 })

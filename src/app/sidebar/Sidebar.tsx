@@ -7,6 +7,9 @@ import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import { FeatureSlot } from '../../ui/slots.tsx'
 import styles from './Sidebar.module.css'
 
+/** If the summary card leaves this much height for a pane, the panel does not scroll, which would cut the card off. */
+const MIN_VISIBLE_PANE_HEIGHT = 120
+
 interface Props {
   readonly panes: readonly SidebarPane[]
   /** The pane to show. If it is not one of `panes`, it belongs to a feature and has its own heading. */
@@ -55,7 +58,8 @@ function SidebarHeader({ tabs, open }: { tabs: readonly SidebarPane[]; open: Sid
   useEffect(() => {
     const panel = header.current?.parentElement
     const summary = header.current?.previousElementSibling
-    if (panel && summary && useSidebar.getState().pane !== undefined) panel.scrollTop = summary.clientHeight
+    if (!panel || !summary || useSidebar.getState().pane === undefined) return
+    if (panel.clientHeight - summary.clientHeight < MIN_VISIBLE_PANE_HEIGHT) panel.scrollTop = summary.clientHeight
   }, [open?.id])
   return (
     <header className={styles.head} ref={header}>
