@@ -7,13 +7,15 @@ export function formatCount(count: number, singular: string, plural = `${singula
 
 /** Like `formatCount`, with thousands separators: "12,000 states". */
 export function formatCountWithSeparators(count: number, singular: string, plural?: string): string {
-  return formatCount(count, singular, plural).replace(String(count), count.toLocaleString('en'))
+  return formatCount(count, singular, plural).replace(String(count), formatWithSeparators(count))
 }
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
+const NUMBER_FORMAT = new Intl.NumberFormat('en')
+
 /** Formats a number with thousands separators: "12,000". */
-export const formatWithSeparators = (value: number | bigint): string => value.toLocaleString('en')
+export const formatWithSeparators = (value: number | bigint): string => NUMBER_FORMAT.format(value)
 
 const ORDINAL_RULES = new Intl.PluralRules('en', { type: 'ordinal' })
 const ORDINAL_SUFFIXES: PhraseTable = { one: 'st', two: 'nd', few: 'rd', other: 'th' }

@@ -4,6 +4,7 @@ import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
+import { cacheByIdentity } from '../../../protocols/collections.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
@@ -109,12 +110,13 @@ export function layOutJobMessages(
       const emphasisOf = (key: string | undefined, position: number) =>
         isLarge && position === 0 ? 'marked large' : isMarked(key) ? 'marked' : ''
       const isAside = subjects !== undefined && !partition && look.tone !== 'told' && look.tone !== 'lost'
-      const placesOf = (label: string, position: number): (PixelRect & { rest: number })[] => {
-        const places = listPlacesForPair(path, label, isLarge && position === 0, shapes)
-        if (position === 0 || first === undefined) return places
+      let firstPlaces: (PixelRect & { rest: number })[] | undefined
+      const placesOf = (label: string, position: number) => {
+        firstPlaces ??= listPlacesForPair(path, first?.label ?? label, isLarge, shapes)
+        if (position === 0) return firstPlaces
         // The path is solid up to the first pair, so the other pairs stay behind that pair if they can.
-        const front = placesOf(first.label, 0)[0]?.rest ?? 1
-        return sort(places, ({ rest }) => Number(rest > front))
+        const front = firstPlaces[0]?.rest ?? 1
+        return sort(listPlacesForPair(path, label, false, shapes), ({ rest }) => Number(rest > front))
       }
       if (isLarge) largePair.push(...placesOf(first.label, 0).slice(0, 1))
       return capsules.map(({ label, key }, position) => ({
@@ -176,6 +178,10 @@ function labelGroupsOfAssignments(shown: readonly VisibleMessage[]): Map<Message
   )
 }
 
+const samplePath = cacheByIdentity((path: MessageTravelPath) =>
+  range(0, 1, 0.02).map((t) => pointOnTravelPath(path, t)),
+)
+
 /**
  * Returns the places for a pair's label, starting with those where it covers the least of the other lanes and of the
  * ends of its own lane. The enlarged pair avoids only the lanes of its key, so that it stays near the middle of the figure.
@@ -184,19 +190,17 @@ function listPlacesForPair(curve: MessageTravelPath, label: string, isLarge: boo
   const { zoom } = shapes.layout
   const { widthFactor, height } = isLarge ? LARGE_PAIR : SMALL_PAIR
   const lanes = shapes.shuffle.filter((lane) => lane.curve !== curve && (lane.hasMarkedKey || !isLarge))
-  const squareAt = (path: MessageTravelPath, t: number, side: number) =>
-    rectCenteredAt(pointOnTravelPath(path, t), side * zoom)
   const avoided = (lanes.length > MAX_AVOIDED_LANES ? [] : lanes).flatMap((lane) =>
-    range(0, 1, 0.02).map((t) =>
-      squareAt(lane.curve, t, lane.status === 'moving' || lane.hasMarkedKey ? BUSY_LANE_WIDTH : 2),
+    samplePath(lane.curve).map((point) =>
+      rectCenteredAt(point, (lane.status === 'moving' || lane.hasMarkedKey ? BUSY_LANE_WIDTH : 2) * zoom),
     ),
   )
-  avoided.push(squareAt(curve, 0, LANE_END_SIZE), squareAt(curve, 1, LANE_END_SIZE))
+  avoided.push(...[0, 1].map((t) => rectCenteredAt(pointOnTravelPath(curve, t), LANE_END_SIZE * zoom)))
   const places = PAIR_POSITIONS.map((rest) => ({
     rest,
     ...rectCenteredAt(pointOnTravelPath(curve, rest), messageLabelWidth(label) * widthFactor * zoom, height * zoom),
   }))
-  return sort(places, (place) => sum(avoided, (square) => overlapArea(place, square)))
+  return sort(places, (place) => avoided.reduce((area, square) => area + overlapArea(place, square), 0))
 }
 
 function isHeartbeat({ kind }: MapReduceMessage): boolean {
