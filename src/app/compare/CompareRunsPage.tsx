@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
+import { formatWithSeparators } from '../../engine/text/plural.ts'
 import type { LabPageProps } from '../../labs/lab.ts'
 import { COMPARED_RUN_LETTERS } from '../../store/compareSide.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../store/notices.ts'
@@ -7,7 +8,6 @@ import { UNDO_MERGE_WINDOW_ms } from '../../store/session/undoHistory.ts'
 import { formatLink, MAX_LINK_LENGTH } from '../../store/url/link.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { useUrlState } from '../../ui/page/useUrlState.ts'
-import { formatNumberWithSeparators } from '../../ui/timeline/timelineText.ts'
 import styles from './CompareRunsPage.module.css'
 import {
   type ComparisonUrlState,
@@ -77,7 +77,7 @@ export function CompareRunsPage({ lab, urlState, saveUrlState, runs }: LabPagePr
       {!sides && !progress && <p className={styles.progress}>Loading both runs…</p>}
       {progress && (
         <p className={styles.progress}>
-          Simulating: {formatNumberWithSeparators(progress.steps)} steps
+          Simulating: {formatWithSeparators(progress.steps)} steps
           <Button onClick={() => mapValuesOfBothRuns([a, b], (load) => load.progress?.stop())}>Stop and compare</Button>
         </p>
       )}

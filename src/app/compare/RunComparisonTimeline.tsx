@@ -1,12 +1,12 @@
 import { Link } from 'lucide-react'
 import { compareNumbers } from '../../engine/text/collections.ts'
+import { formatWithSeparators } from '../../engine/text/plural.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { PlayButton } from '../../ui/controls/PlayButton.tsx'
 import { TimelineNavigationButtons } from '../../ui/controls/TimelineNavigationButtons.tsx'
 import { createPageNavigationHandlers } from '../../ui/page/timelineMoves.ts'
 import { useAutoplay } from '../../ui/page/useAutoplay.ts'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
-import { formatNumberWithSeparators } from '../../ui/timeline/timelineText.ts'
 import { copyPageLink } from '../routing/links.ts'
 import styles from './RunComparisonTimeline.module.css'
 import { type ComparisonTimelineProps, RunDivergenceTrack } from './RunDivergenceTrack.tsx'
@@ -39,8 +39,8 @@ export function RunComparisonTimeline({ pairing, position, revealedUntil, onSeek
           <PlayButton playing={playing} onClick={play} />
         </TimelineNavigationButtons>
       </div>
-      <p className={styles.count} style={{ width: `${2 * formatNumberWithSeparators(length).length + 7}ch` }}>
-        <b>Step {formatNumberWithSeparators(position)}</b> of {formatNumberWithSeparators(length)}
+      <p className={styles.count} style={{ width: `${2 * formatWithSeparators(length).length + 7}ch` }}>
+        <b>Step {formatWithSeparators(position)}</b> of {formatWithSeparators(length)}
       </p>
       <RunDivergenceTrack pairing={pairing} position={position} revealedUntil={revealedUntil} onSeek={seek} />
       <div className={styles.tools}>

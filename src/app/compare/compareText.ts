@@ -1,8 +1,7 @@
-import { formatCountWithSeparators } from '../../engine/text/plural.ts'
+import { formatCountWithSeparators, formatWithSeparators } from '../../engine/text/plural.ts'
 import { findEditedScenarioParameters, serializeRunParameters } from '../../narration/story/editDescription.ts'
 import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
 import { describeBranch } from '../../ui/timeline/controls/BranchMenuItems.tsx'
-import { formatNumberWithSeparators } from '../../ui/timeline/timelineText.ts'
 import type { FrameDifferences } from './frameDifferences.ts'
 import type { AlignedRunPair, ValuesOfBothRuns } from './runPairing.ts'
 import type { LoadedComparedRun } from './useLoadedComparedRun.ts'
@@ -43,7 +42,7 @@ export function summarizeComparison(
   const now = counts === '' ? none : `At the current step, ${counts} ${verb}.`
   const differsBeforeDivergence = counts !== '' && revealsFuture && divergence !== undefined && position < divergence
   const state = differsBeforeDivergence
-    ? `Both runs have the same events before step ${formatNumberWithSeparators(divergence)}, but their states are not the same: ${counts} already ${verb}.`
+    ? `Both runs have the same events before step ${formatWithSeparators(divergence)}, but their states are not the same: ${counts} already ${verb}.`
     : `${describeDivergence(divergence, position, revealsFuture)} ${now}`
   const truncationNote = sides.every(({ recording }) => recording.complete)
     ? ''
@@ -62,11 +61,11 @@ function describeInvariantDifference(checks: FrameDifferences['checks']): string
 function describeDivergence(divergence: number | undefined, position: number, revealsFuture: boolean): string {
   if (divergence === position) return 'The runs diverge here.'
   if (divergence !== undefined && divergence < position)
-    return `The runs diverged at step ${formatNumberWithSeparators(divergence)}.`
+    return `The runs diverged at step ${formatWithSeparators(divergence)}.`
   if (!revealsFuture) return 'Both runs have had the same events so far.'
   return divergence === undefined
     ? 'Both runs have the same events.'
-    : `The runs will diverge at step ${formatNumberWithSeparators(divergence)}.`
+    : `The runs will diverge at step ${formatWithSeparators(divergence)}.`
 }
 
 const formatNonzeroCount = (count: number, word: string) =>

@@ -1,6 +1,7 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { type CSSProperties, type ReactNode, useEffect } from 'react'
 import { findById } from '../../engine/text/collections.ts'
+import { formatWithSeparators } from '../../engine/text/plural.ts'
 import { LogicalTimeDiagramOrChildren } from '../../features/logical-time/logicalTimeFeature.tsx'
 import { useHeadlineIfSelectionChanged } from '../../features/logical-time/settings.ts'
 import type { LabViews } from '../../labs/lab.ts'
@@ -15,7 +16,6 @@ import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { StepNarration } from '../../ui/narration/StepNarration.tsx'
 import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
-import { formatNumberWithSeparators } from '../../ui/timeline/timelineText.ts'
 import { type AppCommand, isRunActive } from '../commands/appCommand.ts'
 import { commandsWithShortcuts } from '../commands/keyCommands.ts'
 import { findCommandForKeyEvent } from '../commands/keyEvents.ts'
@@ -131,12 +131,9 @@ function RunView({ opened, views, home }: { opened: LoadedRun; views: LabViews; 
             <KeyStepProgressTrack keySteps={keySteps} cursor={cursor} />
           ) : (
             <>
-              <p
-                className={styles.count}
-                style={{ '--digits': formatNumberWithSeparators(length).length } as CSSProperties}
-              >
+              <p className={styles.count} style={{ '--digits': formatWithSeparators(length).length } as CSSProperties}>
                 {/* If the remaining steps are only background events, such as heartbeats that change nothing, show the number of the last step. */}
-                <b>{formatNumberWithSeparators(isAtEnd ? length : cursor)}</b> of {formatNumberWithSeparators(length)}
+                <b>{formatWithSeparators(isAtEnd ? length : cursor)}</b> of {formatWithSeparators(length)}
               </p>
               <CompactTimelineSlider opened={opened} look={PROGRESS_STYLE} />
             </>

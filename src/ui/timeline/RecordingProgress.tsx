@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
+import { formatWithSeparators } from '../../engine/text/plural.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import styles from './Timeline.module.css'
-import { formatNumberWithSeparators } from './timelineText.ts'
 
 /** A recording that finishes within this time shows no progress indicator, which would only flicker. */
 const SHOW_DELAY_ms = 200
@@ -35,7 +35,7 @@ export function RecordingProgress({ opened }: { opened: LoadedRun }) {
   return (
     <div className={styles.progress}>
       <span role="status">Simulating…</span>
-      <span>{formatNumberWithSeparators(length)} steps</span>
+      <span>{formatWithSeparators(length)} steps</span>
       <button
         type="button"
         className={styles.cancel}

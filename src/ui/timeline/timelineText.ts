@@ -4,19 +4,12 @@ import type { Recording } from '../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../engine/record/step.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { PhraseTable } from '../../engine/text/phraseTable.ts'
-import { formatCountWithSeparators } from '../../engine/text/plural.ts'
+import { formatCountWithSeparators, formatWithSeparators } from '../../engine/text/plural.ts'
 import { describeMessageLoss, type NarratableProtocol } from '../../narration/stepSentence.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import type { Branch } from '../../store/session/branchTree.ts'
 import { describeUserAction, formatActionAsPhraseParts } from './actionText.ts'
-
-const NUMBER = new Intl.NumberFormat('en', { maximumFractionDigits: 3 })
-
-/** Formats a number with thousands separators: 12,000. */
-export function formatNumberWithSeparators(value: number): string {
-  return NUMBER.format(value)
-}
 
 const inReadableUnit = (time_us: Microseconds): [value: number, unit: string] =>
   time_us >= 1_000_000 ? [time_us / 1_000_000, 's'] : [time_us / 1_000, 'ms']
@@ -24,13 +17,13 @@ const inReadableUnit = (time_us: Microseconds): [value: number, unit: string] =>
 /** Formats a simulated time in milliseconds or seconds: `90 ms`, `1.25 s`. */
 export function formatSimulatedTime(time_us: Microseconds): string {
   const [value, unit] = inReadableUnit(time_us)
-  return `${formatNumberWithSeparators(value)} ${unit}`
+  return `${formatWithSeparators(value)} ${unit}`
 }
 
 /** Formats a simulated time with four significant digits, for use where space is limited. */
 export function formatShortSimulatedTime(time_us: Microseconds): string {
   const [value, unit] = inReadableUnit(time_us)
-  return `${value >= 1000 ? formatNumberWithSeparators(Math.round(value)) : FOUR_DIGITS.format(value)} ${unit}`
+  return `${value >= 1000 ? formatWithSeparators(Math.round(value)) : FOUR_DIGITS.format(value)} ${unit}`
 }
 
 const FOUR_DIGITS = new Intl.NumberFormat('en', { maximumSignificantDigits: 4 })
@@ -100,7 +93,7 @@ function describeCommand(command: ScenarioAction): string {
 export function describeMessageTiming(
   record: MessageRecord,
   time: (step: number) => Microseconds | undefined,
-  numberOf: (step: number) => string = formatNumberWithSeparators,
+  numberOf: (step: number) => string = formatWithSeparators,
 ): string {
   const { sentStep, endStep, sentAt_us, dueAt_us, lost } = record
   const sent = `sent in step ${numberOf(sentStep)} (${formatSimulatedTime(sentAt_us)})`
@@ -124,5 +117,5 @@ export function describeBranchOrigin(
   const { origin } = branch
   if (origin === undefined) return 'the original scenario'
   const step = origin.action.at_step ?? 0
-  return `after step ${recording ? formatStepNumber(recording, step) : formatNumberWithSeparators(step)}: ${describeUserAction(origin.action, names, recording)}`
+  return `after step ${recording ? formatStepNumber(recording, step) : formatWithSeparators(step)}: ${describeUserAction(origin.action, names, recording)}`
 }

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import type { MessageRecord, Step } from '../../../src/engine/record/step.ts'
+import { formatWithSeparators } from '../../../src/engine/text/plural.ts'
 import { describeUserAction } from '../../../src/ui/timeline/actionText.ts'
 import {
   describeMessageTiming,
   describeStepEvent,
   formatInFlightCount,
-  formatNumberWithSeparators,
   formatSimulatedTime,
 } from '../../../src/ui/timeline/timelineText.ts'
 
@@ -13,7 +13,7 @@ const names = { label: (message: unknown) => String(message) }
 const numbersIn = (text: string) => text.match(/\d+/g)?.map(Number) ?? []
 
 test('large numbers have thousands separators', () => {
-  expect(formatNumberWithSeparators(200_000)).toBe('200,000')
+  expect(formatWithSeparators(200_000)).toBe('200,000')
 })
 
 test('virtual time is shown in the most readable unit', () => {

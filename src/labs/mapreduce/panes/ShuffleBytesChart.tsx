@@ -4,7 +4,6 @@ import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
 import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
-import { formatNumberWithSeparators } from '../../../ui/timeline/timelineText.ts'
 import { findJobOnMaster, optionsOfDisplayedJob } from '../model/displayedJob.ts'
 import { measureCombinerEffectOnShuffle, type ShuffleSizeWithAndWithoutCombiner } from '../model/shuffleVolume.ts'
 import type { MapReduceRun } from '../typedRun.ts'
@@ -106,7 +105,7 @@ function describeCombinerEffect(
   canCombine: boolean,
 ): string {
   if (without.pairs === 0) return 'No map task has finished yet.'
-  const number = formatNumberWithSeparators
+  const number = formatWithSeparators
   const counted = combiner ? combined : without
   if (fetched < counted.bytes && fetched > 0) {
     return `Fetched so far: ${number(fetched)} B. The map output has ${number(counted.pairs)} ${combiner ? 'combined pairs' : 'pairs'}.`

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
 import { thrownErrorMessage } from '../../../../engine/text/errorMessage.ts'
+import { formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { getLoadedProtocol } from '../../../../narration/registry.ts'
 import { LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
-import { formatNumberWithSeparators } from '../../../../ui/timeline/timelineText.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import type { ChordScenario } from '../../typedRun.ts'
 import { ChordVariantColumn } from './ChordVariantColumn.tsx'
@@ -34,7 +34,7 @@ function useVariantComparison(scenario: ChordScenario | undefined): VariantRecor
     const set = (what: VariantRecordingState) => setRecorded({ of: scenario, what })
     const count = countNodes(scenario)
     if (count > MAX_NODES) {
-      const message = `This ring has ${formatNumberWithSeparators(count)} nodes, but this page can compare rings of at most ${MAX_NODES} nodes.`
+      const message = `This ring has ${formatWithSeparators(count)} nodes, but this page can compare rings of at most ${MAX_NODES} nodes.`
       set({ state: 'failed', message })
       return
     }
@@ -43,7 +43,7 @@ function useVariantComparison(scenario: ChordScenario | undefined): VariantRecor
       progress(variant, steps) {
         set({
           state: 'recording',
-          message: `Simulating the ${variant} version: ${formatNumberWithSeparators(steps)} steps so far.`,
+          message: `Simulating the ${variant} version: ${formatWithSeparators(steps)} steps so far.`,
         })
       },
       done: (runs) => set({ state: 'ready', comparison: alignChordVariantRuns(protocol, scenario, runs) }),

@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import { ascendingBy } from '../../../../engine/text/collections.ts'
+import { formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { placeMilestones } from '../../../../scene/timeline/milestoneLayout.ts'
 import { createStepAxis } from '../../../../scene/timeline/stepAxis.ts'
 import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
@@ -9,7 +10,6 @@ import { useFontsLoaded } from '../../../../ui/hooks/useFontsLoaded.ts'
 import { LabPageTimeline } from '../../../../ui/page/LabPageFrame.tsx'
 import { createPageNavigationHandlers } from '../../../../ui/page/timelineMoves.ts'
 import { useTimelineKeyboardShortcuts } from '../../../../ui/page/useTimelineKeyboardShortcuts.ts'
-import { formatNumberWithSeparators } from '../../../../ui/timeline/timelineText.ts'
 import styles from './ChordVariantsTimeline.module.css'
 import { VariantTimelineLanes, yBelowLastVariantLane } from './VariantTimelineLanes.tsx'
 import { type ChordVariantComparison, findTimelinePositionsOfActions } from './variantComparison.ts'
@@ -60,7 +60,7 @@ export function ChordVariantsTimeline({ comparison, position, onGo }: VariantsTi
       <div className={styles.left}>
         <p className={styles.position}>
           {/* This is the position on the shared timeline. Each run has its own step numbers. */}
-          Position <b>{formatNumberWithSeparators(position)}</b> of {formatNumberWithSeparators(alignment.length)}
+          Position <b>{formatWithSeparators(position)}</b> of {formatWithSeparators(alignment.length)}
           <span className={styles.action}>{positionText}</span>
         </p>
         <div data-aside>
@@ -103,7 +103,7 @@ export function ChordVariantsTimeline({ comparison, position, onGo }: VariantsTi
           type="range"
           className={styles.input}
           aria-label="Position"
-          aria-valuetext={`${formatNumberWithSeparators(position)} of ${formatNumberWithSeparators(alignment.length)}: ${positionText}`}
+          aria-valuetext={`${formatWithSeparators(position)} of ${formatWithSeparators(alignment.length)}: ${positionText}`}
           min={0}
           max={alignment.length}
           value={position}
