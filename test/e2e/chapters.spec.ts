@@ -209,8 +209,8 @@ test('a student edits map and reduce in a task, and sees errors, wrong results a
 test('a click on a cell of the risk chart tries its settings, and the solution reveals every cell', async ({
   page,
 }) => {
-  await open(page, '#/chapter-hdfs/study/13')
-  for (const position of ['13.0', '13.1', '13.2', '13.3']) {
+  await open(page, '#/chapter-hdfs/study/16')
+  for (const position of ['16.0', '16.1']) {
     await expectPosition(page, position)
     await page.keyboard.press('ArrowRight')
   }
@@ -223,12 +223,12 @@ test('a click on a cell of the risk chart tries its settings, and the solution r
 })
 
 test('a task’s slider can be dragged in one motion, and the goals follow it', async ({ page }) => {
-  await open(page, '#/chapter-hdfs/study/12')
-  await expectPosition(page, '12.0')
+  await open(page, '#/chapter-hdfs/study/15')
+  await expectPosition(page, '15.0')
   await page.keyboard.press('ArrowRight')
-  await expectPosition(page, '12.1')
+  await expectPosition(page, '15.1')
   await page.keyboard.press('ArrowRight')
-  await expectPosition(page, '12.2')
+  await expectPosition(page, '15.2')
   const panel = task.panel(page)
   const { x, y, width, height } = await panel.getByRole('slider').boundingBox()
   await page.mouse.move(x + width - 10, y + height / 2)

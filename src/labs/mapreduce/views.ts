@@ -9,6 +9,7 @@ import { mapReduceGlossaryTerms } from '../../scene/glossary/mapReduce.ts'
 import type { Glossary } from '../../scene/glossary/terms.ts'
 import type { StepInvolvingFollowedWord } from '../../scene/timeline/spaceTimeLayout.ts'
 import { lazyComponent } from '../../ui/lazyComponent.ts'
+import { TextWithBlockColors } from '../hdfs/components/TextWithBlockColors.tsx'
 import { HdfsBlockPane } from '../hdfs/panes/HdfsBlockPane.tsx'
 import { defineLabViews } from '../lab.ts'
 import {
@@ -88,6 +89,7 @@ export const mapReduceViews = defineLabViews<MapReduceState, MapReduceConfig>({
   },
   lessons: mapReduceLessons,
   glossary: mapReduceGlossary,
+  SentenceText: TextWithBlockColors,
   wordTracing: followedWordExplainer,
   legend: mapReduceLegend,
   lanes: listMapReduceTimelineLanes,

@@ -41,7 +41,6 @@ export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: 
       data-involved={hasShadedBlock || shadedBlocks.size === 0}
       data-off={isOff || undefined}
       data-disk-failed={drawing.failedDisks.has(name) || undefined}
-      data-has-current-block={hasShadedBlock}
       data-shaded={hasShadedBlock && !blockShapes}
     >
       <title>{[name, cause, silence].filter(Boolean).join(', ')}</title>
@@ -94,7 +93,7 @@ export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: 
       )}
       <DatanodeNote
         box={mark.note}
-        className={failure ? styles.failure : styles.blockId}
+        className={isOff && isCauseInTitle ? styles.subtitle : failure ? styles.failure : styles.strong}
         texts={
           failure
             ? [!isCauseInTitle && !isOff && cause && silence && `${cause}, ${silence}`, failure]

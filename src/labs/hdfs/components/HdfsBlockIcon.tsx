@@ -2,6 +2,7 @@ import type { RecordOrPaddingInBlock } from '../../../protocols/hdfs/state.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { CenteredText } from '../../mapreduce/components/shapes.tsx'
+import { colorOfBlock } from '../model/blockColor.ts'
 import { type DiskBlockViewModel, shortenBlockId } from '../model/hdfsViewModel.ts'
 import styles from './figure.module.css'
 
@@ -16,6 +17,8 @@ interface HdfsBlockIconProps {
   look: BlockIconStyle
   /** The block's ID. It is shortened or left out if it does not fit. */
   id?: string | undefined
+  /** By default, the color follows from the ID. */
+  color?: number
   /** A second line, such as the block's size. It is the only line until the namenode has given the block an ID. */
   detail?: string
   /** The appended records, which are drawn to scale below the ID, in place of `detail`. */
@@ -24,7 +27,8 @@ interface HdfsBlockIconProps {
 }
 
 /** Draws a block as a document icon with a cut corner. */
-export function HdfsBlockIcon({ box, look, id = '', detail = '', parts, blockBytes = 1 }: HdfsBlockIconProps) {
+export function HdfsBlockIcon(props: HdfsBlockIconProps) {
+  const { box, look, id = '', color = colorOfBlock(id), detail = '', parts, blockBytes = 1 } = props
   const { x, y, width, height } = box
   const cut = Math.min(12, width * 0.2, height * 0.28)
   const fontSize = height > 26 && width > 48 ? (width > 64 ? 16 : 14) : 13
@@ -34,7 +38,7 @@ export function HdfsBlockIcon({ box, look, id = '', detail = '', parts, blockByt
   const lower = id ? { ...box, y: y + height - (height > 56 ? 28 : 23), height: 19 } : box
   const xAt = (offset: number) => x + 3 + ((width - 6) * offset) / blockBytes
   return (
-    <g className={`${styles.sheet} ${styles[look]}`}>
+    <g className={`${styles.sheet} ${styles[look]}`} data-block-color={color}>
       <path d={`M${x} ${y}h${width - cut}l${cut} ${cut}v${height - cut}h${-width}z`} />
       {label && (
         <CenteredText box={upper} fontSize={fontSize}>

@@ -7,6 +7,7 @@ import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import type { FileStripShape } from '../layout/clientFiles.ts'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import { NOTE_LINE_HEIGHT } from '../layout/hdfsLayout.ts'
+import { colorOfBlock } from '../model/blockColor.ts'
 import { hasUsableReplica } from '../model/hdfsViewModel.ts'
 import { describeDataRead } from '../model/readResult.ts'
 import styles from './figure.module.css'
@@ -86,6 +87,8 @@ function FileBlocks({ file, caption, strip, blockWidth, drawing }: FileStripShap
   const { detail = '', isOver } = lastRequest ?? {}
   const sizes = range ? [`${detail} ${isOver ? 'received' : 'requested'}`, detail] : [`${size} in ${blockCount}`, size]
   const lostLook = drawing.toggles.outage ? 'unavailable' : 'lost'
+  // A piece without an ID already has the color of the next free ID.
+  const allocatedCount = file.pieces.filter(({ block }) => block).length
   const gap = Math.min(5, blockWidth / 8)
   const xAt = (byte: number) => strip.x + Math.min(strip.width, (byte / blockBytes) * blockWidth)
   return (
@@ -97,7 +100,7 @@ function FileBlocks({ file, caption, strip, blockWidth, drawing }: FileStripShap
         {firstTextThatFits(sizes, caption.width - offset, 13)}
       </CenteredText>
       {blockWidth < MIN_BLOCK_WIDTH ? (
-        <HdfsBlockIcon box={strip} look="plain" id={blockCount} />
+        <HdfsBlockIcon box={strip} look="plain" id={blockCount} color={0} />
       ) : (
         file.pieces.map(({ block, bytes }, i) => {
           const toScale = block && drawing.appendedBlocks.has(block.id) ? blockWidth : (blockWidth * bytes) / blockBytes
@@ -109,6 +112,7 @@ function FileBlocks({ file, caption, strip, blockWidth, drawing }: FileStripShap
                 box={{ ...strip, x: strip.x + i * blockWidth, width }}
                 look={isLost ? lostLook : block && drawing.shadedBlocks.has(block.id) ? 'chosen' : 'plain'}
                 id={block?.id}
+                color={colorOfBlock(block?.id ?? `${drawing.viewModel.blocks.length + i + 1 - allocatedCount}`)}
                 detail={file.bytes === undefined ? '' : formatFileSize(bytes)}
                 parts={block?.parts}
                 blockBytes={blockBytes}

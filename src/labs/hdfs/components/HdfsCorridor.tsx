@@ -1,3 +1,4 @@
+import { range } from 'd3-array'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import {
   createCrossMarkSvgPath,
@@ -11,6 +12,7 @@ import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import { LINE_CAPTION_FONT_SIZE, PACKET_POSITIONS } from '../layout/corridorMarks.ts'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import { routeAcrossGap } from '../layout/messageRoutes.ts'
+import { BLOCK_COLOR_COUNT, colorOfBlock } from '../model/blockColor.ts'
 import styles from './figure.module.css'
 
 /** Draws a band along each slow link. The cards cover the ends of the bands. */
@@ -34,21 +36,26 @@ export function HdfsCorridor({
   drawing: HdfsFigureAtStep
 }) {
   const { client, namenode, hasBoldLines } = layout
+  const pipelineColor = colorOfBlock(hops[0]?.transfer.block)
   const isAnimating = useTargetKeyStep() !== undefined
   return (
     <g className={styles.corridor} data-animating={isAnimating || undefined}>
-      <marker
-        id="head-block-data"
-        viewBox="0 0 10 10"
-        refX="7"
-        refY="5"
-        markerWidth={hasBoldLines ? 16 : 13}
-        markerHeight={19}
-        markerUnits="userSpaceOnUse"
-        orient="auto"
-      >
-        <path d="M0 0 10 5 0 10z" fill="var(--key)" />
-      </marker>
+      {range(BLOCK_COLOR_COUNT).map((color) => (
+        <marker
+          key={color}
+          id={`head-block-${color}`}
+          data-block-color={color}
+          viewBox="0 0 10 10"
+          refX="7"
+          refY="5"
+          markerWidth={hasBoldLines ? 16 : 13}
+          markerHeight={19}
+          markerUnits="userSpaceOnUse"
+          orient="auto"
+        >
+          <path d="M0 0 10 5 0 10z" fill="var(--key)" />
+        </marker>
+      ))}
       {layout.hasNamenode && layout.hasClient && (
         <path className={styles.link} d={curveToSvgPath(routeAcrossGap(layout))} />
       )}
@@ -76,7 +83,14 @@ export function HdfsCorridor({
         const hasMessage = !toggles.packets && (status === 'moving' || answeredHops.includes(hop))
         const crossAt = pointOnCurve(route, transfer.kind === 'read' || hop.ack ? 0.15 : 0.85)
         return (
-          <g key={i} data-hop={`${from} ${to}`} data-status={status} data-ack={hop.ack} opacity={opacity}>
+          <g
+            key={i}
+            data-hop={`${from} ${to}`}
+            data-block-color={colorOfBlock(transfer.block)}
+            data-status={status}
+            data-ack={hop.ack}
+            opacity={opacity}
+          >
             {!hasMessage && <path className={styles.flow} d={curveToSvgPath(route)} />}
             {status === 'failed' && <path className={styles.cross} d={createCrossMarkSvgPath(crossAt, 6)} />}
             {toggles.packets &&
@@ -95,7 +109,7 @@ export function HdfsCorridor({
         )
       })}
       {hopNumbers.map(({ box, number }) => (
-        <g key={number} className={styles.packet}>
+        <g key={number} className={styles.packet} data-block-color={pipelineColor}>
           <rect {...box} rx={box.height / 2} />
           <CenteredText box={box} className={styles.hopNumber} fontSize={14}>
             {number}
@@ -108,6 +122,7 @@ export function HdfsCorridor({
           box={box}
           className={styles.caption}
           data-look={look}
+          data-block-color={pipelineColor}
           fontSize={LINE_CAPTION_FONT_SIZE}
         >
           {text}

@@ -12,7 +12,7 @@ import styles from './figure.module.css'
 import { HdfsClientCard } from './HdfsClientCard.tsx'
 import { HdfsCorridor, HdfsSlowLinks } from './HdfsCorridor.tsx'
 import { NamenodeBox } from './NamenodeBox.tsx'
-import { RackSupply } from './RackSupply.tsx'
+import { RackParts } from './RackParts.tsx'
 
 /**
  * Draws the static part of HDFS: the client with its files, the namenode with its metadata, the racks below, and the
@@ -44,7 +44,7 @@ export const HdfsFigure = memo(function HdfsFigure({
           </g>
         ))}
       <HdfsSlowLinks drawing={drawing} />
-      <RackSupply drawing={drawing} />
+      <RackParts drawing={drawing} />
       {layout.hasClient && <HdfsClientCard drawing={drawing} />}
       {layout.hasNamenode && <NamenodeBox drawing={drawing} />}
       {datanodes.map((mark) => (

@@ -65,15 +65,13 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const area = findDiagramArea(size)
   const cluster =
     area && toggles.cluster ? <HadoopClusterDiagram frame={frame} hdfs={viewModel} area={area} /> : undefined
-  const subjectClass = frameLayout?.hops.some(({ transfer }) => transfer.isAcknowledging)
-    ? 'about-message'
-    : 'about-key'
+  const isAboutMessage = frameLayout?.hops.some(({ transfer }) => transfer.isAcknowledging)
   const failure = toggles.diskFailure ? 'disk failed' : 'crashed'
   const Chart = toggles.repair ? RepairTimeChart : PipelineRaceChart
   const hasChart = toggles.repair || (toggles.race && hasCompletePipeline(opened))
   const drawChart = (size: ElementSize) => {
     if (hasChart) return <Chart {...{ opened, size, failure }} />
-    if (toggles.blockSize) return <BlockSizeChart {...{ viewModel, size }} net_mb_s={config.costs.net_mb_s} />
+    if (toggles.blockSize) return <BlockSizeChart {...{ viewModel, size, toggles }} net_mb_s={config.costs.net_mb_s} />
     return cluster
   }
   const diagram = size && drawChart(size)
@@ -86,7 +84,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   return (
     <StageFigure
       stage={{ ...stage, selected: chosen }}
-      figureClass={frameLayout?.shadedBlocks.size && !diagram ? subjectClass : ''}
+      figureClass={isAboutMessage && !diagram ? 'about-message' : ''}
       label={`HDFS with ${datanodes.length} datanodes and ${blocks.length} blocks`}
       ids={[MAPREDUCE_CLIENT, NAMENODE, ...datanodes, ...blocks]}
       menuTitle={String}

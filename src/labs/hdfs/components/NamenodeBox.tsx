@@ -7,6 +7,7 @@ import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import type { MetadataColumn } from '../layout/metadataTable.ts'
+import { colorOfBlock } from '../model/blockColor.ts'
 import { countLiveReplicas, type HdfsBlockViewModel } from '../model/hdfsViewModel.ts'
 import styles from './figure.module.css'
 import { HdfsCardFrame } from './HdfsCardFrame.tsx'
@@ -194,10 +195,15 @@ function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }
   }
 
   return (
-    <g data-node={block.id} data-file={block.file} data-lacking={position < 0 ? undefined : block.id}>
+    <g
+      data-node={block.id}
+      data-block-color={colorOfBlock(block.id)}
+      data-file={block.file}
+      data-lacking={position < 0 ? undefined : block.id}
+    >
       <rect className={isShaded ? styles.row : styles.target} {...box} x={box.x - 5} width={box.width + 10} rx={6} />
       {cell('file', 'subtitle', block.file)}
-      {cell('block', isShaded ? 'blockId' : 'strong', block.id)}
+      {cell('block', 'blockId', block.id)}
       {columns.has('locations') &&
         block.locations.map((location, i) => (
           <LocationChip

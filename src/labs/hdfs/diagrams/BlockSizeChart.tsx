@@ -1,136 +1,163 @@
 import { formatCount } from '../../../engine/text/plural.ts'
-import { columnOfRect, rowOfRect } from '../../../scene/graphics/evenDivision.ts'
+import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
+import { rowOfRect } from '../../../scene/graphics/evenDivision.ts'
+import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import styles from '../components/figure.module.css'
 import { HdfsBlockIcon } from '../components/HdfsBlockIcon.tsx'
-import { type HdfsViewModel, shortenBlockId } from '../model/hdfsViewModel.ts'
-import { estimateNamenodeMemory_gb, estimateParallelRead, NAMENODE_MEMORY_gb } from '../model/tradeOffs.ts'
+import { colorOfBlock } from '../model/blockColor.ts'
+import { listFileStrips } from '../model/fileStrips.ts'
+import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
+import { estimateNamenodeMemory_gb, estimateReadTime_s, NAMENODE_MEMORY_gb, stackBlocks } from '../model/tradeOffs.ts'
 
 interface BlockSizeChartProps {
   viewModel: HdfsViewModel
   net_mb_s: number
   size: ElementSize
+  toggles: Readonly<Record<'namenode' | 'readPath', boolean>>
 }
 
-/** Draws both costs of a block size: the memory for the namenode's table, and the time of a read. */
-export function BlockSizeChart({ viewModel, net_mb_s, size }: BlockSizeChartProps) {
-  const { blocks } = viewModel
-  const { lanes, total_s, serial_s } = estimateParallelRead(viewModel, net_mb_s)
-  const read_s = serial_s / lanes.length
-  const rows = Math.floor(NAMENODE_MEMORY_gb / estimateNamenodeMemory_gb(1))
-  const memory = `${estimateNamenodeMemory_gb(blocks.length)} GB`
+/** The namenode's bar has space for twice its limit. Further rows are only counted. */
+const MAX_ROWS = Math.floor((2 * NAMENODE_MEMORY_gb) / estimateNamenodeMemory_gb(1))
+
+/** Draws the first file and the disks to one scale, with the namenode's memory and the time of a read. */
+export function BlockSizeChart({ viewModel, net_mb_s, size, toggles }: BlockSizeChartProps) {
+  const [file] = listFileStrips(viewModel)
+  if (!file?.bytes) return null
+  const { name, bytes, pieces } = file
+  const disks = stackBlocks(file, viewModel.datanodes)
   const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
-  const [margin, fontSize] = isNarrow ? [10, 13] : [32, 16]
-  const top = 4.5 * fontSize
-  const area = { x: margin, y: top, width: size.width - 2 * margin, height: size.height - top - 2.2 * fontSize }
-  const table = { ...area, width: (isNarrow ? 0.34 : 0.29) * area.width }
-  const namesX = table.x + table.width + 1.5 * margin
-  const left = namesX + (isNarrow ? 2 : 7) * fontSize
-  const track = { ...area, x: left, width: area.x + area.width - left }
-  // The axis fits a file of one block, so that it holds still while the block size changes.
-  const xAt = (time_s: number) => left + (track.width * time_s) / (serial_s || 1)
-  // A phone is too low for one column, so the rows above the limit are beside the others.
-  const halves = [0, 1].map((i) => (isNarrow ? columnOfRect(table, 2, 8, i) : rowOfRect(table, 2, 30, i)))
-  const rowAt = (i: number) => rowOfRect(halves[Math.floor(i / rows)] ?? table, rows, 2, i % rows)
-  const limitX = xAt(read_s)
-  const bottom = area.y + area.height
-  const heading = (x: number, title: string, value: string, isOver: boolean) => (
-    <>
-      <text className={styles.subtitle} x={x} y={1.9 * fontSize}>
-        {title}
-      </text>
-      <text className={isOver ? styles.failure : styles.strong} x={x} y={3.6 * fontSize} fontSize={1.3 * fontSize}>
-        {value}
-      </text>
-    </>
+  const [margin, fontSize] = isNarrow ? [10, 13] : [32, Math.max(15, size.height / 36)]
+  const left = margin + (isNarrow ? 2.2 : 7.4) * fontSize
+  const width = size.width - margin - left
+  const line = 1.7 * fontSize
+  const barHeight = Math.min(64, size.height / (toggles.namenode ? 12 : 9))
+  const fileBar = { x: left, y: 1.4 * line, width, height: barHeight }
+  const memoryBar = { ...fileBar, y: size.height - line - barHeight }
+  const top = fileBar.y + barHeight + 1.5 * line
+  const lanes = { ...fileBar, y: top, height: (toggles.namenode ? memoryBar.y - 1.5 * line : size.height - 14) - top }
+  const span = (row: PixelRect, from: number, length: number) => ({
+    ...row,
+    x: left + (width * from) / bytes,
+    width: Math.max(1, (width * Math.min(length, bytes - from)) / bytes - 3),
+  })
+  const drawName = (row: PixelRect, long: string, short = '') => (
+    <CenteredText box={row} x={margin} className={styles.strong}>
+      {isNarrow ? short : long}
+    </CenteredText>
   )
-  const [isFull, isSlow] = [blocks.length > rows, total_s.toFixed(1) !== read_s.toFixed(1)]
-  const middleY = table.y + table.height / 2
+  const drawCaption = (row: PixelRect, texts: string[], isBad = false) => (
+    <text className={isBad ? styles.failure : styles.subtitle} x={isNarrow ? margin : left} y={row.y - 0.6 * fontSize}>
+      {firstTextThatFits(texts, width, fontSize) ?? texts.at(-1)}
+    </text>
+  )
+
+  const size_mb = formatFileSize(bytes)
+  const blockCount = formatCount(pieces.length, 'block')
+  const [firstBytes = 0] = pieces.map((piece) => piece.bytes)
+  const isTooLarge = disks.every(({ disk = Infinity }) => disk < firstBytes)
+  const used = disks.filter(({ blocks }) => blocks.length > 0).length
+  const [read_s, best_s] = [Math.max(...disks.map((disk) => disk.bytes)), bytes / disks.length].map((amount) =>
+    estimateReadTime_s(amount, net_mb_s).toFixed(1),
+  )
+  const memory_gb = estimateNamenodeMemory_gb(pieces.length)
+  const rowWidth = (width * estimateNamenodeMemory_gb(1)) / (2 * NAMENODE_MEMORY_gb)
+  const subject = pieces.length > 1 ? 'block' : 'file'
   return (
     <g className={styles.figure} fontSize={fontSize} data-diagram="blockSize" data-key-object>
-      {isNarrow
-        ? heading(table.x, 'A million files', memory, isFull)
-        : heading(
-            table.x,
-            'Memory for a million such files',
-            `${memory} (${formatCount(blocks.length, 'row')} each)`,
-            isFull,
-          )}
-      <rect className={styles.rack} {...halves[0]} rx={4} />
-      {blocks.slice(0, 2 * rows).map(({ id, locations }, i) => {
-        const isOver = i >= rows
-        return (
-          <g key={id} textAnchor="middle">
-            <rect className={isOver ? styles.overLimit : styles.workingDisks} {...rowAt(i)} rx={4} />
-            <CenteredText
-              box={rowAt(i)}
-              className={isOver ? styles.failure : styles.blockId}
-              fontSize={fontSize - (isNarrow ? 0 : 2)}
-            >
-              {isNarrow ? id : `${id} is on ${locations.map(({ datanode }) => datanode).join(', ')}`}
-            </CenteredText>
-          </g>
-        )
-      })}
-      <path
-        className={styles.limit}
-        d={isNarrow ? `M${table.x + table.width / 2} ${top}V${bottom}` : `M${table.x} ${middleY - 10}h${table.width}`}
-      />
-      <text
-        className={styles.strong}
-        x={table.x}
-        y={isNarrow ? bottom + 1.4 * fontSize : middleY + 9}
-        fontSize={isNarrow ? 13 : 14}
-      >
-        {isNarrow ? 'Limit:' : 'The namenode’s limit:'} {NAMENODE_MEMORY_gb} GB
-      </text>
-      {heading(namesX, 'Time to read, one program per disk', `${total_s.toFixed(1)} s`, isSlow)}
-      {lanes.map(({ name, reads }, i) => {
-        const lane = rowOfRect(track, lanes.length, fontSize / 2, i)
+      {drawName(fileBar, 'File')}
+      {drawCaption(fileBar, [pieces.length > 1 ? `${name}: ${size_mb} in ${blockCount}` : `${name}: ${size_mb}`])}
+      {pieces.map(({ block, bytes: length }, i) => (
+        <HdfsBlockIcon
+          key={i}
+          box={span(fileBar, i * firstBytes, length)}
+          look="chosen"
+          id={isTooLarge ? formatFileSize(length) : block?.id}
+          color={colorOfBlock(`${i + 1}`)}
+          detail={isTooLarge ? '' : formatFileSize(length)}
+        />
+      ))}
+      {isTooLarge
+        ? drawCaption(lanes, [`The ${subject} is larger than every disk`], true)
+        : toggles.readPath
+          ? drawCaption(
+              lanes,
+              [
+                `Parallel read: ${read_s} s, until the fullest disk is done (at best ${best_s} s)`,
+                `Parallel read: ${read_s} s (at best ${best_s} s)`,
+              ],
+              read_s !== best_s,
+            )
+          : drawCaption(lanes, [`Stored on ${used} of ${formatCount(disks.length, 'disk')}`])}
+      {disks.map(({ name, disk = bytes, blocks }, i) => {
+        const lane = rowOfRect(lanes, disks.length, lanes.height / 50, i)
+        const track = span(lane, 0, disk)
         return (
           <g key={name}>
-            <CenteredText box={lane} x={namesX} className={styles.subtitle}>
-              {isNarrow ? name : `Datanode ${name}`}
-            </CenteredText>
-            <rect className={styles.rack} {...lane} rx={4} />
-            {isSlow && reads.length > 0 && (
-              <rect
-                className={styles.overLimit}
-                {...lane}
-                x={limitX}
-                width={Math.max(0, xAt(reads.at(-1)?.to_s ?? 0) - limitX)}
-              />
-            )}
-            {reads.map(({ id, from_s, to_s }) => (
-              <HdfsBlockIcon
-                key={id}
-                id={xAt(to_s) - xAt(from_s) > 70 ? id : shortenBlockId(id)}
-                look="chosen"
-                box={{
-                  x: xAt(from_s),
-                  y: lane.y + 5,
-                  width: Math.max(1, xAt(to_s) - xAt(from_s) - 1),
-                  height: lane.height - 10,
-                }}
-              />
+            {drawName(lane, `Datanode ${name}`, name)}
+            <rect className={disk < bytes ? styles.frame : styles.rack} {...track} width={track.width + 3} rx={4} />
+            {blocks.map(({ id, offset, bytes }) => (
+              <HdfsBlockIcon key={id} id={id} look="chosen" box={span(lane, offset, bytes)} />
             ))}
-            {reads.length === 0 && (
-              <CenteredText box={lane} x={left + 10} className={styles.faint}>
-                idle
-              </CenteredText>
+            {isTooLarge && i === 0 ? (
+              <>
+                <rect className={styles.overflow} {...span(lane, disk, firstBytes - disk)} rx={4} />
+                <HdfsBlockIcon look="coming" box={track} detail={`${formatFileSize(disk)} fit`} />
+                <CenteredText box={span(lane, disk, firstBytes - disk)} className={styles.failure} textAnchor="middle">
+                  {firstTextThatFits(
+                    ['no space', ''].map((text) => `${formatFileSize(firstBytes - disk)}${text && `: ${text}`}`),
+                    span(lane, disk, firstBytes - disk).width,
+                    fontSize,
+                  )}
+                </CenteredText>
+              </>
+            ) : (
+              blocks.length === 0 && (
+                <CenteredText box={lane} x={left + 10} className={styles.faint}>
+                  {disk < bytes ? `empty disk of ${formatFileSize(disk)}` : 'idle'}
+                </CenteredText>
+              )
             )}
           </g>
         )
       })}
-      <path className={styles.limit} d={`M${limitX} ${top - 6}V${bottom + 6}`} />
-      <text className={styles.faint} x={left} y={bottom + 1.4 * fontSize} textAnchor="middle">
-        0 s
-      </text>
-      <text className={styles.strong} x={limitX - 4} y={bottom + 1.4 * fontSize}>
-        Best case: {read_s.toFixed(1)} s
-      </text>
+      {toggles.namenode && (
+        <>
+          {drawName(memoryBar, 'Namenode')}
+          {drawCaption(
+            memoryBar,
+            [
+              `Memory for a million such files: ${memory_gb} GB, at ${formatCount(pieces.length, 'row')} for each file`,
+              `Namenode: ${memory_gb} GB for a million such files`,
+            ],
+            memory_gb > NAMENODE_MEMORY_gb,
+          )}
+          <rect className={styles.frame} {...memoryBar} width={width / 2} rx={4} />
+          {pieces.slice(0, MAX_ROWS).map(({ block }, i) => {
+            const row = { x: left + i * rowWidth + 3, y: memoryBar.y + 4, width: rowWidth - 3, height: barHeight - 8 }
+            const isOver = estimateNamenodeMemory_gb(i + 1) > NAMENODE_MEMORY_gb
+            return (
+              <g key={i} data-block-color={colorOfBlock(block?.id)} textAnchor="middle">
+                <rect className={isOver ? styles.overflow : styles.workingDisks} {...row} rx={4} />
+                <CenteredText box={row} className={isOver ? styles.failure : styles.blockId} fontSize={13}>
+                  {firstTextThatFits([`row ${i + 1}`, `${i + 1}`], row.width, 13)}
+                </CenteredText>
+              </g>
+            )
+          })}
+          <path
+            d={`M${left + width / 2} ${memoryBar.y + barHeight - 3}v${line - 2}`}
+            stroke="var(--ink)"
+            strokeWidth={2}
+          />
+          <text className={styles.strong} x={left + width / 2 - 8} y={size.height - 0.5 * fontSize} textAnchor="end">
+            Limit: {NAMENODE_MEMORY_gb} GB
+          </text>
+        </>
+      )}
     </g>
   )
 }

@@ -7,6 +7,7 @@ import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.
 import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
 import { iconStyleOfDiskBlock } from '../components/HdfsBlockIcon.tsx'
+import { colorOfBlock } from '../model/blockColor.ts'
 import { findPermanentlyFailedNodes } from '../model/datanodeNotes.ts'
 import { buildHdfsViewModel, hasUsableReplica } from '../model/hdfsViewModel.ts'
 import { type BlockRepairHistory, buildRepairHistory } from '../model/repairHistory.ts'
@@ -114,9 +115,9 @@ export function RepairTimeChart(props: RepairTimeChartProps) {
       {racksHeight > 0 && <RackOverview racks={layOutRackRow(listDatanodes(props, blocks), racksArea)} />}
       <g className={styles.chart} fontSize={fontSize}>
         {blocks.map(({ id, counts, failures, repairs }, i) => (
-          <g key={id}>
+          <g key={id} data-block-color={colorOfBlock(id)}>
             {drawLane(isNarrow ? id : `Block ${id}`, counts, baselineOf(i), true)}
-            {drawLane(isNarrow ? 'Repair' : 'Repair', repairs, baselineOf(i) + 1.2 * unit + 4)}
+            {drawLane('Repair', repairs, baselineOf(i) + 1.2 * unit + 4)}
             {failures.map(({ datanode, at_s, isRestart }, k) => (
               <g key={datanode + at_s} className={styles.failure} data-restart={isRestart}>
                 <path d={`M${xAt(at_s)} ${baselineOf(i)}V${top + i * pitch + 4}`} />

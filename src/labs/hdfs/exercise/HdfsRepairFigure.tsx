@@ -4,6 +4,7 @@ import { rectCenter } from '../../../scene/graphics/geometry.ts'
 import styles from '../components/figure.module.css'
 import type { BlockIconStyle } from '../components/HdfsBlockIcon.tsx'
 import { layOutRackRow, RackOverview } from '../diagrams/RackOverview.tsx'
+import { colorOfBlock } from '../model/blockColor.ts'
 
 /** A wider figure would shrink its text below 13 px on a phone. The space above the racks is for the copy's arrow. */
 const AREA = { x: 0, y: 42, width: 356, height: 214 } as const
@@ -51,7 +52,7 @@ export function HdfsRepairFigure({
         </text>
       ))}
       {copy && (
-        <g fill="var(--key)">
+        <g fill="var(--key)" data-block-color={colorOfBlock(copy.block)}>
           <path
             d={`M${from} 46V32q0 -10 ${from < to ? 10 : -10} -10H${from < to ? to - 10 : to + 10}Q${to} 22 ${to} 32v5`}
             fill="none"

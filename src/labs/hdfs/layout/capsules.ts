@@ -11,6 +11,7 @@ import {
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
+import { colorOfBlock } from '../model/blockColor.ts'
 import { findDrawnEndsOfMessage } from '../model/blockTransfers.ts'
 import { pointsOfHop } from './corridorMarks.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
@@ -72,7 +73,8 @@ export function layOutHdfsMessages(
     // The orders for other blocks would cross the path of the current block's replica.
     if (isOtherRepair && !isData && hops.length > 0) return []
     const tone = isNewAck ? 'told' : isOtherRepair ? 'waiting' : look.tone
-    const variant = `${isData ? 'fileData' : 'control'}${isOtherRepair && isData ? ' otherBlock' : ''}`
+    const color = colorOfBlock(('block' in message && message.block) || undefined)
+    const variant = `${isData ? `fileData block${color}` : 'control'}${isOtherRepair && isData ? ' otherBlock' : ''}`
     const content = { label, isData, small, variant }
     // On a narrow stage, the namenode’s replies share the corridor with the hops that they announce.
     return { record, look: { ...look, tone }, ...content, candidates, obstacles: isAmongTopCards ? onHops : [] }

@@ -31,6 +31,7 @@ import { type DatanodeShape, layOutDatanodes } from './diskBlocks.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
 import { type HopShape, layOutTransferHops, routeAcrossGap, routeThroughCorridor } from './messageRoutes.ts'
 import { layOutMetadataTable, type MetadataTableLayout } from './metadataTable.ts'
+import { linkRackSwitches, placeRackParts, type RackPart } from './rackParts.ts'
 
 type HdfsViewToggles = Readonly<
   Record<
@@ -77,7 +78,8 @@ export interface HdfsFigureAtStep {
   readonly hopNumbers: readonly HopNumber[]
   /** The hops on which an acknowledgment or a read request is traveling against the direction of the data. */
   readonly answeredHops: readonly HopShape[]
-  /** The slow links between racks. If a transfer changes racks, these are only the hops that do so. */
+  readonly rackParts: readonly RackPart[]
+  /** The slow links between racks. During a transfer, these are only the hops that change racks. */
   readonly uplinks: readonly BezierCurve[]
   readonly links: readonly NamenodeLink[]
   readonly timeoutMarks: readonly TimeoutMark[]
@@ -161,7 +163,9 @@ export function layOutHdfsFigureAtStep(
   const linkName = toggles.heartbeats ? 'heartbeats' : pointerName
   const silent = links.find(isTimingOut)
   const timeoutMarks = silent ? placeTimeoutMarks(silent, viewModel, messageBoxes) : []
-  const uplinks = toggles.uplinks ? listUplinks(layout, viewModel, hops) : []
+  const hasRackParts = layout.racks.length > 1 ? toggles.uplinks && hops.length === 0 : toggles.outage
+  const rackParts = toggles.racks && hasRackParts ? placeRackParts(layout) : []
+  const uplinks = toggles.uplinks ? [...listHopsBetweenRacks(viewModel, hops), ...linkRackSwitches(rackParts)] : []
   const inFlightEnds = frame.inFlight.map((record) => findDrawnEndsOfMessage(record, clientHost))
   const isAcknowledging = hops[0]?.ack !== undefined
   const transferName = isAcknowledging ? 'acknowledgment' : TRANSFER_NAMES[hops[0]?.transfer.kind ?? 'write']
@@ -202,7 +206,12 @@ export function layOutHdfsFigureAtStep(
         routes: timeoutMarks.length > 0 ? [] : links.flatMap((link) => (link === silent ? [] : link.route)),
       },
     ],
-    [...messageBoxes, ...packetBoxes, ...[...timeoutMarks, ...hopNumbers].map(({ box }) => box)],
+    [
+      ...messageBoxes,
+      ...packetBoxes,
+      ...[...timeoutMarks, ...hopNumbers].map(({ box }) => box),
+      ...rackParts.map(({ box }) => ({ ...box, height: 2 * box.height })),
+    ],
     messages.flatMap(({ small, curve }) => (small ? [] : [curve])),
     hops.length > 1 ? hops : [],
   )
@@ -225,6 +234,7 @@ export function layOutHdfsFigureAtStep(
     hops,
     hopNumbers,
     answeredHops: hops.filter((hop) => inFlightEnds.some(([from, to]) => from === hop.to && to === hop.from)),
+    rackParts,
     uplinks,
     links,
     timeoutMarks,
@@ -233,20 +243,9 @@ export function layOutHdfsFigureAtStep(
   }
 }
 
-function listUplinks(
-  layout: HdfsLayout,
-  { datanodes, racks }: HdfsViewModel,
-  hops: readonly HopShape[],
-): BezierCurve[] {
-  const crossing = hops.flatMap(({ from, to, route }) => {
+function listHopsBetweenRacks({ datanodes }: HdfsViewModel, hops: readonly HopShape[]): BezierCurve[] {
+  return hops.flatMap(({ from, to, route }) => {
     const [source, target] = [findByName(datanodes, from), findByName(datanodes, to)]
     return source && target && source.rack !== target.rack ? route : []
   })
-  if (crossing.length > 0 || hops.length === 1) return crossing
-  // An idle link joins the nearest datanodes of two racks, so that it stays clear of a pipeline inside a rack.
-  return racks.flatMap((a, i) =>
-    racks
-      .slice(i + 1)
-      .map((b) => routeThroughCorridor(layout, a.datanodes.at(-1)?.name ?? '', b.datanodes[0]?.name ?? '')),
-  )
 }

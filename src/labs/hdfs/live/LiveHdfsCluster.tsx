@@ -21,6 +21,7 @@ import {
   RackOverview,
   slotOnDisk,
 } from '../diagrams/RackOverview.tsx'
+import { colorOfBlock } from '../model/blockColor.ts'
 import { describeLiveNamenode, listLiveFileCaptions } from './describeNamenode.ts'
 import styles from './LiveHdfsPage.module.css'
 
@@ -96,7 +97,7 @@ function Cluster({ snapshot, result, children, size }: Props & { size: ElementSi
                 <HdfsBlockIcon
                   key={id}
                   {...{ id, box }}
-                  look={isLost ? 'lost' : live < replicas ? 'atRisk' : 'plain'}
+                  look={isLost ? 'lost' : live < replicas ? 'atRisk' : 'chosen'}
                   detail={isLost ? 'lost' : firstTextThatFits(details, box.width - 10, 13)}
                 />
               )
@@ -193,7 +194,7 @@ interface CopyArrowProps {
 }
 
 /** The block's latest copy. The arrow runs along the block's own row, so that no two arrows overlap. */
-function CopyArrow({ block: { copies, holders, lostOn }, cards, rowOf }: CopyArrowProps) {
+function CopyArrow({ block: { id, copies, holders, lostOn }, cards, rowOf }: CopyArrowProps) {
   const copy = copies.at(-1)
   if (!copy) return null
   const [from = 0, to = 0] = [copy.from, copy.to].map((node) => cards.findIndex(({ name }) => name === node))
@@ -207,7 +208,7 @@ function CopyArrow({ block: { copies, holders, lostOn }, cards, rowOf }: CopyArr
   const { y } = rectCenter(target)
   const [tip, length] = from < to ? [target.x, -10] : [target.x + target.width, 10]
   return (
-    <g className={styles.copy} data-wasted={copy.isWasted}>
+    <g className={styles.copy} data-wasted={copy.isWasted} data-block-color={colorOfBlock(id)}>
       <path d={pairs(rows, (left, right) => `M${left.x + left.width} ${y}H${right.x}`).join('')} />
       <polygon points={`${tip + length},${y - 7} ${tip + length},${y + 7} ${tip - length / 5},${y}`} />
     </g>
@@ -225,5 +226,5 @@ function describeSlot(
   const id = copy && isWide ? `${block.id} from ${copy.from}` : block.id
   if (block.lostOn.includes(name)) return { id, look: 'lost' }
   if (!block.holders.includes(name)) return { id, look: copy && 'coming' }
-  return { id, look: status === 'restarting' ? 'unavailable' : copy ? 'chosen' : isAtRisk ? 'atRisk' : 'plain' }
+  return { id, look: status === 'restarting' ? 'unavailable' : isAtRisk && !copy ? 'atRisk' : 'chosen' }
 }

@@ -41,7 +41,6 @@ function Marks({ snapshot }: LiveFigureProps<unknown>) {
   return (
     <LiveLegend
       items={[
-        [styles.copiedKey, 'Just copied'],
         [styles.atRiskKey, 'Too few replicas'],
         [styles.lostKey, snapshot.settings.failures ? 'Lost, then new data' : 'Lost'],
         [styles.copyKey, 'Repair copy'],

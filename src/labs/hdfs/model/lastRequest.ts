@@ -35,7 +35,7 @@ export interface HdfsRequestSummary {
   readonly range?: readonly [from: number, to: number]
   /** Whether a read ended early, because its file was still being written. */
   readonly isPartial?: boolean
-  /** The size of the file, while a write is in progress. */
+  /** The size of the file, while a write is in progress or after it has found no space. */
   readonly bytesToWrite?: number
   /** The reason why the request failed. */
   readonly failure?: string
@@ -126,7 +126,8 @@ function requestsOf(
       .map((write) => {
         const { writer, file, phase, data } = write
         const revoked = phase === 'done' ? undefined : revokedLeases?.[writer]
-        const extent = phase === 'done' || phase === 'failed' ? {} : { bytesToWrite: data.length }
+        const isPending = phase === 'failed' ? write.why?.kind === 'noDatanode' : phase !== 'done'
+        const extent = isPending ? { bytesToWrite: data.length } : {}
         if (revoked?.cause !== 'expired')
           return summarize(writer, write, ['writes', 'has written', 'cannot write'], formatDataSize(data), extent)
         const detail = `closed after ${hasFileContents(data) ? revoked.bytes : formatFileSize(revoked.bytes)} of ${formatDataSize(data)}`

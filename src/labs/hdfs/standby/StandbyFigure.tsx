@@ -9,6 +9,7 @@ import figure from '../components/figure.module.css'
 import { HdfsCardFrame } from '../components/HdfsCardFrame.tsx'
 import { LocationChip } from '../components/NamenodeBox.tsx'
 import { layOutRackRow, RackOverview } from '../diagrams/RackOverview.tsx'
+import { colorOfBlock } from '../model/blockColor.ts'
 import styles from './StandbyFigure.module.css'
 
 interface StandbyFigureProps {
@@ -112,6 +113,7 @@ export function StandbyFigure({ model, result, size, switches, showsEditLog = tr
                   <g
                     className={styles.log}
                     data-feed={Boolean(file)}
+                    data-block-color={colorOfBlock(id)}
                     data-new={Boolean(id) && id === newBlock && card === newestTable}
                   >
                     <rect className={styles.cell} {...names} rx={5} />
@@ -203,7 +205,7 @@ export function StandbyFigure({ model, result, size, switches, showsEditLog = tr
             {active.map(({ id, file }, i) => {
               const box = isNarrow ? columnOfRect(bodyOf(log, titleHeight), edits.length, 3, i) : rowOf(log, i)
               return (
-                <g key={id} data-new={id === newBlock}>
+                <g key={id} className={styles.log} data-new={id === newBlock} data-block-color={colorOfBlock(id)}>
                   <rect className={styles.cell} {...box} rx={5} />
                   <CenteredText box={box} className={figure.blockId} textAnchor="middle">
                     {file} + {id}

@@ -60,18 +60,17 @@ export const mapReduceLegend: readonly LegendEntry[] = [
   {
     drawing: (
       <>
-        <path d="M6 4h14l6 6v18h-20z" fill="var(--key-tint)" stroke="var(--key)" strokeWidth="1.5" />
+        <path d="M6 4h14l6 6v18h-20z" fill="var(--key)" />
         <path
           d="M36 4h14l6 6v18h-20z"
-          fill="var(--join-tint)"
-          stroke="var(--join)"
+          fill="var(--key-tint)"
+          stroke="var(--key)"
           strokeWidth="2"
           strokeDasharray="4 3"
         />
       </>
     ),
     name: 'Document icons',
-    meaning:
-      'Replicas of an HDFS block. The current block is purple. A replica is green and dashed while it is being written',
+    meaning: 'Replicas of an HDFS block. The current block is solid. A replica is dashed while it is being written',
   },
 ]

@@ -427,7 +427,12 @@ test('only the hop between two racks is a slow link', () => {
   const write = runOf('mapreduce-hdfs-write')
   const { hops, uplinks } = drawingAt(write, arrivalStep(write, 'write'), undefined, { uplinks: true })
   expect(hops.filter(({ route }) => uplinks.includes(route))).toMatchObject([{ from: 'w1', to: 'w3' }])
-  expect(drawingAt(write, 0, undefined, { uplinks: true }).uplinks).toHaveLength(3)
+  const idle = drawingAt(write, 0, undefined, { uplinks: true })
+  const switches = idle.rackParts.map(({ box }) => box)
+  expect(switches).toHaveLength(3)
+  expect(idle.uplinks.map(({ from, to }) => [from.x, to.x])).toEqual(
+    [0, 1].map((i) => [switches[i].x + switches[i].width, switches[i + 1].x]),
+  )
 })
 
 test('the count of missed heartbeats reaches its limit when the namenode marks a datanode dead', () => {

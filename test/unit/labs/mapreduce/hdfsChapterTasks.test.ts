@@ -3,10 +3,13 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
 import { evaluateTaskInRun } from '../../../../src/engine/lecture/task.ts'
-import { RackSupply } from '../../../../src/labs/hdfs/components/RackSupply.tsx'
+import { RackParts } from '../../../../src/labs/hdfs/components/RackParts.tsx'
 import { layOutDatanodes } from '../../../../src/labs/hdfs/layout/diskBlocks.ts'
 import { layOutHdfsFigure } from '../../../../src/labs/hdfs/layout/hdfsLayout.ts'
+import { placeRackParts } from '../../../../src/labs/hdfs/layout/rackParts.ts'
+import { colorOfBlock } from '../../../../src/labs/hdfs/model/blockColor.ts'
 import { findPermanentlyFailedNodes } from '../../../../src/labs/hdfs/model/datanodeNotes.ts'
+import { listFileStrips } from '../../../../src/labs/hdfs/model/fileStrips.ts'
 import {
   buildHdfsViewModel,
   countLiveReplicas,
@@ -16,8 +19,8 @@ import { describeRepairRace } from '../../../../src/labs/hdfs/model/repairHistor
 import { reserveBlockPositionsForRun } from '../../../../src/labs/hdfs/model/reservedSlots.ts'
 import {
   estimateNamenodeMemory_gb,
-  estimateParallelRead,
   NAMENODE_MEMORY_gb,
+  stackBlocks,
   summarizeFirstBlockPlacement,
 } from '../../../../src/labs/hdfs/model/tradeOffs.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
@@ -157,14 +160,28 @@ test('the goals of the block size task agree with the chart for every size', () 
   const { scenario, goals, settings } = taskOf('Choose the block size')
   for (const block_bytes of settings[0].values) {
     const view = play(goals, { ...scenario, config: { ...scenario.config, block_bytes } })
-    const { lanes, total_s, serial_s } = estimateParallelRead(view, scenario.config.costs.net_mb_s)
+    const [file] = listFileStrips(view)
+    const disks = stackBlocks(file, view.datanodes)
+    const fullest = Math.max(...disks.map(({ bytes }) => bytes))
     expect(view.met).toEqual([
-      total_s < serial_s / lanes.length + 1e-9,
+      fullest === file.bytes / disks.length,
       estimateNamenodeMemory_gb(view.blocks.length) <= NAMENODE_MEMORY_gb,
     ])
-    expect(goals.map(({ says }) => Number(says.match(/\d+/)))).toEqual([lanes.length, NAMENODE_MEMORY_gb])
-    expect(total_s).toBeGreaterThan(serial_s / lanes.length - 1e-9)
-    if (view.met.every(Boolean)) expect(total_s).toBeCloseTo(serial_s / lanes.length)
+    expect(goals.map(({ says }) => Number(says.match(/\d+/)))).toEqual([disks.length, NAMENODE_MEMORY_gb])
+    expect(fullest).toBeGreaterThanOrEqual(file.bytes / disks.length)
+  }
+})
+
+test('the first task stores the file exactly if a block fits on a disk, and always shows the whole file', () => {
+  const { scenario, goals, settings } = taskOf('A file that outgrows its disk')
+  for (const block_bytes of settings[0].values) {
+    const view = play(goals, { ...scenario, config: { ...scenario.config, block_bytes } })
+    const [file] = listFileStrips(view)
+    const disks = stackBlocks(file, view.datanodes)
+    const fits = block_bytes <= disks[0].disk
+    expect([view.met, file.bytes]).toEqual([[fits], 170 * 2 ** 20])
+    expect(disks.reduce((total, { bytes }) => total + bytes, 0)).toBe(fits ? file.bytes : 0)
+    expect(disks.filter(({ bytes, disk }) => bytes > disk)).toEqual([])
   }
 })
 
@@ -309,8 +326,14 @@ test('the power supply of a single rack fails only when all its machines are dow
   const labels = [firstCrash, recording.length].map((step) => {
     const viewModel = buildHdfsViewModel(recording.frame(step), config)
     const layout = layOutHdfsFigure({ width: 970, height: 550 }, 1, viewModel.racks, { hasNamenode: false })
-    const drawing = { layout, viewModel, toggles: { outage: true, racks: true } }
-    return /[^>]*Power supply/.exec(renderToStaticMarkup(createElement(RackSupply, { drawing })))?.[0]
+    const drawing = { layout, viewModel, rackParts: placeRackParts(layout) }
+    return /[^>]*Power supply/.exec(renderToStaticMarkup(createElement(RackParts, { drawing })))?.[0]
   })
   expect(labels).toEqual(['Power supply', '✕ Power supply'])
+})
+
+test('neighboring blocks differ in color, and a label after the ID does not change the color', () => {
+  expect(['blk_1', 'blk_2', 'blk_3', 'blk_4', 'blk_2 from w3', undefined].map((id) => colorOfBlock(id))).toEqual([
+    0, 1, 2, 0, 1, 0,
+  ])
 })

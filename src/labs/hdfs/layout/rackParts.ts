@@ -1,0 +1,46 @@
+import { pairs } from 'd3-array'
+import { type BezierCurve, interpolatePoints, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import type { HdfsLayout } from './hdfsLayout.ts'
+
+/** A part that all machines of a rack share. */
+export interface RackPart {
+  readonly kind: 'power' | 'switch'
+  readonly box: PixelRect
+  /** The SVG path that connects the part to the rack's machines. */
+  readonly wires: string
+}
+
+const PART = { height: 28, maxWidth: 170, gap: 12 } as const
+const MIN_CORRIDOR_HEIGHT = 56
+
+/** Places a switch above each rack. A single rack also gets its power supply. */
+export function placeRackParts({ racks, cards, corridor }: HdfsLayout): RackPart[] {
+  if (corridor.height < MIN_CORRIDOR_HEIGHT) return []
+  return racks.flatMap((rack) => {
+    const width = Math.min(PART.maxWidth, 0.36 * rack.width)
+    const [wireY, y] = [rack.y - 10, rack.y - 22 - PART.height]
+    const drops = cards.filter(({ x }) => x >= rack.x && x < rack.x + rack.width)
+    const place = (kind: RackPart['kind'], x: number) => ({
+      kind,
+      box: { x, y, width, height: PART.height },
+      wires: drops
+        .map((card) => `M${x + width / 2} ${y + PART.height}V${wireY}H${rectCenter(card).x}V${card.y}`)
+        .join(''),
+    })
+    return racks.length > 1
+      ? place('switch', rectCenter(rack).x - width / 2)
+      : [place('power', rack.x + PART.gap), place('switch', rack.x + rack.width - width - PART.gap)]
+  })
+}
+
+/** Returns the links between the switches of neighboring racks. */
+export const linkRackSwitches = (parts: readonly RackPart[]): BezierCurve[] =>
+  pairs(
+    parts.filter(({ kind }) => kind === 'switch'),
+    ({ box: left }, { box: right }) => {
+      const { y } = rectCenter(left)
+      const from = { x: left.x + left.width, y }
+      const to = { x: right.x, y }
+      return { from, control: interpolatePoints(from, to, 0.5), to }
+    },
+  )
