@@ -38,7 +38,7 @@ test('the number of messages in flight is described in a phrase', () => {
 })
 
 describe('the description of a user action', () => {
-  const recording = { message: () => ({ message: 'notify(50)' }) } as unknown as Parameters<
+  const recording = { message: () => ({ message: 'notify(50)' }), frame: () => undefined } as unknown as Parameters<
     typeof describeUserAction
   >[2]
 
