@@ -41,6 +41,6 @@ export function narrationBeforeFirstStep({ summary, title }: Pick<Scenario, 'sum
  */
 export function narrationForFrame(frame: Frame, names: NarratableProtocol, opening: string): Sentence {
   if (frame.last === undefined) return [opening]
-  const narration = narrateStep(frame.last, names)
+  const narration = narrateStep(frame.last, names, frame)
   return frame.revealsFuture ? narration : withQuestion(narration, frame)
 }

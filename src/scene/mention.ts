@@ -46,7 +46,9 @@ export function findNarrationHighlightTargets(
   }
   // In Predict mode, the narration asks about the next step, so it can mention the message that is about to arrive.
   const arriving = frame.revealsFuture ? undefined : findById(frame.inFlight, frame.next?.messageId)
-  if (kind === 'call' && arriving && names.label(arriving.message) === text) {
+  // A step's own sentence uses the plain label, and a headline uses the names in the figure.
+  const labelsOf = (message: unknown) => [names.label(message), names.label(message, frame)]
+  if (kind === 'call' && arriving && labelsOf(arriving.message).includes(text)) {
     const { from, to, sentStep } = arriving
     return {
       nodes: [from, to].map(String),
@@ -59,7 +61,9 @@ export function findNarrationHighlightTargets(
   }
 
   const handled = [...(step?.sent ?? []), step?.messageId ?? -1].flatMap((id) => frame.recording.message(id) ?? [])
-  const named = handled.filter(({ message }) => names.label(message) === text || hasWord(names.label(message), text))
+  const named = handled.filter(({ message }) =>
+    labelsOf(message).some((label) => label === text || hasWord(label, text)),
+  )
   // Some calls, such as a user's get, match no message label. For such a call, highlight the messages that the step
   // sent.
   const messages =
