@@ -62,7 +62,7 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
           {lecture.summary && <p className={styles.summary}>{lecture.summary}</p>}
           <p className={styles.count} role="status">
             {formatCount(countNonOptionalLectureStops(lecture), 'stop')}, {formatCount(screens.length, 'screen')}. A
-            stop is one run or page. Each press of → shows the next screen.
+            stop covers one idea. Each press of → shows the next screen.
           </p>
           {progress && (
             <p className={styles.result}>

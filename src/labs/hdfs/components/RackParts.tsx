@@ -11,7 +11,7 @@ export function RackParts({ drawing: { layout, viewModel, rackParts } }: { drawi
   return rackParts.map(({ kind, box, wires }) => {
     const hasFailed = isOut && kind === 'power'
     return (
-      <g key={box.x} textAnchor="middle">
+      <g key={box.x} textAnchor="middle" data-broken={hasFailed}>
         <path className={styles.link} d={wires} fill="none" />
         <rect className={hasFailed ? styles.overLimit : styles.frame} {...box} rx={8} />
         <CenteredText box={box} className={hasFailed ? styles.failure : styles.strong} fontSize={14}>

@@ -18,15 +18,15 @@ export function placeRackParts({ racks, cards, corridor }: HdfsLayout): RackPart
   if (corridor.height < MIN_CORRIDOR_HEIGHT) return []
   return racks.flatMap((rack) => {
     const width = Math.min(PART.maxWidth, 0.36 * rack.width)
-    const [wireY, y] = [rack.y - 10, rack.y - 22 - PART.height]
+    const y = rack.y - 22 - PART.height
     const drops = cards.filter(({ x }) => x >= rack.x && x < rack.x + rack.width)
-    const place = (kind: RackPart['kind'], x: number) => ({
-      kind,
-      box: { x, y, width, height: PART.height },
-      wires: drops
-        .map((card) => `M${x + width / 2} ${y + PART.height}V${wireY}H${rectCenter(card).x}V${card.y}`)
-        .join(''),
-    })
+    const place = (kind: RackPart['kind'], x: number) => {
+      // The power cables run beside the network cables.
+      const shift = kind === 'power' ? -7 : 0
+      const start = `M${x + width / 2} ${y + PART.height}V${rack.y - 8 + shift}`
+      const wires = drops.map((card) => `${start}H${rectCenter(card).x + 2 * shift}V${card.y}`).join('')
+      return { kind, box: { x, y, width, height: PART.height }, wires }
+    }
     return racks.length > 1
       ? place('switch', rectCenter(rack).x - width / 2)
       : [place('power', rack.x + PART.gap), place('switch', rack.x + rack.width - width - PART.gap)]

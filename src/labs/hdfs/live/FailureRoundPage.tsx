@@ -84,7 +84,7 @@ export function FailureRoundPage(props: LabPageProps) {
     remaining_s > downtime_s
       ? ['Standby is ready', 'No standby']
       : remaining_s > 0
-        ? ['Standby takes over', `Back in ${remaining_s} s`]
+        ? ['Standby is starting', `Back in ${remaining_s} s`]
         : ['Standby took over', 'Restarted']
   return (
     <LabPageFrame

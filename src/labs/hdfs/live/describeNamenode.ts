@@ -46,6 +46,8 @@ export function describeLiveNamenode({ namenode, blocks, datanodes }: LiveHdfsFi
   if (lost.length > 0) return `cannot repair ${list(idsOfItems(lost), 'block')}: no replica is left`
   if (silent.length > 0)
     return `gets no heartbeat from ${list(namesOfItems(silent), 'datanode')}, and waits up to ${timeout_s} s`
+  if (dead.length === 0 && datanodes.some(({ status }) => status === 'failed' || status === 'restarting'))
+    return 'has not missed a heartbeat yet'
   return dead.length > 0
     ? `has marked ${list(namesOfItems(dead), 'datanode')} dead`
     : 'gets a heartbeat from every datanode'

@@ -179,7 +179,7 @@ test('the first task stores the file exactly if a block fits on a disk, and alwa
     const [file] = listFileStrips(view)
     const disks = stackBlocks(file, view.datanodes)
     const fits = block_bytes <= disks[0].disk
-    expect([view.met, file.bytes]).toEqual([[fits], 170 * 2 ** 20])
+    expect([view.met, file.bytes]).toEqual([[fits], 768 * 2 ** 20])
     expect(disks.reduce((total, { bytes }) => total + bytes, 0)).toBe(fits ? file.bytes : 0)
     expect(disks.filter(({ bytes, disk }) => bytes > disk)).toEqual([])
   }
