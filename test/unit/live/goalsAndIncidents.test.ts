@@ -160,7 +160,6 @@ test('in the HDFS sandbox, the namenode waits and copies after a crash, and the 
   const storiesOf = (figures) => [...new Set(figures.map((figure) => describeLiveNamenode(figure, 12)))]
   expect(storiesOf(watch(300))).toEqual(['gets a heartbeat from every datanode'])
   session.changeNode('down', 'w4')
-  session.advance(0.001)
   expect(storiesOf([session.snapshot().figure])).toEqual(['has not missed a heartbeat yet'])
   const figures = watch(62)
   expect(storiesOf(figures)).toEqual([
