@@ -73,14 +73,14 @@ export function describeAgentExecutors({ executors, tasks }: AgentState, world?:
 
 const TASK_STATE_LABELS = {
   waiting: 'waiting',
-  staging: 'launched',
+  staging: 'sent',
   running: 'running',
   finished: 'done',
   killed: 'lost',
   failed: 'lost',
 }
 
-/** Counts a framework's tasks by state: "1 waiting, 2 launched, 3 done". */
+/** Counts a framework's tasks by state: "1 waiting, 2 sent, 3 done". */
 export function formatFrameworkTaskCounts(tasks: FrameworkState['tasks']): string {
   const byLabel = group(Object.values(tasks), ({ state }) => TASK_STATE_LABELS[state])
   const labels = distinctItems(Object.values(TASK_STATE_LABELS)).filter((label) => byLabel.has(label))

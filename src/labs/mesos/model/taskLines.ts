@@ -37,12 +37,10 @@ export function listFrameworkTaskLines(
   if (entries.length <= maxLines)
     return entries.map(([name, task]) => {
       const status = statusOf(task)
-      const isActive = status === 'launched' || status === 'running'
+      const isActive = status === 'sent' || status === 'running'
       const needs = formatResourcesInWords(task)
-      const texts =
-        status === 'waiting'
-          ? [`needs ${needs}`, needs]
-          : [`${status} on ${task.agent}`, isActive ? `on ${task.agent}` : status]
+      const place = `${status === 'sent' ? 'to' : 'on'} ${task.agent}`
+      const texts = status === 'waiting' ? [`needs ${needs}`, needs] : [`${status} ${place}`, isActive ? place : status]
       const demand = status === 'waiting' ? copyResources(task) : undefined
       return { task: formatMesosTaskLabel(identity, name, task.job), texts: [...texts, status], isActive, demand }
     })
@@ -54,7 +52,7 @@ export function listFrameworkTaskLines(
 
 function statusOfTask(world: MesosWorld, { state, agent }: FrameworkTask): string {
   // The task may already be running, but the framework has no status update yet.
-  if (state === 'staging') return 'launched'
+  if (state === 'staging') return 'sent'
   // The framework believes that a task on a crashed agent is running, until the master marks the agent dead.
   return state === 'running' && !isNodeUp(world, agent ?? '') ? 'lost' : state
 }

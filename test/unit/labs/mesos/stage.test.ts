@@ -83,10 +83,10 @@ describe('M7 (CS162 slide 60) on the stage', () => {
     `)
   })
 
-  test('a task is “launched” until its framework gets a status update, even if it already runs', () => {
+  test('a task is “sent” until its framework gets a status update, even if it already runs', () => {
     const started = lecture.steps.findLast(({ input }) => input?.kind === 'runTask').index
     for (const step of [at('accept(MPI)'), started])
-      expect(layOutMesosFrame(lecture, step).marks.frameworks.flatMap(taskLinesOf)).toContain('M1 launched on S1')
+      expect(layOutMesosFrame(lecture, step).marks.frameworks.flatMap(taskLinesOf)).toContain('M1 sent to S1')
   })
 
   test('the cards of H1 and H2 form one column, clear of the agents and the master', () => {
@@ -329,8 +329,8 @@ describe('M3 (CS162 slide 49): jobs on the stage', () => {
     expect(layOutMesosFrame(run, launched + 12).marks.agents[0].executors[0].tasks).toEqual(['J1·1', 'J1·2'])
     expect(taskLinesOf(layOutMesosFrame(run, launched + 2).marks.frameworks[0])).toMatchInlineSnapshot(`
       [
-        "job 1: 4 launched",
-        "job 2: 3 launched",
+        "job 1: 4 sent",
+        "job 2: 3 sent",
       ]
     `)
   })

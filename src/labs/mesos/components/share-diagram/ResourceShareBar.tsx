@@ -78,7 +78,7 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
       {labeledCell && (
         <MesosLabel
           {...rectCenter(labeledCell)}
-          text={freeCells.length === 1 ? [`${formatAmountInWords(kind, freeAmount)} free`, 'free'] : ['free']}
+          text={[`${formatAmountInWords(kind, freeAmount)} free`, 'free']}
           width={labeledCell.width}
           anchor="middle"
         />
