@@ -16,7 +16,7 @@ export const study = {
     ),
   liveSettings: byRole('group', 'Settings'),
   finishedTick: byRole('img', 'Finished:'),
-  mistakes: (scope: Scope) => scope.getByRole('region', { name: 'Your mistakes' }).getByRole('listitem'),
+  mistakes: (scope: Scope) => scope.getByRole('region', { name: 'Questions that you missed' }).getByRole('listitem'),
   result: (scope: Scope, finished: number, stops: number) =>
     scope.getByText(`You have finished ${finished} of ${stops} stops`),
 }

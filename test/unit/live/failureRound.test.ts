@@ -13,7 +13,7 @@ import {
 import { publicLecture } from '../../support/lectures.ts'
 
 const BEST = { replicas: 3, timeout: 24, racks: 2, standby: 'on' } as const
-const { at, task } = (await publicLecture('chapter-hdfs')).sections.at(-1).stops.at(-1).beats[0]
+const [{ at, task }, withoutStandby] = (await publicLecture('chapter-hdfs')).sections.at(-1).stops.at(-1).beats
 
 test.each([
   [{ timeout: 12 }, ['Copies wasted', 'Repaired', 'Repaired', 'Repaired', 'Repaired'], undefined],
@@ -34,6 +34,19 @@ test.each([
 test('a design with a spare replica has no conclusion', () => {
   const settings = { ...BEST, replicas: 4 }
   expect(concludeFailureRound(recordFailureRound(settings), settings)).toBeUndefined()
+})
+
+test.each([
+  [{ replicas: 3, timeout: 3 }, [false, false], 'No timeout can help'],
+  [{ replicas: 4 }, [true, true], ''],
+  [{ replicas: 5 }, [true, false], 'fewer replicas'],
+  [{ standby: 'on' }, [false, false], 'has a standby'],
+])('without a standby, the change %j meets the goals %j', async (change, expected, reason) => {
+  const settings = { ...BEST, standby: 'off', ...change, round: FAILURE_ROUND_LENGTH_s }
+  const results = await computeLiveHdfsPageResults(failureRoundUrlCodec.format(settings))
+  const verdicts = evaluateTaskOnPage(withoutStandby.task.goals, results)
+  expect(verdicts.map(({ met }) => met)).toEqual(expected)
+  expect(verdicts.map((verdict) => verdict.reason).join()).toContain(reason)
 })
 
 test('a round reveals no outcome early', () => {

@@ -13,9 +13,9 @@ interface MistakeReviewProps {
 /** Repeats each question that the student first answered incorrectly, with the correct choice and its reason. */
 export function MistakeReview({ mistakes, onOpen }: MistakeReviewProps) {
   return (
-    <section className={page.section} aria-label="Your mistakes">
+    <section className={page.section} aria-label="Questions that you missed">
       <div>
-        <h2>Your mistakes</h2>
+        <h2>Questions that you missed</h2>
         <p>{formatCount(mistakes.length, 'question')} to review</p>
       </div>
       <ol className={styles.mistakes}>

@@ -181,7 +181,7 @@ function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }
   const copy = lacking[position]?.copy
   const hasTarget = viewModel.datanodes.filter(({ isMarkedDead }) => !isMarkedDead).length > live
   const order = `${position + 1}. ${copy ? `${copy.from} → ${copy.to}` : 'queued'}`
-  const repair = live === 0 ? 'no source' : hasTarget ? order : 'no target'
+  const repair = live === 0 ? 'no replica' : hasTarget ? order : 'no spare disk'
   const isShaded = shadedBlocks.has(block.id)
   const cell = (name: MetadataColumn, look: string, text: string) => {
     const column = columns.get(name)

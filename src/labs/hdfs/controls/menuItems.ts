@@ -53,7 +53,10 @@ export function buildHdfsNodeOrBlockMenu(
   const retry = world.status(id) === 'up' ? createCrashRetryItem(id) : undefined
   if (world.status(id) !== undefined) {
     const items = retry ? [retry] : buildMapReduceNodeMenu(id, world, { hasJob: false })
-    return items.map((item) => (item.label === 'Crash' ? { ...item, ...wordingOfCrash() } : item))
+    const allowed = task && getRunOfMainSession()?.scenario.allowed
+    const isRefused = allowed && countRemainingChallengeMoves(allowed, [{ do: 'crash', node: id }]) === undefined
+    const refusal = isRefused && { disabled: true, hint: 'This task is about the other machines' }
+    return items.map((item) => (item.label === 'Crash' ? { ...item, ...wordingOfCrash(), ...refusal } : item))
   }
   const block = findById(blocks, id)
   if (block?.bytes === undefined) return []

@@ -117,7 +117,7 @@ export function BlockSizeChart({ viewModel, net_mb_s, size, toggles }: BlockSize
             ) : (
               blocks.length === 0 && (
                 <CenteredText box={lane} x={left + 10} className={styles.faint}>
-                  {disk < bytes ? `empty disk of ${formatFileSize(disk)}` : 'idle'}
+                  {toggles.readPath || disk >= bytes ? 'idle' : `empty disk of ${formatFileSize(disk)}`}
                 </CenteredText>
               )
             )}

@@ -333,7 +333,7 @@ test('the power supply of a single rack fails only when all its machines are dow
 })
 
 test('neighboring blocks differ in color, and a label after the ID does not change the color', () => {
-  expect(['blk_1', 'blk_2', 'blk_3', 'blk_4', 'blk_2 from w3', undefined].map((id) => colorOfBlock(id))).toEqual([
+  expect(['blk_1', 'blk_2', 'blk_3', 'blk_7', 'blk_2 from w3', undefined].map((id) => colorOfBlock(id))).toEqual([
     0, 1, 2, 0, 1, 0,
   ])
 })
