@@ -46,7 +46,7 @@ export function findNarrationHighlightTargets(
   }
   // In Predict mode, the narration asks about the next step, so it can mention the message that is about to arrive.
   const arriving = frame.revealsFuture ? undefined : findById(frame.inFlight, frame.next?.messageId)
-  // A step's own sentence uses the plain label, and a headline uses the names in the figure.
+  // Most sentences use the names in the figure, but a prediction's question uses the plain label.
   const labelsOf = (message: unknown) => [names.label(message), names.label(message, frame)]
   if (kind === 'call' && arriving && labelsOf(arriving.message).includes(text)) {
     const { from, to, sentStep } = arriving

@@ -37,16 +37,32 @@ test('a design with a spare replica has no conclusion', () => {
 })
 
 test.each([
-  [{ replicas: 3, timeout: 3 }, [false, false], 'No timeout can help'],
-  [{ replicas: 4 }, [true, true], ''],
-  [{ replicas: 5 }, [true, false], 'fewer replicas'],
-  [{ standby: 'on' }, [false, false], 'has a standby'],
+  [{ replicas: 3, timeout: 3 }, [false, false, false], 'No timeout can help'],
+  [{ replicas: 4 }, [true, true, true], ''],
+  [{ replicas: 4, timeout: 12 }, [true, false, true], 'restart of w2'],
+  [{ replicas: 5 }, [true, true, false], 'fewer replicas'],
+  [{ standby: 'on' }, [false, true, false], 'has a standby'],
 ])('without a standby, the change %j meets the goals %j', async (change, expected, reason) => {
   const settings = { ...BEST, standby: 'off', ...change, round: FAILURE_ROUND_LENGTH_s }
   const results = await computeLiveHdfsPageResults(failureRoundUrlCodec.format(settings))
   const verdicts = evaluateTaskOnPage(withoutStandby.task.goals, results)
   expect(verdicts.map(({ met }) => met)).toEqual(expected)
   expect(verdicts.map((verdict) => verdict.reason).join()).toContain(reason)
+})
+
+test('without a standby, four replicas survive three disk failures and over a minute without reads', () => {
+  const settings = { ...BEST, replicas: 4, standby: 'off' }
+  const frames = recordFailureRound(settings)
+  const outage = frames.filter(({ figure }) => ['down', 'safeMode'].includes(figure.namenode))
+  const failed = outage.flatMap(({ figure }) => figure.datanodes.filter(({ status }) => status === 'failed'))
+  expect(outage.length).toBeGreaterThan(60)
+  const earlier = outage[0].figure.datanodes.filter(({ isMarkedDead }) => isMarkedDead).map(({ name }) => name)
+  expect([...new Set(failed.map(({ name }) => name))].filter((name) => !earlier.includes(name))).toEqual([
+    'w3',
+    'w5',
+    'w6',
+  ])
+  expect(concludeFailureRound(frames, settings).headline).toContain('still at risk')
 })
 
 test('a round reveals no outcome early', () => {

@@ -160,7 +160,7 @@ test('in the HDFS sandbox, the namenode waits and copies after a crash, and the 
   const storiesOf = (figures) => [...new Set(figures.map((figure) => describeLiveNamenode(figure, 12)))]
   expect(storiesOf(watch(300))).toEqual(['gets a heartbeat from every datanode'])
   session.changeNode('down', 'w4')
-  expect(storiesOf([session.snapshot().figure])).toEqual(['has not missed a heartbeat yet'])
+  expect(storiesOf([session.snapshot().figure])).toEqual(['has not noticed the failure yet'])
   const figures = watch(62)
   expect(storiesOf(figures)).toEqual([
     'gets no heartbeat from w4, and waits up to 12 s',

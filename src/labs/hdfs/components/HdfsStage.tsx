@@ -1,7 +1,6 @@
 import { useMemo } from 'react'
 import { distinctItems, idsOfItems, namesOfItems } from '../../../engine/text/collections.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
-
 import { useIsSteppingByKeySteps } from '../../../store/player/player.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
@@ -13,15 +12,14 @@ import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
 import { HdfsActionBar } from '../controls/HdfsActionBar.tsx'
 import { useIsRaceAgainstRepair } from '../controls/HdfsWaitControl.tsx'
 import { buildHdfsNodeOrBlockMenu } from '../controls/menuItems.ts'
-
 import { BlockSizeChart } from '../diagrams/BlockSizeChart.tsx'
 import { HadoopClusterDiagram } from '../diagrams/HadoopClusterDiagram.tsx'
 import { hasCompletePipeline, PipelineRaceChart } from '../diagrams/PipelineRaceChart.tsx'
 import { RepairTimeChart } from '../diagrams/RepairTimeChart.tsx'
 import { PLACEMENT_BOARD_HEIGHT, ReplicaPlacementBoard } from '../diagrams/ReplicaPlacementBoard.tsx'
-
 import { layOutHdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import { layOutHdfsFigure } from '../layout/hdfsLayout.ts'
+import { listFileStrips } from '../model/fileStrips.ts'
 import { buildHdfsViewModel } from '../model/hdfsViewModel.ts'
 import { RACING_BLOCK } from '../model/repairHistory.ts'
 import { reserveBlockPositionsForRun } from '../model/reservedSlots.ts'
@@ -71,7 +69,8 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const hasChart = toggles.repair || (toggles.race && hasCompletePipeline(opened))
   const drawChart = (size: ElementSize) => {
     if (hasChart) return <Chart {...{ opened, size, failure }} />
-    if (toggles.blockSize) return <BlockSizeChart {...{ viewModel, size, toggles }} net_mb_s={config.costs.net_mb_s} />
+    const file = toggles.blockSize && listFileStrips(viewModel).find(({ bytes }) => bytes)
+    if (file) return <BlockSizeChart {...{ file, viewModel, size, toggles }} net_mb_s={config.costs.net_mb_s} />
     return cluster
   }
   const diagram = size && drawChart(size)

@@ -5,7 +5,7 @@ import styles from './figure.module.css'
 
 const LABELS = { power: ['Power supply', 'Power'], switch: ['Network switch', 'Switch'] } as const
 
-/** Draws the parts that all machines of a rack share. An outage of a whole rack is its power supply's. */
+/** Draws the parts that all machines of a rack share. If all machines are down, the power supply is drawn as failed. */
 export function RackParts({ drawing: { layout, viewModel, rackParts } }: { drawing: HdfsFigureAtStep }) {
   const isOut = layout.cards.every(({ name }) => !viewModel.up.has(name))
   return rackParts.map(({ kind, box, wires }) => {

@@ -30,7 +30,7 @@ function createCrashRetryItem(node: string): MenuItem | undefined {
 function wordingOfCrash() {
   const { outage, diskFailure } = useCurrentLectureStopStore.getState().task?.show ?? {}
   if (outage) return { label: 'Cut power', hint: 'The machine stops, but its disk stays intact' }
-  return diskFailure ? { label: 'Destroy disk', hint: 'The machine stops, and its blocks are gone' } : {}
+  return diskFailure ? { label: 'Destroy disk', hint: 'The machine stops, and the data on its disk is gone' } : {}
 }
 
 /** Returns the actions that are available for a node or a block now. */

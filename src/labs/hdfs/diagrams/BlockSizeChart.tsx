@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
 import { rowOfRect } from '../../../scene/graphics/evenDivision.ts'
@@ -9,11 +10,13 @@ import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import styles from '../components/figure.module.css'
 import { HdfsBlockIcon } from '../components/HdfsBlockIcon.tsx'
 import { colorOfBlock } from '../model/blockColor.ts'
-import { listFileStrips } from '../model/fileStrips.ts'
+import type { FileStrip } from '../model/fileStrips.ts'
 import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
 import { estimateNamenodeMemory_gb, estimateReadTime_s, NAMENODE_MEMORY_gb, stackBlocks } from '../model/tradeOffs.ts'
 
 interface BlockSizeChartProps {
+  /** A file of known size. */
+  file: FileStrip
   viewModel: HdfsViewModel
   net_mb_s: number
   size: ElementSize
@@ -23,11 +26,9 @@ interface BlockSizeChartProps {
 /** The namenode's bar has space for twice its limit. Further rows are only counted. */
 const MAX_ROWS = Math.floor((2 * NAMENODE_MEMORY_gb) / estimateNamenodeMemory_gb(1))
 
-/** Draws the first file and the disks to one scale, with the namenode's memory and the time of a read. */
-export function BlockSizeChart({ viewModel, net_mb_s, size, toggles }: BlockSizeChartProps) {
-  const [file] = listFileStrips(viewModel)
-  if (!file?.bytes) return null
-  const { name, bytes, pieces } = file
+/** Draws a file and the disks to one scale, with the namenode's memory and the time of a read. */
+export function BlockSizeChart({ file, viewModel, net_mb_s, size, toggles }: BlockSizeChartProps) {
+  const { name, bytes = 0, pieces } = file
   const disks = stackBlocks(file, viewModel.datanodes)
   const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
   const [margin, fontSize] = isNarrow ? [10, 13] : [32, Math.max(15, size.height / 36)]
@@ -55,7 +56,7 @@ export function BlockSizeChart({ viewModel, net_mb_s, size, toggles }: BlockSize
     </text>
   )
 
-  const size_mb = formatFileSize(bytes)
+  const fileSize = formatFileSize(bytes)
   const blockCount = formatCount(pieces.length, 'block')
   const [firstBytes = 0] = pieces.map((piece) => piece.bytes)
   const isTooLarge = disks.every(({ disk = Infinity }) => disk < firstBytes)
@@ -65,33 +66,35 @@ export function BlockSizeChart({ viewModel, net_mb_s, size, toggles }: BlockSize
   )
   const memory_gb = estimateNamenodeMemory_gb(pieces.length)
   const rowWidth = (width * estimateNamenodeMemory_gb(1)) / (2 * NAMENODE_MEMORY_gb)
-  const subject = pieces.length > 1 ? 'block' : 'file'
+  const placedCount = sum(disks, ({ blocks }) => blocks.length)
+  function describeDisks(): [texts: string[], isBad: boolean] {
+    if (isTooLarge) return [[`The ${pieces.length > 1 ? 'block' : 'file'} is larger than every disk`], true]
+    if (placedCount < pieces.length) {
+      const hasFailed = viewModel.lastRequest?.failure !== undefined
+      const count = `${placedCount} of ${blockCount} placed`
+      return [[hasFailed ? `The write has failed: ${count}` : count], hasFailed]
+    }
+    if (!toggles.readPath) return [[`Stored on ${used} of ${formatCount(disks.length, 'disk')}`], false]
+    const texts = [', until the fullest disk is done', ''].map(
+      (why) => `Parallel read: ${read_s} s${why} (at best ${best_s} s)`,
+    )
+    return [texts, read_s !== best_s]
+  }
   return (
     <g className={styles.figure} fontSize={fontSize} data-diagram="blockSize" data-key-object>
       {drawName(fileBar, 'File')}
-      {drawCaption(fileBar, [pieces.length > 1 ? `${name}: ${size_mb} in ${blockCount}` : `${name}: ${size_mb}`])}
+      {drawCaption(fileBar, [pieces.length > 1 ? `${name}: ${fileSize} in ${blockCount}` : `${name}: ${fileSize}`])}
       {pieces.map(({ block, bytes: length }, i) => (
         <HdfsBlockIcon
           key={i}
           box={span(fileBar, i * firstBytes, length)}
-          look="chosen"
+          look={isTooLarge || block?.locations.length ? 'chosen' : 'plain'}
           id={isTooLarge ? formatFileSize(length) : block?.id}
-          color={colorOfBlock(`${i + 1}`)}
+          color={colorOfBlock(block?.id ?? `${i + 1}`)}
           detail={isTooLarge ? '' : formatFileSize(length)}
         />
       ))}
-      {isTooLarge
-        ? drawCaption(lanes, [`The ${subject} is larger than every disk`], true)
-        : toggles.readPath
-          ? drawCaption(
-              lanes,
-              [
-                `Parallel read: ${read_s} s, until the fullest disk is done (at best ${best_s} s)`,
-                `Parallel read: ${read_s} s (at best ${best_s} s)`,
-              ],
-              read_s !== best_s,
-            )
-          : drawCaption(lanes, [`Stored on ${used} of ${formatCount(disks.length, 'disk')}`])}
+      {drawCaption(lanes, ...describeDisks())}
       {disks.map(({ name, disk = bytes, blocks }, i) => {
         const lane = rowOfRect(lanes, disks.length, lanes.height / 50, i)
         const track = span(lane, 0, disk)
@@ -117,7 +120,7 @@ export function BlockSizeChart({ viewModel, net_mb_s, size, toggles }: BlockSize
             ) : (
               blocks.length === 0 && (
                 <CenteredText box={lane} x={left + 10} className={styles.faint}>
-                  {toggles.readPath || disk >= bytes ? 'idle' : `empty disk of ${formatFileSize(disk)}`}
+                  {toggles.readPath ? 'idle' : disk < bytes && `disk of ${formatFileSize(disk)}`}
                 </CenteredText>
               )
             )}

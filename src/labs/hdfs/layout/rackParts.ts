@@ -1,5 +1,11 @@
 import { pairs } from 'd3-array'
-import { type BezierCurve, interpolatePoints, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import {
+  type BezierCurve,
+  clamp,
+  interpolatePoints,
+  type PixelRect,
+  rectCenter,
+} from '../../../scene/graphics/geometry.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
 
 /** A part that all machines of a rack share. */
@@ -10,14 +16,14 @@ export interface RackPart {
   readonly wires: string
 }
 
-const PART = { height: 28, maxWidth: 170, gap: 12 } as const
+const PART = { height: 28, minWidth: 56, maxWidth: 170, gap: 12 } as const
 const MIN_CORRIDOR_HEIGHT = 56
 
-/** Places a switch above each rack. A single rack also gets its power supply. */
+/** Places a switch above each rack, if there is space. A single rack also gets its power supply. */
 export function placeRackParts({ racks, cards, corridor }: HdfsLayout): RackPart[] {
-  if (corridor.height < MIN_CORRIDOR_HEIGHT) return []
+  if (corridor.height < MIN_CORRIDOR_HEIGHT || racks.some(({ width }) => width < 2 * PART.minWidth)) return []
   return racks.flatMap((rack) => {
-    const width = Math.min(PART.maxWidth, 0.36 * rack.width)
+    const width = clamp(0.36 * rack.width, PART.minWidth, PART.maxWidth)
     const y = rack.y - 22 - PART.height
     const drops = cards.filter(({ x }) => x >= rack.x && x < rack.x + rack.width)
     const place = (kind: RackPart['kind'], x: number) => {

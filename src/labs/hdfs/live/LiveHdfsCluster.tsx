@@ -21,7 +21,6 @@ import {
   RackOverview,
   slotOnDisk,
 } from '../diagrams/RackOverview.tsx'
-import { colorOfBlock } from '../model/blockColor.ts'
 import { describeLiveNamenode, listLiveFileCaptions } from './describeNamenode.ts'
 import styles from './LiveHdfsPage.module.css'
 
@@ -194,7 +193,7 @@ interface CopyArrowProps {
 }
 
 /** The block's latest copy. The arrow runs along the block's own row, so that no two arrows overlap. */
-function CopyArrow({ block: { id, copies, holders, lostOn }, cards, rowOf }: CopyArrowProps) {
+function CopyArrow({ block: { copies, holders, lostOn }, cards, rowOf }: CopyArrowProps) {
   const copy = copies.at(-1)
   if (!copy) return null
   const [from = 0, to = 0] = [copy.from, copy.to].map((node) => cards.findIndex(({ name }) => name === node))
@@ -208,7 +207,7 @@ function CopyArrow({ block: { id, copies, holders, lostOn }, cards, rowOf }: Cop
   const { y } = rectCenter(target)
   const [tip, length] = from < to ? [target.x, -10] : [target.x + target.width, 10]
   return (
-    <g className={styles.copy} data-wasted={copy.isWasted} data-block-color={colorOfBlock(id)}>
+    <g className={styles.copy} data-wasted={copy.isWasted}>
       <path d={pairs(rows, (left, right) => `M${left.x + left.width} ${y}H${right.x}`).join('')} />
       <polygon points={`${tip + length},${y - 7} ${tip + length},${y + 7} ${tip - length / 5},${y}`} />
     </g>

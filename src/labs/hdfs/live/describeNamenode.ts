@@ -47,7 +47,7 @@ export function describeLiveNamenode({ namenode, blocks, datanodes }: LiveHdfsFi
   if (silent.length > 0)
     return `gets no heartbeat from ${list(namesOfItems(silent), 'datanode')}, and waits up to ${timeout_s} s`
   if (dead.length === 0 && datanodes.some(({ status }) => status === 'failed' || status === 'restarting'))
-    return 'has not missed a heartbeat yet'
+    return 'has not noticed the failure yet'
   return dead.length > 0
     ? `has marked ${list(namesOfItems(dead), 'datanode')} dead`
     : 'gets a heartbeat from every datanode'

@@ -71,6 +71,7 @@ export const mapReduceLegend: readonly LegendEntry[] = [
       </>
     ),
     name: 'Document icons',
-    meaning: 'Replicas of an HDFS block. The current block is solid. A replica is dashed while it is being written',
+    meaning:
+      'Replicas of an HDFS block, in that block’s color. The current block is solid. A replica is dashed while it is being written',
   },
 ]

@@ -34,8 +34,8 @@ export const FAILURE_ROUND_EVENTS: readonly FailureRoundEvent[] = [
   { at_s: NAMENODE_CRASH_s, label: 'w3, w5, namenode fail', apply: crash(NAMENODE, 'w3', 'w5') },
   { at_s: 156, label: 'w6 fails', apply: crash('w6') },
 ]
-/** More replicas miss the task's goal for disk space. */
-const MAX_REPLICAS = 3
+/** The fewest replicas that survive the round, by the setting `standby`. More replicas miss a goal of the tasks. */
+const NEEDED_REPLICAS = { off: 4, on: 3 }
 /** The client has written the file by this time. */
 const WRITE_TIME_s = 30
 
@@ -139,7 +139,13 @@ export function concludeFailureRound(frames: readonly FailureRoundFrame[], setti
       headline: `You have lost ${names}, because *${reason}*. Change one setting, and try to get further.`,
     }
   }
-  if (settings.replicas > MAX_REPLICAS || figure.wastedCount > 0) return undefined
+  if (settings.replicas > NEEDED_REPLICAS[settings.standby] || figure.wastedCount > 0) return undefined
+  if (last.namenode === 'safeMode')
+    return {
+      figure,
+      headline:
+        '*Your file has survived without a standby*. But it is still at risk, because the namenode has not resumed the repair.',
+    }
   return {
     figure,
     headline:
@@ -163,5 +169,6 @@ export async function computeLiveHdfsPageResults(urlState: string): Promise<RunR
     copy_s: LIVE_COPY_s,
     restart_s: LIVE_DOWNTIME_s.restart,
     downtime_s: LIVE_DOWNTIME_s.diskFailure,
+    namenode_downtime_s: NAMENODE_DOWNTIME_s[state.standby],
   }
 }

@@ -4,6 +4,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
 import { evaluateTaskInRun } from '../../../../src/engine/lecture/task.ts'
 import { RackParts } from '../../../../src/labs/hdfs/components/RackParts.tsx'
+import { BlockSizeChart } from '../../../../src/labs/hdfs/diagrams/BlockSizeChart.tsx'
 import { layOutDatanodes } from '../../../../src/labs/hdfs/layout/diskBlocks.ts'
 import { layOutHdfsFigure } from '../../../../src/labs/hdfs/layout/hdfsLayout.ts'
 import { placeRackParts } from '../../../../src/labs/hdfs/layout/rackParts.ts'
@@ -179,7 +180,7 @@ test('the first task stores the file exactly if a block fits on a disk, and alwa
     const [file] = listFileStrips(view)
     const disks = stackBlocks(file, view.datanodes)
     const fits = block_bytes <= disks[0].disk
-    expect([view.met, file.bytes]).toEqual([[fits], 768 * 2 ** 20])
+    expect([view.met, file.bytes, disks.length]).toEqual([[fits], 768 * 2 ** 20, 6])
     expect(disks.reduce((total, { bytes }) => total + bytes, 0)).toBe(fits ? file.bytes : 0)
     expect(disks.filter(({ bytes, disk }) => bytes > disk)).toEqual([])
   }
@@ -336,4 +337,15 @@ test('neighboring blocks differ in color, and a label after the ID does not chan
   expect(['blk_1', 'blk_2', 'blk_3', 'blk_7', 'blk_2 from w3', undefined].map((id) => colorOfBlock(id))).toEqual([
     0, 1, 2, 0, 1, 0,
   ])
+})
+
+test('the block size chart gives no read time for a file whose write ran out of space', () => {
+  const { scenario } = taskOf('A file that outgrows its disk')
+  const config = { ...scenario.config, block_bytes: 256 * 2 ** 20 }
+  const viewModel = play([], { ...scenario, config, actions: [{ ...scenario.actions[0], bytes: 2 ** 31 }] })
+  const [file] = listFileStrips(viewModel)
+  const props = { file, viewModel, net_mb_s: 100, size: { width: 970, height: 550 }, toggles: { readPath: true } }
+  const chart = renderToStaticMarkup(createElement(BlockSizeChart, props))
+  expect(chart).toContain('The write has failed: 6 of 8 blocks placed')
+  expect(chart).not.toContain('Parallel read')
 })
