@@ -90,9 +90,6 @@ export function layOutJobMessages(
         : [{ label: groupLabel ?? shortJobMessageLabel(message), key: undefined }]
       const isMarked = (key: string | undefined) => key !== undefined && key === marked?.word
       const isDimmed = marked?.isNarrated && !isMarked(contents[0]?.key)
-      // The path of a narrated key has the key's color, so another pair on that path would seem to be followed too.
-      const hasKeyColor = (marked?.isNarrated || subjects?.key !== undefined) && isMarked(contents[0]?.key)
-      const capsules = hasKeyColor ? contents.filter(({ key }) => isMarked(key)) : contents
       // A featured message would keep its own label beside the label of its group.
       const { isFeatured: _isFeatured, ...unfeaturedLook } = defaultLook
       const ownLook = groupLabel === null ? unfeaturedLook : defaultLook
@@ -101,7 +98,7 @@ export function layOutJobMessages(
       const path = pathOfJobMessage(ends, shapes)
       const style = partition && ends.from.at === 'partition' && getCategoryStyleForIndex(ends.from.reducer)
       const words = distinctItems(contents.flatMap(({ key }) => key ?? []))
-      const [first] = capsules
+      const [first] = contents
       const isLarge =
         first !== undefined &&
         isMarked(first.key) &&
@@ -119,7 +116,7 @@ export function layOutJobMessages(
         return sort(listPlacesForPair(path, label, false, shapes), ({ rest }) => Number(rest > front))
       }
       if (isLarge) largePair.push(...placesOf(first.label, 0).slice(0, 1))
-      return capsules.map(({ label, key }, position) => ({
+      return contents.map(({ label, key }, position) => ({
         record,
         look,
         label,
