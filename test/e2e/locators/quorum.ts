@@ -13,7 +13,7 @@ export const quorum = {
   invariant: (scope: Scope, name: string) => scope.locator(`[data-property="${name}"]`),
   listingLine: (scope: Scope, id: string) => scope.locator(`[data-line="${id}"]`).filter({ visible: true }),
   guarantee: (scope: Scope) => scope.locator('[data-overlaps]'),
-  refusedWrite: (scope: Scope) => scope.locator('svg [data-way]').getByText('N3 refused'),
+  refusedWrite: (scope: Scope) => scope.locator('svg [data-way]').getByText('write refused'),
   staleResult: (scope: Scope) => quorum.node(scope, 'reader').locator('text').getByText('NIL (stale)'),
   downStatus: text('down'),
   differsNote: text('differs'),

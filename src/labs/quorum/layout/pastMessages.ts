@@ -167,7 +167,8 @@ function summarizeExchange(
   const destination = to === replica ? 'replica' : 'card'
   const noun = message.kind === 'repair' && read === 'writeBack' ? 'write-back' : MESSAGE_NOUNS[message.kind]
   if (lost) return { destination, tone: 'lost', text: `${noun ?? message.kind} lost` }
-  if (message.kind === 'refused') return { destination: 'replica', tone: 'refused', text: `${replica} refused` }
+  if (message.kind === 'refused')
+    return { destination: 'replica', tone: 'refused', text: `${kind === 'write' ? kind : replica} refused` }
   if (kind === 'write') return { destination: 'replica', tone: 'plain', text: '' }
   if (message.kind === 'ack')
     return { destination: 'replica', tone: 'plain', text: read === 'writeBack' ? 'written back' : 'repaired' }

@@ -72,8 +72,8 @@ describe('the put and the get in the figure', () => {
     const { scenario, recording } = recordQuorumRun('quorum-put-k14')
     const labelsWith = (toggles) =>
       layOutQuorumFrame(scenario, recording.frame(8), undefined, toggles).pastMessages.map(({ label }) => label?.text)
-    expect(labelsWith({ acks: true })).toEqual(['✓ ack', 'N3 refused', '✓ ack'])
-    expect(labelsWith({ latency: true })).toEqual(['20 ms', 'N3 refused', '20 ms'])
+    expect(labelsWith({ acks: true })).toEqual(['✓ ack', 'write refused', '✓ ack'])
+    expect(labelsWith({ latency: true })).toEqual(['20 ms', 'write refused', '20 ms'])
   })
 
   test.each([
@@ -108,7 +108,7 @@ describe('the put and the get in the figure', () => {
     expect(draw(1).replicas.filter(({ statusTone }) => statusTone === 'failed')).toMatchObject([{ name: 'N3' }])
     expect(draw(8).pastMessages.map(({ tone, label }) => [tone, label?.text])).toEqual([
       ['plain', undefined],
-      ['refused', 'N3 refused'],
+      ['refused', 'write refused'],
       ['plain', undefined],
     ])
   })
