@@ -125,8 +125,8 @@ test('task assignments that are sent together share one label', () => {
   expect(messages.filter(({ small }) => !small).map(({ label }) => label)).toEqual(['run 5 map tasks'])
 })
 
-test('the path of the key in a headline shows no other pair', () => {
+test('the path of the key in a headline also shows the other pair of its message', () => {
   const { frame, ...shapes } = keyStepOf('word-count', 4, { hasNodes: false })
   const messages = layOutJobMessages(frame, shapes, { word: 'be', isNarrated: false }, findSubjectsOfHeadline('“be”'))
-  expect(messages.filter(({ words }) => words.includes('be')).map(({ label }) => label)).toEqual(['be, 2'])
+  expect(messages.filter(({ words }) => words.includes('be')).map(({ label }) => label)).toEqual(['it, 2', 'be, 2'])
 })
