@@ -1,6 +1,6 @@
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Frame } from '../engine/record/frame.ts'
-import { isRoutineStep, type MessageRecord } from '../engine/record/step.ts'
+import { isRoutineStep, type MessageRecord, type Step } from '../engine/record/step.ts'
 import { kindOfHandlerInput } from '../engine/run/stableNamesOfSteps.ts'
 import { idsOfItems } from '../engine/text/collections.ts'
 
@@ -79,8 +79,12 @@ export function messagesMentionedInNarration(frame: Frame): MessageRecord[] {
 
 /** Returns the message that arrives or is lost in the next step, if any. */
 export function nextArrivingMessage({ next }: Frame): MessageId | undefined {
-  const ends = next?.kind === 'message' || next?.kind === 'lost' || next?.kind === 'deliver'
-  return ends ? (next.messageId ?? undefined) : undefined
+  return isMessageArrival(next) ? next.messageId : undefined
+}
+
+/** Whether a message reaches the end of its path in the step, even if the receiver cannot take it. */
+export function isMessageArrival(step: Step | undefined): step is Step & { readonly messageId: MessageId } {
+  return step?.messageId != null && (step.kind === 'message' || step.kind === 'lost' || step.kind === 'deliver')
 }
 
 /**

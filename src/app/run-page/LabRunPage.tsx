@@ -146,6 +146,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
             data-lab={lab.id}
             data-presenting={presenting || undefined}
             data-guided={(isGuided && !presenting) || undefined}
+            data-side-pane={!Intro && hasSidebar ? (shownPane?.id ?? 'Summary') : undefined}
             data-recording={opened.isRecording}
             data-step={opened.cursor}
             data-steps={opened.length}

@@ -5,13 +5,13 @@ import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import { mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
 import { findDisplayedKeyStep } from '../../store/player/keyStepDisplay.ts'
-import { registerMainMoveSelector } from '../../store/player/mainMoves.ts'
 import { useSteppingMode, useTargetKeyStep } from '../../store/player/player.ts'
 import { useLectureTask } from '../../store/presentedStop.ts'
 import { useView } from '../../store/view.ts'
 import { MessageMenu } from '../../ui/stage/MessageMenu.tsx'
 import { StageFigure } from '../../ui/stage/StageFigure.tsx'
 import { SummaryCardContainer } from '../../ui/stage/SummaryCardContainer.tsx'
+import { useMainMoveSelector } from '../../ui/stage/useMainMoveSelector.ts'
 import { useStage } from '../../ui/stage/useStage.ts'
 import { findOfferAnsweredByDraft, openOfferAnswerEditor, useUnsentOfferAnswer } from './answer/draft.ts'
 import { narrateSentOfferAnswers } from './answer/narration.ts'
@@ -98,11 +98,7 @@ function ClusterStage({ frame }: { frame: MesosFrame }) {
     [frame, focus, layout, chosen, toggles],
   )
 
-  const [hasDiagram, hasRows] = [shapes?.diagram !== undefined, layout?.hasRows ?? true]
-  useEffect(
-    () => registerMainMoveSelector(hasDiagram ? selectMovesOfShareDiagram : selectMovesOfCluster(hasRows)),
-    [hasDiagram, hasRows],
-  )
+  useMainMoveSelector(shapes?.diagram ? selectMovesOfShareDiagram : selectMovesOfCluster(layout?.hasRows ?? true))
 
   const { frameworks, agents, standbys } = getMesosAgentsAndFrameworks(frame)
   const leader = mesosLeaderOf(frame)

@@ -1,15 +1,13 @@
 import { create } from 'zustand'
-import { createArray } from '../../engine/text/collections.ts'
-import { visibleStateChanges } from '../../scene/frameFocus.ts'
-import { nextArrivingMessage } from '../../scene/visibleMessages.ts'
 import { getVisibleRun } from '../activeLayer.ts'
 import { isEmbeddedWithAllMessages, isEmbeddedWithKeySteps } from '../embedded.ts'
 import type { LoadedRun } from '../session/openRun.ts'
 import { getRunOfMainSession, mainSession } from '../session/session.ts'
 import { findMessageDeliveredOrLostAtStep } from './keyStepDisplay.ts'
 import { hasKeySteps, keyStepsOfRun } from './keySteps.ts'
-import { playMainMoves, selectMainMoves } from './mainMoves.ts'
-import { currentStepAnimation, endStepAnimation, runAnimationPhase } from './stepAnimation.ts'
+import { selectMainMoves, selectMovesOfStep } from './mainMoves.ts'
+import { scheduleMoves } from './moveSchedule.ts'
+import { currentStepAnimation, endStepAnimation, playMoves } from './stepAnimation.ts'
 import {
   getEarliestStepToRewindTo,
   getNextStepForPlayback,
@@ -17,23 +15,15 @@ import {
   type SteppingMode,
 } from './stops.ts'
 
-/** The duration of a step's first phase at speed 1, in which a message arrives. */
-const ARRIVAL_ms = 350
-/** The duration of a step's second phase at speed 1, in which the node's state changes. */
-const CHANGING_ms = 400
-/** The duration of a step's third phase at speed 1, in which new messages leave. */
-const DEPARTURE_ms = 350
+/** The duration of each of the three phases of a single step, at speed 1. */
+const STEP_PHASE_ms = 370
 /** The pause after each step during playback, to give time to read the narration. */
 const READING_ms = 700
 /** The pause after a key step during playback. It is longer, because a key step's headline takes longer to read. */
 const KEY_STEP_READING_ms = 4000
 export const PLAYBACK_SPEEDS = [0.5, 1, 2, 4] as const
-/**
- * The animation from one key step to the next takes this long in total. It shows at most `MAX_MOVES_BETWEEN_KEY_STEPS`
- * steps, so each step lasts at least 300 ms. The eye cannot follow a faster step, and a phone cannot draw it.
- */
-const BETWEEN_KEY_STEPS_ms = 1500
-const MAX_MOVES_BETWEEN_KEY_STEPS = 5
+/** The longest duration of all moves from one key step to the next, at speed 1. */
+const BETWEEN_KEY_STEPS_ms = 1800
 
 interface Player {
   readonly playing: boolean
@@ -90,15 +80,11 @@ function stopMotion(): void {
   endStepAnimation()
 }
 
-/**
- * Returns the steps to animate between the cursor and a key step, ending with the key step. If there are too many,
- * returns an evenly spaced selection.
- */
-function stopsUpToKeyStep({ recording, cursor }: LoadedRun, keyStep: number): number[] {
-  const [from, to] = [recording.timelinePositionOf(cursor), recording.timelinePositionOf(keyStep)]
-  const count = Math.max(1, Math.min(MAX_MOVES_BETWEEN_KEY_STEPS, Math.floor(to - from)))
-  const stops = createArray(count - 1, (i) => recording.stopAt(Math.floor(from + ((i + 1) * (to - from)) / count)))
-  return [...stops, keyStep]
+/** Returns the step that the figure draws at `step`. A key step can show its message just before the arrival. */
+function drawnStepAt(opened: LoadedRun, step: number): number {
+  const isInFlight =
+    isSteppingByKeySteps() && keyStepsOfRun(opened).find((keyStep) => keyStep.step === step)?.definition.in_flight
+  return isInFlight && findMessageDeliveredOrLostAtStep(opened, step) ? step - 1 : step
 }
 
 /** The playback state and controls for the session's run. */
@@ -122,69 +108,24 @@ export const usePlayer = create<Player>()((set, get) => {
     const opened = getVisibleRun()
     if (opened === undefined || atEnd()) return set({ playing: false })
     const next = getNextStepForPlayback(opened)
-    if (get().playing ? reducedMotion() : shouldSkipAnimation()) {
-      commit(next)
-      return afterStep()
-    }
-    move(opened, next, get().speed, afterStep)
+    if (get().playing ? reducedMotion() : shouldSkipAnimation()) return arriveAt(next)
+    const { recording, cursor: from } = opened
+    const moves = selectMovesOfStep(recording, from, next)
+    const schedule = scheduleMoves(recording, moves, { from, to: next, maxMove_ms: STEP_PHASE_ms })
+    playMoves(schedule, get().speed, commit, () => arriveAt(next))
   }
 
-  /** Animates the move to step `next`: the arriving message, then the state changes, then the departing messages. */
-  function move(opened: LoadedRun, next: number, speed: number, after: () => void): void {
-    // Animate the arriving message only if it is on screen. It is not on screen if it is sent in one of the steps that
-    // this move skips.
-    const arriving = next === opened.recording.stopAfter(opened.cursor) ? nextArrivingMessage(opened.frame) : null
-    const lands = opened.frame.inFlight.some(({ id }) => id === arriving)
-    const step = opened.recording.step(next)
-    const animateDeparture = () =>
-      step?.sent.length ? runAnimationPhase('settingOut', DEPARTURE_ms / speed, after) : after()
-    const change = () => {
-      commit(next)
-      if (step && visibleStateChanges(step, opened.recording).length > 0)
-        runAnimationPhase('changing', CHANGING_ms / speed, animateDeparture)
-      else animateDeparture()
-    }
-    if (lands) runAnimationPhase('landing', ARRIVAL_ms / speed, change)
-    else change()
-  }
-
-  /** Quickly animates the steps from the cursor to a key step. */
+  /** Animates the main moves from the cursor to a key step. */
   function animateToKeyStep(opened: LoadedRun, keyStep: number): void {
-    if (shouldSkipAnimation()) {
-      commit(keyStep)
-      return afterStep()
-    }
-    const stops = stopsUpToKeyStep(opened, keyStep)
-    const each_ms = BETWEEN_KEY_STEPS_ms / stops.length
-    const isInFlight = keyStepsOfRun(opened).find(({ step }) => step === keyStep)?.definition.in_flight
-    const stopsBeforeArrival = isInFlight && findMessageDeliveredOrLostAtStep(opened, keyStep) !== undefined
-    const mainMoves = selectMainMoves(opened.recording, opened.cursor, stopsBeforeArrival ? keyStep - 1 : keyStep)
-    const endsWithResult = mainMoves?.at(-1)?.phase === 'changing'
-    set({ targetKeyStep: keyStep, startOfAnimation: opened.cursor, endsWithResult })
-    if (mainMoves?.length)
-      return playMainMoves(mainMoves, get().speed, commit, () => {
-        commit(keyStep)
-        stopMotion()
-        afterStep()
-      })
-    const go = () => {
-      const now = getVisibleRun()
-      const next = stops.shift()
-      // Do not animate the arrival of a message that the key step shows in flight.
-      const skipsArrival = stopsBeforeArrival && next === keyStep
-      if (skipsArrival) commit(keyStep)
-      if (now === undefined || next === undefined || skipsArrival) {
-        stopMotion()
-        return afterStep()
-      }
-      const startTime = performance.now()
-      move(now, next, ((ARRIVAL_ms + CHANGING_ms + DEPARTURE_ms) / each_ms) * get().speed, () => {
-        endStepAnimation()
-        // Give each step its full share of the time. Otherwise a step that has nothing to animate would not be seen.
-        pauseTimer = setTimeout(go, stops.length === 0 ? 0 : startTime + each_ms / get().speed - performance.now())
-      })
-    }
-    go()
+    if (shouldSkipAnimation()) return arriveAt(keyStep)
+    const { recording, cursor: startOfAnimation } = opened
+    const [from, to] = [drawnStepAt(opened, startOfAnimation), drawnStepAt(opened, keyStep)]
+    const moves = selectMainMoves(recording, from, to)
+    const schedule = scheduleMoves(recording, moves, { from, to, maxMove_ms: BETWEEN_KEY_STEPS_ms / moves.length })
+    set({ targetKeyStep: keyStep, startOfAnimation, endsWithResult: moves.at(-1)?.phase === 'changing' })
+    // The key step's own frame decides where its messages come to rest.
+    const show = (step: number) => commit(step === to ? keyStep : step)
+    playMoves(schedule, get().speed, show, () => arriveAt(keyStep))
   }
 
   /** Cancels a forward move that is waiting for the recording. */
@@ -198,8 +139,9 @@ export const usePlayer = create<Player>()((set, get) => {
     return direction > 0 ? steps.find((step) => step > opened.cursor) : steps.findLast((step) => step < opened.cursor)
   }
 
-  function afterStep(): void {
-    endStepAnimation()
+  function arriveAt(step: number): void {
+    commit(step)
+    stopMotion()
     if (!get().playing) return
     if (atEnd()) set({ playing: false })
     else {
@@ -223,11 +165,9 @@ export const usePlayer = create<Player>()((set, get) => {
 
   /** Finishes the current animation immediately. */
   function finishAnimation(): void {
-    const isLanding = currentStepAnimation().phase === 'landing'
-    const keyStep = get().targetKeyStep
+    const step = get().targetKeyStep ?? currentStepAnimation().move?.reachedStep
     stopMotion()
-    if (keyStep !== undefined) commit(keyStep)
-    else if (isLanding) commit(getVisibleRun()?.recording.stopAfter(cursor()) ?? cursor())
+    if (step !== undefined) commit(step)
   }
 
   function forwardBy(mode: SteppingMode): void {
@@ -332,7 +272,7 @@ export const useSteppingMode = (): SteppingMode => usePlayer((player) => player.
 
 export const useIsSteppingByKeySteps = () => usePlayer((player) => player.steppingMode === 'keySteps')
 
-export const isSteppingByKeySteps = () => usePlayer.getState().steppingMode === 'keySteps'
+export const isSteppingByKeySteps = (): boolean => usePlayer.getState().steppingMode === 'keySteps'
 
 export const useTargetKeyStep = () => usePlayer((player) => player.targetKeyStep)
 

@@ -1,14 +1,32 @@
+import type { MessageId } from '../../engine/kernel/instruction.ts'
+
 /**
  * The phase of a step's animation: a message arrives (`landing`), the node's state changes (`changing`), and new
  * messages leave (`settingOut`). `rest` means no animation.
  */
 export type StepAnimationPhase = 'rest' | 'landing' | 'changing' | 'settingOut'
 
+/** A phase with everything that is needed to draw it. */
+export interface ScheduledMove {
+  readonly phase: Exclude<StepAnimationPhase, 'rest'>
+  /** The step that is on screen during the move. */
+  readonly step: number
+  /** The step by which all `arriving` messages have arrived. */
+  readonly reachedStep: number
+  /** The messages that start at their senders. They are hidden in the phase `changing`. */
+  readonly departing: ReadonlySet<MessageId>
+  /** The messages that end at their receivers. */
+  readonly arriving: ReadonlySet<MessageId>
+  /** The duration at speed 1. */
+  readonly duration_ms: number
+}
+
 /** The progress of a step's animation. It is updated on every animation frame, outside React. */
 export interface StepAnimation {
   readonly phase: StepAnimationPhase
   /** 0..1 within the phase. */
   readonly progress: number
+  readonly move?: ScheduledMove
 }
 
 const REST: StepAnimation = { phase: 'rest', progress: 1 }
@@ -42,14 +60,24 @@ function setDurationOfValueChanges(duration: number): void {
 
 let frameRequest = 0
 
-/** Animates one phase for `duration` milliseconds, then calls `after`. */
-export function runAnimationPhase(
-  phase: Exclude<StepAnimationPhase, 'rest'>,
-  duration: number,
+/** Animates the moves in order, then calls `after`. `show` must display a step at once. */
+export function playMoves(
+  [move, ...laterMoves]: readonly ScheduledMove[],
+  speed: number,
+  show: (step: number) => void,
   after: () => void,
 ): void {
+  if (move === undefined) after()
+  else {
+    show(move.step)
+    playMove(move, move.duration_ms / speed, () => playMoves(laterMoves, speed, show, after))
+  }
+}
+
+function playMove(move: ScheduledMove, duration: number, after: () => void): void {
+  const { phase } = move
   const start = performance.now()
-  publish({ phase, progress: 0 })
+  publish({ phase, progress: 0, move })
   let needsDuration = phase === 'changing'
   const tick = (now: number) => {
     const progress = Math.min(1, Math.max(0, (now - start) / duration))
@@ -57,7 +85,7 @@ export function runAnimationPhase(
     // React has rendered the step by the first frame, so the changed values now exist.
     if (needsDuration) setDurationOfValueChanges(duration)
     needsDuration = false
-    publish({ phase, progress })
+    publish({ phase, progress, move })
     frameRequest = requestAnimationFrame(tick)
   }
   frameRequest = requestAnimationFrame(tick)

@@ -31,7 +31,7 @@ export function StepNarration({ opened, headline }: StepNarrationProps) {
   // The earlier sentence stays until the figure reaches the key step, so that no result is announced before it shows.
   const heldStep = usePlayer(({ targetKeyStep, startOfAnimation, endsWithResult }) => {
     const isWaiting = targetKeyStep !== undefined && (targetKeyStep > opened.cursor || endsWithResult)
-    return isWaiting && startOfAnimation <= opened.cursor ? startOfAnimation : undefined
+    return isWaiting && startOfAnimation <= opened.length ? startOfAnimation : undefined
   })
   const shown = heldStep === undefined ? opened : atStep(opened, heldStep)
   const claim = isKeyStepMode

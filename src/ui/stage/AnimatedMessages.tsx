@@ -1,6 +1,6 @@
-import { type MouseEvent, useEffect, useRef } from 'react'
+import { type MouseEvent, type RefObject, useEffect, useRef } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
-import { createCrossMarkSvgPath, easeInOut, ORIGIN_POINT, type Point } from '../../scene/graphics/geometry.ts'
+import { clamp, createCrossMarkSvgPath, easeInOut, ORIGIN_POINT, type Point } from '../../scene/graphics/geometry.ts'
 import {
   MESSAGE_LABEL_DIMENSIONS,
   type MessageDrawingModel,
@@ -10,7 +10,7 @@ import {
 import { type MessageTravelPath, pointOnTravelPath, travelPathToSvg } from '../../scene/graphics/travelPath.ts'
 import type { StepAnimation } from '../../store/player/stepAnimation.ts'
 import { useView } from '../../store/view.ts'
-import { useAnimatedNumber } from '../hooks/useStepAnimation.ts'
+import { useAnimatedNumber, useStepAnimation } from '../hooks/useStepAnimation.ts'
 import { FeatureSlot } from '../slots.tsx'
 import styles from './AnimatedMessages.module.css'
 import { EnlargedArrowHeads, getArrowHeadUrl } from './SharedSvgDefs.tsx'
@@ -62,10 +62,11 @@ const DATA_WIDTH_FACTOR = 1.7
  * the point where it was lost.
  */
 function MessagePath({ message, zoom }: { message: MessageDrawingModel<MessageTravelPath>; zoom: number }) {
+  const group = useRef<SVGGElement>(null)
   const tail = useRef<SVGPathElement>(null)
   const ahead = useRef<SVGPathElement>(null)
   const { curve, tone, small, isData, lostAtReceiver } = message
-  useMessagePosition(message, (t) => {
+  useMessagePosition(message, group, (t) => {
     tail.current?.setAttribute('d', travelPathToSvg(curve, 0, lostAtReceiver ? 1 : t))
     ahead.current?.setAttribute('d', travelPathToSvg(curve, t, 1))
   })
@@ -73,8 +74,8 @@ function MessagePath({ message, zoom }: { message: MessageDrawingModel<MessageTr
   const head = getArrowHeadUrl(tone === 'waiting' ? 'waiting' : 'message', zoom)
   return (
     <g
+      ref={group}
       className={`${styles[tone]} ${small ? styles.small : ''}`}
-      data-sent-now={message.sentNow}
       data-path-tone={tone}
       data-variant={message.variant}
     >
@@ -115,7 +116,7 @@ function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
   const hoverMessage = useView((view) => view.hoverMessage)
   const { curve, tone, small } = message
   const label = showsLostIconBeforeLabel(message) ? `✕ ${message.label}` : message.label
-  useMessagePosition(message, (t) => {
+  useMessagePosition(message, capsule, (t) => {
     const center = pointOnTravelPath(curve, t)
     capsule.current?.setAttribute('transform', `translate(${center.x} ${center.y})`)
   })
@@ -135,7 +136,6 @@ function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
       data-message={message.id}
       data-tone={tone}
       data-variant={message.variant}
-      data-sent-now={message.sentNow}
       onClick={open}
       onContextMenu={open}
       onPointerEnter={() => hoverMessage(message.id)}
@@ -187,16 +187,25 @@ function sheetPath(width: number, height: number): string {
   return `M${-width / 2} ${-height / 2}h${width - cut}l${cut} ${cut}v${height - cut}h${-width}z`
 }
 
-function useMessagePosition(message: MessageDrawingModel<MessageTravelPath>, draw: (t: number) => void): void {
-  useAnimatedNumber((animation) => positionOf(message, animation), draw)
+function useMessagePosition(
+  { id, rest }: MessageDrawingModel<MessageTravelPath>,
+  group: RefObject<SVGGElement | null>,
+  draw: (t: number) => void,
+): void {
+  useAnimatedNumber((animation) => positionOf(id, rest, animation), draw)
+  useStepAnimation(({ phase, move }) => {
+    group.current?.toggleAttribute('data-unsent', phase === 'changing' && move?.departing.has(id) === true)
+    group.current?.toggleAttribute('data-arriving', move?.arriving.has(id) === true)
+  })
 }
 
-function positionOf(
-  { rest, arrives, sentNow }: MessageDrawingModel<MessageTravelPath>,
-  { phase, progress }: StepAnimation,
-): number {
-  if (phase === 'landing' && arrives) return rest + (1 - rest) * easeInOut(progress)
-  if (phase === 'changing' && sentNow) return 0
-  if (phase === 'settingOut' && sentNow) return rest * easeInOut(progress)
-  return rest
+function positionOf(id: MessageId, rest: number, { phase, progress, move }: StepAnimation): number {
+  const start = move?.departing.has(id) ? 0 : rest
+  const end = move?.arriving.has(id) ? 1 : rest
+  if (phase === 'changing') return start
+  const t = easeInOut(progress)
+  if (end - start < 1) return start + (end - start) * t
+  // A whole journey passes the resting position after half of the time, which keeps the labels on one path apart.
+  const middle = clamp(rest, 0.15, 0.85)
+  return (middle * t) / (middle * t + (1 - middle) * (1 - t))
 }

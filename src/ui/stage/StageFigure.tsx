@@ -30,6 +30,7 @@ import { MessageMenu } from './MessageMenu.tsx'
 import { FigureViewOptionsContext, RunPageActionsContext } from './runPageActions.ts'
 import styles from './StageFigure.module.css'
 import { NodeMenusInStackLayerContext } from './stackLayerContext.ts'
+import { type HighlightSubject, useHighlightSubject } from './useHighlightSubject.ts'
 import type { OutcomeMoment } from './useOutcomeMoment.ts'
 import type { StageState } from './useStage.ts'
 import { ViewOptions } from './ViewMenu.tsx'
@@ -69,6 +70,7 @@ export function StageFigure({
   emptyText,
   actions,
   figureClass = '',
+  subject,
   background,
   nodeUnder,
   onHover,
@@ -99,6 +101,7 @@ export function StageFigure({
   actions: ReactNode
   /** An extra CSS class for the container element. */
   figureClass?: string
+  subject?: HighlightSubject | false | undefined
   /** HTML content that is rendered behind the figure. */
   background?: ReactNode
   /** Returns the node at a point. Needed when nodes are painted on a canvas and have no DOM elements. */
@@ -112,6 +115,7 @@ export function StageFigure({
 }) {
   const select = useView((view) => view.select)
   const { box, size, chosen, selected, presenting, toggles } = stage
+  useHighlightSubject(box, subject)
   const layer = use(NodeMenusInStackLayerContext)
   const { target, opensMenuOnFirstClick } = use(RunPageActionsContext)
   const [menu, setMenu] = useState<OpenMenu>()

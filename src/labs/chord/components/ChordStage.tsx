@@ -111,7 +111,8 @@ function Stage({ opened }: { opened: ChordRun }) {
   return (
     <StageFigure
       stage={{ ...stage, selected: frame.status(selected as DhtId) === undefined ? undefined : selected }}
-      figureClass={`${movable ? styles.movable : ''} ${scene?.box ? styles.zoomed : ''} ${isJump ? styles.jump : ''} ${isAboutDistance ? 'about-key' : ''}`}
+      figureClass={`${movable ? styles.movable : ''} ${scene?.box ? styles.zoomed : ''} ${isJump ? styles.jump : ''}`}
+      subject={isAboutDistance ? 'key' : undefined}
       label={`Ring of ${formatWithSeparators(ids.length)} nodes${newcomer === undefined ? '' : `; node ${newcomer} has not joined yet`}`}
       ids={ids}
       moment={moment}

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
-import { useSteppingMode } from '../../../store/player/player.ts'
+import { useSteppingMode, useTargetKeyStep } from '../../../store/player/player.ts'
 import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
@@ -41,7 +41,9 @@ function Stage({ model }: { model: CustomProtocolViewModel }) {
     () => layOutCustomProtocolFigure(samples, space.width, space.height, presented.view.sets !== undefined),
     [samples, space, presented],
   )
-  const isKeyStep = useSteppingMode() === 'keySteps'
+  // On the way to a key step, the messages travel. Only the key step itself draws the messages that caused it.
+  const isPassing = (useTargetKeyStep() ?? frame.cursor) !== frame.cursor
+  const isKeyStep = useSteppingMode() === 'keySteps' && !isPassing
   const marks = useMemo(
     () => layOutCustomStepMarks(frame, presented, cards, layout, isKeyStep),
     [frame, presented, cards, layout, isKeyStep],

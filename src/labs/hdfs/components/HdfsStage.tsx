@@ -4,10 +4,12 @@ import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.t
 import { useIsSteppingByKeySteps } from '../../../store/player/player.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
+import { useMainMoveSelector } from '../../../ui/stage/useMainMoveSelector.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../../mapreduce/controls/JobActionBar.tsx'
 import { useMapReduceToggles } from '../../mapreduce/controls/useMapReduceToggles.ts'
 import { findDiagramArea } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
+import { selectMovesOfHdfs } from '../../mapreduce/model/mainMoves.ts'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
 import { HdfsActionBar } from '../controls/HdfsActionBar.tsx'
 import { useIsRaceAgainstRepair } from '../controls/HdfsWaitControl.tsx'
@@ -46,6 +48,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
     () => (isRecording ? undefined : reserveBlockPositionsForRun(recording, config)),
     [isRecording, recording, config],
   )
+  useMainMoveSelector(selectMovesOfHdfs)
   const isRace = useIsRaceAgainstRepair(scenario)
   const frameLayout = useMemo(() => {
     if (size === undefined) return undefined
@@ -83,7 +86,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   return (
     <StageFigure
       stage={{ ...stage, selected: chosen }}
-      figureClass={isAboutMessage && !diagram ? 'about-message' : ''}
+      subject={isAboutMessage && !diagram && 'message'}
       label={`HDFS with ${datanodes.length} datanodes and ${blocks.length} blocks`}
       ids={[MAPREDUCE_CLIENT, NAMENODE, ...datanodes, ...blocks]}
       menuTitle={String}

@@ -8,6 +8,7 @@ import { useSteppingMode, useTargetKeyStep } from '../../../store/player/player.
 import { useLectureTask } from '../../../store/presentedStop.ts'
 import { TimeChart } from '../../../ui/diagram/TimeChart.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
+import { useMainMoveSelector } from '../../../ui/stage/useMainMoveSelector.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
 import { buildMapReduceNodeMenu } from '../controls/nodeActions.ts'
@@ -16,13 +17,13 @@ import { ExecutionOverviewDiagram } from '../diagrams/ExecutionOverviewDiagram.t
 import { findDiagramArea } from '../diagrams/ScaledDiagram.tsx'
 import { buildTaskScheduleChart } from '../diagrams/taskScheduleChart.ts'
 import { useMarkedJobKey } from '../follow-word/useFollowedWordEvents.ts'
-
 import { layOutJobFigureAtStep } from '../layout/jobFrameLayout.ts'
 import { hasTooManyTasksForBoxes } from '../layout/jobLayout.ts'
 import { chainPositionOfDisplayedJob } from '../model/displayedJob.ts'
 import { findSubjectsOfHeadline } from '../model/headlineSubjects.ts'
 import { currentJobFocus, currentJobPhase, type JobFocus, phaseOfMapStep } from '../model/jobPhase.ts'
 import { buildJobViewModel, countJobTasks, listNonWorkerNodes, listWorkerNames } from '../model/jobViewModel.ts'
+import { selectMovesOfJob } from '../model/mainMoves.ts'
 import { formatChainedJobTitle } from '../text/chainText.ts'
 import type { MapReduceRun } from '../typedRun.ts'
 import { JobFigure } from './JobFigure.tsx'
@@ -87,6 +88,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   const jobs = useMemo(() => plannedJobsOf(config), [config])
   const isChain = jobs.length > 1
   const layout = useJobLayout(opened, viewModel, stage, focus)
+  useMainMoveSelector(selectMovesOfJob(opened, layout?.hasNodes ?? true))
   const frameLayout = useMemo(() => {
     // The sentence about a followed word replaces the headline.
     const emphasis = { marked, phase, subjects: marked?.isNarrated ? undefined : subjects }
@@ -94,6 +96,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   }, [frame, viewModel, layout, selectedByUser, marked, phase, subjects])
   // A barrier that opens during the animation would only flash.
   const skipsBarrier = !subjects?.hasBarrier && target?.viewModel.maps.every(({ status }) => status === 'done')
+  const isAboutKey = marked !== undefined && (marked.isNarrated || Boolean(subjects?.key))
   const area = findDiagramArea(size)
   const overview =
     area && toggles.overview && !toggles.shuffle ? <ExecutionOverviewDiagram opened={opened} area={area} /> : undefined
@@ -106,7 +109,8 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   return (
     <StageFigure
       stage={stage}
-      figureClass={`${styles.figure} ${target ? styles.moving : ''} ${isFolding ? styles.folding : ''} ${skipsBarrier ? styles.withoutBarrier : ''} ${marked ? styles.withMarkedKey : ''} ${marked && (marked.isNarrated || subjects?.key) ? 'about-key' : ''}`}
+      figureClass={`${styles.figure} ${target ? styles.moving : ''} ${isFolding ? styles.folding : ''} ${skipsBarrier ? styles.withoutBarrier : ''} ${marked ? styles.withMarkedKey : ''} ${isAboutKey ? styles.aboutKey : ''}`}
+      subject={isAboutKey && 'key'}
       label={`${isChain ? `${formatChainedJobTitle(jobs, chainPositionOfDisplayedJob(frame))}. ` : ''}MapReduce job with ${formatCount(maps, 'map task')} and ${formatCount(reducers, 'reducer')}`}
       ids={[...listNonWorkerNodes(frame), ...listWorkerNames(frame)]}
       menuTitle={String}

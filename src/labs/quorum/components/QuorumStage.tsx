@@ -116,7 +116,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
   const isKeyStep = useSteppingMode() === 'keySteps'
   const isAboutQuorum = isKeyStep && shapes?.regions.some(({ kind }) => kind === 'write')
   const isAboutRead = shown.current === 'get' && shown.get?.status === 'pending' && shown.get.answers.length === 0
-  const subjectClass = isAboutRead ? 'about-message' : 'about-key'
+  const hasJustFailed = isKeyStep && shapes?.cards.some(({ tone, changed }) => tone === 'failed' && changed)
   const messages = useMemo(() => shapes && convertMessagesToScreenPixels(shapes.messages, zoom), [shapes, zoom])
 
   const ids = frame.addresses
@@ -131,7 +131,8 @@ function Stage({ opened }: { opened: QuorumRun }) {
     <StageFigure
       stage={stage}
       zoom={zoom}
-      figureClass={`${isKeyStep ? figureStyles.keyStep : ''} ${isAboutQuorum ? subjectClass : ''}`}
+      figureClass={isKeyStep ? figureStyles.keyStep : ''}
+      subject={hasJustFailed ? 'failure' : isAboutQuorum && (isAboutRead ? 'message' : 'key')}
       label={`Quorum system. Storage nodes: ${config.nodes.length}. Clients: ${ids.length - config.nodes.length}.`}
       ids={ids}
       moment={moment}

@@ -82,7 +82,7 @@ function Stage({ model }: { model: RaftViewModel }) {
   return (
     <StageFigure
       stage={stage}
-      figureClass={frame.featuredMessages ? 'about-message' : ''}
+      subject={frame.featuredMessages && 'message'}
       label={`Servers ${config.servers.join(', ')} with their logs`}
       ids={frame.addresses}
       menuOf={(name) => getRaftNodeMenuItems(name, model)}

@@ -46,7 +46,8 @@ export function getFractionalStepOfPlayhead(
 ): number {
   const idleOffset = messagesInFlight ? IN_FLIGHT_OFFSET * (next - cursor) : 0
   const t = easeInOut(motion.progress)
-  if (motion.phase === 'landing') return cursor + idleOffset + (next - cursor - idleOffset) * t
+  if (motion.phase === 'landing')
+    return cursor + idleOffset + ((motion.move?.reachedStep ?? next) - cursor - idleOffset) * t
   if (motion.phase === 'changing') return cursor
   if (motion.phase === 'settingOut') return cursor + idleOffset * t
   return cursor + idleOffset
