@@ -8,6 +8,8 @@ import type { RecordedStep, StepExplainer } from './recordedStep.ts'
 import type { Sentence, StepNote } from './stepNote.ts'
 import { NO_STEP_FACTS_OR_NOTES, StepFactCollector, type StepFactsAndNotes } from './stepReport.ts'
 
+const MAX_RECENT_REPORTS = 8
+
 /**
  * Recomputes a step's facts by rerunning its handler on the recorded state. A role depends only on its state, its input
  * and the values that the kernel returned (random choices and operation ids), so it reports the same facts again. The
@@ -18,8 +20,8 @@ export class HandlerRerunner<S, M, T, C> implements StepExplainer<S> {
   readonly #narration: FactNarrator | undefined
   readonly #world: World<S> | undefined
   readonly #tableFields: readonly string[] | undefined
-  /** Caches the most recently requested step, because views request its notes repeatedly. */
-  #last: { readonly step: RecordedStep<S>; readonly report: StepFactsAndNotes } | undefined
+  /** Views request the notes of a few steps repeatedly, such as the current step and the next key step. */
+  readonly #recentReports = new Map<RecordedStep<S>, StepFactsAndNotes>()
 
   constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario, world?: World<S>) {
     this.#world = world
@@ -30,8 +32,12 @@ export class HandlerRerunner<S, M, T, C> implements StepExplainer<S> {
 
   reportOf(step: RecordedStep<S>): StepFactsAndNotes {
     if (step.before === undefined) return NO_STEP_FACTS_OR_NOTES
-    if (this.#last?.step !== step) this.#last = { step, report: this.#repeat(step, step.before) }
-    return this.#last.report
+    const known = this.#recentReports.get(step)
+    if (known) return known
+    if (this.#recentReports.size >= MAX_RECENT_REPORTS) this.#recentReports.clear()
+    const report = this.#repeat(step, step.before)
+    this.#recentReports.set(step, report)
+    return report
   }
 
   /** Runs a handler, which may mutate `state`, and returns its report. Sent messages go only to the `send` callback. */

@@ -3,6 +3,7 @@ import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { type KeyStepWithStepNumber, locateKeySteps } from '../../narration/story/keyStepClaims.ts'
 import { describeUserCodeFailure, findWrittenHeadline, tellStoryOfRun } from '../../narration/story/tellStory.ts'
+import { getOrCompute } from '../../protocols/collections.ts'
 import { isEmbedded, isEmbeddedWithAllMessages } from '../embedded.ts'
 import { finishedRunOf } from '../session/finishedRunOf.ts'
 import { firstStepChangedByUser, NO_CHANGED_STEP } from '../session/firstStepChangedByUser.ts'
@@ -106,10 +107,17 @@ export function getHeadlineForUserCodeError(opened: LoadedRun): Sentence | undef
   return isAtStart || cursor === length ? describeUserCodeFailure(opened.protocol, opened.recording) : undefined
 }
 
+/** Checking a headline computes the run's whole result, which is too slow to repeat for every render. */
+const checkedHeadlines = new WeakMap<KeyStepWithStepNumber, Sentence | undefined>()
+
 /** Returns the author's headline of the key step on screen, if there is one and it is true of this run. */
 export function currentKeyStepHeadline(opened: LoadedRun): Sentence | undefined {
   const found = keyStepsOfRun(opened).find(({ step }) => step === opened.cursor)
-  return found && findWrittenHeadline(opened.protocol, opened.recording, found, opened.frame)
+  const { protocol, recording, frame } = opened
+  if (found === undefined) return undefined
+  const check = () => findWrittenHeadline(protocol, recording, found, frame)
+  // At the end of a run, the last headline is checked against a later frame.
+  return frame.cursor === found.step ? getOrCompute(checkedHeadlines, found, check) : check()
 }
 
 /** Returns the headline that the lab's story gives to the step on screen, if any. */

@@ -66,13 +66,16 @@ export function TimelinePlot({ opened, lab, hidesDiagram }: TimelinePlotProps) {
   const lastOnAxis = Math.min(lastRevealedStep, axis.last)
   const numberOf = (step: number) => formatStepNumber(recording, step)
 
-  const shown = useVisibleLanes(opened, window, lab, height, isCompact, isPartial)
+  const shown = useVisibleLanes(opened, window, lab, height, isCompact, isPartial, hasDiagram)
   const hint = shown.folded > 0 && !isCompact
   const rows = useMemo(
     () => layOutTimelineRows({ height, overview: isPartial, hint, scrubberOnly: !hasDiagram, touch }),
     [height, isPartial, hint, hasDiagram, touch],
   )
-  const bars = useMemo(() => lab.bars?.(recording, lastRevealedStep), [lab, recording, lastRevealedStep])
+  const bars = useMemo(
+    () => (hasDiagram ? lab.bars?.(recording, lastRevealedStep) : undefined),
+    [hasDiagram, lab, recording, lastRevealedStep],
+  )
   const isGantt = bars !== undefined
   const layout = useMemo(() => {
     if (!hasDiagram) return EMPTY_LAYOUT

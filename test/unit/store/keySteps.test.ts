@@ -272,3 +272,11 @@ test('in All messages mode, the same axis reaches the steps between the key step
   const axis = createAxisWithEvenKeyStepSpacing([10, 12, 52], 200, everyStep, false)
   expect([-30, 60, 100, 150, 230].map(axis.stepAt)).toEqual([10, 11, 12, 32, 52])
 })
+
+test('a headline that was true at its key step does not stay at the end, where it is false', async () => {
+  await open(publicScenario('mesos-remainder'), 'mesos-remainder')
+  player().seek(keySteps().at(-1))
+  expect(currentKeyStepHeadline(opened())).toBeDefined()
+  player().seek(opened().length)
+  expect(finalKeyStepHeadline(opened())).toBeUndefined()
+})

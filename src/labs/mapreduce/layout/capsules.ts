@@ -1,4 +1,4 @@
-import { groups, range, sort, sum } from 'd3-array'
+import { bisect, groups, range, sort, sum } from 'd3-array'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
@@ -197,7 +197,11 @@ function listPlacesForPair(curve: MessageTravelPath, label: string, isLarge: boo
     rest,
     ...rectCenteredAt(pointOnTravelPath(curve, rest), messageLabelWidth(label) * widthFactor * zoom, height * zoom),
   }))
-  return sort(places, (place) => avoided.reduce((area, square) => area + overlapArea(place, square), 0))
+  // Only the squares at about the same height can overlap a place.
+  const tops = avoided.sort((a, b) => a.y - b.y).map(({ y }) => y)
+  const squaresNear = ({ y, height }: PixelRect) =>
+    avoided.slice(bisect(tops, y - LANE_END_SIZE * zoom), bisect(tops, y + height))
+  return sort(places, (place) => squaresNear(place).reduce((area, square) => area + overlapArea(place, square), 0))
 }
 
 function isHeartbeat({ kind }: MapReduceMessage): boolean {

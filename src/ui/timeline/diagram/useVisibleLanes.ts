@@ -13,6 +13,7 @@ const MAX_LANES = 7
 const MAX_LANES_COMPACT = 5
 /** The minimum plot height, in pixels, that fits `MAX_LANES` lanes. */
 const FULL_HEIGHT = 145
+const NO_LANES: VisibleLanes = { addresses: [], folded: 0, foldedAreIdle: true }
 
 /** Returns the lanes to show for the visible range of steps (`window`). If there are too many, some are hidden. */
 export function useVisibleLanes(
@@ -22,6 +23,7 @@ export function useVisibleLanes(
   height: number,
   hideIdle: boolean,
   hasOverview: boolean,
+  isShown: boolean,
 ): VisibleLanes {
   const { recording, isRecording, cursor, frame } = opened
   // In Predict mode, ignore later steps: a new lane would reveal where a message goes.
@@ -37,6 +39,8 @@ export function useVisibleLanes(
     return new Set([...busyNodes, ...lanes.filter((address) => recording.statusAt(address, known) === 'crashed')])
   }, [lab, recording, known, lanes])
   const [previous, setPrevious] = useState<VisibleLanes>()
+  // Choosing the lanes reads many steps, and each new choice renders the timeline again.
+  if (!isShown) return NO_LANES
   const recorded = { first: window.first, last: Math.min(length, window.last) }
   const maxLanes = (height < FULL_HEIGHT ? MAX_LANES_COMPACT : MAX_LANES) - (hasOverview ? 1 : 0)
   const limits = lab.shared
