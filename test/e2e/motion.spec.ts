@@ -86,3 +86,37 @@ test('the sentence announces equal shares only after the last task has landed', 
   await page.clock.runFor(500)
   await expect(plainNarration(page)).toHaveText(to.claim)
 })
+
+test('the pair that the sentence follows travels along its lane to the reducer', async ({ page }) => {
+  const [, , , , from] = (await modelOf('mapreduce-word-count')).keySteps
+  await page.clock.install()
+  await openAsUser(page, `#/mapreduce/mapreduce-word-count/${from.step}`)
+  const pair = page.locator('[data-stage] [data-message]', { hasText: 'be, 2' })
+  await expect(pair).toBeVisible()
+  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 3_600_000))
+  await page.keyboard.press('ArrowRight')
+  let box = await pair.boundingBox()
+  for (let i = 0; i < 5; i++) {
+    const before = box
+    await page.clock.runFor(110)
+    box = await pair.boundingBox()
+    expect(box.x).toBeGreaterThan(before.x)
+  }
+  expect(box.x + box.width).toBeGreaterThan((await page.locator('[data-stage] [data-task="r0"]').boundingBox()).x)
+})
+
+test('Back during the first move returns to the key step that the user has just left', async ({ page }) => {
+  const [first, second] = (await modelOf('mapreduce-hdfs-write')).keySteps
+  await page.clock.install()
+  await openAsUser(page, `#/mapreduce/mapreduce-hdfs-write/${second.step}`)
+  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 3_600_000))
+  for (const { step } of [second, first]) {
+    await page.keyboard.press('ArrowRight')
+    await page.clock.runFor(100)
+    await expect(page.getByRole('button', { name: 'Step back' })).toBeEnabled()
+    await page.keyboard.press('ArrowLeft')
+    await page.clock.runFor(2000)
+    await expect(page.locator('main')).toHaveAttribute('data-step', String(step))
+    await page.keyboard.press('ArrowLeft')
+  }
+})

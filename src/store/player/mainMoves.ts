@@ -27,7 +27,7 @@ export function registerMainMoveSelector(selector: MainMoveSelector): () => void
   return () => void selectors.splice(selectors.indexOf(selector), 1)
 }
 
-/** Returns the moves after step `from` and up to step `to`. */
+/** Returns the moves after step `from` and up to step `to`. If the figure chooses none, all messages move. */
 export function selectMainMoves(recording: Recording, from: number, to: number): readonly MainMove[] {
   const steps = createArray(to - from, (i) => recording.step(from + 1 + i) ?? []).flat()
   if (steps.length === 0) return []
@@ -53,7 +53,7 @@ export function selectMessageRounds(
   {
     isFollowed = (record) => !isRoutineMessage(record, recording),
     maxMoves = MAX_MAIN_MOVES,
-    maxStates = 4,
+    maxStates = 5,
   }: MessageRoundOptions = {},
 ): MainMove[] {
   const last = steps.at(-1) as Step
@@ -64,18 +64,18 @@ export function selectMessageRounds(
       : []
   const rounds: MainMove[] = []
   // The messages that were sent up to this step have already left their senders.
-  let shown = from
+  let departedUpTo = from
   for (const step of steps) {
     const record = isMessageArrival(step) ? recording.message(step.messageId) : undefined
     if (record === undefined || !isFollowed(record)) continue
-    if (record.sentStep > shown) shown = step.index - 1
+    if (record.sentStep > departedUpTo) departedUpTo = step.index - 1
     else if (rounds.length > 0) continue
-    rounds.push({ step: shown + 1, phase: 'landing' })
+    rounds.push({ step: departedUpTo + 1, phase: 'landing' })
   }
   const { inFlight, lostNow } = recording.frame(last.index)
-  const sends = [...inFlight, ...lostNow].some((record) => record.sentStep > shown && isFollowed(record))
+  const hasDepartures = [...inFlight, ...lostNow].some((record) => record.sentStep > departedUpTo && isFollowed(record))
   const ending = changeAt(last.index)
-  if (sends) ending.push({ step: last.index, phase: 'settingOut' })
+  if (hasDepartures) ending.push({ step: last.index, phase: 'settingOut' })
   if (rounds.length > 0) {
     const shownRounds = pickEvenly(rounds, maxMoves - ending.length)
     const withChanges = [...shownRounds.flatMap((round) => [...changeAt(round.step - 1), round]), ...ending]
@@ -87,13 +87,17 @@ export function selectMessageRounds(
   return [...pickEvenly(changes, Math.min(maxStates, maxMoves) - ending.length), ...ending]
 }
 
+/** For a figure that draws no messages, such as a chart. It shows evenly spaced states. */
+export const selectStatesWithoutMessages: MainMoveSelector = (steps, recording) =>
+  selectMessageRounds(steps, recording, { isFollowed: () => false })
+
 /** Returns the moves of a single step: a message arrives, the node's state changes, and new messages leave. */
 export function selectMovesOfStep(recording: Recording, from: number, to: number): MainMove[] {
   const step = recording.step(to)
   if (step === undefined) return []
   // A message is not on screen if one of the skipped routine steps sends it.
-  const lands = isMessageArrival(step) && (recording.message(step.messageId)?.sentStep ?? to) <= from
-  const moves: MainMove[] = lands ? [{ step: from + 1, phase: 'landing' }] : []
+  const hasArrival = isMessageArrival(step) && (recording.message(step.messageId)?.sentStep ?? to) <= from
+  const moves: MainMove[] = hasArrival ? [{ step: from + 1, phase: 'landing' }] : []
   if (visibleStateChanges(step, recording).length > 0) moves.push({ step: to, phase: 'changing' })
   if (step.sent.length > 0) moves.push({ step: to, phase: 'settingOut' })
   return moves

@@ -7,8 +7,6 @@ import type { ScheduledMove } from './stepAnimation.ts'
 
 const LONG_MOVE_ms = 600
 const SHORT_MOVE_ms = 400
-/** The eye cannot follow more messages than this, and moving them would make the animation stutter. */
-const MAX_MOVING_MESSAGES = 64
 
 /** A message is on screen only before the step that delivers it. */
 const shownStepOf = ({ step, phase }: MainMove): number => (phase === 'landing' ? step - 1 : step)
@@ -26,8 +24,8 @@ export function scheduleMoves(
     const next = moves[i + 1]
     const reachedStep = phase !== 'landing' ? step : next ? shownStepOf(next) : to
     const { inFlight, lostNow } = recording.frame(step)
-    const select = (moves: (record: MessageRecord) => boolean) =>
-      new Set(idsOfItems([...inFlight, ...lostNow].filter(moves).slice(-MAX_MOVING_MESSAGES)))
+    const select = (isMoving: (record: MessageRecord) => boolean) =>
+      new Set(idsOfItems([...inFlight, ...lostNow].filter(isMoving)))
     const departing = select(({ sentStep }) => sentStep > departedUpTo)
     const arriving = select(
       ({ endStep }) => endStep > step && endStep <= reachedStep && isMessageArrival(recording.step(endStep)),

@@ -191,6 +191,8 @@ export const usePlayer = create<Player>()((set, get) => {
   function backBy(mode: SteppingMode): void {
     const opened = getVisibleRun()
     if (opened === undefined) return
+    // The cursor may not have left the previous key step yet.
+    if (mode === 'keySteps' && get().targetKeyStep !== undefined) return get().seek(get().startOfAnimation)
     const stop = Math.max(getEarliestStepToRewindTo(opened, mode), opened.recording.stopBefore(opened.cursor))
     get().seek(adjacentKeyStep(-1, mode) ?? stop)
   }
@@ -243,7 +245,7 @@ export const usePlayer = create<Player>()((set, get) => {
       const usesKeySteps = get().steppingMode === 'keySteps' && hasKeySteps(opened)
       return usesKeySteps ? adjacentKeyStep(1, 'keySteps') === undefined : atEnd()
     },
-    isAtStart: () => cursor() <= start(),
+    isAtStart: () => (get().targetKeyStep ?? cursor()) <= start(),
     toStart: () => get().seek(start()),
     seek(wanted) {
       stopWaiting()

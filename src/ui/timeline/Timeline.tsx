@@ -57,9 +57,10 @@ interface TimelineProps {
 export function Timeline({ lab, hidesDiagram, children }: TimelineProps) {
   const opened = useLoadedRun()
   const mode = useSteppingMode()
+  const targetKeyStep = useTargetKeyStep()
   const showsMessages = usePreferences((preferences) => preferences.showsMessages)
   if (opened === undefined) return <section className={styles.timeline} aria-label="Timeline" />
-  const atStart = opened.cursor === getEarliestStepToRewindTo(opened, mode)
+  const atStart = (targetKeyStep ?? opened.cursor) === getEarliestStepToRewindTo(opened, mode)
   return (
     <section
       className={styles.timeline}

@@ -42,8 +42,8 @@ function Stage({ model }: { model: CustomProtocolViewModel }) {
     [samples, space, presented],
   )
   // On the way to a key step, the messages travel. Only the key step itself draws the messages that caused it.
-  const isPassing = (useTargetKeyStep() ?? frame.cursor) !== frame.cursor
-  const isKeyStep = useSteppingMode() === 'keySteps' && !isPassing
+  const isBetweenKeySteps = (useTargetKeyStep() ?? frame.cursor) !== frame.cursor
+  const isKeyStep = useSteppingMode() === 'keySteps' && !isBetweenKeySteps
   const marks = useMemo(
     () => layOutCustomStepMarks(frame, presented, cards, layout, isKeyStep),
     [frame, presented, cards, layout, isKeyStep],

@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import { distinctItems, idsOfItems, namesOfItems } from '../../../engine/text/collections.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { selectStatesWithoutMessages } from '../../../store/player/mainMoves.ts'
 import { useIsSteppingByKeySteps } from '../../../store/player/player.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
@@ -48,7 +49,6 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
     () => (isRecording ? undefined : reserveBlockPositionsForRun(recording, config)),
     [isRecording, recording, config],
   )
-  useMainMoveSelector(selectMovesOfHdfs)
   const isRace = useIsRaceAgainstRepair(scenario)
   const frameLayout = useMemo(() => {
     if (size === undefined) return undefined
@@ -77,6 +77,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
     return cluster
   }
   const diagram = size && drawChart(size)
+  useMainMoveSelector(diagram ? selectStatesWithoutMessages : selectMovesOfHdfs)
   const figure = frameLayout && (
     <>
       <HdfsFigure drawing={frameLayout} selected={chosen} />

@@ -4,6 +4,7 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import { stripHeadlineMarkup } from '../../../narration/story/keyStepClaims.ts'
 import { plannedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import { findDisplayedKeyStep } from '../../../store/player/keyStepDisplay.ts'
+import { selectStatesWithoutMessages } from '../../../store/player/mainMoves.ts'
 import { useSteppingMode, useTargetKeyStep } from '../../../store/player/player.ts'
 import { useLectureTask } from '../../../store/presentedStop.ts'
 import { TimeChart } from '../../../ui/diagram/TimeChart.tsx'
@@ -88,7 +89,6 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   const jobs = useMemo(() => plannedJobsOf(config), [config])
   const isChain = jobs.length > 1
   const layout = useJobLayout(opened, viewModel, stage, focus)
-  useMainMoveSelector(selectMovesOfJob(opened, layout?.hasNodes ?? true))
   const frameLayout = useMemo(() => {
     // The sentence about a followed word replaces the headline.
     const emphasis = { marked, phase, subjects: marked?.isNarrated ? undefined : subjects }
@@ -106,6 +106,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
     ) : (
       overview
     )
+  useMainMoveSelector(diagram ? selectStatesWithoutMessages : selectMovesOfJob(opened, toggles))
   return (
     <StageFigure
       stage={stage}

@@ -10,27 +10,32 @@ import type { MapReduceRun } from '../typedRun.ts'
 import { currentJobFocus } from './jobPhase.ts'
 import { buildJobViewModel } from './jobViewModel.ts'
 
-const carriesPairs = ({ message }: MessageRecord): boolean => (message as MapReduceMessage).kind === 'piece'
+const kindOf = ({ message }: MessageRecord): MapReduceMessage['kind'] => (message as MapReduceMessage).kind
+const carriesPairs = (record: MessageRecord): boolean => kindOf(record) === 'piece'
 
 /** The columns change their width first. Then the pairs travel, and the other messages too if the nodes are drawn. */
 export const selectMovesOfJob =
-  ({ recording, scenario }: Pick<MapReduceRun, 'recording' | 'scenario'>, hasNodes: boolean): MainMoveSelector =>
+  (
+    { recording, scenario }: Pick<MapReduceRun, 'recording' | 'scenario'>,
+    toggles: { nodes: boolean; shuffle: boolean },
+  ): MainMoveSelector =>
   (steps, visibleRecording) => {
     const from = (steps[0]?.index ?? 1) - 1
     const focusAt = (step: number) => currentJobFocus(buildJobViewModel(recording.frame(step), scenario.config, false))
-    const folds = visibleRecording === recording && focusAt(from) !== focusAt(from + steps.length)
+    const isFolding =
+      !toggles.shuffle && visibleRecording === recording && focusAt(from) !== focusAt(from + steps.length)
     const moves = selectMessageRounds(steps, visibleRecording, {
-      ...(!hasNodes && { isFollowed: carriesPairs }),
-      maxMoves: folds ? MAX_MAIN_MOVES - 2 : MAX_MAIN_MOVES,
+      ...(!toggles.nodes && { isFollowed: carriesPairs }),
+      maxMoves: isFolding ? MAX_MAIN_MOVES - 2 : MAX_MAIN_MOVES,
       maxStates: 2,
     })
     // No message leaves during this first move, so only the columns move.
-    return folds ? [{ step: from, phase: 'settingOut' }, ...moves] : moves
+    return isFolding ? [{ step: from, phase: 'settingOut' }, ...moves] : moves
   }
 
-/** Acknowledgments are routine steps, but their journey is part of the pipeline's story. */
-export const selectMovesOfHdfs: MainMoveSelector = (steps, recording) =>
-  selectMessageRounds(steps, recording, {
-    isFollowed: (record) =>
-      (record.message as MapReduceMessage).kind === 'stored' || !isRoutineMessage(record, recording),
-  })
+/** A block flows through its pipeline without a pause at each datanode, and the acknowledgments flow back. */
+export const selectMovesOfHdfs: MainMoveSelector = (steps, recording) => {
+  const isFollowed = (record: MessageRecord) => kindOf(record) === 'stored' || !isRoutineMessage(record, recording)
+  const moves = selectMessageRounds(steps, recording, { isFollowed })
+  return moves.filter(({ phase }, i) => phase !== 'changing' || (moves[i + 1]?.phase ?? phase) === 'changing')
+}

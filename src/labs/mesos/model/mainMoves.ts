@@ -31,6 +31,8 @@ export const selectMovesOfCluster =
     const followed = (id: (typeof steps)[number]['messageId']) => {
       const message = id === null ? undefined : (recording.message(id)?.message as MesosMessage | undefined)
       if (message === undefined || isRoutineMesosMessage(message)) return undefined
+      // A registration is worth a move only if the key step is about it.
+      if (message.kind === 'registerFramework' && id !== steps.at(-1)?.messageId) return undefined
       return hasRows || ['offer', 'accept', 'decline'].includes(message.kind) ? message.kind : undefined
     }
     // The tasks for one agent share a card, which lands with the last of them.

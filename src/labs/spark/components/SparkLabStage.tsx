@@ -2,9 +2,11 @@ import { useMemo, useState } from 'react'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { SPARK_DRIVER_ADDRESS } from '../../../protocols/spark/state.ts'
 import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
+import { selectMessageRounds, selectStatesWithoutMessages } from '../../../store/player/mainMoves.ts'
 import { useSteppingMode } from '../../../store/player/player.ts'
 import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
+import { useMainMoveSelector } from '../../../ui/stage/useMainMoveSelector.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { SparkActionBar } from '../controls/SparkActionBar.tsx'
 import { buildSparkNodeMenu } from '../controls/sparkNodeMenu.ts'
@@ -69,6 +71,7 @@ function Stage({ run: { frame, recording, length } }: { run: SparkRun }) {
     () => convertMessagesToScreenPixels(layOutSparkMessages(frame, nodes, layout.cluster), space.zoom, space.origin),
     [frame, nodes, layout, space],
   )
+  useMainMoveSelector(clusterParts === 'messages' ? selectMessageRounds : selectStatesWithoutMessages)
   const isEmpty = outline.rdds.length === 0
   return (
     <StageFigure

@@ -37,7 +37,7 @@ export function getSliderThumbPosition(opened: LoadedRun, axis: StepAxis, hasDia
  * Returns the playhead's position as a fractional step number. At rest, it is at the current step, or halfway to the
  * next step if messages are in flight.
  *
- * While a message arrives (`landing`), it moves on to the next step. While new messages leave (`settingOut`), it moves
+ * While messages arrive (`landing`), it moves on to their arrival. While new messages leave (`settingOut`), it moves
  * from the current step to its resting position.
  */
 export function getFractionalStepOfPlayhead(
