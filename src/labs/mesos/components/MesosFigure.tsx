@@ -6,7 +6,7 @@ import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/
 import { type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
 import type { AgentShape } from '../layout/agentShapes.ts'
-import { FIRST_OF_NUMBERED_ARROWS, MESOS_ARROW, type OfferArrow } from '../layout/capsules.ts'
+import { MESOS_ARROW, type OfferArrow } from '../layout/capsules.ts'
 import type { FrameworkShape } from '../layout/frameworkShape.ts'
 import { fitResourceCells, heightOfResourceCells } from '../layout/resourceCells.ts'
 import type { MesosStageLayout } from '../layout/stageLayout.ts'
@@ -28,6 +28,7 @@ import {
   widthOfMesosTaskChip,
 } from './figureParts.tsx'
 import { MesosAgentCard } from './MesosAgentCard.tsx'
+import { MesosArrowLabel, widthOfMesosArrowLabel } from './MesosArrowLabel.tsx'
 import styles from './MesosFigure.module.css'
 import { type MesosFigureProps, MesosMasterCard } from './MesosMasterCard.tsx'
 import { ResourceCells } from './ResourceCells.tsx'
@@ -52,7 +53,7 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
   const hasShortShares = shapes.frameworks.some(
     (framework) => estimateTextWidth(framework.share[0] ?? '', 13) > measureFrameworkTitle(framework).noteWidth,
   )
-  const isNumbered = shapes.arrows.some(({ label }) => label === FIRST_OF_NUMBERED_ARROWS)
+  const isNumbered = shapes.arrows.some(({ number }) => number)
   return (
     <>
       {layout.isWide && (
@@ -134,9 +135,13 @@ interface OfferBandProps extends MesosFigureProps {
 /** The band that carries an agent's free cells into its part of the offer. */
 function OfferBand({ row: { name, box: to, isHighlighted }, agent, shapes, layout }: OfferBandProps) {
   const place = agent?.place
+  const hasTask = shapes.taskCards.some((card) => card.place.name === name)
   const from = place?.box ?? layout.agentArea
   const [x, y] = [from.x + from.width, place?.middle ?? rectCenter(to).y]
-  const [width, height] = [to.x - x, place ? heightOfResourceCells(place.scale) + 8 : 56]
+  const [width, height] = [
+    to.x - x,
+    place ? heightOfResourceCells(place.scale) + (place.box.height > 120 && hasTask ? 26 : 8) : 56,
+  ]
   const lockSize = Math.min(26, width - 2, height - 2)
   return (
     <g className={getFadingClassOfAgent(agent)}>
@@ -144,7 +149,7 @@ function OfferBand({ row: { name, box: to, isHighlighted }, agent, shapes, layou
       {shapes.showsLocks && (
         <Lock x={x + (width - lockSize) / 2} y={y - lockSize / 2} size={lockSize} color="var(--msg-ink)" />
       )}
-      {!shapes.showsLocks && !shapes.taskCards.some((card) => card.place.name === name) && (
+      {!shapes.showsLocks && !hasTask && (
         <MesosLabel
           x={x + width / 2}
           y={y}
@@ -160,19 +165,13 @@ function OfferBand({ row: { name, box: to, isHighlighted }, agent, shapes, layou
   )
 }
 
-function LabeledArrow({ arrow: { curve, tip, label, labelBox, reply } }: { arrow: OfferArrow }) {
+function LabeledArrow({ arrow: { curve, tip, label, labelBox, reply, number } }: { arrow: OfferArrow }) {
   const color = reply ? 'var(--msg)' : 'var(--ink-3)'
   return (
-    <g className={styles.call} data-sent-now={reply?.look.sentNow}>
+    <g data-sent-now={reply?.look.sentNow}>
       <path d={travelPathToSvg(curve)} fill="none" stroke={color} strokeWidth={reply ? 3.5 : 1.5} />
       <MesosArrowhead base={curve.to} tip={tip} fill={color} />
-      <MesosLabel
-        {...rectCenter(labelBox)}
-        text={label}
-        weight={reply ? 600 : 450}
-        fill={reply ? 'var(--msg-ink)' : color}
-        anchor="middle"
-      />
+      <MesosArrowLabel {...rectCenter(labelBox)} text={label} number={number} isCurrent={reply !== undefined} />
     </g>
   )
 }
@@ -292,6 +291,7 @@ function TaskCard({ card, layout, isNumbered, onOpen }: TaskCardProps) {
   const lines = estimateTextWidth(words, 13) <= width + 4 ? [words] : words.split(', ')
   const cellsBottom = place.middle + heightOfResourceCells(scale) / 2
   const spaceBelow = box.y + box.height - cellsBottom
+  const agentRight = place.box.x + place.box.width
   const source = layout.frameworks.get(identity.name) ?? layout.master
   const isLanding = isForwarded && look.arrives && launches.length === 1
   const open = (event: MouseEvent) => {
@@ -309,21 +309,10 @@ function TaskCard({ card, layout, isNumbered, onOpen }: TaskCardProps) {
         )}
         <MesosDottedArrow
           from={{ x: box.x, y: place.middle }}
-          to={{ x: place.box.x + place.box.width + MESOS_ARROW.gap, y: place.middle }}
+          to={{ x: agentRight + MESOS_ARROW.gap, y: place.middle }}
         />
-        {isNumbered && (
-          <g className={styles.call}>
-            <MesosLabel
-              x={(place.box.x + place.box.width + box.x) / 2}
-              y={place.middle - 18}
-              text={
-                box.x - place.box.x - place.box.width > estimateTextWidth('3. run', 14, 'code') + 12 ? '3. run' : ''
-              }
-              weight={600}
-              fill="var(--msg-ink)"
-              anchor="middle"
-            />
-          </g>
+        {isNumbered && box.x - agentRight > widthOfMesosArrowLabel('run', 3) + 10 && (
+          <MesosArrowLabel x={(agentRight + box.x) / 2} y={place.middle - 20} text="run" number={3} isCurrent />
         )}
       </g>
       <MesosMovingShapes

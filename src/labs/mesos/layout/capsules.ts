@@ -59,8 +59,6 @@ export function countHiddenAgentMessages(
   return count > MAX_AGENT_MESSAGES ? count : 0
 }
 
-export const FIRST_OF_NUMBERED_ARROWS = '1. offer'
-
 /** A whole arrow between the master and a framework, with a label beside it. */
 export interface OfferArrow {
   readonly curve: BezierCurve
@@ -68,6 +66,8 @@ export interface OfferArrow {
   readonly tip: Point
   readonly label: string
   readonly labelBox: PixelRect
+  /** The position in the sequence of offer, reply and launch. It is drawn before the label. */
+  readonly number?: number | undefined
   /** The reply that the arrow shows. Undefined if the arrow recalls an offer that has arrived. */
   readonly reply?: VisibleMessage
 }
@@ -109,11 +109,20 @@ export function layOutOfferArrows(
     const hasSpaceAbove = atMaster.y === atFramework.y && y - 28 > box.y && parts.length > 0
     const fits = (text: string) => estimateTextWidth(text, 14, 'code') + 8 < atFramework.x - atMaster.x
     const isNumbered = hasSpaceAbove && fits(`2. ${labels[0]}`)
-    const label = isNumbered ? `2. ${labels[0]}` : labels.find(fits)
+    const label = labels.find(fits)
     return [
-      { ...arrowAlong(atFramework, atMaster, label ?? 'accept', hasSpaceAbove ? 1 : -1), reply },
+      {
+        ...arrowAlong(atFramework, atMaster, label ?? 'accept', hasSpaceAbove ? 1 : -1),
+        reply,
+        number: isNumbered ? 2 : undefined,
+      },
       ...(hasSpaceAbove
-        ? [arrowAlong({ ...atMaster, y }, { ...atFramework, y }, isNumbered ? FIRST_OF_NUMBERED_ARROWS : 'offer', -1)]
+        ? [
+            {
+              ...arrowAlong({ ...atMaster, y }, { ...atFramework, y }, 'offer', -1),
+              number: isNumbered ? 1 : undefined,
+            },
+          ]
         : []),
     ]
   })

@@ -37,9 +37,9 @@ export function listFrameworkTaskLines(
   if (entries.length <= maxLines)
     return entries.map(([name, task]) => {
       const status = statusOf(task)
-      const isActive = status === 'sent' || status === 'running'
+      const isActive = status === 'assigned' || status === 'running'
       const needs = formatResourcesInWords(task)
-      const place = `${status === 'sent' ? 'to' : 'on'} ${task.agent}`
+      const place = `${status === 'assigned' ? 'to' : 'on'} ${task.agent}`
       const texts = status === 'waiting' ? [`needs ${needs}`, needs] : [`${status} ${place}`, isActive ? place : status]
       const demand = status === 'waiting' ? copyResources(task) : undefined
       return { task: formatMesosTaskLabel(identity, name, task.job), texts: [...texts, status], isActive, demand }
@@ -51,8 +51,8 @@ export function listFrameworkTaskLines(
 }
 
 function statusOfTask(world: MesosWorld, { state, agent }: FrameworkTask): string {
-  // The task may already be running, but the framework has no status update yet.
-  if (state === 'staging') return 'sent'
+  // The task may be in flight or already running. The framework has no status update yet.
+  if (state === 'staging') return 'assigned'
   // The framework believes that a task on a crashed agent is running, until the master marks the agent dead.
   return state === 'running' && !isNodeUp(world, agent ?? '') ? 'lost' : state
 }

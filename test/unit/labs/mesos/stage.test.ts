@@ -83,10 +83,10 @@ describe('M7 (CS162 slide 60) on the stage', () => {
     `)
   })
 
-  test('a task is “sent” until its framework gets a status update, even if it already runs', () => {
+  test('a task is “assigned” until its framework gets a status update, even if it already runs', () => {
     const started = lecture.steps.findLast(({ input }) => input?.kind === 'runTask').index
     for (const step of [at('accept(MPI)'), started])
-      expect(layOutMesosFrame(lecture, step).marks.frameworks.flatMap(taskLinesOf)).toContain('M1 sent to S1')
+      expect(layOutMesosFrame(lecture, step).marks.frameworks.flatMap(taskLinesOf)).toContain('M1 assigned to S1')
   })
 
   test('the cards of H1 and H2 form one column, clear of the agents and the master', () => {
@@ -167,7 +167,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
 
   test('a reply whose task has a card is a whole arrow, and its message is only a dot', () => {
     const { marks } = layOutMesosFrame(lecture, at('accept(MPI)'))
-    expect(marks.arrows.map(({ label }) => label)).toEqual(['2. accept M1', '1. offer'])
+    expect(marks.arrows.map(({ number, label }) => `${number}. ${label}`)).toEqual(['2. accept M1', '1. offer'])
     expect(marks.messages.find((message) => messageOf(message).kind === 'accept').small).toBe(true)
   })
 
@@ -200,10 +200,10 @@ describe('the dominant share diagram', () => {
   test('fills a bar from the left with its dominant framework, and does not count the next task', () => {
     const { diagram } = layOutMesosFrame(run, secondOfferToB).marks
     const { bars, brackets } = diagram
-    const minorShares = brackets.map(
-      (row) => /\w’s \w+ share: \d+%/.exec(renderToStaticMarkup(createElement(ShareBracket, { row, diagram })))?.[0],
+    const listedShares = brackets.map(
+      (row) => /max\(.*?\)/.exec(renderToStaticMarkup(createElement(ShareBracket, { row, diagram })))?.[0],
     )
-    expect(minorShares).toEqual(['A’s CPU share: 22%', 'B’s memory share: 6%'])
+    expect(listedShares).toEqual(['max(CPU 33%, memory 6%)', 'max(CPU 22%, memory 44%)'])
     const fromLeft = ({ slots }) => slots.toSorted((a, b) => a.box.x - b.box.x).map(({ label }) => label)
     expect(bars.map(fromLeft)).toEqual([
       ['B1', 'B2', 'A2', 'A1'],
@@ -329,8 +329,8 @@ describe('M3 (CS162 slide 49): jobs on the stage', () => {
     expect(layOutMesosFrame(run, launched + 12).marks.agents[0].executors[0].tasks).toEqual(['J1·1', 'J1·2'])
     expect(taskLinesOf(layOutMesosFrame(run, launched + 2).marks.frameworks[0])).toMatchInlineSnapshot(`
       [
-        "job 1: 4 sent",
-        "job 2: 3 sent",
+        "job 1: 4 assigned",
+        "job 2: 3 assigned",
       ]
     `)
   })

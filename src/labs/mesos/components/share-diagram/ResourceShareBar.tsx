@@ -70,7 +70,7 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
         </g>
       )}
       {caption(area.x, RESOURCE_TITLES[kind], totals, box.x - area.x, 'var(--ink)')}
-      <g className={styles.free}>
+      <g className={styles.freePart}>
         {freeCells.map((cell) => (
           <rect key={cell.x} {...cell} />
         ))}
@@ -78,7 +78,8 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
       {labeledCell && (
         <MesosLabel
           {...rectCenter(labeledCell)}
-          text={[`${formatAmountInWords(kind, freeAmount)} free`, 'free']}
+          // A total inside one cell would look like that cell's amount.
+          text={[...(freeCells.length === 1 ? [`${formatAmountInWords(kind, freeAmount)} free`] : []), 'free']}
           width={labeledCell.width}
           anchor="middle"
         />

@@ -92,6 +92,15 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
         ) : (
           <MesosTitle x={percentX} y={0} text={percent} size={size} fill={ink} />
         )}
+        {diagram.measure === 'dominant share' && weight === 1 && fraction > 0 && depth - size / 2 >= 26 && (
+          <MesosLabel
+            x={percentX + 2}
+            y={-side * (size / 2 + 12)}
+            text={describeShares(row, diagram)}
+            width={box.width - percentX}
+            fill={ink}
+          />
+        )}
         {!label && !verdict && (
           <MesosLabel
             x={verdictX}
@@ -103,9 +112,6 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
           />
         )}
       </g>
-      {!addends && diagram.measure === 'dominant share' && (
-        <MinorShare row={row} diagram={diagram} y={labelY} minX={verdictX + (verdict ? verdictWidth : 0)} />
-      )}
       {verdict && (
         <g
           data-picked={!isEqualityShown}
@@ -128,28 +134,11 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
   )
 }
 
-interface MinorShareProps {
-  row: ShareDiagramRow
-  diagram: DominantShareDiagramLayout
-  y: number
-  /** The space to the left of this position belongs to the dominant share. */
-  minX: number
-}
-
-/** Measures the other framework's part of this row's bar, which shows why that resource is not its dominant one. */
-function MinorShare({ row: { framework, box }, diagram: { bars, brackets }, y, minX }: MinorShareProps) {
-  const other = brackets.find((row) => row.framework.kind !== framework.kind)?.framework
-  const slots = findByKind(bars, framework.kind)?.slots ?? []
-  const length = sum(slots, (slot) => (slot.framework === other && slot.state !== 'next' ? slot.box.width : 0))
-  if (!other || brackets.length !== 2 || bars.length !== 2 || length === 0 || box.height < 60) return null
-  const resource = framework.kind === 'mem_gb' ? 'memory' : RESOURCE_TITLES[framework.kind]
-  const text = `${other.name}’s ${resource} share: ${formatResourceShare(length / box.width)}`
-  if (minX + estimateTextWidth(text, 14) + 12 > box.width) return null
-  const { ink } = getFrameworkColors(other.identity)
-  return (
-    <g data-sent-now={other.fraction !== other.fractionBefore}>
-      <path d={`M${box.width - 3} ${y + Math.sign(y) * 16}h${6 - length}`} stroke={ink} strokeWidth={1.5} />
-      <MesosLabel x={box.width - 3} y={y} text={text} fill={ink} anchor="end" />
-    </g>
-  )
+/** Lists a framework's share of each resource, which shows why one of them is called dominant. */
+function describeShares({ framework }: ShareDiagramRow, { bars }: DominantShareDiagramLayout): string[] {
+  const shares = bars.map(({ kind, slots, box }) => {
+    const length = sum(slots, (slot) => (slot.framework === framework && slot.state !== 'next' ? slot.box.width : 0))
+    return `${kind === 'mem_gb' ? 'memory' : RESOURCE_TITLES[kind]} ${formatResourceShare(length / box.width)}`
+  })
+  return shares.length > 1 ? [`max(${shares.join(', ')})`] : []
 }
