@@ -127,6 +127,9 @@ const truncateLongWords = (text: string) =>
     ORDINARY_WORD.test(word) ? word : `${start}…`,
   )
 
+/** The ends of an interval stay on one line, as in "44 and 58" or "(44, 58]". */
+const FINAL_PAIR_OF_NUMBERS = /(\d+ and \d+|[([]\d+, \d+[)\]])$/
+
 interface PieceProps {
   segment: Exclude<SentenceSegment, string>
   first: boolean
@@ -134,7 +137,15 @@ interface PieceProps {
 }
 
 function Piece({ segment, first, toneOf }: PieceProps) {
-  if ('condition' in segment) return <mark className={`${styles.condition} ${styles.wraps}`}>{segment.condition}</mark>
+  if ('condition' in segment) {
+    const [start, end] = segment.condition.split(FINAL_PAIR_OF_NUMBERS)
+    return (
+      <mark className={`${styles.condition} ${styles.wraps}`}>
+        {start}
+        {end && <span className={styles.unbroken}>{end}</span>}
+      </mark>
+    )
+  }
   const { kind, text } = sentenceSegmentToMentionedItem(segment)
   const mention = { 'data-mention': kind, 'data-text': text }
   if ('node' in segment)

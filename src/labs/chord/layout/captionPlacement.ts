@@ -107,7 +107,7 @@ export function placeRingCaptions(
         )
           continue
         taken.push(surroundings)
-        return [{ text, heading, tone, size, rect, isOnLine: line !== undefined }]
+        return [{ text, heading, tone, size, rect, isOnLine: line !== undefined && request.gap === undefined }]
       }
     return fallback ? place(fallback) : []
   }

@@ -170,7 +170,18 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
         }
         const captions = captionsOfLine(name, captionTone, points, name === 'predecessor')
         // A predecessor's arrow often crosses the shaded interval, where a caption's background would be a hole.
-        return captions.filter((caption) => name === 'successor' || !('line' in caption))
+        const placeable = captions.filter((caption) => name === 'successor' || !('line' in caption))
+        if (tone !== 'new') return placeable
+        // The new pointer is the main event, so its caption may interrupt the old pointer.
+        const line = shapes.pointers.find((old) => old.kind === name && old.tone === 'old')?.points
+        const acrossOld = {
+          text: name,
+          heading: 'new',
+          tone: captionTone,
+          anchors: anchorsAlong(points),
+          line,
+        } as const
+        return [...placeable, { ...acrossOld, gap: 6, isInward: true }]
       })
     return firstThatFits(candidates)
   })

@@ -138,7 +138,9 @@ export function layOutPastMessages(
     return arrows.map((arrow) => {
       if (arrow !== winner || !arrow.label) return arrow
       const { x, y, width, height } = arrow.label.bounds
-      const beside = { x: x + width, y: y + height / 2 }
+      // The side that faces another response is inside the read quorum's region.
+      const side = responses.some(({ label }) => label && label.bounds.x > x) ? 1 : -1
+      const beside = { x: side > 0 ? x + width : x, y: y + height / 2 }
       return { ...arrow, note: placeLabel({ destination: 'card', tone: 'plain', text: 'newest wins' }, beside) }
     })
   })

@@ -125,6 +125,7 @@ function ReducerKeyRows({
             key={i}
             className={tokens.some(({ pill }) => pill) ? undefined : styles.faintWords}
             data-word={row.word}
+            data-marked-row={isMarked || undefined}
             data-fresh={row.fresh.length > 0 || undefined}
           >
             {isMarked && (
