@@ -56,9 +56,9 @@ test('C3: a step animates the arrival, the state change and the next message in 
 })
 
 test('between key steps, the sentence changes only when the figure reaches the key step', async ({ page }) => {
-  const [from, to] = (await modelOf('mesos-two-frameworks')).keySteps
+  const [, from, to] = (await modelOf('mesos-two-frameworks')).keySteps
   await page.clock.install()
-  await openAsUser(page, '#/mesos/mesos-two-frameworks')
+  await openAsUser(page, `#/mesos/mesos-two-frameworks/${from.step}`)
   await expect(plainNarration(page)).toHaveText(from.claim)
   await page.clock.pauseAt(await page.evaluate(() => Date.now() + 3_600_000))
   await page.keyboard.press('ArrowRight')
@@ -98,7 +98,7 @@ test('the pair that the sentence follows travels along its lane to the reducer',
   let box = await pair.boundingBox()
   for (let i = 0; i < 5; i++) {
     const before = box
-    await page.clock.runFor(110)
+    await page.clock.runFor(80)
     box = await pair.boundingBox()
     expect(box.x).toBeGreaterThan(before.x)
   }
