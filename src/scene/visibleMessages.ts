@@ -78,7 +78,7 @@ export function messagesMentionedInNarration(frame: Frame): MessageRecord[] {
 }
 
 /** Returns the message that arrives or is lost in the next step, if any. */
-export function nextArrivingMessage({ next }: Frame): MessageId | undefined {
+function nextArrivingMessage({ next }: Frame): MessageId | undefined {
   return isMessageArrival(next) ? next.messageId : undefined
 }
 
