@@ -1,3 +1,4 @@
+import { presenter } from './locators/presenting.ts'
 import { expect, open, openAsUser, test } from './support/fixtures.ts'
 import { modelOf, plainNarration } from './support/model.ts'
 
@@ -113,7 +114,7 @@ test('Back during the first move returns to the key step that the user has just 
   for (const { step } of [second, first]) {
     await page.keyboard.press('ArrowRight')
     await page.clock.runFor(100)
-    await expect(page.getByRole('button', { name: 'Step back' })).toBeEnabled()
+    await expect(presenter.stepBack(page)).toBeEnabled()
     await page.keyboard.press('ArrowLeft')
     await page.clock.runFor(2000)
     await expect(page.locator('main')).toHaveAttribute('data-step', String(step))
