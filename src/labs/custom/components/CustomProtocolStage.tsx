@@ -41,7 +41,7 @@ function Stage({ model }: { model: CustomProtocolViewModel }) {
     () => layOutCustomProtocolFigure(samples, space.width, space.height, presented.view.sets !== undefined),
     [samples, space, presented],
   )
-  // On the way to a key step, the messages travel. Only the key step itself draws the messages that caused it.
+  // Between key steps, the messages travel. Only a key step draws the messages that caused it.
   const isBetweenKeySteps = (useTargetKeyStep() ?? frame.cursor) !== frame.cursor
   const isKeyStep = useSteppingMode() === 'keySteps' && !isBetweenKeySteps
   const marks = useMemo(
