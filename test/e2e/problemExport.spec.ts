@@ -5,7 +5,7 @@ import { PROBLEM_TYPES } from '../../src/problems/problemTypes.ts'
 import { exporting, problemExport } from './locators/exporting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { downloadExport } from './support/downloadExport.ts'
-import { expect, test } from './support/fixtures.ts'
+import { delayRequests, expect, test, waitUntilReady } from './support/fixtures.ts'
 
 // Use reduced motion so that colors are not measured halfway through a fade.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -31,6 +31,22 @@ for (const format of ['worksheet', 'answer-key', 'moodle', 'qti'] as const) {
     expect(content.equals(Buffer.from(QUIZ_FORMATS[format].write(groups)))).toBe(true)
   })
 }
+
+test.describe('on a slow connection', () => {
+  test.use({ fresh: true })
+
+  test('the export menu stays open when the problem arrives', async ({ page }) => {
+    const release = await delayRequests(page, /fingerProblem-/)
+    await page.goto('./#/practice/chord-fingers/7')
+    await problemExport.menu(page).click()
+    await expect(page.getByRole('menu')).toBeFocused()
+    release()
+    await waitUntilReady(page)
+    await expect(page.getByRole('menu')).toBeFocused()
+    await problemExport.items.html(page).click()
+    await expect(problemExport.count(page)).toBeVisible()
+  })
+})
 
 test.describe('printing', () => {
   // On a reused page, the script below would also run in later tests, and fail in sandboxed frames.

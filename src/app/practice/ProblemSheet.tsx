@@ -4,6 +4,7 @@ import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { withoutProblemHints } from '../../problems/hints.ts'
 import { parseStudentAnswers } from '../../problems/marking.ts'
 import type { PracticeProblem } from '../../problems/problem.ts'
+import { focusUnlessMenuIsOpen } from '../../ui/dom/focusUnlessMenuIsOpen.ts'
 import { lazyComponent } from '../../ui/lazyComponent.ts'
 import { NarrationWithoutAriaLive } from '../../ui/narration/Narration.tsx'
 import styles from './PracticePage.module.css'
@@ -40,7 +41,7 @@ export function ProblemSheet({ problem, title, gradedEntries, draftEntries, scor
   useEffect(() => {
     // Focus the heading, unless the result of an answer already has the focus. Focusing an input field instead would
     // open a phone's keyboard, which covers the task.
-    if (!document.activeElement?.closest('[data-marked-answer]')) heading.current?.focus()
+    if (!document.activeElement?.closest('[data-marked-answer]')) focusUnlessMenuIsOpen(heading.current)
   }, [])
   const { rules, prompt } = withoutProblemHints(problem)
   // No-break spaces keep "m = 6" on one line.

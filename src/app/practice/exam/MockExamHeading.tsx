@@ -1,10 +1,9 @@
 import type { ReactNode } from 'react'
-
-const focusOnMount = (heading: HTMLElement | null) => heading?.focus()
+import { focusUnlessMenuIsOpen } from '../../../ui/dom/focusUnlessMenuIsOpen.ts'
 
 /** Takes the focus, because the button that opened this page is gone. */
 export const MockExamHeading = ({ children }: { children: ReactNode }) => (
-  <h1 ref={focusOnMount} tabIndex={-1}>
+  <h1 ref={focusUnlessMenuIsOpen} tabIndex={-1}>
     {children}
   </h1>
 )

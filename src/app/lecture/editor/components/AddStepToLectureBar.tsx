@@ -4,6 +4,7 @@ import { hasKeySteps } from '../../../../store/player/keySteps.ts'
 import { useLoadedRun } from '../../../../store/session/session.ts'
 import { useView } from '../../../../store/view.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
+import { focusUnlessMenuIsOpen } from '../../../../ui/dom/focusUnlessMenuIsOpen.ts'
 import { navigateToPath } from '../../../routing/openPath.ts'
 import { ADD_KEY_STEPS_TO_LECTURE_COMMAND, ADD_TO_LECTURE_COMMAND } from '../editorCommands.ts'
 import styles from './AddStepToLectureBar.module.css'
@@ -15,8 +16,7 @@ export function AddStepToLectureBar() {
   const bar = useRef<HTMLElement>(null)
   // The button that the user clicked was unmounted. Focus this bar, so that a screen reader reads its instruction.
   useEffect(() => {
-    // The bar loads on demand. If the user has opened a menu or dialog by then, taking the focus would close it.
-    if (!document.activeElement?.closest('[role=menu], [role=dialog], dialog, input, textarea')) bar.current?.focus()
+    if (!document.activeElement?.closest('input, textarea')) focusUnlessMenuIsOpen(bar.current)
   }, [])
   const hasStep = page === undefined || page === 'lab'
   const instruction =
