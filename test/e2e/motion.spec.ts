@@ -121,3 +121,19 @@ test('Back during the first move returns to the key step that the user has just 
     await page.keyboard.press('ArrowLeft')
   }
 })
+
+test('if the next key step hides the nodes, the animation does not wait for their messages', async ({ page }) => {
+  const [from, to] = (await modelOf('mapreduce-slow-worker')).keySteps
+  await page.clock.install()
+  await openAsUser(page, `#/mapreduce/mapreduce-slow-worker/${from.step}`)
+  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 3_600_000))
+  await page.keyboard.press('ArrowRight')
+  const phases = new Set()
+  for (let time_ms = 0; time_ms < 2000; time_ms += 100) {
+    await page.clock.runFor(100)
+    phases.add(await page.locator('html').getAttribute('data-motion'))
+  }
+  expect(phases).toContain('changing')
+  expect(phases).not.toContain('landing')
+  await expect(plainNarration(page)).toHaveText(to.claim)
+})

@@ -1,11 +1,12 @@
 import { create } from 'zustand'
+import { areEqualAsJson } from '../../engine/record/difference.ts'
 import { getVisibleRun } from '../activeLayer.ts'
 import { isEmbeddedWithAllMessages, isEmbeddedWithKeySteps } from '../embedded.ts'
 import type { LoadedRun } from '../session/openRun.ts'
 import { getRunOfMainSession, mainSession } from '../session/session.ts'
 import { findMessageDeliveredOrLostAtStep } from './keyStepDisplay.ts'
 import { hasKeySteps, keyStepsOfRun } from './keySteps.ts'
-import { selectMainMoves, selectMovesOfStep } from './mainMoves.ts'
+import { type MainMove, selectMainMoves, selectMovesOfStep } from './mainMoves.ts'
 import { scheduleMoves } from './moveSchedule.ts'
 import { currentStepAnimation, endStepAnimation, playMoves } from './stepAnimation.ts'
 import {
@@ -120,12 +121,24 @@ export const usePlayer = create<Player>()((set, get) => {
     if (shouldSkipAnimation()) return arriveAt(keyStep)
     const { recording, cursor: startOfAnimation } = opened
     const [from, to] = [drawnStepAt(opened, startOfAnimation), drawnStepAt(opened, keyStep)]
-    const moves = selectMainMoves(recording, from, to)
-    const schedule = scheduleMoves(recording, moves, { from, to, maxMove_ms: BETWEEN_KEY_STEPS_ms / moves.length })
-    set({ targetKeyStep: keyStep, startOfAnimation, endsWithResult: moves.at(-1)?.phase === 'changing' })
     // The key step's own frame decides where its messages come to rest.
     const show = (step: number) => commit(step === to ? keyStep : step)
-    playMoves(schedule, get().speed, show, () => arriveAt(keyStep))
+    const play = (moves: readonly MainMove[]) => {
+      const schedule = scheduleMoves(recording, moves, { from, to, maxMove_ms: BETWEEN_KEY_STEPS_ms / moves.length })
+      set({ targetKeyStep: keyStep, startOfAnimation, endsWithResult: moves.at(-1)?.phase === 'changing' })
+      playMoves(schedule, get().speed, show, () => arriveAt(keyStep))
+    }
+    const moves = selectMainMoves(recording, from, to)
+    play(moves)
+    // The key step may switch to another figure, such as a chart. React renders that figure before this microtask runs.
+    const { move } = currentStepAnimation()
+    queueMicrotask(() => {
+      if (move === undefined || move !== currentStepAnimation().move) return
+      const movesOfNewFigure = selectMainMoves(recording, from, to)
+      if (areEqualAsJson(moves, movesOfNewFigure)) return
+      endStepAnimation()
+      play(movesOfNewFigure)
+    })
   }
 
   /** Cancels a forward move that is waiting for the recording. */
