@@ -13,7 +13,7 @@ import { job, jobActions, result } from './locators/mapreduce.ts'
 import { expect, open, openAsUser, showInvariants, test, waitUntilReady } from './support/fixtures.ts'
 import { changeSettings, openSettingsFromMainMenu } from './support/header.ts'
 import { expectOutput, openFunctions, seek, stepOnLine } from './support/mapreduce.ts'
-import { expectNarration, modelOf, type RunModel } from './support/model.ts'
+import { expectNarration, modelOf, plainNarration, type RunModel } from './support/model.ts'
 import { setViewOption } from './support/stageMenus.ts'
 import { expectStep, frameOf, lastStep, pressTo } from './support/stepping.ts'
 
@@ -364,4 +364,15 @@ test.describe('on a phone', () => {
     // The last step names the number of keys in the output.
     await expect(common.narration(page)).toContainText(/\b2\b/)
   })
+})
+
+test('with the user’s own text, the figure marks the word that the sentence follows', async ({ page }) => {
+  await openAsUser(page, WORD_COUNT)
+  await job.textMenu(page).click()
+  await job.textField(page).fill('café zebra café apple')
+  await job.runText(page).click()
+  await expect(job.split(page, 0)).toContainText('café')
+  await job.shuffleKeyStep(page).click()
+  await expect(plainNarration(page)).toContainText('café')
+  await expect(page.locator('[data-marked-row]')).toContainText('café')
 })

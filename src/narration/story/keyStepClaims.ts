@@ -15,6 +15,8 @@ export interface KeyStepWithStepNumber {
   readonly isDerived?: boolean
   /** The headline of a derived key step. `definition.claim` has the same text, which is not markup. */
   readonly headline?: Sentence
+  /** The key that a derived key step is about. */
+  readonly followedKey?: string | undefined
 }
 
 /**

@@ -45,6 +45,8 @@ export interface StoryStep extends Pick<ScenarioKeyStep, 'show' | 'in_flight'> {
   readonly label: string
   /** The event and its reason, with the final period. */
   readonly headline: Sentence
+  /** The key that the figure marks. The headline may shorten it. */
+  readonly followedKey?: string
 }
 
 export interface Conclusion {

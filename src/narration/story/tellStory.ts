@@ -44,9 +44,10 @@ export function tellStoryOfRun(
     byStep.set(last.index, { step: last.index, label: 'Your turn', headline: narrateStep(last, protocol) })
   const derived = [...byStep.values()]
     .filter(({ step }) => step >= changedAtStep)
-    .map(({ step, headline, ...rest }) => ({
+    .map(({ step, headline, followedKey, ...rest }) => ({
       step,
       headline,
+      followedKey,
       definition: { at: '', claim: sentenceToText(headline), check: [], ...rest },
       isDerived: true,
     }))

@@ -59,6 +59,7 @@ export const job = {
   moreWorkers: button('increase Workers'),
   jobMenu: button('Job settings…'),
   moreReplicas: button('increase Replicas per block'),
+  shuffleKeyStep: (scope: Scope) => button('Shuffle')(scope).and(scope.locator('[data-milestone]')),
   textMenu: button('Edit the text'),
   textField: (scope: Scope) => scope.getByLabel('Text to count'),
   textFileField: (scope: Scope) => scope.getByLabel('Or open a text file'),

@@ -21,7 +21,7 @@ import { useMarkedJobKey } from '../follow-word/useFollowedWordEvents.ts'
 import { layOutJobFigureAtStep } from '../layout/jobFrameLayout.ts'
 import { hasTooManyTasksForBoxes } from '../layout/jobLayout.ts'
 import { chainPositionOfDisplayedJob } from '../model/displayedJob.ts'
-import { findSubjectsOfHeadline } from '../model/headlineSubjects.ts'
+import { findSubjectsOfHeadline, findSubjectsOfKeyStep } from '../model/headlineSubjects.ts'
 import { currentJobFocus, currentJobPhase, type JobFocus, phaseOfMapStep } from '../model/jobPhase.ts'
 import { buildJobViewModel, countJobTasks, listNonWorkerNodes, listWorkerNames } from '../model/jobViewModel.ts'
 import { selectMovesOfJob } from '../model/mainMoves.ts'
@@ -72,10 +72,13 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   const mapPhase = keyStep?.isDerived && viewModel.reduces.length > 0 ? phaseOfMapStep(last) : undefined
   const phase = mapPhase ?? currentJobPhase(target?.viewModel ?? viewModel, last)
   // A task keeps its headline after a change of the settings, although the changed run has other key steps.
-  const headline = useLectureTask()?.claim ?? (keyStep?.isDerived ? undefined : keyStep?.definition.claim)
+  const taskHeadline = useLectureTask()?.claim
   const subjects = useMemo(
-    () => (headline ? findSubjectsOfHeadline(stripHeadlineMarkup(headline)) : undefined),
-    [headline],
+    () =>
+      taskHeadline
+        ? findSubjectsOfHeadline(stripHeadlineMarkup(taskHeadline))
+        : keyStep && findSubjectsOfKeyStep(keyStep),
+    [taskHeadline, keyStep],
   )
   const marked = useMarkedJobKey(subjects?.key)
   // The user's choice of the open columns lasts until the step changes.

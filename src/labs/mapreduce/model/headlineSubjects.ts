@@ -1,3 +1,5 @@
+import { type KeyStepWithStepNumber, stripHeadlineMarkup } from '../../../narration/story/keyStepClaims.ts'
+
 /** The parts of a job that a key step's headline talks about. */
 export interface JobHeadlineSubjects {
   /** The first quoted word or tuple, such as [1, 2]. A tuple is returned as its key, without spaces. */
@@ -25,4 +27,16 @@ export function findSubjectsOfHeadline(headline: string): JobHeadlineSubjects {
     boxes: new Set(boxes),
     hasBarrier: /barrier/i.test(headline),
   }
+}
+
+/** Returns undefined for a derived key step about a failure, whose messages and tasks must not be dimmed. */
+export function findSubjectsOfKeyStep({
+  definition,
+  isDerived,
+  followedKey,
+}: KeyStepWithStepNumber): JobHeadlineSubjects | undefined {
+  if (!isDerived) return findSubjectsOfHeadline(stripHeadlineMarkup(definition.claim))
+  const hasBarrier = definition.label === 'Barrier'
+  if (followedKey === undefined && !hasBarrier) return undefined
+  return { boxes: findSubjectsOfHeadline(definition.claim).boxes, key: followedKey, hasBarrier }
 }

@@ -4,6 +4,7 @@ import { descendingBy, filterByKind, findByName } from '../../../engine/text/col
 import { formatCountWithSeparators as count } from '../../../engine/text/plural.ts'
 import { sumOverItems } from '../../../protocols/collections.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
+import { keyAsText } from '../../../protocols/mapreduce/data/keys.ts'
 import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { MapReduceFact } from '../../../protocols/mapreduce/facts.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
@@ -226,5 +227,7 @@ function followKeyThroughJob(run: FinishedJobRun): StoryStep[] {
         : say`Reducer ${reducer.task} has all its input, so it ${mark('calls reduce once for each key')}, such as ${key} with ${values}.`,
     ],
   ]
-  return steps.flatMap(([step, label, headline]) => (step ? { step, label, headline } : []))
+  return steps.flatMap(([step, label, headline]) =>
+    step ? { step, label, headline, followedKey: keyAsText(followed.key) } : [],
+  )
 }
