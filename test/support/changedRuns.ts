@@ -45,6 +45,12 @@ export function changeLesson(name, { config, actions = [], edit, continues = tru
   }
 }
 
+/** Runs a lesson in which the user drops the first matching message as soon as it is sent. */
+export function dropInLesson(name, matches) {
+  const { id, sentStep } = changeLesson(name).run.recording.messages.find(matches)
+  return changeLesson(name, { actions: [{ do: 'drop', message: id, at_step: sentStep }] })
+}
+
 /** One to three random faults and recoveries for a lesson. Pass a value to `applyRandomFaults`. */
 export const randomFaults = fc.array(
   fc.record({

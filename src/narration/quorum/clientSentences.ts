@@ -132,7 +132,7 @@ export const quorumClientSentences: SentencesByFactKind<QuorumClientFact> = {
       : {
           line: 'put.wait',
           value: formatAcks(op),
-          says: say`${clientAtSentenceStart(self)} learns that ${nodeInSentence(from)} refused the write. It keeps waiting, because ${formatCount(nodeCount - op.refused.length, isSloppy ? 'other node' : 'other replica')} can still form a write quorum`,
+          says: say`${clientAtSentenceStart(self)} learns that ${nodeInSentence(from)} refused the write. It keeps waiting, because ${formatCount(nodeCount - op.refused.length, isSloppy ? 'other node' : 'other replica')} could still form a write quorum, as far as it knows`,
         },
   ],
   putFailed: ({ op, totalVotes }, self) => ({

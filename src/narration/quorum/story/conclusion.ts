@@ -29,7 +29,22 @@ export function concludeQuorumRun(run: FinishedQuorumRun): Conclusion {
   const seconds = [isPartitionNews && ending, ...listFollowUps(run, lead), ending]
   const candidates = [...seconds.flatMap((second) => (second ? [say`${first} ${second}`] : [])), first]
   const says = candidates.find((text) => sentenceToText(text).length <= MAX_CONCLUSION_LENGTH)
-  return { kind: lead.kind, says: says ?? [...first.slice(0, 1), '.'], moment: findMoment(run, lead) }
+  // If the second sentence is about a read of the lead's write, the figure must show that read and not the last one.
+  const next = findRequestAfterWrite(run, lead)
+  const isNextNamed = next && says && sentenceToText(says).endsWith(sentenceToText(stateQuorumOutcome(next, false)))
+  const moment = findMoment(run, lead) ?? (isNextNamed ? findMoment(run, next) : undefined)
+  return { kind: lead.kind, says: says ?? [...first.slice(0, 1), '.'], moment }
+}
+
+/** Finds the next read of a write's key. After a failed write, a successful retry takes the place of later reads. */
+function findRequestAfterWrite(
+  run: FinishedQuorumRun,
+  { verb, isBad, key, step = 0 }: Lead,
+): QuorumFinding | undefined {
+  if (verb !== 'put') return undefined
+  return listQuorumFindings(run).find(
+    (one) => (one.verb === 'get' || (isBad && !one.isBad)) && one.key === key && one.step > step,
+  )
 }
 
 /** A later request replaces the lead's request in the figure. Only a write stays beside the reads of its key. */
@@ -129,12 +144,9 @@ function explainHarmlessChange(run: FinishedQuorumRun, { action, step }: UserCha
 
 /** Returns the sentences that could follow the lead, the best first. */
 function listFollowUps(run: FinishedQuorumRun, lead: Lead): (Sentence | false | undefined)[] {
-  const { kind, step = 0, key } = lead
+  const { kind } = lead
   const { config } = run.scenario
-  // A read says nothing about a write once a later write has succeeded.
-  const next = listQuorumFindings(run).find(
-    (one) => (one.verb === 'get' || (lead.isBad && !one.isBad)) && one.key === key && one.step > step,
-  )
+  const next = findRequestAfterWrite(run, lead)
   const [hint] = explainUndeliveredHints(run.end, config)
   const isRuleRelevant = /staleRead|newThenOld/.test(kind) || (kind === 'freshRead' && run.changes.length === 0)
   const isRepairFutile =
@@ -144,7 +156,7 @@ function listFollowUps(run: FinishedQuorumRun, lead: Lead): (Sentence | false | 
   )
   return [
     isRepairFutile && say`With R = 1, a read uses only one response, so read repair cannot correct its result.`,
-    lead.verb === 'put' && next && stateQuorumOutcome(next, false),
+    next && stateQuorumOutcome(next, false),
     hint && say`${hint.says}.`,
     isCrashUnnamed && kind === 'staleRead' && describeRemainingQuorums(run),
     isRuleRelevant && describeGuarantee(run, kind),

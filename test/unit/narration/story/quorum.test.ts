@@ -2,7 +2,13 @@ import { readdirSync } from 'node:fs'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { displayedOperationsAt } from '../../../../src/labs/quorum/model/displayedOperations.ts'
-import { applyRandomFaults, changeLesson, findFlawsOfExplanation, randomFaults } from '../../../support/changedRuns.ts'
+import {
+  applyRandomFaults,
+  changeLesson,
+  dropInLesson,
+  findFlawsOfExplanation,
+  randomFaults,
+} from '../../../support/changedRuns.ts'
 
 const LESSONS = readdirSync('public/scenarios')
   .filter((file) => file.startsWith('quorum-'))
@@ -120,4 +126,12 @@ test.each([
   const { conclusion } = changeLesson('quorum-write-back', { config: { read }, actions })
   expect(conclusion).toContain(name)
   expect(conclusion).not.toContain(otherName)
+})
+
+test('after a failed write, the figure shows the read that the conclusion describes', () => {
+  const { conclusion, moment, run } = dropInLesson('quorum-put-k14', ({ to }) => to === 'N1')
+  expect(conclusion).toContain('The first read returns NIL')
+  const { put, get } = displayedOperationsAt(run.recording.frame(moment.step))
+  expect(put.id).toBe(displayedOperationsAt(run.end).put.id)
+  expect(get.answers.map(({ from }) => from)).toEqual(['N1', 'N3'])
 })

@@ -124,7 +124,7 @@ describe('Q2 (CS162 slide 4): put(K14, V14) fails on N3', () => {
         "Replica N3 fails to store the value V14, so key K14 stays NIL. It sends a refusal to the writer.",
         "Replica N4 updates key K14 from NIL to V14. It sends an ack to the writer.",
         "The writer learns that replica N1 stored the value. It has 1 of 2 acks for put(K14, V14) and keeps waiting.",
-        "The writer learns that N3 refused the write. It keeps waiting, because 2 other replicas can still form a write quorum.",
+        "The writer learns that N3 refused the write. It keeps waiting, because 2 other replicas could still form a write quorum, as far as it knows.",
         "The writer has 2 of 2 acks, from N1 and N4. The write quorum is complete, so put(K14, V14) returns ok.",
       ]
     `)
