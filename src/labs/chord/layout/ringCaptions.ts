@@ -166,7 +166,8 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
         // Outside the ring, the caption of a nested arrow would touch the arrow above it.
         if (isNested && tone === 'new') {
           const anchors = anchorsAlong(points).map((at) => ringPointAtId(layout, ringIdAtPoint(layout, at)))
-          return [`new ${name}`, name].map((text) => ({ text, tone: captionTone, anchors, gap: 12, isInward: true }))
+          // Without the word "new", a caption this far from its arrow would seem to name a key on the ring.
+          return [{ text: `new ${name}`, tone: captionTone, anchors, gap: 12, isInward: true }]
         }
         const captions = captionsOfLine(name, captionTone, points, name === 'predecessor')
         // A predecessor's arrow often crosses the shaded interval, where a caption's background would be a hole.

@@ -82,7 +82,13 @@ function listNodesWithCards(
 ): DhtId[] {
   // A node that only passes the join request on would replace a card for a single step.
   const isPassingOn = lastStep?.kind === 'message' && ['join', 'query'].includes((lastStep.input as ChordMessage).kind)
-  const inJoin = [...(isPassingOn ? [] : nodes.slice(0, 1)), ...changes.map(({ node }) => node), ...joinNodes]
+  const joiner = joinNodes.slice(1, 2)
+  const inJoin = [
+    ...(isPassingOn ? [] : nodes.slice(0, 1)),
+    ...joiner,
+    ...changes.map(({ node }) => node),
+    ...joinNodes,
+  ]
   const shown = (joinNodes.length > 0 ? inJoin : nodes) as readonly DhtId[]
   const hasChosen = chosen !== undefined && frame.status(chosen) !== undefined
   return distinctItems(hasChosen ? [chosen, ...shown] : shown).slice(0, SLOTS.length)

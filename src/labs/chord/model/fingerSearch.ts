@@ -1,9 +1,12 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { ChordFact } from '../../../protocols/chord/facts.ts'
 import type { ChordHopWithTestedFingers, TestedFinger } from '../../../protocols/chord/node/traceHop.ts'
 import { type DhtId, inOpenInterval } from '../../../protocols/dht/identifiers.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import type { FingerRow } from './fingerRows.ts'
+import { getChordQueryFromMessage } from './getChordQueryFromMessage.ts'
 
 /** The result of checking one finger in `closest_preceding_node`. */
 export type FingerCheckResult = TestedFinger['result'] | 'untried'
@@ -20,13 +23,22 @@ export interface FingersTriedForNextHop {
  * none.
  */
 export function getFingersTriedForNextHop(frame: ChordFrame, id: DhtId): FingersTriedForNextHop | undefined {
-  const { last } = frame
-  if (last?.node !== id) return undefined
-  const hops = listChosenHops(last)
+  const step = findChoiceOfLostHop(frame) ?? frame.last
+  if (step?.node !== id) return undefined
+  const hops = listChosenHops(step)
   const hop = hops.find(({ tested }) => tested?.some(({ result }) => result !== 'dead'))
   if (hop === undefined) return undefined
   const tries = new Map(hops.flatMap(({ tested = [] }) => tested).map(({ node, result }) => [node, result]))
   return { key: hop.key, tries }
+}
+
+/** If the frame's step loses a forwarded query, returns the step that chose this hop, unless the table has changed. */
+export function findChoiceOfLostHop(frame: ChordFrame): Step | undefined {
+  const lost = frame.lostNow.find(({ id }) => id === frame.last?.messageId)
+  const step = lost && frame.recording.step(lost.sentStep)
+  if (!lost || !step || !isNodeUp(frame, lost.from) || !getChordQueryFromMessage(lost.message)) return undefined
+  const isSameTable = areEqualAsJson(step.after?.fingers, frame.state(lost.from)?.fingers)
+  return isSameTable && listChosenHops(step).length > 0 ? step : undefined
 }
 
 /**

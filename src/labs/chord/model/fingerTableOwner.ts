@@ -5,6 +5,7 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { toCheckedDhtLookup } from '../../../protocols/dht/lookupResults.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { ChordFrame } from '../typedRun.ts'
+import { findChoiceOfLostHop } from './fingerSearch.ts'
 import { getChordQueryFromMessage } from './getChordQueryFromMessage.ts'
 
 /** The pseudocode lines in which a node chooses a next hop or sets a finger. */
@@ -22,7 +23,8 @@ export function chooseNodeWhoseFingersToShow(
   clicked: DhtId | undefined,
 ): DhtId | undefined {
   if (clicked !== undefined && isPresent(frame, clicked)) return clicked
-  const { last } = frame
+  // The sender's table explains why a lost query took this hop.
+  const last = findChoiceOfLostHop(frame) ?? frame.last
   if (last?.node != null && !isFingerQuery(last) && last.notes.some(({ line = '' }) => FINGER_LINES.test(line)))
     return last.node as DhtId
   const changed = focus.changes.find(({ field }) => field === 'fingers')

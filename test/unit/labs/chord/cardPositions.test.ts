@@ -73,3 +73,9 @@ test('node 50 is shown as joining until its new predecessor has notified it', ()
   expect(statuses.at(-1)).toBe('member')
   expect(statuses.indexOf('member')).toBe(statuses.lastIndexOf('joining') + 1)
 })
+
+test('the joining node keeps its card if three other nodes have changed', () => {
+  const frame = recordedChord(publicScenario('chord-join-50')).frame(6)
+  const nodes = [44, 58, 35]
+  expect(assignNodeCardSlots(frame, undefined, { nodes, changes: nodes.map((node) => ({ node })) })).toContain(50)
+})

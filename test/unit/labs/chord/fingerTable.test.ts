@@ -34,6 +34,13 @@ describe('the finger table on the stage', () => {
     })
   })
 
+  test('when a lookup is lost, shows the finger that its sender chose', () => {
+    const scenario = publicScenario('chord-lookup-54')
+    const run = recordedChord({ ...scenario, actions: [...scenario.actions, { do: 'crash', node: 51, at_step: 2 }] })
+    const { endStep } = run.messages.find(({ lost }) => lost)
+    expect(tableAt(run, endStep, 6)).toMatchObject({ owner: 42, highlight: { first: 3, tone: 'used' } })
+  })
+
   test('at a crash, belongs to the node whose finger led the last lookup to the crashed node', () => {
     const { recording, shapesAt } = openChordStage('chord-4096-nodes')
     const crash = recording.steps.find(({ kind }) => kind === 'crash')
