@@ -1,4 +1,5 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { formatShortMesosTask } from '../../../narration/mesos/taskLabels.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { formatResourcesInWords, NO_RESOURCES } from '../../../protocols/mesos/resources.ts'
 import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
@@ -30,7 +31,10 @@ export function MesosTableView({ world }: { world: MesosWorld }) {
           const amounts = [total, entry?.allocated, entry?.offered, entry?.free].map((amount) =>
             formatResourcesInWords(amount ?? NO_RESOURCES),
           )
-          const tasks = entry?.tasks.map(({ framework, task }) => `${framework} ${task}`).join(', ') || 'none'
+          const tasks =
+            entry?.tasks
+              .map(({ framework, task }) => `${framework} ${formatShortMesosTask(world, framework, task)}`)
+              .join(', ') || 'none'
           return { 'data-row': name, 'data-status': world.status(name), cells: [name, status, ...amounts, tasks] }
         })}
       />
@@ -47,7 +51,14 @@ export function MesosTableView({ world }: { world: MesosWorld }) {
         rows={frameworks.flatMap((framework) =>
           tasksOf(framework).map(([name, task]) => ({
             'data-row': `${framework} ${name}`,
-            cells: [framework, name, task.job, formatResourcesInWords(task), task.state, task.agent],
+            cells: [
+              framework,
+              formatShortMesosTask(world, framework, name),
+              task.job,
+              formatResourcesInWords(task),
+              task.state,
+              task.agent,
+            ],
           })),
         )}
       />

@@ -258,7 +258,9 @@ function describeFramework(
   const waiting = distinctItems([...accepted, ...queue])
   const offer = toggles.offers ? master.offers.find(({ framework }) => framework === name) : undefined
   const fitsOffer = (task: string) => offer?.parts.some((part) => resourcesFit(tasks[task] as FrameworkTask, part))
-  const next = waiting.slice(0, Math.max(1, accepted.length)).filter(fitsOffer)
+  const isCrashed = isNodeCrashed(frame, name)
+  // A reply that is already in flight launches its tasks even if the framework has crashed.
+  const next = waiting.slice(0, Math.max(isCrashed ? 0 : 1, accepted.length)).filter(fitsOffer)
 
   const [head] = waiting
   const decline =
@@ -275,6 +277,10 @@ function describeFramework(
   const isSummed = master.allocator === 'sum'
   const measure = (amount: Resources) =>
     isSummed ? sumOfResourceShares(amount, total) : shareOfResource(amount, total, kind)
+  const verdicts =
+    isCrashed && next.length === 0
+      ? [`${name} is down, so its offer stays locked`, 'offer locked']
+      : [explainOffer(master, name), `${name} is next`]
   return {
     ...shape,
     tasks: [
@@ -296,10 +302,7 @@ function describeFramework(
     weight,
     decline,
     // The open offers of a crashed master can never be used.
-    verdict:
-      offer && !decline && !isNodeCrashed(frame, mesosLeaderOf(frame))
-        ? [explainOffer(master, name), `${name} is next`]
-        : [],
+    verdict: offer && !decline && !isNodeCrashed(frame, mesosLeaderOf(frame)) ? verdicts : [],
   }
 }
 

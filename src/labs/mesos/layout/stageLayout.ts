@@ -77,7 +77,7 @@ const MAX_ROW_HEIGHT = 190
 /** A single agent's card is as high as the cards of two frameworks. */
 const MAX_AGENT_HEIGHT = 340
 const MAX_FRAMEWORK_HEIGHT = 240
-const SHORT_FRAMEWORK_CARD = { maxTasks: 2, height: 160 } as const
+const SHORT_FRAMEWORK_CARD = { maxTasks: 2, height: 160, extraHeight: 44 } as const
 const STANDBY_CARD = { minWidth: 88, height: 40, gap: 8 } as const
 /** The gaps beside the master become narrower before the agents' cells become smaller than this. */
 const PREFERRED_CELL_WIDTH = 18
@@ -155,6 +155,12 @@ export function layOutMesosStage(
   const preferredRow = (i: number) =>
     mean(tasks[i]?.flatMap(({ prefers }) => prefers) ?? [], (agent) => agents.findIndex(({ name }) => name === agent))
   const order = sort(range(frameworks.length), (i) => (isWide && hasRows ? preferredRow(i) : undefined) ?? i)
+  // Two waiting tasks are cramped in a short card, so the last card uses the free space below the column.
+  const lastBox = frameworkBoxes.at(-1)
+  if (isWide && lastBox && maxTaskCount === SHORT_FRAMEWORK_CARD.maxTasks) {
+    const extraHeight = Math.min(SHORT_FRAMEWORK_CARD.extraHeight, master.height - columnHeight)
+    frameworkBoxes.splice(-1, 1, { ...lastBox, height: lastBox.height + extraHeight })
+  }
   const standbysWidth = Math.max(masterWidth, standbys.length * STANDBY_CARD.minWidth)
   const standbyRow = {
     x: Math.min(master.x + (masterWidth - standbysWidth) / 2, x + width - standbysWidth),

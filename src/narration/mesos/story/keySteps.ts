@@ -1,12 +1,14 @@
 import type { RecordedMilestone } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.ts'
 import type { MesosFact } from '../../../protocols/mesos/facts.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
-import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
+import { formatTruncatedNameList, type MesosMessage } from '../../../protocols/mesos/messages.ts'
 import { mesosProtocol } from '../../../protocols/mesos/protocol.ts'
 import { formatResourceShare, RESOURCE_LABELS } from '../../../protocols/mesos/resources.ts'
+import { frameworkStateOf } from '../../../protocols/mesos/world.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../../sentence.ts'
 import { narrateStep, narrateStepWithoutSends } from '../../stepSentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
@@ -40,7 +42,7 @@ export function chooseMesosKeySteps(run: FinishedMesosRun): StoryStep[] {
   const describe = (milestone: RecordedMilestone | undefined, label: string, reason?: string): StoryStep[] => {
     const step = milestone && (recording.step(milestone.step) as Step)
     if (step === undefined) return []
-    reason ??= explainCountedOffers(run, step)
+    reason = explainPlacement(run, step, label === 'Retry') ?? reason ?? explainCountedOffers(run, step)
     const isShort = reason !== undefined || milestone?.kind === 'markDead' || milestone?.kind === 'becomeLeader'
     const says = isShort ? narrateStepWithoutSends(step, mesosProtocol) : undefined
     return [
@@ -78,17 +80,37 @@ export function chooseMesosKeySteps(run: FinishedMesosRun): StoryStep[] {
   ]
 }
 
+/** Returns a more specific reason for a framework's choice of agents, if there is one. */
+function explainPlacement(
+  { recording }: FinishedMesosRun,
+  { index, sent, node }: Step,
+  isRetry: boolean,
+): string | undefined {
+  const launches = sent
+    .map((id) => recording.message(id)?.message as MesosMessage)
+    .flatMap((message) => (message.kind === 'accept' ? message.launches : []))
+  const crashed = launches.find(({ agent }) => recording.statusAt(agent, index) === 'crashed')
+  if (crashed) return `. Agent ${crashed.agent} has crashed, but the master did not know that when it made the offer`
+  if (isRetry || launches.length === 0) return undefined
+  const { tasks } = frameworkStateOf(recording.frame(index), String(node))
+  if (!launches.every(({ task, agent }) => tasks[task]?.prefers.includes(agent))) return undefined
+  return `, so ${launches.length === 1 ? 'the' : 'each'} task gets an agent that it prefers (data locality)`
+}
+
 /** The master ranks frameworks by their tasks and open offers, but the figure shows the shares of the tasks only. */
 function explainCountedOffers({ recording }: FinishedMesosRun, { index, facts }: Step): string | undefined {
   const offer = (facts as readonly MesosFact[]).find((fact) => fact.kind === 'offerMade')
   const { reason, passed } = offer?.decision ?? {}
-  if (!reason || passed?.length || offer?.allocator === 'priority') return undefined
+  if (!offer || !reason || passed?.length || offer.allocator === 'priority') return undefined
   const { offers } = leadingMasterState(recording.frame(index - 1))
   const holders = [reason.first.name, reason.second.name].filter((name) =>
     offers.some((open) => open.framework === name),
   )
   if (holders.length === 0) return undefined
-  return `. This comparison counts the open offer to ${holders.join(' and to ')} as well as the running tasks`
+  const withoutOffers = rankFrameworks(leadingMasterState(recording.frame(index)))
+    .filter(({ framework }) => holders.includes(framework))
+    .map(({ framework, figure }) => `${framework} has ${ALLOCATION_MODULES[offer.allocator].formatSortKey(figure)}`)
+  return `. This comparison counts the open offer to ${holders.join(' and to ')}; with tasks alone, ${withoutOffers.join(' and ')}`
 }
 
 /** Explains the first offer that the allocation module gives to a framework with a higher dominant share. */

@@ -1,7 +1,7 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { isMesosLeaderUp, isPartitionedFromMesosLeader } from '../../../protocols/mesos/leader.ts'
+import { isMesosLeaderUp, isPartitionedFromMesosLeader, leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { formatTruncatedNameList, type MesosMessage } from '../../../protocols/mesos/messages.ts'
 import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../../sentence.ts'
@@ -117,6 +117,10 @@ function explainCrash(run: FinishedMesosRun, { node, index }: Step<MesosNodeStat
     const cost = hasSameMesosProgress(run) ? '' : ', but its resources were unusable while it was down'
     return say`The crash of agent ${name} lost no task, because no task was running there${cost}`
   }
+  const hasOpenOffer =
+    isMesosLeaderUp(run.end) && leadingMasterState(run.end).offers.some(({ framework }) => framework === node)
+  if (hasOpenOffer && !isBack)
+    return say`The run ends before the master notices the crash of ${name}, so the resources offered to ${name} are still locked`
   if (state?.role === 'framework')
     return say`Framework ${name} could launch no tasks ${isBack ? 'until it had restarted' : 'after its crash'}, but running tasks do not depend on their scheduler`
   if (!state?.leading) return say`The crash of ${name} did no harm, because it was only a standby`

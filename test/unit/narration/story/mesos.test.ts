@@ -140,3 +140,24 @@ describe('the key steps and measures of a changed Mesos run', () => {
     expect(changed.measures).toContainEqual({ label: 'Tasks started by B', value: '1 of 6', evidence: ['B'] })
   })
 })
+
+describe('a crash that the master has not noticed', () => {
+  it('explains why a framework places a task on the crashed agent', () => {
+    const changed = actAfterLaunches('mesos-two-frameworks', 2, { do: 'crash', node: 'S1' })
+    expect(changed.keySteps.map(({ headline }) => headline).join()).toMatch(
+      /M1 on S1. Agent S1 has crashed.*did not know/,
+    )
+  })
+
+  it('explains why the other framework gets no offer', () => {
+    const { milestones } = changeLesson('mesos-drf-contended').run.recording
+    const { step } = milestones.filter(({ kind, args }) => kind === 'offer' && args[0] === 'A')[1]
+    const { conclusion } = changeLesson('mesos-drf-contended', { actions: [{ do: 'crash', node: 'A', at_step: step }] })
+    expect(conclusion).toContain('the resources offered to A are still locked')
+  })
+})
+
+it('gives data locality as the reason for a launch on a preferred agent', () => {
+  const { keySteps } = actAfterLaunches('mesos-blue-file', 2, { do: 'crash', node: 'S2' })
+  expect(keySteps.findLast(({ label }) => label === 'Launch').headline).toMatch(/H1 on S3.*data locality/)
+})
