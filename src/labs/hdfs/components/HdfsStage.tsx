@@ -6,6 +6,7 @@ import { useIsSteppingByKeySteps } from '../../../store/player/player.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useMainMoveSelector } from '../../../ui/stage/useMainMoveSelector.ts'
+import { useOutcomeMoment } from '../../../ui/stage/useOutcomeMoment.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../../mapreduce/controls/JobActionBar.tsx'
 import { useMapReduceToggles } from '../../mapreduce/controls/useMapReduceToggles.ts'
@@ -31,7 +32,8 @@ import { HdfsTable } from './HdfsTable.tsx'
 
 /** The HDFS stage. It shows the namenode's metadata above the racks and their datanodes. */
 export function HdfsStage({ opened }: { opened: MapReduceRun }) {
-  const { frame, scenario, recording, isRecording } = opened
+  const [frame, moment] = useOutcomeMoment(opened)
+  const { scenario, recording, isRecording } = opened
   const { config } = scenario
   const stage = useStage(useMapReduceToggles().toggles)
   const { size, zoom, chosen, toggles } = stage
@@ -90,13 +92,20 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
       subject={isAboutMessage && !diagram && 'message'}
       label={`HDFS with ${datanodes.length} datanodes and ${blocks.length} blocks`}
       ids={[MAPREDUCE_CLIENT, NAMENODE, ...datanodes, ...blocks]}
+      moment={moment}
       menuTitle={String}
-      menuOf={(id) => buildHdfsNodeOrBlockMenu(String(id), frame, viewModel)}
+      menuOf={(id) =>
+        buildHdfsNodeOrBlockMenu(
+          String(id),
+          opened.frame,
+          moment ? buildHdfsViewModel(opened.frame, config, false) : viewModel,
+        )
+      }
       staticShapes={diagram ?? figure}
       zoom={frameLayout?.layout.zoom}
       messages={diagram ? undefined : frameLayout?.messages}
       tableView={<HdfsTable model={viewModel} />}
-      actions={<Actions world={frame} selected={chosen} />}
+      actions={<Actions world={opened.frame} selected={chosen} />}
     />
   )
 }

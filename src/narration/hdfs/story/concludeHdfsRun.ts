@@ -96,6 +96,7 @@ export function concludeHdfsRun(run: FinishedHdfsRun): Conclusion {
   const [first, second] = distinctItems(listFindings(run)).filter(Boolean) as [Conclusion, Conclusion?]
   // Only the first sentence keeps its highlight.
   const rest = second?.says.map((part) => (typeof part === 'object' && 'node' in part ? part : sentenceToText([part])))
-  const says = rest ? say`${first.says} ${rest}` : first.says
-  return sentenceToText(says).length > MAX_CONCLUSION_LENGTH ? first : { kind: first.kind, says }
+  // With a moment, the figure shows an earlier step than the second sentence describes.
+  const says = rest ? say`${first.says} ${first.moment ? 'End of the run: ' : ''}${rest}` : first.says
+  return sentenceToText(says).length > MAX_CONCLUSION_LENGTH ? first : { ...first, says }
 }

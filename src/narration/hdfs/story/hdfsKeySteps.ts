@@ -7,6 +7,7 @@ import { formatBlockPositionInFile } from '../../../protocols/hdfs/text/blockOrd
 import { formatDiskUsage } from '../../../protocols/hdfs/text/reasonTexts.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceFact } from '../../../protocols/mapreduce/facts.ts'
+import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../../sentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
@@ -85,8 +86,8 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
     atFact(
       'blockAllocated',
       'Placement',
-      ({ block, placements }) =>
-        say`The namenode ${changedValueInSentence(`places ${block}`)} on ${formatTruncatedList(placements.map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`)) || 'no datanode'}.`,
+      ({ block, placements }, step) =>
+        say`The namenode ${changedValueInSentence(`places ${block}`)} on ${formatTruncatedList(placements.map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`)) || 'no datanode'}.${explainExclusions(run.recording.step(step)?.input as MapReduceMessage)}`,
     ),
     atFact(
       'recordOrdered',
@@ -98,11 +99,16 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
       'blockForwarded',
       'Pipeline',
       ({ block, next }) =>
-        say`Block ${block} flows down ${changedValueInSentence('a pipeline')} to ${nodeInSentence(next)}, so the writer has to send it only once.`,
+        say`Block ${block} flows down ${changedValueInSentence('a pipeline')}: a datanode forwards it to ${nodeInSentence(next)}, so the writer has to send it only once.`,
     ),
     atFact('blockLocated', 'Locate', (fact, step) => describeLookup(run.recording.frame(step), fact)),
   ]
   return candidates.flat().slice(0, MAX_KEY_STEPS)
+}
+
+function explainExclusions(request: MapReduceMessage): string {
+  if (request.kind !== 'allocate' || request.excluded.length === 0) return ''
+  return ` The writer has excluded ${formatTruncatedList(request.excluded)}, from which it got no acknowledgment.`
 }
 
 function describeLookup(

@@ -1,6 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { applyRandomFaults, changeLesson, findFlawsOfExplanation, randomFaults } from '../../../support/changedRuns.ts'
+import {
+  applyRandomFaults,
+  changeLesson,
+  dropInLesson,
+  findFlawsOfExplanation,
+  randomFaults,
+} from '../../../support/changedRuns.ts'
 
 const LESSONS = ['write', 'read', 'silent', 'append', 'rebalance'].map((name) => `mapreduce-hdfs-${name}`)
 const crash = (node, at_step) => ({ actions: [{ do: 'crash', node, at_step }] })
@@ -56,4 +62,20 @@ test('the key steps say why a reader gets no block after the writer has crashed'
   const headlineOf = (label) => keySteps.find((step) => step.label === label).headline
   expect(headlineOf('Locate')).toMatch(/returns no block, because w1 crashed before it reported the 1st block/)
   expect(headlineOf('Marked dead')).toMatch(/longer than the timeout of 9 s/)
+})
+
+test('a placement names the datanode that the writer has excluded', () => {
+  const { keySteps } = dropInLesson(
+    'mapreduce-hdfs-write',
+    ({ to, message }) => to === 'w4' && message.kind === 'write',
+  )
+  expect(keySteps.findLast(({ label }) => label === 'Placement').headline).toContain('has excluded w4')
+})
+
+test('a conclusion about the user’s read shows that read, and not a later read of the lesson', () => {
+  const at_step = changeLesson('mapreduce-hdfs-read').keySteps[2].step
+  const actions = [{ do: 'read', file: 'book.txt', offset: 100, length: 100, at_step }]
+  const { conclusion, moment, run } = changeLesson('mapreduce-hdfs-read', { actions })
+  expect(conclusion).toContain('it returned 28 bytes')
+  expect(run.recording.step(moment.step).facts).toContainEqual(expect.objectContaining({ kind: 'fileRead', bytes: 28 }))
 })
