@@ -3,11 +3,21 @@ import type { RaftLogEntry } from '../../../protocols/raft/state.ts'
 import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
+import { clamp, formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import { formatRaftMembers } from '../model/text.ts'
 import styles from './figure.module.css'
 
 export const hueOfRaftTerm = (term: number): string => `cat-${getCategoryStyleForIndex(term + 3)}`
+
+/** Shortens a write's key before its value, because a part of a number would look like another number. */
+function shortenCommand(command: RaftLogEntry['command'], width: number, size: number): string {
+  if (command.do === 'put') {
+    const value = `=${command.value}`
+    const key = truncateTextToWidth(command.key, width - estimateTextWidth(value, size), size)
+    if (key !== '…' && estimateTextWidth(key + value, size) <= width) return key + value
+  }
+  return truncateTextToWidth(formatRaftCommand(command), width, size)
+}
 
 /** Draws one log entry with its term and, if there is space, its command. */
 export function RaftLogEntryCell({
@@ -22,13 +32,16 @@ export function RaftLogEntryCell({
   const whole = formatRaftCommand(command)
   const isTall = height >= 30
   const hasCommand = width >= (isTall ? 34 : 66)
-  const size = height >= 44 && width >= 66 ? Math.min(19, width / 4.4) : 13
+  const maxSize = height >= 44 && width >= 66 ? Math.min(19, width / 4.4) : 13
+  // A long write gets a smaller font before it is cut off.
+  const fittingSize = Math.floor((maxSize * (width - 4)) / estimateTextWidth(whole, maxSize))
+  const size = command.do === 'put' ? clamp(fittingSize, 13, maxSize) : maxSize
   // A low cell has its term beside its command instead of below it.
   const indent = hasCommand && !isTall ? 22 : 0
   const abbreviation = command.do === 'configure' ? (command.old ? 'joint' : 'new') : command.do === 'noop' && 'noop'
-  const short = abbreviation || truncateTextToWidth(whole, width - indent, size)
+  const short = abbreviation || shortenCommand(command, width - indent, size)
   const label = estimateTextWidth(whole, size) <= width - indent ? whole : short
-  const shift = hasCommand && isTall ? size * 0.54 : 0
+  const shift = hasCommand && isTall ? maxSize * 0.54 : 0
   const hue = is === 'deleted' ? 'fail' : hueOfRaftTerm(term)
   const rx = Math.min(7, width / 5)
   return (
