@@ -84,6 +84,8 @@ function explainMessageFault(run: FinishedRaftRun, { action, step }: UserChange<
     if (election === undefined) return explainTermWithoutLeader(run, message.term)
     if (election.node !== caller)
       return say`The ${fault} belonged to ${nodeInSentence(caller)}, which did not win term ${message.term}.`
+    if (!isReply && [step.index, election.index].every((at) => run.recording.statusAt(callee, at) === 'crashed'))
+      return say`${nodeInSentence(caller)} won without ${nodeInSentence(callee)}, which was down and could not vote anyway.`
     if (election.index < arrivalStep)
       return say`${nodeInSentence(caller)} did not need the ${fault}, because any majority of the votes is enough.`
   } else {

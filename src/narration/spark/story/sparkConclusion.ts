@@ -28,7 +28,8 @@ import { formatCacheAndShuffleFileCounts, formatRddName, formatRddPartition } fr
 export type FinishedSparkRun = FinishedRun<SparkNodeState, SparkConfig, SparkFact>
 
 const MAX_VALUE_CHARACTERS = 30
-const RECOVERIES = {
+/** How Spark recovers from a lost message, by the kinds of message. */
+export const SPARK_RECOVERIES = {
   'launchTask|taskFinished': 'the driver sends a task again if its result is late, and the executor runs it only once',
   'fetchBlocks|blocks': 'an executor repeats its fetch request after a timeout',
 }
@@ -110,7 +111,7 @@ function explainFinishedProgram(run: FinishedSparkRun): Sentence {
     return say`Although ${joinSentences(causes.slice(-2))}, ${changedValueInSentence(`the ${result}`)}. ${recovery}.`
   if (application > 1)
     return say`${outcome}, because it was run again. A new application cannot use the earlier cache or shuffle files, so it computed everything from the input.`
-  if (fault) return say`${outcome}. ${explainFaultAbsorbedByJob(run, fault, RECOVERIES)}`
+  if (fault) return say`${outcome}. ${explainFaultAbsorbedByJob(run, fault, SPARK_RECOVERIES)}`
   if (isResized)
     return say`${outcome} with ${formatCount(count, 'executor')}. A stage has one task per partition, and each executor runs one task at a time, so the executors limit how many tasks run in parallel.`
   return say`${outcome}. ${explainDataFlow(run)}.`

@@ -1,3 +1,4 @@
+import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import type { RecordedMilestone } from '../../../engine/record/recording.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems, filterByKind } from '../../../engine/text/collections.ts'
@@ -6,13 +7,13 @@ import { withoutCacheCalls } from '../../../protocols/spark/config.ts'
 import { partitionAndShuffleFileStatusesOf } from '../../../protocols/spark/partitionStatus.ts'
 import { sparkResultOf } from '../../../protocols/spark/result.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
-import { say, wrongValueInSentence } from '../../sentence.ts'
+import { changedValueInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import { explainSilenceOfNode, findJobEnd, formatJobSeconds, suggestRemedyForJob } from '../../story/jobFaults.ts'
 import type { LabStory, StoryStep } from '../../story/labStory.ts'
 import { createStartStep } from '../../story/storyParts.ts'
 import { formatCacheAndShuffleFileCounts } from '../phrases.ts'
 import { findStuckSparkWork } from '../stuckWork.ts'
-import { concludeSparkRun, type FinishedSparkRun, summarizeSparkTasks } from './sparkConclusion.ts'
+import { concludeSparkRun, type FinishedSparkRun, SPARK_RECOVERIES, summarizeSparkTasks } from './sparkConclusion.ts'
 
 /** How many milestones of each kind become key steps. */
 const KEY_STEP_COUNTS = {
@@ -62,6 +63,21 @@ function describeMilestone(run: FinishedSparkRun, { kind, args, step, label }: R
   return [{ step, label: SHORT_LABELS[kind] ?? label, headline }]
 }
 
+/** Returns the step that repeats the message that the user dropped last. */
+function describeRepeatedMessage({ changes, recording }: FinishedSparkRun): StoryStep[] {
+  const drop = changes.findLast(({ step }) => step.kind === 'drop')?.step
+  const recovery = Object.entries(SPARK_RECOVERIES).find(([kinds]) =>
+    kinds.split('|').includes(Object(drop?.input).kind),
+  )
+  if (!drop || !recovery) return []
+  const repeated = recording.messages.find(
+    ({ from, to, sentStep, message }) =>
+      from === drop.from && to === drop.to && sentStep > drop.index && areEqualAsJson(message, drop.input),
+  )
+  const headline = say`${changedValueInSentence('The lost message is repeated')}, because ${recovery[1]}.`
+  return repeated ? [{ step: repeated.sentStep, label: 'Repeated', headline }] : []
+}
+
 export const sparkStory: LabStory<FinishedSparkRun> = {
   keySteps: (run) => [
     createStartStep([
@@ -70,6 +86,7 @@ export const sparkStory: LabStory<FinishedSparkRun> = {
     ...Object.entries(KEY_STEP_COUNTS)
       .flatMap(([kind, count]) => filterByKind(run.recording.milestones, kind).slice(0, count))
       .flatMap((milestone) => describeMilestone(run, milestone)),
+    ...describeRepeatedMessage(run),
   ],
   conclude: concludeSparkRun,
   measure(run) {

@@ -1,7 +1,13 @@
 import { readdirSync } from 'node:fs'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { applyRandomFaults, changeLesson, findFlawsOfExplanation, randomFaults } from '../../../support/changedRuns.ts'
+import {
+  applyRandomFaults,
+  changeLesson,
+  dropInLesson,
+  findFlawsOfExplanation,
+  randomFaults,
+} from '../../../support/changedRuns.ts'
 
 const LESSONS = readdirSync('public/scenarios').flatMap((file) => /^(raft-.*)\.json$/.exec(file)?.[1] ?? [])
 const crash = (node, at_step) => ({ do: 'crash', node, at_step })
@@ -89,4 +95,9 @@ test('a partition of the leader tells the client’s retries and the split vote'
   )
   expect(story).toContain('S4 commits its log up to entry 1 (a no-op)')
   expect(conclusion).toContain('The log of S1 holds this request 9 times')
+})
+
+test('a lost vote request to a crashed server is explained by the crash', () => {
+  const { conclusion } = dropInLesson('raft-election', ({ to, message }) => to === 'S1' && message.term === 2)
+  expect(conclusion).toContain('won without S1, which was down')
 })

@@ -1,7 +1,13 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { withoutCacheCalls } from '../../../../src/protocols/spark/config.ts'
-import { applyRandomFaults, changeLesson, findFlawsOfExplanation, randomFaults } from '../../../support/changedRuns.ts'
+import {
+  applyRandomFaults,
+  changeLesson,
+  dropInLesson,
+  findFlawsOfExplanation,
+  randomFaults,
+} from '../../../support/changedRuns.ts'
 import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
 
 test('a lost cached partition is recomputed from the lineage', { tags: ['slow'] }, () => {
@@ -56,4 +62,9 @@ test('the key steps tell what the driver believes about a lost shuffle file, and
   expect(headlineOf('Stage rerun')).toMatch(
     /E2 has recomputed the missing shuffle file of partition 0 from the lineage\.$/,
   )
+})
+
+test('a key step shows that a dropped report is repeated before its stage ends', () => {
+  const { keySteps } = dropInLesson('spark-reduce-by-key', ({ message }) => message.kind === 'taskFinished')
+  expect(keySteps.map(({ label }) => label).join()).toContain('Message lost,Repeated,Stage 0 ends')
 })
