@@ -41,7 +41,7 @@ export function listFrameworkTaskLines(
       const needs = formatResourcesInWords(task)
       const place = `${status === 'assigned' ? 'to' : 'on'} ${task.agent}`
       const texts = status === 'waiting' ? [`needs ${needs}`, needs] : [`${status} ${place}`, isActive ? place : status]
-      if (status === 'lost') texts.unshift('lost (unreported)')
+      if (status === 'lost') texts.unshift(`lost ${place} (unreported)`, 'lost (unreported)')
       const demand = status === 'waiting' ? copyResources(task) : undefined
       return { task: formatMesosTaskLabel(identity, name, task.job), texts: [...texts, status], isActive, demand }
     })

@@ -9,7 +9,7 @@ import styles from './figure.module.css'
 
 export const hueOfRaftTerm = (term: number): string => `cat-${getCategoryStyleForIndex(term + 3)}`
 
-/** Shortens a write's key before its value, because a part of a number would look like another number. */
+/** Shortens a write's key first, because the value tells two writes apart. A value that is too long is still cut. */
 function shortenCommand(command: RaftLogEntry['command'], width: number, size: number): string {
   if (command.do === 'put') {
     const value = `=${command.value}`

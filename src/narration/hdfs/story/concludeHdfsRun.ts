@@ -9,6 +9,7 @@ import {
   describeFailedHdfsRequest,
   describeRetriedHdfsRequest,
   describeSuccessfulHdfsRequest,
+  type HdfsFileRequest,
   type HdfsRequestTimeout,
   listHdfsFileRequests,
   listHdfsRequestTimeouts,
@@ -55,6 +56,15 @@ const CONSEQUENCES: Readonly<Record<string, string>> = {
 function listFindings(run: FinishedHdfsRun): (Conclusion | undefined | false)[] {
   const since = findFirstRelevantStep(run)
   const requests = listHdfsFileRequests(run)
+  const change = run.changes.at(-1)?.step
+  // The client's card shows only the latest request, so the figure must go back to an earlier request of the user.
+  const showRequest = (
+    { firstStep, lastStep, command, operation }: HdfsFileRequest,
+    conclusion: Conclusion,
+  ): Conclusion =>
+    operation && firstStep === change?.index && requests.some((later) => later.operation && later.lastStep > lastStep)
+      ? { ...conclusion, moment: { step: lastStep, subject: `your ${command.do} request` } }
+      : conclusion
   const failed = requests.filter(({ hasSucceeded }) => !hasSucceeded)
   const failure = failed.find(({ lastStep }) => lastStep >= since)
   const unavailable = describeUnavailableHdfsData(run)
@@ -62,15 +72,17 @@ function listFindings(run: FinishedHdfsRun): (Conclusion | undefined | false)[] 
   if (failure !== undefined) {
     const next = failed.slice(failed.indexOf(failure) + 1).find(({ subject }) => subject !== failure.subject)
     const text = next ? `${next.subject} failed too.` : CONSEQUENCES[unavailable?.kind ?? '']
-    return [describeFailedHdfsRequest(run, failure), text !== undefined && { kind: 'consequence', says: [text] }]
+    return [
+      showRequest(failure, describeFailedHdfsRequest(run, failure)),
+      text !== undefined && { kind: 'consequence', says: [text] },
+    ]
   }
-  const change = run.changes.at(-1)?.step
   const asked = requests.find(({ firstStep }) => firstStep === change?.index)
   const timeout = findHdfsTimeoutAfterChange(run)
-  const retried = timeout?.request.hasSucceeded && describeRetriedHdfsRequest(timeout)
+  const retried = timeout?.request.hasSucceeded && showRequest(timeout.request, describeRetriedHdfsRequest(timeout))
   const outage = describeEndedBlockOutage(run, since)
   const wait = run.facts('primaryUnavailable')?.find(({ step }) => step.index > since)?.fact
-  const answered = !retried && asked?.hasSucceeded && describeSuccessfulHdfsRequest(run, asked)
+  const answered = !retried && asked?.hasSucceeded && showRequest(asked, describeSuccessfulHdfsRequest(run, asked))
   const balancing = describeHdfsBalancing(run)
   return [
     answered,
@@ -97,6 +109,7 @@ export function concludeHdfsRun(run: FinishedHdfsRun): Conclusion {
   // Only the first sentence keeps its highlight.
   const rest = second?.says.map((part) => (typeof part === 'object' && 'node' in part ? part : sentenceToText([part])))
   // With a moment, the figure shows an earlier step than the second sentence describes.
-  const says = rest ? say`${first.says} ${first.moment ? 'End of the run: ' : ''}${rest}` : first.says
+  const isAboutEnd = first.moment && !['consequence', 'leaseAwaited'].includes(second?.kind ?? '')
+  const says = rest ? say`${first.says} ${isAboutEnd ? 'End of the run: ' : ''}${rest}` : first.says
   return sentenceToText(says).length > MAX_CONCLUSION_LENGTH ? first : { ...first, says }
 }

@@ -108,7 +108,7 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
 
 function explainExclusions(request: MapReduceMessage): string {
   if (request.kind !== 'allocate' || request.excluded.length === 0) return ''
-  return ` The writer has excluded ${formatTruncatedList(request.excluded)}, from which it got no acknowledgment.`
+  return ` The writer has excluded ${formatTruncatedList(request.excluded)}, because an earlier pipeline confirmed no replica there.`
 }
 
 function describeLookup(

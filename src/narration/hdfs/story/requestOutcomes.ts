@@ -204,11 +204,5 @@ export function describeSuccessfulHdfsRequest(run: FinishedHdfsRun, request: Hdf
     const sources = listSenders('data')
     return say`the namenode gave only the locations, and ${nodeAsSentenceObject(node)} read ${formatFileSize(bytes)} ${sources.length > 0 ? say`directly from ${datanodesInSentence(sources)}` : 'from its own disk'}`
   }
-  // The client's card shows only the latest request.
-  const isReplaced = listHdfsFileRequests(run).some((later) => later.operation && later.lastStep > request.lastStep)
-  return {
-    kind: 'requestSucceeded',
-    says: say`${changedValueInSentence(`${subject} succeeded`)}: ${explain()}.`,
-    moment: isReplaced ? { step: request.lastStep, subject: `your ${command.do} request` } : undefined,
-  }
+  return { kind: 'requestSucceeded', says: say`${changedValueInSentence(`${subject} succeeded`)}: ${explain()}.` }
 }

@@ -90,7 +90,8 @@ function explainPlacement(
     .map((id) => recording.message(id)?.message as MesosMessage)
     .flatMap((message) => (message.kind === 'accept' ? message.launches : []))
   const crashed = launches.find(({ agent }) => recording.statusAt(agent, index) === 'crashed')
-  if (crashed) return `. Agent ${crashed.agent} has crashed, but the master did not know that when it made the offer`
+  if (crashed)
+    return `. Agent ${crashed.agent} has crashed, but the offer still lists it, and the framework relies on the offer`
   if (isRetry || launches.length === 0) return undefined
   const { tasks } = frameworkStateOf(recording.frame(index), String(node))
   if (!launches.every(({ task, agent }) => tasks[task]?.prefers.includes(agent))) return undefined

@@ -123,7 +123,7 @@ test('a framework is not said to have a task on a crashed agent', () => {
   expect(lines).toMatchInlineSnapshot(`
     [
       "M1 running on S1",
-      "M1 lost (unreported)",
+      "M1 lost on S1 (unreported)",
     ]
   `)
 })

@@ -79,3 +79,10 @@ test('a conclusion about the user’s read shows that read, and not a later read
   expect(conclusion).toContain('it returned 28 bytes')
   expect(run.recording.step(moment.step).facts).toContainEqual(expect.objectContaining({ kind: 'fileRead', bytes: 28 }))
 })
+
+test('a conclusion about the user’s retried read shows that read', () => {
+  const actions = [{ do: 'read', file: 'book.txt', offset: 3, length: 5, at_step: 57 }]
+  const { kind, moment, run } = changeLesson('mapreduce-hdfs-silent', { actions })
+  expect(kind).toBe('requestRetried')
+  expect(run.recording.step(moment.step).facts).toContainEqual(expect.objectContaining({ kind: 'fileRead', bytes: 5 }))
+})

@@ -121,6 +121,7 @@ describe('the key steps and measures of a changed Mesos run', () => {
     const agent = { name: 'S2', cpus: 8, mem_gb: 16 }
     const changed = changeLesson('mesos-drf-contended', { actions: [{ do: 'addAgent', agent, at_step }] })
     expect(headlineOf(changed, 'Next offer')).toContain('(18% vs. A’s 50%). This comparison counts the open offer to A')
+    expect(headlineOf(changed, 'Next offer')).toMatch(/with tasks alone, A has \d+%\.$/)
     expect(changed.measures[0]).toMatchObject({ value: '9 of 12', isBad: false })
     expect(headlineOf(dropFirst('accept'), 'Next offer')).not.toContain('open offer')
   })
@@ -145,7 +146,7 @@ describe('a crash that the master has not noticed', () => {
   it('explains why a framework places a task on the crashed agent', () => {
     const changed = actAfterLaunches('mesos-two-frameworks', 2, { do: 'crash', node: 'S1' })
     expect(changed.keySteps.map(({ headline }) => headline).join()).toMatch(
-      /M1 on S1. Agent S1 has crashed.*did not know/,
+      /M1 on S1. Agent S1 has crashed.*offer still lists it/,
     )
   })
 
@@ -160,4 +161,6 @@ describe('a crash that the master has not noticed', () => {
 it('gives data locality as the reason for a launch on a preferred agent', () => {
   const { keySteps } = actAfterLaunches('mesos-blue-file', 2, { do: 'crash', node: 'S2' })
   expect(keySteps.findLast(({ label }) => label === 'Launch').headline).toMatch(/H1 on S3.*data locality/)
+  const withoutPreferences = changeLesson('mesos-drf', { config: { allocator: 'priority' } })
+  expect(withoutPreferences.keySteps.find(({ label }) => label === 'Launch').headline).not.toContain('locality')
 })
