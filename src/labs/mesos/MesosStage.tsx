@@ -90,8 +90,7 @@ function ClusterStage({ frame }: { frame: MesosFrame }) {
   const run = opened?.recording === frame.recording ? opened : undefined
   const layout = useMemo(() => {
     const tasksAtEnd = run && getMesosAgentsAndFrameworks(run.recording.frame(run.length)).tasks
-    const maxTaskCount = tasksAtEnd ? Math.max(...tasksAtEnd.map(({ length }) => length)) : Infinity
-    return size && layOutMesosStage({ ...getMesosAgentsAndFrameworks(frame), maxTaskCount }, size, zoom)
+    return size && layOutMesosStage({ ...getMesosAgentsAndFrameworks(frame), tasksAtEnd }, size, zoom)
   }, [frame, run, size, zoom])
   const shapes = useMemo(
     () => layout && buildMesosShapes(frame, focus, layout, chosen, toggles),

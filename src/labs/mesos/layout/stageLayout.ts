@@ -17,8 +17,8 @@ export interface MesosAgentsAndFrameworks {
   readonly frameworks: readonly string[]
   /** The tasks of each framework, which determine the position of its card. */
   readonly tasks: readonly (readonly { readonly prefers: readonly string[] }[])[]
-  /** The most tasks that one framework has at the end of the run, so that its card keeps one size. */
-  readonly maxTaskCount?: number
+  /** The tasks of each framework at the end of the run, so that its card keeps one size. */
+  readonly tasksAtEnd?: readonly (readonly unknown[])[] | undefined
   readonly agents: Agents
   /** The masters other than the leader. */
   readonly standbys: readonly string[]
@@ -94,7 +94,7 @@ const CARD_HEIGHTS = { title: 22, executors: 26, labeledRow: 16, unlabeledRow: 8
  * of the master, and offers in the gap to its right.
  */
 export function layOutMesosStage(
-  { agents, frameworks, tasks, standbys, maxTaskCount = Infinity }: MesosAgentsAndFrameworks,
+  { agents, frameworks, tasks, standbys, tasksAtEnd }: MesosAgentsAndFrameworks,
   size: ElementSize,
   textScale: number,
 ): MesosStageLayout {
@@ -143,6 +143,7 @@ export function layOutMesosStage(
   const columns = hasRows ? 1 : Math.max(2, Math.ceil(agents.length / maxGridRows))
   const hasCards = hasRows || agentArea.width / columns >= MIN_GRID_CARD_WIDTH
 
+  const maxTaskCount = tasksAtEnd ? maxOverItems(tasksAtEnd, ({ length }) => length, 0) : Infinity
   const cardHeight = maxTaskCount > SHORT_FRAMEWORK_CARD.maxTasks ? MAX_FRAMEWORK_HEIGHT : SHORT_FRAMEWORK_CARD.height
   const columnHeight = Math.min(master.height, frameworks.length * cardHeight)
   const frameworkColumn = { x: x + width - frameworkWidth, y: master.y, width: frameworkWidth, height: columnHeight }
@@ -155,12 +156,19 @@ export function layOutMesosStage(
   const preferredRow = (i: number) =>
     mean(tasks[i]?.flatMap(({ prefers }) => prefers) ?? [], (agent) => agents.findIndex(({ name }) => name === agent))
   const order = sort(range(frameworks.length), (i) => (isWide && hasRows ? preferredRow(i) : undefined) ?? i)
-  // Two waiting tasks are cramped in a short card, so the last card uses the free space below the column.
-  const lastBox = frameworkBoxes.at(-1)
-  if (isWide && lastBox && maxTaskCount === SHORT_FRAMEWORK_CARD.maxTasks) {
-    const extraHeight = Math.min(SHORT_FRAMEWORK_CARD.extraHeight, master.height - columnHeight)
-    frameworkBoxes.splice(-1, 1, { ...lastBox, height: lastBox.height + extraHeight })
-  }
+  // Two waiting tasks are cramped in a short card, so such cards share the free space below the column.
+  const crampedRows = order.flatMap((i, row) =>
+    isWide && maxTaskCount === SHORT_FRAMEWORK_CARD.maxTasks && tasksAtEnd?.[i]?.length === maxTaskCount ? row : [],
+  )
+  const extraHeight = Math.min(
+    SHORT_FRAMEWORK_CARD.extraHeight,
+    (master.height - columnHeight) / (crampedRows.length || 1),
+  )
+  const frameworkCards = frameworkBoxes.map((box, row) => ({
+    ...box,
+    y: box.y + extraHeight * crampedRows.filter((other) => other < row).length,
+    height: box.height + (crampedRows.includes(row) ? extraHeight : 0),
+  }))
   const standbysWidth = Math.max(masterWidth, standbys.length * STANDBY_CARD.minWidth)
   const standbyRow = {
     x: Math.min(master.x + (masterWidth - standbysWidth) / 2, x + width - standbysWidth),
@@ -174,7 +182,7 @@ export function layOutMesosStage(
     zoom,
     area,
     isWide,
-    frameworks: createMap(frameworks, (_, i) => frameworkBoxes[order.indexOf(i)] as PixelRect),
+    frameworks: createMap(frameworks, (_, i) => frameworkCards[order.indexOf(i)] as PixelRect),
     frameworkLineHeight,
     master,
     standbys: createMap(standbys, (_, i) => standbyBoxes[i] as PixelRect),
