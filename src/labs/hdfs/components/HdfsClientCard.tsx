@@ -105,7 +105,8 @@ function FileBlocks({ file, caption, strip, blockWidth, drawing }: FileStripShap
         file.pieces.map(({ block, bytes }, i) => {
           const toScale = block && drawing.appendedBlocks.has(block.id) ? blockWidth : (blockWidth * bytes) / blockBytes
           const width = Math.max(toScale, Math.min(blockWidth, LABELED_BLOCK_WIDTH)) - gap
-          const isLost = block?.bytes !== undefined && !hasUsableReplica(drawing.viewModel, block.id)
+          // A block that was just allocated for an append has no bytes to lose.
+          const isLost = block?.bytes !== undefined && block.bytes > 0 && !hasUsableReplica(drawing.viewModel, block.id)
           return (
             <g key={i} data-node={block?.id}>
               <HdfsBlockIcon
