@@ -137,3 +137,18 @@ test('if the next key step hides the nodes, the animation does not wait for thei
   expect(phases).not.toContain('landing')
   await expect(plainNarration(page)).toHaveText(to.claim)
 })
+
+test('the node cards hold still while a lookup passes many nodes', async ({ page }) => {
+  const [, from] = (await modelOf('chord-64-nodes')).keySteps
+  await page.clock.install()
+  await openAsUser(page, `#/chord/chord-64-nodes/${from.step}`)
+  const readCards = async () => (await page.locator('[data-stage] [data-card]').allTextContents()).join()
+  const seen = new Set([await readCards()])
+  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 3_600_000))
+  await page.keyboard.press('ArrowRight')
+  for (let time_ms = 0; time_ms < 2200; time_ms += 100) {
+    await page.clock.runFor(100)
+    seen.add(await readCards())
+  }
+  expect(seen.size).toBe(2)
+})

@@ -5,7 +5,7 @@ import { type SessionState, SessionStoreContext, useSession, useSessionStore } f
 import { combineCleanups } from '../dom/listenToWindow.ts'
 
 /** Ignores new children while `isHeld` is true. */
-const HeldChildren = memo(
+export const HeldChildren = memo(
   ({ children }: { isHeld: boolean; children: ReactNode }) => children,
   (_, next) => next.isHeld,
 )

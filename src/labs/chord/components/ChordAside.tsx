@@ -1,7 +1,9 @@
 import { type CSSProperties, useMemo } from 'react'
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { useTargetKeyStep } from '../../../store/player/player.ts'
 import { useIsStudying } from '../../../store/presentedStop.ts'
+import { HeldChildren } from '../../../ui/stage/HoldStillDuringAnimation.tsx'
 import { isFingerTableLong } from '../layout/fingerTableLayout.ts'
 import type { RingAsideLayout } from '../layout/stageLayout.ts'
 import type { ChordStageInputs } from '../layout/stageShapes.ts'
@@ -51,6 +53,8 @@ export function ChordAside({
   const { frame, focus, toggles, clicked, broken } = inputs
   const { kind, fingers, comparison } = panel
   const { bits } = scenario.config
+  // On the way to a key step, each passing step would show the cards of other nodes, too briefly to read.
+  const isPassing = frame.cursor < (useTargetKeyStep() ?? 0)
   const isStudying = useIsStudying()
   const wrongAnswer = useMemo(() => findCurrentWrongLookupResult(frame), [frame])
   const warning = wrongAnswer && (
@@ -71,6 +75,7 @@ export function ChordAside({
     <div
       className={`${styles.aside} ${isOnRing ? styles.onRing : ''}`}
       style={{ left: x, top: y, width, height, '--scale': scale } as CSSProperties}
+      data-held={(isPassing && !kind) || undefined}
       data-below-ring={isBelowRing || undefined}
       data-short-aside={cardSize !== 'full' || undefined}
     >
@@ -104,7 +109,9 @@ export function ChordAside({
           ) : comparison ? (
             <LookupPathComparisonPanel {...{ comparison, frame, scenario }} />
           ) : (
-            <ChordNodeCards {...{ slots, frame, focus, bits }} size={cardSize} />
+            <HeldChildren isHeld={isPassing}>
+              <ChordNodeCards {...{ slots, frame, focus, bits }} size={cardSize} />
+            </HeldChildren>
           )}
           {notice && <div className={styles.notice}>{notice}</div>}
         </>
