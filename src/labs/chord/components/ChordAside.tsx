@@ -53,7 +53,7 @@ export function ChordAside({
   const { frame, focus, toggles, clicked, broken } = inputs
   const { kind, fingers, comparison } = panel
   const { bits } = scenario.config
-  // On the way to a key step, each passing step would show the cards of other nodes, too briefly to read.
+  // Between two key steps, each passing step would show the cards of other nodes, too briefly to read.
   const isPassing = frame.cursor < (useTargetKeyStep() ?? 0)
   const isStudying = useIsStudying()
   const wrongAnswer = useMemo(() => findCurrentWrongLookupResult(frame), [frame])
