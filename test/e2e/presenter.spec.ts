@@ -67,6 +67,8 @@ test('in_flight draws the same labeled message after an animation, a step back a
   await expectStep(page, step)
   await expect(plainNarration(page)).toHaveText(claim)
   await expect(message.locator('text')).toBeVisible()
+  // The sentence appears while the message is still leaving its sender.
+  await expect(page.locator('html')).toHaveAttribute('data-motion', 'rest')
   const position = await message.getAttribute('transform')
 
   await page.keyboard.press('ArrowRight')
