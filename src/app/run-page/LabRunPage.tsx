@@ -11,7 +11,9 @@ import { usePresenterZoom } from '../../store/presenterZoom.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { getRunOfMainSession, useLoadedRun } from '../../store/session/session.ts'
 import { useIsPresenting, useView } from '../../store/view.ts'
+import { BREAKPOINTS } from '../../ui/breakpoints.ts'
 import { HoverHighlight } from '../../ui/highlight/HoverHighlight.tsx'
+import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { InvariantPortalTargetsContext } from '../../ui/invariants/InvariantSummary.tsx'
 import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
 import { StepNarration } from '../../ui/narration/StepNarration.tsx'
@@ -128,6 +130,11 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   const hasIntro = opened.cursor === 0 && revealsFuture && !panel && !logicalTime && views.intro?.isFor(opened)
   const Intro = hasIntro ? views.intro?.Screen : undefined
   const hasConclusion = !hasActivity && currentConclusion(opened) !== undefined
+  // A notice below the sentence would shrink the last headline of a lesson, so the summary takes it if there is space.
+  const isCramped = useMediaQuery(BREAKPOINTS.narrow) || presenting || shownPane !== undefined
+  const isLesson = opened.source.builtIn !== undefined && opened.branch === 0 && scenario.beats !== undefined
+  const isNoticeInSummary = isLesson && summaryTarget !== undefined && !isCramped
+  const summary = <SummaryCard hasNotice={isNoticeInSummary} />
   const editor = presenting ? undefined : views.editor
   const topicLine = (
     <BackToExerciseLink opened={opened}>
@@ -172,7 +179,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
                       <div className={styles.sentence}>
                         <StepNarration headline={diagramHeadline} opened={opened} />
                       </div>
-                      {said === undefined && !isGuided && !(presenting && isKeyStepMode) && (
+                      {said === undefined && !isGuided && !isNoticeInSummary && !(presenting && isKeyStepMode) && (
                         <RunFailureNotice opened={opened} views={views} presenting={presenting} />
                       )}
                     </div>
@@ -200,12 +207,12 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
                 </RunPageActionsContext>
               </section>
             )}
-            {summaryTarget instanceof HTMLElement && createPortal(<SummaryCard />, summaryTarget)}
+            {summaryTarget instanceof HTMLElement && createPortal(summary, summaryTarget)}
             <FeatureSlot name="PageOverlay" opened={opened} figure={figure} sidebarClass={sidebar.sidebar} />
             <InvariantPortalTargetsContext value={invariantTargets}>
               {!Intro && hasSidebar && (
                 <SidebarWrapper>
-                  <Sidebar panes={panes} open={shownPane} alertRef={setAlert} summary={hasSummary && <SummaryCard />} />
+                  <Sidebar panes={panes} open={shownPane} alertRef={setAlert} summary={hasSummary && summary} />
                 </SidebarWrapper>
               )}
               {closedInvariants && (

@@ -16,7 +16,9 @@ import styles from './RunFailureNotice.module.css'
 interface StuckRunNoticeProps {
   opened: LoadedRun
   views: LabViews
-  presenting: boolean
+  presenting?: boolean
+  /** The label of a button nearby, which the notice does not repeat. */
+  offeredRemedy?: string
 }
 
 /**
@@ -29,7 +31,7 @@ export function RunFailureNotice(props: StuckRunNoticeProps) {
   return <NoticeOfLab key={props.views.useHidesVerdicts?.name} {...props} />
 }
 
-function NoticeOfLab({ opened, views, presenting }: StuckRunNoticeProps) {
+function NoticeOfLab({ opened, views, presenting, offeredRemedy }: StuckRunNoticeProps) {
   const { useHidesVerdicts = () => false } = views
   const hidesVerdicts = useHidesVerdicts()
   const { frame, recording, protocol, tree, branch, cursor } = opened
@@ -77,7 +79,7 @@ function NoticeOfLab({ opened, views, presenting }: StuckRunNoticeProps) {
           {presenting && remedy && ` ${remedy.label}.`}
         </p>
       )}
-      {!presenting && remedy && (
+      {!presenting && remedy && remedy.label !== offeredRemedy && (
         <Button className={styles.remedy} onClick={applyRemedy}>
           {remedy.label}
         </Button>

@@ -19,6 +19,7 @@ import { compareWithOriginalRun } from '../outcome/compareRuns.ts'
 import { suggestNextChange } from '../outcome/suggestNextChange.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 import { LabContext } from '../run-page/labContext.ts'
+import { RunFailureNotice } from '../run-page/RunFailureNotice.tsx'
 import styles from './SummaryCard.module.css'
 import { findWrittenReplaySummary, getRunSummaryTexts } from './summaryContent.ts'
 
@@ -26,13 +27,13 @@ import { findWrittenReplaySummary, getRunSummaryTexts } from './summaryContent.t
  * The card at the end of a run. After a lesson, it has the main idea. After any other run, it has the facts behind the
  * conclusion. Both end with one thing to try and the next topic.
  */
-export function SummaryCard() {
+export function SummaryCard({ hasNotice = false }: { hasNotice?: boolean }) {
   const opened = useLoadedRun()
   const views = use(LabContext)?.views
-  return opened && views && <CardOfRun opened={opened} views={views} />
+  return opened && views && <CardOfRun opened={opened} views={views} hasNotice={hasNotice} />
 }
 
-function CardOfRun({ opened, views }: { opened: LoadedRun; views: LabViews }) {
+function CardOfRun({ opened, views, hasNotice }: { opened: LoadedRun; views: LabViews; hasNotice: boolean }) {
   const answer = useAskedQuestion()?.answer
   const { summary, rows, suggestion, next, related } = useMemo(() => buildCardContent(opened, views), [opened, views])
   const idea = answer ?? summary
@@ -58,6 +59,7 @@ function CardOfRun({ opened, views }: { opened: LoadedRun; views: LabViews }) {
           ))}
         </p>
       )}
+      {hasNotice && <RunFailureNotice opened={opened} views={views} offeredRemedy={suggestion?.label} />}
       {isOutcome &&
         (isNarrow ? (
           <details className={styles.facts} onToggle={({ currentTarget }) => setShowsFacts(currentTarget.open)}>
