@@ -40,6 +40,14 @@ export function describeChangesOfRun(opened: LoadedRun): string | undefined {
   return `you ${named.length === 0 ? 'changed the scenario' : LIST_WITHOUT_SERIAL_COMMA.format(named)}`
 }
 
+const REQUEST_NOUNS: Readonly<Record<string, string>> = {
+  put: 'write',
+  write: 'write',
+  get: 'read',
+  read: 'read',
+  lookup: 'lookup',
+}
+
 const PAST_TENSE: Readonly<Record<string, string>> = {
   crash: 'crashed',
   fail: 'crashed',
@@ -53,10 +61,19 @@ const PAST_TENSE: Readonly<Record<string, string>> = {
   heal: 'healed the network',
 }
 
+/** Describes the requests that the action bars offer. It says “started”, because a request can fail. */
+export function describeRequest({ do: verb, key, value, file, node }: ScenarioAction): string | undefined {
+  if (verb === 'addAgent') return 'added an agent'
+  if (verb === 'join' && node !== undefined) return `added node ${node}`
+  const noun = REQUEST_NOUNS[verb]
+  const target = key === undefined ? file : value === undefined ? `key ${key}` : `${key} = ${value}`
+  return noun && target ? `started a ${noun} of ${target}` : undefined
+}
+
 function describeAction(action: ScenarioAction, { protocol, recording }: LoadedRun): string {
   const verb = PAST_TENSE[action.do]
   const imperative = describeUserAction(action, protocol, recording)
-  if (verb === undefined) return `chose “${imperative}”`
+  if (verb === undefined) return describeRequest(action) ?? `chose “${imperative}”`
   if (action.node !== undefined) return `${verb} ${sentenceToText(nodeNounPhrase(action.node))}`
   if (action.message === undefined) return verb
   const label = imperative.slice(action.do.length).trim()
