@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
-import { publicText, read } from '../../support/scenarios.ts'
+import { publicScenario, publicScenarioNames, publicText, read, withPublicFiles } from '../../support/scenarios.ts'
 
 function expectation(name, property, outcome, change = {}) {
   const scenario = read({ ...JSON.parse(publicText(name)), ...change, expect: [{ property, outcome }] })
@@ -44,4 +44,9 @@ test('a property that holds does not meet the expectation undecided', () => {
     actual: 'holds',
     met: false,
   })
+})
+
+test.each(publicScenarioNames)('the built-in scenario %s meets its own expectations', { tags: ['slow'] }, (name) => {
+  const scenario = withPublicFiles(publicScenario(name))
+  expect(simulate(getLoadedProtocol(scenario.lab), scenario).expect.filter(({ met }) => !met)).toEqual([])
 })

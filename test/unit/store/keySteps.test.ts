@@ -274,7 +274,8 @@ test('in All messages mode, the same axis reaches the steps between the key step
 })
 
 test('a headline that was true at its key step does not stay at the end, where it is false', async () => {
-  await open(publicScenario('mesos-remainder'), 'mesos-remainder')
+  const lesson = publicScenario('mesos-remainder')
+  await open({ ...lesson, beats: lesson.beats.slice(0, -1) }, 'mesos-remainder')
   player().seek(keySteps().at(-1))
   expect(currentKeyStepHeadline(opened())).toBeDefined()
   player().seek(opened().length)
