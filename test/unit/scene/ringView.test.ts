@@ -213,6 +213,21 @@ describe('the dial', () => {
   })
 })
 
+test('a successor arrow of any length points at its target, even where the figure flattens it', () => {
+  const bounds = viewportBounds({ width: 900, height: 552 })
+  const layout = { centre: { x: 450, y: 276 }, radius: 242, size: 64, zoom: 1, bounds }
+  const misses = []
+  for (let from = 0; from < 64; from++) {
+    for (let span = 3; span < 62; span++) {
+      const target = ringPointAtId(layout, (from + span) % 64)
+      const [a, b] = successorPointerPoints(layout, from, (from + span) % 64, 21, 21).slice(-2)
+      const offset = Math.abs((b.x - a.x) * (target.y - b.y) - (b.y - a.y) * (target.x - b.x)) / distance(a, b)
+      if (offset > 21) misses.push(`${from} + ${span}`)
+    }
+  }
+  expect(misses).toEqual([])
+})
+
 describe('the pointer of a node that is its own successor', () => {
   const low: RingLayout = {
     centre: { x: 400, y: 200 },

@@ -71,7 +71,11 @@ function successorArrowGeometry(
   // The pointer's length in eighths of the ring, up to 2.
   const reach = Math.min(span / (Math.PI / 4), isNested ? 0.25 : 2)
   // A long pointer arrives at a steeper angle than a short pointer, so that their ends do not coincide.
-  const slant = Math.PI * (0.46 - 0.18 * reach)
+  // A very long arc, or an arc near the figure's edge, is too flat for that. Its arrowhead would point past the node.
+  const spaceAt = (t: number) => distanceFromRingToFigureEdge(layout, ringAngleAtId(layout, from) + span * t)
+  const space = Math.min(...[0.2, 0.4, 0.6, 0.8, 1].map(spaceAt))
+  const flatness = clamp(Math.max(span / (Math.PI / 8) - 3.6, 2.5 - space / rTo), 0, 1)
+  const slant = Math.PI * Math.min(isNested ? 0.5 : 0.35, 0.46 - (0.18 - 0.11 * flatness) * reach)
   const leave = onCircle(layout, rFrom + 1, Math.PI * 0.2)
   const meet = onCircle(layout, rTo + 6 * layout.zoom, slant)
   const leaveAngle = Math.min(leave.angle, span / 3)
