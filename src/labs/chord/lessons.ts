@@ -28,7 +28,7 @@ export const chordLessons: LabLessons = {
     // Restart at step 0. At the end of the run, the lesson's summary would appear and push the "Keys per machine"
     // chart out of the sidebar.
     'chord-virtual-nodes': () =>
-      editChordScenario('virtual nodes', (old) => ({ ...old, config: { ...old.config, virtualNodes: 16 } }), 0),
+      editChordScenario('virtual nodes', (old) => ({ ...old, config: { ...old.config, virtualNodes: 32 } }), 0),
     'chord-broken-two-rings': play({ do: 'maintain', rounds: 1 }),
     'chord-broken-two-rings-corrected': play({ do: 'maintain', rounds: 2 }),
   }),

@@ -75,7 +75,7 @@ function Stage({ opened }: { opened: ChordRun }) {
 
   const { stepFocus, focus, subject, slots, runChanges, hasHeadline } = useChordFocus(opened, frame, clicked, {
     hasCards: !panel.kind,
-    sumsUp: isAtEnd && !moment?.isShown,
+    sumsUp: isAtEnd && !toggles.stores && !moment?.isShown,
     isBelowRing: aside?.isBelowRing === true,
   })
   const listOwner = hasLists ? chooseNodeWhoseSuccessorsToShow(frame, clicked ?? subject) : undefined

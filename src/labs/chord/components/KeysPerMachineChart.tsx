@@ -33,6 +33,8 @@ export function KeysPerMachineChart({ world, scenario, className }: KeysPerMachi
   const keys = sumOfField(all, 'keys')
   const maxKeys = maxOverItems(all, (machine) => machine.keys, 1)
   const mean = keys / all.length
+  // A stretched viewBox would distort the patterns, which must match those on the ring.
+  const widthOf = (count: number) => `${(100 * count) / maxKeys}%`
   return (
     <section className={className} aria-label="Keys per machine">
       <h2 className={styles.title}>
@@ -45,13 +47,9 @@ export function KeysPerMachineChart({ world, scenario, className }: KeysPerMachi
         {selectShownMachines(all).map((machine) => (
           <li key={machine.number} data-machine={machine.letter}>
             <b>{machine.letter}</b>
-            <svg viewBox="0 0 100 12" preserveAspectRatio="none" aria-hidden="true">
-              <rect
-                width={(100 * machine.keys) / maxKeys}
-                height="12"
-                fill={getSvgFillForCategory(machine.colorIndex)}
-              />
-              <path className={styles.mean} d={`M${(100 * mean) / maxKeys} 0V12`} vectorEffect="non-scaling-stroke" />
+            <svg aria-hidden="true">
+              <rect width={widthOf(machine.keys)} height="100%" fill={getSvgFillForCategory(machine.colorIndex)} />
+              <line className={styles.mean} x1={widthOf(mean)} x2={widthOf(mean)} y2="100%" />
             </svg>
             <span>{formatMachineKeyCount(machine)}</span>
           </li>

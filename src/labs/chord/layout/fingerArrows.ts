@@ -34,7 +34,7 @@ export interface FingerArrow {
   /**
    * `old` marks an arrow that is disappearing: after this step, no finger points to its target. `faint` is a finger
    * that the current lookup does not use. `test` and `selected` match the highlighted row of the table. `wrong` leads
-   * to a crashed successor or to the node that this step crashes, or is a stale finger.
+   * to a crashed successor or to the node that this step crashes, or is a finger that is stale or has timed out.
    */
   readonly tone: 'plain' | 'new' | 'old' | 'faint' | 'test' | 'selected' | 'wrong'
 }

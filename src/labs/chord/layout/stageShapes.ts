@@ -151,7 +151,7 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
     nodes: shapes.nodes.map((node) => ({ ...node, active: isNamedByMark(node.id) || (node.active && !hidesSender) })),
   }
   if (comparison) shapes = withComparedLookupPaths(shapes, comparison, mode, inputs.shownPaths)
-  else if (broken) shapes = withFirstLiveSuccessorArrows(shapes, frame)
+  else if (broken || runChanges) shapes = withFirstLiveSuccessorArrows(shapes, frame)
   const isMutated = scenario.without !== undefined || scenario.instead !== undefined
   if (toggles.outdated)
     shapes = { ...shapes, pointers: shapes.pointers.map((arrow) => ({ ...arrow, tone: 'background' })) }
@@ -206,8 +206,9 @@ function highlightFingers(
   isLookup: boolean,
 ): FingerArrow[] {
   return fingers.flatMap((finger): FingerArrow[] => {
-    const isPastKey =
-      finger.range && finger.to !== table.search?.key && table.search?.results.get(finger.range.last) === 'no'
+    const result = finger.range && table.search?.results.get(finger.range.last)
+    if (result === 'dead') return [{ ...finger, tone: 'wrong' }]
+    const isPastKey = finger.to !== table.search?.key && result === 'no'
     if (!(highlight && finger.range && fingerRangesOverlap(finger.range, highlight)))
       return [isLookup && finger.tone === 'plain' ? { ...finger, isPastKey, tone: 'faint' } : finger]
     if (highlight.tone === 'changed') return [finger]

@@ -1,10 +1,10 @@
-import { groups, rollup, sum } from 'd3-array'
+import { groups, sum } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatMachineLabel } from '../../../page-models/chord/machineLabel.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
-import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
+import { countOwnedKeys } from '../../../protocols/chord/virtualNodes.ts'
+import { type DhtId, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import type { CategoryStyle } from '../../../scene/graphics/categoryStyle.ts'
 import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
 import {
@@ -48,17 +48,6 @@ export function listPhysicalMachinesOnRing(
         share: all === 0 ? 0 : keys / all,
       }
     })
-}
-
-/** Returns the number of stored keys that each live node owns. */
-function countOwnedKeys(world: World<ChordState>): Map<DhtId, number> {
-  const live = liveDhtNodes(world)
-  const keys = new Set(live.flatMap((id) => Object.keys(world.state(id)?.keys ?? {})))
-  return rollup(
-    keys,
-    (owned) => owned.length,
-    (key) => findKeyOwner(Number(key), live) as DhtId,
-  )
 }
 
 /** The minimum distance between two machine letters, in pixels before zoom. */

@@ -1,18 +1,22 @@
+import { extent, rollup, sum } from 'd3-array'
 import { isNotUndefined } from '../../../engine/text/collections.ts'
 import { nodesWithWrongPointers } from '../../../protocols/chord/checks/properties.ts'
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
+import type { ChordFact } from '../../../protocols/chord/facts.ts'
 import { type ChordMessage, formatChordMessageLabel } from '../../../protocols/chord/messages.ts'
 import { chordSettingsOf } from '../../../protocols/chord/settings.ts'
+import { countOwnedKeys, mapVirtualNodesToMachines } from '../../../protocols/chord/virtualNodes.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
+import { dhtNodeAtSentenceStart, dhtNodeInSentence } from '../../dht/sentences.ts'
 import { concludeDhtRun } from '../../dht/story/conclusion.ts'
 import { type DhtStoryRules, listMembershipChanges, verbOfDhtStep } from '../../dht/story/dhtRun.ts'
 import { explainUnavailableDhtKeys, measureDhtKeys } from '../../dht/story/keyFindings.ts'
 import { chooseDhtKeySteps, DHT_HOP_LABEL } from '../../dht/story/keySteps.ts'
 import { measureFeaturedDhtRequest } from '../../dht/story/requestFindings.ts'
 import { suggestNextDhtChange } from '../../dht/story/suggestion.ts'
-import { say } from '../../sentence.ts'
-import type { LabStory, RunMeasure } from '../../story/labStory.ts'
+import { changedValueInSentence, say } from '../../sentence.ts'
+import type { LabStory, RunMeasure, StoryStep } from '../../story/labStory.ts'
 import type { RunFinding } from '../../story/storyParts.ts'
 import { findChordProblemsAtEndOfRun } from '../stuckWork.ts'
 import { explainCorrectChordRing, explainWrongChordPointers, type FinishedChordRun } from './ringFindings.ts'
@@ -85,6 +89,29 @@ function measureRing(run: FinishedChordRun): RunMeasure[] {
   ]
 }
 
+/** Without its reason, a change from a live successor to a crashed one would look like a bug of the simulation. */
+function explainDeadSuccessor({ recording }: FinishedChordRun, keyStep: StoryStep): StoryStep {
+  const step = recording.step(keyStep.step)
+  const fact = (step?.facts as readonly ChordFact[] | undefined)?.find((one) => one.kind === 'stabilized')
+  if (!step || !fact?.isBetween || fact.x !== fact.list[0] || recording.statusAt(fact.x, step.index) !== 'crashed')
+    return keyStep
+  const headline = say`${dhtNodeAtSentenceStart(fact.successor)} still names the crashed ${dhtNodeInSentence(fact.x)} as its predecessor. ${dhtNodeAtSentenceStart(step.node as DhtId)} trusts this reply, so it ${changedValueInSentence(`makes node ${fact.x} its successor`)}.`
+  return { ...keyStep, label: 'Dead successor', headline }
+}
+
+/** With virtual nodes, the load of the machines is what a change is meant to improve. */
+function measureMachineLoad({ scenario, end }: FinishedChordRun): RunMeasure[] {
+  const machineByNode = mapVirtualNodesToMachines(scenario)
+  if (machineByNode.size === 0) return []
+  const owned = countOwnedKeys(end)
+  const loads = rollup(
+    machineByNode,
+    (nodes) => sum(nodes, ([id]) => owned.get(id)),
+    ([, machine]) => machine,
+  )
+  return [{ label: 'Keys per machine', value: extent(loads.values()).join(' to ') }]
+}
+
 export const chordStory = {
   keySteps: (run) =>
     chooseDhtKeySteps(
@@ -92,9 +119,14 @@ export const chordStory = {
       rulesOf(run),
       'Each key belongs to the first node at or after it on the ring',
       KEY_STEP_LABELS,
-    ),
+    ).map((keyStep) => explainDeadSuccessor(run, keyStep)),
   conclude: (run) => concludeDhtRun(run, rulesOf(run), explainRing(run, rulesOf(run))),
-  measure: (run) => [...measureFeaturedDhtRequest(run), ...measureRing(run), ...measureDhtKeys(run)],
+  measure: (run) => [
+    ...measureMachineLoad(run),
+    ...measureFeaturedDhtRequest(run),
+    ...measureRing(run),
+    ...measureDhtKeys(run),
+  ],
   suggest(run) {
     const [ring, joiner] = measureRing(run)
     // The page then offers to repeat the run with successor lists, which is the lesson of a broken ring.

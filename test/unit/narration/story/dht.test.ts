@@ -174,3 +174,19 @@ test('a lookup that ended before a join names the previous owner and the new own
     'ended at the previous owner, node 21, because node 20 became responsible for the key only later',
   )
 })
+
+test('a key step says why a node adopts a crashed successor', () => {
+  const edit = (file) => ({
+    ...file,
+    actions: [{ do: 'fail', node: 32 }, ...file.actions.filter(({ node }) => node !== 32)],
+  })
+  expect(changeLesson('chord-successor-lists', { edit }).keySteps.map(({ headline }) => headline)).toContain(
+    'Node 35 still names the crashed node 32 as its predecessor. Node 15 trusts this reply, so it makes node 32 its successor.',
+  )
+})
+
+test('the machines have the loads that the lesson about virtual nodes quotes', () => {
+  const rangeWith = (virtualNodes) =>
+    changeLesson('chord-virtual-nodes', { config: { virtualNodes } }).measures[0].value
+  expect([4, 16, 32].map(rangeWith)).toEqual(['21 to 72', '13 to 65', '36 to 43'])
+})
