@@ -58,7 +58,7 @@ export function explainConflictingOperations(operations: readonly ConflictingOpe
       return `${capitalize(describeCompletion(conflict.get))} before ${describeOperation(conflict.put)} had even begun.`
     case 'nil': {
       const get = describeOperation(conflict.get, conflict.done)
-      return `${capitalize(describeCompletion(conflict.done))} before ${get} began. Yet the later read returned the older value ${textOf(conflict.get)}.`
+      return `${capitalize(describeCompletion(conflict.done))} before ${get} began. Yet ${conflict.done.verb === 'put' ? 'that' : 'the later'} read returned the older value ${textOf(conflict.get)}.`
     }
     case 'crossed': {
       const { one, other } = conflict

@@ -21,7 +21,7 @@ export interface QuorumParticipants {
   readonly hasNotes: boolean
   /** Whether the figure needs a line that says whether the quorums overlap. */
   readonly hasOverlapNote?: boolean
-  /** Whether the run is about versions, because it has vector clocks or clock skew. */
+  /** Whether the run is about versions, because it has vector clocks, clock skew or competing writers. */
   readonly hasVersions?: boolean
   /** Whether operations start at set times and so may overlap. Each client then needs its own paths. */
   readonly isConcurrent?: boolean

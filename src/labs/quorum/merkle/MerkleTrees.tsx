@@ -37,7 +37,7 @@ export function MerkleTrees({ shown, width, height }: MerkleTreesProps) {
                 d={`M${formatSvgPoint(parentAt)}V${at.y}H${at.x}`}
               />
             ))}
-            {nodes.map(({ path, at, outcome, label }) => (
+            {nodes.map(({ path, at, outcome, label, width }) => (
               <g
                 key={path}
                 className={`${styles.node} ${styles[outcome] ?? ''}`}
@@ -45,7 +45,7 @@ export function MerkleTrees({ shown, width, height }: MerkleTreesProps) {
                 data-outcome={outcome}
               >
                 <title>{`Hash of tree node ${path}: ${hashes[path]}`}</title>
-                <rect {...rectCenteredAt(at, nodeSize.width, nodeSize.height)} rx={nodeSize.height / 2} />
+                <rect {...rectCenteredAt(at, width, nodeSize.height)} rx={nodeSize.height / 2} />
                 {nodeSize.height >= MIN_HEIGHT_FOR_SYMBOL && (
                   <text {...at} dy="0.35em">{`${OUTCOME_SYMBOLS[outcome]} ${label}`}</text>
                 )}

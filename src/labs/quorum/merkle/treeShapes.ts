@@ -27,6 +27,7 @@ export function layOutMerkleTrees(shown: MerkleComparisonViewModel, width: numbe
   const deepest = maxOverItems(rows, getMerkleLevel, 1)
   const showsHashes = pitch >= 2 * HASH_LABEL.height && treeWidth >= HASH_LABEL.width * (1 + 0.56 * deepest)
   const diameter = clamp(pitch * 0.76, 6, HASH_LABEL.height)
+  const hasSpaceForRootHash = shown.depth <= MAX_FULLY_DRAWN_DEPTH && treeWidth >= HASH_LABEL.width + diameter
   const nodeSize = { width: showsHashes ? HASH_LABEL.width : diameter, height: diameter }
   const ys = nodeYPositions(
     createMap(rows, (_, i) => (i + 0.5) * pitch),
@@ -54,13 +55,19 @@ export function layOutMerkleTrees(shown: MerkleComparisonViewModel, width: numbe
         mirrored(nodeSize.width / 2 + (getMerkleLevel(path) / deepest) * (treeWidth - nodeSize.width), path)
       return {
         hashes,
-        nodes: Array.from(ys.keys(), (path) => ({
-          path,
-          at: at(path),
-          parentAt: at(path.slice(0, -1) || path),
-          outcome: shown.outcome(path),
-          label: showsHashes ? hashes[path]?.slice(0, HASH_LABEL.digits) : '',
-        })),
+        nodes: Array.from(ys.keys(), (path) => {
+          // The root has free space toward the leaves, so it keeps its hash after the other nodes have lost theirs.
+          const isWideRoot = path === MERKLE_ROOT_PATH && hasSpaceForRootHash
+          const center = isWideRoot ? mirrored(HASH_LABEL.width / 2, path) : at(path)
+          return {
+            path,
+            at: center,
+            width: isWideRoot ? HASH_LABEL.width : nodeSize.width,
+            parentAt: at(path.slice(0, -1) || path),
+            outcome: shown.outcome(path),
+            label: showsHashes || isWideRoot ? hashes[path]?.slice(0, HASH_LABEL.digits) : '',
+          }
+        }),
         keys: leaves
           .filter((leaf) => shown.keysOf(leaf).length > 0)
           .filter((leaf) => pitch >= (isDifferent(leaf) ? MIN_PITCH.differingKeys : MIN_PITCH.allKeys))

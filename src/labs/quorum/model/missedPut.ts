@@ -76,7 +76,8 @@ export function explainStaleRead(
     return `The write of ${value} completed at step ${step}, before this read began. The replicas discarded it, because ${answer} has a later timestamp.`
   const answered = sendersOfReplies(get.answers)
   const lost = answered.filter((name) => acks.includes(name))
-  const reason = lost.length > 0 ? `but ${formatReplicaNames(lost)} had lost the value` : 'which did not have the value'
+  const reason =
+    lost.length > 0 ? `but ${formatReplicaNames(lost)} no longer had the value` : 'which did not have the value'
   return `The write of ${value} completed on ${formatReplicaNames(acks)} at step ${step}. This later read used only ${formatReplicaNames(answered)}, ${reason}.`
 }
 

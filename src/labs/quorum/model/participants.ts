@@ -37,7 +37,12 @@ export function quorumParticipantsOf(
     others.some((name) => required.includes(name)) || involvesOtherNodes(frame, config, actions, others)
   const isNamed = key !== undefined && config.placement[key] !== undefined
   const order = isNamed ? [...replicas, ...others] : config.nodes
-  const hasVersions = config.versions === 'vectorClock' || actions.some((action) => action.do === 'clockSkew')
+  // If two clients write the key, only the timestamps explain which value survives.
+  const rivals = new Set(actions.flatMap((action) => (action.do === 'put' && action.key === key ? action.client : [])))
+  const hasVersions =
+    (config.scheme === 'quorum' && rivals.size > 1 && !plannedPartition(actions)) ||
+    config.versions === 'vectorClock' ||
+    actions.some((action) => action.do === 'clockSkew')
   return {
     replicas,
     hasVersions,

@@ -179,7 +179,7 @@ function describeGuarantee({ scenario, end }: FinishedQuorumRun, kind: string): 
     return /none|async/.test(read) ? say`The earlier read did not wait until a write quorum had its value.` : undefined
   const n = totalReplicaVotes(config)
   if (w + r <= n) return say`W + R = ${w} + ${r} does not exceed N = ${n}, so a read quorum can miss the write quorum.`
-  if (sloppy) return say`A sloppy quorum counts fallback nodes, so W + R > N no longer guarantees an overlap.`
+  if (sloppy) return say`A sloppy quorum counts fallback nodes, so W + R > N no longer guarantees a fresh read.`
   if (unreachable === 'answerLocal') return say`The store favors availability, so it responds even without a quorum.`
   return isFresh
     ? say`W + R = ${w} + ${r} exceeds N = ${n}, so every read quorum overlaps every write quorum.`

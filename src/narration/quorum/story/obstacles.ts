@@ -115,6 +115,8 @@ export function findObstacleToVersion(
   const obstacle = carriers.map((record) => findObstacleToMessage(run, record, step)).findLast(Boolean)
   if (obstacle?.after === ' was down') return { node, after: ' was down during the write' }
   if (obstacle) return obstacle
+  const confirmation = carriers.find(({ message }) => Object(message).kind === 'handedOff')
+  if (confirmation) return { node, after: ` deleted its hint after the handoff to ${confirmation.from}` }
   if (carriers.length > 0) return { node, after: ' did not apply the write' }
   if (version.term === undefined) return { before: 'the write was not sent to ', node }
   const replicas = createReplicaPlacement(scenario.config)(key)

@@ -203,7 +203,7 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
   } else if (scheme === 'everyone') cause = say`it takes the first response, and ${first} applied that write last`
   else if (rival && rivalVersion && !copy.version.clock && compareVersions(copy.version, rivalVersion) > 0) {
     const isTie = copy.version.timestamp_us === rivalVersion.timestamp_us
-    cause = say`last write wins silently discards ${formatWrittenValue(rival)}, which ${isTie ? 'loses the tie of timestamps' : 'has an earlier timestamp'}`
+    cause = say`the last-write-wins rule discards “${formatWrittenValue(rival)}”, whose ${isTie ? 'timestamp is equal but whose client name sorts first' : 'timestamp is earlier'}`
     return createFinding('lastWriteWins', outcome, cause)
   } else if (overlap.length > 0)
     cause = say`its read quorum (${readQuorum}) overlaps the write quorum in ${replicasInSentence(overlap)}`

@@ -31,7 +31,7 @@ describe('a history that the user provides', () => {
     ])
     expect(first.verdict.violation).toEqual([2, 3])
     expect(explainWhyKeyNotLinearizable(first)).toMatchInlineSnapshot(
-      `"The write of 1 by client a completed before the read by client b began. Yet the later read returned the older value 0."`,
+      `"The write of 1 by client a completed before the read by client b began. Yet that read returned the older value 0."`,
     )
   })
 

@@ -135,3 +135,10 @@ test('after a failed write, the figure shows the read that the conclusion descri
   expect(put.id).toBe(displayedOperationsAt(run.end).put.id)
   expect(get.answers.map(({ from }) => from)).toEqual(['N1', 'N3'])
 })
+
+test('a fallback node that has handed its hint over is not said to have missed the write', () => {
+  const { recording } = changeLesson('quorum-sloppy').run
+  const at_step = recording.messages.find(({ message }) => message.kind === 'handedOff').endStep
+  const { conclusion } = changeLesson('quorum-sloppy', { actions: [{ do: 'crash', node: 'a', at_step }] })
+  expect(conclusion).toContain('d deleted its hint after the handoff to a')
+})
