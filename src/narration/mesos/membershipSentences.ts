@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { MesosMembershipFact } from '../../protocols/mesos/facts.ts'
-import { MAX_MISSED_AGENT_REPORTS } from '../../protocols/mesos/master/agents.ts'
+import { AGENT_REREGISTRATION_TIMEOUT_us, MAX_MISSED_AGENT_REPORTS } from '../../protocols/mesos/master/agents.ts'
 import { ZOOKEEPER_SESSION_TIMEOUT_us } from '../../protocols/mesos/master/leadership.ts'
 import { formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
 import { formatResourcesInWords } from '../../protocols/mesos/resources.ts'
@@ -117,9 +117,9 @@ export const mesosMembershipSentences: SentencesByFactKind<MesosMembershipFact> 
           line: 'watch.if',
           says: say`${master(self)} checks for failed agents. No agent has missed ${MAX_MISSED_AGENT_REPORTS} reports, so none is marked dead`,
         },
-  agentMarkedDead: ({ agent }, self) => ({
+  agentMarkedDead: ({ agent, isUnregistered }, self) => ({
     line: 'watch.drop',
-    says: say`${master(self)} ${changedValueInSentence('marks')} agent ${nodeInSentence(agent)} ${changedValueInSentence('dead')} after ${MAX_MISSED_AGENT_REPORTS} missed reports`,
+    says: say`${master(self)} ${changedValueInSentence('marks')} agent ${nodeInSentence(agent)} ${changedValueInSentence('dead')}${isUnregistered ? `, because ${agent} has not registered again within ${AGENT_REREGISTRATION_TIMEOUT_us / 1e6} s` : ` after ${MAX_MISSED_AGENT_REPORTS} missed reports`}`,
   }),
   taskLostWithAgent: ({ framework, task }, _, world) => ({
     sends: say`tells ${nodeInSentence(framework)} that ${formatMesosTask(world, framework, task)} was lost`,

@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { MesosFact } from '../../protocols/mesos/facts.ts'
 import { hasStandbyMaster, leadingMasterState, mesosLeaderOf } from '../../protocols/mesos/leader.ts'
@@ -38,8 +39,13 @@ function describeMesosCrash(name: string, world: MesosWorld): Sentence {
   const crashes = say`${nodeInSentence(name)} crashes`
   const leader = mesosLeaderOf(world)
   const seconds = (missing: number) => ((missing + 1) * leadingMasterState(world).report_us) / 1e6
-  switch (world.state(name)?.role) {
+  const role = world.state(name)?.role
+  if ((role === 'agent' || role === 'framework') && !isNodeUp(world, leader))
+    return say`${role === 'agent' ? 'Agent' : 'The scheduler of framework'} ${crashes}. No node notices yet, because the leading master is down too`
+  switch (role) {
     case 'agent':
+      if (leadingMasterState(world).agents[name]?.state === 'recovering')
+        return say`Agent ${crashes} before it has registered with the new leader, which keeps waiting for it`
       return say`Agent ${crashes}. ${masterAsSentenceSubject(leader)} will mark it dead after ${MAX_MISSED_AGENT_REPORTS} missed reports, within ${seconds(MAX_MISSED_AGENT_REPORTS)} s`
     case 'framework':
       return say`The scheduler of framework ${crashes}. ${masterAsSentenceSubject(leader)} will notice after ${MAX_UNANSWERED_HEARTBEATS} unanswered heartbeats, within ${seconds(MAX_UNANSWERED_HEARTBEATS)} s`

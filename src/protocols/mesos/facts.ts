@@ -94,7 +94,8 @@ export type MesosMembershipFact = FactUnionFromTable<{
   acknowledgmentForwarded: { agent: string; framework: string }
   /** `silent` are the agents that have missed too many reports. */
   agentsChecked: { silent: Names }
-  agentMarkedDead: { agent: string; missed: number }
+  /** `isUnregistered` is set if the agent never registered with the new leader. */
+  agentMarkedDead: { agent: string; missed: number; isUnregistered?: true }
   taskLostWithAgent: { framework: string; task: string }
   agentRemoved: { agent: string }
 

@@ -1,9 +1,10 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { RecordedMilestone } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.ts'
 import type { MesosFact } from '../../../protocols/mesos/facts.ts'
-import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
+import { leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
 import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
 import { formatTruncatedNameList, type MesosMessage } from '../../../protocols/mesos/messages.ts'
 import { mesosProtocol } from '../../../protocols/mesos/protocol.ts'
@@ -39,10 +40,15 @@ export function chooseMesosKeySteps(run: FinishedMesosRun): StoryStep[] {
   const from = changes[0]?.step.index ?? 0
   const findAfter = (kind: string, after: number) =>
     milestones.find((found) => found.kind === kind && found.step >= after)
+  const loss = findAfter('loseTask', from)
+  const retry = loss && findAfter('accept', loss.step)
   const describe = (milestone: RecordedMilestone | undefined, label: string, reason?: string): StoryStep[] => {
     const step = milestone && (recording.step(milestone.step) as Step)
     if (step === undefined) return []
-    reason = explainPlacement(run, step, label === 'Retry') ?? reason ?? explainCountedOffers(run, step)
+    const frame = recording.frame(step.index)
+    if (milestone?.kind === 'finishTask' && !isNodeUp(frame, mesosLeaderOf(frame)))
+      reason = '. These resources stay idle while no master leads'
+    reason = explainPlacement(run, step, milestone === retry) ?? reason ?? explainCountedOffers(run, step)
     const isShort = reason !== undefined || milestone?.kind === 'markDead' || milestone?.kind === 'becomeLeader'
     const says = isShort ? narrateStepWithoutSends(step, mesosProtocol) : undefined
     return [
@@ -51,14 +57,9 @@ export function chooseMesosKeySteps(run: FinishedMesosRun): StoryStep[] {
   }
   const first = milestones[0]
   const rival = milestones.find(({ kind, args, step }) => kind === 'offer' && args[0] !== first?.args[0] && step > from)
-  const loss = findAfter('loseTask', from)
   const chosen = [
     ...describe(first, first?.kind === 'offer' ? 'First offer' : 'Start'),
-    ...describe(
-      loss && findAfter('accept', loss.step),
-      'Retry',
-      ', because Mesos leaves it to the framework to run a lost task again',
-    ),
+    ...describe(retry, 'Retry', ', because Mesos leaves it to the framework to run a lost task again'),
     ...STORY_MILESTONES.flatMap(([kind, label, reason]) => describe(findAfter(kind, from), label, reason)),
   ]
   // The shares are most telling just before the first task ends and frees its resources.

@@ -206,7 +206,13 @@ export function detectClusterFailures(m: MesosMasterState, ctx: MesosHandlerCont
   sendFrameworkHeartbeats(m, ctx)
   ctx.note?.({ kind: 'agentsChecked', silent })
   for (const agent of silent) {
-    ctx.note?.({ kind: 'agentMarkedDead', agent, missed: MAX_MISSED_AGENT_REPORTS })
+    const isUnregistered = m.agents[agent]?.state === 'recovering'
+    ctx.note?.({
+      kind: 'agentMarkedDead',
+      agent,
+      missed: MAX_MISSED_AGENT_REPORTS,
+      ...(isUnregistered && { isUnregistered }),
+    })
     dropAgent(m, agent, 'lost', ctx)
   }
 }

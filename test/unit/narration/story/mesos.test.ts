@@ -164,3 +164,15 @@ it('gives data locality as the reason for a launch on a preferred agent', () => 
   const withoutPreferences = changeLesson('mesos-drf', { config: { allocator: 'priority' } })
   expect(withoutPreferences.keySteps.find(({ label }) => label === 'Launch').headline).not.toContain('locality')
 })
+
+it('an agent that crashes during a failover gets the registration timeout in every sentence', () => {
+  const at_step = changeLesson('mesos-three-masters').run.recording.steps.find(({ kind }) => kind === 'crash').index
+  const { keySteps, conclusion } = changeLesson('mesos-three-masters', {
+    actions: [{ do: 'crash', node: 'S1', at_step }],
+  })
+  const text = keySteps.map(({ headline }) => headline).join(' ')
+  expect(text).toContain('the leading master is down too')
+  expect(text).toContain('because S1 has not registered again within 600 s')
+  expect(text).not.toContain('missed reports')
+  expect(conclusion).toContain('600 s')
+})
