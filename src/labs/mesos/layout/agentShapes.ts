@@ -1,9 +1,16 @@
+import { rollup } from 'd3-array'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import type { Resources } from '../../../protocols/mesos/resources.ts'
 import { type AgentState, findTaskAttempt, type TaskLaunch } from '../../../protocols/mesos/state.ts'
 import { type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
-import { type FrameworkStyle, type FrameworkStylesByName, formatMesosTaskLabel } from '../model/frameworkStyle.ts'
+import {
+  type FrameworkStyle,
+  type FrameworkStylesByName,
+  formatMesosTaskLabel,
+  getAllFrameworkStyles,
+} from '../model/frameworkStyle.ts'
 import type { ResourceCellGroup } from './resourceCells.ts'
 import type { AgentLayout } from './stageLayout.ts'
 
@@ -107,20 +114,20 @@ export function findInputFileReader(world: MesosWorld, agent: string, identities
 }
 
 /**
- * Maps each agent to the input files on its disk, named after the jobs that read them. Files remain after their tasks
- * and frameworks are gone.
+ * Maps each agent to the input files on its disk, named after the jobs that read them, or else after the tasks. Files
+ * remain after their tasks and frameworks are gone.
  */
 export function getAgentInputFiles(world: MesosWorld): Map<string, string> {
-  const jobs = new Map<string, Set<string>>()
-  for (const [, { tasks }] of mesosNodesWithRole(world, 'framework')) {
-    for (const { prefers, job } of Object.values(tasks)) {
-      for (const agent of prefers) {
-        const known = jobs.get(agent) ?? new Set()
-        jobs.set(agent, job === null ? known : known.add(job))
-      }
-    }
-  }
-  return new Map(
-    [...jobs].map(([agent, names]) => [agent, names.size === 0 ? 'input' : formatTruncatedNameList([...names])]),
+  const identities = getAllFrameworkStyles(world)
+  const inputs = mesosNodesWithRole(world, 'framework').flatMap(([name, { tasks }]) =>
+    Object.entries(tasks).flatMap(([task, { prefers, job }]) =>
+      prefers.map((agent) => ({ agent, job, label: formatMesosTaskLabel(identities.get(name), task) })),
+    ),
   )
+  const nameFiles = (stored: typeof inputs) => {
+    const jobs = distinctItems(stored.flatMap(({ job }) => job ?? []))
+    if (jobs.length > 0) return formatTruncatedNameList(jobs)
+    return stored.length > 3 ? 'input' : `${stored.map(({ label }) => label).join(', ')} input`
+  }
+  return rollup(inputs, nameFiles, ({ agent }) => agent)
 }

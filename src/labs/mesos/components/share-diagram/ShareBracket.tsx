@@ -52,6 +52,11 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
   const verdictWidth = estimateTextWidth(verdict, verdictSize) + 16
   const during = fraction > 0 && fraction !== fractionBefore && 'changing'
   const labelY = (-side * (depth + 2)) / 2
+  const shares =
+    diagram.measure === 'dominant share' && weight === 1 && fraction > 0 ? describeShares(row, diagram) : []
+  // Beside the percentages, the calculation would crowd their comparison, so it goes into the band if it fits.
+  const sharesInBand = depth >= 52 && label ? pickTextThatFits(shares, length - (isInside ? 120 : 16), 14) : ''
+  const labelX = (length - (isInside ? 56 : 0)) / 2
   const tick = Math.min(8, box.height / 9)
   return (
     <g
@@ -79,9 +84,9 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
       {/* The shared styles hide the new values until the bracket has grown. */}
       <g data-sent-now={during !== false}>
         <MesosLabel
-          x={(length - (isInside ? 56 : 0)) / 2}
+          x={labelX}
           anchor="middle"
-          y={labelY}
+          y={labelY - (sharesInBand ? 10 : 0)}
           text={label}
           size={labelSize}
           hasBoldPrefix
@@ -92,11 +97,14 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
         ) : (
           <MesosTitle x={percentX} y={0} text={percent} size={size} fill={ink} />
         )}
-        {diagram.measure === 'dominant share' && weight === 1 && fraction > 0 && depth - size / 2 >= 26 && (
+        {sharesInBand && (
+          <MesosLabel x={labelX} y={labelY + 12} anchor="middle" text={sharesInBand} size={14} fill={ink} />
+        )}
+        {!sharesInBand && shares.length > 0 && depth - size / 2 >= 26 && (
           <MesosLabel
             x={percentX + 2}
             y={-side * (size / 2 + 12)}
-            text={describeShares(row, diagram)}
+            text={shares}
             width={box.width - percentX}
             fill={ink}
           />
@@ -138,7 +146,7 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
 function describeShares({ framework }: ShareDiagramRow, { bars }: DominantShareDiagramLayout): string[] {
   const shares = bars.map(({ kind, slots, box }) => {
     const length = sum(slots, (slot) => (slot.framework === framework && slot.state !== 'next' ? slot.box.width : 0))
-    return `${kind === 'mem_gb' ? 'memory' : RESOURCE_TITLES[kind]} ${formatResourceShare(length / box.width)}`
+    return `${RESOURCE_TITLES[kind].replace(/^.[a-z]/, (start) => start.toLowerCase())} ${formatResourceShare(length / box.width)}`
   })
   return shares.length > 1 ? [`max(${shares.join(', ')})`] : []
 }
