@@ -1,6 +1,6 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, findById } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { hasRepairableFileOrBlock } from '../../../protocols/hdfs/namenode/onDemandMaintenance.ts'
 import { formatBalancerOutcome, formatDiskUsage } from '../../../protocols/hdfs/text/reasonTexts.ts'
@@ -94,9 +94,10 @@ export function describeHdfsReplication(run: FinishedHdfsRun): Conclusion {
       says: say`${wrongValueInSentence(`Block ${weakest.id} has only ${weakest.live.length} of ${replication} replicas`)}, because ${explainUnderReplication(run)}.`,
     }
   const outcome = `Every block has ${formatCount(replication, 'replica')}`
-  const copies = run.recording.messages.filter(({ message, lost }) => {
-    const { kind, moves } = Object(message)
-    return kind === 'replica' && !moves && !lost
+  // A copy explains nothing if its datanode has since crashed, or if it has since been deleted.
+  const copies = run.recording.messages.filter(({ message, lost, to }) => {
+    const { kind, moves, block } = Object(message)
+    return kind === 'replica' && !moves && !lost && findById(blocks, block)?.live.includes(String(to))
   })
   if (copies.length > 0) {
     const copied = formatTruncatedList(distinctItems<string>(copies.map(({ message }) => Object(message).block)).sort())
