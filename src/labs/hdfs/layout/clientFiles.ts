@@ -39,7 +39,9 @@ export function layOutClientCard(
   const isNarrow = body.width < MIN_WIDTH_FOR_SUBTITLE
   const top = isNarrow ? 2 * NOTE_LINE_HEIGHT + 2 : 0
   const minRowHeight = CAPTION_HEIGHT + STRIP_HEIGHT.min + 4
-  const footerHeight = body.height - top >= minRowHeight + 20 ? 20 : 0
+  const space = body.height - top
+  // The footer gives way to a file, but takes the space that is too low for one.
+  const footerHeight = space >= minRowHeight + 20 || (space >= 16 && space + 4 < minRowHeight) ? Math.min(20, space) : 0
   const area = { ...body, y: body.y + top, height: body.height - top - footerHeight }
   const rows = clamp(Math.floor((area.height + 4) / minRowHeight), 0, Math.max(1, names.length))
   const maxColumns = Math.floor(area.width / Math.max(110, 56 * maxBlocksPerFile))

@@ -15,6 +15,7 @@ function shortenCommand(command: RaftLogEntry['command'], width: number, size: n
     const value = `=${command.value}`
     const key = truncateTextToWidth(command.key, width - estimateTextWidth(value, size), size)
     if (key !== '…' && estimateTextWidth(key + value, size) <= width) return key + value
+    if (estimateTextWidth(value, size) <= width) return value
   }
   return truncateTextToWidth(formatRaftCommand(command), width, size)
 }
