@@ -80,13 +80,7 @@ function MessagePath({ message, zoom }: { message: MessageDrawingModel<MessageTr
       data-variant={message.variant}
     >
       {message.hasCasing && (
-        <path
-          data-casing
-          d={travelPathToSvg(curve, 0.05, 0.9)}
-          fill="none"
-          stroke="var(--paper)"
-          strokeWidth={10 * zoom}
-        />
+        <path d={travelPathToSvg(curve, 0.05, 0.9)} fill="none" stroke="var(--paper)" strokeWidth={10 * zoom} />
       )}
       <path ref={tail} className={styles.tail} strokeWidth={width} />
       <path

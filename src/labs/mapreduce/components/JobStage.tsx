@@ -8,6 +8,7 @@ import { selectStatesWithoutMessages } from '../../../store/player/mainMoves.ts'
 import { useSteppingMode, useTargetKeyStep } from '../../../store/player/player.ts'
 import { useLectureTask } from '../../../store/presentedStop.ts'
 import { TimeChart } from '../../../ui/diagram/TimeChart.tsx'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useMainMoveSelector } from '../../../ui/stage/useMainMoveSelector.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
@@ -86,7 +87,10 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   const chooseFocus = useCallback((focus: JobFocus) => setChosen({ cursor, focus }), [cursor])
   // The target's view model has no texts, which the focus needs to find the split boundaries.
   const jobFocus = currentJobFocus({ ...(target?.viewModel ?? viewModel), splits: viewModel.splits })
-  const defaultFocus = toggles.shuffle ? 'shuffle' : mapPhase && jobFocus !== 'input' ? 'map' : jobFocus
+  // On a phone, only the shuffle's columns include the reducers and their barrier.
+  const isBarrierHidden = subjects?.hasBarrier && jobFocus === 'map' && (size?.width ?? 0) < STAGE_PHONE_BREAKPOINT_px
+  const defaultFocus =
+    toggles.shuffle || isBarrierHidden ? 'shuffle' : mapPhase && jobFocus !== 'input' ? 'map' : jobFocus
   const focus = chosen?.cursor === cursor ? chosen.focus : defaultFocus
   const isFolding = useIsFolding(focus)
   const jobs = useMemo(() => plannedJobsOf(config), [config])

@@ -1,33 +1,50 @@
 import { sort } from 'd3-array'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { curveToSvgPath } from '../../../scene/graphics/geometry.ts'
 import type { JobFigureAtStep } from '../layout/jobFrameLayout.ts'
 import type { JobLayout } from '../layout/jobLayout.ts'
+import type { ShuffleLineShape } from '../layout/shuffleLines.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import styles from './ShuffleLines.module.css'
 import { colorVariantOfReducer } from './shapes.tsx'
 
-/** With more lanes than this, the gaps at their crossings would break them into pieces. */
-const MAX_LANES_WITH_GAPS = 16
+/** The width of a band for each pair, and its limits, in pixels before zoom. */
+const BAND_WIDTH = { perPair: 9, min: 1.5, max: 24 } as const
 
 /**
  * Draws the lanes from the partitions to their reducers. A partition in flight draws its own path, so its lane only
- * adds the arrowhead.
+ * adds the arrowhead. During the shuffle, a sent partition has a band whose width shows its number of pairs.
  */
 export function ShuffleLines({ shuffle, layout, viewModel, replicas }: JobFigureAtStep) {
   const { zoom } = layout
-  const hasGaps = layout.focus === 'shuffle' && shuffle.length <= MAX_LANES_WITH_GAPS
-  // The lanes of the followed key come last, so that no other lane cuts a gap into them.
-  const lanes = sort(shuffle, ({ hasMarkedKey }) => Number(hasMarkedKey)).map(
-    ({ map, reducer, status, curve, hasMarkedKey }) => (
-      <g key={`${map} ${reducer}`}>
-        {hasGaps && status === 'here' && (
-          <path className={styles.casing} strokeWidth={7 * zoom} d={curveToSvgPath(curve)} />
+  const pairsOf = ({ map, reducer }: ShuffleLineShape) => viewModel.maps[map]?.partitions?.[reducer]?.records ?? 0
+  const maxWidth = Math.min(
+    BAND_WIDTH.max * zoom,
+    (0.5 * (layout.bottom - layout.top)) / shuffle.length,
+    layout.columns.lanes.width / 10,
+  )
+  const widthPerPair = Math.min(BAND_WIDTH.perPair * zoom, maxWidth / maxOverItems(shuffle, pairsOf, 1))
+  // The bands of other keys would compete with the followed key.
+  const isKeyFollowed = shuffle.some(({ hasMarkedKey }) => hasMarkedKey)
+  // The lanes of the followed key come last, so that they lie on top.
+  const lanes = sort(shuffle, ({ hasMarkedKey }) => Number(hasMarkedKey)).map((lane) => {
+    const { map, reducer, status, curve, hasMarkedKey } = lane
+    const hasBand =
+      layout.focus === 'shuffle' && (hasMarkedKey || !isKeyFollowed) && (status === 'here' || status === 'moving')
+    return (
+      <g key={`${map} ${reducer}`} data-variant={colorVariantOfReducer(reducer)}>
+        {hasBand && (
+          <path
+            className={styles.band}
+            data-band={status}
+            strokeWidth={Math.max(BAND_WIDTH.min, pairsOf(lane) * widthPerPair)}
+            d={curveToSvgPath(curve)}
+          />
         )}
         <path
           className={styles.lane}
           data-piece={`${map} ${reducer}`}
           data-standing={status}
-          data-variant={colorVariantOfReducer(reducer)}
           data-marked={hasMarkedKey}
           strokeWidth={1.75 * zoom}
           d={
@@ -37,8 +54,8 @@ export function ShuffleLines({ shuffle, layout, viewModel, replicas }: JobFigure
           }
         />
       </g>
-    ),
-  )
+    )
+  })
   return (
     <>
       {replicas.length === 0 && (

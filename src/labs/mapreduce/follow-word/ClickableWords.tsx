@@ -49,14 +49,14 @@ export function MarkedKeyDiamond({ x, y, radius }: Point & { radius: number }) {
   )
 }
 
-/** Draws one dot for each pair of a folded phase, as far as they fit. The pairs of the marked key are diamonds. */
+/** Draws one dot for each pair of a folded phase. The pairs of the marked key are diamonds. */
 export function PairDots({ keys, area, zoom }: { keys: readonly string[]; area: PixelRect; zoom: number }) {
   const markedKey = useContext(MarkedKeyContext)
   const { side, boxAt } = fitSquaresInArea(keys.length, area, 8 * zoom, 17 * zoom)
+  // With only some of their dots, a large task and a small task would look the same.
+  if (boxAt(keys.length - 1).y + side > area.y + area.height + 1) return null
   return keys.map((key, i) => {
-    const box = boxAt(i)
-    const { x, y } = rectCenter(box)
-    if (box.y + side > area.y + area.height) return null
+    const { x, y } = rectCenter(boxAt(i))
     return key === markedKey ? (
       <MarkedKeyDiamond key={i} x={x} y={y} radius={side * 0.45} />
     ) : (

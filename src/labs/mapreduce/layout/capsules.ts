@@ -124,7 +124,6 @@ export function layOutJobMessages(
         ...(style && { variant: `pair reducer${style} position${position} ${emphasisOf(key, position)}` }),
         ...(groupLabel === null && look.tone === 'told' && { variant: 'grouped' }),
         hasDiamond: isLarge && position === 0 && look.tone !== 'lost',
-        hasCasing: Boolean(style) && layout.focus === 'shuffle' && layout.scale === 'boxes',
         obstacles: isLarge && position === 0 ? [] : largePair,
         small:
           isAside ||

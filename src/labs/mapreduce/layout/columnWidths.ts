@@ -43,7 +43,7 @@ const PLANS: Readonly<Record<JobFocus | 'shortResults' | 'allPhases' | 'mapOnly'
     folded: ['result', 'output', 'reduce', 'lanes'],
   },
   shuffle: {
-    open: { partition: [180, 0.12], lanes: [220, 0.72], reduce: [160, 0.16] },
+    open: { partition: [180, 0.18], lanes: [220, 0.66], reduce: [160, 0.16] },
     folded: ['combined', 'split', 'result', 'output', 'map'],
   },
   output: {

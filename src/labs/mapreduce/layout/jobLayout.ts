@@ -86,7 +86,7 @@ interface JobLayoutInputs {
 const NOMINAL_SIZE = { width: 1366, height: 552 } as const
 /** The font size of keys and values on a stage of nominal width, if the rows are tall enough. */
 const MONO_FONT_SIZES: Readonly<Record<JobDataKind, Readonly<Record<JobFocus, number>>>> = {
-  words: { input: 24, map: 17, shuffle: 14, output: 17 },
+  words: { input: 24, map: 17, shuffle: 15, output: 17 },
   pairs: { input: 30, map: 30, shuffle: 30, output: 30 },
   custom: { input: 20, map: 17, shuffle: 15, output: 16 },
 }
@@ -205,7 +205,9 @@ export function layOutJobFigure(
   const layout = job.lines && plan === focusPlan ? fitFontToPairs(estimated, job.lines) : estimated
   if (needed === undefined) return layout
   const heightOfMap = (i: number) => heightOfLines(Math.max(needed.maps[i] ?? Infinity, needed.measureMap(i, layout)))
-  return { ...layout, rows: rows.map((extent, i) => limitHeight(extent, heightOfMap(i))) }
+  // Rows of different heights would have uneven gaps.
+  const tallest = Math.max(...rows.map((_, i) => heightOfMap(i)))
+  return { ...layout, rows: rows.map((extent) => limitHeight(extent, tallest)) }
 }
 
 /** Chooses the largest font in which all pairs fit. Only the results may be larger than the estimate. */

@@ -44,7 +44,8 @@ export const mapReduceLegend: readonly LegendEntry[] = [
       </>
     ),
     name: 'Curves',
-    meaning: 'Data moving in the shuffle. A curve is dashed until the reducer has fetched the data',
+    meaning:
+      'Data moving in the shuffle. A curve is dashed until the reducer has fetched the data. A wider band has more pairs',
   },
   {
     drawing: (
@@ -55,7 +56,8 @@ export const mapReduceLegend: readonly LegendEntry[] = [
       </>
     ),
     name: 'Dots and diamonds',
-    meaning: 'A finished phase shows one dot for each pair. A diamond is a pair with the highlighted key',
+    meaning:
+      'A finished phase shows one dot for each pair, if they all fit. A diamond is a pair with the highlighted key',
   },
   {
     drawing: (
