@@ -179,8 +179,13 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
                       <div className={styles.sentence}>
                         <StepNarration headline={diagramHeadline} opened={opened} />
                       </div>
-                      {said === undefined && !isGuided && !isNoticeInSummary && !(presenting && isKeyStepMode) && (
-                        <RunFailureNotice opened={opened} views={views} presenting={presenting} />
+                      {said === undefined && !isGuided && !(presenting && isKeyStepMode) && (
+                        <RunFailureNotice
+                          opened={opened}
+                          views={views}
+                          presenting={presenting}
+                          isSpokenOnly={isNoticeInSummary}
+                        />
                       )}
                     </div>
                     {showsControls && (

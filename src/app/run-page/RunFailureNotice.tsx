@@ -19,6 +19,8 @@ interface StuckRunNoticeProps {
   presenting?: boolean
   /** The label of a button nearby, which the notice does not repeat. */
   offeredRemedy?: string
+  /** Set while the summary shows the notice. A live region that appears with its text would not be announced. */
+  isSpokenOnly?: boolean
 }
 
 /**
@@ -31,7 +33,7 @@ export function RunFailureNotice(props: StuckRunNoticeProps) {
   return <NoticeOfLab key={props.views.useHidesVerdicts?.name} {...props} />
 }
 
-function NoticeOfLab({ opened, views, presenting, offeredRemedy }: StuckRunNoticeProps) {
+function NoticeOfLab({ opened, views, presenting, offeredRemedy, isSpokenOnly }: StuckRunNoticeProps) {
   const { useHidesVerdicts = () => false } = views
   const hidesVerdicts = useHidesVerdicts()
   const { frame, recording, protocol, tree, branch, cursor } = opened
@@ -69,9 +71,9 @@ function NoticeOfLab({ opened, views, presenting, offeredRemedy }: StuckRunNotic
     )
   return (
     // Always mounted, because screen readers announce only additions to an existing live region.
-    <div className={styles.stuck} role="status" data-stuck={(first || violation) && 'true'}>
+    <div className={styles.stuck} role="status" data-stuck={isSpokenOnly ? undefined : (first || violation) && 'true'}>
       {(first || violation) && (
-        <p className={repeatsHeadline ? 'visually-hidden' : undefined}>
+        <p className={repeatsHeadline || isSpokenOnly ? 'visually-hidden' : undefined}>
           {violation && <span className={violation.isBroken ? styles.broken : undefined}>{violation.says} </span>}
           {first && sentenceToText(first.says).replace(/[.]?$/, '.')}
           {others.length > 0 &&
@@ -79,7 +81,7 @@ function NoticeOfLab({ opened, views, presenting, offeredRemedy }: StuckRunNotic
           {presenting && remedy && ` ${remedy.label}.`}
         </p>
       )}
-      {!presenting && remedy && remedy.label !== offeredRemedy && (
+      {!presenting && !isSpokenOnly && remedy && remedy.label !== offeredRemedy && (
         <Button className={styles.remedy} onClick={applyRemedy}>
           {remedy.label}
         </Button>
