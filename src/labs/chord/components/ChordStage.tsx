@@ -87,9 +87,10 @@ function Stage({ opened }: { opened: ChordRun }) {
     () => ({ toggles, selected, clicked, hovered, shownPaths, hasHeadline }),
     [toggles, selected, clicked, hovered, shownPaths, hasHeadline],
   )
+  const showsFallbacks = isAtEnd && !panel.kind && !moment?.isShown
   const inputs = useMemo(
-    () => ({ ...view, frame, scenario, focus, comparison, broken, runChanges, fingers }),
-    [view, frame, scenario, focus, comparison, broken, runChanges, fingers],
+    () => ({ ...view, frame, scenario, focus, comparison, broken, showsFallbacks, runChanges, fingers }),
+    [view, frame, scenario, focus, comparison, broken, showsFallbacks, runChanges, fingers],
   )
   const shapes = useMemo(() => scene && buildChordStageShapes(scene, inputs), [scene, inputs])
   const actions = useMemo(

@@ -1,8 +1,9 @@
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
-import { smoothPathThrough, successorPointerPoints } from '../../dht/ring/ringPointers.ts'
+import { curveAcrossRing, smoothPathThrough, successorPointerPoints } from '../../dht/ring/ringPointers.ts'
 import type { ChordFrame } from '../typedRun.ts'
+import type { FingerArrow } from './fingerArrows.ts'
 import { createRingNodeRadiusGetter } from './nodeShapes.ts'
 import type { RingPointerArrow } from './pointerArrows.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
@@ -29,13 +30,29 @@ export function withFirstLiveSuccessorArrows(shapes: ChordRingShapes, frame: Cho
   return { ...shapes, pointers }
 }
 
+/** Adds an arrow from each node whose successor is down to the first live entry of its successor list. */
+export function withFallbackArrows(shapes: ChordRingShapes, frame: ChordFrame): ChordRingShapes {
+  // The arrows would cover the hops of a request.
+  if (areRingNodesDrawnAsDots(frame.addresses.length) || shapes.route.length > 0) return shapes
+  const { layout } = shapes.scene
+  const radiusOf = createRingNodeRadiusGetter(shapes.nodes, layout.zoom)
+  const fallbacks = listFallbacks(frame).filter(([from, to]) => from !== to)
+  const arrows = fallbacks.map(([from, to]): FingerArrow => {
+    const curve = curveAcrossRing(layout, from, to, radiusOf(from), radiusOf(to))
+    return { from, to, curve, range: undefined, label: 'fallback', tone: 'selected' }
+  })
+  return { ...shapes, fingers: [...shapes.fingers, ...arrows] }
+}
+
+function listFallbacks(frame: ChordFrame): [id: DhtId, next: DhtId][] {
+  const { best, states } = analyzeChordRing(frame)
+  return [...best].flatMap(([id, next]) => (next === null || next === states.get(id)?.successor ? [] : [[id, next]]))
+}
+
 /** Describes the nodes whose successor is down: "Node 60’s first live successor is node 25". */
 export function describeFirstLiveSuccessors(frame: ChordFrame): string {
-  const { best, states } = analyzeChordRing(frame)
-  return [...best]
-    .flatMap(([id, next]) =>
-      next === null || next === states.get(id)?.successor ? [] : [`Node ${id}’s first live successor is node ${next}`],
-    )
+  return listFallbacks(frame)
+    .map(([id, next]) => `Node ${id}’s first live successor is node ${next}`)
     .join('; ')
 }
 

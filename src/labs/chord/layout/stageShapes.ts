@@ -18,7 +18,7 @@ import type { PointerChangesSinceCrashOrStart } from '../model/pointerChanges.ts
 import type { ChordStageToggleValues } from '../model/ringToggles.ts'
 import { findIntervalTestedInStep, getKeyRangeInterval, type ShadedInterval } from '../model/stepInterval.ts'
 import type { ChordFrame, ChordScenario } from '../typedRun.ts'
-import { createSuccessorArrowBuilder, withFirstLiveSuccessorArrows } from './bestSuccessors.ts'
+import { createSuccessorArrowBuilder, withFallbackArrows, withFirstLiveSuccessorArrows } from './bestSuccessors.ts'
 import type { FingerArrow } from './fingerArrows.ts'
 import type { CompletedHopArrow } from './messageShapes.ts'
 import { createRingNodeRadiusGetter } from './nodeShapes.ts'
@@ -46,6 +46,8 @@ export interface ChordStageInputs {
   readonly shownPaths: VisibleLookupPaths
   /** Whether the nodes form no ring, or more than one. */
   readonly broken: boolean
+  /** Whether to draw how the successor lists bypass the crashed nodes. */
+  readonly showsFallbacks?: boolean
   /** At the end of a run, its changes. `focus` then holds these changes instead of the changes of one step. */
   readonly runChanges: PointerChangesSinceCrashOrStart | undefined
   /** The finger table beside the ring, if there is one. */
@@ -151,7 +153,8 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
     nodes: shapes.nodes.map((node) => ({ ...node, active: isNamedByMark(node.id) || (node.active && !hidesSender) })),
   }
   if (comparison) shapes = withComparedLookupPaths(shapes, comparison, mode, inputs.shownPaths)
-  else if (broken || runChanges) shapes = withFirstLiveSuccessorArrows(shapes, frame)
+  else if (broken) shapes = withFirstLiveSuccessorArrows(shapes, frame)
+  else if (inputs.showsFallbacks) shapes = withFallbackArrows(shapes, frame)
   const isMutated = scenario.without !== undefined || scenario.instead !== undefined
   if (toggles.outdated)
     shapes = { ...shapes, pointers: shapes.pointers.map((arrow) => ({ ...arrow, tone: 'background' })) }

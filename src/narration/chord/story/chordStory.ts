@@ -1,5 +1,5 @@
 import { extent, rollup, sum } from 'd3-array'
-import { isNotUndefined } from '../../../engine/text/collections.ts'
+import { distinctItems, isNotUndefined } from '../../../engine/text/collections.ts'
 import { nodesWithWrongPointers } from '../../../protocols/chord/checks/properties.ts'
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordFact } from '../../../protocols/chord/facts.ts'
@@ -95,7 +95,11 @@ function explainDeadSuccessor({ recording }: FinishedChordRun, keyStep: StorySte
   const fact = (step?.facts as readonly ChordFact[] | undefined)?.find((one) => one.kind === 'stabilized')
   if (!step || !fact?.isBetween || fact.x !== fact.list[0] || recording.statusAt(fact.x, step.index) !== 'crashed')
     return keyStep
-  const headline = say`${dhtNodeAtSentenceStart(fact.successor)} still names the crashed ${dhtNodeInSentence(fact.x)} as its predecessor. ${dhtNodeAtSentenceStart(step.node as DhtId)} trusts this reply, so it ${changedValueInSentence(`makes node ${fact.x} its successor`)}.`
+  const reason =
+    fact.successor === step.node
+      ? 'It is its own successor'
+      : say`${dhtNodeAtSentenceStart(step.node as DhtId)} trusts this reply`
+  const headline = say`${dhtNodeAtSentenceStart(fact.successor)} still names the crashed ${dhtNodeInSentence(fact.x)} as its predecessor. ${reason}, so it ${changedValueInSentence(`makes node ${fact.x} its successor`)}.`
   return { ...keyStep, label: 'Dead successor', headline }
 }
 
@@ -104,12 +108,14 @@ function measureMachineLoad({ scenario, end }: FinishedChordRun): RunMeasure[] {
   const machineByNode = mapVirtualNodesToMachines(scenario)
   if (machineByNode.size === 0) return []
   const owned = countOwnedKeys(end)
+  if (owned.size === 0) return []
+  // A node that joined later is a machine of its own.
   const loads = rollup(
-    machineByNode,
-    (nodes) => sum(nodes, ([id]) => owned.get(id)),
-    ([, machine]) => machine,
+    liveDhtNodes(end),
+    (ids) => sum(ids, (id) => owned.get(id)),
+    (id) => machineByNode.get(id) ?? `node ${id}`,
   )
-  return [{ label: 'Keys per machine', value: extent(loads.values()).join(' to ') }]
+  return [{ label: 'Keys per machine', value: distinctItems(extent(loads.values())).join(' to ') }]
 }
 
 export const chordStory = {

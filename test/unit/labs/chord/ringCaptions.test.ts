@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { withFallbackArrows } from '../../../../src/labs/chord/layout/bestSuccessors.ts'
 import { rectsAlongCurve } from '../../../../src/labs/chord/layout/captionPlacement.ts'
 import type { ChordRingShapes } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import {
@@ -8,6 +9,7 @@ import {
   rectCenteredAt,
 } from '../../../../src/scene/graphics/geometry.ts'
 import { getMessageRectBetweenSteps } from '../../../../src/scene/graphics/messagePlacement.ts'
+import { changeLesson } from '../../../support/changedRuns.ts'
 import { BOXES, openChordStage } from './stage.ts'
 
 const textsOf = ({ captions }: ChordRingShapes) =>
@@ -250,4 +252,12 @@ test('a finger lookup draws no key except its target', () => {
       .shapesAt(2)
       .keys.map(({ key }) => key),
   ).toEqual([54])
+})
+
+test('a fallback arrow bypasses the crashed node 20, until stabilization has replaced that successor', () => {
+  const { recording } = changeLesson('chord-successor-lists').run
+  const { shapesAt } = openChordStage('chord-successor-lists')
+  const arrowsAt = (step) => withFallbackArrows(shapesAt(step), recording.frame(step)).fingers
+  expect(arrowsAt(1)).toMatchObject([{ from: 15, to: 32, label: 'fallback' }])
+  expect(arrowsAt(recording.length)).toEqual([])
 })

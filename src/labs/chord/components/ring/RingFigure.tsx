@@ -217,10 +217,10 @@ function Fingers({
 /** Past hops are lighter than the message in flight. The hops of a join or a finger lookup have no number. */
 const Route = memo(function Route({ route, zoom }: ShapeListProps<'route'>) {
   return route.map(({ name, curve, hop, isScallop, label }, i) => (
-    <g key={name} opacity={hop === undefined && !label ? 0.4 : 0.85} data-hop={name}>
+    <g key={name} opacity={hop === undefined && !label ? 0.4 : 0.68} data-hop={name}>
       <HopArrow
         curve={curve}
-        width={(hop === undefined || isScallop ? 1.75 : 4) * zoom}
+        width={(hop === undefined || isScallop ? 1.75 : 3.5) * zoom}
         hasHead={!(isScallop && route[i + 1]?.isScallop)}
       />
     </g>
