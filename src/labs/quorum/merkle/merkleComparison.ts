@@ -100,6 +100,8 @@ function buildComparisonView(
       return tree?.[MERKLE_ROOT_PATH] ? tree : buildMerkleTree(shared, depth)
     },
     stores: (node: QuorumNodeName, key: string) => Object.hasOwn(copiesOf(node), key),
+    /** Whether a replica has received a key in this comparison, so that its compared hashes are older than its keys. */
+    hasReceived: (node: QuorumNodeName, key: string) => (node === name ? mine : theirs)?.repaired.includes(key),
     keysOf: (leaf: string) => leaves.get(leaf) ?? [],
   }
 }

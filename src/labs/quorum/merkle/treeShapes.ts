@@ -27,7 +27,8 @@ export function layOutMerkleTrees(shown: MerkleComparisonViewModel, width: numbe
   const deepest = maxOverItems(rows, getMerkleLevel, 1)
   const showsHashes = pitch >= 2 * HASH_LABEL.height && treeWidth >= HASH_LABEL.width * (1 + 0.56 * deepest)
   const diameter = clamp(pitch * 0.76, 6, HASH_LABEL.height)
-  const hasSpaceForRootHash = shown.depth <= MAX_FULLY_DRAWN_DEPTH && treeWidth >= HASH_LABEL.width + diameter
+  const hasSpaceForRootHash =
+    shown.depth <= MAX_FULLY_DRAWN_DEPTH && pitch >= HASH_LABEL.height && treeWidth >= HASH_LABEL.width + diameter
   const nodeSize = { width: showsHashes ? HASH_LABEL.width : diameter, height: diameter }
   const ys = nodeYPositions(
     createMap(rows, (_, i) => (i + 0.5) * pitch),
@@ -72,8 +73,15 @@ export function layOutMerkleTrees(shown: MerkleComparisonViewModel, width: numbe
           .filter((leaf) => shown.keysOf(leaf).length > 0)
           .filter((leaf) => pitch >= (isDifferent(leaf) ? MIN_PITCH.differingKeys : MIN_PITCH.allKeys))
           .map((path) => {
-            const keys = shown.keysOf(path).map((key) => (shown.stores(name, key) ? key : `no ${key}`))
-            const text = truncateTextToWidth(keys.join(', '), middle / 2 - 12, fontSize)
+            const keys = shown
+              .keysOf(path)
+              .map((key) => (shown.hasReceived(name, key) ? `got ${key}` : shown.stores(name, key) ? key : `no ${key}`))
+            const isAllNew = keys.length > 1 && shown.keysOf(path).every((key) => shown.hasReceived(name, key))
+            const text = truncateTextToWidth(
+              isAllNew ? `got ${keys.length} keys` : keys.join(', '),
+              middle / 2 - 12,
+              fontSize,
+            )
             return { path, text, at: mirrored(treeWidth + 8, path), differs: isDifferent(path) }
           }),
       }

@@ -9,7 +9,7 @@ import { messagesOfQuorumOperation } from './operationMessages.ts'
 /** The status label of a replica, for each reason why a completed get did not return the value that it now holds. */
 export const REPLICA_NOT_READ_REASON_LABELS = {
   notAsked: 'not asked',
-  messageLost: 'not read',
+  messageLost: 'read lost',
   answeredLate: 'late reply',
   updatedSince: 'updated',
 } as const

@@ -136,7 +136,9 @@ function explainHarmlessChange(run: FinishedQuorumRun, { action, step }: UserCha
   const own = candidates.find((finding) => operation && finding.operation === operation)
   if (action.do === 'delay' && own && message && !message.lost && message.endStep <= own.step)
     return absorbedBy(say`the message still arrives before the timeout of ${run.scenario.config.timeout_ms} ms`)
-  const next = own ?? later.find(({ verb }) => verb === 'get') ?? later[0]
+  // A write that succeeds would hide the lost update that follows it.
+  const next =
+    later.find(({ kind }) => kind === 'lostUpdate') ?? own ?? later.find(({ verb }) => verb === 'get') ?? later[0]
   if (next === undefined) return absorbedBy(say`every read and write had already returned`)
   const { cause, isBad, subject } = next
   return { kind: 'noEffect', outcome: `${outcome}: ${next.outcome}`, cause, isBad, subject, step: next.step }
@@ -181,6 +183,8 @@ function describeGuarantee({ scenario, end }: FinishedQuorumRun, kind: string): 
   if (w + r <= n) return say`W + R = ${w} + ${r} does not exceed N = ${n}, so a read quorum can miss the write quorum.`
   if (sloppy) return say`A sloppy quorum counts fallback nodes, so W + R > N no longer guarantees a fresh read.`
   if (unreachable === 'answerLocal') return say`The store favors availability, so it responds even without a quorum.`
+  if (isFresh && w + r - n > 1 && !config.votes && scenario.actions.some((action) => action.do === 'wipe'))
+    return say`The quorums share at least W + R − N = ${w + r - n} replicas, so the overlap survives one lost disk.`
   return isFresh
     ? say`W + R = ${w} + ${r} exceeds N = ${n}, so every read quorum overlaps every write quorum.`
     : say`W + R > N helps only if the replicas keep the values that they acknowledged.`

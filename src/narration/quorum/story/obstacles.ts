@@ -47,17 +47,21 @@ const replicaValueInState = (state: QuorumNodeState | undefined, key: string): R
 
 /** Returns the last of these steps that changed a key's value, if that step was a repair. */
 export function findLastReplicaRepair(
-  { scenario }: FinishedQuorumRun,
+  { scenario, recording }: FinishedQuorumRun,
   steps: readonly Step<QuorumNodeState>[],
   key: string,
 ) {
   const update = steps.findLast(
     ({ before, after }) => replicaValueInState(before, key) !== replicaValueInState(after, key),
   )
+  const hasFailedRound = recording.messages.some(
+    ({ message, lost, from, to, endStep }) =>
+      lost && update && 'round' in Object(message) && endStep < update.index && [from, to].includes(update.node ?? ''),
+  )
   const names: Record<string, string> = {
     repair: nameWritesOfRead(scenario.config),
     handoff: 'hinted handoff',
-    copies: 'anti-entropy',
+    copies: hasFailedRound ? 'a later round of anti-entropy' : 'anti-entropy',
   }
   const name = names[(update?.input as QuorumMessage | undefined)?.kind ?? '']
   if (!update?.node || !name) return undefined

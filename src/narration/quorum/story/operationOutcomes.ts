@@ -203,9 +203,11 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
   } else if (scheme === 'everyone') cause = say`it takes the first response, and ${first} applied that write last`
   else if (rival && rivalVersion && !copy.version.clock && compareVersions(copy.version, rivalVersion) > 0) {
     const isTie = copy.version.timestamp_us === rivalVersion.timestamp_us
-    cause = say`the last-write-wins rule discards “${formatWrittenValue(rival)}”, whose ${isTie ? 'timestamp is equal but whose client name sorts first' : 'timestamp is earlier'}`
+    cause = say`${isTie ? `the timestamps are equal, and ${copy.version.writer}’s write wins the tie by client name` : `the write of ${formatWrittenValue(rival)} has an earlier timestamp, so the replicas discard it`} (last write wins)`
     return createFinding('lastWriteWins', outcome, cause)
   } else if (overlap.length > 0)
-    cause = say`its read quorum (${readQuorum}) overlaps the write quorum in ${replicasInSentence(overlap)}`
+    cause = responders.some((name) => resultOf(source).acks?.includes(name) && !overlap.includes(name))
+      ? say`both quorums include ${replicasInSentence(overlap)}, which kept the value`
+      : say`its read quorum (${readQuorum}) overlaps the write quorum in ${replicasInSentence(overlap)}`
   return createFinding('freshRead', outcome, cause)
 }

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { formatAntiEntropyCost, formatCostOfSendingAllValues } from '../../../../src/labs/quorum/merkle/costText.ts'
 import { merkleComparisonAt, plannedMerkleComparisonAt } from '../../../../src/labs/quorum/merkle/merkleComparison.ts'
 import { layOutMerkleTrees } from '../../../../src/labs/quorum/merkle/treeShapes.ts'
-
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
+import { changeLesson } from '../../../support/changedRuns.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { recordedQuorum } from '../../protocols/quorum/support.ts'
 
@@ -95,4 +95,11 @@ describe('comparing two Merkle trees (Dynamo 2007, section 4.7)', () => {
   test('if the rows are too close together for all keys, only the keys that differ are shown', () => {
     expect(layOutMerkleTrees(first(), 370, 118).trees[0].keys.map(({ differs }) => differs)).toEqual([true])
   })
+})
+
+test('a repaired leaf says that its key arrived after the hashes were compared', () => {
+  const { run, keySteps } = changeLesson('quorum-merkle')
+  const shown = merkleComparisonAt(run.recording.frame(keySteps[4].step), 'N2', run.scenario.config)
+  const { trees } = layOutMerkleTrees(shown, 800, 480)
+  expect(trees.map(({ keys }) => keys.find(({ differs }) => differs).text)).toEqual(['corn, ham', 'corn, got ham'])
 })

@@ -142,3 +142,19 @@ test('a fallback node that has handed its hint over is not said to have missed t
   const { conclusion } = changeLesson('quorum-sloppy', { actions: [{ do: 'crash', node: 'a', at_step }] })
   expect(conclusion).toContain('d deleted its hint after the handoff to a')
 })
+
+test('after a lost disk, a fresh read is explained by the size of the overlap', () => {
+  const edit = (file) => ({ ...file, actions: file.actions.map(({ from, ...action }) => action) })
+  const { conclusion } = changeLesson('quorum-lost-copy', { config: { r: 3 }, edit })
+  expect(conclusion).toContain('N2, which kept the value. The quorums share at least W + R − N = 2 replicas')
+})
+
+test('a harmless crash does not hide the lost update of its lesson', () => {
+  const at_step = changeLesson('quorum-lost-update').keySteps[2].step
+  const { conclusion } = changeLesson('quorum-lost-update', { actions: [{ do: 'crash', node: 'N1', at_step }] })
+  expect(conclusion).toContain('clock')
+})
+
+test('a repair after a failed comparison is credited to a later round', () => {
+  expect(dropInLesson('quorum-merkle', ({ message }) => 'round' in message).conclusion).toContain('a later round')
+})
