@@ -115,7 +115,7 @@ export const mesosMembershipSentences: SentencesByFactKind<MesosMembershipFact> 
       ? { line: 'watch.if', value: silent.join(', '), outcome: true }
       : {
           line: 'watch.if',
-          says: say`${master(self)} checks for failed agents. No agent has missed ${MAX_MISSED_AGENT_REPORTS} reports, so none is marked dead`,
+          says: say`${master(self)} checks for failed agents. No registered agent has missed ${MAX_MISSED_AGENT_REPORTS} reports, so none is marked dead`,
         },
   agentMarkedDead: ({ agent, isUnregistered }, self) => ({
     line: 'watch.drop',

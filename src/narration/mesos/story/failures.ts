@@ -68,10 +68,14 @@ export function concludeLostMesosTasks(run: FinishedMesosRun, tasks: Tasks): Con
     (task) => isTaskActive(task) && !task.hasFinished && isNodeCrashed(end, task.agent ?? ''),
   )
   const down = unnoticed[0]?.agent
+  const wait =
+    leadingMasterState(end).agents[down ?? '']?.state === 'recovering'
+      ? `a new leader waits ${formatMesosSeconds(AGENT_REREGISTRATION_TIMEOUT_us)} for an agent to register again`
+      : `it marks an agent dead only after ${MAX_MISSED_AGENT_REPORTS} missed reports`
   if (down && leadingMasterState(end).agents[down]?.state !== 'lost')
     return {
       kind: 'lossUnnoticed',
-      says: say`${describeLoss(unnoticed.filter(({ agent }) => agent === down))}, because agent ${nodeInSentence(down)} crashed. The run ends before the master notices, because it marks an agent dead only after ${MAX_MISSED_AGENT_REPORTS} missed reports.`,
+      says: say`${describeLoss(unnoticed.filter(({ agent }) => agent === down))}, because agent ${nodeInSentence(down)} crashed. The run ends before the master notices, because ${wait}.`,
     }
   const losses = filterByKind(recording.milestones, 'loseTask').map(({ step }) => ({
     step,

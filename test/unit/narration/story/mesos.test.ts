@@ -165,7 +165,7 @@ it('gives data locality as the reason for a launch on a preferred agent', () => 
   expect(withoutPreferences.keySteps.find(({ label }) => label === 'Launch').headline).not.toContain('locality')
 })
 
-it('an agent that crashes during a failover gets the registration timeout in every sentence', () => {
+it('an agent that crashes during a failover gets the registration timeout in the story', () => {
   const at_step = changeLesson('mesos-three-masters').run.recording.steps.find(({ kind }) => kind === 'crash').index
   const { keySteps, conclusion } = changeLesson('mesos-three-masters', {
     actions: [{ do: 'crash', node: 'S1', at_step }],
