@@ -174,7 +174,7 @@ const TicketRow = memo(function TicketRow({ row, hasTitle, isOnlySubject, capaci
   const ownPitch = Math.max(shared.pitch, Math.min(24, (box.height - textHeight - 22) / shared.rows.length))
   const own = fitResourceCells([sumResources(cells.map(({ amount }) => amount))], cellsWidth, minPitch, ownPitch)
   const isTooSmall = shared.rows.some(({ unit }) => unit < MIN_CLEAR_CELL_WIDTH)
-  const scale = isOnlySubject && (isTooSmall || acceptedBy) ? own : shared
+  const scale = isOnlySubject && isTooSmall ? own : shared
   const cellsHeight =
     textHeight + heightOfResourceCells(scale) + 22 <= box.height ? heightOfResourceCells(scale) + 4 : 0
   const centeredTop = box.y + (box.height - textHeight - cellsHeight) / 2 + 5
