@@ -68,8 +68,8 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
     atFact(
       'blockMoveStarted',
       'Rebalance',
-      ({ block, from, to, sourceUse, targetUse }) =>
-        say`${changedValueInSentence('Rebalancing')} moves ${block} from ${nodeInSentence(from)} to ${nodeInSentence(to)}, because their disks are ${formatDiskUsage(sourceUse)} and ${formatDiskUsage(targetUse)} full.`,
+      ({ block, from, to, sourceUse, targetUse }, index) =>
+        say`The balancer ${changedValueInSentence('orders a move')} of ${block} from ${nodeInSentence(from)} to ${nodeInSentence(to)}, because their disks are ${formatDiskUsage(sourceUse)} and ${formatDiskUsage(targetUse)} full.${[from, to].some((name) => run.recording.statusAt(name, index) === 'crashed') ? ' The namenode has not noticed the crash yet.' : ''}`,
     ),
     atFact(
       'replicaSent',

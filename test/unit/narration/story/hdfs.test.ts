@@ -92,3 +92,9 @@ test('the repair is not credited to a deleted block or to a crashed datanode', (
   const { conclusion } = changeLesson('mapreduce-hdfs-silent', { actions: [{ do: 'crash', node: 'w2', at_step }] })
   expect(conclusion.split('the namenode had ')[1]).toMatch(/^blk_1 and blk_2 copied to (?!.*w2)/)
 })
+
+test('a move from a crashed datanode is only ordered', () => {
+  const at_step = changeLesson('mapreduce-hdfs-rebalance').keySteps[2].step
+  const { keySteps } = changeLesson('mapreduce-hdfs-rebalance', { actions: [{ do: 'crash', node: 'w1', at_step }] })
+  expect(keySteps.find(({ label }) => label === 'Rebalance').headline).toMatch(/orders a move.*not noticed the crash/)
+})
