@@ -23,14 +23,18 @@ export function ShuffleLines({ shuffle, layout, viewModel, replicas }: JobFigure
     (0.5 * (layout.bottom - layout.top)) / shuffle.length,
     layout.columns.lanes.width / 10,
   )
-  const widthPerPair = Math.min(BAND_WIDTH.perPair * zoom, maxWidth / maxOverItems(shuffle, pairsOf, 1))
-  // The bands of other keys would compete with the followed key.
+  // The scale comes from the pairs before combining, so that a combiner makes the bands narrower.
+  const uncombined = maxOverItems(viewModel.maps, ({ pairs }) => (pairs ?? 0) / viewModel.reduces.length, 1)
+  const widthPerPair = Math.min(
+    BAND_WIDTH.perPair * zoom,
+    maxWidth / Math.max(uncombined, maxOverItems(shuffle, pairsOf, 1)),
+  )
+  // Bands would compete with the followed key.
   const isKeyFollowed = shuffle.some(({ hasMarkedKey }) => hasMarkedKey)
   // The lanes of the followed key come last, so that they lie on top.
   const lanes = sort(shuffle, ({ hasMarkedKey }) => Number(hasMarkedKey)).map((lane) => {
     const { map, reducer, status, curve, hasMarkedKey } = lane
-    const hasBand =
-      layout.focus === 'shuffle' && (hasMarkedKey || !isKeyFollowed) && (status === 'here' || status === 'moving')
+    const hasBand = layout.focus === 'shuffle' && !isKeyFollowed && (status === 'here' || status === 'moving')
     return (
       <g key={`${map} ${reducer}`} data-variant={colorVariantOfReducer(reducer)}>
         {hasBand && (
