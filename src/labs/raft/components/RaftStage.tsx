@@ -2,9 +2,7 @@ import { max } from 'd3-array'
 import { useMemo } from 'react'
 import type { NetworkPartition } from '../../../engine/network/partition.ts'
 import { findByName } from '../../../engine/text/collections.ts'
-import { formatRaftCommand } from '../../../protocols/raft/labels.ts'
 import { lastLogIndex } from '../../../protocols/raft/log.ts'
-import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
 import { useSteppingMode } from '../../../store/player/player.ts'
 import { usePresenterZoom } from '../../../store/presenterZoom.ts'
@@ -46,11 +44,6 @@ function useRunExtent(): MaxLogLengthAndTerm {
     return {
       entries: max(servers, (s) => lastLogIndex(s)) ?? 0,
       term: max(servers, (s) => s.currentTerm) ?? 0,
-      commandWidth: max(servers, ({ log }) =>
-        max(log.slice(-1), ({ command }) =>
-          command.do === 'put' ? estimateTextWidth(formatRaftCommand(command), 13) + 14 : 0,
-        ),
-      ),
       hasIdleClients: !recording?.steps.slice(0, length).some(({ after }) => after?.role === 'client'),
       cut: scenario?.actions.find(({ groups }) => groups)?.groups as NetworkPartition | undefined,
     }

@@ -19,8 +19,6 @@ export interface MaxLogLengthAndTerm {
   readonly cut?: NetworkPartition | undefined
   /** Set if no client sends a request. The clients then leave their column to the logs. */
   readonly hasIdleClients?: boolean
-  /** The width that the longest write needs. The log has no empty slots that would make its entries narrower. */
-  readonly commandWidth?: number
 }
 
 export interface RaftNodePositionAndSize extends Point {
@@ -86,8 +84,7 @@ export function layOutRaftStage(
   const hasClientColumn = !extent.hasIdleClients && clients.length <= servers.length && cardHeight >= 40
   const clientWidth = hasClientColumn ? reserve(124, MIN_CELL_WIDTH.forClients) : 0
   const filled = clamp(Math.floor(free / (5 + 9 * String(extent.term).length)), 1, entries)
-  const minCellWidth = clamp(extent.commandWidth ?? 0, SHORT_LOG.minCellWidth, MAX_CELL_WIDTH)
-  const columns = clamp(Math.floor(free / minCellWidth), filled, Math.max(filled + 1, SHORT_LOG.slots))
+  const columns = clamp(Math.floor(free / SHORT_LOG.minCellWidth), filled, Math.max(filled + 1, SHORT_LOG.slots))
   const logWidth = Math.min(free, columns * MAX_CELL_WIDTH)
   const cell = {
     width: logWidth / columns,
