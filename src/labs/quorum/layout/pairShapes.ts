@@ -44,6 +44,10 @@ export function layOutQuorumPair(
     return { look: 'value', values: [oldValue], statuses: ['old value', 'old'], isOutdated: true }
   }
 
+  const layOutReadRegion = (title: string) =>
+    layOutQuorumRegion(reader, { members: membersOf(reader), title, size: `R = ${pair.read.length}` }, layout)
+  const readRegion = layOutReadRegion(readTitle)
+
   return {
     layout,
     regions: [
@@ -52,11 +56,7 @@ export function layOutQuorumPair(
         { members: membersOf(writer), title: 'Write quorum', size: `W = ${pair.write.length}` },
         layout,
       ),
-      layOutQuorumRegion(
-        reader,
-        { members: membersOf(reader), title: readTitle, size: `R = ${pair.read.length}` },
-        layout,
-      ),
+      readRegion.title ? readRegion : layOutReadRegion('Read quorum'),
     ],
     overlaps: layOutQuorumOverlaps(replicasInBothQuorums(pair).map(replicaIndexToName), layout),
     replicas: order.map((name, i) => fitReplica(name, describeReplica(i), layout)),

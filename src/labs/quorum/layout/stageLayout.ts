@@ -189,7 +189,7 @@ export function layOutQuorumStage(participants: QuorumParticipants, { width, hei
         const pitch = Math.min(Math.max(CARD.width + gap, (columns * spacing) / length), (right - left - gap) / length)
         const rank = hasNeighbors && participants.isConcurrent ? clients.indexOf(name) / (clients.length - 1) - 0.5 : 0
         const isUnderQuorum = kind === 'read' && !hasNeighbors && askedXs.length > 0
-        const fitsBetween = isUnderQuorum && widthBetweenAsked >= TWO_LINE_CARD.width
+        const fitsBetween = isUnderQuorum && widthBetweenAsked >= CARD.width - CARD.maxShrink
         const cardWidth = Math.min(CARD.width, pitch - gap, fitsBetween ? widthBetweenAsked : Infinity)
         const inset = Math.min(pitch / 2, cardWidth / 2 + gap)
         const x = isUnderQuorum

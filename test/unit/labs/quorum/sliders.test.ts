@@ -118,3 +118,13 @@ test('the texts follow the sizes', () => {
   })
   expect(texts).toMatchSnapshot()
 })
+
+test.each([440, 460, 480, 500, 520, 540, 560])(
+  'a figure %i px high names the read quorum and its request',
+  (height) => {
+    const pair = { write: [0, 1], read: [1, 2], lost: [] }
+    const { regions, cards } = layOutQuorumPair(3, pair, 'Read quorum (worst case)', { width: 1366, height })
+    expect(regions[1].label).toMatch(/^Read quorum.*R = 2$/)
+    expect(cards[1].call).toBe('get(k14)')
+  },
+)
