@@ -317,7 +317,7 @@ describe('M8 (CS162 slide 61): the blue file', () => {
     )
     const files = layOutMesosFrame(run, run.length).marks.agents.map(({ file }) => file)
     expect(files.map((file) => file !== undefined)).toEqual([true, false, false])
-    expect(files[0]).toMatchInlineSnapshot(`"input"`)
+    expect(files[0]).toMatchInlineSnapshot(`"H1 input"`)
   })
 })
 
