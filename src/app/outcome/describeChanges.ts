@@ -62,7 +62,8 @@ const PAST_TENSE: Readonly<Record<string, string>> = {
 }
 
 /** Describes the requests that the action bars offer. It says “started”, because a request can fail. */
-export function describeRequest({ do: verb, key, value, file, node }: ScenarioAction): string | undefined {
+export function describeRequest({ do: verb, ...fields }: ScenarioAction): string | undefined {
+  const { key, value, file, node } = fields as Partial<Record<string, string | number>>
   if (verb === 'addAgent') return 'added an agent'
   if (verb === 'join' && node !== undefined) return `added node ${node}`
   const noun = REQUEST_NOUNS[verb]

@@ -144,7 +144,7 @@ test('a fallback node that has handed its hint over is not said to have missed t
 })
 
 test('after a lost disk, a fresh read is explained by the size of the overlap', () => {
-  const edit = (file) => ({ ...file, actions: file.actions.map(({ from, ...action }) => action) })
+  const edit = (file) => ({ ...file, actions: file.actions.map(({ from: _from, ...action }) => action) })
   const { conclusion } = changeLesson('quorum-lost-copy', { config: { r: 3 }, edit })
   expect(conclusion).toContain('N2, which kept the value. The quorums share at least W + R − N = 2 replicas')
 })
