@@ -19,7 +19,7 @@ export const conditionVariableProgram: ThreadProgram = {
   invariant: {
     name: 'TakesWhatIsThere',
     label: 'Item count is never negative',
-    violationLabel: 'The item count is negative',
+    violationLabel: 'The item count became negative',
     meaning: 'A consumer takes an item only if one is available.',
   },
   shared: () => ({
