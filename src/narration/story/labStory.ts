@@ -49,7 +49,7 @@ export interface StoryStep extends Pick<ScenarioKeyStep, 'show' | 'in_flight'> {
   readonly followedKey?: string
 }
 
-export interface Conclusion {
+export interface Conclusion extends Pick<StoryStep, 'show' | 'followedKey'> {
   /** Names the kind of ending, such as `ringBroken`. Tests compare it with the run's result. */
   readonly kind: string
   /** The outcome and its cause in at most two sentences, with the final period. */

@@ -1,8 +1,10 @@
 import type { Recording } from '../../engine/record/recording.ts'
-import { isRoutineStep } from '../../engine/record/step.ts'
+import { isRoutineStep, type Step } from '../../engine/record/step.ts'
 import { type Sentence, sentenceToText } from '../../engine/record/stepNote.ts'
 import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../engine/run/resultSnapshot.ts'
+import { isNotUndefined } from '../../engine/text/collections.ts'
 import { capitalize } from '../../engine/text/plural.ts'
+import { changedValueInSentence, say } from '../sentence.ts'
 import { narrateStep, nodeNounPhrase } from '../stepSentence.ts'
 import { type KeyStepWithStepNumber, parseKeyStepHeadline } from './keyStepClaims.ts'
 import type { AnyProtocol, Conclusion, FinishedRun, StoryStep, UserChange } from './labStory.ts'
@@ -34,11 +36,18 @@ export function tellStoryOfRun(
       headline: narrateStep(step, protocol, run.end),
     })
   }
+  for (const undoing of describeScriptedRecoveries(run)) byStep.set(undoing.step, undoing)
   // If the lab names a step twice, its first choice wins.
   for (const chosen of (protocol.story?.keySteps(run) ?? []).toReversed()) byStep.set(chosen.step, chosen)
   const conclusion = concludeRun(protocol, run)
   if (conclusion !== undefined && !conclusion.awaitsUser && recording.length > 0)
-    byStep.set(recording.length, { step: recording.length, label: 'Outcome', headline: conclusion.says })
+    byStep.set(recording.length, {
+      step: recording.length,
+      label: 'Outcome',
+      headline: conclusion.says,
+      followedKey: conclusion.followedKey,
+      ...(conclusion.show && { show: conclusion.show }),
+    })
   const last = recording.step(recording.length)
   if (conclusion?.awaitsUser && last)
     byStep.set(last.index, { step: last.index, label: 'Your turn', headline: narrateStep(last, protocol) })
@@ -52,6 +61,33 @@ export function tellStoryOfRun(
       isDerived: true,
     }))
   return [...written.filter(({ step }) => step < changedAtStep), ...derived].sort((a, b) => a.step - b.step)
+}
+
+/** A lesson's own actions go on after the user's change. If one ends a fault, that fault must not just disappear. */
+function describeScriptedRecoveries({ recording, changes }: FinishedRun): StoryStep[] {
+  const isScripted = ({ action, index }: Step) =>
+    action !== undefined && !changes.some(({ step }) => step.index === index)
+  const findAfter = (change: UserChange | undefined, matches: (step: Step) => unknown) =>
+    change && recording.steps.slice(change.step.index).find(matches)
+  const crash = changes.findLast(({ step }) => step.kind === 'crash')
+  const ends = [
+    findAfter(
+      changes.findLast(({ step }) => step.kind === 'partition') ?? changes[0],
+      ({ kind, index }) => kind === 'heal' && recording.frame(index - 1).networkPartition,
+    ),
+    findAfter(crash, ({ kind, node }) => kind === 'recover' && node === crash?.step.node),
+  ]
+  return ends
+    .filter(isNotUndefined)
+    .filter(isScripted)
+    .map(({ index, node }) => ({
+      step: index,
+      label: node === null ? 'Partition heals' : 'Recovery',
+      headline:
+        node === null
+          ? say`${changedValueInSentence('The partition heals')}, as planned in this scenario, so messages can cross the network again.`
+          : say`${nodeNounPhrase(node, true)} ${changedValueInSentence('recovers')}, as planned in this scenario, so it receives messages again.`,
+    }))
 }
 
 const CHANGE_LABELS: Readonly<Record<string, string>> = {
