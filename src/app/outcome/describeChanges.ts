@@ -9,6 +9,7 @@ import {
   hasEditedCode,
 } from '../../narration/story/editDescription.ts'
 import { findActionsAddedByUser } from '../../narration/story/finishedRun.ts'
+import type { NodeAndKeyNames } from '../../protocols/dht/hashedNames.ts'
 import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { builtInScenarioNameOf, type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { describeUserAction } from '../../ui/timeline/actionText.ts'
@@ -59,16 +60,28 @@ const PAST_TENSE: Readonly<Record<string, string>> = {
   fire: 'fired a timer at',
   partition: 'partitioned the network',
   heal: 'healed the network',
+  addFramework: 'added a framework',
+  removeAgent: 'removed an agent',
+  removeFramework: 'removed a framework',
+  failMaster: 'crashed the master',
+  wipe: 'erased the disk of',
+  slow: 'changed the speed of',
+  clear: 'emptied the cache of',
+  rebalance: 'started the balancer',
 }
 
 /** Describes the requests that the action bars offer. It says “started”, because a request can fail. */
 export function describeRequest({ do: verb, ...fields }: ScenarioAction): string | undefined {
-  const { key, value, file, node } = fields as Partial<Record<string, string | number>>
+  const { key, value, file, node, framework } = fields as Partial<Record<string, string | number>>
+  // All other sentences use only the identifier, so the user must learn here what became of a name.
+  const name = (fields.names as NodeAndKeyNames | undefined)?.keys?.[0]
+  const origin = name === undefined ? '' : ` (“${name}” hashes to ${key})`
   if (verb === 'addAgent') return 'added an agent'
+  if (verb === 'submit' && framework) return `submitted tasks to ${framework}`
   if (verb === 'join' && node !== undefined) return `added node ${node}`
   const noun = REQUEST_NOUNS[verb]
   const target = key === undefined ? file : value === undefined ? `key ${key}` : `${key} = ${value}`
-  return noun && target ? `started a ${noun} of ${target}` : undefined
+  return noun && target ? `started a ${noun} of ${target}${origin}` : undefined
 }
 
 function describeAction(action: ScenarioAction, { protocol, recording }: LoadedRun): string {
