@@ -77,6 +77,7 @@ export function suggestNodesToCrash(recording: AnyRecording, cursor: number): re
   )
   const roleOf = (node: Address) => (frame.state(node) as { role?: unknown } | undefined)?.role
   const nodesByRole = groupItemsBy(running, roleOf)
-  const peersOf = (node: Address) => nodesByRole.get(roleOf(node))?.length ?? 0
+  // A crashed client shows nothing about how the system tolerates faults.
+  const peersOf = (node: Address) => (roleOf(node) === 'client' ? 0 : (nodesByRole.get(roleOf(node))?.length ?? 0))
   return running.sort((a, b) => peersOf(b) - peersOf(a))
 }
