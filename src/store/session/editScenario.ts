@@ -75,7 +75,7 @@ export function editScenario<Config>(
   showErrorNotice(
     `This value for ${parameterName} is not valid in this scenario`,
     distinctItems(formatErrorSentences(errors)),
-    NOTICE_UNTIL_PAGE_CHANGES,
+    { ...NOTICE_UNTIL_PAGE_CHANGES, clearsOnStep: true },
   )
 }
 
