@@ -87,7 +87,7 @@ function Stage({ opened }: { opened: ChordRun }) {
     () => ({ toggles, selected, clicked, hovered, shownPaths, hasHeadline }),
     [toggles, selected, clicked, hovered, shownPaths, hasHeadline],
   )
-  const showsFallbacks = isAtEnd && !panel.kind && !moment?.isShown
+  const showsFallbacks = toggles.fallbacks && isAtEnd && !panel.kind && !moment?.isShown
   const inputs = useMemo(
     () => ({ ...view, frame, scenario, focus, comparison, broken, showsFallbacks, runChanges, fingers }),
     [view, frame, scenario, focus, comparison, broken, showsFallbacks, runChanges, fingers],

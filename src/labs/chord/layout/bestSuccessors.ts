@@ -41,7 +41,9 @@ export function withFallbackArrows(shapes: ChordRingShapes, frame: ChordFrame): 
     const curve = curveAcrossRing(layout, from, to, radiusOf(from), radiusOf(to))
     return { from, to, curve, range: undefined, label: 'fallback', tone: 'selected' }
   })
-  return { ...shapes, fingers: [...shapes.fingers, ...arrows] }
+  const ends = new Set(fallbacks.flat())
+  const nodes = shapes.nodes.map((node) => ({ ...node, active: node.active || ends.has(node.id) }))
+  return { ...shapes, nodes, fingers: [...shapes.fingers, ...arrows] }
 }
 
 function listFallbacks(frame: ChordFrame): [id: DhtId, next: DhtId][] {

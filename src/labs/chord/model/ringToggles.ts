@@ -61,7 +61,11 @@ export function listChordToggles({ routing, successors }: Pick<ChordConfig, 'rou
     toggle('outdated', 'Outdated successors', false),
     toggle('comparison', 'Comparison of two lookups', true),
     ...(successors > 1
-      ? [toggle('lists', 'Successor lists', false), toggle('acks', 'Acknowledgments and releases', true)]
+      ? [
+          toggle('lists', 'Successor lists', false),
+          toggle('fallbacks', 'Fallback successors', true),
+          toggle('acks', 'Acknowledgments and releases', true),
+        ]
       : []),
   ]
 }

@@ -259,5 +259,7 @@ test('a fallback arrow bypasses the crashed node 20, until stabilization has rep
   const { shapesAt } = openChordStage('chord-successor-lists')
   const arrowsAt = (step) => withFallbackArrows(shapesAt(step), recording.frame(step)).fingers
   expect(arrowsAt(1)).toMatchObject([{ from: 15, to: 32, label: 'fallback' }])
+  const { nodes } = withFallbackArrows(shapesAt(1), recording.frame(1))
+  expect(nodes.filter(({ id }) => id === 15 || id === 32).map(({ active }) => active)).toEqual([true, true])
   expect(arrowsAt(recording.length)).toEqual([])
 })
