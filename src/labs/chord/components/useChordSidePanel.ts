@@ -2,7 +2,6 @@ import { useMemo } from 'react'
 import { mapVirtualNodesToMachines } from '../../../protocols/chord/virtualNodes.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { useSidebar } from '../../../store/sidebar.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { findVisibleSameKeyLookupPair } from '../model/lookupComparison.ts'
 import type { ChordStageState } from '../model/ringToggles.ts'
 import type { ChordFrame, ChordRun } from '../typedRun.ts'
@@ -14,7 +13,7 @@ export type ChordSidePanel = ReturnType<typeof useChordSidePanel>
 export function useChordSidePanel(
   { scenario }: ChordRun,
   frame: ChordFrame,
-  { size, toggles, chosen }: ChordStageState,
+  { toggles, chosen }: ChordStageState,
   isAtEnd: boolean,
 ) {
   const { config } = scenario
@@ -33,9 +32,8 @@ export function useChordSidePanel(
     if (toggles.table) return undefined
     if (toggles.lists) return 'lists'
     if (toggles.hopCounts) return 'hopCounts'
-    // The State panel has the same chart, and a phone has no space for it below the ring.
-    const hasSpaceForLoad = !isStateOpen && (size?.width ?? 0) >= STAGE_PHONE_BREAKPOINT_px
-    if (hasMachines && hasSpaceForLoad && !(frame.last && frame.next) && !isClicked) return 'load'
+    // The State panel has the same chart.
+    if (hasMachines && !isStateOpen && !(frame.last && frame.next) && !isClicked) return 'load'
     const isSearching = fingers?.table.search !== undefined
     // At the end, the cards explain an unfinished join better than the new node's empty table.
     const isEmptyAtEnd = isAtEnd && !isClicked && fingers?.table.rows.every(({ after }) => after === undefined)

@@ -16,7 +16,7 @@ import { chooseDhtKeySteps, DHT_HOP_LABEL } from '../../dht/story/keySteps.ts'
 import { measureFeaturedDhtRequest } from '../../dht/story/requestFindings.ts'
 import { suggestNextDhtChange } from '../../dht/story/suggestion.ts'
 import { changedValueInSentence, say } from '../../sentence.ts'
-import type { LabStory, RunMeasure, StoryStep } from '../../story/labStory.ts'
+import type { Conclusion, LabStory, RunMeasure, StoryStep } from '../../story/labStory.ts'
 import type { RunFinding } from '../../story/storyParts.ts'
 import { findChordProblemsAtEndOfRun } from '../stuckWork.ts'
 import { explainCorrectChordRing, explainWrongChordPointers, type FinishedChordRun } from './ringFindings.ts'
@@ -118,6 +118,21 @@ function measureMachineLoad({ scenario, end }: FinishedChordRun): RunMeasure[] {
   return [{ label: 'Keys per machine', value: distinctItems(extent(loads.values())).join(' to ') }]
 }
 
+/** A new number of virtual nodes is about the machines' load, unless a request has failed. */
+function concludeChordRun(run: FinishedChordRun): Conclusion {
+  const { original, scenario, changes } = run
+  const conclusion = concludeDhtRun(run, rulesOf(run), explainRing(run, rulesOf(run)))
+  const { virtualNodes } = scenario.config
+  if (!original || changes.length > 0 || virtualNodes === original.scenario.config.virtualNodes) return conclusion
+  const [load] = measureMachineLoad(run)
+  const [before] = measureMachineLoad(original)
+  if (!load || !before || before.value === load.value || conclusion.kind !== 'requestAnswered') return conclusion
+  return {
+    kind: conclusion.kind,
+    says: say`With ${virtualNodes} virtual nodes per machine, ${changedValueInSentence(`each machine has ${load.value} ${load.value === '1' ? 'key' : 'keys'}`)} instead of ${before.value}. The more key ranges a machine has, the more their sizes tend to average out.`,
+  }
+}
+
 export const chordStory = {
   keySteps: (run) =>
     chooseDhtKeySteps(
@@ -126,7 +141,7 @@ export const chordStory = {
       'Each key belongs to the first node at or after it on the ring',
       KEY_STEP_LABELS,
     ).map((keyStep) => explainDeadSuccessor(run, keyStep)),
-  conclude: (run) => concludeDhtRun(run, rulesOf(run), explainRing(run, rulesOf(run))),
+  conclude: concludeChordRun,
   measure: (run) => [
     ...measureMachineLoad(run),
     ...measureFeaturedDhtRequest(run),
