@@ -27,7 +27,7 @@ const ROUTING_SUFFIXES: Readonly<Record<string, string>> = { finger: ' with fing
 const MAX_EXPLAINED_REQUESTS = 8
 
 const nameDhtRequest = ({ do: verb, key }: DhtOperation): string => `${REQUEST_NOUNS[verb]} of key ${key}`
-const routingOf = ({ description }: UserOperation) => (description as { routing?: string }).routing
+export const routingOfDhtRequest = ({ description }: UserOperation) => (description as { routing?: string }).routing
 
 /** Returns the latest lookup of the same key with another routing method. A lesson compares the two. */
 const findRival = ({ end }: FinishedDhtRun, operation: UserOperation) =>
@@ -35,11 +35,11 @@ const findRival = ({ end }: FinishedDhtRun, operation: UserOperation) =>
     (other) =>
       toCheckedDhtLookup(other).key === toCheckedDhtLookup(operation).key &&
       [other, operation].every((one) => toCheckedDhtLookup(one).do === 'lookup') &&
-      routingOf(other) !== routingOf(operation),
+      routingOfDhtRequest(other) !== routingOfDhtRequest(operation),
   )
 
 const nameWithRouting = (run: FinishedDhtRun, operation: UserOperation): string =>
-  `${nameDhtRequest(operation.description as DhtOperation)}${(findRival(run, operation) && ROUTING_SUFFIXES[routingOf(operation) ?? '']) || ''}`
+  `${nameDhtRequest(operation.description as DhtOperation)}${(findRival(run, operation) && ROUTING_SUFFIXES[routingOfDhtRequest(operation) ?? '']) || ''}`
 
 export interface DhtRequestFinding extends RunFinding {
   /** Such as "the lookup of key 54". */
@@ -51,7 +51,8 @@ export interface DhtRequestFinding extends RunFinding {
 
 /** Explains the latest requests, newest first. A request that was repeated with the same routing is left out. */
 export function explainDhtRequests(run: FinishedDhtRun, rules: DhtStoryRules): DhtRequestFinding[] {
-  const nameOf = (one: UserOperation) => `${nameDhtRequest(one.description as DhtOperation)} ${routingOf(one)}`
+  const nameOf = (one: UserOperation) =>
+    `${nameDhtRequest(one.description as DhtOperation)} ${routingOfDhtRequest(one)}`
   const latest = run.end.operations.slice(-MAX_EXPLAINED_REQUESTS).toReversed()
   return latest
     .filter((operation) => latest.find((other) => nameOf(other) === nameOf(operation)) === operation)
@@ -146,7 +147,7 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
   }
 
   const earlier = [...(run.original?.end.operations ?? []), ...frame.operations.filter(({ id }) => id < operation.id)]
-    .filter((other) => routingOf(other) === routingOf(operation))
+    .filter((other) => routingOfDhtRequest(other) === routingOfDhtRequest(operation))
     .map(toCheckedDhtLookup)
     .findLast((other) => other.do === verb && other.key === key && other.from === from && other.value === value)
   const hasSameOwner = (earlier?.owner ?? owner) === owner
@@ -193,7 +194,7 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
             ? say`${node(from)}, where it started, can answer it itself`
             : !loss && down.length > 0 && !down.some((id) => path.includes(id))
               ? say`its path avoids ${down.length > 3 ? 'all crashed nodes' : say`the crashed ${nodes(down)}`}`
-              : [rules.describeRouting(routingOf(operation))]
+              : [rules.describeRouting(routingOfDhtRequest(operation))]
   return report(
     'requestAnswered',
     `${isReplica || (timeout && hasSameOwner) ? 'still ' : ''}${outcome} in ${distance}`,

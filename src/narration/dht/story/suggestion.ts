@@ -3,7 +3,7 @@ import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
 import { toCheckedDhtLookup } from '../../../protocols/dht/lookupResults.ts'
 import type { SuggestedChange } from '../../story/labStory.ts'
 import type { FinishedDhtRun } from './dhtRun.ts'
-import { listFeaturedDhtRequest } from './requestFindings.ts'
+import { listFeaturedDhtRequest, routingOfDhtRequest } from './requestFindings.ts'
 
 /** The question for a remedy, by the verb of its first action. */
 const QUESTIONS: Readonly<Record<string, string>> = {
@@ -30,6 +30,8 @@ export function suggestNextDhtChange(
   const live = liveDhtNodes(run.end)
   if (problems.length > 0 || live.length < 2) return undefined
   const [request] = listFeaturedDhtRequest(run).map(toCheckedDhtLookup)
+  // With another routing method, the lookup would take another path.
+  const [routing] = listFeaturedDhtRequest(run).map(routingOfDhtRequest)
   const onPath =
     request &&
     live.includes(request.from) &&
@@ -40,7 +42,7 @@ export function suggestNextDhtChange(
       label: `Crash node ${onPath} and look up`,
       actions: [
         { do: 'crash', node: onPath },
-        { do: 'lookup', from: request.from, key: request.key },
+        { do: 'lookup', from: request.from, key: request.key, ...(routing && { routing }) },
       ],
     }
   const node = live.at(-1)
