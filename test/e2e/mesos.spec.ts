@@ -397,6 +397,13 @@ test('a user builds a new cluster on the page by adding an agent, a framework an
   await expect(ui.row(page, 'Hadoop task 2')).toContainText('S2')
 })
 
+test('a framework that is added to a DRF lesson joins the share diagram', async ({ page }) => {
+  await open(page, '#/mesos/mesos-drf')
+  await clickMoreAction(page, ui.addFramework.open(page))
+  await ui.addFramework.form(page).getByRole('button').click()
+  await expect(page.locator('[data-dominant-shares] [data-node="Hadoop"]')).toBeVisible()
+})
+
 test('hundreds of agents are drawn as squares, and clicking one shows its tasks', async ({ page }) => {
   const allocated = Array(200).fill({ status: 'member', held: [{ framework: 'Hadoop', share: 1 }], offeredTo: [] })
   await open(page, '#/mesos/mesos-200-agents/2604')

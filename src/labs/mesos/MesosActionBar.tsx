@@ -1,9 +1,11 @@
 import { Fragment } from 'react'
 import { isNodeUp } from '../../engine/kernel/world.ts'
 import { namesOfItems } from '../../engine/text/collections.ts'
+import { findFreeNumberedName } from '../../protocols/mesos/freeNames.ts'
 import { hasStandbyMaster, isMesosLeaderUp, leadingMasterState, mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
 import type { MesosWorld } from '../../protocols/mesos/world.ts'
+import { frameworkStateOf } from '../../protocols/mesos/world.ts'
 import { useNotices } from '../../store/notices.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { useLectureTask } from '../../store/presentedStop.ts'
@@ -25,6 +27,7 @@ import { ActionBar } from '../../ui/stage/ActionBar.tsx'
 import { openOfferAnswerEditor } from './answer/draft.ts'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
 import { findUserControlledFramework, getMesosAgentsAndFrameworks } from './model/participants.ts'
+import { doFrameworksTakeTurns } from './toggles.ts'
 import { useMesosRun } from './typedRun.ts'
 
 /** The suggested names for frameworks that the user adds. */
@@ -32,13 +35,6 @@ const FRAMEWORKS = ['Hadoop', 'MPI', 'Spark', 'Storm', 'HBase'] as const
 
 function findFreeFrameworkName(world: MesosWorld): string {
   return FRAMEWORKS.find((name) => world.status(name) === undefined) ?? findFreeNumberedName(world, 'F')
-}
-
-/** Returns the first name in a series such as S1, S2, … that no node has ever had. */
-function findFreeNumberedName(world: MesosWorld, letter: string): string {
-  let number = 1
-  while (world.status(`${letter}${number}`) !== undefined) number++
-  return `${letter}${number}`
 }
 
 const AMOUNT_RANGE = [1, 1000] as const
@@ -163,6 +159,10 @@ export function MesosActionBar() {
               framework: {
                 name: String(name).trim(),
                 policy,
+                // A framework that took a whole offer would overtake those that launch one task at a time.
+                ...(doFrameworksTakeTurns(frameworks.map((other) => frameworkStateOf(world, other))) && {
+                  tasksPerOffer: 1,
+                }),
                 tasks: Number(values.count) === 0 ? [] : [parseTask(values)],
               },
             })

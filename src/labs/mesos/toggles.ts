@@ -36,14 +36,18 @@ const togglesWithDrf = (isDrfOn: boolean): readonly FigureToggle<MesosToggleName
 const CLUSTER_TOGGLES = togglesWithDrf(false)
 const DRF_TOGGLES = togglesWithDrf(true)
 
+type FrameworkLimits = readonly { readonly tasksPerOffer?: number | null }[]
+
+export const doFrameworksTakeTurns = (frameworks: FrameworkLimits): boolean =>
+  frameworks.length > 1 && frameworks.every(({ tasksPerOffer }) => tasksPerOffer === 1)
+
 /**
  * Returns the toggles of the View menu. The dominant share diagram is the default in the setting of the DRF paper:
  * several frameworks share one pool of resources, and launch one task at a time.
  */
 export function listMesosToggles(
   agentCount: number,
-  frameworks: readonly { readonly tasksPerOffer?: number | null }[],
+  frameworks: FrameworkLimits,
 ): readonly FigureToggle<MesosToggleName>[] {
-  const takeTurns = frameworks.length > 1 && frameworks.every(({ tasksPerOffer }) => tasksPerOffer === 1)
-  return agentCount === 1 && takeTurns ? DRF_TOGGLES : CLUSTER_TOGGLES
+  return agentCount === 1 && doFrameworksTakeTurns(frameworks) ? DRF_TOGGLES : CLUSTER_TOGGLES
 }

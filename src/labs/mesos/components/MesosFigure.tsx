@@ -197,9 +197,11 @@ const FrameworkCard = memo(function FrameworkCard({ framework, hasShortShare }: 
   const y = box.y + Math.min(box.height / 2, lineHeight * 0.75)
   const isDown = status === 'down'
   const note = pickTextThatFits(
-    { down: ['Crashed'], joining: ['not registered'], member: waiting ?? (hasShortShare ? share.slice(-1) : share) }[
-      status
-    ],
+    {
+      down: ['Crashed'],
+      joining: ['not registered', 'joining'],
+      member: waiting ?? (hasShortShare ? share.slice(-1) : share),
+    }[status],
     noteWidth,
     13,
   )

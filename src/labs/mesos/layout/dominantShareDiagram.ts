@@ -89,6 +89,8 @@ export interface DominantShareDiagramLayout {
   readonly isEqual: boolean
   /** Whether the diagram recalls the largest allocation of the run, because all tasks have finished. */
   readonly isPeak?: boolean
+  /** The crashed framework whose open offers hold all the unallocated resources. */
+  readonly lockedBy?: string | undefined
 }
 
 /** The minimum and maximum height of each kind of row. */
@@ -117,12 +119,20 @@ export function layOutDominantShareDiagram(
     diagram && {
       ...diagram,
       isPeak: peak !== undefined,
+      lockedBy: toggles.offers ? findCrashedHolderOfFreeResources(frame, master) : undefined,
       measure: measures[master.allocator] ?? diagram.measure,
       ranksByShare: master.allocator !== 'priority',
       brackets: toggles.shares ? diagram.brackets : [],
       partitions: toggles.partitions ? diagram.queues : [],
     }
   )
+}
+
+function findCrashedHolderOfFreeResources(frame: MesosFrame, master: MesosMasterState): string | undefined {
+  const holder = master.offers.find(({ framework }) => isNodeCrashed(frame, framework))?.framework
+  const offered = master.offers.flatMap(({ framework, parts }) => (framework === holder ? parts : []))
+  const allocated = activeAgents(master).map(([, agent]) => agent.allocated)
+  return resourcesEqual(sumResources([...offered, ...allocated]), totalClusterResources(master)) ? holder : undefined
 }
 
 /** Returns the master's state at the busiest moment if all tasks have finished, because the bars would then be empty. */

@@ -63,8 +63,11 @@ function hashNameToStyle(name: string): number {
 function assignFrameworkStyleIndices(names: readonly string[]): number[] {
   const taken = new Set<number>()
   return names.map((name) => {
+    // Small cells have no pattern, so a color is used twice only when all colors are taken.
+    const period = taken.size < COLOR_COUNT ? COLOR_COUNT : STYLE_COUNT
+    const isTaken = (index: number) => [...taken].some((other) => other % period === index % period)
     let look = hashNameToStyle(name)
-    while (taken.has(look) && taken.size < STYLE_COUNT) look = (look + 1) % STYLE_COUNT
+    while (isTaken(look) && taken.size < STYLE_COUNT) look = (look + 1) % STYLE_COUNT
     taken.add(look)
     return look
   })

@@ -1,7 +1,10 @@
-import { namesOfItems } from '../../../engine/text/collections.ts'
+import { findByName, namesOfItems } from '../../../engine/text/collections.ts'
 import type { ResourceKind } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkConfig, MesosAgentConfig, MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
 import { toAgentSpecs } from '../../../protocols/mesos/scenario/specs.ts'
+
+/** After the frameworks A and B comes C, whose task C1 is easier to read than F3's task F31. */
+const FRAMEWORK_LETTERS = 'ABCDEFGH'
 
 /**
  * Returns the configuration with `count` agents, by removing agents from the end or adding copies of the last agent.
@@ -42,7 +45,10 @@ export function withFrameworkCount(config: MesosConfig, count: number): MesosCon
   const frameworks = config.frameworks.slice(0, count)
   const last = config.frameworks.at(-1)
   while (last !== undefined && frameworks.length < count) {
-    frameworks.push({ ...last, name: findUnusedName('F', config, frameworks) })
+    const isLettered = frameworks.every(({ name }, i) => name === FRAMEWORK_LETTERS[i])
+    const letter = isLettered ? FRAMEWORK_LETTERS[frameworks.length] : undefined
+    const isFree = letter !== undefined && !findByName(toAgentSpecs(config.agents), letter)
+    frameworks.push({ ...last, name: isFree ? letter : findUnusedName('F', config, frameworks) })
   }
   return { ...config, frameworks }
 }

@@ -18,6 +18,7 @@ import {
   type MesosMasterState,
   type MesosNodeState,
 } from '../../../../src/protocols/mesos/state.ts'
+import { changeLesson } from '../../../support/changedRuns.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
 import { layOutMesosFrame, publicRun, recordedMesos, taskLinesOf } from './support.ts'
 
@@ -230,6 +231,13 @@ describe('the dominant share diagram', () => {
     const { queues, bars } = layOutMesosFrame(publicRun('mesos-gpus'), 0).marks.diagram
     expect(new Set(queues.map(({ box }) => box.y)).size).toBe(1)
     expect(queues[0].box.y + queues[0].box.height).toBeLessThan(bars[0].box.y)
+  })
+
+  test('does not call the resources free that are locked in a crashed framework’s offer', () => {
+    const { step } = publicRun('mesos-gpus').milestones.find(({ id }) => id === 'offer(Spark)')
+    const { recording } = changeLesson('mesos-gpus', { actions: [{ do: 'crash', node: 'Spark', at_step: step }] }).run
+    const holders = [step, step + 1, recording.length].map((i) => layOutMesosFrame(recording, i).marks.diagram.lockedBy)
+    expect(holders).toEqual([undefined, 'Spark', undefined])
   })
 
   test('shows the busiest moment only after all tasks have finished', () => {

@@ -19,7 +19,7 @@ interface ResourceShareBarProps {
 
 /** Draws one resource of the cluster, divided into its tasks and its free part. */
 export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarProps) {
-  const { area, queues } = diagram
+  const { area, queues, lockedBy } = diagram
   const { kind, capacity, box, slots, free } = bar
   const unit = box.width / capacity
   const { y } = rectCenter(box)
@@ -55,10 +55,15 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
     )
   }
   const freeAmount = roundToThousandths(free[1] - free[0])
-  const freeCells = splitIntoResourceCells(...free, unit < MIN_FREE_CELL_WIDTH ? 0 : unit).map(([from, to]) =>
-    inset(box.x + from * unit, (to - from) * unit),
+  const freeCells = splitIntoResourceCells(...free, lockedBy || unit < MIN_FREE_CELL_WIDTH ? 0 : unit).map(
+    ([from, to]) => inset(box.x + from * unit, (to - from) * unit),
   )
   const labeledCell = freeCells.find(({ width }) => width >= MIN_FREE_CELL_WIDTH - 4)
+  const freeWords = formatAmountInWords(kind, freeAmount)
+  // A total inside one of several cells would look like that cell's amount.
+  const freeTexts = lockedBy
+    ? [`${freeWords} locked in the offer to ${lockedBy}`, `${freeWords} locked`, 'locked']
+    : [...(freeCells.length === 1 ? [`${freeWords} free`] : []), 'free']
   const isFull = freeAmount <= 0 && slots.every(({ state }) => state !== 'next')
   const total = formatAmountInWords(kind, capacity)
   const totals = agentName ? [`${total} on ${agentName}`, total] : [total]
@@ -70,7 +75,7 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
         </g>
       )}
       {caption(area.x, RESOURCE_TITLES[kind], totals, box.x - area.x, 'var(--ink)')}
-      <g className={styles.freePart}>
+      <g className={lockedBy ? styles.lockedPart : styles.freePart}>
         {freeCells.map((cell) => (
           <rect key={cell.x} {...cell} />
         ))}
@@ -78,8 +83,8 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
       {labeledCell && (
         <MesosLabel
           {...rectCenter(labeledCell)}
-          // A total inside one cell would look like that cell's amount.
-          text={[...(freeCells.length === 1 ? [`${formatAmountInWords(kind, freeAmount)} free`] : []), 'free']}
+          text={freeTexts}
+          {...(lockedBy && { fill: 'var(--fail-ink)' })}
           width={labeledCell.width}
           anchor="middle"
         />

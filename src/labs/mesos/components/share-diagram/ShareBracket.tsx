@@ -109,7 +109,7 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
             fill={ink}
           />
         )}
-        {!label && !verdict && (
+        {(!label || label === amount) && !verdict && (
           <MesosLabel
             x={verdictX}
             y={0}

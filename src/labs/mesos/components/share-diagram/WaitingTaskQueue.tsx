@@ -33,11 +33,13 @@ export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagr
   const title = pickTextThatFits(titles, titleWidth, titleSize) || identity.letters
   const indent = estimateTextWidth(title, titleSize) + (isWide ? 14 : 8)
   const note = { x: body.x, y: rectCenter(head).y, size, fill: 'var(--ink-3)' }
+  // The outline and the outcome's badges belong at the name, not at the empty top of a tall row.
+  const blank = Math.max(0, Math.min(titleY - 12, head.y) - box.y)
   const needs = demand && formatResourcesInWords(demand)
   const demands = needs ? [`Each task needs ${needs.replace(/, (?!.*, )/, ' and ')}.`, `${needs} per task`, needs] : []
   return (
     <>
-      <MesosBareNode node={framework} box={padRect(box, 4)}>
+      <MesosBareNode node={framework} box={padRect({ ...box, y: box.y + blank, height: box.height - blank }, 4)}>
         <g className={styles.caption}>
           <MesosTitle x={box.x} y={titleY} text={title} size={titleSize} fill={getFrameworkColors(identity).ink} />
         </g>
@@ -94,7 +96,18 @@ function FreePartOutline({
 }) {
   const unit = box.width / capacity
   const part = { ...box, x: box.x + from * unit, width: Math.max(0, to - from) * unit }
-  return <rect {...part} rx={8} fill="none" stroke="var(--fail)" strokeWidth={2.5} strokeDasharray="6 4" />
+  return (
+    <rect
+      {...part}
+      y={box.y - 2}
+      height={box.height + 4}
+      rx={8}
+      fill="none"
+      stroke="var(--fail)"
+      strokeWidth={2.5}
+      strokeDasharray="6 4"
+    />
+  )
 }
 
 /** Points from a framework's first waiting task to its dashed slot. The arrow is straight if the slot is opposite. */
