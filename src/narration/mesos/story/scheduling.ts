@@ -1,12 +1,18 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { findByKind } from '../../../engine/text/collections.ts'
+import { findByKind, maxOverItems } from '../../../engine/text/collections.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
 import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import {
+  formatAmountInWords,
   formatResourceShare,
   formatResourcesInWords,
+  nonzeroResourceKinds,
+  RESOURCE_LABELS,
+  type ResourceKind,
   type Resources,
+  resourceAmount,
   resourcesFit,
 } from '../../../protocols/mesos/resources.ts'
 import { frameworkStateOf, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
@@ -28,22 +34,37 @@ import {
 type Tasks = readonly MesosTaskHistory[]
 
 export function concludeOversizedMesosTask({ end }: FinishedMesosRun, tasks: Tasks): Conclusion | undefined {
-  const agents = mesosNodesWithRole(end, 'agent').filter(([name]) => end.status(name) !== 'stopped')
-  const task = tasks.find(
-    (task) => task.state === 'waiting' && !agents.some(([, { total }]) => resourcesFit(task, total)),
-  )
+  const agents = listRemainingAgents(end)
+  const oversized = listOversizedMesosTasks(end, tasks)
+  const [task] = oversized
   if (task === undefined) return undefined
   const alike = tasks.filter(
     (other) => other.state === 'waiting' && formatResourcesInWords(other) === formatResourcesInWords(task),
   )
-  const [largest] = agents.toSorted(([, a], [, b]) => b.total.cpus - a.total.cpus)
-  const cause = largest
-    ? say`${alike.length > 1 ? 'each' : 'it'} needs ${formatResourcesInWords(task)} on one agent, and no agent is that large. The agent with the most CPUs, ${nodeInSentence(largest[0])}, has ${formatResourcesInWords(largest[1].total)}`
-    : 'the cluster has no agent left'
+  const largestOf = (kind: ResourceKind) => maxOverItems(agents, ([, { total }]) => resourceAmount(total, kind))
+  const lacking = nonzeroResourceKinds(task).find((kind) => resourceAmount(task, kind) > largestOf(kind))
+  const largest = lacking && agents.find(([, { total }]) => resourceAmount(total, lacking) === largestOf(lacking))
+  const limit = largest
+    ? say`the agent with the most ${RESOURCE_LABELS[lacking]} capacity, ${nodeInSentence(largest[0])}, has ${formatAmountInWords(lacking, largestOf(lacking))}`
+    : 'no agent is that large'
+  const others = oversized.length - alike.length
+  const rest = others > 0 ? `. ${formatCount(others, 'other task is', 'other tasks are')} also too large` : ''
+  const cause =
+    agents.length > 0
+      ? say`${alike.length > 1 ? 'each' : 'it'} needs ${formatResourcesInWords(task)} on one agent, and ${limit}${rest}`
+      : 'the cluster has no agent left'
   return {
     kind: 'taskTooLarge',
     says: say`${wrongValueInSentence(`${nameMesosTasks(alike)} cannot run`)}, because ${cause}.`,
   }
+}
+
+const listRemainingAgents = (end: FinishedMesosRun['end']) =>
+  mesosNodesWithRole(end, 'agent').filter(([name]) => end.status(name) !== 'stopped')
+
+export function listOversizedMesosTasks(end: FinishedMesosRun['end'], tasks: Tasks): Tasks {
+  const agents = listRemainingAgents(end)
+  return tasks.filter((task) => task.state === 'waiting' && !agents.some(([, { total }]) => resourcesFit(task, total)))
 }
 
 /** Returns the framework that started all the first tasks, because no other had registered before the first offer. */

@@ -1,5 +1,7 @@
 import { distinctItems } from '../../../engine/text/collections.ts'
+import { findFreeNumberedName } from '../../../protocols/mesos/freeNames.ts'
 import { findMesosViolations } from '../../../protocols/mesos/invariants/violations.ts'
+import { sumResources } from '../../../protocols/mesos/resources.ts'
 import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import type { Conclusion, LabStory } from '../../story/labStory.ts'
 import { diagnoseStuckMesosTasks } from '../stuck.ts'
@@ -10,6 +12,7 @@ import {
   concludeOversizedMesosTask,
   concludeWaitingMesosTasks,
   findFrameworkFavoredByJoinOrder,
+  listOversizedMesosTasks,
 } from './scheduling.ts'
 import { type FinishedMesosRun, formatMesosFinishTime, isMesosTaskRemote, listMesosTaskHistories } from './tasks.ts'
 import { concludeToleratedMesosFault } from './toleratedFaults.ts'
@@ -103,6 +106,15 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
       }
     const remedy = diagnoseStuckMesosTasks(run.end).find(({ remedy }) => remedy)?.remedy
     if (remedy !== undefined) return { question: 'Can the remaining tasks still finish?', ...remedy }
+    const [oversized] = listOversizedMesosTasks(run.end, tasks)
+    if (oversized !== undefined)
+      return {
+        question: 'Does the task start if one agent is large enough?',
+        label: 'Add an agent that fits',
+        actions: [
+          { do: 'addAgent', agent: { name: findFreeNumberedName(run.end, 'S'), ...sumResources([oversized]) } },
+        ],
+      }
     const allocator = run.scenario.config.allocator === 'drf' ? 'priority' : 'drf'
     if (run.scenario.config.scheduler !== 'mesos' || tasks.length === 0) return undefined
     return {
