@@ -89,5 +89,6 @@ export function withWorkerCount(config: MapReduceConfig, count: number): MapRedu
 /** Returns the smallest number of workers that still includes every worker named in the scenario's actions. */
 export function minWorkerCountForActions({ config, actions }: MapReduceScenario): number {
   const names = namesOfItems(workerConfigsOf(config))
-  return maxOverItems(actions, ({ node }) => names.indexOf(String(node)) + 1, 1)
+  const named = actions.flatMap(({ node, client }) => [node, client])
+  return maxOverItems(named, (name) => names.indexOf(String(name)) + 1, 1)
 }

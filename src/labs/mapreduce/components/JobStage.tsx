@@ -108,7 +108,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   const overview =
     area && toggles.overview && !toggles.shuffle ? <ExecutionOverviewDiagram opened={opened} area={area} /> : undefined
   const diagram =
-    size && toggles.schedule ? (
+    size && toggles.schedule && !marked?.isNarrated ? (
       <TimeChart name="schedule" size={size} {...buildTaskScheduleChart(opened, size.width)} />
     ) : (
       overview

@@ -146,8 +146,10 @@ export function layOutJobFigure(
   const keys = range(reducers).map((i) =>
     clamp(Math.max(job.keys?.[i] ?? 1, job.lines?.reducers[i] ?? 1), content === 'custom' ? 3 : 1, MAX_WEIGHTED_KEYS),
   )
-  // A narrow stage is also short, so each box first gets one line. Otherwise a box with few keys would look empty.
-  const emptyHeight = Math.min(titleHeight + (isNarrow ? 19 : 5) * zoom, heightOfEach(reducers))
+  // If space is short, each box first gets one line. Otherwise a box with few keys would look empty.
+  const isCrowded =
+    Math.min(...keys) < 3 && (heightOfEach(reducers) - titleHeight - 5 * zoom) * reducers < 17 * zoom * sum(keys)
+  const emptyHeight = Math.min(titleHeight + (isNarrow ? 19 : isCrowded ? 21 : 5) * zoom, heightOfEach(reducers))
   const heightPerKey = ((heightOfEach(reducers) - emptyHeight) * reducers) / sum(keys)
   let nextY = top
   const reduceRows = keys.map((count) => {

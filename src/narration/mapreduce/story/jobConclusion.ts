@@ -1,7 +1,9 @@
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { namesOfItems } from '../../../engine/text/collections.ts'
 import { blocksOfOutputFile } from '../../../protocols/mapreduce/cluster.ts'
+import { keyAsText } from '../../../protocols/mapreduce/data/keys.ts'
 import { mapReduceProperties } from '../../../protocols/mapreduce/properties.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
 import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
@@ -19,7 +21,7 @@ import type { Conclusion } from '../../story/labStory.ts'
 import { explainWastedAttempts, JOB_MESSAGE_RECOVERIES } from './jobRecovery.ts'
 import { describeEffectOfJobSetting, describeJobResult } from './jobResult.ts'
 import { explainSpeedChange, explainStragglerOfJob } from './jobStraggler.ts'
-import { type FinishedJobRun, summarizeJobRun } from './jobSummary.ts'
+import { type FinishedJobRun, formatReducedKey, summarizeJobRun } from './jobSummary.ts'
 import { concludeUnfinishedJob } from './unfinishedJob.ts'
 
 /** Why the output is wrong if the user disables or replaces a line of the pseudocode. */
@@ -33,7 +35,18 @@ const MUTATION_EFFECTS: Readonly<Record<string, string>> = {
 
 export function concludeJob(run: FinishedJobRun): Conclusion {
   if (!summarizeJobRun(run).isDone) return concludeUnfinishedJob(run)
-  return findFlawOfFinishedJob(run) ?? { kind: 'jobDone', says: explainCorrectJob(run) }
+  const flaw = findFlawOfFinishedJob(run)
+  if (flaw) return flaw
+  const says = explainCorrectJob(run)
+  // The key that the sentence explains must not be among the hidden rows.
+  const [example] = summarizeJobRun(run).keys
+  const followedKey =
+    example && sentenceToText(says).includes(formatReducedKey(example)) ? keyAsText(example.key) : undefined
+  // The finished columns look the same however long the job took. Only the schedule shows the waiting.
+  const [now, before] = [run.scenario.config, run.original?.scenario.config]
+  const isAboutBackups = before?.speculative && now.reducers === before.reducers && now.combiner === before.combiner
+  const show = isAboutBackups && run.changes.length === 0 && explainStragglerOfJob(run) ? { schedule: true } : undefined
+  return { kind: 'jobDone', says, show, followedKey }
 }
 
 function findFlawOfFinishedJob(run: FinishedJobRun): Conclusion | undefined {

@@ -100,14 +100,19 @@ function describeMilestone(
   switch (kind) {
     case 'workerFailed': {
       const facts = (event?.facts ?? []) as readonly MapReduceFact[]
-      const tasks = formatMapReduceTasks(facts.flatMap((fact) => (fact.kind === 'tasksRequeued' ? fact.tasks : [])))
+      const requeued = facts.flatMap((fact) => (fact.kind === 'tasksRequeued' ? fact.tasks : []))
+      const tasks = formatMapReduceTasks(requeued)
+      const hasLostOutput = mapReduceClusterOf(run.recording.frame(step - 1)).master.job?.maps.some(
+        ({ id, attempts }) => requeued.includes(id) && attempts.at(-1)?.state === 'done',
+      )
+      const reason = hasLostOutput ? '. Local map output is lost' : ''
       // One check of the heartbeats can find several dead workers, but a step has only one milestone.
       const dead = facts.flatMap((fact) => (fact.kind === 'workerTimedOut' ? fact.worker : []))
       const silences = joinSentences(dead.slice(0, 2).map((worker) => explainSilenceOfNode(run, worker, step)))
       const headline =
         dead.length === 0
           ? say`The master learns that ${nodeInSentence(name)} ${mark('has restarted')} and lost its work${tasks && `, so it must run ${tasks} again`}.`
-          : say`The master misses heartbeats, because ${silences}. It ${mark(`marks ${formatTruncatedList(dead)} dead`)}${tasks ? ` and must run ${tasks} again` : ' and assigns no more tasks there'}.`
+          : say`The master misses heartbeats, because ${silences}. It ${mark(`marks ${formatTruncatedList(dead)} dead`)}${tasks ? ` and must run ${tasks} again${reason}` : ' and assigns no more tasks there'}.`
       // A worker without a task appears only in the row of nodes.
       return { ...at(headline), ...(!tasks && { show: { nodes: true } }) }
     }

@@ -5,7 +5,7 @@ import { mapReduceProtocol } from '../../../protocols/mapreduce/protocol.ts'
 import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { formatEmittedPairs } from '../../../protocols/mapreduce/text/phrases.ts'
 import { changedValueInSentence, say } from '../../sentence.ts'
-import { formatJobDelay } from '../../story/jobFaults.ts'
+import { findJobEnd, formatJobDelay } from '../../story/jobFaults.ts'
 import { type FinishedJobRun, formatReducedKey, formatReducedValues, summarizeJobRun } from './jobSummary.ts'
 
 const MAX_EXAMPLE_LENGTH = 40
@@ -98,8 +98,12 @@ export function describeEffectOfJobSetting(run: FinishedJobRun): Sentence | unde
   if (name === undefined) return undefined
   const isOversized =
     name === 'workers' && Math.min(summary.workers.length, old.workers.length) >= (summary.job?.maps.length ?? 0)
+  const delay_us = (findJobEnd(run)?.time_us ?? 0) - (findJobEnd(original)?.time_us ?? 0)
+  const isLargerNoFaster = changed.join() === 'workers' && (summary.workers.length - old.workers.length) * delay_us >= 0
   const effect = isOversized
     ? 'Every map task can have its own worker in both runs, so the number of workers hardly matters'
-    : PARAMETER_EFFECTS[name]
+    : isLargerNoFaster
+      ? 'The larger cluster is no faster here: more workers help only if the wait for a free slot holds up the job'
+      : PARAMETER_EFFECTS[name]
   return say`With ${now?.[name] ?? ''}${changed.length > 1 ? ' and your other settings' : ''}, ${changedValueInSentence(`the job gives the correct output ${formatJobDelay(run)}`)}. ${effect ?? ''}.`
 }

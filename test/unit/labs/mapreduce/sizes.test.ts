@@ -90,6 +90,7 @@ describe('the number of mappers', () => {
 
   test('workers that an action names cannot be removed', () => {
     expect(minWorkerCountForActions(publicScenario('mapreduce-worker-fails'))).toBe(3)
+    expect(minWorkerCountForActions(publicScenario('mapreduce-hdfs-silent'))).toBe(5)
     expect(minWorkerCountForActions(publicScenario('mapreduce-word-count'))).toBe(1)
   })
 

@@ -62,6 +62,7 @@ export interface JobBoxNote {
   readonly text: string
   /** Replaces `text` if the notes do not fit. */
   readonly shortText?: string
+  readonly isDispensable?: boolean
   readonly tone: 'faint' | 'strong' | 'struck' | 'greenInk'
 }
 
@@ -90,6 +91,9 @@ export function JobBoxTitle({ box, layout, names, notes = [], isQuiet, indent = 
     box.width - 1.5 * padding
   // A note about a failure or a backup matters more than the full name.
   const urgent = notes.filter(({ tone }) => tone !== 'faint')
+  // The new worker alone is better than an abbreviated name beside both workers.
+  if (urgent[0]?.isDispensable && !fits(names[0] ?? '', urgent) && fits(names[0] ?? '', urgent.slice(1)))
+    return <JobBoxTitle {...{ box, layout, names, isQuiet, indent }} notes={urgent.slice(1)} />
   const name = names.find((text) => fits(text, urgent)) ?? names.find((text) => fits(text, [])) ?? ''
   const fitted = fits(name, notes) ? notes : notes.map((note) => ({ ...note, text: note.shortText ?? note.text }))
   const shown = fitted.filter((_, i) => fits(name, fitted.slice(0, i + 1)))
@@ -120,7 +124,11 @@ export function notesAboutWorkers(
   const failed = lost.at(-1)
   const notes: JobBoxNote[] = []
   if (failed !== undefined && failed !== worker)
-    notes.push({ text: isLostWorkerDown ? `${failed} ✕` : `was on ${failed}`, tone: 'struck' })
+    notes.push({
+      text: isLostWorkerDown ? `${failed} ✕` : `was on ${failed}`,
+      tone: 'struck',
+      isDispensable: worker !== undefined,
+    })
   if (worker === undefined) return notes
   if (byBackup) {
     notes.push({ text: `backup on ${worker}`, tone: 'greenInk' })
