@@ -26,7 +26,7 @@ export function concludeQuorumRun(run: FinishedQuorumRun): Conclusion {
   const ending = state && state.kind !== lead.kind && stateQuorumOutcome(state, false)
   // A partition that did not cause the lead shows in the replicas.
   const isPartitionNews = run.end.networkPartition && run.changes.length > 0 && !/partition/.test(sentenceToText(first))
-  const seconds = [isPartitionNews && ending, ...listFollowUps(run, lead), ending]
+  const seconds = [isPartitionNews && ending, warnOfLostOverlap(run, lead), ...listFollowUps(run, lead), ending]
   const candidates = [...seconds.flatMap((second) => (second ? [say`${first} ${second}`] : [])), first]
   const says = candidates.find((text) => sentenceToText(text).length <= MAX_CONCLUSION_LENGTH)
   // If the second sentence is about a read of the lead's write, the figure must show that read and not the last one.
@@ -34,6 +34,13 @@ export function concludeQuorumRun(run: FinishedQuorumRun): Conclusion {
   const isNextNamed = next && says && sentenceToText(says).endsWith(sentenceToText(stateQuorumOutcome(next, false)))
   const moment = findMoment(run, lead) ?? (isNextNamed ? findMoment(run, next) : undefined)
   return { kind: lead.kind, says: says ?? [...first.slice(0, 1), '.'], moment }
+}
+
+/** Reads can be fresh by luck, which would make new settings without an overlap look safe. */
+function warnOfLostOverlap(run: FinishedQuorumRun, { kind }: Lead): Sentence | undefined {
+  const overlaps = ({ scenario: { config } }: FinishedQuorumRun) => config.w + config.r > totalReplicaVotes(config)
+  const isLost = run.scenario.config.scheme === 'quorum' && run.original && overlaps(run.original) && !overlaps(run)
+  return isLost && run.changes.length === 0 && kind !== 'staleRead' ? describeGuarantee(run, 'freshRead') : undefined
 }
 
 /** Finds the next read of a write's key. After a failed write, a successful retry takes the place of later reads. */
