@@ -6,6 +6,6 @@ export function formatAntiEntropyCost({ hashes, copies, messages }: MerkleCompar
   return `${formatCount(hashes, 'hash', 'hashes')} and ${formatCount(copies, 'value')} in ${formatCount(messages, 'message')}`
 }
 
-/** Returns a text such as "instead of 8 values": the cost of exchanging all values without Merkle trees. */
-export const formatCostOfSendingAllValues = ({ keys }: MerkleComparisonViewModel): string =>
-  `instead of ${formatCount(keys, 'value')}`
+/** Returns a text such as "instead of 8 values". Only a finished comparison has saved the exchange of all values. */
+export const formatCostOfSendingAllValues = ({ keys, done }: MerkleComparisonViewModel): string =>
+  done ? `instead of ${formatCount(keys, 'value')}` : 'not finished'

@@ -77,6 +77,10 @@ describe('comparing two Merkle trees (Dynamo 2007, section 4.7)', () => {
     `)
   })
 
+  test('an unfinished comparison claims no saving', () => {
+    expect(formatCostOfSendingAllValues(comparisons().find(Boolean))).toBe('not finished')
+  })
+
   test('hashes in flight are distinguished from hashes that have been compared', () => {
     const outcomes = comparisons().map((shown) => shown?.outcome('r'))
     expect([...new Set(outcomes)]).toEqual([undefined, 'asked', 'different', 'same'])
