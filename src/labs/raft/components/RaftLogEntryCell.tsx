@@ -16,6 +16,7 @@ function shortenCommand(command: RaftLogEntry['command'], width: number, size: n
     const key = truncateTextToWidth(command.key, width - estimateTextWidth(value, size), size)
     if (key !== '…' && estimateTextWidth(key + value, size) <= width) return key + value
     if (estimateTextWidth(value, size) <= width) return value
+    if (estimateTextWidth(value.slice(1), size) <= width) return value.slice(1)
   }
   return truncateTextToWidth(formatRaftCommand(command), width, size)
 }

@@ -142,6 +142,9 @@ function MajorityCount({ majority, width, height }: { majority: RaftMajorityProg
   const verdicts = isReached
     ? [`✓ Majority, ${needed} needed`, '✓ Majority']
     : [`No majority, ${needed} needed`, `${needed} needed`]
+  const jointVerdicts = isReached
+    ? ['✓ Old and new majority', '✓ Majority']
+    : ['Needs old and new majority', 'No majority']
   return (
     <>
       <text y={isLarge ? -24 : isTall ? size * 0.3 - 8 : size * 0.35} fontSize={nounSize}>
@@ -171,9 +174,7 @@ function MajorityCount({ majority, width, height }: { majority: RaftMajorityProg
           <text x={indent} y={isLarge && needed ? 32 : 4.5} fontSize={verdictSize} fontWeight={650}>
             {needed
               ? firstTextThatFits(verdicts, width - indent, verdictSize)
-              : isReached
-                ? '✓ Majority'
-                : 'No majority'}
+              : (firstTextThatFits(jointVerdicts, width, verdictSize) ?? jointVerdicts[1])}
           </text>
         </g>
       )}

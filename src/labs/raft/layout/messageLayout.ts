@@ -100,7 +100,9 @@ export function layOutRaftMessages(
       const { from, to } = record
       const message = record.message as RaftMessage
       const small = 'isBeat' in message && message.isBeat && look.tone !== 'told' && !look.arrives
-      if ((small && !heartbeats) || (!clients && 'seq' in message)) return []
+      // At the end of a run, the reply to a heartbeat would be an unexplained line that never arrives.
+      const isLeftOver = isKeyStep && !frame.recording.step(frame.cursor + 1) && frame.state(from)?.role !== 'leader'
+      if ((small && (!heartbeats || isLeftOver)) || (!clients && 'seq' in message)) return []
       const isPartitioned = showsLostIconBeforeLabel(look) && areSeparatedByPartition(frame.networkPartition, from, to)
 
       return [

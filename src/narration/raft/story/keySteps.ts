@@ -1,7 +1,9 @@
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { lastLogIndex, logIncludingSnapshot } from '../../../protocols/raft/log.ts'
+import { latestMembershipKnownToServer, raftServersOf } from '../../../protocols/raft/cluster.ts'
+import { lastLogIndex, logIncludingSnapshot, votersInConfiguration } from '../../../protocols/raft/log.ts'
+import { nodesInSentence } from '../../nodesInSentence.ts'
 import { nodeInSentence, say } from '../../sentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
 import { createStartStep, stepOfFirstChange } from '../../story/storyParts.ts'
@@ -24,7 +26,7 @@ type EventText = (step: RaftServerStep, run: FinishedRaftRun) => readonly [label
 const EVENT_TEXTS: Readonly<Record<RaftEventKind, EventText>> = {
   election: (step, run) => [
     `${step.node} is elected`,
-    say`becomes the leader of term ${step.after.currentTerm}, because ${formatVotesOfElection(run, step)} voted for it.`,
+    say`becomes the leader of term ${step.after.currentTerm}, because ${formatVotesOfElection(run, step)} voted for it.${explainUncountedServers(step, run)}`,
   ],
   candidacy: (step, run) => [
     `${step.node} times out`,
@@ -54,6 +56,13 @@ const EVENT_TEXTS: Readonly<Record<RaftEventKind, EventText>> = {
         ]
       : ['Append', say`appends entry ${index} for a client, but cannot reply until a majority stores it.`]
   },
+}
+
+/** The figure draws every server, so a majority of fewer servers would look like a minority. */
+function explainUncountedServers({ after }: RaftServerStep, { end, scenario }: FinishedRaftRun): Sentence {
+  const voters = votersInConfiguration(latestMembershipKnownToServer(end, after))
+  const others = scenario.config.servers.filter((name) => !voters.includes(name))
+  return others.length === 0 ? [] : say` The configuration that it knows does not include ${nodesInSentence(others)}.`
 }
 
 export function chooseRaftKeySteps(run: FinishedRaftRun): StoryStep[] {
@@ -103,7 +112,15 @@ function describeFault({ recording }: FinishedRaftRun, { index, node }: Step): S
         headline: say`The network is partitioned. Only a side with a majority of the servers can elect a leader or commit.`,
       },
     ]
-  const role = recording.stateAt(node, index)?.role
+  const state = recording.stateAt(node, index)
+  const role = state?.role
+  const [successor] = raftServersOf(recording.frame(index)).flatMap(([name, other]) =>
+    state?.role === 'leader' && other.role === 'leader' && other.currentTerm > state.currentTerm ? name : [],
+  )
+  if (successor !== undefined) {
+    const headline = say`The old leader ${nodeInSentence(node)} goes down. ${nodeInSentence(successor)} has already replaced it in a later term.`
+    return [{ step: index, label: `${node} is down`, headline }]
+  }
   const consequence =
     role === 'client'
       ? 'it can receive no reply'
