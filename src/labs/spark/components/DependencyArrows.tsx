@@ -105,7 +105,11 @@ function OpenFilesColumn({ model, layout, slot }: LineageDrawingProps & { slot: 
   )
   const written = sum(stored, ({ blocks }) => sum(blocks, ({ count }) => count))
   const computed = sum(stored, ({ task }) => model.partitions.get(rddBlockId(rddId, task.partition))?.records?.count)
-  const hasCount = written > 0 && (!layout.hasInlineOperations || layout.hasNotes)
+  // The count would leave out the pairs of a lost file.
+  const hasLostFile = [...model.shuffleFiles.values()].some(
+    ({ task, status }) => task.rdd === rddId && status === 'lost',
+  )
+  const hasCount = written > 0 && !hasLostFile && (!layout.hasInlineOperations || layout.hasNotes)
   const { x } = file
   const gap = x - slot.x - slot.width
   const count = `${computed} → ${formatCount(written, 'pair')}`

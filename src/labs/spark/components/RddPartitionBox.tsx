@@ -2,7 +2,7 @@ import { maxOverItems } from '../../../engine/text/collections.ts'
 import type { RddPartitionStatus } from '../../../protocols/spark/partitionStatus.ts'
 import type { SparkRecord } from '../../../protocols/spark/program/types.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
-import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
+import { estimateTextWidth, truncateTextToWidth, wrapText } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { horizontalCurveTo, RECORD_INSET, type ShuffleFileShape } from '../layout/dependencyArrows.ts'
 import { describePartitionLocation, isPartitionRecomputed } from '../model/lineageModel.ts'
@@ -82,7 +82,17 @@ export function RddPartitionBox({
     : describeStatus()
   const center = rectCenter(rect)
   const size = clamp(Math.floor(maxFontSize), 13, MAX_FONT_SIZE)
-  const lines = records.map((text) => truncateTextToWidth(text, rect.width - 10, size, 'code'))
+  // Only a single line of a file wraps, because the reader could not tell where one of several records ends.
+  const lines =
+    isFile && records.length === 1 && !rest
+      ? wrapText(
+          records.join(),
+          rect.width - 10,
+          size,
+          Math.max(1, Math.floor((rect.height - noteHeight - 14) / (1.3 * size))),
+          'code',
+        )
+      : records.map((text) => truncateTextToWidth(text, rect.width - 10, size, 'code'))
   const linesWidth = maxOverItems(lines, (line) => estimateTextWidth(line, size, 'code'))
   const tagWidth = estimateTextWidth(partition?.task.executor ?? '', 13) + 16
   // Under a single record, the summary is almost level with the tag.

@@ -4,6 +4,7 @@ import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { SparkNodeState } from '../../../protocols/spark/state.ts'
+import { sparkDriverOf } from '../../../protocols/spark/state.ts'
 
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
@@ -27,6 +28,7 @@ export function SparkNodeRow({ frame, nodes, chosen, isDimmed }: SparkNodeRowPro
     const next = all[index + 1]
     const state = frame.state(node)
     const activity = describeSparkNodeActivity(frame, node)
+    const isMarkedLost = sparkDriverOf(frame).executors[node]?.isAlive === false
     const cached = state?.role === 'executor' ? listCachedPartitions(frame, state) : []
     const cacheText = groups(cached, ({ rdd }) => rdd)
       .map(
@@ -58,7 +60,12 @@ export function SparkNodeRow({ frame, nodes, chosen, isDimmed }: SparkNodeRowPro
             {truncateTextToWidth(width > 280 && index > 0 ? `Executor ${node}` : String(node), width - 10, 13)}
           </text>
           {width > 190 && activity !== 'idle' && (
-            <text x={x + width - 10} y={y + 18} textAnchor="end">
+            <text
+              x={x + width - 10}
+              y={y + 18}
+              textAnchor="end"
+              className={isMarkedLost ? styles.markedLost : undefined}
+            >
               {activity}
             </text>
           )}

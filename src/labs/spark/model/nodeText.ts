@@ -13,6 +13,7 @@ export function describeSparkNodeActivity(world: World<SparkNodeState>, node: Ad
   const state = world.state(node)
   if (!isNodeUp(world, node)) return 'crashed'
   if (state?.role === 'driver') return state.activeJob ? `runs job ${state.activeJob.id}` : 'idle'
+  if (sparkDriverOf(world).executors[node]?.isAlive === false) return 'marked lost'
   const task = state?.running?.task
   return task ? `runs stage ${task.stage}, task ${task.partition}` : 'idle'
 }

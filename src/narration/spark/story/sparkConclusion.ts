@@ -30,7 +30,8 @@ export type FinishedSparkRun = FinishedRun<SparkNodeState, SparkConfig, SparkFac
 const MAX_VALUE_CHARACTERS = 30
 /** How Spark recovers from a lost message, by the kinds of message. */
 export const SPARK_RECOVERIES = {
-  'launchTask|taskFinished': 'the driver sends a task again if its result is late, and the executor runs it only once',
+  taskFinished: 'the driver sends a task again if its result is late, and the executor resends the saved result',
+  launchTask: 'the driver sends a task again if its result is late, and the executor runs it only once',
   'fetchBlocks|blocks': 'an executor repeats its fetch request after a timeout',
 }
 
@@ -130,6 +131,13 @@ function explainRecovery(run: FinishedSparkRun): Sentence | undefined {
   const [first] = restored
   if (first && restored.length + rewrittenFiles === 1)
     return say`Spark lost the cached ${formatRddPartition(sparkDriverOf(run.end).rdds[first.rdd] as Rdd, first.partition)}, so ${nodeInSentence(first.executor)} followed the lineage and recomputed only that partition`
+  const executors = Object.values(sparkDriverOf(run.end).executors)
+  const live = executors.filter(({ isAlive }) => isAlive).length
+  const lossStep = Math.max(1, ...findLostExecutors(run).values())
+  const laterTasks = launched.length - Object.keys(sparkDriverOf(run.recording.frame(lossStep - 1)).tasks).length
+  const isSlower = live > 0 && live < executors.length && laterTasks > interrupted + live
+  if (data === '' && isSlower)
+    return say`The driver ran ${formatCount(interrupted, 'interrupted task')} again, and only ${live} of ${executors.length} executors ${live === 1 ? 'was' : 'were'} left for the remaining tasks`
   return data === ''
     ? say`The driver ran ${formatCount(interrupted, 'interrupted task')} again, and no stored data had to be recomputed`
     : say`Spark followed the lineage to recompute the lost data: ${data}`

@@ -3,9 +3,11 @@ import type { RecordedMilestone } from '../../../engine/record/recording.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems, filterByKind } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
+import { sumOfField, sumOverItems } from '../../../protocols/collections.ts'
 import { withoutCacheCalls } from '../../../protocols/spark/config.ts'
 import { partitionAndShuffleFileStatusesOf } from '../../../protocols/spark/partitionStatus.ts'
 import { sparkResultOf } from '../../../protocols/spark/result.ts'
+import { rddBlockId, sparkDriverOf } from '../../../protocols/spark/state.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
 import { changedValueInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import { explainSilenceOfNode, findJobEnd, formatJobSeconds, suggestRemedyForJob } from '../../story/jobFaults.ts'
@@ -43,6 +45,28 @@ function describeUnnoticedLoss(run: FinishedSparkRun, step: number): Sentence {
   return say` The driver does not know yet that ${executors} crashed and ${wrongValueInSentence(`lost ${formatCount(lost.length, 'shuffle file')}`)}.`
 }
 
+/** Says whether the tasks of a finished stage combined their pairs, which decides the size of the shuffle. */
+function describeCombining(run: FinishedSparkRun, step: number): Sentence {
+  const frame = run.recording.frame(step)
+  const task = run.facts('taskSucceeded')?.find((found) => found.step.index === step)?.fact.task
+  const { partitions, shuffleFiles } = partitionAndShuffleFileStatusesOf(frame)
+  const files = [...shuffleFiles.values()].filter((file) => file.task.shuffle === task?.shuffle)
+  const reader = sparkDriverOf(frame).rdds.find(({ dependencies }) =>
+    dependencies.some((dependency) => 'shuffle' in dependency && dependency.shuffle === task?.shuffle),
+  )
+  if (!reader || files.length === 0 || files.some(({ status }) => status === 'lost')) return []
+  const written = sumOverItems(files, ({ blocks }) => sumOfField(blocks, 'count'))
+  const computed = sumOverItems(
+    files,
+    ({ task }) => partitions.get(rddBlockId(task.rdd, task.partition))?.records?.count ?? 0,
+  )
+  if (written < computed)
+    return say` For ${reader.operation}, the tasks first combined ${computed} pairs into ${written}.`
+  return reader.operation === 'groupByKey' && written > 1
+    ? say` All ${written} pairs are shuffled, since groupByKey combines nothing.`
+    : []
+}
+
 function describeExecutorLoss(run: FinishedSparkRun, executor: string, step: number): Sentence {
   const isInStep = (found: { step: { index: number } }) => found.step.index === step
   const hasFetchFailed = run.facts('fetchFailureReported')?.some(isInStep)
@@ -59,7 +83,7 @@ function describeMilestone(run: FinishedSparkRun, { kind, args, step, label }: R
   const headline =
     kind === 'executorLost'
       ? describeExecutorLoss(run, String(args[0]), step)
-      : say`${event.notes.find(({ says }) => says)?.says ?? label}.${describeUnnoticedLoss(run, step)}`
+      : say`${event.notes.find(({ says }) => says)?.says ?? label}.${describeUnnoticedLoss(run, step)}${kind === 'stageDone' ? describeCombining(run, step) : ''}`
   return [{ step, label: SHORT_LABELS[kind] ?? label, headline }]
 }
 
