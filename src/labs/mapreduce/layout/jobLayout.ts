@@ -147,8 +147,8 @@ export function layOutJobFigure(
     clamp(Math.max(job.keys?.[i] ?? 1, job.lines?.reducers[i] ?? 1), content === 'custom' ? 3 : 1, MAX_WEIGHTED_KEYS),
   )
   // If space is short, each box first gets one line. Otherwise a box with few keys would look empty.
-  const isCrowded =
-    Math.min(...keys) < 3 && (heightOfEach(reducers) - titleHeight - 5 * zoom) * reducers < 17 * zoom * sum(keys)
+  const bodiesHeight = (heightOfEach(reducers) - titleHeight - 5 * zoom) * reducers
+  const isCrowded = (bodiesHeight * Math.min(...keys)) / sum(keys) < 16 * zoom
   const emptyHeight = Math.min(titleHeight + (isNarrow ? 19 : isCrowded ? 21 : 5) * zoom, heightOfEach(reducers))
   const heightPerKey = ((heightOfEach(reducers) - emptyHeight) * reducers) / sum(keys)
   let nextY = top
