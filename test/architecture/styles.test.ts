@@ -40,13 +40,49 @@ describe('CSS classes', () => {
   })
 })
 
+/** Returns the selectors of a stylesheet, with nested rules written in full. Arguments are joined into one word. */
+function listFlatSelectors(css: string): string[] {
+  const joinArguments = (text: string) =>
+    text.includes('(')
+      ? joinArguments(text.replace(/\(([^()]*)\)/g, (_, inner) => `<${inner.replace(/[\s,>+~]+/g, '|')}|`))
+      : text
+  const [parents, all] = [[['']], []]
+  for (const [, prelude, end] of css.matchAll(/\s*([^{};]*)([{};])/g)) {
+    if (end === '}') parents.pop()
+    if (end !== '{') continue
+    const own = prelude.startsWith('@') ? ['&'] : joinArguments(prelude).split(',')
+    const nest = (parent, child) => (child.includes('&') ? child.replaceAll('&', parent) : `${parent} ${child}`).trim()
+    parents.push(parents.at(-1).flatMap((parent) => own.map((child) => nest(parent, child))))
+    all.push(...parents.at(-1))
+  }
+  return all
+}
+
+const findBroadSelectorsAfterHas = (css: string) =>
+  listFlatSelectors(css).filter((selector) => {
+    const [subject, ...others] = selector.split(/[\s>+~]+/).reverse()
+    return others.join().includes(':has') && !/[.[]|\b(?:main|mark|h2|p|th|button)\b/.test(subject)
+  })
+
 // Chromium combines all `:has()` rules when it decides which elements to restyle. A single rule such as
 // `.row:has(.x) > *` therefore restyles the whole page at every step.
-test('no selector ends in * after :has()', () => {
-  const offenders = listSources(/\.css$/).filter((file) =>
-    /:has\([^{}]*\)[^{},]* \*\s*[,{]/.test(readWithoutComments(file)),
-  )
-  expect(offenders).toEqual([])
+describe('after :has(), a selector ends in a class, an attribute or a rare element', () => {
+  test.each([
+    '.a:has(.b) > * {}',
+    '.a:has(> .b, .c) { @media (x) { & .d > * { color: red; } } }',
+    '.a { .b:has(~ .c) > & { & > :first-child {} } }',
+    '.a:not(.b, :has(> title)) > :is(rect, text) {}',
+  ])('%s is found', (css) => {
+    expect(findBroadSelectorsAfterHas(css)).toHaveLength(1)
+  })
+
+  test('in every stylesheet', () => {
+    expect(
+      listSources(/\.css$/)
+        .map(readWithoutComments)
+        .flatMap(findBroadSelectorsAfterHas),
+    ).toEqual([])
+  })
 })
 
 test('media queries use the names in src/ui/breakpoints.ts instead of sizes', () => {

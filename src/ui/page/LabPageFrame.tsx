@@ -39,7 +39,7 @@ export function LabPageFrame(props: LabPageFrameProps) {
   const studiedTopic = useCurrentLectureStopStore((stop) => (stop.isStudying ? stop.topic : undefined))
   return (
     <div className={`${styles.frame} ${className ?? ''}`} data-projected {...rest}>
-      <div className={styles.story}>
+      <div className={styles.story} data-page-story>
         <div className={styles.narration}>
           <div className={isPresenting ? 'visually-hidden' : styles.topic}>
             {studiedTopic === undefined && (

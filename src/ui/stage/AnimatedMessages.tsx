@@ -129,6 +129,7 @@ function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
       className={`${styles.message} ${styles[tone]} ${small ? styles.small : ''} ${hovered ? styles.hovered : ''}`}
       data-message={message.id}
       data-tone={tone}
+      data-small={small || undefined}
       data-variant={message.variant}
       onClick={open}
       onContextMenu={open}
