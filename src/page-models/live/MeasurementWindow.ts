@@ -36,6 +36,7 @@ export class MeasurementWindow {
   }
 
   #valuesOf(name: string): number[] {
-    return this.#samples.flatMap((sample) => sample.get(name) ?? [])
+    // `concat` copies whole arrays, which is many times faster than `flatMap`.
+    return ([] as number[]).concat(...this.#samples.map((sample) => sample.get(name) ?? []))
   }
 }

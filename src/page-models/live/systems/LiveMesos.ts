@@ -172,7 +172,8 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
   }
 
   #busyCpus(): LiveMesosTask[] {
-    return [...this.#running.values()].flat()
+    // `concat` is many times faster than `flat`, and this runs whenever a task starts.
+    return ([] as LiveMesosTask[]).concat(...this.#running.values())
   }
 
   #framework(name: LiveFrameworkName): FrameworkState {
