@@ -76,8 +76,14 @@ const serialize = (value, name, maxCharacters) => {
 }
 `
 
+const isInfinite = (value: unknown): value is number => value === Infinity || value === -Infinity
+const containsInfinity = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null ? Object.values(value).some(containsInfinity) : isInfinite(value)
+
 /** Writes Infinity as 1e999. That is valid JSON, and `JSON.parse` reads it as Infinity. */
-export const toJsonWithInfinity = (value: unknown): string =>
-  JSON.stringify(value, (_, item) =>
-    item === Infinity || item === -Infinity ? `\0${Math.sign(item)}e999` : item,
-  ).replace(INFINITY_PLACEHOLDER, '$1')
+export function toJsonWithInfinity(value: unknown): string {
+  // A replacer makes `stringify` several times slower, and few values need one.
+  if (!containsInfinity(value)) return JSON.stringify(value)
+  const json = JSON.stringify(value, (_, item) => (isInfinite(item) ? `\0${Math.sign(item)}e999` : item))
+  return json.replace(INFINITY_PLACEHOLDER, '$1')
+}
