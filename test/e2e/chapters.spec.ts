@@ -87,24 +87,26 @@ for (const [device, viewport] of Object.entries({
       const collisions: string[] = []
       const stops = await stopsOf(id)
       await open(page, `#/${id}/study`)
-      for (const [i, stop] of stops.entries()) {
-        for (const [j, keyStep] of stop.beats.entries()) {
-          await expectPosition(page, `${i + 1}.${j}`)
-          if (stop.practice) await expect(page.locator(`[data-problem^="${stop.practice}/"]`)).toBeVisible()
-          else await expectHeadline(page, keyStep.claim)
-          for (const item of keyStep.body?.list ?? [])
-            await expect(page.getByText(item.replaceAll('*', ''))).toBeVisible()
-          // A live system and a random problem look different in each run.
-          if (!stop.practice && !isLiveSystemPage(stop.page)) {
-            await waitUntilReady(page)
-            collisions.push(...(await findCollisions(page, `stop ${i + 1}, screen ${j + 1}`)))
+      await withoutPainting(page, async () => {
+        for (const [i, stop] of stops.entries()) {
+          for (const [j, keyStep] of stop.beats.entries()) {
+            await expectPosition(page, `${i + 1}.${j}`)
+            if (stop.practice) await expect(page.locator(`[data-problem^="${stop.practice}/"]`)).toBeVisible()
+            else await expectHeadline(page, keyStep.claim)
+            for (const item of keyStep.body?.list ?? [])
+              await expect(page.getByText(item.replaceAll('*', ''))).toBeVisible()
+            // A live system and a random problem look different in each run.
+            if (!stop.practice && !isLiveSystemPage(stop.page)) {
+              await waitUntilReady(page)
+              collisions.push(...(await findCollisions(page, `stop ${i + 1}, screen ${j + 1}`)))
+            }
+            if (stop.page === 'mesos/live') await expectAboveFooter(page, study.liveSettings(page))
+            if (keyStep.task) await showSolution(page)
+            if (keyStep.choices) await question.choices(page).getByRole('button').first().press('Enter')
+            else await study.next(study.footer(page)).press('Enter')
           }
-          if (stop.page === 'mesos/live') await expectAboveFooter(page, study.liveSettings(page))
-          if (keyStep.task) await showSolution(page)
-          if (keyStep.choices) await question.choices(page).getByRole('button').first().press('Enter')
-          else await study.next(study.footer(page)).press('Enter')
         }
-      }
+      })
       // The practice problem was skipped.
       await expect(study.result(page, stops.length - 1, stops.length)).toBeVisible()
       await expect(study.finishedTick(page)).toHaveCount(stops.length - 1)

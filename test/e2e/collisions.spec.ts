@@ -18,13 +18,22 @@ const PHONE = { width: 390, height: 844 }
 // Opens every key step, and fails on text that overlaps, is cut off or is too small, and on a message over a node.
 test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: 'reduce' } })
 
+/** Runs in the page. This is `waitUntilReady` in one round trip, which matters in thousands of steps. */
+async function readStepWhenReady(): Promise<number> {
+  const findReadyPage = () => document.querySelector<HTMLElement>('main[data-ready="true"]')
+  do {
+    await new Promise((painted) => requestAnimationFrame(() => setTimeout(painted)))
+    await document.fonts.ready
+  } while (!findReadyPage()?.checkVisibility())
+  return Number(findReadyPage().dataset.step)
+}
+
 async function walkKeySteps(page: Page, mode: string): Promise<string[]> {
   const found: string[] = []
-  const [last, main] = [await lastStep(page), page.locator('main')]
+  const last = await lastStep(page)
   await page.keyboard.press('Home')
   for (let previous = -1; ; await page.keyboard.press('ArrowRight')) {
-    await waitUntilReady(page)
-    const step = Number(await main.getAttribute('data-step'))
+    const step = await page.evaluate(readStepWhenReady)
     if (step === previous) return [...found, `${mode}: the walk stops at step ${step} of ${last}`]
     found.push(...(await findCollisions(page, `${mode}, step ${step}`)))
     if (step === last) return found
@@ -32,24 +41,29 @@ async function walkKeySteps(page: Page, mode: string): Promise<string[]> {
   }
 }
 
-const routes = labContents
-  .flatMap(({ places }) => places)
-  .filter((route) => JSON.parse(publicText(route.split('/')[1])).beats)
+const scenarioOf = (route: string) => JSON.parse(publicText(route.split('/')[1]))
+const routes = labContents.flatMap(({ places }) => places).filter((route) => scenarioOf(route).beats)
 
-for (const route of routes) {
-  test(`nothing collides in the key steps of ${route}`, async ({ page }) => {
-    await openAsUser(page, `#/${route}/0/x/key-steps`)
-    const found = await withoutPainting(page, async () => {
-      const onLaptop = await walkKeySteps(page, 'laptop')
-      await enterPresenterMode(page)
-      const presented = await walkKeySteps(page, 'presenter')
-      await page.keyboard.press('Escape')
-      await page.setViewportSize(PHONE)
-      return [...onLaptop, ...presented, ...(await walkKeySteps(page, 'phone'))]
+test.describe(() => {
+  test.use({ keepsAppLoaded: true })
+
+  for (const route of routes) {
+    test(`nothing collides in the key steps of ${route}`, async ({ page }) => {
+      await page.setViewportSize(LAPTOP)
+      await openAsUser(page, `#/${route}/0/x/key-steps`)
+      await expect.poll(() => page.title()).toContain(scenarioOf(route).title)
+      const found = await withoutPainting(page, async () => {
+        const onLaptop = await walkKeySteps(page, 'laptop')
+        await enterPresenterMode(page)
+        const presented = await walkKeySteps(page, 'presenter')
+        await page.keyboard.press('Escape')
+        await page.setViewportSize(PHONE)
+        return [...onLaptop, ...presented, ...(await walkKeySteps(page, 'phone'))]
+      })
+      expect(found).toEqual([])
     })
-    expect(found).toEqual([])
-  })
-}
+  }
+})
 
 // A lecture is shown on a projector in class, and students go through it again on their phones.
 for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE })) {

@@ -9,7 +9,7 @@ import { programEditor } from './locators/sparkPanes.ts'
 import { expect, open, setHash, test, waitUntilReady } from './support/fixtures.ts'
 import { openFunctions } from './support/mapreduce.ts'
 
-test.use({ fresh: true, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const TYPED_IN_BOTH_TABS = '= one two'
 const REFUSED_LINE = 'let count = = 0'

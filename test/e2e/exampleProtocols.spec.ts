@@ -7,7 +7,7 @@ import { scenarios } from './locators/scenarios.ts'
 import { expect, open, showInvariants, test } from './support/fixtures.ts'
 import { lastStep, pressTo } from './support/stepping.ts'
 
-test.use({ fresh: true, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const SEARCH = { timeout: 30_000 }
 

@@ -22,13 +22,6 @@ async function visitThenGoOffline(page: Page) {
   await page.context().setOffline(true)
 }
 
-test('after one visit, the app loads and steps without a network', async ({ page }) => {
-  await visitThenGoOffline(page)
-  await page.reload()
-  await waitUntilReady(page)
-  await pressTo(page, 'ArrowRight', 1)
-})
-
 test('after one visit, the parts that load on demand work without a network', async ({ page, context }) => {
   await visitThenGoOffline(page)
 
@@ -62,36 +55,41 @@ test('after one visit, the parts that load on demand work without a network', as
   })
 })
 
-test('after one visit, a built-in lecture opens without a network', async ({ page }) => {
-  await visitThenGoOffline(page)
-  await open(page, '#/lecture-2')
-  await expect(page.locator('main')).toHaveAttribute('data-lecture', 'lecture-2')
-})
-
-test('after one visit, a chapter’s question and live system work without a network', async ({ page }) => {
-  await visitThenGoOffline(page)
-  await open(page, '#/chapter-quorums/study/5')
-  await question.choices(page).first().click()
-  await expect(question.choices(page).first()).toHaveAttribute('data-verdict', 'wrong')
-  await open(page, `#/chapter-quorums/study/${countNonOptionalLectureStops(await publicLecture('chapter-quorums'))}`)
-  await expect(page.locator('[data-live-node]').first()).toBeVisible()
-})
-
-test('after one visit, a lecture is exported as one HTML file and presented without a network', async ({
-  page,
-}, testInfo) => {
+test('after one visit, lessons, lectures and chapters work without a network', async ({ page }, testInfo) => {
   test.slow()
   await visitThenGoOffline(page)
-  await openLectureFile(page, OWN_LECTURE)
-  await exporting.openButton(page).click()
-  const { content } = await downloadExport(page, exporting.htmlFile)
-  expect(String(content)).toContain('data:font/woff2')
-  const file = testInfo.outputPath('lecture.html')
-  writeFileSync(file, content)
-  await page.goto(pathToFileURL(file).href)
-  for (const headline of OWN_SCREENS) {
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText(headline)
-    await page.keyboard.press('ArrowRight')
-  }
-  await expect(page.locator('#picture > svg')).toBeVisible()
+
+  await test.step('the app loads and steps', async () => {
+    await page.reload()
+    await waitUntilReady(page)
+    await pressTo(page, 'ArrowRight', 1)
+  })
+
+  await test.step('a built-in lecture opens', async () => {
+    await open(page, '#/lecture-2')
+    await expect(page.locator('main')).toHaveAttribute('data-lecture', 'lecture-2')
+  })
+
+  await test.step('a chapter’s question and live system work', async () => {
+    await open(page, '#/chapter-quorums/study/5')
+    await question.choices(page).first().click()
+    await expect(question.choices(page).first()).toHaveAttribute('data-verdict', 'wrong')
+    await open(page, `#/chapter-quorums/study/${countNonOptionalLectureStops(await publicLecture('chapter-quorums'))}`)
+    await expect(page.locator('[data-live-node]').first()).toBeVisible()
+  })
+
+  await test.step('a lecture is exported as one HTML file and presented', async () => {
+    await openLectureFile(page, OWN_LECTURE)
+    await exporting.openButton(page).click()
+    const { content } = await downloadExport(page, exporting.htmlFile)
+    expect(String(content)).toContain('data:font/woff2')
+    const file = testInfo.outputPath('lecture.html')
+    writeFileSync(file, content)
+    await page.goto(pathToFileURL(file).href)
+    for (const headline of OWN_SCREENS) {
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText(headline)
+      await page.keyboard.press('ArrowRight')
+    }
+    await expect(page.locator('#picture > svg')).toBeVisible()
+  })
 })

@@ -11,8 +11,7 @@ import { expectNoViolations } from './support/accessibility.ts'
 import { expect, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
 import { plainNarration } from './support/model.ts'
 
-// Each test needs empty local storage.
-test.use({ fresh: true, viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } })
 
 const FINGERS = 'chord-fingers'
 

@@ -4,8 +4,6 @@ import { protocolEditor as editor } from './locators/protocolEditor.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { enterPresenterMode, expect, open, setHash, test } from './support/fixtures.ts'
 
-test.use({ fresh: true })
-
 const BLANK = '#/custom/custom-new'
 const BLOCKING = '#/custom/custom-two-phase-commit-blocking'
 const UNFINISHED_CODE = 'my unfinished idea'

@@ -3,8 +3,6 @@ import { protocolEditor as editor } from './locators/protocolEditor.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { lastStep } from './support/stepping.ts'
 
-test.use({ fresh: true })
-
 /** Node A sends `setup` and `use` to node B. `onMessage` is in line 4, and the invariant in line 5. */
 const protocol = (onMessage: string, invariant: string) => `export default {
   nodes: ['A', 'B'], init: () => ({ table: null, uses: 0 }),

@@ -21,8 +21,14 @@ function findMessagesOverNodes(): string[] {
   })
 }
 
+/** The functions stay in the page, because a new copy for every step would never be optimized. */
+const FIND_ALL_PROBLEMS = `(window.findAllProblems ??= async () => [
+  ...(await (${findLayoutProblems})()),
+  ...(${findMessagesOverNodes})(),
+])()`
+
 export async function findCollisions(page: Page, where: string): Promise<string[]> {
-  const problems = [...(await page.evaluate(findLayoutProblems)), ...(await page.evaluate(findMessagesOverNodes))]
+  const problems = await page.evaluate<string[]>(FIND_ALL_PROBLEMS)
   // layout.spec.ts checks the size of touch targets.
   return problems.filter((problem) => !problem.startsWith('target of')).map((problem) => `${where}: ${problem}`)
 }

@@ -14,6 +14,11 @@ export interface Preferences {
 interface TestFixtures {
   /** Whether the test gets its own browser context. A test needs one if it changes more than its page. */
   fresh: boolean
+  /**
+   * Whether consecutive tests share the loaded app, as when a user goes from lesson to lesson. This saves a page load
+   * and keeps the code optimized. It suits sweeps that only look at the page.
+   */
+  keepsAppLoaded: boolean
   /** The preferences that the visitor has stored, such as the panels that were left open. */
   preferences: Preferences | undefined
   storePreferences: undefined
@@ -26,8 +31,9 @@ interface TestFixtures {
  */
 export const test = base.extend<TestFixtures, { kept: ReusedPages }>({
   fresh: [false, { option: true }],
+  keepsAppLoaded: [false, { option: true }],
   kept: [({ browser }, provide) => provide({ browser }), { scope: 'worker' }],
-  page: async ({ browser, kept, fresh, hasTouch, baseURL, viewport, contextOptions }, provide) => {
+  page: async ({ browser, kept, fresh, keepsAppLoaded, hasTouch, baseURL, viewport, contextOptions }, provide) => {
     if (fresh) {
       const context = await newReturningVisitorContext(browser)
       await provide(await context.newPage())
@@ -35,7 +41,11 @@ export const test = base.extend<TestFixtures, { kept: ReusedPages }>({
       return
     }
     const { reducedMotion = null } = contextOptions
-    await provide(await getReusedPage(kept, hasTouch ? 'touch' : 'mouse', { baseURL, viewport, reducedMotion }))
+    const page =
+      (keepsAppLoaded && kept.withLoadedApp) ||
+      (await getReusedPage(kept, hasTouch ? 'touch' : 'mouse', { baseURL, viewport, reducedMotion }))
+    kept.withLoadedApp = keepsAppLoaded ? page : undefined
+    await provide(page)
   },
   context: async ({ page }, provide) => provide(page.context()),
   preferences: [undefined, { option: true }],
@@ -110,7 +120,7 @@ export async function openAsUser(page: Page, route: string) {
   await page.goto(`./${hash}`)
   // The page rewrites the URL with the real event mark once the run is open. Until then, it still shows the previous
   // run.
-  const isRun = /^#\/(\w+)\/\1-[\w-]+(\/\d+\/x(\/all-messages)?)?$/.test(hash)
+  const isRun = /^#\/(\w+)\/\1-[\w-]+(\/\d+\/x(\/all-messages|\/key-steps)?)?$/.test(hash)
   if (isRun) await page.waitForFunction((requested) => location.hash !== requested, hash)
   // Stack runs take a moment to record, and on a phone the progress indicator covers the page until then.
   if (isRun && hash.startsWith('#/stack/')) await page.locator('main[data-recording=false]').waitFor()

@@ -124,12 +124,13 @@ export async function findLayoutProblems(): Promise<LayoutProblem[]> {
 
   const readTexts = (): MeasuredItem[] => {
     const texts: MeasuredItem[] = []
+    // The browser updates every range at each change of the page, until the range is garbage collected.
+    const range = document.createRange()
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
       const element = node.parentElement
       const words = node.textContent?.trim().replace(/\s+/g, ' ') ?? ''
       if (element === null || words === '' || !isVisible(element)) continue
-      const range = document.createRange()
       range.selectNodeContents(node)
       const short = words.length > 40 ? `${words.slice(0, 40)}…` : words
       const matrix = element instanceof SVGGraphicsElement ? element.getScreenCTM() : null

@@ -1,4 +1,4 @@
-import type { Browser, BrowserContext, Page } from '@playwright/test'
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from '@playwright/test'
 
 /** The page settings that a test may change, with their values at the start of a test. */
 interface PageSettings {
@@ -15,6 +15,8 @@ export interface ReusedPages {
   readonly browser: Browser
   touch?: Page
   mouse?: Page
+  /** The page of the previous test, if that test has the option `keepsAppLoaded`. */
+  withLoadedApp?: Page
 }
 
 /** The stored preferences of a returning visitor who has changed no setting. */
@@ -24,8 +26,11 @@ export const RETURNING_VISITOR_STORAGE = JSON.stringify({ state: {} })
  * Creates the browser context of a returning visitor, who does not get the tour. The test runner applies the test's
  * options to it.
  */
-export async function newReturningVisitorContext(browser: Browser): Promise<BrowserContext> {
-  const context = await browser.newContext()
+export async function newReturningVisitorContext(
+  browser: Browser,
+  options?: BrowserContextOptions,
+): Promise<BrowserContext> {
+  const context = await browser.newContext(options)
   await context.addInitScript((known) => {
     const key = 'clusterscope.preferences'
     // An embedded page must store nothing, and pages that are not served over HTTP have no storage.
@@ -46,6 +51,14 @@ export async function newReturningVisitorContext(browser: Browser): Promise<Brow
 export const allowFullScreen = (page: Page) =>
   page.addInitScript(() => Object.assign(window, { allowsFullScreen: true }))
 
+/** Without these options, a second tab would get those of whichever test has created the context. */
+const SECOND_TAB_OPTIONS = { viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' } as const
+
+/** Runs in the page. The app saves drafts when the user leaves, so these listeners must run after its own. */
+function clearSessionStorageOnLeaving() {
+  for (const type of ['pagehide', 'visibilitychange']) addEventListener(type, () => sessionStorage.clear())
+}
+
 /**
  * Returns the reused page, reset to a blank page with no stored data, no intercepted requests and no pointer over it.
  */
@@ -54,14 +67,15 @@ export async function getReusedPage(
   pointer: 'touch' | 'mouse',
   settings: PageSettings,
 ): Promise<Page> {
-  const page = pages[pointer]
-  if (page === undefined || page.isClosed()) {
-    const context = await newReturningVisitorContext(pages.browser)
-    pages[pointer] = await context.newPage()
-    return pages[pointer]
-  }
-  const context = page.context()
+  const previous = pages[pointer]
+  const context = previous?.context() ?? (await newReturningVisitorContext(pages.browser, SECOND_TAB_OPTIONS))
+  // Session storage belongs to the tab, and only a page of the app can clear it.
+  const isReusable = previous?.isClosed() === false && previous.url().startsWith(settings.baseURL)
+  const page = isReusable ? previous : await context.newPage()
+  pages[pointer] = page
   for (const other of context.pages()) if (other !== page) await other.close()
+  if (isReusable) await page.evaluate(clearSessionStorageOnLeaving)
+  await context.clearPermissions()
   await page.mouse.move(-1, -1)
   await page.goto('about:blank')
   await page.unrouteAll()
