@@ -1,5 +1,6 @@
 import { defineConfig, mergeConfig } from 'vitest/config'
 import { rewordPlugin } from './test/reword/plugin.ts'
+import { fastExportsPlugin } from './test/support/fastExportsPlugin.ts'
 import viteConfig from './vite.config.ts'
 
 const setupFiles = ['test/support/vitest-setup.ts', ...(process.env.REWORD === '1' ? ['test/reword/setup.ts'] : [])]
@@ -12,13 +13,15 @@ if (process.env.REWORD === '1' && process.argv.some((argument) => /^(-u|--update
 export default mergeConfig(
   viteConfig,
   defineConfig({
-    plugins: [rewordPlugin()],
+    plugins: [rewordPlugin(), fastExportsPlugin()],
     test: {
       // Generous, so that only a test that hangs is stopped, even on a slow machine.
       testTimeout: 300_000,
       hookTimeout: 300_000,
       // By default one core stays free, which is half of a two-core machine.
       maxWorkers: '100%',
+      // Simulations create many short-lived objects. With a larger young generation, fewer survive to be copied.
+      execArgv: ['--max-semi-space-size=64'],
       expect: { requireAssertions: true },
       tags: [{ name: 'slow', description: 'Sweeps and large instances, which `npm test` leaves out.' }],
       projects: [

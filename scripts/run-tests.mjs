@@ -10,9 +10,10 @@
 
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { ensureChromium } from './ensure-chromium.mjs'
 import { install, root } from './install.mjs'
 import { installOtherBrowsers } from './other-browsers.mjs'
-import { installPython } from './system-packages.mjs'
+import { getPathWithRealPython, installPython } from './system-packages.mjs'
 import {
   asOneCheck,
   build,
@@ -31,11 +32,15 @@ import {
  * @typedef {Counts & { name: string, seconds: number }} StageResult
  */
 
-/** Where the browsers are not required, the tests of a missing one skip themselves. */
-function testOtherBrowsers() {
+/** Installing the browsers mostly waits for the network and the disk, so it happens while these tests run. */
+function runSlowUnitTestsAndInstallBrowsers() {
+  // Node.js 20 parses extra certificates whenever a test starts the command line, although no test uses the network.
+  const tests = vitest('slow', ['--tagsFilter=slow'], { NODE_EXTRA_CA_CERTS: '' })
+  ensureChromium()
+  // Where the other browsers are not required, the tests of a missing one skip themselves.
   if (process.env.REQUIRE_BROWSERS === '1' && !installOtherBrowsers())
     print('Firefox or WebKit could not be installed.')
-  return playwright('browsers', ['--project=browsers'])
+  return tests
 }
 
 /** Vitest would skip the tests of these files too, but only after the slow work of loading them. */
@@ -58,12 +63,16 @@ const QUICK_CHECKS = [
 ]
 
 /** @type {Stage[]} */
-const SLOW = [
+const SLOW_CHECKS = [
   ['build and size', build],
   ['type-aware lint and unused code', lintWholeProgram],
-  ['slow unit and property tests', () => vitest('slow', ['--tagsFilter=slow'])],
+]
+
+/** @type {Stage[]} */
+const SLOW_TESTS = [
+  ['slow unit and property tests', runSlowUnitTestsAndInstallBrowsers],
   ['Chromium', () => playwright('chromium', ['--project=e2e'])],
-  ['Firefox and WebKit', testOtherBrowsers],
+  ['Firefox and WebKit', () => playwright('browsers', ['--project=browsers'])],
 ]
 
 // The summary names failed tests, because the end of a long log is often all that a reader sees.
@@ -75,12 +84,13 @@ const resultsFile = join(reportFolder, 'stages.json')
 
 /** Most tools leave one core idle for a part of their time, so these two sequences run side by side. */
 const runQuickTier = async () => (await Promise.all([QUICK_CHECKS, QUICK_TESTS].map(runInOrder))).flat()
+const runSlowTier = async () => [...(await Promise.all(SLOW_CHECKS.map(runStage))), ...(await runInOrder(SLOW_TESTS))]
 
 /** @type {Record<string, () => Promise<StageResult[]>>} */
 const TIERS = {
   quick: runQuickTier,
-  slow: () => runInOrder(SLOW),
-  all: async () => [...(await runQuickTier()), ...(await runInOrder(SLOW))],
+  slow: runSlowTier,
+  all: async () => [...(await runQuickTier()), ...(await runSlowTier())],
   reword: () => runInOrder([['unit tests with reworded text', () => vitest('reword', [], { REWORD: '1' })]]),
 }
 
@@ -124,6 +134,7 @@ if (!isAfterQuick) rmSync(reportFolder, { recursive: true, force: true })
 mkdirSync(reportFolder, { recursive: true })
 
 if (process.env.REQUIRE_PYTHON === '1' && !installPython()) print('Python could not be installed.')
+process.env.PATH = getPathWithRealPython()
 
 if (install()) results.push(...(await runTier()))
 else results.push({ ...asOneCheck(false), name: 'install dependencies', seconds: 0 })

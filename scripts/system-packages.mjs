@@ -1,12 +1,26 @@
 // Finds and installs programs that tests need. Runs before `npm install`, so it uses built-in modules only.
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { delimiter, join } from 'node:path'
+import { delimiter, dirname, join } from 'node:path'
 
 /** @param {string} name */
 export function findOnPath(name) {
   const folders = (process.env.PATH ?? '').split(delimiter).filter(Boolean)
   return folders.map((folder) => join(folder, name)).filter((path) => existsSync(path))
+}
+
+/**
+ * Returns the PATH with the folder of the real Python before that of `python3`. With a version manager such as pyenv,
+ * `python3` is a shell script that takes several times as long to start, and the tests start it very often.
+ */
+export function getPathWithRealPython() {
+  const { PATH = '' } = process.env
+  const [found] = findOnPath('python3')
+  if (found === undefined) return PATH
+  const real = spawnSync(found, ['-c', 'import sys; print(sys.executable)'], { encoding: 'utf8' }).stdout?.trim()
+  return PATH.split(delimiter)
+    .flatMap((folder) => (real && folder === dirname(found) ? [dirname(real), folder] : folder))
+    .join(delimiter)
 }
 
 /** @param {string[]} args */
