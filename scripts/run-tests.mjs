@@ -33,13 +33,17 @@ import {
  */
 
 /** Installing the browsers mostly waits for the network and the disk, so it happens while these tests run. */
-function runSlowUnitTestsAndInstallBrowsers() {
+async function runSlowUnitTestsAndInstallBrowsers() {
   // Node.js 20 parses extra certificates whenever a test starts the command line, although no test uses the network.
   const tests = vitest('slow', ['--tagsFilter=slow'], { NODE_EXTRA_CA_CERTS: '' })
-  ensureChromium()
-  // Where the other browsers are not required, the tests of a missing one skip themselves.
-  if (process.env.REQUIRE_BROWSERS === '1' && !installOtherBrowsers())
-    print('Firefox or WebKit could not be installed.')
+  try {
+    ensureChromium()
+    // Where the other browsers are not required, the tests of a missing one skip themselves.
+    if (process.env.REQUIRE_BROWSERS === '1' && !installOtherBrowsers())
+      print('Firefox or WebKit could not be installed.')
+  } finally {
+    await tests
+  }
   return tests
 }
 

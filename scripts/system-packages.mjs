@@ -10,7 +10,7 @@ export function findOnPath(name) {
 }
 
 /**
- * Returns the PATH with the folder of the real Python before that of `python3`. With a version manager such as pyenv,
+ * Returns the PATH with the folder of the real Python before the folder of a version manager. With pyenv,
  * `python3` is a shell script that takes several times as long to start, and the tests start it very often.
  */
 export function getPathWithRealPython() {
@@ -18,9 +18,10 @@ export function getPathWithRealPython() {
   const [found] = findOnPath('python3')
   if (found === undefined) return PATH
   const real = spawnSync(found, ['-c', 'import sys; print(sys.executable)'], { encoding: 'utf8' }).stdout?.trim()
-  return PATH.split(delimiter)
-    .flatMap((folder) => (real && folder === dirname(found) ? [dirname(real), folder] : folder))
-    .join(delimiter)
+  const folders = PATH.split(delimiter)
+  // Moving a shared folder such as /usr/bin forward could also select another Node.js.
+  if (!real || folders.includes(dirname(real))) return PATH
+  return folders.flatMap((folder) => (folder === dirname(found) ? [dirname(real), folder] : folder)).join(delimiter)
 }
 
 /** @param {string[]} args */

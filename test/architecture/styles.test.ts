@@ -61,14 +61,15 @@ function listFlatSelectors(css: string): string[] {
 const findBroadSelectorsAfterHas = (css: string) =>
   listFlatSelectors(css).filter((selector) => {
     const [subject, ...others] = selector.split(/[\s>+~]+/).reverse()
-    return others.join().includes(':has') && !/[.[]|\b(?:main|mark|h2|p|th|button)\b/.test(subject)
+    return others.join().includes(':has') && !/[.[]|\b(?:main|mark|h2|p|th|button)\b/.test(subject.split(':not')[0])
   })
 
 // Chromium combines all `:has()` rules when it decides which elements to restyle. A single rule such as
 // `.row:has(.x) > *` therefore restyles the whole page at every step.
-describe('after :has(), a selector ends in a class, an attribute or a rare element', () => {
+describe('after :has(), a selector ends in a class, an attribute or an HTML element outside the figures', () => {
   test.each([
     '.a:has(.b) > * {}',
+    '.a:has(.b) > :not(.c) {}',
     '.a:has(> .b, .c) { @media (x) { & .d > * { color: red; } } }',
     '.a { .b:has(~ .c) > & { & > :first-child {} } }',
     '.a:not(.b, :has(> title)) > :is(rect, text) {}',

@@ -21,11 +21,11 @@ test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: 'reduce' } })
 /** Runs in the page. This is `waitUntilReady` in one round trip, which matters in thousands of steps. */
 async function readStepWhenReady(): Promise<number> {
   const findReadyPage = () => document.querySelector<HTMLElement>('main[data-ready="true"]')
-  do {
-    await new Promise((painted) => requestAnimationFrame(() => setTimeout(painted)))
-    await document.fonts.ready
-  } while (!findReadyPage()?.checkVisibility())
-  return Number(findReadyPage().dataset.step)
+  while (!findReadyPage()?.checkVisibility()) await new Promise(requestAnimationFrame)
+  document.body.getBoundingClientRect()
+  await document.fonts.ready
+  await new Promise((painted) => requestAnimationFrame(() => setTimeout(painted)))
+  return Number(document.querySelector('main').dataset.step)
 }
 
 async function walkKeySteps(page: Page, mode: string): Promise<string[]> {
@@ -57,6 +57,7 @@ test.describe(() => {
         await enterPresenterMode(page)
         const presented = await walkKeySteps(page, 'presenter')
         await page.keyboard.press('Escape')
+        await expect(page.locator('[data-mode="presenter"]')).toHaveCount(0)
         await page.setViewportSize(PHONE)
         return [...onLaptop, ...presented, ...(await walkKeySteps(page, 'phone'))]
       })

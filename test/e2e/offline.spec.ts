@@ -71,6 +71,7 @@ test('after one visit, lessons, lectures and chapters work without a network', a
   })
 
   await test.step('a chapter’s question and live system work', async () => {
+    await page.goto('about:blank')
     await open(page, '#/chapter-quorums/study/5')
     await question.choices(page).first().click()
     await expect(question.choices(page).first()).toHaveAttribute('data-verdict', 'wrong')
@@ -79,6 +80,7 @@ test('after one visit, lessons, lectures and chapters work without a network', a
   })
 
   await test.step('a lecture is exported as one HTML file and presented', async () => {
+    await page.goto('about:blank')
     await openLectureFile(page, OWN_LECTURE)
     await exporting.openButton(page).click()
     const { content } = await downloadExport(page, exporting.htmlFile)

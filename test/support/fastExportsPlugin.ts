@@ -20,7 +20,10 @@ export function fastExportsPlugin(): Plugin {
     enforce: 'post',
     transform: {
       filter: { id: { include: /\.tsx?$/, exclude: /node_modules/ }, code: { exclude: /^export (let|var) /m } },
-      handler: (code) => ({ code: `${code}\n;(${replaceGettersWithValues})(__vite_ssr_exports__)`, map: null }),
+      handler: (code) => ({
+        code: `${code}\n;(${replaceGettersWithValues.toString()})(__vite_ssr_exports__)`,
+        map: null,
+      }),
     },
   }
 }

@@ -21,10 +21,10 @@ function findMessagesOverNodes(): string[] {
   })
 }
 
-/** The functions stay in the page, because a new copy for every step would never be optimized. */
+/** The page keeps the first copy of this function, because the browser optimizes only code that runs repeatedly. */
 const FIND_ALL_PROBLEMS = `(window.findAllProblems ??= async () => [
-  ...(await (${findLayoutProblems})()),
-  ...(${findMessagesOverNodes})(),
+  ...(await (${findLayoutProblems.toString()})()),
+  ...(${findMessagesOverNodes.toString()})(),
 ])()`
 
 export async function findCollisions(page: Page, where: string): Promise<string[]> {

@@ -16,7 +16,7 @@ interface TestFixtures {
   fresh: boolean
   /**
    * Whether consecutive tests share the loaded app, as when a user goes from lesson to lesson. This saves a page load
-   * and keeps the code optimized. It suits sweeps that only look at the page.
+   * and keeps the code optimized. Nothing is reset between these tests, not even the viewport.
    */
   keepsAppLoaded: boolean
   /** The preferences that the visitor has stored, such as the panels that were left open. */
@@ -33,7 +33,10 @@ export const test = base.extend<TestFixtures, { kept: ReusedPages }>({
   fresh: [false, { option: true }],
   keepsAppLoaded: [false, { option: true }],
   kept: [({ browser }, provide) => provide({ browser }), { scope: 'worker' }],
-  page: async ({ browser, kept, fresh, keepsAppLoaded, hasTouch, baseURL, viewport, contextOptions }, provide) => {
+  page: async (
+    { browser, kept, fresh, keepsAppLoaded, hasTouch, isMobile, colorScheme, baseURL, viewport, contextOptions },
+    provide,
+  ) => {
     if (fresh) {
       const context = await newReturningVisitorContext(browser)
       await provide(await context.newPage())
@@ -43,7 +46,12 @@ export const test = base.extend<TestFixtures, { kept: ReusedPages }>({
     const { reducedMotion = null } = contextOptions
     const page =
       (keepsAppLoaded && kept.withLoadedApp) ||
-      (await getReusedPage(kept, hasTouch ? 'touch' : 'mouse', { baseURL, viewport, reducedMotion }))
+      (await getReusedPage(kept, isMobile ? 'phone' : hasTouch ? 'touch' : 'mouse', {
+        baseURL,
+        colorScheme,
+        viewport,
+        reducedMotion,
+      }))
     kept.withLoadedApp = keepsAppLoaded ? page : undefined
     await provide(page)
   },

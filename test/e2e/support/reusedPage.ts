@@ -3,16 +3,18 @@ import type { Browser, BrowserContext, BrowserContextOptions, Page } from '@play
 /** The page settings that a test may change, with their values at the start of a test. */
 interface PageSettings {
   readonly baseURL: string
+  readonly colorScheme: BrowserContextOptions['colorScheme']
   readonly viewport: { readonly width: number; readonly height: number }
   readonly reducedMotion: 'reduce' | 'no-preference' | null
 }
 
 /**
- * The pages that a worker reuses from test to test, one with touch and one with a mouse. A reused page has the app's
+ * The pages that a worker reuses from test to test, one for each kind of device. A reused page has the app's
  * scripts cached, and loads the app in less than half the time of a new page.
  */
 export interface ReusedPages {
   readonly browser: Browser
+  phone?: Page
   touch?: Page
   mouse?: Page
   /** The page of the previous test, if that test has the option `keepsAppLoaded`. */
@@ -51,7 +53,7 @@ export async function newReturningVisitorContext(
 export const allowFullScreen = (page: Page) =>
   page.addInitScript(() => Object.assign(window, { allowsFullScreen: true }))
 
-/** Without these options, a second tab would get those of whichever test has created the context. */
+/** A second tab inherits the context's options, so they must not depend on the first test. */
 const SECOND_TAB_OPTIONS = { viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' } as const
 
 /** Runs in the page. The app saves drafts when the user leaves, so these listeners must run after its own. */
@@ -64,22 +66,22 @@ function clearSessionStorageOnLeaving() {
  */
 export async function getReusedPage(
   pages: ReusedPages,
-  pointer: 'touch' | 'mouse',
+  device: 'phone' | 'touch' | 'mouse',
   settings: PageSettings,
 ): Promise<Page> {
-  const previous = pages[pointer]
+  const previous = pages[device]
   const context = previous?.context() ?? (await newReturningVisitorContext(pages.browser, SECOND_TAB_OPTIONS))
   // Session storage belongs to the tab, and only a page of the app can clear it.
   const isReusable = previous?.isClosed() === false && previous.url().startsWith(settings.baseURL)
   const page = isReusable ? previous : await context.newPage()
-  pages[pointer] = page
+  pages[device] = page
   for (const other of context.pages()) if (other !== page) await other.close()
   if (isReusable) await page.evaluate(clearSessionStorageOnLeaving)
   await context.clearPermissions()
   await page.mouse.move(-1, -1)
   await page.goto('about:blank')
   await page.unrouteAll()
-  await page.emulateMedia({ media: null, colorScheme: 'light', reducedMotion: settings.reducedMotion })
+  await page.emulateMedia({ media: null, colorScheme: settings.colorScheme, reducedMotion: settings.reducedMotion })
   await page.setViewportSize(settings.viewport)
   const devTools = await context.newCDPSession(page)
   await devTools.send('Storage.clearDataForOrigin', {
