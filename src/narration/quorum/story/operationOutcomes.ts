@@ -39,7 +39,7 @@ const formatWrittenValue = ({ operation }: OperationRecord): string =>
 /** @param subject names the operation, such as "the second read". */
 export function explainQuorumOperation(run: FinishedQuorumRun, record: OperationRecord, subject: string): RunFinding {
   const { operation, invokedStep, returnedStep } = record
-  const { scheme, unreachable, ackAfter, timeout_ms } = run.scenario.config
+  const { scheme, unreachable, ackAfter, timeout_ms, sloppy } = run.scenario.config
   if (operation.result === undefined) {
     const { steps } = run.recording
     const hasCrashed = steps.some(
@@ -78,6 +78,11 @@ export function explainQuorumOperation(run: FinishedQuorumRun, record: Operation
       : hasQuorum
         ? ` during its ${nameWritesOfRead(run.scenario.config)}`
         : ` with ${progress}`
+    const lacksFallback =
+      sloppy &&
+      !isLeaderBased &&
+      !hasQuorum &&
+      run.end.addresses.filter((name) => run.end.state(name)?.role === 'replica').length === request.replicas.length
     return createBadFinding(
       acks ? 'writeFails' : 'readFails',
       `${subject} ${status === 'failed' ? 'fails' : `times out${progressNote}`}`,
@@ -85,7 +90,7 @@ export function explainQuorumOperation(run: FinishedQuorumRun, record: Operation
         ? say`the ${isLeaderBased ? 'leader did' : 'replicas did'} not reply within ${timeout_ms} ms`
         : status === 'failed' && acks && !isLeaderBased
           ? say`it needs ${size}, and ${obstacles}`
-          : obstacles,
+          : say`${obstacles}${lacksFallback ? ', and no spare node exists for the sloppy quorum' : ''}`,
     )
   }
   const isBelowQuorum = !hasQuorum && unreachable === 'answerLocal'

@@ -58,3 +58,11 @@ test.each([
   const at_step = changeLesson(name).keySteps[1].step
   expect(headlinesOf(changeLesson(name, { actions: [{ do: 'crash', node, at_step }] }))).toContain(text)
 })
+
+test.each([
+  [['a', 'b', 'c'], true],
+  [['a', 'b', 'c', 'd'], false],
+])('a failed sloppy write on %j blames the lack of a spare node: %s', (nodes, isBlamed) => {
+  const { kind, conclusion } = changeLesson('quorum-sloppy', { config: { nodes, w: 3 } })
+  expect([kind, conclusion.includes('no spare node')]).toEqual(['writeFails', isBlamed])
+})
