@@ -32,18 +32,23 @@ async function enter(page: Page, code: string, outcome: 'current' | 'error' = 'c
   await expect(editor.status(page)).toHaveAttribute('data-editor-status', outcome)
 }
 
-test('edits rerun the protocol at the same step, as one history entry and one undo entry', async ({ page }) => {
-  await open(page, `${BLANK}/3`)
-  const entries = await page.evaluate(() => history.length)
-  for (const count of [3, 4, 5]) {
-    await enter(page, counting(count))
-    await expectSteps(page, 2 + count)
-  }
-  await expect(main(page)).toHaveAttribute('data-step', '3')
-  expect(await page.evaluate(() => history.length)).toBe(entries + 1)
-  await editor.examples(page).press('ControlOrMeta+z')
-  await expect(page).toHaveURL(/custom-new\/3/)
-  await expect(editor.code(page)).toContainText('pongs')
+test.describe(() => {
+  // The history of a reused page may be full, so that its length no longer grows.
+  test.use({ fresh: true })
+
+  test('edits rerun the protocol at the same step, as one history entry and one undo entry', async ({ page }) => {
+    await open(page, `${BLANK}/3`)
+    const entries = await page.evaluate(() => history.length)
+    for (const count of [3, 4, 5]) {
+      await enter(page, counting(count))
+      await expectSteps(page, 2 + count)
+    }
+    await expect(main(page)).toHaveAttribute('data-step', '3')
+    expect(await page.evaluate(() => history.length)).toBe(entries + 1)
+    await editor.examples(page).press('ControlOrMeta+z')
+    await expect(page).toHaveURL(/custom-new\/3/)
+    await expect(editor.code(page)).toContainText('pongs')
+  })
 })
 
 for (const [kind, handler, line] of [
