@@ -254,3 +254,16 @@ test('word count on the user’s own text keeps the key steps of the lesson', as
   expect(labels.filter((label) => phases.includes(label))).toEqual(phases)
   await expect(plainNarration(page)).toContainText('tick')
 })
+
+test('a suggestion that adds only one step does not replay the run', async ({ page }) => {
+  const lesson = await modelOf('custom-two-phase-commit')
+  const { step } = lesson.keySteps[1]
+  await openAsUser(page, `#/custom/custom-two-phase-commit/${step}/x/key-steps`)
+  await crash(page, 'P3')
+  const end = lesson.withActions({ do: 'crash', node: 'P3', at_step: step }).explanation.keySteps.at(-1).step
+  await pressTo(page, 'End', end)
+  await outcome.suggestion(page).click()
+  // A replay would also reach the end, so the test steps back from wherever the click has led.
+  await page.keyboard.press('Shift+ArrowLeft')
+  await expectStep(page, end)
+})

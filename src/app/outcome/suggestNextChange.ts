@@ -3,14 +3,12 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import type { SuggestedLessonExperiment } from '../../labs/lesson.ts'
 import { editConfigAndShowLastStep } from '../../labs/showOutcome.ts'
-import { usePlayer } from '../../store/player/player.ts'
 import { findContinuation } from '../../store/session/continueRun.ts'
 import { finishedRunOf } from '../../store/session/finishedRunOf.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { performAction } from '../../store/session/performAction.ts'
+import { performActionsAndPlay } from '../../store/session/performAction.ts'
 
-/** Starts playback, because the user wants to see the effect of the actions. */
-const play = (actions: readonly ScenarioAction[]) => () => performAction(actions) && usePlayer.getState().play()
+const play = (actions: readonly ScenarioAction[]) => () => performActionsAndPlay(actions)
 
 /** Returns one thing to try at the end of a run: letting it go on, the story's suggestion, or a repair. */
 export function suggestNextChange(opened: LoadedRun, views: LabViews): SuggestedLessonExperiment | undefined {

@@ -6,9 +6,9 @@ import { findFirstInvariantViolations } from '../../scene/firstViolations.ts'
 import { formatViolatedProperty } from '../../scene/invariantStatus.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { currentConclusion, getHeadlineForUserCodeError } from '../../store/player/keySteps.ts'
-import { useIsSteppingByKeySteps, usePlayer } from '../../store/player/player.ts'
+import { useIsSteppingByKeySteps } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { performAction } from '../../store/session/performAction.ts'
+import { performActionsAndPlay } from '../../store/session/performAction.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { findWrittenReplaySummary } from '../summary/summaryContent.ts'
 import styles from './RunFailureNotice.module.css'
@@ -57,8 +57,7 @@ function NoticeOfLab({ opened, views, presenting, offeredRemedy, isSpokenOnly }:
   const remedy = labRemedy ?? first?.remedy
   const applyRemedy = () => {
     if (labRemedy) return labRemedy.run()
-    // Start playback, because the user wants to see the effect of the fix.
-    if (first?.remedy && performAction(first.remedy.actions)) usePlayer.getState().play()
+    if (first?.remedy) performActionsAndPlay(first.remedy.actions)
   }
   // A conclusion already states every problem.
   if (currentConclusion(opened) !== undefined)

@@ -1,16 +1,14 @@
 import texts from 'virtual:lessons/chord'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { usePlayer } from '../../store/player/player.ts'
-import { performAction } from '../../store/session/performAction.ts'
+import { performActionsAndPlay } from '../../store/session/performAction.ts'
 import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
 import { editChordScenario } from './typedRun.ts'
 
 const play =
   (...actions: ScenarioAction[]) =>
-  () => {
-    if (performAction(actions)) usePlayer.getState().play()
-  }
+  () =>
+    performActionsAndPlay(actions)
 
 export const chordLessons: LabLessons = {
   byScenario: attachButtonHandlersToLessons(texts, {

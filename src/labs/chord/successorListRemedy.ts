@@ -3,9 +3,8 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { usePlayer } from '../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
-import { performAction } from '../../store/session/performAction.ts'
+import { performActionsAndPlay } from '../../store/session/performAction.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
 import type { StuckRunRepairButton } from '../lab.ts'
 import { editConfigAndShowLastStep } from '../showOutcome.ts'
@@ -42,7 +41,7 @@ function repair(successors: number): void {
 
 function stabilizeAtEnd({ recording, length, scenario }: ChordRun): void {
   const actions = repairActions(recording.frame(length), scenario.config)
-  if (performAction(actions)) usePlayer.getState().play()
+  performActionsAndPlay(actions)
 }
 
 /**

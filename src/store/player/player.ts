@@ -37,6 +37,8 @@ interface Player {
   /** Whether that animation ends by moving the result into place, which the headline must wait for. */
   readonly endsWithResult: boolean
   play: () => void
+  /** Like `play`, but stays at the end of the run instead of starting over. */
+  resume: () => void
   pause: () => void
   toggle: () => void
   setSpeed: (speed: number) => void
@@ -220,6 +222,10 @@ export const usePlayer = create<Player>()((set, get) => {
     play() {
       finishAnimation()
       if (atEnd()) commit(start())
+      get().resume()
+    },
+    resume() {
+      finishAnimation()
       set({ playing: true })
       playNext()
     },

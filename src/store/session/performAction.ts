@@ -1,7 +1,7 @@
 import { formatErrorSentences } from '../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { NOTICE_UNTIL_STEP_CHANGES, showErrorNotice } from '../notices.ts'
-import { stopPlayback } from '../player/player.ts'
+import { stopPlayback, usePlayer } from '../player/player.ts'
 import { mainSession } from './session.ts'
 
 /**
@@ -22,4 +22,9 @@ export function performAction(
   const lines = [...context, ...formatErrorSentences(errors)]
   showErrorNotice('This action is not possible at this step', lines, NOTICE_UNTIL_STEP_CHANGES)
   return false
+}
+
+/** Applies the actions and plays the steps that follow them, because the user wants to see the effect. */
+export function performActionsAndPlay(actions: readonly ScenarioAction[]): void {
+  if (performAction(actions)) usePlayer.getState().resume()
 }

@@ -28,7 +28,7 @@ async function openAtEnd(name: string) {
 beforeEach(() => {
   useNotices.setState({ notices: [] })
   // Node.js has no animation frames.
-  usePlayer.setState({ play: () => {}, seek: mainSession.getState().goTo })
+  usePlayer.setState({ resume: () => {}, seek: mainSession.getState().goTo })
 })
 
 describe('the node list', () => {
