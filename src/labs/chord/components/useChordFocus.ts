@@ -5,6 +5,7 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { keyStepsOfRun } from '../../../store/player/keySteps.ts'
 import { useSteppingMode } from '../../../store/player/player.ts'
 import { useIsStudying } from '../../../store/presentedStop.ts'
+import { finishedRunOf } from '../../../store/session/finishedRunOf.ts'
 import { assignNodeCardSlots } from '../model/cardSlots.ts'
 import { getStepDetailsWithHeadline, listHeadlineNodes } from '../model/headlineNodes.ts'
 import { findPointerChangesSinceCrashOrStart } from '../model/pointerChanges.ts'
@@ -34,6 +35,7 @@ export function useChordFocus(
       ]),
     )
   }, [keySteps, isByKeySteps, isStudying])
+  const joinStep = sumsUp ? finishedRunOf(opened).changes.findLast(({ action }) => action.do === 'join')?.step.index : 0
   const chosen = useMemo(() => {
     const stepFocus = getStepDetailsWithHeadline(frame, headlines)
     const named = listHeadlineNodes(frame, headlines)
@@ -41,12 +43,12 @@ export function useChordFocus(
     // The panel explains how the node of this step has rebuilt its list, so that node goes first.
     const subject = liveNamed.find((id) => id === frame.last?.node) ?? liveNamed[0]
     if (!hasCards) return { stepFocus, subject, focus: stepFocus }
-    const runChanges = sumsUp ? findPointerChangesSinceCrashOrStart(frame) : undefined
+    const runChanges = sumsUp ? findPointerChangesSinceCrashOrStart(frame, joinStep) : undefined
     const changes = runChanges?.changes ?? stepFocus.changes
     const step = { ...stepFocus, changes, nodes: runChanges ? changes.map(({ node }) => node) : stepFocus.nodes }
     const slots = assignNodeCardSlots(frame, clicked, step, isBelowRing, headlines)
     const nodes = distinctItems([...step.nodes, ...slots, ...named]).filter(isNotUndefined)
     return { stepFocus, subject, slots, runChanges, focus: { ...step, nodes } }
-  }, [frame, clicked, sumsUp, hasCards, isBelowRing, headlines])
+  }, [frame, clicked, sumsUp, hasCards, isBelowRing, headlines, joinStep])
   return { ...chosen, hasHeadline }
 }

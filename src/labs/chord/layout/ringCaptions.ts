@@ -134,7 +134,7 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     return firstThatFits(captions.flatMap((one) => [{ ...one, clearance: HOP_CLEARANCE }, one]))
   })
 
-  const fingers = shapes.fingers.toReversed().flatMap(({ label, curve, tone, isPastKey }) => {
+  const fingers = shapes.fingers.toReversed().flatMap(({ label, curve, tone, isPastKey, to }) => {
     const line = addLine(samplePointsOnCurve(curve))
     const captionTone = FINGER_CAPTION_TONES[tone]
     const texts = isPastKey ? [`${label}: past the key`, label] : [label]
@@ -145,6 +145,8 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
       captions.push(...numbers.map((caption) => ({ ...caption, heading: 'fingers' })))
       if (tone !== 'faint') captions.push(...numbers)
     }
+    // On a small ring, the new finger must not be the only one without a label.
+    if (tone === 'new') captions.push({ text: label, tone: captionTone, anchors: [ringPointAtId(layout, to)], gap: 28 })
     if (label === 'successor 1') {
       // The arrows to the other successors leave no space beside the first, but the outside of the ring is free.
       // The label of a longer arrow would seem to name a node that the arrow passes.
@@ -307,7 +309,7 @@ export function createChangedPointersCaption(
 ): CaptionRequest {
   return {
     heading: `${formatCount(changes.length, 'pointer')} changed`,
-    text: since === 'start' ? 'during this run' : 'since the crash',
+    text: { start: 'during this run', crash: 'since the crash', join: 'since you added a node' }[since],
     tone: 'changed',
     anchors: [0, 0.3, -0.3].map((share) => ({ x: centre.x, y: centre.y + share * radius })),
   }

@@ -70,7 +70,9 @@ const LIT_FINGER_TONES: readonly FingerArrow['tone'][] = ['new', 'test', 'select
 export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInputs): ChordRingShapes {
   const { frame, scenario, focus, toggles, broken, runChanges, fingers, clicked } = inputs
   // While the first lookup searches a finger table, it has nothing to be compared with, so it is drawn like any lookup.
-  const comparison = fingers?.table.search && inputs.comparison?.lookups.length === 1 ? undefined : inputs.comparison
+  // So is a repeated lookup, because the table takes the place of the panel that tells the two paths apart.
+  const [, second] = inputs.comparison?.lookups ?? []
+  const comparison = (second ? fingers && second.repeatNote : fingers?.table.search) ? undefined : inputs.comparison
   const { layout } = scene
   const { mode, replicas } = scenario.config
   const isPointingAtRow = fingers?.highlight?.tone === 'selected'

@@ -11,22 +11,27 @@ export type ChordPointerName = (typeof CHORD_POINTER_NAMES)[number]
 /** The pointers that are highlighted at the end of a run. */
 export interface PointerChangesSinceCrashOrStart {
   /**
-   * The point from which changes are counted: the latest crash, or the start if no node crashed. Repairs after a crash
+   * The point from which changes are counted: the latest crash or added node, or else the start. Repairs after a crash
    * can restore the initial pointers, so counting from the start could hide these repairs.
    */
-  readonly since: 'start' | 'crash'
+  readonly since: 'start' | 'crash' | 'join'
   readonly changes: readonly StateFieldChange[]
 }
 
 /**
  * Finds the pointers of live nodes that have changed. Returns undefined if there are none, or if the ring has too many
  * nodes to draw them.
+ *
+ * @param joinStep the step at which the user last added a node. Earlier changes would hide the effect of that node.
  */
-export function findPointerChangesSinceCrashOrStart(frame: ChordFrame): PointerChangesSinceCrashOrStart | undefined {
+export function findPointerChangesSinceCrashOrStart(
+  frame: ChordFrame,
+  joinStep = 0,
+): PointerChangesSinceCrashOrStart | undefined {
   if (areRingNodesDrawnAsDots(frame.addresses.length)) return undefined
   const { recording } = frame
   let baseline = frame.cursor
-  while (baseline > 0 && recording.step(baseline)?.kind !== 'crash') baseline--
+  while (baseline > joinStep && recording.step(baseline)?.kind !== 'crash') baseline--
   const changes = (frame.addresses as readonly DhtId[])
     .filter((node) => isNodeUp(frame, node))
     .flatMap((node) => {
@@ -35,5 +40,7 @@ export function findPointerChangesSinceCrashOrStart(frame: ChordFrame): PointerC
       return CHORD_POINTER_NAMES.map((field) => ({ node, field, before: old?.[field] ?? null, after: current[field] }))
     })
     .filter(({ before, after }) => before !== after)
-  return changes.length === 0 ? undefined : { since: baseline === 0 ? 'start' : 'crash', changes }
+  return changes.length === 0
+    ? undefined
+    : { since: baseline === 0 ? 'start' : baseline === joinStep ? 'join' : 'crash', changes }
 }

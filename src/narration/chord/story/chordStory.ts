@@ -122,6 +122,8 @@ function measureMachineLoad({ scenario, end }: FinishedChordRun): RunMeasure[] {
 function concludeChordRun(run: FinishedChordRun): Conclusion {
   const { original, scenario, changes } = run
   const conclusion = concludeDhtRun(run, rulesOf(run), explainRing(run, rulesOf(run)))
+  // The finger table would take the place of the repaired pointers.
+  if (conclusion.kind === 'ringRepaired') return { ...conclusion, show: { fingers: false } }
   const { virtualNodes } = scenario.config
   if (!original || changes.length > 0 || virtualNodes === original.scenario.config.virtualNodes) return conclusion
   const [load] = measureMachineLoad(run)

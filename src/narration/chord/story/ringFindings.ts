@@ -1,5 +1,6 @@
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import type { ChordRingAnalysis } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordMessage, ChordState } from '../../../protocols/chord/messages.ts'
@@ -186,7 +187,10 @@ export function explainCorrectChordRing(run: FinishedChordRun, { live, states }:
   const fallback = findFallback(run, id)
   if (fallback !== undefined) {
     const cause = say`${node(fallback.node as DhtId)} got no reply from ${node(id)} and fell back on ${node(fallback.after?.successor as DhtId)}, the next entry of its successor list`
-    return createFinding('ringRepaired', 'The ring is repaired', cause)
+    const outdated = live.filter((other) => successorListOf(states.get(other) as ChordState).includes(id)).length
+    const rest =
+      outdated > 0 ? `, but ${formatCount(outdated, 'list still includes', 'lists still include')} node ${id}` : ''
+    return createFinding('ringRepaired', 'The ring is repaired', say`${cause}${rest}`)
   }
   return verbOfDhtStep(change) === 'leave'
     ? createFinding(

@@ -94,7 +94,7 @@ export function explainChordFingerTable(run: FinishedChordRun, rules: DhtStoryRu
   const { bits } = run.scenario.config
   if (!isNodeUp(run.end, id)) return undefined
   if (count === bits) {
-    const cause = say`it looked up the first node at or after ${id} + 2^i for each power of two`
+    const cause = say`it looked up the first node at or after ${id} + 1, ${id} + 2, ${id} + 4 and so on`
     const loss = findLossesCausedBy(run, start).length > 0
     return loss ? undefined : createFinding('fingersBuilt', `Node ${id} has all ${bits} fingers`, cause)
   }

@@ -140,6 +140,13 @@ test('the distances of all hops are known only when the lookup has ended', () =>
   expect([2, 4, recording.length].map(pathAt)).toEqual([undefined, undefined, [8, 42, 51, 56]])
 })
 
+test('a lookup that is lost does not show the path of an earlier lookup beside the finger table', () => {
+  const lookup = { do: 'lookup', from: 8, key: 54 }
+  const actions = [lookup, { do: 'crash', node: 42 }, lookup]
+  const { recording, shapesAt } = openChordStage('chord-lookup-54', undefined, {}, { actions })
+  expect(shapesAt(recording.length).paths).toBeUndefined()
+})
+
 describe('the changes shown at the end of a run', () => {
   test('are the four pointers that join(50) changes', () => {
     const recording = recordedChord(publicScenario('chord-join-50'))
@@ -149,6 +156,16 @@ describe('the changes shown at the end of a run', () => {
       { node: 50, field: 'successor', before: null, after: 58 },
       { node: 50, field: 'predecessor', before: null, after: 44 },
     ])
+  })
+
+  test('leave out an earlier join if the user has added a node', () => {
+    const join = publicScenario('chord-join-50')
+    const recording = recordedChord({ ...join, actions: [...join.actions, { ...join.actions[0], node: 25 }] })
+    const { changes } = findPointerChangesSinceCrashOrStart(
+      recording.frame(recording.length),
+      recordedChord(join).length + 1,
+    )
+    expect(changes).toEqual([{ node: 25, field: 'successor', before: null, after: 32 }])
   })
 
   test('are not shown if the last step is a crash', () => {
