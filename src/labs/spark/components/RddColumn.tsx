@@ -7,7 +7,7 @@ import type { LineageDrawingProps, PositionedRddColumnOrPlaceholder } from '../l
 import { choosePartitionCaption } from '../layout/partitionNotes.ts'
 import { RDD_CACHE_BADGE_WIDTH } from '../layout/visibleColumns.ts'
 import { formatRddTitle, type LineageColumn } from '../model/lineageColumns.ts'
-import { isPartitionOutsideStep, listPartitionStatuses } from '../model/lineageModel.ts'
+import { isPartitionOutsideStep, type LineageOfWholeRun, listPartitionStatuses } from '../model/lineageModel.ts'
 import { formatRecordForFigure } from '../model/recordText.ts'
 import { colorOfShuffleTarget, findTargetOfShuffledRecord } from '../model/shuffleColors.ts'
 import styles from './lineage.module.css'
@@ -21,13 +21,18 @@ const MAX_COLUMNS_WITH_LARGE_TEXT = 5
  * only its outline is drawn.
  */
 export function RddColumn({
+  outline,
   model,
   layout,
   index,
   files,
   chosen,
   toggles: { records, locations },
-}: LineageDrawingProps & { index: number; files: readonly ShuffleFileShape[] | undefined }) {
+}: LineageDrawingProps & {
+  outline: LineageOfWholeRun
+  index: number
+  files: readonly ShuffleFileShape[] | undefined
+}) {
   const { x, width, boxes, columns, lane, strip } = layout.slots[index] as PositionedRddColumnOrPlaceholder
   const { rdd, chain, operations, dependencies } = columns[0] as LineageColumn
   const isDefined = (chain[0] ?? rdd).id < model.driver.definedRdds
@@ -37,7 +42,9 @@ export function RddColumn({
   const fetchesOpenFiles = writer && writer.rddId !== rdd.id && dependencies[0]?.kind === 'shuffle'
   const name = truncateTextToWidth(formatRddTitle(rdd), width - (isCached ? RDD_CACHE_BADGE_WIDTH + 6 : 0), 14, 'code')
 
-  const samples = listPartitionStatuses(model, rdd).map((partition) => partition?.records?.sample ?? [])
+  const samples = listPartitionStatuses(rdd.splits ? outline : model, rdd).map(
+    (partition) => partition?.records?.sample ?? [],
+  )
   const widestRecord = maxOverItems(
     samples.flat(),
     (record) => estimateTextWidth(formatRecordForFigure(record), 1, 'code'),
@@ -103,6 +110,7 @@ export function RddColumn({
               rect={rect}
               partition={partition}
               isFile={rdd.splits !== undefined}
+              fileLines={(rdd.splits && outline.partitions.get(id)?.records) || undefined}
               pendingText={rdd.id === model.newestRdd ? `partition ${row}` : undefined}
               maxFontSize={maxFontSize}
               isDimmed={isPartitionOutsideStep(model, rdd.id, row)}

@@ -1,6 +1,7 @@
 import { maxOverItems } from '../../../engine/text/collections.ts'
 import type { RddPartitionStatus } from '../../../protocols/spark/partitionStatus.ts'
 import type { SparkRecord } from '../../../protocols/spark/program/types.ts'
+import type { SparkRecordsSummary } from '../../../protocols/spark/state.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth, truncateTextToWidth, wrapText } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
@@ -17,6 +18,7 @@ const MAX_FONT_SIZE = 17
 /** The width that the lines before a junction need for their curves. */
 const MIN_MERGE_WIDTH = 36
 
+const UNREAD = 'not read yet'
 const STATUS_WORDS = { computing: 'computing', unpersisted: 'dropped', lost: '✕ lost' } as const
 
 /** Returns the outline of data on disk: a sheet of paper with one corner removed. */
@@ -30,6 +32,8 @@ interface PartitionBoxProps {
   /** Undefined if no task has started the partition. */
   partition: RddPartitionStatus | undefined
   isFile: boolean
+  /** The lines that are on disk for this partition of an input file, even before a task reads them. */
+  fileLines: SparkRecordsSummary | undefined
   /** The box shows this text until a task starts, if it fits. */
   pendingText: string | undefined
   maxFontSize: number
@@ -53,6 +57,7 @@ export function RddPartitionBox({
   rect,
   partition,
   isFile,
+  fileLines,
   pendingText = '',
   maxFontSize,
   isDimmed,
@@ -71,7 +76,16 @@ export function RddPartitionBox({
   // Hide the records that a crashed executor computed, because they would look as if they had survived the crash. The
   // input file does survive, so its records stay.
   const hidesRecords = status === 'computed' && partition?.isExecutorLost && !isFile
+  const isUnread =
+    fileLines !== undefined && !partition?.records && maxLines > 3 && estimateTextWidth(UNREAD, 13) < rect.width - 4
   const describeStatus = () => {
+    if (isUnread) {
+      const { records, rest } = formatRecordsAsLines(fileLines, maxLines - 1)
+      return {
+        records: rest && fileLines.count > 0 ? [...records, '…'] : records,
+        rest: partition ? 'reading' : UNREAD,
+      }
+    }
     if (status === 'cached' || status === 'computed') return formatRecordsAsLines(sample, maxLines)
     if (status === 'pending') return { rest: firstTextThatFits([pendingText], rect.width - 4, 13) }
     const isImplied = status === 'computing' && (continuesTask || rect.height < 2 * noteHeight)
@@ -84,12 +98,12 @@ export function RddPartitionBox({
   const size = clamp(Math.floor(maxFontSize), 13, MAX_FONT_SIZE)
   // Only a single line of a file wraps, because the reader could not tell where one of several records ends.
   const lines =
-    isFile && records.length === 1 && !rest
+    isFile && records.length === 1 && (isUnread || !rest)
       ? wrapText(
           records.join(),
           rect.width - 10,
           size,
-          Math.max(1, Math.floor((rect.height - noteHeight - 14) / (1.3 * size))),
+          Math.max(1, Math.floor((rect.height - noteHeight - 14) / (1.3 * size)) - Number(isUnread)),
           'code',
         )
       : records.map((text) => truncateTextToWidth(text, rect.width - 10, size, 'code'))
@@ -197,7 +211,7 @@ export function RddPartitionBox({
               x={left}
               y={baseline(index)}
               fontSize={size}
-              data-record
+              data-record={!isUnread || undefined}
             >
               {line}
             </text>

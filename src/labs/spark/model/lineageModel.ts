@@ -32,6 +32,8 @@ export interface LineageOfWholeRun {
   /** The RDDs on which the program calls an action. */
   readonly actionRdds: ReadonlySet<number>
   readonly jobCount: number
+  /** The final status of each partition. It gives the lines of an input file before a task reads them. */
+  readonly partitions: PartitionAndShuffleFileStatuses['partitions']
   /** The first records of each RDD as text, by RDD id. */
   readonly recordTexts: readonly (readonly string[])[]
   /** The blocks of each shuffle file as text, by the id of the RDD that writes the files. */
@@ -75,6 +77,7 @@ export function buildLineageOfWholeRun(world: World<SparkNodeState>): LineageOfW
     rdds,
     actionRdds: new Set(jobs.map(({ action }) => action.rdd)),
     jobCount: jobs.length,
+    partitions: data.partitions,
     recordTexts,
     shuffleBlockTexts,
   }
@@ -164,7 +167,7 @@ function findFocus(
 
 /** Returns the status of each partition of an RDD. It is undefined for a partition that no task has started. */
 export function listPartitionStatuses(
-  data: PartitionAndShuffleFileStatuses,
+  data: Pick<PartitionAndShuffleFileStatuses, 'partitions'>,
   rdd: Rdd,
 ): (RddPartitionStatus | undefined)[] {
   return range(rdd.partitions).map((partition) => data.partitions.get(rddBlockId(rdd.id, partition)))
