@@ -37,3 +37,17 @@ test('the Merkle trees keep their root hashes beside the summary', async ({ page
   await expect(page.locator('[data-summary]')).toBeVisible()
   await expect(page.locator('[data-tree-node][data-outcome="same"] text')).toHaveText([/[0-9a-f]{4}/, /[0-9a-f]{4}/])
 })
+
+test('on a phone, the summary leaves space for the last figure and opens on demand', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await stepTo(page, 'chord-fingers-80', 5)
+  await expect(page.locator('[data-stage]')).toContainText('80 + 64')
+  await page.locator('[data-summary] summary').click()
+  await expect(page.locator('[data-summary] details p')).toBeInViewport({ ratio: 1 })
+})
+
+test('Spark shows the input file before a task reads it, but no computed record', async ({ page }) => {
+  await stepTo(page, 'spark-lazy', 1)
+  await expect(page.locator('[data-rdd="0"] [data-partition="0"] [data-status="pending"]')).toContainText('ERROR')
+  await expect(page.locator('[data-record]')).toHaveCount(0)
+})

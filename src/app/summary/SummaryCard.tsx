@@ -35,20 +35,30 @@ export function SummaryCard({ hasNotice = false }: { hasNotice?: boolean }) {
 
 function CardOfRun({ opened, views, hasNotice }: { opened: LoadedRun; views: LabViews; hasNotice: boolean }) {
   const answer = useAskedQuestion()?.answer
-  const { summary, rows, suggestion, next, related } = useMemo(() => buildCardContent(opened, views), [opened, views])
+  const { summary, rows, suggestion, next, related, isLesson } = useMemo(
+    () => buildCardContent(opened, views),
+    [opened, views],
+  )
   const idea = answer ?? summary
   const isOutcome = rows.length > 0
-  // On a phone, the table would leave too little height for the figure, so it opens on demand.
+  // On a phone, the table and a lesson's summary would leave too little height for the figure, so they open on demand.
   const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
+  const isFolded = useMediaQuery(BREAKPOINTS.phone) && isLesson && !answer
   const [showsFacts, setShowsFacts] = useState(false)
   return (
     <section className={styles.card} aria-label="Summary" data-summary={isOutcome ? 'outcome' : 'lesson'}>
-      {idea && (
-        <>
-          <h2>{answer ? 'Answer' : 'Summary'}</h2>
-          <p className={styles.idea}>{idea}</p>
-        </>
-      )}
+      {idea &&
+        (isFolded ? (
+          <details className={styles.facts}>
+            <summary>Summary of the lesson</summary>
+            <p className={styles.idea}>{idea}</p>
+          </details>
+        ) : (
+          <>
+            <h2>{answer ? 'Answer' : 'Summary'}</h2>
+            <p className={styles.idea}>{idea}</p>
+          </>
+        ))}
       {related && (
         <p className={styles.related}>
           See also:
@@ -91,9 +101,9 @@ function CardOfRun({ opened, views, hasNotice }: { opened: LoadedRun; views: Lab
 
 function buildCardContent(opened: LoadedRun, views: LabViews) {
   const lesson: Partial<Lesson> = views.lessons ? getRunSummaryTexts(opened, views.lessons) : {}
-  if (lesson.summary !== undefined) return { ...lesson, rows: [] }
+  if (lesson.summary !== undefined) return { ...lesson, rows: [], isLesson: true }
   const written = findWrittenReplaySummary(opened)
-  if (written !== undefined) return { summary: written, rows: [] }
+  if (written !== undefined) return { summary: written, rows: [], isLesson: false }
   // The conclusion is normally the headline. It moves to the card if an author has written the last headline.
   const conclusion = currentConclusion(opened) ? undefined : concludeRun(opened.protocol, finishedRunOf(opened))
   return {
@@ -103,6 +113,7 @@ function buildCardContent(opened: LoadedRun, views: LabViews) {
     // A replay leads back to its live system, and not on to another topic.
     next: findPageThatOpenedRun(opened.scenario)?.kind === 'live' ? undefined : lesson.next,
     related: undefined,
+    isLesson: false,
   }
 }
 
