@@ -32,7 +32,7 @@ export function HdfsClientCard({ drawing }: { drawing: HdfsFigureAtStep }) {
   const summary = firstTextThatFits(describeDataRead(viewModel), footer.width, 13)
   const blockSize =
     blockBytes < MIN_REALISTIC_BLOCK_BYTES
-      ? [`A block has ${blockBytes} bytes here, and 64 MB in real HDFS`, `Blocks of ${blockBytes} bytes`]
+      ? [`A block has ${blockBytes} bytes here, 64 or 128 MB in real HDFS`, `Blocks of ${blockBytes} bytes`]
       : []
   const hasPadding = viewModel.blocks.some(({ parts }) => parts?.some(({ record }) => record === null))
   const hints = hasPadding ? ['The gray part of a block is padding', 'Gray: padding'] : blockSize

@@ -181,7 +181,12 @@ function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }
   const copy = lacking[position]?.copy
   const hasTarget = viewModel.datanodes.filter(({ isMarkedDead }) => !isMarkedDead).length > live
   const order = `${position + 1}. ${copy ? `${copy.from} → ${copy.to}` : 'queued'}`
-  const repair = live === 0 ? 'no replica' : hasTarget ? order : 'no spare disk'
+  const repair =
+    live === 0
+      ? 'no replica'
+      : hasTarget
+        ? order
+        : (firstTextThatFits(['no spare disk'], columns.get('queue')?.width ?? 0, fontSize) ?? 'no disk')
   const isShaded = shadedBlocks.has(block.id)
   const cell = (name: MetadataColumn, look: string, text: string) => {
     const column = columns.get(name)

@@ -38,7 +38,7 @@ const ROW_HEIGHT = { min: 19, max: 40 } as const
 const HEADING_HEIGHT = 20
 const MIN_ROWS = 3
 /** If the table is too narrow, it leaves out its columns in this order. */
-const OPTIONAL_COLUMNS = ['queue', 'file', 'count', 'locations'] as const
+const OPTIONAL_COLUMNS = ['queue', 'file', 'count'] as const
 
 /**
  * Lays out the table. With many blocks, it continues in a second part on the right. With even more, it shows only the
@@ -74,6 +74,8 @@ export function layOutMetadataTable(
   const widthWithout = (...omitted: MetadataColumn[]) => sum(widths, ([name, px]) => (omitted.includes(name) ? 0 : px))
   const parts = rowCount > maxRows && 2 * widthWithout('queue', 'count') + 12 <= area.width ? 2 : 1
   const partAt = (i: number) => columnOfRect(area, parts, 12, i)
+  // If the locations cannot fit even alone, the other columns must not give way to them.
+  if (widthWithout('queue', 'file', 'count') > area.width) widths.delete('locations')
   for (const name of parts === 2 ? (['queue', 'count'] as const) : OPTIONAL_COLUMNS)
     if (widthWithout() > partAt(0).width) widths.delete(name)
   const spare = Math.max(0, partAt(0).width - widthWithout()) / widths.size
@@ -89,12 +91,14 @@ export function layOutMetadataTable(
   const pageSize = rowsPerPart * parts
   const position = Math.max(0, reserved.blocks.indexOf(current ?? blocks[0]?.id ?? ''))
   const first = position - (position % pageSize)
+  // The last page keeps earlier blocks in its spare rows, because a nearly empty table would suggest that they are gone.
+  const idAt = (row: number) => reserved.blocks[first + row] ?? reserved.blocks[first + row - pageSize]
   const rows = range(pageSize).map((i) => ({
     ...partAt(Math.floor(i / rowsPerPart)),
     y: area.y + top + (i % rowsPerPart) * height,
     height,
-    block: findById(blocks, reserved.blocks[first + i]),
-    unfinishedFile: findByName(unfinishedFiles, reserved.fileOfBlock.get(reserved.blocks[first + i]))?.name,
+    block: findById(blocks, idAt(i)),
+    unfinishedFile: findByName(unfinishedFiles, reserved.fileOfBlock.get(idAt(i)))?.name,
   }))
   return {
     columns,

@@ -204,21 +204,20 @@ export function buildHdfsStorageViewModel(frame: Frame<MapReduceState>, config: 
   }
 }
 
-/** Once the namenode has recovered, the reason for a failure that its crash caused may contradict the rest of the figure. */
+/** Once a node has recovered, the reason for a failure that its crash caused may contradict the rest of the figure. */
 function withoutOutdatedFailure(
   request: HdfsRequestSummary | undefined,
   { recording, cursor, operations }: Frame<MapReduceState>,
 ): HdfsRequestSummary | undefined {
   const failed_us = operations.at(-1)?.returned_us
   if (!request?.failure || failed_us === undefined) return request
-  let isCausedByCrash = false
+  const wasDown = new Map<unknown, boolean>()
   for (let step = recording.step(cursor); step && step.time_us >= failed_us; step = recording.step(step.index - 1)) {
-    // If the earliest such step is a recovery, the namenode was down when the request failed.
-    if (step.node === NAMENODE && (step.kind === 'recover' || step.kind === 'crash'))
-      isCausedByCrash = step.kind === 'recover'
+    // If a node's earliest such step is a recovery, the node was down when the request failed.
+    if (step.kind === 'recover' || step.kind === 'crash') wasDown.set(step.node, step.kind === 'recover')
   }
   const { user, file, words } = request
-  return isCausedByCrash
+  return [...wasDown.values()].includes(true)
     ? { user, file, words: `${words.replace('cannot', 'could not')} earlier`, detail: '', isOver: true }
     : request
 }

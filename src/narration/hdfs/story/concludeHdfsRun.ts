@@ -83,6 +83,7 @@ function listFindings(run: FinishedHdfsRun): (Conclusion | undefined | false)[] 
   const outage = describeEndedBlockOutage(run, since)
   const wait = run.facts('primaryUnavailable')?.find(({ step }) => step.index > since)?.fact
   const answered = !retried && asked?.hasSucceeded && showRequest(asked, describeSuccessfulHdfsRequest(run, asked))
+  const [earlier] = failed
   const balancing = describeHdfsBalancing(run)
   return [
     answered,
@@ -97,7 +98,9 @@ function listFindings(run: FinishedHdfsRun): (Conclusion | undefined | false)[] 
       },
     timeout && describeDuplicateRecord(run, timeout.request),
     change && !(unavailable || outage || timeout) && describeAbsorbedHdfsFault(run, change),
-    failed[0] && describeFailedHdfsRequest(run, failed[0]),
+    earlier && (unavailable || outage || answered)
+      ? { kind: 'earlierFailure', says: say`${earlier.subject.replace('The', 'An earlier')} had failed.` }
+      : earlier && describeFailedHdfsRequest(run, earlier),
     replication && replication.kind === 'underReplicated' && replication,
     asked === undefined && balancing,
     replication,

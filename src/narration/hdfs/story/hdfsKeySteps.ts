@@ -1,5 +1,6 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
 import { findLeasedFile } from '../../../protocols/hdfs/namenode/writeLeases.ts'
@@ -9,6 +10,7 @@ import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceFact } from '../../../protocols/mapreduce/facts.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
+import { nodesInSentence } from '../../nodesInSentence.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../../sentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
 import { stepOfFirstChange } from '../../story/storyParts.ts'
@@ -36,9 +38,12 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
   }
   const failure = listHdfsFileRequests(run).find(({ hasSucceeded, lastStep }) => !hasSucceeded && lastStep >= since)
   const timeout = findHdfsTimeoutAfterChange(run)
-  const crash = run.recording.steps.find(({ kind, index }) => kind === 'crash' && index >= since)
-  const crashed = crash?.node ?? ''
-  const isDatanodeCrash = run.end.state(crashed)?.role === 'worker'
+  const allCrashes = run.recording.steps.filter(
+    ({ kind, index, node }) => kind === 'crash' && index >= since && run.end.state(node ?? '')?.role === 'worker',
+  )
+  const crashes = allCrashes.filter(({ time_us }) => time_us === allCrashes[0]?.time_us)
+  const crashed = distinctItems(crashes.map(({ node }) => String(node)))
+  const [noun, verb] = crashed.length > 1 ? ['Datanodes', 'crash'] : ['Datanode', 'crashes']
   // The most important steps come first, because only `MAX_KEY_STEPS` fit into the footer.
   const candidates = [
     at(
@@ -47,9 +52,9 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
       say`HDFS splits files into ${changedValueInSentence('fixed-size blocks')} of ${formatFileSize(block_bytes)}. The namenode aims to keep ${formatCount(replication, 'replica')} of each block.`,
     ),
     at(
-      isDatanodeCrash ? crash?.index : undefined,
-      `${crashed} crashes`,
-      say`Datanode ${nodeInSentence(crashed)} ${changedValueInSentence('crashes')}. The namenode does not know yet, because it detects a crash only by missing heartbeats.`,
+      crashes.at(-1)?.index,
+      `${crashed.length > 1 ? `${crashed.length} nodes` : crashed[0]} ${verb}`,
+      say`${noun} ${nodesInSentence(crashed)} ${changedValueInSentence(verb)}. The namenode does not know yet, because it detects a crash only by missing heartbeats.`,
     ),
     timeout
       ? at(

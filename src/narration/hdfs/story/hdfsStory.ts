@@ -38,7 +38,8 @@ function measure(run: FinishedHdfsRun): RunMeasure[] {
   ]
 }
 
-function suggest({ end }: FinishedHdfsRun): SuggestedChange<MapReduceConfig> {
+function suggest(run: FinishedHdfsRun): SuggestedChange<MapReduceConfig> {
+  const { end, changes } = run
   const [weakest] = listBlocksByLiveReplicas(end)
   if (end.networkPartition !== undefined)
     return {
@@ -58,6 +59,22 @@ function suggest({ end }: FinishedHdfsRun): SuggestedChange<MapReduceConfig> {
       question: 'Where does the namenode place the blocks of a new file?',
       label: 'Write a file',
       actions: [{ do: 'write', client: MAPREDUCE_CLIENT, file: `new${end.operations.length}.txt`, bytes: 128 }],
+    }
+  const last = listHdfsFileRequests(run).at(-1)
+  const repair = changes.findLast(({ step }) => step.kind === 'recover' || step.kind === 'heal')?.step.index ?? 0
+  if (last?.command.do === 'read' && !last.hasSucceeded && last.firstStep < repair && isNodeUp(end, last.node))
+    return {
+      question: `Does the read of ${last.command.file} succeed now?`,
+      label: 'Read again',
+      actions: [
+        {
+          do: 'read',
+          client: last.node,
+          file: last.command.file,
+          offset: last.command.offset,
+          length: last.command.length,
+        },
+      ],
     }
   return {
     question: `Can HDFS repair ${weakest.id} if all its datanodes crash at once?`,

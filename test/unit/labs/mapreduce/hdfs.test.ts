@@ -391,6 +391,7 @@ describe('the layout of HDFS', () => {
     const { table, datanodes } = drawingAt(recorded, arrivalStep(recorded, 'complete') - 1)
     expect(table.rows.map(({ block }) => block?.id)).toContain('blk_60')
     expect(table.hiddenCount).toBeGreaterThan(40)
+    expect(table.rows.filter(({ block }) => !block)).toEqual([])
     expect(datanodes.flatMap(({ blockShapes }) => blockShapes)).toHaveLength(180)
   })
 
