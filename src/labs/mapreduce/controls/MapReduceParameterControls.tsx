@@ -93,7 +93,7 @@ function MappersStepper({ scenario }: { scenario: MapReduceScenario }) {
       title={
         fixed
           ? 'The number of map tasks: one for each list of pairs'
-          : `The number of map tasks. Each task reads one input split of up to ${formatWithSeparators(bytes)} bytes. There cannot be more tasks than lines of text.`
+          : `The number of map tasks. Each task reads one input split of up to ${formatWithSeparators(bytes)} bytes. Each file needs at least one task, and there cannot be more tasks than lines of text.`
       }
       value={mappers}
       min={fewer === undefined ? mappers : 1}

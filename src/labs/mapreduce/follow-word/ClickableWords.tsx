@@ -1,6 +1,8 @@
 import { createContext, useContext } from 'react'
+import { createArray, maxOverItems } from '../../../engine/text/collections.ts'
 import { fitSquaresInArea } from '../../../scene/graphics/evenDivision.ts'
 import { type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
+import type { JobBoxProps } from '../components/boxes/boxParts.tsx'
 import type { PositionedWordOrPair } from '../layout/text/boxText.ts'
 import { monospaceCharWidth, PILL_PADDING, svgDxToNarrowPunctuation } from '../layout/text/flowTokens.ts'
 import styles from './ClickableWords.module.css'
@@ -49,15 +51,41 @@ export function MarkedKeyDiamond({ x, y, radius }: Point & { radius: number }) {
   )
 }
 
-/** Draws one dot for each pair of a folded phase. The pairs of the marked key are diamonds. */
-export function PairDots({ keys, area, zoom }: { keys: readonly string[]; area: PixelRect; zoom: number }) {
+interface PairDotsProps {
+  /** A large task lists only its first keys. */
+  keys: readonly string[]
+  count: number | undefined
+  area: PixelRect
+  drawing: JobBoxProps['drawing']
+}
+
+/** Draws one dot for each pair. If the largest map task has too many pairs for that, all tasks get bars of one scale. */
+export function PairDots({ keys, count = keys.length, area, drawing: { layout, viewModel } }: PairDotsProps) {
   const markedKey = useContext(MarkedKeyContext)
-  const { side, boxAt } = fitSquaresInArea(keys.length, area, 8 * zoom, 17 * zoom)
-  // With only some of their dots, a large task and a small task would look the same.
-  if (boxAt(keys.length - 1).y + side > area.y + area.height + 1) return null
-  return keys.map((key, i) => {
+  const layOutDots = (dots: number) => fitSquaresInArea(dots, area, 8 * layout.zoom, 17 * layout.zoom)
+  const most = maxOverItems(viewModel.maps, ({ pairs = 0 }) => pairs, count)
+  const lastDot = layOutDots(most).boxAt(most - 1)
+  if (count === 0 || area.height < 8) return null
+  if (lastDot.y + lastDot.height > area.y + area.height + 1) {
+    const height = Math.max(2, ((area.height - 4) * count) / most)
+    return (
+      <rect
+        className={styles.bar}
+        x={area.x}
+        y={area.y + area.height - 4 - height}
+        width={area.width}
+        height={height}
+        rx={3}
+        data-pair-bar={count}
+      />
+    )
+  }
+  const { side, boxAt } = layOutDots(count)
+  return createArray(count, (i) => {
+    const key = keys[i]
     const { x, y } = rectCenter(boxAt(i))
-    return key === markedKey ? (
+    // With only some keys, there would be fewer diamonds than pairs with the marked key.
+    return keys.length >= count && key === markedKey ? (
       <MarkedKeyDiamond key={i} x={x} y={y} radius={side * 0.45} />
     ) : (
       <circle key={i} className={styles.dot} data-key={key} cx={x} cy={y} r={side * 0.27} />

@@ -54,6 +54,7 @@ const MIN_WIDTH_FOR_CORRECTION_LABEL_PX = 160
 
 /** Short keys get this many characters, so that the values of neighboring boxes line up. */
 const ALIGNED_KEY_COLUMNS = 5
+const KEY_GAP_COLUMNS = 1.4
 
 /**
  * Shortens keys. If two keys would then look the same, as in a secondary sort, all keys lose their middle instead of
@@ -87,15 +88,22 @@ function layOutWrappedKey(key: WordOrPairToken, area: JobBoxBody): PositionedWor
  * and so does a key of several words.
  *
  * @param wanted the index of a row that must be shown. If necessary, it replaces the last visible row.
+ * @param marked the row of the key that the user follows.
  */
 function placeRows<T>(
   all: readonly T[],
   body: JobBoxBody,
   wanted: number,
   tokensOf: (row: T) => readonly [key: WordOrPairToken, values: WordOrPairToken[]],
+  marked?: T,
 ): KeyListLayout<T> {
   if (body.maxLines === 0) return { rows: [], note: [] }
-  const count = all.length > body.maxLines ? body.maxLines - 1 : all.length
+  const isWiderThanLine = ([key, values]: ReturnType<typeof tokensOf>) =>
+    wrapTextTokensIntoLines([values], body.maxColumns - tokenWidthInCharacters(key) - KEY_GAP_COLUMNS, 2).length > 1
+  // If keys are hidden anyway, one more gives way to the values that the headline lists.
+  const extraLines =
+    marked && all.length > body.maxLines && body.maxLines > 3 && isWiderThanLine(tokensOf(marked)) ? 1 : 0
+  const count = all.length > body.maxLines ? body.maxLines - 1 - extraLines : all.length
   const shown = all.slice(0, count).map((row, i) => (i === count - 1 && wanted > i ? (all[wanted] as T) : row))
   const cells = shown.map(tokensOf)
   const longestKey = max(cells, ([key]) => tokenWidthInCharacters(key)) ?? 0
@@ -110,14 +118,15 @@ function placeRows<T>(
     widestKey,
     Math.max(Math.min(longestKey, body.maxColumns * KEY_SHARE), body.maxColumns - widestValue - 1.5),
   )
-  const valuesAt = keyColumns + 1.4
+  const valuesAt = keyColumns + KEY_GAP_COLUMNS
   const maxColumns = body.maxColumns - valuesAt
   const valueLines = cells.map(([, values]) => wrapTextTokensIntoLines([values], maxColumns, body.maxLines).length)
   const wholeLines = cells.map(([key], i) => Math.max(countWrappedLines([[key]], keyColumns), valueLines[i] ?? 0))
   const wrapsKeys =
     sum(wholeLines) <= countRoomyLines(body) &&
     cells.every(([{ text }]) => text.split(' ').every((word) => textWidthInCharacters(word) <= keyColumns))
-  const wantedLines = wrapsKeys ? wholeLines : valueLines
+  const wantedLines =
+    extraLines > 0 ? shown.map((row) => (row === marked ? 2 : 1)) : wrapsKeys ? wholeLines : valueLines
   const areas = divideBodyIntoRows(body, count < all.length ? [...wantedLines, 1] : wantedLines)
   const keyTexts = fitKeysToColumns(
     cells.map(([key]) => key.text),
@@ -126,7 +135,13 @@ function placeRows<T>(
   const rows = cells.map(([key, values], i) => {
     const area = areas[i] as JobBoxBody
     const firstLine = { ...area, height: area.height / area.maxLines, maxLines: 1 }
-    const valuesArea = { ...area, x: area.x + valuesAt * monospaceCharWidth(body.fontSize), maxColumns }
+    const isCut = shown[i] === marked && (valueLines[i] ?? 0) > area.maxLines
+    const start = isCut ? Math.min(valuesAt, tokenWidthInCharacters(key) + KEY_GAP_COLUMNS) : valuesAt
+    const valuesArea = {
+      ...area,
+      x: area.x + start * monospaceCharWidth(body.fontSize),
+      maxColumns: body.maxColumns - start,
+    }
     const tokens = [
       ...(wrapsKeys
         ? layOutWrappedKey(key, { ...area, maxColumns: keyColumns })
@@ -158,7 +173,7 @@ export function layOutReducerRows(
   const wanted = rows.findIndex((row) =>
     markedKey === undefined ? row.fresh.length > 0 : reducerRowContainsKey(row, markedKey),
   )
-  return placeRows(rows, body, wanted, (row) => {
+  function tokensOf(row: ReducerKeyWithValues): [WordOrPairToken, WordOrPairToken[]] {
     const fresh = [...row.fresh]
     const pillOf = (value: ValueOfPair, pill: WordOrPairToken['pill']): WordOrPairToken => {
       const text = formatKeyOrValue(value)
@@ -174,7 +189,8 @@ export function layOutReducerRows(
       })
     const slots = expected.filter(([key]) => key === row.word).map(([, value]) => pillOf(value, 'slot'))
     return [{ text: formatKeyOrValue(row.word), keys: keysInReducerRow(row) }, [...arrived, ...slots]]
-  })
+  }
+  return placeRows(rows, body, wanted, tokensOf, markedKey === undefined ? undefined : rows[wanted])
 }
 
 /** Places the result of reduce in the box `resultBox`, on the same line as the row's key. A pair that does not fit is only counted. */

@@ -57,7 +57,7 @@ export const mapReduceLegend: readonly LegendEntry[] = [
     ),
     name: 'Dots and diamonds',
     meaning:
-      'A finished phase shows one dot for each pair, if they all fit. A diamond is a pair with the highlighted key',
+      'A finished phase shows one dot for each pair, or a bar if there are too many. A diamond is a pair with the highlighted key',
   },
   {
     drawing: (

@@ -79,3 +79,11 @@ test('a result that does not fit is counted instead of cut', () => {
   const resultIn = (width) => layOutReduceResult(row, { x: 0, y: 0, width, height: 100 }, layout)[0].text
   expect([resultIn(100), resultIn(180)]).toEqual(['1 pair', 'Rome, [21, Tue]'])
 })
+
+test('the followed key shows all its values among many longer keys', () => {
+  const rows = [
+    ...Array.from({ length: 20 }, (_, i) => rowOf(`Representative${i}`, [1])),
+    rowOf('of', [17, 18, 20, 21, 22, 23]),
+  ]
+  expect(textsOf(place(rows, 160, 'of').rows.at(-1).tokens).join(' ')).toBe('of 17 18 20 21 22 23')
+})

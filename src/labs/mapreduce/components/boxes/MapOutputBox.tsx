@@ -79,7 +79,8 @@ export function FoldedMapOutputBox({ map: { partitions, worker }, ...props }: Ma
           <PairDots
             keys={partitions.flatMap(({ pairs }) => pairs.map(([key]) => key))}
             area={bodyOfJobBox(box, layout)}
-            zoom={layout.zoom}
+            count={sumOfField(partitions, 'records')}
+            drawing={props.drawing}
           />
         </>
       )}

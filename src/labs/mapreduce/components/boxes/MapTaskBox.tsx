@@ -69,7 +69,12 @@ export function MapTaskBox({ map, ...props }: MapTaskBoxProps) {
       {isOpen ? (
         <ClickableWords words={layOutTokensInBody(tokensOfEmittedPairs(map), body)} />
       ) : (
-        <PairDots keys={emission?.lines.flat().map(([key]) => key) ?? []} area={body} zoom={layout.zoom} />
+        <PairDots
+          keys={emission?.lines.flat().map(([key]) => key) ?? []}
+          count={pairs}
+          area={body}
+          drawing={props.drawing}
+        />
       )}
       {isOpen && !isSummary && !pairs && !emission?.lines.flat().length && (
         <MapTaskActivity map={map} box={box} drawing={props.drawing} />
