@@ -76,6 +76,7 @@ function findFlawOfFinishedJob(run: FinishedJobRun): Conclusion | undefined {
     return {
       kind: 'outputWrong',
       says: say`${wrongValueInSentence(outcome)}: ${example}. ${cause}.`,
+      followedKey: mismatch.wrongPairs[0]?.pair[0],
     }
   }
   const verdict =

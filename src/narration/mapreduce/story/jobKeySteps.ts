@@ -17,6 +17,7 @@ import { narrateStep } from '../../stepSentence.ts'
 import { explainSilenceOfNode } from '../../story/jobFaults.ts'
 import type { StoryStep } from '../../story/labStory.ts'
 import { formatMapReduceTasks } from '../jobPhrases.ts'
+import { formatExampleOfOutput } from './jobResult.ts'
 import { explainStragglerOfJob } from './jobStraggler.ts'
 import { type FinishedJobRun, formatReducedKey, formatReducedValues, summarizeJobRun } from './jobSummary.ts'
 
@@ -31,10 +32,15 @@ export function chooseKeyStepsOfJob(run: FinishedJobRun): StoryStep[] {
   const ends = filterByKind(milestones, 'chainedJobDone')
   const stride = Math.ceil(ends.length / MAX_CHAINED_JOB_STEPS)
   const straggler = explainStragglerOfJob(run)?.step
-  const phases = ends.length > 0 ? [] : straggler ? [straggler] : followKeyThroughJob(run)
+  const phases = ends[0]
+    ? followKeyThroughFirstJob(run, ends[0].step)
+    : straggler
+      ? [straggler]
+      : followKeyThroughJob(run)
   const chosen = [
     ...filterByKind(milestones, 'workerFailed').slice(-2),
-    ...['backupTask', 'mapsDoneAgain', 'jobFailed', 'rerunJob', 'mapsDone'].flatMap(firstOf),
+    ...['backupTask', 'mapsDoneAgain', 'jobFailed', 'rerunJob'].flatMap(firstOf),
+    ...(ends.length > 0 && phases.length > 0 ? [] : firstOf('mapsDone')),
     ...(phases.length > 0 ? [] : firstOf('shuffleDone')),
     ...ends.filter((_, i) => (ends.length - 1 - i) % stride === 0),
   ]
@@ -149,12 +155,23 @@ function describeMilestone(
         say`${mark('The shuffle is complete')}, so each reducer has all values of its keys and can call reduce.`,
         'Shuffle',
       )
-    default:
-      return at(
-        say`${mark(`Job ${name} is done`)}. Its output is in HDFS, because a job keeps nothing in memory for the next job.`,
-      )
+    default: {
+      const { job, keys } = summarizeJobRun({ ...run, end: run.recording.frame(step) })
+      const example = formatExampleOfOutput(keys[0])
+      const reason =
+        job?.chain?.job === job?.chain?.jobCount
+          ? 'No job follows, so this output is the result'
+          : 'The next job can read only files'
+      return at(say`${mark(`Job ${name} is done`)} and has written its pairs to HDFS${example}. ${reason}.`)
+    }
   }
 }
+
+/** A chain has space on the timeline for only two steps of its first job, which ends at `endStep`. */
+const followKeyThroughFirstJob = (run: FinishedJobRun, endStep: number): StoryStep[] =>
+  followKeyThroughJob({ ...run, end: run.recording.frame(endStep) }).filter(
+    ({ label }) => label === 'Map' || label === 'Reduce',
+  )
 
 /** Says why an attempt is not the first of its map task. Returns undefined for the first attempt. */
 function explainMapRerun({ attempts, earlier }: MapTask, index: number): Sentence | undefined {

@@ -6,10 +6,22 @@ import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.t
 import { formatEmittedPairs } from '../../../protocols/mapreduce/text/phrases.ts'
 import { changedValueInSentence, say } from '../../sentence.ts'
 import { findJobEnd, formatJobDelay } from '../../story/jobFaults.ts'
-import { type FinishedJobRun, formatReducedKey, formatReducedValues, summarizeJobRun } from './jobSummary.ts'
+import {
+  type FinishedJobRun,
+  formatReducedKey,
+  formatReducedValues,
+  type ReducedKey,
+  summarizeJobRun,
+} from './jobSummary.ts'
 
 const MAX_EXAMPLE_LENGTH = 40
 const MAX_COMPARED_KEYS = 100
+
+/** Returns ", such as …" with the first pair that the key's reducer wrote, or nothing if that pair is too long. */
+export function formatExampleOfOutput(key: ReducedKey | undefined): string {
+  const example = formatEmittedPairs(parsePairs(key?.reducer.output ?? '').slice(0, 1))
+  return example && example.length < MAX_EXAMPLE_LENGTH ? `, such as ${example}` : ''
+}
 
 /** Describes the output of a finished job, and how the job computed it. */
 export function describeJobResult(run: FinishedJobRun): Sentence {
@@ -21,8 +33,7 @@ export function describeJobResult(run: FinishedJobRun): Sentence {
   if (pairs === 0)
     return say`${changedValueInSentence('The output is empty')}, because map emitted no pairs for the ${count(lines, 'line')} of its input.`
   if (jobs.length > 1) {
-    const example = formatEmittedPairs(parsePairs(first?.reducer.output ?? '').slice(0, 1))
-    return say`${changedValueInSentence(`The chain of ${jobs.length} jobs ends with ${count(rows, 'pair')}`)}${example && example.length < MAX_EXAMPLE_LENGTH ? `, such as ${example}` : ''}. Each job had to write its output to HDFS, because the next job can read only files.`
+    return say`${changedValueInSentence(`The chain of ${jobs.length} jobs ends with ${count(rows, 'pair')}`)}${formatExampleOfOutput(first)}. Each job had to write its output to HDFS, because the next job can read only files.`
   }
   const outcome = isWordCount
     ? `The job counts ${count(pairs, 'word')} and finds ${count(rows, 'different word')}`

@@ -1,3 +1,4 @@
+import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { findByName } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { cacheByIdentity, sumOverItems } from '../../../protocols/collections.ts'
@@ -16,6 +17,7 @@ import {
   type ValueOfPair,
 } from '../../../protocols/mapreduce/state.ts'
 import { formatQuotedKey } from '../../../protocols/mapreduce/text/phrases.ts'
+import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
 import type { FinishedRun } from '../../story/labStory.ts'
 import { formatKeyOrValue } from '../pairText.ts'
 
@@ -64,11 +66,13 @@ export const summarizeJobRun = cacheByIdentity(({ end, scenario: { config } }: F
       total: isSum ? sumOverItems(values, Number) : values.length,
     }))
   })
-  // A key with several values shows best why the shuffle is needed. Of equal keys, a long word is easiest to spot.
-  keys.sort(
-    (a, b) =>
-      Number(b.values.length > 1) - Number(a.values.length > 1) || b.total - a.total || b.key.length - a.key.length,
-  )
+  const isDone = job?.phase === 'done' && job.chain?.job === job.chain?.jobCount
+  const wrongKey = isDone && findCombinerOutputMismatch(cluster)?.wrongPairs[0]?.pair[0]
+  const rank = ({ key, values }: ReducedKey) =>
+    wrongKey && decodeUtf8(key) === wrongKey ? 2 : Number(values.length > 1)
+  // Unless a result is wrong, a key with several values shows best why the shuffle is needed. Of equal keys, a long
+  // word is easiest to spot.
+  keys.sort((a, b) => rank(b) - rank(a) || b.total - a.total || b.key.length - a.key.length)
   const jobs = job ? [...finishedJobs, job] : []
   return {
     ...cluster,
@@ -77,7 +81,7 @@ export const summarizeJobRun = cacheByIdentity(({ end, scenario: { config } }: F
     keys,
     isSum,
     isWordCount: isSum && inputModeOfMapFunction(config) !== 'pairs',
-    isDone: job?.phase === 'done' && job.chain?.job === job.chain?.jobCount,
+    isDone,
     counters: hadoopJobCounters(job),
     /** The attempts whose work was wasted, each with its task. A restarted job keeps nothing of its earlier runs. */
     wasted: jobs
