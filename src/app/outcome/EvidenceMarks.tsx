@@ -12,6 +12,8 @@ const MAX_MARKS_PER_FACT = 4
 /** In pixels. The marks of a node reach this far into the corner of its shape at which they cover the least text. */
 const MARK_INSET = 7
 const MARK_SIZE = 23
+/** The marks of a wider card stay above or below it, because beside it they could seem to belong to its neighbor. */
+const MIN_CARD_WIDTH = 200
 
 interface NodeMarks {
   readonly left: number
@@ -71,8 +73,9 @@ function locateMarks(figure: Element, rows: readonly RunMeasure[]): NodeMarks[] 
     const box = shapes.sort((a, b) => b.width - a.width)[0] ?? getElementRectInViewport(node)
     const facts = evidence.flatMap((nodes, i) => (nodes.includes(address) ? i : []))
     const [width, height] = [facts.length * MARK_SIZE, MARK_SIZE]
+    const inset = box.width > MIN_CARD_WIDTH && facts.length > 1 ? width : MARK_INSET
     const corners = [box.top + MARK_INSET - height, box.bottom - MARK_INSET].flatMap((y) =>
-      [box.left + MARK_INSET - width, box.right - MARK_INSET].map((x) => ({
+      [box.left + inset - width, box.right - inset].map((x) => ({
         x: clamp(x, origin.left, origin.right - width),
         y,
         width,

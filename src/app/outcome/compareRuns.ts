@@ -17,7 +17,7 @@ export function compareWithOriginalRun(opened: LoadedRun): ComparedMeasure[] {
   const before = run.original ? story.measure(run.original) : []
   const rows = story.measure(run).map((measure) => ({
     ...measure,
-    original: before.find(({ label }) => label === measure.label)?.value,
+    original: measure.original ?? before.find(({ label }) => label === measure.label)?.value,
   }))
   const isUnchanged = ({ value, original }: ComparedMeasure) => Number(value === original)
   return rows.sort((a, b) => isUnchanged(a) - isUnchanged(b)).slice(0, MAX_COMPARED_FACTS)

@@ -66,6 +66,8 @@ export interface RunMeasure {
   readonly label: string
   /** Such as "10 of 14". */
   readonly value: string
+  /** The value in the original run. A story sets it only if its labels depend on both runs. */
+  readonly original?: string | undefined
   readonly isBad?: boolean
   /** The nodes in the figure that show this fact. */
   readonly evidence?: readonly Address[]

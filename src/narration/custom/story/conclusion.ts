@@ -4,7 +4,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { type Step, stateChangesOf } from '../../../engine/record/step.ts'
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
 import { catchUserCodeError, UserCodeError } from '../../../engine/scenario/userCodeError.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, filterByKind } from '../../../engine/text/collections.ts'
 import { formatProtocolValue } from '../../../protocols/custom/formatValue.ts'
 import { shortenWithEllipsis } from '../../../protocols/custom/messages.ts'
 import { customPropertySuite } from '../../../protocols/custom/properties.ts'
@@ -58,12 +58,25 @@ function runOwnConclusion(run: FinishedCustomRun) {
 /** A protocol's own text knows only one run. If it does not name the user's change, its second sentence gives way. */
 function withEffectOfChange(text: string, run: FinishedCustomRun): string {
   const { original } = run
-  const effect = original && describeEffectOfChange(run, original, runOwnConclusion(original) === text)
+  const effect = describeFinalRestart(run) ?? (original && describeEffectOfChange(run, original, text))
   const extended = `${text.split('. ')[0]?.replace(/\.$/, '')}. ${effect}.`
   return effect && extended.length <= MAX_CHARACTERS ? extended : text
 }
 
-function describeEffectOfChange(run: FinishedCustomRun, original: FinishedCustomRun, isSameText: boolean) {
+/** The conclusion replaces the headline of the last step, so it must say what a restart in that step has changed. */
+function describeFinalRestart(run: FinishedCustomRun): string | undefined {
+  const { changes, recording } = run
+  // The cause of a violation matters more.
+  if (readCustomRunHistory(run).violated.length > 0) return undefined
+  const step = changes.at(-1)?.step
+  if (step?.kind !== 'recover' || step.index < recording.length || listFieldChanges(step).length === 0) return undefined
+  const said = step.notes.findLast(({ says }) => says)?.says
+  return said && `After the restart, ${sentenceToText(said).replace(/^(Node|The|It) /, (word) => word.toLowerCase())}`
+}
+
+function describeEffectOfChange(run: FinishedCustomRun, original: FinishedCustomRun, text: string) {
+  const oldText = String(runOwnConclusion(original))
+  const isSameText = oldText === text
   const [now, before] = [readCustomRunHistory(run), readCustomRunHistory(original)]
   const fault = now.faults.find(({ step }) => step === run.changes[0]?.step.index)
   const commandsOf = ({ events }: CustomRunHistory) =>
@@ -72,11 +85,34 @@ function describeEffectOfChange(run: FinishedCustomRun, original: FinishedCustom
   if (fault?.kind === 'crash' && skipped && now.crashed.includes(String(fault.node)))
     return `Since ${fault.text}, it does not run “${skipped.name}” later, as it did in the original run`
   if (fault) return isSameText && `The outcome is the same as before, although ${fault.text}`
-  const timingOf = ({ scenario }: FinishedCustomRun) => JSON.stringify([scenario.seed, scenario.network])
-  if (run.changes.length > 0 || timingOf(run) === timingOf(original)) return undefined
+  if (!hasNewTiming(run)) return undefined
   const orderOf = ({ events }: CustomRunHistory) => events.map(({ text }) => text).join()
   if (orderOf(now) === orderOf(before)) return 'With your settings, all events happen in the same order as before'
-  return `Your settings change the sequence of events, ${isSameText ? 'but not' : 'and with it'} the outcome`
+  const [, reason = ''] = text.split('. ')
+  if (!oldText.includes(reason)) return undefined
+  return (
+    describeNewTimeout(run) ??
+    `Your settings change the sequence of events, ${isSameText ? 'but not' : 'and with it'} the outcome`
+  )
+}
+
+function hasNewTiming({ scenario, original, changes }: FinishedCustomRun): boolean {
+  const [now, before] = [scenario, original?.scenario ?? scenario].map(({ seed, network }) =>
+    JSON.stringify([seed, network]),
+  )
+  return changes.length === 0 && now !== before
+}
+
+/** Names the first timer that fires only with the user's network settings. */
+function describeNewTimeout(run: FinishedCustomRun): string | undefined {
+  if (!run.original || !hasNewTiming(run) || run.scenario.config.source !== run.original.scenario.config.source)
+    return undefined
+  const timersOf = (one: FinishedCustomRun) => filterByKind(readCustomRunHistory(one).events, 'timer')
+  const known = new Set(timersOf(run.original).map(({ name }) => name))
+  const timer = timersOf(run).find(({ name }) => !known.has(name))
+  if (timer === undefined) return undefined
+  const isAwaiting = run.recording.frame(timer.step - 1).inFlight.length > 0
+  return `With your settings, ${timer.text}${isAwaiting ? ' while messages were still in flight' : ''}, unlike in the original run`
 }
 
 function parseConclusion(text: string, nodes: readonly string[], isBad: boolean): Sentence {
@@ -124,7 +160,10 @@ function describeEnding(run: FinishedCustomRun, history: CustomRunHistory): [kin
       `*The protocol is stuck without reaching ${unmet.property.name}*, because ${cause}.${detail && ` ${detail}.`}`,
     ]
   }
-  if (limit) return ['stopped', sentenceToText(limit.says)]
+  if (limit) {
+    const [text, timeout] = [sentenceToText(limit.says), describeNewTimeout(run)]
+    return ['stopped', timeout && !text.includes('. ') ? `${text} ${timeout}.` : text]
+  }
   const comparison = compareWithOriginal(run, history)
   if (comparison) return comparison
   const outcome = isIdle

@@ -1,11 +1,12 @@
 import { type Step, stateChangesOf } from '../../../engine/record/step.ts'
+import { filterByKind } from '../../../engine/text/collections.ts'
 import type { ProtocolRunEvent } from '../../../libraryProtocolTypes.ts'
 import {
   createCustomMessage,
   formatCustomMessageLabel,
   shortenWithEllipsis,
 } from '../../../protocols/custom/messages.ts'
-import { say } from '../../sentence.ts'
+import { changedValueInSentence, say } from '../../sentence.ts'
 import { narrateStep } from '../../stepSentence.ts'
 import { parseKeyStepHeadline } from '../../story/keyStepClaims.ts'
 import type { StoryStep } from '../../story/labStory.ts'
@@ -43,6 +44,7 @@ export function chooseCustomKeySteps(run: FinishedCustomRun): StoryStep[] {
       label: 'Start',
       headline: ['Each node starts with its initial state. It can learn about other nodes only through messages.'],
     },
+    ...findIgnoredMessage(run),
     ...chosen.map(({ event, step }) => {
       const said = narrateStep(step, { label: formatCustomMessageLabel })
       // A message that is lost when it is sent shares the step of its sender.
@@ -56,6 +58,27 @@ export function chooseCustomKeySteps(run: FinishedCustomRun): StoryStep[] {
           }
     }),
   ]
+}
+
+function listDeliveries(run: FinishedCustomRun) {
+  return filterByKind(readCustomRunHistory(run).events, 'message').map((event) => {
+    const [step, body] = [run.recording.step(event.step) as Step, JSON.stringify(event.message)]
+    const hasEffect = step.sent.length + stateChangesOf(step).length > 0
+    return { step, body, hasEffect, signature: `${event.from} ${event.node} ${body}` }
+  })
+}
+
+/** A message that every receiver ignores explains the outcome if it had an effect in the original run. */
+function findIgnoredMessage(run: FinishedCustomRun): StoryStep[] {
+  if (run.original === undefined) return []
+  const [now, before] = [listDeliveries(run), listDeliveries(run.original)]
+  const usedNow = new Set(now.flatMap(({ body, hasEffect }) => (hasEffect ? body : [])))
+  const usedBefore = new Set(before.flatMap(({ signature, hasEffect }) => (hasEffect ? signature : [])))
+  const step = now.find(({ body, signature }) => !usedNow.has(body) && usedBefore.has(signature))?.step
+  if (step === undefined || step.isRoutine) return []
+  const said = narrateStep(step, { label: formatCustomMessageLabel })
+  const headline = say`${said} Unlike in the original run, this message ${changedValueInSentence('changes no state')} and gets no reply.`
+  return [{ step: step.index, label: 'Message ignored', headline }]
 }
 
 function labelEvent({ kind, node, name, message = null }: ProtocolRunEvent): string {

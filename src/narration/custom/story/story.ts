@@ -2,6 +2,7 @@ import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import { shortenWithEllipsis } from '../../../protocols/custom/messages.ts'
 import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
 import { viewCustomNode } from '../../../protocols/custom/view.ts'
+import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import type { LabStory, RunMeasure } from '../../story/labStory.ts'
 import { concludeCustomRun, formatShortProtocolValue } from './conclusion.ts'
 import { chooseCustomKeySteps } from './keySteps.ts'
@@ -15,7 +16,7 @@ export const customProtocolStory: LabStory<FinishedCustomRun> = {
     const { violated, crashed, lost } = readCustomRunHistory(run)
     return [
       { label: 'Violated invariants', value: violated.join(', ') || 'None', isBad: violated.length > 0 },
-      ...(measureViewedFields(run) ?? measureFieldsInInvariants(run)),
+      ...measureFields(run),
       { label: 'Nodes down', value: crashed.join(', ') || 'None', isBad: crashed.length > 0, evidence: crashed },
       { label: 'Lost messages', value: String(lost.length) },
     ]
@@ -39,26 +40,53 @@ export const customProtocolStory: LabStory<FinishedCustomRun> = {
   },
 }
 
+interface NodeField {
+  readonly node: string
+  readonly label: string
+  readonly value: string
+}
+
+const MAX_NAMED_NODES = 4
+/** One field must not fill the whole table. */
+const MAX_ROWS_PER_FIELD = 2
+
+/** Gives each cell a single value. Nodes share a row only if they agree in this run and in the original run. */
+function measureFields(run: FinishedCustomRun): RunMeasure[] {
+  const [now = [], before = []] = [run, run.original].map(
+    (one) => one && (listViewedFields(one) ?? listFieldsInInvariants(one)),
+  )
+  const originalOf = ({ node, label }: NodeField) =>
+    before.find((old) => old.node === node && old.label === label)?.value
+  return [...groupItemsBy(now, ({ label }) => label)].flatMap(([label, fields]) =>
+    Array.from(groupItemsBy(fields, (field) => JSON.stringify([field.value, originalOf(field)])).values(), (group) => {
+      const first = group[0] as NodeField
+      const row = { label, value: first.value, original: originalOf(first) }
+      if (group.length === fields.length) return row
+      const nodes = group.map(({ node }) => node)
+      return { ...row, label: `${label} (${formatTruncatedList(nodes, MAX_NAMED_NODES)})`, evidence: nodes }
+    })
+      .sort((a, b) => Number(a.value === a.original) - Number(b.value === b.original))
+      .slice(0, MAX_ROWS_PER_FIELD),
+  )
+}
+
 /** The fields that the invariants mention are the best guess at the result of an unknown protocol. */
-function measureFieldsInInvariants({ scenario: { config }, end }: FinishedCustomRun): RunMeasure[] {
+function listFieldsInInvariants({ scenario: { config }, end }: FinishedCustomRun): NodeField[] {
   const { nodes, invariants, fieldOrders } = loadProtocolModule(config.source)
   const code = invariants.flatMap(({ lines }) => config.source.split('\n').slice(lines.from - 1, lines.to))
   const words = code.join(' ').split(/\W+/)
   return [...new Set(fieldOrders.flat())]
     .filter((field) => words.includes(field) || invariants.length === 0)
-    .map((field) =>
-      summarizeField(
-        field,
-        nodes.flatMap((node) => {
-          const value = end.state(node)?.[field]
-          return value === undefined ? [] : { node, value: formatShortProtocolValue(value) }
-        }),
-      ),
+    .flatMap((label) =>
+      nodes.flatMap((node) => {
+        const value = end.state(node)?.[label]
+        return value === undefined ? [] : { node, label, value: formatShortProtocolValue(value) }
+      }),
     )
 }
 
 /** Returns the statuses and the fields that the protocol's view shows, or undefined if it shows none. */
-function measureViewedFields({ scenario: { config }, end }: FinishedCustomRun): RunMeasure[] | undefined {
+function listViewedFields({ scenario: { config }, end }: FinishedCustomRun): NodeField[] | undefined {
   const module = loadPresentedModule(config.source)
   const shown = module.nodes.flatMap((node) => {
     const { status, fields } = viewCustomNode(module, end.state(node) ?? {}, node).value ?? {}
@@ -69,25 +97,5 @@ function measureViewedFields({ scenario: { config }, end }: FinishedCustomRun): 
       value: end.status(node) === 'crashed' && label === 'Status' ? 'Crashed' : shortenWithEllipsis(value, 24),
     }))
   })
-  if (shown.length === 0) return undefined
-  return Array.from(
-    groupItemsBy(shown, ({ label }) => label),
-    ([label, values]) => summarizeField(label, values),
-  )
-}
-
-function summarizeField(label: string, values: readonly { node: string; value: string }[]): RunMeasure {
-  const groups = [...groupItemsBy(values, ({ value }) => value)]
-  const parts = groups.map(([value, owners]) =>
-    groups.length === 1
-      ? value
-      : `${owners.length > 3 ? `${owners.length} nodes` : owners.map(({ node }) => node).join(', ')}: ${value}`,
-  )
-  return {
-    label,
-    value:
-      groups.length > 2 && parts.join('; ').length > 56
-        ? shortenWithEllipsis(groups.map(([value]) => value).join('; '), 40)
-        : parts.join('; ') || 'None',
-  }
+  return shown.length > 0 ? shown : undefined
 }
