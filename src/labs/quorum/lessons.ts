@@ -34,7 +34,11 @@ export const quorumLessons: LabLessons<QuorumRun> = {
       'quorum-new-then-old': setConfig({ read: 'blockingRepair' }),
       'quorum-write-back': setConfig({ read: 'none' }),
       'quorum-lost-update': setActions((actions) => actions.filter((action) => action.do !== 'clockSkew')),
-      'quorum-siblings': setConfig({ versions: 'timestamp' }),
+      // The run ends with the first read, because carol cannot merge a value that she never receives.
+      'quorum-siblings': rerun((old) => ({
+        ...withQuorumConfig(old, { versions: 'timestamp' }),
+        actions: old.actions.slice(0, old.actions.findIndex((action) => action.do === 'get') + 1),
+      })),
       'quorum-sloppy': setConfig({ sloppy: false, hintedHandoff: false }),
       'quorum-merkle': setActions((actions) => [
         ...actions,

@@ -167,7 +167,7 @@ function listFollowUps(run: FinishedQuorumRun, lead: Lead): (Sentence | false | 
     isRepairFutile && say`With R = 1, a read uses only one response, so read repair cannot correct its result.`,
     next && stateQuorumOutcome(next, false),
     hint && say`${hint.says}.`,
-    isCrashUnnamed && kind === 'staleRead' && describeRemainingQuorums(run),
+    isCrashUnnamed && /staleRead|lastWriteWins/.test(kind) && describeRemainingQuorums(run),
     isRuleRelevant && describeGuarantee(run, kind),
     /noEffect|Fails/.test(kind) && describeRemainingQuorums(run),
   ]

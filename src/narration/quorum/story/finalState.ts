@@ -22,6 +22,7 @@ import {
 import { countVotes } from '../../../protocols/quorum/votes.ts'
 import { say } from '../../sentence.ts'
 import { createBadFinding, type RunFinding } from '../../story/storyParts.ts'
+import { describeWriteOf } from '../describeWrite.ts'
 import { clientInSentence, replicasInSentence } from '../phrases.ts'
 import { type FinishedQuorumRun, formatShortReplicaValue } from './finding.ts'
 import { describeReplicaObstacles, findLastReplicaRepair, findObstacleToVersion } from './obstacles.ts'
@@ -52,7 +53,7 @@ export function explainFinalReplicas(run: FinishedQuorumRun): (RunFinding & { re
     .map((name) => end.state(name))
     .some((node) => node?.role === 'replica' && node.hints.length > 0)
   if (written && !hasHints && !hasVersionOrNewer(newest, versionWrittenByPut(written))) {
-    const outcome = `the acknowledged write of ${formatShortReplicaValue(written.description as QuorumPutRequest)} is lost`
+    const outcome = `the acknowledged ${describeWriteOf(formatShortReplicaValue(written.description as QuorumPutRequest))} is lost`
     return createBadFinding('writeLost', outcome, explainAbsence(replicas, versionWrittenByPut(written)))
   }
   if (!newest) return undefined

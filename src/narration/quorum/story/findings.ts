@@ -9,6 +9,7 @@ import { isPutRequest, quorumRequestOf } from '../../../protocols/quorum/invaria
 import type { QuorumCommand, QuorumGetResult, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { classifyQuorumOperationResult } from '../../../protocols/quorum/result.ts'
 import { say } from '../../sentence.ts'
+import { describeWriteOf } from '../describeWrite.ts'
 import { type FinishedQuorumRun, formatShortReplicaValue, type QuorumFinding } from './finding.ts'
 import { describeReplicaObstacles, findObstacleToMessage } from './obstacles.ts'
 import { explainQuorumOperation } from './operationOutcomes.ts'
@@ -57,7 +58,7 @@ function explainOperations(run: FinishedQuorumRun): QuorumFinding[] {
     const request = quorumRequestOf(record.operation)
     const index = reads.indexOf(record)
     const read = reads.length === 1 ? 'the read' : ORDINALS[index] ? `the ${ORDINALS[index]} read` : `read ${index + 1}`
-    const subject = request.do === 'put' ? `the write of ${formatShortReplicaValue(request)}` : read
+    const subject = request.do === 'put' ? `the ${describeWriteOf(formatShortReplicaValue(request))}` : read
     const outcome = explainQuorumOperation(run, record, subject)
     const number = records.filter(({ operation }) => operation.node === node).indexOf(record)
     const value = formatShortReplicaValue(

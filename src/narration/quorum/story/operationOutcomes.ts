@@ -22,6 +22,7 @@ import {
 import { countVotes, formsQuorum, sendersOfReplies } from '../../../protocols/quorum/votes.ts'
 import { say } from '../../sentence.ts'
 import { createBadFinding, createFinding, type RunFinding } from '../../story/storyParts.ts'
+import { describeWriteOf } from '../describeWrite.ts'
 import { clientInSentence, nameWritesOfRead, replicasInSentence } from '../phrases.ts'
 import { type FinishedQuorumRun, formatShortReplicaValue } from './finding.ts'
 import {
@@ -201,14 +202,14 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
   const unfinished = puts.findLast((put) => put.invokedStep > source.invokedStep && put.returnedStep > invokedStep)
   let cause = repair?.cause ?? say`that write also reached ${holderNames}, outside its write quorum`
   if (unfinished && !rival)
-    cause = say`the write of ${formatWrittenValue(unfinished)} had not completed when the read began, so the older value is allowed`
+    cause = say`the ${describeWriteOf(formatWrittenValue(unfinished))} had not completed when the read began, so the older value is allowed`
   else if (scheme === 'leader') {
     const role = responders[0] === replicas[0] ? 'serves every read' : 'took over after a timeout'
     cause = say`the leader ${first} ${role} and has the latest write`
   } else if (scheme === 'everyone') cause = say`it takes the first response, and ${first} applied that write last`
   else if (rival && rivalVersion && !copy.version.clock && compareVersions(copy.version, rivalVersion) > 0) {
     const isTie = copy.version.timestamp_us === rivalVersion.timestamp_us
-    cause = say`${isTie ? `the timestamps are equal, and ${copy.version.writer}’s write wins the tie by client name` : `the write of ${formatWrittenValue(rival)} has an earlier timestamp, so the replicas discard it`} (last write wins)`
+    cause = say`${isTie ? `the timestamps are equal, and ${copy.version.writer}’s write wins the tie by client name` : `the ${describeWriteOf(formatWrittenValue(rival))} has an earlier timestamp, so the replicas discard it`} (last write wins)`
     return createFinding('lastWriteWins', outcome, cause)
   } else if (overlap.length > 0)
     cause = responders.some((name) => resultOf(source).acks?.includes(name) && !overlap.includes(name))

@@ -59,7 +59,8 @@ function suggest(run: FinishedQuorumRun): SuggestedChange<QuorumConfig> | undefi
   if (scheme === 'quorum' && !votes && w + r <= n && end.operations.some(isStale))
     return { question: 'Is a read still stale if W + R > N?', label: `Set R = ${n - w + 1}`, config: { r: n - w + 1 } }
   const { key, replicas = [] } = inspectFinalReplicas(run) ?? {}
-  const client = end.operations.findLast(({ node }) => isNodeUp(end, node))?.node
+  const ofLiveClients = end.operations.filter(({ node }) => isNodeUp(end, node))
+  const client = (ofLiveClients.findLast((one) => !isPutRequest(one)) ?? ofLiveClients.at(-1))?.node
   if (client === undefined) return undefined
   const read = { do: 'get', client, key }
   const live = replicas.filter((name) => isNodeUp(end, name))

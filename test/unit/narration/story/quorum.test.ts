@@ -46,7 +46,7 @@ test.each([
   [
     'lost-copy',
     append({ do: 'wipe', node: 'N2' }),
-    /acknowledged write of 1 is lost, because N1 and N2 lost their disks and N3 refused/,
+    /acknowledged write of value 1 is lost, because N1 and N2 lost their disks and N3 refused/,
   ],
 ])('the conclusion of quorum-%s with %j gives the outcome and its cause', (name, change, expected) => {
   const changed = changeLesson(`quorum-${name}`, change)
