@@ -73,8 +73,10 @@ export function findEditedScenarioParameters(
   original: Scenario,
 ): ParameterChange[] {
   const old = parametersOf(protocol, original)
+  // A parameter such as `frameworks/C` describes one item of a list. For a new item, the list's own change says enough.
+  const isOfNewItem = (name: string) => !(name in old) && name.replace(/\/.*/, '') in old
   return Object.entries(parametersOf(protocol, edited)).flatMap(([name, now]) =>
-    now === old[name] ? [] : [{ name, now, before: old[name] }],
+    now === old[name] || isOfNewItem(name) ? [] : [{ name, now, before: old[name] }],
   )
 }
 

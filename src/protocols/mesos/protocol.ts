@@ -62,7 +62,7 @@ function describeMesosParameters({ config }: Scenario): Record<string, string> {
     allocator: `allocation by ${ALLOCATION_MODULES[allocator].title}`,
     registration: registration === 'together' ? 'frameworks registering together' : 'frameworks registering in order',
     interval: `offers every ${allocation_interval_s} s`,
-    ...Object.fromEntries(frameworks.map(({ name, policy }) => [`framework ${name}`, `${name} ${POLICIES[policy]}`])),
+    ...Object.fromEntries(frameworks.map(({ name, policy }) => [`frameworks/${name}`, `${name} ${POLICIES[policy]}`])),
     ...Object.fromEntries(
       quota.map(({ role, cpus = 0, mem_gb = 0 }) => [
         `quota ${role}`,

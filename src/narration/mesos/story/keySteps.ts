@@ -2,6 +2,7 @@ import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { RecordedMilestone } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { filterByKind } from '../../../engine/text/collections.ts'
 import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.ts'
 import type { MesosFact } from '../../../protocols/mesos/facts.ts'
 import { leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
@@ -49,6 +50,8 @@ export function chooseMesosKeySteps(run: FinishedMesosRun): StoryStep[] {
     if (milestone?.kind === 'finishTask' && !isNodeUp(frame, mesosLeaderOf(frame)))
       reason = '. These resources stay idle while no master leads'
     reason = explainPlacement(run, step, milestone === retry) ?? reason ?? explainCountedOffers(run, step)
+    const offers = filterByKind(step.facts, 'offerMade').length
+    if (offers > 2) reason ??= `. It makes ${offers} offers in this round, and no resource is in two of them`
     const isShort = reason !== undefined || milestone?.kind === 'markDead' || milestone?.kind === 'becomeLeader'
     const says = isShort ? narrateStepWithoutSends(step, mesosProtocol) : undefined
     return [
@@ -140,8 +143,8 @@ function describeShares({ recording }: Pick<FinishedMesosRun, 'recording'>, step
   const shares = rankFrameworks(leadingMasterState(recording.frame(step))).filter(({ dominant }) => dominant > 0)
   const list = shares.map(
     ({ framework, dominant, resource }) =>
-      `${framework} ${formatResourceShare(dominant)} (${RESOURCE_LABELS[resource]})`,
+      `${framework} has ${formatResourceShare(dominant)} (${RESOURCE_LABELS[resource]})`,
   )
   if (list.length < 2) return undefined
-  return say`A framework’s ${changedValueInSentence('dominant share')} is its largest share of any resource: ${formatTruncatedNameList(list.sort())}.`
+  return say`A framework’s ${changedValueInSentence('dominant share')} is its largest share of any resource: ${list.length > 3 ? 'for example, ' : ''}${formatTruncatedNameList(list.sort().slice(0, 3))}.`
 }

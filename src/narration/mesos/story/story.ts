@@ -1,7 +1,9 @@
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { findFreeNumberedName } from '../../../protocols/mesos/freeNames.ts'
 import { findMesosViolations } from '../../../protocols/mesos/invariants/violations.ts'
-import { sumResources } from '../../../protocols/mesos/resources.ts'
+import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
+import { activeAgents } from '../../../protocols/mesos/master/allocationState.ts'
+import { resourcesFit, sumResources } from '../../../protocols/mesos/resources.ts'
 import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import type { Conclusion, LabStory } from '../../story/labStory.ts'
 import { diagnoseStuckMesosTasks } from '../stuck.ts'
@@ -14,7 +16,13 @@ import {
   findFrameworkFavoredByJoinOrder,
   listOversizedMesosTasks,
 } from './scheduling.ts'
-import { type FinishedMesosRun, formatMesosFinishTime, isMesosTaskRemote, listMesosTaskHistories } from './tasks.ts'
+import {
+  type FinishedMesosRun,
+  formatMesosFinishTime,
+  isMesosTaskRemote,
+  listMesosTaskHistories,
+  type MesosTaskHistory,
+} from './tasks.ts'
 import { concludeToleratedMesosFault } from './toleratedFaults.ts'
 
 /** Only changed code can make the master's records inconsistent. */
@@ -30,6 +38,14 @@ function concludeWrongRecords({ recording }: FinishedMesosRun): Conclusion | und
     kind: 'wrongRecords',
     says: say`With the changed code, ${wrongValueInSentence('the master’s records became wrong')} for agent ${nodeInSentence(agent)}. The master makes offers only from these records, so it can overload the agent or leave it idle.`,
   }
+}
+
+/** An allocation module has little to decide unless several frameworks want more than the cluster has. */
+function doFrameworksCompete({ end }: FinishedMesosRun, tasks: readonly MesosTaskHistory[]): boolean {
+  const capacity = sumResources(activeAgents(leadingMasterState(end)).map(([, { total }]) => total))
+  return (
+    tasks.some(({ framework }) => framework !== tasks[0]?.framework) && !resourcesFit(sumResources(tasks), capacity)
+  )
 }
 
 export const mesosStory: LabStory<FinishedMesosRun> = {
@@ -116,7 +132,7 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
         ],
       }
     const allocator = run.scenario.config.allocator === 'drf' ? 'priority' : 'drf'
-    if (run.scenario.config.scheduler !== 'mesos' || tasks.length === 0) return undefined
+    if (run.scenario.config.scheduler !== 'mesos' || !doFrameworksCompete(run, tasks)) return undefined
     return {
       question: 'Does another allocation module change which tasks run first?',
       label: allocator === 'drf' ? 'Use DRF' : 'Use strict priority',
