@@ -60,7 +60,7 @@ export function concludeDhtRun(
     .find((says) => sentenceToText(says).length <= MAX_CONCLUSION_LENGTH)
   const leadRequest = requests.find((one) => one === lead)
   const moment = leadRequest && findMoment(run, rules, leadRequest)
-  return { kind: lead.kind, says: both ?? withNetworkSize(first, run, lead), moment }
+  return { kind: lead.kind, says: both ?? withEffectOfSetting(first, run, lead, rules), moment }
 }
 
 /** Anything but an acknowledgment replaces a finished request's path in the figure. */
@@ -73,12 +73,17 @@ function findMoment(
   return recording.steps.slice(step).every(isAck) ? undefined : { step, subject }
 }
 
-/** Adds the effect of a new number of nodes to the conclusion of a successful request. */
-function withNetworkSize(says: Sentence, { recording, original, changes }: FinishedDhtRun, lead: RunFinding): Sentence {
+function describeNetworkSize({ recording, original }: FinishedDhtRun): string | undefined {
   const [now, before = now] = [recording, original?.recording].map((one) => one?.addressesAt(one.length).length)
-  if (lead.kind !== 'requestAnswered' || changes.length > 0 || now === before) return says
-  const effect = Number(now) > Number(before) ? 'more' : 'fewer'
-  const extended = say`${says} With ${String(now)} nodes instead of ${String(before)}, requests need ${effect} hops on average.`
+  if (now === before) return undefined
+  return `With ${now} nodes instead of ${before}, requests need ${Number(now) > Number(before) ? 'more' : 'fewer'} hops on average`
+}
+
+/** Adds the effect of a changed setting to the conclusion of a successful request. */
+function withEffectOfSetting(says: Sentence, run: FinishedDhtRun, lead: RunFinding, rules: DhtStoryRules): Sentence {
+  const effect = describeNetworkSize(run) ?? rules.settingEffect
+  if (lead.kind !== 'requestAnswered' || run.changes.length > 0 || effect === undefined) return says
+  const extended = say`${says} ${effect}.`
   return sentenceToText(extended).length <= MAX_CONCLUSION_LENGTH ? extended : says
 }
 
@@ -121,10 +126,15 @@ function explainAbsorbedFault(
       isEndpoint(later.node) &&
       later.facts.some((fact) => isEndpoint(Reflect.get(fact, 'to') ?? Reflect.get(fact, 'dead'))),
   )
+  if (!isSentAgain && label !== 'ack' && timer?.node != null) {
+    const wait_us = timer.time_us - (run.recording.step(timer.causedBy ?? 0)?.time_us ?? record.sentAt_us)
+    const wait = say`${node(timer.node)} waited ${Math.round(wait_us / 1000)} ms for a reply`
+    return createFinding('faultAbsorbed', `The loss of “${label}” costs time`, wait)
+  }
   const cause = isSentAgain
     ? say`${node(record.from)} sent that message again later`
     : timer?.node != null
-      ? say`${node(timer.node)} ${label === 'ack' ? say`only timed out and tried a detour around ${node(record.from)}` : 'went on after a timeout'}`
+      ? say`${node(timer.node)} only timed out and tried a detour around ${node(record.from)}`
       : similar[0]
         ? say`${node(record.to)} also received “${label}” from ${node(similar[0].from)}`
         : say`no node depended on that message`

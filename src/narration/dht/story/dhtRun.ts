@@ -23,6 +23,8 @@ export interface DhtStoryRules {
   describeRouting(routing: string | undefined): string
   /** Says why the protocol does not retry a lost request. Undefined if it does retry. */
   readonly withoutRetry: string | undefined
+  /** Says how a setting of this protocol that the user has changed affects routing. */
+  readonly settingEffect?: string | undefined
 }
 
 /** Returns the verb of a step in which a node ran a command, or the kind of any other step. */

@@ -1,4 +1,5 @@
 import type { Frame } from '../../../engine/record/frame.ts'
+import type { OverlayConfig } from '../../../protocols/overlays/config.ts'
 import { GlobalViewOfOverlay } from '../../../protocols/overlays/globalView.ts'
 import { formatOverlayMessage, type OverlayMessage } from '../../../protocols/overlays/messages.ts'
 import type { OverlayNodeState } from '../../../protocols/overlays/peer.ts'
@@ -51,7 +52,15 @@ const KEY_STEP_LABELS = {
   replicasShared: 'Keys move',
 }
 
-const rulesOf = ({ scenario }: FinishedOverlayRun): DhtStoryRules => ({
+function describeCanDimensions(now: OverlayConfig, before = now): string | undefined {
+  if (now.overlay !== 'can' || before.overlay !== 'can' || now.dimensions === before.dimensions) return undefined
+  return now.dimensions > before.dimensions
+    ? 'More dimensions tend to give a node more neighbors, and so shorter paths'
+    : 'Fewer dimensions tend to give a node fewer neighbors, and so longer paths'
+}
+
+const rulesOf = ({ scenario, original }: FinishedOverlayRun): DhtStoryRules => ({
+  settingEffect: describeCanDimensions(scenario.config, original?.scenario.config),
   formatMessage: (message) => formatOverlayMessage(message as OverlayMessage),
   findOwner: (frame, key) => new GlobalViewOfOverlay(frame as Frame<OverlayNodeState>).groundTruth.ownerOf(key),
   describeRouting: () => PRINCIPLES[scenario.config.overlay].routing,

@@ -18,6 +18,7 @@ import {
   explainCrashedServers,
   explainEffectOfRaftChange,
   explainIsolatedServers,
+  explainRaftCatchUp,
 } from './sideEffects.ts'
 import { findRaftViolation } from './violations.ts'
 
@@ -69,6 +70,11 @@ export function concludeRaftRun(run: FinishedRaftRun): Conclusion {
   const unreachable = explainIsolatedServers(run, leader) ?? explainCrashedServers(run, leader)
   const isRequestNew = request !== undefined && request.returnedStep >= changedAtStep
   const isRequestLatestChange = run.changes.at(-1)?.step.index === request?.invokedStep
+  const latest = run.changes.at(-1)?.step
+  const isAfterAllElse = latest && latest.index > Math.max(election?.index ?? 0, request?.returnedStep ?? 0)
+  const catchUp = isAfterAllElse && explainRaftCatchUp(run, latest, leader)
+  if (catchUp)
+    return withDetail('leaderKept', catchUp, [say`${nodeInSentence(name)} stays the leader of term ${currentTerm}.`])
   if (elected && isElectionNew && !(request && isRequestLatestChange)) {
     const messageFault = run.changes.at(-1)?.action.message === undefined ? undefined : effects[0]
     return withDetail('leaderElected', elected, [

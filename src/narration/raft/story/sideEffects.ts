@@ -1,13 +1,14 @@
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
+import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { type NamedRaftServer, raftServersOf } from '../../../protocols/raft/cluster.ts'
 import { lastLogIndex } from '../../../protocols/raft/log.ts'
 import type { RaftMessage, RaftNodeState, RaftServerState } from '../../../protocols/raft/state.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
-import { nodeInSentence, say } from '../../sentence.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../sentence.ts'
 import type { UserChange } from '../../story/labStory.ts'
 import { formatLogEntryRange } from '../phrases.ts'
 import { explainTermWithoutLeader, formatServersReachedByLeader, serversAre } from './elections.ts'
@@ -56,6 +57,26 @@ export function explainEffectOfRaftChange(
       ? say`${name} is back as a follower, and the leader has brought it up to date.`
       : say`${name} is back as a follower, but has not caught up with the leader yet.`
   return undefined
+}
+
+/** Says how the server that recovers in `step` gets the entries that it missed. Returns undefined if it gets none. */
+export function explainRaftCatchUp(
+  run: FinishedRaftRun,
+  { kind, node, index, after }: Step<RaftNodeState>,
+  [, leader]: NamedRaftServer,
+): Sentence | undefined {
+  const now = run.end.state(node ?? '')
+  if (kind !== 'recover' || node === null || after?.role !== 'follower' || now?.role !== 'follower') return undefined
+  const [first, last] = [lastLogIndex(after) + 1, lastLogIndex(now)]
+  if (first > last || last !== lastLogIndex(leader)) return undefined
+  const has = (event: 'snapshotInstall' | 'truncation') =>
+    findRaftEvents(run, event).some((step) => step.node === node && step.index > index)
+  const cause = has('snapshotInstall')
+    ? 'sent it a snapshot in place of the discarded entries'
+    : has('truncation')
+      ? 'replaced its conflicting entries through AppendEntries'
+      : `sent it ${formatLogEntryRange(first, last)} through AppendEntries`
+  return say`${nodeInSentence(node)} ${changedValueInSentence('catches up as a follower')}, because the leader ${cause}.`
 }
 
 function explainMessageFault(run: FinishedRaftRun, { action, step }: UserChange<RaftNodeState>): Sentence | undefined {

@@ -1,6 +1,6 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { filterByKind } from '../../../engine/text/collections.ts'
+import { filterByKind, maxOverItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { SparkConfig } from '../../../protocols/spark/config.ts'
 import type { SparkFact } from '../../../protocols/spark/facts.ts'
@@ -83,7 +83,7 @@ export function concludeSparkRun(run: FinishedSparkRun): Conclusion {
 }
 
 function explainFinishedProgram(run: FinishedSparkRun): Sentence {
-  const { results, jobs, application, executors } = sparkDriverOf(run.end)
+  const { results, jobs, stages, application, executors } = sparkDriverOf(run.end)
   const old = run.original && sparkDriverOf(run.original.end)
   const isSame = JSON.stringify(old?.results) === JSON.stringify(results)
   const value = results.at(-1)
@@ -113,6 +113,9 @@ function explainFinishedProgram(run: FinishedSparkRun): Sentence {
   if (application > 1)
     return say`${outcome}, because it was run again. A new application cannot use the earlier cache or shuffle files, so it computed everything from the input.`
   if (fault) return say`${outcome}. ${explainFaultAbsorbedByJob(run, fault, SPARK_RECOVERIES)}`
+  const mostTasks = maxOverItems(stages, ({ partitions }) => partitions.length)
+  if (isResized && count > mostTasks)
+    return say`${outcome} with ${formatCount(count, 'executor')}. A stage has one task per partition, so no stage of this program can keep more than ${formatCount(mostTasks, 'executor')} busy.`
   if (isResized)
     return say`${outcome} with ${formatCount(count, 'executor')}. A stage has one task per partition, and each executor runs one task at a time, so the executors limit how many tasks run in parallel.`
   return say`${outcome}. ${explainDataFlow(run)}.`

@@ -1,4 +1,10 @@
-import { getMapReduceClusterInStack, liveMachinesInRingOrder } from '../../../protocols/stack/layers.ts'
+import type { Recording } from '../../../engine/record/recording.ts'
+import { NAMENODE } from '../../../protocols/mapreduce/constants.ts'
+import {
+  getMapReduceClusterInStack,
+  liveMachinesInRingOrder,
+  wordCountsWrittenToStore,
+} from '../../../protocols/stack/layers.ts'
 import type { LabStory } from '../../story/labStory.ts'
 import { createStartStep } from '../../story/storyParts.ts'
 import {
@@ -26,6 +32,18 @@ const KEY_STEPS_BY_MILESTONE: Readonly<Record<string, readonly [label: string, h
     'Tasks lost',
     'Mesos reports a lost task on #, so the jobtracker marks the machine dead and schedules its work again.',
   ],
+  agentDead: [
+    'Agent lost',
+    'The Mesos master has missed the reports of agent #, so it stops offering that agent’s resources.',
+  ],
+  workerFailed: [
+    'Worker lost',
+    'The jobtracker finds that worker # has failed, so any work that was there must run again.',
+  ],
+  datanodeDead: [
+    'Datanode lost',
+    'The namenode marks # dead. Its heartbeat timeout is long, because copying blocks is costly.',
+  ],
   mapsDone: ['Maps done', 'All map tasks have finished, so the reducers can fetch and add up the counts.'],
   jobDone: [
     'Job done',
@@ -41,11 +59,19 @@ const KEY_STEPS_BY_MILESTONE: Readonly<Record<string, readonly [label: string, h
   ],
 }
 
+/** Mesos and HDFS both have a milestone `markDead`, so these get a kind for each layer. */
+const listMilestones = (recording: Recording) =>
+  recording.milestones.map((milestone) =>
+    milestone.kind === 'markDead'
+      ? { ...milestone, kind: recording.step(milestone.step)?.node === NAMENODE ? 'datanodeDead' : 'agentDead' }
+      : milestone,
+  )
+
 export const stackStory: LabStory<FinishedStackRun> = {
   conclude: concludeStackRun,
   keySteps: ({ recording }) => [
     createStartStep(['Five layers share the same machines, so the crash of one machine affects all of them.']),
-    ...recording.milestones.flatMap(({ kind, args, step }, i, all) => {
+    ...listMilestones(recording).flatMap(({ kind, args, step }, i, all) => {
       const texts = KEY_STEPS_BY_MILESTONE[kind]?.map((text) => text.replace('#', args.join(', ')))
       const isShown = kind === 'crashMachine' || all.findIndex((other) => other.kind === kind) === i
       return texts && isShown ? { step, label: texts[0] as string, headline: texts.slice(1) } : []
@@ -60,7 +86,10 @@ export const stackStory: LabStory<FinishedStackRun> = {
     const [down] = listCrashedMachines(run)
     if (down !== undefined)
       return {
-        question: `How many replicas does each count have after ${down} comes back?`,
+        question:
+          wordCountsWrittenToStore(run.end).size > 0
+            ? `How many replicas does each count have after ${down} comes back?`
+            : `Does the job produce its counts after ${down} comes back?`,
         label: `Recover ${down}`,
         actions: [{ do: 'recover', node: down }],
       }

@@ -1,12 +1,13 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems, namesOfItems } from '../../../engine/text/collections.ts'
-import { capitalize } from '../../../engine/text/plural.ts'
+import { capitalize, formatCount } from '../../../engine/text/plural.ts'
 import { ConfiguredThreadProgram } from '../../../protocols/threads/code.ts'
 import type { ThreadProgramName, ThreadsConfig } from '../../../protocols/threads/config.ts'
 import type { ThreadLabFact } from '../../../protocols/threads/facts.ts'
 import type { ThreadViolation } from '../../../protocols/threads/releasedCodes.ts'
 import { type ThreadStatus, ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
 import type { ThreadsNodeState } from '../../../protocols/threads/state.ts'
+import { SHARED_MEMORY_ADDRESS } from '../../../protocols/threads/state.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
 import { changedValueInSentence, joinSentences, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import type { Conclusion, FinishedRun } from '../../story/labStory.ts'
@@ -155,10 +156,17 @@ export function concludeThreadsRun(run: FinishedThreadsRun): Conclusion {
   }
   if (outcome.kind === 'threadKilled') {
     const counter = program === 'counter' ? `, and the counter ends at ${memory.cells.counter?.value}` : ''
+    const lost = run.recording.messages.filter(
+      ({ lost, from }) => lost === 'receiverDown' && from !== SHARED_MEMORY_ADDRESS,
+    )
+    const loss =
+      lost.length > 0
+        ? `, but ${formatCount(lost.length, 'message')} to a killed thread ${lost.length > 1 ? 'are' : 'is'} lost`
+        : ''
     const survivors = snapshot.threads.some(({ phase }) => phase !== 'killed')
     return conclude(
       'threadKilled',
-      say`${wrongValueInSentence('Not every thread finishes')}, because ${describeKilled(snapshot)}.${survivors ? ` No other thread is blocked by this${counter}.` : ''}`,
+      say`${wrongValueInSentence('Not every thread finishes')}, because ${describeKilled(snapshot)}.${survivors ? ` No other thread is blocked by this${counter}${loss}.` : ''}`,
     )
   }
   const result =

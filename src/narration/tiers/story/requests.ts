@@ -66,6 +66,13 @@ export function explainUnusedHedging(run: FinishedWebTiersRun, request: Operatio
     : undefined
 }
 
+/** Returns a sentence if the database stored an update although the user was told that the update had failed. */
+export function explainStoredFailedUpdate(run: FinishedWebTiersRun, request: OperationRecord): Sentence | undefined {
+  const messages = messagesOf(run, request)
+  if (!getWebTiersResponse(request.operation)?.missing || ofKind(messages, 'written').length === 0) return undefined
+  return say` The database stored the update anyway${ofKind(messages, 'put').length === 0 ? ', but it was never sent to the caches' : ''}.`
+}
+
 /** Explains one request in one sentence, from the messages that carry its ID. */
 export function explainWebRequest(run: FinishedWebTiersRun, request: OperationRecord): Conclusion {
   const { operation } = request

@@ -15,6 +15,7 @@ import { narrateStep } from '../../stepSentence.ts'
 import type { LabStory, StoryStep } from '../../story/labStory.ts'
 import { createStartStep } from '../../story/storyParts.ts'
 import {
+  explainStoredFailedUpdate,
   explainUnusedHedging,
   explainWebRequest,
   explainWebTiersMessageLoss,
@@ -147,13 +148,11 @@ export const webTiersStory: LabStory<FinishedWebTiersRun> = {
     const { kind, says } = explainWebRequest(run, request)
     const sideEffect = explainSideEffect(run)
     const canAddDetail = sideEffect.length === 0 && sentenceToText(says).length <= MAX_LENGTH_BEFORE_DETAIL
-    return {
-      kind,
-      says: [
-        ...says,
-        ...(canAddDetail ? (explainUnusedHedging(run, request) ?? describeLaterRequest(run, request)) : sideEffect),
-      ],
-    }
+    const detail =
+      explainStoredFailedUpdate(run, request) ??
+      explainUnusedHedging(run, request) ??
+      describeLaterRequest(run, request)
+    return { kind, says: [...says, ...(canAddDetail ? detail : sideEffect)] }
   },
 
   measure({ end }) {

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { tellStoryOfRun } from '../../../../src/narration/story/tellStory.ts'
-import { changeLesson } from '../../../support/changedRuns.ts'
+import { changeLesson, dropInLesson } from '../../../support/changedRuns.ts'
 
 const keyStepsOf = ({ run }) => tellStoryOfRun(getLoadedProtocol(run.scenario.lab), run, [], 0)
 const headlinesOf = (changed) =>
@@ -15,6 +15,10 @@ const TINY_AGENT = { agents: [{ name: 'S1', cpus: 1, mem_gb: 1 }] }
 test.each([
   ['chord-virtual-nodes', { virtualNodes: 32 }, 'each machine has 36 to 43 keys instead of 21 to 72'],
   ['quorum-put-k14', { w: 1 }, 'W + R = 1 + 2 does not exceed N = 3'],
+  ['overlays-can-lookup', { dimensions: 3 }, 'More dimensions tend to give a node more neighbors'],
+  ['spark-reduce-by-key', { executors: 8 }, 'no stage of this program can keep more than 3 executors busy'],
+  ['spark-reduce-by-key', { executors: 2 }, 'the executors limit how many tasks run in parallel'],
+  ['quorum-sloppy', { nodes: ['a', 'b', 'c'], w: 3 }, 'The write of value 1 times out'],
   ['mesos-drf', TINY_AGENT, 'the most memory capacity, S1, has 1 GB. 2 other tasks are also too large'],
 ])('the conclusion of %s with %j answers the change', (name, config, text) => {
   expect(changeLesson(name, { config }).conclusion).toContain(text)
@@ -65,4 +69,87 @@ test.each([
 ])('a failed sloppy write on %j blames the lack of a spare node: %s', (nodes, isBlamed) => {
   const { kind, conclusion } = changeLesson('quorum-sloppy', { config: { nodes, w: 3 } })
   expect([kind, conclusion.includes('no spare node')]).toEqual(['writeFails', isBlamed])
+})
+
+const SLOW_NETWORK = { edit: (file) => ({ ...file, network: { ...file.network, latency_ms: 50 } }) }
+
+/** Takes the "Try next" suggestion at the end of a changed lesson. */
+function followSuggestion(name, { run, suggestion }, config?) {
+  const next = suggestion.actions.map((action, i) => ({ ...action, at_step: run.recording.length + i }))
+  return changeLesson(name, { config, actions: [...run.changes.map(({ action }) => action), ...next] })
+}
+
+const crashAtSecondKeyStep = (name, node) =>
+  changeLesson(name, { actions: [{ do: 'crash', node, at_step: changeLesson(name).keySteps[1].step }] })
+
+test.each([
+  ['custom-two-phase-commit', SLOW_NETWORK, /timed out without the vote of P1/],
+  ['custom-paxos', SLOW_NETWORK, /proposes red.*A1 ignores P1.*proposes blue/s],
+  ['custom-mpi', SLOW_NETWORK, /the timer .* fired at R0 while messages were still in flight/],
+  ['mapreduce-hdfs-silent', { config: { replication: 1 } }, /Datanodes w1 and w3 crash/],
+  [
+    'mapreduce-pagerank',
+    { config: { reducers: 3 } },
+    /calls reduce.*Job 1 is done.*2\.7.*Job 3 is done.*No job follows/s,
+  ],
+])('the key steps of a changed %s give the cause', (name, change, expected) => {
+  expect(headlinesOf(changeLesson(name, change))).toMatch(expected)
+})
+
+test('a protocol is compared with its original run node by node', () => {
+  const { measures } = changeLesson('custom-paxos', SLOW_NETWORK)
+  expect(measures).toContainEqual({ label: 'Status (P1)', original: 'Done', value: 'Proposing', evidence: ['P1'] })
+})
+
+test('the outcome says what a restarted participant does', () => {
+  const name = 'custom-two-phase-commit'
+  expect(followSuggestion(name, crashAtSecondKeyStep(name, 'P3')).conclusion).toContain(
+    'P3 aborts, because its disk has no vote',
+  )
+})
+
+test('after a repair, HDFS suggests the read that had failed', () => {
+  const [name, config] = ['mapreduce-hdfs-read', { replication: 1 }]
+  const recovered = followSuggestion(name, changeLesson(name, { config }), config)
+  expect(recovered.conclusion.match(/only replica/g)).toHaveLength(1)
+  expect(followSuggestion(name, recovered, config).conclusion).toMatch(/^The read of book.txt (succeeded|returned)/)
+})
+
+test.each([
+  ['tiers-update', ({ message }) => message.kind === 'written', /stored the update anyway, but it was never sent/],
+  ['tiers-update', ({ message }) => message.kind === 'write', /^(?!.*anyway).*fails/],
+  ['overlays-pastry-lookup', ({ to }) => to === 23, /costs time, because node 29 waited 31 ms/],
+])('%s says what a lost message costs (case %#)', (name, matches, expected) => {
+  expect(dropInLesson(name, matches).conclusion).toMatch(expected)
+})
+
+test.each([
+  ['stack-word-count', 'w3', /Mesos master has missed.*jobtracker finds.*namenode marks w3 dead/s],
+  ['threads-master', 'M', /runs no further line.*3 messages to a killed thread are lost/s],
+])('%s follows the crash of %s to its effects', (name, node, expected) => {
+  expect(headlinesOf(crashAtSecondKeyStep(name, node))).toMatch(expected)
+})
+
+test('the outcome after a recovery in Raft is about the recovered server, and not about the earlier election', () => {
+  const at_step = changeLesson('raft-election').run.recording.length
+  const crashed = changeLesson('raft-election', { actions: [{ do: 'crash', node: 'S5', at_step }] })
+  expect(followSuggestion('raft-election', crashed).conclusion).toMatch(/^S1 catches up .* through AppendEntries/)
+})
+
+test.each([
+  ['mesos-drf-contended', 'Use strict priority'],
+  ['mesos-three-masters', undefined],
+])('%s suggests another allocation module only if frameworks compete', (name, label) => {
+  expect(changeLesson(name).suggestion?.label).toBe(label)
+})
+
+test('the user’s read is not taken for a scripted read that an edit has removed', () => {
+  const edit = (file) => ({ ...file, actions: file.actions.slice(0, 3) })
+  const { run, suggestion } = changeLesson('quorum-siblings', { edit })
+  const [crash, read] = suggestion.actions
+  const changed = changeLesson('quorum-siblings', {
+    edit,
+    actions: [{ ...crash, at_step: run.recording.length }, read],
+  })
+  expect(changed.conclusion).toMatch(/^The second read/)
 })
