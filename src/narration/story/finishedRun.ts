@@ -67,10 +67,10 @@ function findOriginalScenario(
 export function findActionsAddedByUser(scenario: Scenario, original: Scenario): Map<number, ScenarioAction> {
   const unmatched = [...original.actions]
   const added = new Map(scenario.actions.entries())
-  const removeMatches = (keyOf: (action: ScenarioAction) => string | undefined, end = Infinity) => {
+  const removeMatches = (keyOf: (action: ScenarioAction) => string | undefined) => {
     const keys = unmatched.map(keyOf)
     for (const [index, action] of added) {
-      const key = index < end ? keyOf(action) : undefined
+      const key = keyOf(action)
       const match = key === undefined ? -1 : keys.indexOf(key)
       if (match < 0) continue
       for (const list of [keys, unmatched]) list.splice(match, 1)
@@ -80,16 +80,9 @@ export function findActionsAddedByUser(scenario: Scenario, original: Scenario): 
   // With the same settings, the steps are the same too, so a drop at another step is the user's own.
   const hasSameSteps = serializeRunParameters(scenario) === serializeRunParameters(original)
   removeMatches((action) => `${serializeScenarioAction(action)} ${hasSameSteps && action.at_step}`)
-  // The user's actions follow the scripted ones, so they must not be taken for a scripted action that an edit removed.
-  const [firstOwn] =
-    [...added].find(([, action]) => action.at_step !== undefined && unmatched.every((old) => old.do !== action.do)) ??
-    []
   // A change of settings adapts the scripted actions, such as the groups of a partition. The page also gives a step
   // to a scripted action on a message, which keeps its time.
-  removeMatches(
-    (action) => (action.at_step === undefined || action.at_ms !== undefined ? action.do : undefined),
-    firstOwn,
-  )
+  removeMatches((action) => (action.at_step === undefined || action.at_ms !== undefined ? action.do : undefined))
   return new Map([...added].filter(([, action]) => action.do !== 'advance'))
 }
 

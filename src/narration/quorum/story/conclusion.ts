@@ -6,7 +6,7 @@ import type { QuorumNodeState } from '../../../protocols/quorum/messages.ts'
 import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { say } from '../../sentence.ts'
 import type { Conclusion, UserChange } from '../../story/labStory.ts'
-import { createBadFinding, createFinding, type RunFinding } from '../../story/storyParts.ts'
+import { createBadFinding, createFinding, type RunFinding, stepOfFirstChange } from '../../story/storyParts.ts'
 import { clientInSentence } from '../phrases.ts'
 import { explainUndeliveredHints } from '../stuckWork.ts'
 import { describeRemainingQuorums, explainFinalReplicas } from './finalState.ts'
@@ -86,7 +86,10 @@ function chooseLead(run: FinishedQuorumRun, state: RunFinding | undefined): Lead
     return createBadFinding('requestsSkipped', 'some requests never start', cause)
   }
   const isRequested = changes.some(({ action }) => REQUEST_VERB.test(action.do))
-  const difference = isRequested ? changed.at(-1) : (changed.find(({ verb }) => verb === 'get') ?? changed[0])
+  const reads = changed.filter(({ verb }) => verb === 'get')
+  // A read before the user's first action differs only because of the settings.
+  const read = reads.find(({ step }) => step >= stepOfFirstChange(run)) ?? reads[0]
+  const difference = isRequested ? changed.at(-1) : (read ?? changed[0])
   const hasStaleRead = (one: FinishedQuorumRun) => includesKind(listQuorumFindings(one), 'staleRead')
   if (difference && original && hasStaleRead(original) && !hasStaleRead(run))
     return { ...difference, outcome: `no read is stale anymore: ${difference.outcome}` }

@@ -143,13 +143,8 @@ test.each([
   expect(changeLesson(name).suggestion?.label).toBe(label)
 })
 
-test('the user’s read is not taken for a scripted read that an edit has removed', () => {
-  const edit = (file) => ({ ...file, actions: file.actions.slice(0, 3) })
-  const { run, suggestion } = changeLesson('quorum-siblings', { edit })
-  const [crash, read] = suggestion.actions
-  const changed = changeLesson('quorum-siblings', {
-    edit,
-    actions: [{ ...crash, at_step: run.recording.length }, read],
-  })
-  expect(changed.conclusion).toMatch(/^The second read/)
+test('after new settings and a crash, the outcome is about the read that follows the crash', () => {
+  const change = { config: { versions: 'timestamp' }, edit: (file) => ({ ...file, actions: file.actions.slice(0, 3) }) }
+  const { actions } = changeLesson('quorum-siblings', change).suggestion
+  expect(changeLesson('quorum-siblings', { ...change, actions }).conclusion).toMatch(/^The second read/)
 })
