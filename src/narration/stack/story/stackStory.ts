@@ -36,10 +36,7 @@ const KEY_STEPS_BY_MILESTONE: Readonly<Record<string, readonly [label: string, h
     'Agent lost',
     'The Mesos master has missed the reports of agent #, so it stops offering that agent’s resources.',
   ],
-  workerFailed: [
-    'Worker lost',
-    'The jobtracker finds that worker # has failed, so any work that was there must run again.',
-  ],
+  workerFailed: ['Worker lost', 'The jobtracker finds that worker # has failed, so it schedules any lost work again.'],
   datanodeDead: [
     'Datanode lost',
     'The namenode marks # dead. Its heartbeat timeout is long, because copying blocks is costly.',
