@@ -8,7 +8,7 @@ import { useIsStudying } from '../../../store/presentedStop.ts'
 import { finishedRunOf } from '../../../store/session/finishedRunOf.ts'
 import { assignNodeCardSlots } from '../model/cardSlots.ts'
 import { getStepDetailsWithHeadline, listHeadlineNodes } from '../model/headlineNodes.ts'
-import { findPointerChangesSinceCrashOrStart } from '../model/pointerChanges.ts'
+import { findRecentPointerChanges } from '../model/pointerChanges.ts'
 import type { ChordFrame, ChordRun } from '../typedRun.ts'
 
 /**
@@ -43,7 +43,7 @@ export function useChordFocus(
     // The panel explains how the node of this step has rebuilt its list, so that node goes first.
     const subject = liveNamed.find((id) => id === frame.last?.node) ?? liveNamed[0]
     if (!hasCards) return { stepFocus, subject, focus: stepFocus }
-    const runChanges = sumsUp ? findPointerChangesSinceCrashOrStart(frame, joinStep) : undefined
+    const runChanges = sumsUp ? findRecentPointerChanges(frame, joinStep) : undefined
     const changes = runChanges?.changes ?? stepFocus.changes
     const step = { ...stepFocus, changes, nodes: runChanges ? changes.map(({ node }) => node) : stepFocus.nodes }
     const slots = assignNodeCardSlots(frame, clicked, step, isBelowRing, headlines)

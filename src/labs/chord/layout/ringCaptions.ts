@@ -15,7 +15,7 @@ import {
 } from '../../dht/ring/ringGeometry.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import { layOutRingTicks } from '../../dht/ring/ringTicks.ts'
-import { CHORD_POINTER_NAMES, type PointerChangesSinceCrashOrStart } from '../model/pointerChanges.ts'
+import { CHORD_POINTER_NAMES, type RecentPointerChanges } from '../model/pointerChanges.ts'
 import type { ShadedInterval } from '../model/stepInterval.ts'
 import {
   type CaptionRequest,
@@ -304,7 +304,7 @@ export function createTickCaptions({ layout, pieces }: RingViewport, side: 1 | -
 
 /** Returns a note such as "4 pointers changed during this run", which explains why those pointers are highlighted. */
 export function createChangedPointersCaption(
-  { changes, since }: PointerChangesSinceCrashOrStart,
+  { changes, since }: RecentPointerChanges,
   { centre, radius }: RingLayout,
 ): CaptionRequest {
   return {

@@ -14,7 +14,7 @@ import { getFirstFingerNumber } from '../model/fingerRows.ts'
 import { fingerRangesOverlap } from '../model/fingerTable.ts'
 import type { SameKeyLookupPair } from '../model/lookupComparison.ts'
 import { findLookupDistances, findOpeningRequest } from '../model/lookupDistances.ts'
-import type { PointerChangesSinceCrashOrStart } from '../model/pointerChanges.ts'
+import type { RecentPointerChanges } from '../model/pointerChanges.ts'
 import type { ChordStageToggleValues } from '../model/ringToggles.ts'
 import { findIntervalTestedInStep, getKeyRangeInterval, type ShadedInterval } from '../model/stepInterval.ts'
 import type { ChordFrame, ChordScenario } from '../typedRun.ts'
@@ -49,7 +49,7 @@ export interface ChordStageInputs {
   /** Whether to draw how the successor lists bypass the crashed nodes. */
   readonly showsFallbacks?: boolean
   /** At the end of a run, its changes. `focus` then holds these changes instead of the changes of one step. */
-  readonly runChanges: PointerChangesSinceCrashOrStart | undefined
+  readonly runChanges: RecentPointerChanges | undefined
   /** The finger table beside the ring, if there is one. */
   readonly fingers: Pick<FingerTableWithHighlight, 'table' | 'highlight'> | undefined
   /** Whether the sentence is a key step's headline, which does not describe every message that the step sends. */

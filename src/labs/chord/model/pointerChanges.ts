@@ -9,7 +9,7 @@ export const CHORD_POINTER_NAMES = ['successor', 'predecessor'] as const
 export type ChordPointerName = (typeof CHORD_POINTER_NAMES)[number]
 
 /** The pointers that are highlighted at the end of a run. */
-export interface PointerChangesSinceCrashOrStart {
+export interface RecentPointerChanges {
   /**
    * The point from which changes are counted: the latest crash or added node, or else the start. Repairs after a crash
    * can restore the initial pointers, so counting from the start could hide these repairs.
@@ -24,10 +24,7 @@ export interface PointerChangesSinceCrashOrStart {
  *
  * @param joinStep the step at which the user last added a node. Earlier changes would hide the effect of that node.
  */
-export function findPointerChangesSinceCrashOrStart(
-  frame: ChordFrame,
-  joinStep = 0,
-): PointerChangesSinceCrashOrStart | undefined {
+export function findRecentPointerChanges(frame: ChordFrame, joinStep = 0): RecentPointerChanges | undefined {
   if (areRingNodesDrawnAsDots(frame.addresses.length)) return undefined
   const { recording } = frame
   let baseline = frame.cursor

@@ -76,7 +76,6 @@ export function PairDots({ keys, count = keys.length, area, drawing: { layout, v
         width={area.width}
         height={height}
         rx={3}
-        data-pair-bar={count}
       />
     )
   }

@@ -6,7 +6,7 @@ import { layOutChordStage } from '../../../../src/labs/chord/layout/stageLayout.
 import { buildFingerTableModel, findStepWhenFingerTableIsFull } from '../../../../src/labs/chord/model/fingerTable.ts'
 import { chooseNodeWhoseFingersToShow } from '../../../../src/labs/chord/model/fingerTableOwner.ts'
 import { findFinishedLookupDistances } from '../../../../src/labs/chord/model/lookupDistances.ts'
-import { findPointerChangesSinceCrashOrStart } from '../../../../src/labs/chord/model/pointerChanges.ts'
+import { findRecentPointerChanges } from '../../../../src/labs/chord/model/pointerChanges.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { publicScenario, recordedChord } from '../../../support/scenarios.ts'
 import { openChordStage } from './stage.ts'
@@ -150,7 +150,7 @@ test('a lookup that is lost does not show the path of an earlier lookup beside t
 describe('the changes shown at the end of a run', () => {
   test('are the four pointers that join(50) changes', () => {
     const recording = recordedChord(publicScenario('chord-join-50'))
-    expect(findPointerChangesSinceCrashOrStart(recording.frame(recording.length)).changes).toEqual([
+    expect(findRecentPointerChanges(recording.frame(recording.length)).changes).toEqual([
       { node: 44, field: 'successor', before: 58, after: 50 },
       { node: 58, field: 'predecessor', before: 44, after: 50 },
       { node: 50, field: 'successor', before: null, after: 58 },
@@ -161,22 +161,19 @@ describe('the changes shown at the end of a run', () => {
   test('leave out an earlier join if the user has added a node', () => {
     const join = publicScenario('chord-join-50')
     const recording = recordedChord({ ...join, actions: [...join.actions, { ...join.actions[0], node: 25 }] })
-    const { changes } = findPointerChangesSinceCrashOrStart(
-      recording.frame(recording.length),
-      recordedChord(join).length + 1,
-    )
+    const { changes } = findRecentPointerChanges(recording.frame(recording.length), recordedChord(join).length + 1)
     expect(changes).toEqual([{ node: 25, field: 'successor', before: null, after: 32 }])
   })
 
   test('are not shown if the last step is a crash', () => {
     const join = publicScenario('chord-join-50')
     const recording = recordedChord({ ...join, actions: [...join.actions, { do: 'crash', node: 8 }] })
-    expect(findPointerChangesSinceCrashOrStart(recording.frame(recording.length))).toBeUndefined()
+    expect(findRecentPointerChanges(recording.frame(recording.length))).toBeUndefined()
   })
 
   test('are only the changes since the crash, if a node crashed', () => {
     const recording = recordedChord(publicScenario('chord-broken-two-rings'))
-    const { since, changes } = findPointerChangesSinceCrashOrStart(recording.frame(recording.length))
+    const { since, changes } = findRecentPointerChanges(recording.frame(recording.length))
     expect([since, changes.map(({ node, before, after }) => [node, before, after])]).toEqual([
       'crash',
       [
