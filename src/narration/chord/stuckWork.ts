@@ -45,10 +45,13 @@ const MAX_NODES_FOR_PAIR_TRIALS = 4
 /**
  * Returns the problems left at the end of a run: a network partition, incomplete joins, wrong pointers and unanswered
  * operations. Each suggested repair is first tested on a copy of the ring.
+ *
+ * @param isWatched whether a person watches the repair, which should then take few steps.
  */
 export function findChordProblemsAtEndOfRun(
   world: World<ChordState>,
   scenario: Scenario,
+  isWatched = false,
 ): readonly BlockedWorkExplanation[] {
   const config = scenario.config as ChordConfig
   const view = analyzeChordRing(world)
@@ -59,13 +62,13 @@ export function findChordProblemsAtEndOfRun(
   const isPartitioned = world.networkPartition !== undefined
   const manual = { ...scenario, config: { ...config, maintenance: 'manual' } }
   const trial = createDhtWhatIfSimulator(chordProtocol, world, manual, clearChordRequests)
-  const repaired = createRepair(world, config, trial)
+  const repaired = createRepair(world, config, trial, isWatched)
   const repair =
     view.live.length === 0
       ? recovery(world, repaired)
       : wrong.length === 0
         ? NOTHING
-        : findSmallestRemedy(world, view, wrong, trial, repaired)
+        : findSmallestRemedy(world, view, trial, repaired)
   const heal: readonly ScenarioAction[] = isPartitioned ? [{ do: 'heal' }] : []
   const found = isPartitioned ? [PARTITIONED_NETWORK_PROBLEM] : []
   const remedy = repair && { ...repair, actions: [...heal, ...repair.actions] }
@@ -168,16 +171,45 @@ function explainFailedJoin(outside: DhtId, world: World<ChordState>, { members, 
  * Returns a function that appends enough maintenance to a list of actions to repair the ring. On a large ring, it first
  * tries maintenance only near the nodes with wrong pointers.
  */
-function createRepair(world: World<ChordState>, config: ChordConfig, trial: DhtWhatIfSimulator<ChordState>): Repair {
-  const after = (actions: readonly ScenarioAction[]) => {
+function createRepair(
+  world: World<ChordState>,
+  config: ChordConfig,
+  trial: DhtWhatIfSimulator<ChordState>,
+  isWatched: boolean,
+): Repair {
+  const after = analyzeAfter(world, trial)
+  if (isLarge(world)) return (label, actions) => findRepairForLargeRing(label, actions, config, after)
+  return (label, actions) => {
+    // Maintenance on every node would bury the few steps that matter under a hundred others.
+    const few = isWatched && actions.length > 0 ? findFewStabilizations(actions, after) : undefined
+    if (few !== undefined) return { label, actions: [...actions, ...few] }
+    return ROUNDS.map(
+      (rounds): ChordRingRepairSuggestion => ({ label, actions: [...actions, { do: 'maintain', rounds }] }),
+    ).find((remedy) => isIdeal(after(remedy.actions)))
+  }
+}
+
+const analyzeAfter =
+  (world: World<ChordState>, trial: DhtWhatIfSimulator<ChordState>) => (actions: readonly ScenarioAction[]) => {
     const tried = actions.length === 0 ? world : trial(actions)
     return tried && analyzeChordRing(tried)
   }
-  if (isLarge(world)) return (label, actions) => findRepairForLargeRing(label, actions, config, after)
-  return (label, actions) =>
-    ROUNDS.map(
-      (rounds): ChordRingRepairSuggestion => ({ label, actions: [...actions, { do: 'maintain', rounds }] }),
-    ).find((remedy) => isIdeal(after(remedy.actions)))
+
+/** Returns at most two calls of stabilize() that make all pointers correct after `actions`, if there are such calls. */
+function findFewStabilizations(
+  actions: readonly ScenarioAction[],
+  after: ReturnType<typeof analyzeAfter>,
+): ScenarioAction[] | undefined {
+  const view = after(actions)
+  if (view === undefined) return undefined
+  const wrong = nodesWithWrongPointers(view)
+  if (wrong.length === 0) return []
+  const singles = wrong.length <= MAX_SINGLE_NODE_TRIALS ? wrong.map((id) => [id]) : []
+  const pairs =
+    wrong.length <= MAX_NODES_FOR_PAIR_TRIALS ? wrong.flatMap((a) => withoutItem(wrong, a).map((b) => [a, b])) : []
+  return [...singles, ...pairs]
+    .map((ids) => ids.map((id) => ({ do: 'stabilize', node: id })))
+    .find((calls) => isIdeal(after([...actions, ...calls])))
 }
 
 const isLarge = (world: World<ChordState>) => world.addresses.length > MAX_NODES_FOR_FULL_TRIAL
@@ -187,7 +219,6 @@ const isIdeal = (view: ChordRingAnalysis | undefined) => view !== undefined && n
 function findSmallestRemedy(
   world: World<ChordState>,
   view: ChordRingAnalysis,
-  wrong: readonly DhtId[],
   trial: DhtWhatIfSimulator<ChordState>,
   repaired: Repair,
 ): ChordRingRepairSuggestion | undefined {
@@ -208,15 +239,8 @@ function findSmallestRemedy(
     if (found !== undefined) return found
   }
   if (isLarge(world)) return repaired('Stabilize all nodes', []) ?? recovery(world, repaired)
-  const singles = wrong.length <= MAX_SINGLE_NODE_TRIALS ? wrong.map((id) => [id]) : []
-  const pairs =
-    wrong.length <= MAX_NODES_FOR_PAIR_TRIALS ? wrong.flatMap((a) => withoutItem(wrong, a).map((b) => [a, b])) : []
-  for (const ids of [...singles, ...pairs]) {
-    const actions = ids.map((id) => ({ do: 'stabilize', node: id }))
-    const after = trial(actions)
-    if (isIdeal(after && analyzeChordRing(after)))
-      return { label: `Stabilize node ${ids.join(', then node ')}`, actions }
-  }
+  const actions = findFewStabilizations([], analyzeAfter(world, trial))
+  if (actions) return { label: `Stabilize node ${actions.map((action) => action.node).join(', then node ')}`, actions }
   return (
     repaired('Stabilize all nodes', []) ??
     recovery(world, repaired) ??

@@ -12,6 +12,8 @@ import type { AnyProtocol, Conclusion, FinishedRun, StoryStep, UserChange } from
 /** Of many actions, only the first and the latest ones become key steps. */
 const MAX_LATEST_CHANGES = 2
 
+export const OUTCOME_LABEL = 'Outcome'
+
 /**
  * Returns the key steps of a run. An author's key steps are kept up to the user's first change, and the lab's story
  * takes over from there.
@@ -43,7 +45,7 @@ export function tellStoryOfRun(
   if (conclusion !== undefined && !conclusion.awaitsUser && recording.length > 0)
     byStep.set(recording.length, {
       step: recording.length,
-      label: 'Outcome',
+      label: OUTCOME_LABEL,
       headline: conclusion.says,
       followedKey: conclusion.followedKey,
       ...(conclusion.show && { show: conclusion.show }),

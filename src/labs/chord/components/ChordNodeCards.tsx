@@ -6,6 +6,7 @@ import { getOldAndNewStoredKeys } from '../../dht/storedKeyChange.ts'
 import { formatIdList } from '../layout/formatIdList.ts'
 import type { RingAsideLayout } from '../layout/stageLayout.ts'
 import type { NodeCardSlots } from '../model/cardSlots.ts'
+import { findNodeThatRuns } from '../model/membership.ts'
 import { CHORD_POINTER_NAMES } from '../model/pointerChanges.ts'
 import { getRingNodeStatus } from '../model/ringSnapshot.ts'
 import { type ChordNodeAtDisplayedStep, getOldAndNewSuccessorList } from '../model/successorLists.ts'
@@ -40,7 +41,7 @@ export function ChordNodeCards({ slots, frame, focus, bits, size }: ChordNodeCar
         const exists = frame.status(id) !== undefined
         const state = frame.state(id) ?? emptyChordState()
         const status = exists ? getRingNodeStatus(frame, id) : 'joining'
-        const isRunning = focus.lastStep?.node === id && frame.next !== undefined && status !== 'down'
+        const isRunning = findNodeThatRuns(focus.lastStep) === id && frame.next !== undefined && status !== 'down'
         const node = { id, state, focus }
         return (
           <button

@@ -1,9 +1,12 @@
 import { use, useMemo } from 'react'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
+import { currentConclusion } from '../../../store/player/keySteps.ts'
 import { useIsStudying, useLectureTask } from '../../../store/presentedStop.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { isAtEndOfRun, SummaryCardContainer } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
@@ -15,6 +18,7 @@ import { hasFingerRuler } from '../layout/ringMeasurements.ts'
 import { findRingNodeAtPoint } from '../layout/ringShapes.ts'
 import { layOutChordStage } from '../layout/stageLayout.ts'
 import { buildChordStageShapes } from '../layout/stageShapes.ts'
+import { findNodeThatRuns } from '../model/membership.ts'
 import { isRingBroken } from '../model/ringCycles.ts'
 import { listChordToggles } from '../model/ringToggles.ts'
 import { chooseNodeWhoseSuccessorsToShow } from '../model/successorLists.ts'
@@ -58,10 +62,14 @@ function Stage({ opened }: { opened: ChordRun }) {
   const isStudying = useIsStudying()
   const isTask = useLectureTask() !== undefined
   const isAtEnd = isAtEndOfRun(opened) && !isStudying
+  const isOutcome = isAtEnd && currentConclusion(opened) !== undefined
   const panel = useChordSidePanel(opened, frame, stage, isAtEnd)
   const { fingers, comparison } = panel
   const hasLists = panel.kind === 'lists'
-  const asideContent = panel.kind ? 'panel' : toggles.cards ? 'cards' : 'none'
+  // On a phone, an outcome's sentence is long, and cards would leave the ring too small to show its cause.
+  const isCrowded =
+    isOutcome && (clicked === undefined || !isNodeUp(frame, clicked)) && (size?.width ?? 0) < STAGE_PHONE_BREAKPOINT_px
+  const asideContent = panel.kind ? 'panel' : toggles.cards && !isCrowded ? 'cards' : 'none'
   const hasDots = areRingNodesDrawnAsDots(frame.addresses.length)
   const { recording, length } = opened
   const nodes = useMemo(() => recording.addressesAt(length) as readonly DhtId[], [recording, length])
@@ -79,13 +87,13 @@ function Stage({ opened }: { opened: ChordRun }) {
     isBelowRing: aside?.isBelowRing === true,
   })
   const listOwner = hasLists ? chooseNodeWhoseSuccessorsToShow(frame, clicked ?? subject) : undefined
-  const running = runChanges || (hasLists && subject !== undefined) ? undefined : stepFocus.lastStep?.node
+  const running = runChanges || (hasLists && subject !== undefined) ? undefined : findNodeThatRuns(stepFocus.lastStep)
   const selected = listOwner ?? fingers?.table.owner ?? inspected
   const ring = useRingViewport(box, { frame, focus, selected, layout, size, toggles })
   const { scene, hovered, movable } = ring
   const view = useMemo(
-    () => ({ toggles, selected, clicked, hovered, shownPaths, hasHeadline }),
-    [toggles, selected, clicked, hovered, shownPaths, hasHeadline],
+    () => ({ toggles, selected, clicked, hovered, shownPaths, hasHeadline, isOutcome }),
+    [toggles, selected, clicked, hovered, shownPaths, hasHeadline, isOutcome],
   )
   const showsFallbacks = toggles.fallbacks && isAtEnd && !panel.kind && !moment?.isShown
   const inputs = useMemo(
@@ -167,7 +175,8 @@ function Stage({ opened }: { opened: ChordRun }) {
         scenario={opened.scenario}
         isOnRing={Boolean(scene?.box)}
       />
-      {summaryWidth !== undefined && hasPageControls && !toggles.table && (
+      {/* An outcome's table needs the wider sidebar. */}
+      {summaryWidth !== undefined && !isOutcome && hasPageControls && !toggles.table && (
         <div className={styles.summary} style={{ width: summaryWidth }}>
           <SummaryCardContainer className={styles.slot} />
         </div>

@@ -1,6 +1,7 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import { type ChordLookupProgress, formatLookupProgress, type SameKeyLookupPair } from '../model/lookupComparison.ts'
+import { countNodesWithStatus } from '../model/ringSnapshot.ts'
 import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 import styles from './LookupPathComparisonPanel.module.css'
 import { MeanHopsPlot } from './MeanHopsPlot.tsx'
@@ -50,7 +51,8 @@ export function LookupPathComparisonPanel({ comparison, frame, scenario }: Looku
           </p>
         )}
       </div>
-      <MeanHopsPlot frame={frame} scenario={scenario} />
+      {/* The mean of intact rings does not explain a lookup that has met a crash. */}
+      {countNodesWithStatus(frame, 'crashed') === 0 && <MeanHopsPlot frame={frame} scenario={scenario} />}
     </section>
   )
 }

@@ -13,15 +13,16 @@ import type { ChordRingShapes } from './ringShapes.ts'
  * to its first live successor (the "best successor" in Zave 2017).
  *
  * If a node's successor is down, the arrow to it gets the `old` style, and a second arrow points to the first live
- * successor. Pale background arrows get the normal color, unless the ring has many nodes.
+ * successor. Pale background arrows get the normal color if they form a ring of few nodes. Without any ring, the gap
+ * matters more than the intact pointers.
  */
 export function withFirstLiveSuccessorArrows(shapes: ChordRingShapes, frame: ChordFrame): ChordRingShapes {
   const dense = areRingNodesDrawnAsDots(shapes.nodes.length)
-  const { best } = analyzeChordRing(frame)
+  const { best, cycles } = analyzeChordRing(frame)
   const arrow = createSuccessorArrowBuilder(shapes)
   const pointers = shapes.pointers.flatMap((pointer): RingPointerArrow[] => {
     const { kind, from, to } = pointer
-    const tone = pointer.tone === 'background' && !dense ? 'plain' : pointer.tone
+    const tone = pointer.tone === 'background' && !dense && cycles.length > 0 ? 'plain' : pointer.tone
     const next = best.get(from)
     if (kind !== 'successor' || tone === 'old' || next == null || next === to) return [{ ...pointer, tone }]
     const oldPointer = tone === 'new' ? pointer : { ...pointer, tone: 'old' as const }

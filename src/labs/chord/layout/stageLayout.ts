@@ -52,12 +52,14 @@ const PANEL_WIDTH = { min: 280, max: 488, share: 0.42 } as const
 const HEIGHT_BELOW_RING = { oneLine: 88, wrapped: 140, maxBitsInOneLine: 10 } as const
 /** The space around the ring: for pointers only, for arcs, for node labels, and for replicas or machine letters. */
 const OUTSIDE_RING = { pointers: 34, arcs: 46, labels: 54, stacks: 62, beside: 76, besideOnPhone: 64 } as const
+/** In a lower area, the ring is too small to have arcs, so it takes their space. */
+const MIN_HEIGHT_FOR_ARCS = 258
 /** In a tall box, the arcs get this share of the height, so that they stay clear of the sentence. */
 const ARC_MARGIN_SHARE = 0.1
 /** In a very short box, the ring matters more than the arrows around it. Node labels always keep their space. */
 const MAX_MARGIN_SHARE = 0.18
 /** A narrow box has space for something below the ring or beside it only if it is at least this high or this wide. */
-const MIN_NARROW_BOX = { height: { cards: 300, panel: 250, panelAtEnd: 340, wrapped: 320 }, width: 500 } as const
+const MIN_NARROW_BOX = { height: { cards: 340, panel: 250, panelAtEnd: 340, wrapped: 320 }, width: 500 } as const
 /** A ring in a smaller area gets smaller nodes. At this zoom, a message's label is still 13 px high. */
 const SMALL_RING = { area: 400, zoom: 0.88 } as const
 const SUMMARY_WIDTH = { min: 264, max: 340 } as const
@@ -79,7 +81,7 @@ export function layOutChordStage(box: ElementSize, textScale: number, content: C
   const zoom = scale === 1 && Math.min(width, height) < SMALL_RING.area ? SMALL_RING.zoom : scale
   const lettered = virtualNodes > 1
   const hasLabels = content.hasDots || content.aside === 'panel'
-  const marks = content.hasDots ? 'labels' : hasLabels ? 'arcs' : 'pointers'
+  const marks = content.hasDots ? 'labels' : hasLabels && height >= MIN_HEIGHT_FOR_ARCS ? 'arcs' : 'pointers'
   const forArcs = marks === 'arcs' ? ARC_MARGIN_SHARE * height : 0
   const needed = Math.max(forArcs, OUTSIDE_RING[lettered || replicas > 1 ? 'stacks' : marks] * zoom)
   const above = content.hasDots || lettered ? needed : Math.min(needed, MAX_MARGIN_SHARE * height)

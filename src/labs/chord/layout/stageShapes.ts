@@ -16,7 +16,12 @@ import type { SameKeyLookupPair } from '../model/lookupComparison.ts'
 import { findLookupDistances, findOpeningRequest } from '../model/lookupDistances.ts'
 import type { RecentPointerChanges } from '../model/pointerChanges.ts'
 import type { ChordStageToggleValues } from '../model/ringToggles.ts'
-import { findIntervalTestedInStep, getKeyRangeInterval, type ShadedInterval } from '../model/stepInterval.ts'
+import {
+  findIntervalTestedInStep,
+  findUnavailableKeyRange,
+  getKeyRangeInterval,
+  type ShadedInterval,
+} from '../model/stepInterval.ts'
 import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 import { createSuccessorArrowBuilder, withFallbackArrows, withFirstLiveSuccessorArrows } from './bestSuccessors.ts'
 import type { FingerArrow } from './fingerArrows.ts'
@@ -54,6 +59,8 @@ export interface ChordStageInputs {
   readonly fingers: Pick<FingerTableWithHighlight, 'table' | 'highlight'> | undefined
   /** Whether the sentence is a key step's headline, which does not describe every message that the step sends. */
   readonly hasHeadline: boolean
+  /** Whether the sentence is the conclusion of the run. */
+  readonly isOutcome?: boolean
   /** The node that the user has clicked. */
   readonly clicked: DhtId | undefined
 }
@@ -181,8 +188,8 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
 }
 
 /**
- * Returns the interval of the row that the user points at, the tested interval, or a key range: that of the clicked
- * node, or that of the node whose key the run will read first.
+ * Returns the interval of the row that the user points at, the tested interval, or a key range: that of a crashed
+ * node, that of the clicked node, or that of the node whose key the run will read first.
  */
 function chooseShadedInterval({
   frame,
@@ -190,12 +197,16 @@ function chooseShadedInterval({
   fingers,
   clicked,
   runChanges,
+  isOutcome,
 }: ChordStageInputs): ShadedInterval | undefined {
   if (fingers?.highlight?.tone === 'selected') {
     const { table, highlight } = fingers
     const [from, to] = [table.rows[highlight.first]?.start, table.rows[highlight.last]?.end] as [DhtId, DhtId]
     return { from, to, notation: `[${from}, ${to})`, heading: 'finger interval', tone: 'selected' }
   }
+  const unavailable = isOutcome && !fingers && findUnavailableKeyRange(frame)
+  // A node that the user has crashed from its menu is still selected.
+  if (unavailable && (clicked ?? unavailable.to) === unavailable.to) return unavailable
   const tested = runChanges ? undefined : findIntervalTestedInStep(frame.last)
   if (tested || fingers || toggles.lists) return tested
   const opening = findOpeningRequest(frame)

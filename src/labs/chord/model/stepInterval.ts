@@ -1,6 +1,8 @@
 import type { Step } from '../../../engine/record/step.ts'
+import { findUnavailableDhtKeys } from '../../../narration/dht/story/keyFindings.ts'
 import type { ChordFact } from '../../../protocols/chord/facts.ts'
 import { type DhtId, inHalfOpenInterval, inOpenInterval } from '../../../protocols/dht/identifiers.ts'
+import type { ChordFrame } from '../typedRun.ts'
 
 /** An interval of identifiers that the figure shades, because the step's sentence is about it. */
 export interface ShadedInterval {
@@ -10,7 +12,7 @@ export interface ShadedInterval {
   readonly notation: string
   /** The words that introduce the notation, such as "key 37 is in". */
   readonly heading: string
-  readonly tone: 'test' | 'key' | 'selected'
+  readonly tone: 'test' | 'key' | 'selected' | 'wrong'
   /** True if the step tested an identifier that lies outside the interval. */
   readonly isMissed?: boolean
 }
@@ -30,6 +32,15 @@ export function getKeyRangeInterval(node: DhtId, predecessor: DhtId | null | und
     heading: `node ${node} owns`,
     tone: 'key',
   }
+}
+
+/** If all unavailable keys lie in the key range of one crashed node, returns that range. */
+export function findUnavailableKeyRange(frame: ChordFrame): ShadedInterval | undefined {
+  const { keys, holders } = findUnavailableDhtKeys(frame)
+  const range = holders
+    .map((id) => getKeyRangeInterval(id, frame.state(id)?.predecessor))
+    .find((one) => one && keys.every((key) => inHalfOpenInterval(key, one.from, one.to)))
+  return range && { ...range, heading: `node ${range.to} owned`, tone: 'wrong' }
 }
 
 /** Returns the interval that decided a step, or undefined if the step tested none. */

@@ -289,7 +289,7 @@ function describeFramework(
     isSummed ? sumOfResourceShares(amount, total) : shareOfResource(amount, total, kind)
   const verdicts =
     isCrashed && next.length === 0
-      ? [`${name} is down, so its offer stays locked`, 'offer locked']
+      ? [`${name} is down, so its offer stays locked`, `${name} is down`]
       : [explainOffer(master, name), `${name} is next`]
   return {
     ...shape,

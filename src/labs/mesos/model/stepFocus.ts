@@ -1,5 +1,6 @@
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { type KeyStepWithStepNumber, parseKeyStepHeadline } from '../../../narration/story/keyStepClaims.ts'
+import { OUTCOME_LABEL } from '../../../narration/story/tellStory.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
 import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { type VisibleMessage, visibleMessages } from '../../../scene/visibleMessages.ts'
@@ -33,6 +34,11 @@ export function getMesosStepFocus(
     const isRegistration = ['registerAgent', 'registerFramework', 'newMaster'].includes(message.kind)
     return !isRoutineMesosMessage(message) && !(isRegistration && keyStep.step === frame.cursor)
   })
+  // An outcome is about the whole run, so the agent that happened to act last gets no outline.
+  if (keyStep?.definition.label === OUTCOME_LABEL && keyStep.step === frame.cursor) {
+    const words = keyStep.definition.claim.split(/[\s,.;’]+/)
+    return { ...details, messages, nodes: frame.addresses.filter((node) => words.includes(String(node))) }
+  }
   if (keyStep === undefined || keyStep.isDerived) return { ...details, messages }
   const marked = parseKeyStepHeadline(keyStep.definition.claim).filter((part) => typeof part === 'object')
   const named = marked.flatMap((part) => ('node' in part ? part.node : []))

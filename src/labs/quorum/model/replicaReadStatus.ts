@@ -25,10 +25,16 @@ export function findWhyReplicaWasNotRead(
   name: QuorumNodeName,
   copy: ReplicaValue | undefined,
 ): keyof typeof REPLICA_NOT_READ_REASON_LABELS | undefined {
-  if (get?.status !== 'ok' || copy === undefined) return undefined
+  if (get === undefined || get.status === 'pending' || copy === undefined) return undefined
   const counted = get.answers.find(({ from }) => from === name)
   if (counted !== undefined) return isNewer(copy, counted.copy) ? 'updatedSince' : undefined
-  if (missed === undefined || missed.isDropped || compareVersions(copy.version, missed.version) < 0) return undefined
+  if (
+    get.status !== 'ok' ||
+    missed === undefined ||
+    missed.isDropped ||
+    compareVersions(copy.version, missed.version) < 0
+  )
+    return undefined
   const records = messagesOfQuorumOperation(frame, get.id)
   const [respondedCopy] = records.flatMap(({ from, message }) =>
     from === name && message.kind === 'answer' ? [message.copy] : [],

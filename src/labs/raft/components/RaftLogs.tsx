@@ -15,7 +15,14 @@ interface RowProps {
 }
 
 /** Draws each server's card and its log, aligned by index. */
-export function RaftLogs({ model, layout, indices, majorities, toggles: { logs } }: RaftViewModelAndLayoutProps) {
+export function RaftLogs({
+  model,
+  layout,
+  indices,
+  majorities,
+  toggles: { logs },
+  isOutcome,
+}: RaftViewModelAndLayoutProps & { isOutcome?: boolean }) {
   const { x, cell, top, rowHeight, cardHeight } = layout
   const [majority] = majorities
   const every = Math.ceil((9 * String(indices.at(-1)).length + 3) / cell.width)
@@ -50,7 +57,7 @@ export function RaftLogs({ model, layout, indices, majorities, toggles: { logs }
           key={server.name}
           transform={`translate(0 ${top + (row + 0.5) * rowHeight})`}
           data-log={server.name}
-          data-active={server.name === model.frame.last?.node || undefined}
+          data-active={(!isOutcome && server.name === model.frame.last?.node) || undefined}
           data-down={!server.isUp || undefined}
         >
           <rect

@@ -4,6 +4,7 @@ import type { NetworkPartition } from '../../../engine/network/partition.ts'
 import { findByName } from '../../../engine/text/collections.ts'
 import { lastLogIndex } from '../../../protocols/raft/log.ts'
 import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
+import { currentConclusion } from '../../../store/player/keySteps.ts'
 import { useSteppingMode } from '../../../store/player/player.ts'
 import { usePresenterZoom } from '../../../store/presenterZoom.ts'
 import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
@@ -67,13 +68,20 @@ function Stage({ model }: { model: RaftViewModel }) {
   const space = useSpaceAvailableToFigure({ ...stage, zoom: usePresenterZoom() }, SIZING)
   const extent = useRunExtent()
   const isKeyStep = useSteppingMode() === 'keySteps'
+  const opened = useRaftRun()
+  // A conclusion is about the whole run, whose last event is usually just a heartbeat.
+  const isOutcome = opened !== undefined && currentConclusion(opened) !== undefined
   const layout = useMemo(() => layOutRaftStage(config, extent, space.width, space.height), [config, extent, space])
   const messages = useMemo(
     () =>
       toggles.messages
-        ? convertMessagesToScreenPixels(layOutRaftMessages(model, layout, toggles, isKeyStep), space.zoom, space.origin)
+        ? convertMessagesToScreenPixels(
+            layOutRaftMessages(model, layout, toggles, isKeyStep, isOutcome),
+            space.zoom,
+            space.origin,
+          )
         : [],
-    [model, layout, toggles, isKeyStep, space],
+    [model, layout, toggles, isKeyStep, isOutcome, space],
   )
   const majorities = useMemo(() => (toggles.majority ? listRaftMajorities(model) : []), [model, toggles])
   // The end of the selected server's log stays visible.
@@ -89,7 +97,7 @@ function Stage({ model }: { model: RaftViewModel }) {
       staticShapes={
         <g className={styles.figure} transform={space.transform} data-key-object>
           <RaftMajorities {...shared} />
-          <RaftLogs {...shared} />
+          <RaftLogs {...shared} isOutcome={isOutcome} />
           <RaftNodes {...shared} chosen={chosen} />
           <RaftClusterAnnotations {...shared} />
         </g>

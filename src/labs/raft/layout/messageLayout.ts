@@ -93,13 +93,15 @@ export function layOutRaftMessages(
   layout: RaftLayout,
   { heartbeats, clients }: RaftToggles,
   isKeyStep = false,
+  isOutcome = false,
 ): MessageDrawingModel<RoundedPolyline>[] {
   const { lines } = layOutRaftPartition(frame.networkPartition, layout)
   const routes = visibleMessages(frame).flatMap(
     ({ record, look }): MessageWithCandidatePositions<RoundedPolyline>[] => {
       const { from, to } = record
       const message = record.message as RaftMessage
-      const small = 'isBeat' in message && message.isBeat && look.tone !== 'told' && !look.arrives
+      const isMentioned = look.tone === 'told' && !isOutcome
+      const small = 'isBeat' in message && message.isBeat && !isMentioned && !look.arrives
       // At the end of a run, the reply to a heartbeat would be an unexplained line that never arrives.
       const isLeftOver = isKeyStep && !frame.recording.step(frame.cursor + 1) && frame.state(from)?.role !== 'leader'
       if ((small && (!heartbeats || isLeftOver)) || (!clients && 'seq' in message)) return []

@@ -6,6 +6,7 @@ import { getRequestLatency_ms } from '../../../protocols/tiers/result.ts'
 import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
 import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
+import { useOutcomeMoment } from '../../../ui/stage/useOutcomeMoment.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { layOutWebTiersMessages } from '../layout/messages.ts'
 import type { WebTiersLayout } from '../layout/tiersLayout.ts'
@@ -28,7 +29,7 @@ import { WebTiersTableView } from './WebTiersTableView.tsx'
 /** Draws the tiers with one request in progress, and the results of a load test with thousands of requests. */
 export function WebTiersStage() {
   const run = useWebTiersRun()
-  return run && <Stage {...run} />
+  return run && <Stage run={run} />
 }
 
 /**
@@ -51,7 +52,9 @@ function getTimeAxisEnd(operations: readonly UserOperation[]): number {
   return 120 * Math.ceil(maxOverItems(operations, (item) => getRequestLatency_ms(item) ?? 0, 1) / 120)
 }
 
-function Stage({ scenario, frame, recording, length }: WebTiersRun) {
+function Stage({ run }: { run: WebTiersRun }) {
+  const { scenario, recording, length } = run
+  const [frame, moment] = useOutcomeMoment(run)
   const { config } = scenario
   const stage = useStage(WEB_TIERS_TOGGLES)
   const { chosen, toggles } = stage
@@ -77,7 +80,8 @@ function Stage({ scenario, frame, recording, length }: WebTiersRun) {
       stage={stage}
       label={`The first and second tier of a cloud service, with ${frame.addresses.length} nodes`}
       ids={frame.addresses}
-      menuOf={(name) => buildWebTiersNodeMenu(name, frame)}
+      menuOf={(name) => buildWebTiersNodeMenu(name, run.frame)}
+      moment={moment}
       staticShapes={
         <g className={styles.figure} transform={transform} data-key-object>
           <TiersHeadings plan={layout} shards={config.shards} />

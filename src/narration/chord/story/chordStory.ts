@@ -155,7 +155,7 @@ export const chordStory = {
     // The page then offers to repeat the run with successor lists, which is the lesson of a broken ring.
     const needsLists =
       ring?.value === 'Broken' && run.scenario.config.successors === 1 && joiner?.value !== 'Not joined'
-    return needsLists ? undefined : suggestNextDhtChange(run, findChordProblemsAtEndOfRun(run.end, run.scenario))
+    return needsLists ? undefined : suggestNextDhtChange(run, findChordProblemsAtEndOfRun(run.end, run.scenario, true))
   },
   secondsUntilConsequence({ scenario, end }) {
     const { periods, successors } = chordSettingsOf(scenario)

@@ -186,7 +186,13 @@ export function explainCorrectChordRing(run: FinishedChordRun, { live, states }:
   }
   const fallback = findFallback(run, id)
   if (fallback !== undefined) {
-    const cause = say`${node(fallback.node as DhtId)} got no reply from ${node(id)} and fell back on ${node(fallback.after?.successor as DhtId)}, the next entry of its successor list`
+    const next = fallback.after?.successor as DhtId
+    const final = states.get(fallback.node as DhtId)?.successor
+    const replacement =
+      states.has(next) || final == null
+        ? say`${node(next)}, the next entry of its successor list`
+        : say`its successor list, and now points to ${node(final)}`
+    const cause = say`${node(fallback.node as DhtId)} got no reply from ${node(id)} and fell back on ${replacement}`
     const outdated = live.filter((other) => successorListOf(states.get(other) as ChordState).includes(id)).length
     const rest =
       outdated > 0 ? `, but ${formatCount(outdated, 'list still includes', 'lists still include')} node ${id}` : ''

@@ -67,7 +67,7 @@ export function concludeDhtRun(
 function findMoment(
   { recording }: FinishedDhtRun,
   rules: DhtStoryRules,
-  { endStep: step, subject }: DhtRequestFinding,
+  { endStep, lostStep: step = endStep, subject }: DhtRequestFinding,
 ): Conclusion['moment'] {
   const isAck = ({ kind, input }: Step) => kind === 'message' && rules.formatMessage(input) === 'ack'
   return recording.steps.slice(step).every(isAck) ? undefined : { step, subject }

@@ -26,15 +26,19 @@ export function mapDhtKeysToHolders(frame: Frame<DhtNodeWithKeys>): Map<DhtId, D
   return holders
 }
 
-function findUnavailableKeys({ end }: FinishedDhtRun): { keys: DhtId[]; holders: DhtId[]; stored: DhtId[] } {
-  const all = mapDhtKeysToHolders(end)
-  const unavailable = [...all].filter(([, ids]) => ids.every((id) => !isNodeUp(end, id)))
+export function findUnavailableDhtKeys(frame: Frame<DhtNodeWithKeys>): {
+  keys: DhtId[]
+  holders: DhtId[]
+  stored: DhtId[]
+} {
+  const all = mapDhtKeysToHolders(frame)
+  const unavailable = [...all].filter(([, ids]) => ids.every((id) => !isNodeUp(frame, id)))
   const holders = sortIdsAscending(new Set(unavailable.flatMap(([, ids]) => ids)))
   return { keys: unavailable.map(([key]) => key), holders, stored: [...all.keys()] }
 }
 
 export function explainUnavailableDhtKeys(run: FinishedDhtRun): RunFinding | undefined {
-  const { keys, holders } = findUnavailableKeys(run)
+  const { keys, holders } = findUnavailableDhtKeys(run.end)
   if (keys.length === 0) return undefined
   const [verb, pronoun] = keys.length === 1 ? ['is', 'it'] : ['are', 'them']
   return createBadFinding(
@@ -45,7 +49,7 @@ export function explainUnavailableDhtKeys(run: FinishedDhtRun): RunFinding | und
 }
 
 export function measureDhtKeys(run: FinishedDhtRun): RunMeasure[] {
-  const { keys, holders, stored } = findUnavailableKeys(run)
+  const { keys, holders, stored } = findUnavailableDhtKeys(run.end)
   // A key that was lost in a transfer is on no node, but it still counts toward the total.
   const total = new Set([...stored, ...mapDhtKeysToHolders(run.recording.frame(0)).keys()]).size
   const live = stored.length - keys.length

@@ -17,7 +17,7 @@ import {
 
 const MAX_PROTOCOL_STEPS = 4
 const MAX_HEADLINE_LENGTH = 150
-/** The label of a request's hops. Unlike other labels, it may occur several times. */
+/** Marks the facts that are a request's hops. Several hops become key steps, each labeled with its node. */
 export const DHT_HOP_LABEL = 'Next hop'
 
 /**
@@ -56,7 +56,9 @@ export function chooseDhtKeySteps(
       .filter(({ fact, step }) => (kind === 'stabilized' ? step.milestone : !isHop || isUserHop(fact)))
       .map(({ step }) => step)
     const later = steps.filter(({ index }) => index >= since)
-    return (later.length > 0 ? later : steps).slice(0, isHop ? 3 : 1).map((step) => ({ step, label }))
+    return (later.length > 0 ? later : steps)
+      .slice(0, isHop ? 3 : 1)
+      .map((step) => ({ step, label: isHop ? `At node ${step.node}` : label }))
   })
   const chosen = candidates
     .toSorted((a, b) => Number(a.step.index < since) - Number(b.step.index < since))

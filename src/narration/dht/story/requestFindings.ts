@@ -47,6 +47,8 @@ export interface DhtRequestFinding extends RunFinding {
   readonly startStep: number
   /** The step in which the request returned, or the last step of the run. */
   readonly endStep: number
+  /** If the request never returned, the step in which its message was lost, or a later crash of its first node. */
+  readonly lostStep: number | undefined
 }
 
 /** Explains the latest requests, newest first. A request that was repeated with the same routing is left out. */
@@ -95,6 +97,7 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
   const crashedHolders = holders.filter((id) => !isNodeUp(frame, id))
   const liveHolders = holders.filter((id) => isNodeUp(frame, id))
   const membershipChanges = listMembershipChanges(run).filter(({ index }) => index <= endStep)
+  const departure = membershipChanges.find((step) => step.node === from && step.index > startStep)
   const name = nameWithRouting(run, operation)
   const report = (kind: string, outcome: string, cause: Sentence, isBad = true): DhtRequestFinding => ({
     kind,
@@ -104,10 +107,11 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
     subject: `the ${name}`,
     startStep,
     endStep,
+    lostStep: operation.result === undefined && loss ? Math.max(loss.endStep, departure?.index ?? 0) : undefined,
   })
 
   if (owner === null || hops === null) {
-    if (membershipChanges.some((step) => step.node === from && step.index > startStep))
+    if (departure)
       return report('requestFailed', 'gets no answer', say`${node(from)}, where it started, went down in the meantime`)
     const isReported = operation.result !== undefined && !frame.last?.facts.some(isOverallTimeout)
     const sequel = rules.withoutRetry ?? (isReported ? 'no other route was left' : undefined)
@@ -229,25 +233,37 @@ export function listFeaturedDhtRequest({ recording, changes, end }: FinishedDhtR
 
 export function measureFeaturedDhtRequest(run: FinishedDhtRun): RunMeasure[] {
   const featured = listFeaturedDhtRequest(run).flatMap((operation) => [operation, findRival(run, operation)])
-  return featured.filter(isNotUndefined).map((operation) => {
-    const request = toCheckedDhtLookup(operation)
-    const { hops, ok, owner, from, value } = request
-    const isEmpty = request.do === 'get' && value === null
-    const isWrong = !ok && request.do !== 'get'
-    return {
-      label: capitalize(nameWithRouting(run, operation)),
-      value:
-        hops === null
-          ? 'No answer'
-          : isEmpty
-            ? 'No value'
-            : isWrong
-              ? isNodeCrashed(run.end, owner ?? from)
-                ? 'Crashed node'
-                : 'Wrong node'
-              : formatHopCount(hops),
-      isBad: isEmpty || isWrong,
-      evidence: [owner ?? from],
-    }
-  })
+  // A failed request keeps its row, even if a later request for another key succeeded.
+  const findLatest = ({ end }: FinishedDhtRun, name: string) =>
+    end.operations.findLast((one) => nameWithRouting(run, one) === name)
+  const failed = run.end.operations
+    .slice(-MAX_EXPLAINED_REQUESTS)
+    .findLast((one) => measureRequest(run, one).isBad && findLatest(run, nameWithRouting(run, one)) === one)
+  const rows = featured.filter(isNotUndefined).map((operation) => measureRequest(run, operation))
+  if (failed === undefined || featured.includes(failed)) return rows
+  const { original } = run
+  const before = original && findLatest(original, nameWithRouting(run, failed))
+  return [{ ...measureRequest(run, failed), original: before && measureRequest(original, before).value }, ...rows]
+}
+
+function measureRequest(run: FinishedDhtRun, operation: UserOperation): RunMeasure {
+  const request = toCheckedDhtLookup(operation)
+  const { hops, ok, owner, from, value } = request
+  const isEmpty = request.do === 'get' && value === null
+  const isWrong = !ok && request.do !== 'get'
+  return {
+    label: capitalize(nameWithRouting(run, operation)),
+    value:
+      hops === null
+        ? 'No answer'
+        : isEmpty
+          ? 'No value'
+          : isWrong
+            ? isNodeCrashed(run.end, owner ?? from)
+              ? 'Crashed node'
+              : 'Wrong node'
+            : formatHopCount(hops),
+    isBad: isEmpty || isWrong,
+    evidence: [owner ?? from],
+  }
 }

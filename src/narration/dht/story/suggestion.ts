@@ -8,7 +8,7 @@ import { listFeaturedDhtRequest, routingOfDhtRequest } from './requestFindings.t
 /** The question for a remedy, by the verb of its first action. */
 const QUESTIONS: Readonly<Record<string, string>> = {
   heal: 'Do the nodes find each other again when the partition heals?',
-  recover: 'If no node stays down, can the nodes repair their pointers?',
+  recover: 'Can all pointers become correct again after a recovery?',
   repair: 'Does repair() bring the routing tables and keys up to date?',
   join: 'Does the join succeed on a second attempt?',
   lookup: 'Does the lookup succeed on a second attempt?',
@@ -45,7 +45,10 @@ export function suggestNextDhtChange(
         { do: 'lookup', from: request.from, key: request.key, ...(routing && { routing }) },
       ],
     }
-  const node = live.at(-1)
+  // The user has already seen the crash of a recovered node.
+  const node =
+    live.findLast((id) => !run.changes.some(({ action }) => action.do === 'recover' && action.node === id)) ??
+    live.at(-1)
   return {
     question: `What is lost if node ${node} crashes?`,
     label: `Crash node ${node}`,

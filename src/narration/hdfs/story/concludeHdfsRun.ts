@@ -57,13 +57,21 @@ function listFindings(run: FinishedHdfsRun): (Conclusion | undefined | false)[] 
   const since = findFirstRelevantStep(run)
   const requests = listHdfsFileRequests(run)
   const change = run.changes.at(-1)?.step
-  // The client's card shows only the latest request, so the figure must go back to an earlier request of the user.
+  // The client's card shows only the latest request, so the figure must go back to an earlier failure or user request.
   const showRequest = (
-    { firstStep, lastStep, command, operation }: HdfsFileRequest,
+    { firstStep, lastStep, command, operation, hasSucceeded }: HdfsFileRequest,
     conclusion: Conclusion,
   ): Conclusion =>
-    operation && firstStep === change?.index && requests.some((later) => later.operation && later.lastStep > lastStep)
-      ? { ...conclusion, moment: { step: lastStep, subject: `your ${command.do} request` } }
+    operation &&
+    (firstStep === change?.index || !hasSucceeded) &&
+    requests.some((later) => later.operation && later.lastStep > lastStep)
+      ? {
+          ...conclusion,
+          moment: {
+            step: lastStep,
+            subject: `${firstStep === change?.index ? 'your' : 'the failed'} ${command.do} request`,
+          },
+        }
       : conclusion
   const failed = requests.filter(({ hasSucceeded }) => !hasSucceeded)
   const failure = failed.find(({ lastStep }) => lastStep >= since)

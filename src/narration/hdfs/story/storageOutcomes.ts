@@ -50,7 +50,7 @@ export function describeEndedBlockOutage({ recording }: FinishedHdfsRun, since: 
     const seconds = Math.round((time_us - crash.time_us) / 1e6)
     return {
       kind: 'blockAvailableAgain',
-      says: say`${changedValueInSentence(`Block ${block.id} was unavailable ${seconds > 0 ? `for ${seconds} s` : 'briefly'}`)}, because ${explainMissingReplicas(frame, block, true)} until ${nodeInSentence(node as string)} recovered with its disk.`,
+      says: say`${changedValueInSentence(`Block ${block.id} was unavailable ${seconds > 0 ? `for ${seconds} s` : 'briefly'}`)}, because ${explainMissingReplicas(frame, block, true)}; then ${nodeInSentence(node as string)} recovered with its disk.`,
     }
   }
   return undefined

@@ -121,7 +121,12 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
         config: { registration: 'together' },
       }
     const remedy = diagnoseStuckMesosTasks(run.end).find(({ remedy }) => remedy)?.remedy
-    if (remedy !== undefined) return { question: 'Can the remaining tasks still finish?', ...remedy }
+    if (remedy !== undefined) {
+      const question = formatMesosFinishTime(run)
+        ? 'Can the framework still learn that its tasks have finished?'
+        : 'Can the remaining tasks still finish?'
+      return { question, ...remedy }
+    }
     const [oversized] = listOversizedMesosTasks(run.end, tasks)
     if (oversized !== undefined)
       return {

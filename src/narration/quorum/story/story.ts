@@ -1,5 +1,6 @@
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import { withoutItems } from '../../../engine/text/collections.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import {
@@ -39,7 +40,7 @@ function measure(run: FinishedQuorumRun): RunMeasure[] {
     ...countSuccesses('Successful writes', operations.filter(isPutRequest)),
     { label: 'Stale reads', value: `${reads.filter(isStale).length}`, isBad: reads.some(isStale) },
     {
-      label: 'Replicas live and up to date',
+      label: 'Live, up-to-date replicas',
       value: `${holders.length} of ${run.scenario.config.n}`,
       evidence: withoutItems(replicas, holders),
     },
@@ -51,20 +52,34 @@ function measure(run: FinishedQuorumRun): RunMeasure[] {
   ]
 }
 
+const RETRY_QUESTIONS: Readonly<Record<string, string>> = {
+  put: 'Does the write get enough acknowledgments on a second attempt?',
+  get: 'Which value does the read return on a second attempt?',
+}
+
 function suggest(run: FinishedQuorumRun): SuggestedChange<QuorumConfig> | undefined {
   const { end, scenario } = run
   const { n, w, r, scheme, votes } = scenario.config
   const { remedy } = findUnfinishedQuorumWork(end, scenario)[0] ?? {}
-  if (remedy) return { question: 'Can the store finish its work once it reaches enough replicas?', ...remedy }
-  if (scheme === 'quorum' && !votes && w + r <= n && end.operations.some(isStale))
-    return { question: 'Is a read still stale if W + R > N?', label: `Set R = ${n - w + 1}`, config: { r: n - w + 1 } }
+  if (remedy) {
+    const question = RETRY_QUESTIONS[remedy.actions.at(-1)?.do ?? ''] ?? 'Can all replicas still get the newest value?'
+    return { question, ...remedy }
+  }
   const { key, replicas = [] } = inspectFinalReplicas(run) ?? {}
+  const live = replicas.filter((name) => isNodeUp(end, name))
+  if (scheme === 'quorum' && !votes && w + r <= n && end.operations.some(isStale)) {
+    const needed = n - w + 1
+    const question =
+      live.length < needed
+        ? `W + R > N needs R ≥ ${needed}. Can a read get that many responses?`
+        : 'Is a read still stale if W + R > N?'
+    return { question, label: `Set R = ${needed}`, config: { r: needed } }
+  }
   const ofLiveClients = end.operations.filter(({ node }) => isNodeUp(end, node))
   const client = (ofLiveClients.findLast((one) => !isPutRequest(one)) ?? ofLiveClients.at(-1))?.node
   if (client === undefined) return undefined
   const read = { do: 'get', client, key }
-  const live = replicas.filter((name) => isNodeUp(end, name))
-  const [node] = live
+  const node = live.find((name) => !areSeparatedByPartition(end.networkPartition, client, name))
   // The last change has not been tested by any request yet.
   if (
     node === undefined ||

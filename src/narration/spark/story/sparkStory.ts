@@ -119,8 +119,8 @@ export const sparkStory: LabStory<FinishedSparkRun> = {
     const isDone = status === 'done'
     return [
       {
-        label: 'Program',
-        value: isDone ? `Done after ${formatJobSeconds(findJobEnd(run)?.time_us ?? run.end.now_us)}` : 'No result',
+        label: 'Running time',
+        value: isDone ? formatJobSeconds(findJobEnd(run)?.time_us ?? run.end.now_us) : 'Unfinished',
         isBad: !isDone,
       },
       { label: 'Tasks launched', value: String(tasks.length), evidence: restored.map(({ executor }) => executor) },

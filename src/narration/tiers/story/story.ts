@@ -12,7 +12,7 @@ import { webTiersProtocol } from '../../../protocols/tiers/protocol.ts'
 import { getRequestLatency_ms, getWebTiersCacheStats } from '../../../protocols/tiers/result.ts'
 import { changedValueInSentence, say } from '../../sentence.ts'
 import { narrateStep } from '../../stepSentence.ts'
-import type { LabStory, StoryStep } from '../../story/labStory.ts'
+import type { Conclusion, LabStory, StoryStep } from '../../story/labStory.ts'
 import { createStartStep } from '../../story/storyParts.ts'
 import {
   explainStoredFailedUpdate,
@@ -105,7 +105,21 @@ function explainSideEffect(run: FinishedWebTiersRun): Sentence {
   return say` Your change delayed no reply, because every request could be answered as soon without ${unneeded}.`
 }
 
-/** The figure ends with the last request, so a conclusion about an earlier request also mentions the last one. */
+/** The figure shows only the latest request, so it goes back to the end of an earlier one. */
+function findMoment(
+  { recording }: FinishedWebTiersRun,
+  { invokedStep, returnedStep, operation }: OperationRecord,
+): Conclusion['moment'] {
+  const next = recording.operationRecords.find((later) => later.invokedStep > invokedStep)
+  // A request that overlaps the next one is never shown with its reply.
+  if (next === undefined || (operation.result !== undefined && returnedStep > next.invokedStep)) return undefined
+  return {
+    step: Math.min(returnedStep, next.invokedStep - 1),
+    subject: `the ${getWebTiersRequest(operation).do} of user ${operation.node}`,
+  }
+}
+
+/** If the figure cannot go back to the explained request, the conclusion also mentions the request that it shows. */
 function describeLaterRequest({ recording }: FinishedWebTiersRun, explained: OperationRecord): Sentence {
   const last = recording.operationRecords.at(-1) ?? explained
   const latency_ms = getRequestLatency_ms(last.operation)
@@ -148,11 +162,13 @@ export const webTiersStory: LabStory<FinishedWebTiersRun> = {
     const { kind, says } = explainWebRequest(run, request)
     const sideEffect = explainSideEffect(run)
     const canAddDetail = sideEffect.length === 0 && sentenceToText(says).length <= MAX_LENGTH_BEFORE_DETAIL
+    const moment = findMoment(run, request)
+    const showsMoment = moment !== undefined && run.changes.every(({ step }) => step.index <= moment.step)
     const detail =
       explainStoredFailedUpdate(run, request) ??
       explainUnusedHedging(run, request) ??
-      describeLaterRequest(run, request)
-    return { kind, says: [...says, ...(canAddDetail ? detail : sideEffect)] }
+      (showsMoment ? [] : describeLaterRequest(run, request))
+    return { kind, says: [...says, ...(canAddDetail ? detail : sideEffect)], moment }
   },
 
   measure({ end }) {

@@ -1,6 +1,8 @@
 /** @module-tag slow */
 
 import { expect, test } from 'vitest'
+import { findNodeThatRuns } from '../../../../src/labs/chord/model/membership.ts'
+import { findUnavailableKeyRange } from '../../../../src/labs/chord/model/stepInterval.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { tellStoryOfRun } from '../../../../src/narration/story/tellStory.ts'
 import { changeLesson, dropInLesson } from '../../../support/changedRuns.ts'
@@ -147,4 +149,43 @@ test('after new settings and a crash, the outcome is about the read that follows
   const change = { config: { versions: 'timestamp' }, edit: (file) => ({ ...file, actions: file.actions.slice(0, 3) }) }
   const { actions } = changeLesson('quorum-siblings', change).suggestion
   expect(changeLesson('quorum-siblings', { ...change, actions }).conclusion).toMatch(/^The second read/)
+})
+
+test('the suggested recovery of node 58 in join(50) needs only two calls of stabilize()', () => {
+  const changed = crashWhenSent('chord-join-50', 'askPredecessor', 58)
+  expect(changed.suggestion.actions).toEqual([
+    { do: 'recover', node: 58 },
+    { do: 'stabilize', node: 50 },
+    { do: 'stabilize', node: 44 },
+  ])
+})
+
+function crashWhenSent(name, kind, node) {
+  const { sentStep } = changeLesson(name).run.recording.messages.find(({ message }) => message.kind === kind)
+  return changeLesson(name, { actions: [{ do: 'crash', node, at_step: sentStep }] })
+}
+
+test('the ring shades the range of a crashed node only if its keys are unavailable', () => {
+  const { end } = crashWhenSent('chord-join-50', 'askPredecessor', 58).run
+  expect(findUnavailableKeyRange(end).notation).toBe('(44, 58]')
+  expect(findUnavailableKeyRange(changeLesson('chord-replicas-15').run.end)).toBeUndefined()
+})
+
+test('the figure and the table show a lost read, although a later read succeeds', () => {
+  const { run, moment, measures } = dropInLesson('chord-key-mapping', () => true)
+  expect(moment).toEqual({ step: run.changes[0].step.index, subject: 'the read of key 14' })
+  expect(measures[0]).toMatchObject({ label: 'Read of key 14', value: 'No answer', original: '1 hop' })
+  expect(findNodeThatRuns(run.changes[0].step)).toBeUndefined()
+})
+
+test('the tiers figure shows the unanswered update, and not the request after it', () => {
+  const { run, moment } = crashWhenSent('tiers-update', 'write', 'w2')
+  expect(run.end.operations).toHaveLength(2)
+  expect(run.recording.frame(moment.step).operations.map(({ result }) => result)).toEqual([undefined])
+})
+
+test('a repaired ring is not credited to a successor that has crashed too', () => {
+  const actions = [{ do: 'crash', node: 8, at_step: 1 }]
+  const { conclusion } = followSuggestion('chord-replicas-15', changeLesson('chord-replicas-15', { actions }))
+  expect(conclusion).toMatch(/no reply from node 8.*now points to node 20/)
 })

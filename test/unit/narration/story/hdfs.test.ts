@@ -17,7 +17,7 @@ describe('the conclusion of an HDFS run', () => {
     ['write', crash('namenode', 21), /write of book.txt failed, because the namenode was down.*read.*failed too/],
     ['write', crash('w1', 6), /write of book.txt failed, because w1 was down and could not start it/],
     ['write', crash('client', 16), /read of book.txt failed, because the client was down/],
-    ['silent', crash('w4', 57), /blk_1 was unavailable for 24 s.*w1, w3 and w4.*until w3 recovered.*copied/],
+    ['silent', crash('w4', 57), /blk_1 was unavailable for 24 s.*w1, w3 and w4.*then w3 recovered.*copied/],
     ['read', { config: { replication: 1 } }, /read of book.txt failed.*only replica of blk_1 was on w1.*re-replicated/],
     ['write', { config: { replication: 2 } }, /2 replicas in more than one rack/],
     ['append', {}, /w4 was down.*“rec 4” is duplicated/],
