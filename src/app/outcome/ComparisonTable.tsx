@@ -1,38 +1,65 @@
+import { createPortal } from 'react-dom'
 import styles from './ComparisonTable.module.css'
 import type { ComparedMeasure } from './compareRuns.ts'
-import { EvidenceMarks } from './EvidenceMarks.tsx'
+import { useEvidenceMarks } from './useEvidenceMarks.ts'
+
+/** A value such as "No answer" stays on one line, and its label wraps instead. */
+const MAX_UNBROKEN_LENGTH = 10
 
 /** Up to three facts about the end of the run, beside those of the original run. Numbers tie them to the figure. */
 export function ComparisonTable({ rows }: { rows: readonly ComparedMeasure[] }) {
   const hasOriginal = rows.some(({ original }) => original !== undefined)
+  const { figure, marks = [] } = useEvidenceMarks(rows) ?? {}
+  // A number without a mark would make the reader search the figure in vain.
+  const numbered = [...rows.keys()].filter((row) => marks.some(({ facts }) => facts.includes(row)))
+  const renderNumber = (row: number) => (
+    <span key={row} className={styles.number} data-bad={rows[row]?.isBad || undefined} aria-hidden="true">
+      {numbered.includes(row) && numbered.indexOf(row) + 1}
+    </span>
+  )
+  const renderCell = (text: string) => (
+    <td dir="auto" data-short={text.length <= MAX_UNBROKEN_LENGTH || undefined}>
+      {text}
+    </td>
+  )
   return (
     <>
       <table className={styles.table} aria-label="Facts about this run" data-comparison>
         <thead>
           <tr>
             <td />
-            {hasOriginal && <th scope="col">Original run</th>}
+            {hasOriginal && (
+              <th scope="col" data-short>
+                Original run
+              </th>
+            )}
             <th scope="col">Your run</th>
           </tr>
         </thead>
         <tbody>
           {rows.map(({ label, original = '–', value, isBad }, i) => (
-            <tr key={label} data-bad={isBad || undefined}>
+            <tr key={label} data-bad={isBad || undefined} data-unchanged={value === original || undefined}>
               <th scope="row">
                 <div>
-                  <span className={styles.number} data-bad={isBad || undefined} aria-hidden="true">
-                    {i + 1}
-                  </span>
+                  {numbered.length > 0 && renderNumber(i)}
                   {label}
                 </div>
               </th>
-              {hasOriginal && <td dir="auto">{original}</td>}
-              <td dir="auto">{value}</td>
+              {hasOriginal && renderCell(original)}
+              {renderCell(value)}
             </tr>
           ))}
         </tbody>
       </table>
-      <EvidenceMarks rows={rows} />
+      {figure &&
+        createPortal(
+          marks.map(({ left, top, facts }, i) => (
+            <div key={i} className={styles.marks} style={{ left, top }} data-evidence>
+              {facts.map(renderNumber)}
+            </div>
+          )),
+          figure,
+        )}
     </>
   )
 }

@@ -9,7 +9,10 @@ export interface ComparedMeasure extends RunMeasure {
   readonly original: string | undefined
 }
 
-/** Returns the facts to show at the end of a run. Facts that differ from the original run come first. */
+/**
+ * Returns the facts to show at the end of a run. Facts that differ from the original run come first. The figure marks
+ * only those, and failures.
+ */
 export function compareWithOriginalRun(opened: LoadedRun): ComparedMeasure[] {
   const { story } = opened.protocol
   if (story === undefined) return []
@@ -20,5 +23,8 @@ export function compareWithOriginalRun(opened: LoadedRun): ComparedMeasure[] {
     original: measure.original ?? before.find(({ label }) => label === measure.label)?.value,
   }))
   const isUnchanged = ({ value, original }: ComparedMeasure) => Number(value === original)
-  return rows.sort((a, b) => isUnchanged(a) - isUnchanged(b)).slice(0, MAX_COMPARED_FACTS)
+  return rows
+    .sort((a, b) => isUnchanged(a) - isUnchanged(b))
+    .slice(0, MAX_COMPARED_FACTS)
+    .map((row) => (isUnchanged(row) && !row.isBad ? { ...row, evidence: [] } : row))
 }

@@ -3,12 +3,22 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import type { SuggestedLessonExperiment } from '../../labs/lesson.ts'
 import { editConfigAndShowLastStep } from '../../labs/showOutcome.ts'
+import { switchSteppingMode, usePlayer } from '../../store/player/player.ts'
 import { findContinuation } from '../../store/session/continueRun.ts'
 import { finishedRunOf } from '../../store/session/finishedRunOf.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { performActionsAndPlay } from '../../store/session/performAction.ts'
+import { performAction } from '../../store/session/performAction.ts'
+import { getRunOfMainSession } from '../../store/session/session.ts'
 
-const play = (actions: readonly ScenarioAction[]) => () => performActionsAndPlay(actions)
+/** A suggestion that adds more steps than this plays only its key steps, or its answer would take minutes to arrive. */
+const MAX_STEPS_PLAYED_SINGLY = 30
+
+const play = (actions: readonly ScenarioAction[]) => () => {
+  if (!performAction(actions)) return
+  const { length = 0, cursor = 0 } = getRunOfMainSession() ?? {}
+  if (length - cursor > MAX_STEPS_PLAYED_SINGLY) switchSteppingMode('keySteps')
+  usePlayer.getState().resume()
+}
 
 /** Returns one thing to try at the end of a run: letting it go on, the story's suggestion, or a repair. */
 export function suggestNextChange(opened: LoadedRun, views: LabViews): SuggestedLessonExperiment | undefined {

@@ -1,11 +1,9 @@
 import { least, sum } from 'd3-array'
 import { useEffect, useState } from 'react'
-import { createPortal } from 'react-dom'
 import { distinctItems } from '../../engine/text/collections.ts'
 import type { RunMeasure } from '../../narration/story/labStory.ts'
 import { clamp, overlapArea } from '../../scene/graphics/geometry.ts'
 import { getElementRectInViewport } from '../../ui/dom/cssZoom.ts'
-import styles from './ComparisonTable.module.css'
 
 /** More marks than this for one fact would cover the figure. */
 const MAX_MARKS_PER_FACT = 4
@@ -22,8 +20,8 @@ interface NodeMarks {
   readonly facts: readonly number[]
 }
 
-/** Puts the number of each fact beside the nodes that show it. It measures the drawn nodes, so it suits every lab. */
-export function EvidenceMarks({ rows }: { rows: readonly RunMeasure[] }) {
+/** Finds a place for each fact's number beside its nodes. It measures the drawn nodes, so it suits every lab. */
+export function useEvidenceMarks(rows: readonly RunMeasure[]) {
   const [shown, setShown] = useState<{ figure: Element; marks: readonly NodeMarks[] }>()
   useEffect(() => {
     const figure = document.querySelector('main [data-figure]')
@@ -44,19 +42,7 @@ export function EvidenceMarks({ rows }: { rows: readonly RunMeasure[] }) {
       figure.removeEventListener('transitionend', measure)
     }
   }, [rows])
-  if (shown === undefined) return null
-  return createPortal(
-    shown.marks.map(({ left, top, facts }, i) => (
-      <div key={i} className={styles.marks} style={{ left, top }} aria-hidden="true" data-evidence>
-        {facts.map((fact) => (
-          <span key={fact} className={styles.number} data-bad={rows[fact]?.isBad || undefined}>
-            {fact + 1}
-          </span>
-        ))}
-      </div>
-    )),
-    shown.figure,
-  )
+  return shown
 }
 
 function locateMarks(figure: Element, rows: readonly RunMeasure[]): NodeMarks[] {
@@ -66,10 +52,10 @@ function locateMarks(figure: Element, rows: readonly RunMeasure[]): NodeMarks[] 
   return distinctItems(evidence.flat()).flatMap((address) => {
     const node = figure.querySelector(`[data-node="${CSS.escape(address)}"]`)
     if (node === null) return []
-    // A node's group may also hold marks that lie far from it, so measure its largest shape.
-    const shapes = [...node.querySelectorAll(':scope > :is(circle, rect)')].map((shape) =>
-      getElementRectInViewport(shape),
-    )
+    // A node's group may also hold marks that lie far from it, so measure its largest visible shape.
+    const shapes = [...node.querySelectorAll(':scope > :is(circle, rect)')]
+      .filter(isPainted)
+      .map((shape) => getElementRectInViewport(shape))
     const box = shapes.sort((a, b) => b.width - a.width)[0] ?? getElementRectInViewport(node)
     const facts = evidence.flatMap((nodes, i) => (nodes.includes(address) ? i : []))
     const [width, height] = [facts.length * MARK_SIZE, MARK_SIZE]
@@ -85,4 +71,9 @@ function locateMarks(figure: Element, rows: readonly RunMeasure[]): NodeMarks[] 
     const { x, y } = least(corners, (corner) => sum(texts, (text) => overlapArea(corner, text))) ?? box
     return box.width > 0 ? { left: Math.round(x - origin.left), top: Math.round(y - origin.top), facts } : []
   })
+}
+
+function isPainted(shape: Element): boolean {
+  const { fill, stroke } = getComputedStyle(shape)
+  return [fill, stroke].some((paint) => paint !== 'none' && paint !== 'rgba(0, 0, 0, 0)')
 }
