@@ -1,4 +1,4 @@
-import { Fragment, type Ref, useContext } from 'react'
+import { Fragment, type ReactNode, type Ref, useContext } from 'react'
 import { type Sentence, type SentenceSegment, sentenceToText } from '../../engine/record/stepNote.ts'
 import { truncateLabel } from '../../scene/graphics/fitText.ts'
 import { sentenceSegmentToMentionedItem } from '../../scene/mention.ts'
@@ -81,9 +81,12 @@ function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: No
         <Fragment key={`${i}.${j}`}>
           {j > 0 && ' '}
           {j > 0 && <br hidden />}
-          <SentenceText
-            text={truncateLongWords(j === 0 && isNode(sentence[i - 1]) ? part.replace(LEADING_PUNCTUATION, '') : part)}
-          />
+          {keepValuesWhole(
+            truncateLongWords(j === 0 && isNode(sentence[i - 1]) ? part.replace(LEADING_PUNCTUATION, '') : part),
+            (text) => (
+              <SentenceText text={text} />
+            ),
+          )}
         </Fragment>
       ))
     const next = sentence[i + 1]
@@ -98,6 +101,20 @@ function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: No
       </span>
     )
   })
+}
+
+/** Matches a number with its unit, "2 of 3", a setting such as "W = 2", and a short list such as "[17, 18, 20]". */
+const VALUE_WITH_SPACES =
+  /(\b\d+(?:[.,]\d+)* (?:m?s|[kMG]B|of \d+)\b|\b[A-Za-z] = \d+\b|[([]\d{1,4}(?:, \d{1,4}){1,3}[)\]])/
+
+function keepValuesWhole(text: string, renderText = (part: string): ReactNode => part): ReactNode {
+  return text
+    .split(VALUE_WITH_SPACES)
+    .map((part, i) => (
+      <Fragment key={i}>
+        {i % 2 === 1 ? <span className={styles.unbroken}>{renderText(part)}</span> : renderText(part)}
+      </Fragment>
+    ))
 }
 
 const SPACE_BETWEEN_SENTENCES = /(?<=[.?!]”?) (?=\p{Lu}|$)/u
@@ -169,12 +186,12 @@ function Piece({ segment, first, toneOf }: PieceProps) {
   if ('wrong' in segment)
     return (
       <strong {...mention} className={styles.wrong}>
-        {segment.wrong}
+        {keepValuesWhole(segment.wrong)}
       </strong>
     )
   return (
     <mark {...mention} dir="auto" className={segment.change.length > MAX_LINE_LENGTH ? styles.wraps : undefined}>
-      {truncateLongWords(segment.change)}
+      {keepValuesWhole(truncateLongWords(segment.change))}
     </mark>
   )
 }
