@@ -1,4 +1,5 @@
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
+import { setPredictMode } from '../../../features/predict/quizControls.ts'
 import { findLectureStudyProgress, findStopToContinue, useStudyProgress } from '../../progress/studyProgress.ts'
 import { useQuestionStates } from '../activity/questionState.ts'
 import { useLecture } from '../lectureStore.ts'
@@ -18,6 +19,8 @@ export async function studyLecture(id: string, lecture: LectureDocument, stopNum
   const start = stops[stopNumber === undefined ? findStopToContinue(keys, progress) : stopNumber - 1]
   if (start === undefined) return
   useQuestionStates.setState({}, true)
+  // A chapter asks its own questions, so Predict would add a second set of answers.
+  setPredictMode(false)
   useLecture.setState({ id, lecture, isStudying: true })
   await showScreenOfOpenLecture(start.screen)
 }
