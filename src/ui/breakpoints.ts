@@ -13,10 +13,12 @@ export const BREAKPOINTS = {
   'not-medium': '(min-width: 1200px)',
   /** A desktop monitor or a full HD projector. */
   wide: '(min-width: 1680px)',
-  /** A phone on its side, or a small embed. */
-  short: '(max-height: 599px)',
-  'not-short': '(min-height: 600px)',
-  /** A small laptop or an older projector. */
+  /** A phone on its side. An upright phone is never short, because it has no width for two columns. */
+  short: '((max-height: 599px) and (orientation: landscape))',
+  'not-short': '((min-height: 600px) or (orientation: portrait))',
+  /** An embed has one column in any orientation, so only its height matters. */
+  'small-embed': '(max-height: 599px)',
+  /** A small laptop, an older projector, or a phone whose browser shows its toolbars. */
   low: '(max-height: 799px)',
   'not-low': '(min-height: 800px)',
 } as const

@@ -104,6 +104,7 @@ test('the outcome compares facts with the original run, marks their evidence, an
     expect(Math.hypot(markBox.x - nodeBox.x, markBox.y - nodeBox.y)).toBeLessThan(nodeBox.width)
   })
 
+  await expect(page.locator('[data-interval]')).toHaveAttribute('data-interval', '(44, 58]')
   await expectNoViolations(page, 'the outcome of a changed run')
   await page.keyboard.press('ArrowLeft')
   await expect(outcome.evidenceMarks(page)).toHaveCount(0)
@@ -116,7 +117,7 @@ test('the thing to try next keeps its question on screen and leads to another ou
   await outcome.suggestion(page).click()
   await expect(outcome.whatIfStrip(page)).toContainText(question)
   await pressTo(page, 'End', await lastStep(page))
-  await expect(outcome.comparedFacts(page).first()).toBeVisible()
+  await expect(outcome.comparedFacts(page).and(page.locator('[data-unchanged]'))).toHaveCount(3)
   await expect(plainNarration(page)).not.toHaveText(changed.explanation.conclusion)
   await expect(outcome.whatIfStrip(page)).toContainText(question)
 })
@@ -267,3 +268,22 @@ test('a suggestion that adds only one step does not replay the run', async ({ pa
   await page.keyboard.press('Shift+ArrowLeft')
   await expectStep(page, end)
 })
+
+// A browser's toolbars leave much less than the screen's height.
+for (const viewport of [
+  { width: 390, height: 664 },
+  { width: 375, height: 553 },
+]) {
+  test(`a phone with ${viewport.height} px shows the figure, and Next becomes the thing to try`, async ({ page }) => {
+    await page.setViewportSize(viewport)
+    const { changed } = await crashNode58DuringJoin(page)
+    const next = await common.stepForward(page).boundingBox()
+    await pressTo(page, 'End', changed.lastStep)
+    expect((await page.locator('[data-figure]').boundingBox()).width).toBe(viewport.width)
+    await expect(common.stepForward(page)).toBeHidden()
+    expect(await outcome.suggestion(page).boundingBox()).toEqual(next)
+    await outcome.nextTopic(page).click({ trial: true })
+    await outcome.suggestion(page).click()
+    await expect.poll(() => lastStep(page)).toBeGreaterThan(changed.lastStep)
+  })
+}

@@ -1,5 +1,6 @@
 import { ArrowRight } from 'lucide-react'
-import { use, useMemo, useState } from 'react'
+import { type ComponentProps, use, useMemo, useState } from 'react'
+import { createPortal } from 'react-dom'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import type { Lesson, LessonLink } from '../../labs/lesson.ts'
@@ -12,6 +13,8 @@ import { findPageThatOpenedRun } from '../../store/url/runOrigin.ts'
 import { BREAKPOINTS } from '../../ui/breakpoints.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
+import { useSummaryContainerStore } from '../../ui/stage/SummaryCardContainer.tsx'
+import { useNextButtonSlot } from '../../ui/timeline/controls/nextButtonSlot.ts'
 import { isInLecture, stepThroughLecture, useLecture } from '../lecture/lectureStore.ts'
 import { trySuggestion, useAskedQuestion } from '../outcome/askedQuestion.ts'
 import { ComparisonTable } from '../outcome/ComparisonTable.tsx'
@@ -22,6 +25,7 @@ import { LabContext } from '../run-page/labContext.ts'
 import { RunFailureNotice } from '../run-page/RunFailureNotice.tsx'
 import styles from './SummaryCard.module.css'
 import { findWrittenReplaySummary, getRunSummaryTexts } from './summaryContent.ts'
+import { useIsTappingOver } from './useIsTappingOver.ts'
 
 /**
  * The card at the end of a run. After a lesson, it has the main idea. After any other run, it has the facts behind the
@@ -43,8 +47,22 @@ function CardOfRun({ opened, views, hasNotice }: { opened: LoadedRun; views: Lab
   const isOutcome = rows.length > 0
   // On a phone, the table and a lesson's summary would leave too little height for the figure, so they open on demand.
   const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
-  const isFolded = useMediaQuery(BREAKPOINTS.phone) && isLesson && !answer
+  const isPhone = useMediaQuery(BREAKPOINTS.phone)
+  const isFolded = isPhone && isLesson && !answer
   const [showsFacts, setShowsFacts] = useState(false)
+  const isInSidebar = useSummaryContainerStore(({ element }) => element === null)
+  // On a phone, the main button replaces Next, which has no step left to go to.
+  const dock = useNextButtonSlot(({ element }) => (isPhone && isInSidebar ? element : null))
+  const isSuggestionFirst = isOutcome && suggestion !== undefined
+  const onward = useNextTopicButton(next, dock !== null && isSuggestionFirst)
+  const main = isSuggestionFirst
+    ? {
+        children: suggestion.label,
+        title: suggestion.question,
+        onClick: () => trySuggestion(suggestion),
+        'data-suggestion': true,
+      }
+    : onward
   return (
     <section className={styles.card} aria-label="Summary" data-summary={isOutcome ? 'outcome' : 'lesson'}>
       {idea &&
@@ -72,10 +90,15 @@ function CardOfRun({ opened, views, hasNotice }: { opened: LoadedRun; views: Lab
       {hasNotice && <RunFailureNotice opened={opened} views={views} offeredRemedy={suggestion?.label} />}
       {isOutcome &&
         (isNarrow ? (
-          <details className={styles.facts} onToggle={({ currentTarget }) => setShowsFacts(currentTarget.open)}>
-            <summary>Facts about this run</summary>
-            {showsFacts && <ComparisonTable rows={rows} />}
-          </details>
+          <div>
+            {dock && isSuggestionFirst && onward && (
+              <ArrowButton {...onward} weight="quiet" className={styles.besideFacts} />
+            )}
+            <details className={styles.facts} onToggle={({ currentTarget }) => setShowsFacts(currentTarget.open)}>
+              <summary>Facts about this run</summary>
+              {showsFacts && <ComparisonTable rows={rows} />}
+            </details>
+          </div>
         ) : (
           <ComparisonTable rows={rows} />
         ))}
@@ -87,14 +110,17 @@ function CardOfRun({ opened, views, hasNotice }: { opened: LoadedRun; views: Lab
           </div>
         )}
         <div className={styles.buttons}>
-          {suggestion && (
+          {suggestion && !(dock && isSuggestionFirst) && (
             <Button weight={isOutcome ? 'solid' : 'plain'} onClick={() => trySuggestion(suggestion)} data-suggestion>
               {suggestion.label}
             </Button>
           )}
-          {next && <NextButton next={next} weight={isOutcome && suggestion ? 'quiet' : 'solid'} />}
+          {onward && !dock && (
+            <ArrowButton {...onward} weight={isSuggestionFirst ? 'quiet' : 'solid'} className={styles.next} />
+          )}
         </div>
       </div>
+      {dock && main && createPortal(<DockedButton key={main.children} {...main} />, dock)}
     </section>
   )
 }
@@ -118,17 +144,40 @@ function buildCardContent(opened: LoadedRun, views: LabViews) {
 }
 
 /** During a lecture, the button continues the lecture instead of opening the next topic. */
-function NextButton({ next, weight }: { next: LessonLink; weight: 'quiet' | 'solid' }) {
+function useNextTopicButton(next: LessonLink | undefined, isShort: boolean) {
   const continuesLecture = useLecture(isInLecture)
   return (
-    <Button
-      weight={weight}
-      className={styles.next}
-      onClick={() => (continuesLecture ? stepThroughLecture(1) : navigateToPath(next.path))}
-      data-next-topic
-    >
-      {continuesLecture ? 'Continue the lecture' : `Next: ${next.title}`}
+    next && {
+      children: continuesLecture ? 'Continue the lecture' : isShort ? 'Next lesson' : `Next: ${next.title}`,
+      onClick: () => (continuesLecture ? stepThroughLecture(1) : navigateToPath(next.path)),
+      'data-next-topic': true,
+    }
+  )
+}
+
+function ArrowButton({ children, ...props }: ComponentProps<typeof Button>) {
+  return (
+    <Button {...props}>
+      {children}
       <ArrowRight size={16} />
     </Button>
+  )
+}
+
+function DockedButton({ onClick, ...props }: ComponentProps<typeof Button>) {
+  const isReady = useIsTappingOver()
+  return (
+    <ArrowButton
+      {...props}
+      weight="solid"
+      className={styles.docked}
+      aria-disabled={!isReady}
+      onClick={(event) => {
+        if (!isReady) return
+        // This button is about to disappear, so move the keyboard focus to the main area.
+        event.currentTarget.closest('main')?.focus({ preventScroll: true })
+        onClick?.(event)
+      }}
+    />
   )
 }

@@ -16,7 +16,7 @@ export function useMediaQuery(query: string): boolean {
 }
 
 /** Matches a phone in either orientation. */
-export const PHONE_MEDIA_QUERY = `${BREAKPOINTS.phone}, ${BREAKPOINTS.short}`
+export const PHONE_MEDIA_QUERY = `${BREAKPOINTS.phone}, ${BREAKPOINTS.short} and ${BREAKPOINTS.medium}`
 /**
  * Matches a short window, or a window so narrow that the sidebar is below the stage. The timeline is then shorter and
  * has fewer lanes.

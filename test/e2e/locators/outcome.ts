@@ -9,6 +9,7 @@ export const outcome = {
   comparedFacts: (scope: Scope) => scope.locator('[data-comparison] tbody tr'),
   evidenceMarks: (scope: Scope) => scope.locator('[data-evidence]'),
   suggestion: (scope: Scope) => scope.locator('[data-suggestion]'),
+  nextTopic: (scope: Scope) => scope.locator('[data-next-topic]'),
   showEnd: button('Show the end'),
   showEarlierRead: button(/^Show the \w+ read$/),
   staleReadConclusion: 'v1 instead of v2',

@@ -2,6 +2,7 @@ import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react'
 import { memo } from 'react'
 import { usePlayer } from '../../../store/player/player.ts'
 import { IconButton } from '../../controls/IconButton.tsx'
+import { registerNextButtonSlot } from './nextButtonSlot.ts'
 import styles from './PlaybackControls.module.css'
 
 /** The buttons for step back, play and Next. */
@@ -45,6 +46,7 @@ export const PlaybackControls = memo(function PlaybackControls({
         Next
         <ChevronRight size={18} strokeWidth={2.2} />
       </button>
+      <div ref={registerNextButtonSlot} className={styles.slot} />
     </div>
   )
 })
