@@ -105,6 +105,9 @@ test('the outcome compares facts with the original run, marks their evidence, an
   })
 
   await expect(page.locator('[data-interval]')).toHaveAttribute('data-interval', '(44, 58]')
+  await expect(page.locator('[data-outcome-notes] li')).toHaveText(
+    facts.map(({ note }, i) => `${i + 1}${note.title} ${note.text}`),
+  )
   await expectNoViolations(page, 'the outcome of a changed run')
   await page.keyboard.press('ArrowLeft')
   await expect(outcome.evidenceMarks(page)).toHaveCount(0)

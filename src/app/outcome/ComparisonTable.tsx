@@ -1,6 +1,7 @@
 import { createPortal } from 'react-dom'
+import type { ComparedMeasure } from '../../store/session/compareWithOriginalRun.ts'
+import { FactNumber } from '../../ui/stage/FactNumber.tsx'
 import styles from './ComparisonTable.module.css'
-import type { ComparedMeasure } from './compareRuns.ts'
 import { useEvidenceMarks } from './useEvidenceMarks.ts'
 
 /** A value such as "No answer" stays on one line, and its label wraps instead. */
@@ -13,9 +14,7 @@ export function ComparisonTable({ rows }: { rows: readonly ComparedMeasure[] }) 
   // A number without a mark would make the reader search the figure in vain.
   const numbered = [...rows.keys()].filter((row) => marks.some(({ facts }) => facts.includes(row)))
   const renderNumber = (row: number) => (
-    <span key={row} className={styles.number} data-bad={rows[row]?.isBad || undefined} aria-hidden="true">
-      {numbered.includes(row) && numbered.indexOf(row) + 1}
-    </span>
+    <FactNumber key={row} number={numbered.indexOf(row) + 1 || undefined} isBad={rows[row]?.isBad} />
   )
   const renderCell = (text: string) => (
     <td dir="auto" data-short={text.length <= MAX_UNBROKEN_LENGTH || undefined}>

@@ -9,12 +9,15 @@ import { finishedRunOf } from '../../store/session/finishedRunOf.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
+import { mainView } from '../../store/view.ts'
 
 /** A suggestion that adds more steps than this plays only its key steps, or its answer would take minutes to arrive. */
 const MAX_STEPS_PLAYED_SINGLY = 30
 
 const play = (actions: readonly ScenarioAction[]) => () => {
   if (!performAction(actions)) return
+  // The node of an earlier change may still be selected, and the figure would go on explaining that node.
+  mainView.getState().select(undefined)
   const { length = 0, cursor = 0 } = getRunOfMainSession() ?? {}
   if (length - cursor > MAX_STEPS_PLAYED_SINGLY) switchSteppingMode('keySteps')
   usePlayer.getState().resume()

@@ -46,6 +46,8 @@ export function useEvidenceMarks(rows: readonly RunMeasure[]) {
 }
 
 function locateMarks(figure: Element, rows: readonly RunMeasure[]): NodeMarks[] {
+  // The facts are about the end of the run.
+  if (figure.querySelector('[data-moment="earlier"]')) return []
   const origin = getElementRectInViewport(figure)
   const evidence = rows.map(({ evidence = [] }) => evidence.slice(0, MAX_MARKS_PER_FACT).map(String))
   const texts = [...figure.querySelectorAll('text')].map((text) => getElementRectInViewport(text))

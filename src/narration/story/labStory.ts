@@ -71,6 +71,8 @@ export interface RunMeasure {
   readonly isBad?: boolean
   /** The nodes in the figure that show this fact. */
   readonly evidence?: readonly Address[]
+  /** A caption for the evidence of a failure. */
+  readonly note?: { readonly title: string; readonly text: string } | undefined
 }
 
 /** One thing to try next: actions at the end of the run, or a new run with other settings. */

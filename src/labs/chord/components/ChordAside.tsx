@@ -1,5 +1,6 @@
 import { type CSSProperties, useMemo } from 'react'
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
+import type { RunMeasure } from '../../../narration/story/labStory.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { useTargetKeyStep } from '../../../store/player/player.ts'
 import { useIsStudying } from '../../../store/presentedStop.ts'
@@ -13,6 +14,7 @@ import { findFinishedLookupDistances, findLookupDistances } from '../model/looku
 import { describeWrongLookup } from '../model/wrongLookupResult.ts'
 import type { ChordScenario } from '../typedRun.ts'
 import { ChordNodeCards } from './ChordNodeCards.tsx'
+import { ChordOutcomeNotes } from './ChordOutcomeNotes.tsx'
 import styles from './ChordStage.module.css'
 import { FingerTablePanel } from './finger-table/FingerTablePanel.tsx'
 import { HopCountHistogram } from './HopCountHistogram.tsx'
@@ -34,6 +36,8 @@ interface ChordAsideProps {
   listOwner: DhtId | undefined
   ids: readonly DhtId[]
   hasPageControls: boolean
+  /** The facts of an outcome. If any has a note, the notes replace the cards. */
+  facts: readonly RunMeasure[]
   /** Whether a zoomed ring extends under the panel. */
   isOnRing: boolean
 }
@@ -48,6 +52,7 @@ export function ChordAside({
   listOwner,
   ids,
   hasPageControls,
+  facts,
   isOnRing,
 }: ChordAsideProps) {
   const { frame, focus, toggles, clicked, broken } = inputs
@@ -82,6 +87,8 @@ export function ChordAside({
       {/* If there is space for only one thing, a wrong result matters most. */}
       {isFull && warning ? (
         warning
+      ) : !warning && cardSize !== 'compact' && facts.some(({ note }) => note) ? (
+        <ChordOutcomeNotes facts={facts} />
       ) : fingers ? (
         <FingerTablePanel
           view={fingers}

@@ -5,6 +5,7 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
 import { currentConclusion } from '../../../store/player/keySteps.ts'
 import { useIsStudying, useLectureTask } from '../../../store/presentedStop.ts'
+import { compareWithOriginalRun } from '../../../store/session/compareWithOriginalRun.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
@@ -66,9 +67,10 @@ function Stage({ opened }: { opened: ChordRun }) {
   const panel = useChordSidePanel(opened, frame, stage, isAtEnd)
   const { fingers, comparison } = panel
   const hasLists = panel.kind === 'lists'
+  // The selection of a live node asks for that node's card.
+  const isAboutOutcome = isOutcome && (clicked === undefined || !isNodeUp(frame, clicked))
   // On a phone, an outcome's sentence is long, and cards would leave the ring too small to show its cause.
-  const isCrowded =
-    isOutcome && (clicked === undefined || !isNodeUp(frame, clicked)) && (size?.width ?? 0) < STAGE_PHONE_BREAKPOINT_px
+  const isCrowded = isAboutOutcome && (size?.width ?? 0) < STAGE_PHONE_BREAKPOINT_px
   const asideContent = panel.kind ? 'panel' : toggles.cards && !isCrowded ? 'cards' : 'none'
   const hasDots = areRingNodesDrawnAsDots(frame.addresses.length)
   const { recording, length } = opened
@@ -80,6 +82,9 @@ function Stage({ opened }: { opened: ChordRun }) {
   const { ring: layout, aside, summaryWidth } = stageLayout ?? {}
   const hasPageControls =
     !presenting && use(ComparedRunLetterContext) === undefined && use(NodeMenusInStackLayerContext) === undefined
+
+  const hasNotes = isAboutOutcome && broken && hasPageControls && !hasDots && !moment?.isShown && !panel.kind
+  const facts = useMemo(() => (hasNotes ? compareWithOriginalRun(opened) : []), [hasNotes, opened])
 
   const { stepFocus, focus, subject, slots, runChanges, hasHeadline } = useChordFocus(opened, frame, clicked, {
     hasCards: !panel.kind,
@@ -171,7 +176,7 @@ function Stage({ opened }: { opened: ChordRun }) {
         </p>
       )}
       <ChordAside
-        {...{ inputs, panel, aside, slots, listOwner, ids, hasPageControls }}
+        {...{ inputs, panel, aside, slots, listOwner, ids, hasPageControls, facts }}
         scenario={opened.scenario}
         isOnRing={Boolean(scene?.box)}
       />

@@ -22,7 +22,7 @@ export function withFirstLiveSuccessorArrows(shapes: ChordRingShapes, frame: Cho
   const arrow = createSuccessorArrowBuilder(shapes)
   const pointers = shapes.pointers.flatMap((pointer): RingPointerArrow[] => {
     const { kind, from, to } = pointer
-    const tone = pointer.tone === 'background' && !dense && cycles.length > 0 ? 'plain' : pointer.tone
+    const tone = pointer.tone === 'background' && !dense ? (cycles.length > 0 ? 'plain' : 'faint') : pointer.tone
     const next = best.get(from)
     if (kind !== 'successor' || tone === 'old' || next == null || next === to) return [{ ...pointer, tone }]
     const oldPointer = tone === 'new' ? pointer : { ...pointer, tone: 'old' as const }

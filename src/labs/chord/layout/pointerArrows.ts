@@ -20,7 +20,7 @@ export interface RingPointerArrow {
    * `old` and `new` are the pointer before and after a change. `wrong` leads to a crashed node, or results from the
    * user's change to the pseudocode. `background` is not used in this step.
    */
-  readonly tone: 'plain' | 'new' | 'old' | 'background' | 'wrong'
+  readonly tone: 'plain' | 'new' | 'old' | 'background' | 'faint' | 'wrong'
   readonly from: DhtId
   readonly to: DhtId
   readonly path: string

@@ -60,7 +60,7 @@ const FINGER_CAPTION_TONES = {
 } as const
 
 /** The order in which the arrows of one kind are offered its caption. */
-const POINTER_TONES_BY_IMPORTANCE = ['new', 'wrong', 'plain', 'background']
+const POINTER_TONES_BY_IMPORTANCE = ['new', 'wrong', 'plain', 'background', 'faint']
 
 /** Returns a request that tries each of the given requests in turn. */
 const firstThatFits = (requests: readonly CaptionRequest[]): CaptionRequest[] =>
@@ -189,7 +189,7 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     return firstThatFits(candidates)
   })
 
-  const edges = interval ? [interval.from, interval.to] : []
+  const edges = interval && interval.tone !== 'wrong' ? [interval.from, interval.to] : []
   for (const id of edges) addLine(samplePointsOnSegment(centre, ringPointAtId(layout, id)))
 
   const pinned = measurements?.markers.find(({ isPinned }) => isPinned)
@@ -220,7 +220,7 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
   const requests = [
     ...markers.filter(({ fallback }) => fallback),
     ...targets,
-    ...(interval ? createIntervalCaption(interval, layout) : []),
+    ...(interval && interval.tone !== 'wrong' ? createIntervalCaption(interval, layout) : []),
     ...arcs,
     ...hops.toReversed(),
     ...fingers,

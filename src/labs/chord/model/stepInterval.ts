@@ -12,6 +12,7 @@ export interface ShadedInterval {
   readonly notation: string
   /** The words that introduce the notation, such as "key 37 is in". */
   readonly heading: string
+  /** A `wrong` interval holds unavailable keys. It colors only the ring, and has no sector and no caption. */
   readonly tone: 'test' | 'key' | 'selected' | 'wrong'
   /** True if the step tested an identifier that lies outside the interval. */
   readonly isMissed?: boolean
@@ -40,7 +41,7 @@ export function findUnavailableKeyRange(frame: ChordFrame): ShadedInterval | und
   const range = holders
     .map((id) => getKeyRangeInterval(id, frame.state(id)?.predecessor))
     .find((one) => one && keys.every((key) => inHalfOpenInterval(key, one.from, one.to)))
-  return range && { ...range, heading: `node ${range.to} owned`, tone: 'wrong' }
+  return range && { ...range, tone: 'wrong' }
 }
 
 /** Returns the interval that decided a step, or undefined if the step tested none. */

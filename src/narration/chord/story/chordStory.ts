@@ -1,5 +1,7 @@
 import { extent, rollup, sum } from 'd3-array'
+import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { distinctItems, isNotUndefined } from '../../../engine/text/collections.ts'
+import { capitalize } from '../../../engine/text/plural.ts'
 import { nodesWithWrongPointers } from '../../../protocols/chord/checks/properties.ts'
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordFact } from '../../../protocols/chord/facts.ts'
@@ -8,7 +10,7 @@ import { chordSettingsOf } from '../../../protocols/chord/settings.ts'
 import { countOwnedKeys, mapVirtualNodesToMachines } from '../../../protocols/chord/virtualNodes.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
-import { dhtNodeAtSentenceStart, dhtNodeInSentence } from '../../dht/sentences.ts'
+import { dhtNodeAtSentenceStart, dhtNodeInSentence, fewDhtNodesInSentence } from '../../dht/sentences.ts'
 import { concludeDhtRun } from '../../dht/story/conclusion.ts'
 import { type DhtStoryRules, listMembershipChanges, verbOfDhtStep } from '../../dht/story/dhtRun.ts'
 import { explainUnavailableDhtKeys, measureDhtKeys } from '../../dht/story/keyFindings.ts'
@@ -78,13 +80,28 @@ function measureRing(run: FinishedChordRun): RunMeasure[] {
   const value = live.length === 0 ? 'None' : stranded.length > 0 ? 'Broken' : cycles.length > 1 ? 'Split' : 'Closed'
   const evidence = stranded.slice(0, 1).map((id) => states.get(id)?.successor as DhtId)
   const joiners = listMembershipChanges(run).filter((step) => verbOfDhtStep(step) === 'join')
+  const [gap] = evidence
+  const note =
+    gap === undefined
+      ? undefined
+      : {
+          title: `The ring ends at node ${gap}`,
+          text: `${capitalize(sentenceToText(fewDhtNodesInSentence(stranded)))} ${stranded.length === 1 ? 'has' : 'have'} no live successor.`,
+        }
   return [
-    { label: 'Ring', value, isBad: value !== 'Closed', evidence },
+    { label: 'Ring', value, isBad: value !== 'Closed', evidence, note },
     ...joiners.slice(-1).map(({ node }): RunMeasure => {
       const id = node as DhtId
       const hasJoined = ring.includes(id) || members.some((other) => other !== id && best.get(other) === id)
       const status = !states.has(id) ? 'Down' : hasJoined ? 'Joined' : 'Not joined'
-      return { label: `Node ${id}`, value: status, isBad: status !== 'Joined', evidence: [id] }
+      const note = { title: `Node ${id} has not joined`, text: 'No live node has it as its successor.' }
+      return {
+        label: `Node ${id}`,
+        value: status,
+        isBad: status !== 'Joined',
+        evidence: [id],
+        ...(status === 'Not joined' && { note }),
+      }
     }),
   ]
 }

@@ -1,6 +1,7 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { type DhtId, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { joinSentences, say } from '../../sentence.ts'
 import type { RunMeasure } from '../../story/labStory.ts'
@@ -54,5 +55,9 @@ export function measureDhtKeys(run: FinishedDhtRun): RunMeasure[] {
   const total = new Set([...stored, ...mapDhtKeysToHolders(run.recording.frame(0)).keys()]).size
   const live = stored.length - keys.length
   const measure = { label: 'Keys on live nodes', value: `${live} of ${total}`, isBad: live < total, evidence: holders }
-  return total === 0 ? [] : [measure]
+  const note = {
+    title: `${formatCount(keys.length, 'key is', 'keys are')} unavailable`,
+    text: 'No live node stores a replica.',
+  }
+  return total === 0 ? [] : [{ ...measure, ...(keys.length > 0 && { note }) }]
 }

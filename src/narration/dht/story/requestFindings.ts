@@ -265,5 +265,9 @@ function measureRequest(run: FinishedDhtRun, operation: UserOperation): RunMeasu
             : formatHopCount(hops),
     isBad: isEmpty || isWrong,
     evidence: [owner ?? from],
+    note:
+      hops === null
+        ? { title: `Node ${from} has no result`, text: `It started the ${nameWithRouting(run, operation)}.` }
+        : undefined,
   }
 }

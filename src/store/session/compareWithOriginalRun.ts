@@ -1,6 +1,6 @@
 import type { RunMeasure } from '../../narration/story/labStory.ts'
-import { finishedRunOf } from '../../store/session/finishedRunOf.ts'
-import type { LoadedRun } from '../../store/session/openRun.ts'
+import { finishedRunOf } from './finishedRunOf.ts'
+import type { LoadedRun } from './openRun.ts'
 
 const MAX_COMPARED_FACTS = 3
 
