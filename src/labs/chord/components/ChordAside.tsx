@@ -87,8 +87,6 @@ export function ChordAside({
       {/* If there is space for only one thing, a wrong result matters most. */}
       {isFull && warning ? (
         warning
-      ) : !warning && cardSize !== 'compact' && facts.some(({ note }) => note) ? (
-        <ChordOutcomeNotes facts={facts} />
       ) : fingers ? (
         <FingerTablePanel
           view={fingers}
@@ -115,6 +113,8 @@ export function ChordAside({
             <KeysPerMachineChart world={frame} scenario={scenario} className={styles.load} />
           ) : comparison ? (
             <LookupPathComparisonPanel {...{ comparison, frame, scenario }} />
+          ) : cardSize !== 'compact' && facts.some(({ note }) => note) ? (
+            <ChordOutcomeNotes facts={facts} />
           ) : (
             <HeldChildren isHeld={isPassing}>
               <ChordNodeCards {...{ slots, frame, focus, bits }} size={cardSize} />

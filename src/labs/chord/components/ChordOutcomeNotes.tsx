@@ -7,17 +7,14 @@ export function ChordOutcomeNotes({ facts }: { facts: readonly RunMeasure[] }) {
   const marked = facts.filter(({ evidence = [] }) => evidence.length > 0)
   return (
     <ul className={styles.notes} data-outcome-notes>
-      {marked.map(
-        ({ label, note, isBad }, i) =>
-          note && (
-            <li key={label}>
-              <FactNumber number={i + 1} isBad={isBad} />
-              <p>
-                <b>{note.title}</b> {note.text}
-              </p>
-            </li>
-          ),
-      )}
+      {marked.map(({ label, value, note, isBad }, i) => (
+        <li key={label}>
+          <FactNumber number={i + 1} isBad={isBad} />
+          <p>
+            <b>{note?.title ?? label}</b> {note?.text ?? value}
+          </p>
+        </li>
+      ))}
     </ul>
   )
 }
