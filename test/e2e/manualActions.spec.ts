@@ -19,7 +19,7 @@ for (const viewport of [
   }) => {
     await page.setViewportSize(viewport)
     await open(page, masterDown)
-    const stuck = page.locator('[data-summary="outcome"]').filter({ has: actions.recoverMaster(page) })
+    const stuck = page.locator('main:has([data-summary="outcome"])').filter({ has: actions.recoverMaster(page) })
     await page.keyboard.press('End')
     await expect(stuck).toBeVisible()
     await expect(page.locator('[data-conclusion]')).toContainText('master')
