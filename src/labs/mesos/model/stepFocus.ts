@@ -35,7 +35,7 @@ export function getMesosStepFocus(
     return !isRoutineMesosMessage(message) && !(isRegistration && keyStep.step === frame.cursor)
   })
   // An outcome is about the whole run, so the agent that happened to act last gets no outline.
-  if (keyStep?.definition.label === OUTCOME_LABEL && keyStep.step === frame.cursor) {
+  if (keyStep?.isDerived && keyStep.definition.label === OUTCOME_LABEL && keyStep.step === frame.cursor) {
     const words = keyStep.definition.claim.split(/[\s,.;’]+/)
     return { ...details, messages, nodes: frame.addresses.filter((node) => words.includes(String(node))) }
   }
