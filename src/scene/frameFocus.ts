@@ -66,3 +66,7 @@ export function findFieldChangeInCurrentStep(
 ): StateFieldChange | undefined {
   return focus.changes.find((change) => change.node === node && change.field === field)
 }
+
+/** A step that loses or delays a message belongs to the receiver, although that node runs no code. */
+export const findNodeThatRuns = (step: Step | undefined): Step['node'] | undefined =>
+  step && ['lost', 'drop', 'delay', 'duplicate'].includes(step.kind) ? undefined : step?.node

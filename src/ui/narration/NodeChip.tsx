@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import styles from './NodeChip.module.css'
 
-/** The style that shows a node's status: joining nodes are dashed, and failed nodes are struck through. */
+/** The style that shows a node's status: joining nodes are dashed, and failed nodes are red. */
 export type NodeChipStyle = 'plain' | 'joining' | 'down' | 'faint'
 
 /** Returns the style of a node's chip. */

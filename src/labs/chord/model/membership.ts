@@ -1,5 +1,4 @@
 import type { FrameDataSource } from '../../../engine/record/frame.ts'
-import type { Step } from '../../../engine/record/step.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { getOrCompute } from '../../../protocols/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
@@ -55,7 +54,3 @@ function wasInitialMember(recording: FrameDataSource<unknown>, id: DhtId): boole
   const state = recording.stateAt(id, 0) as ChordState | undefined
   return state !== undefined && state.successor !== null
 }
-
-/** A step that loses or delays a message belongs to the receiver, although that node runs no code. */
-export const findNodeThatRuns = (step: Step | undefined): Step['node'] | undefined =>
-  step && ['lost', 'drop', 'delay', 'duplicate'].includes(step.kind) ? undefined : step?.node

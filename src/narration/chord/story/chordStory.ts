@@ -78,14 +78,13 @@ function measureRing(run: FinishedChordRun): RunMeasure[] {
   const { live, members, best, cycles, ring, states } = analyzeChordRing(run.end)
   const stranded = members.filter((id) => best.get(id) === null)
   const value = live.length === 0 ? 'None' : stranded.length > 0 ? 'Broken' : cycles.length > 1 ? 'Split' : 'Closed'
-  const evidence = stranded.slice(0, 1).map((id) => states.get(id)?.successor as DhtId)
+  const evidence = distinctItems(stranded.map((id) => states.get(id)?.successor as DhtId))
   const joiners = listMembershipChanges(run).filter((step) => verbOfDhtStep(step) === 'join')
-  const [gap] = evidence
   const note =
-    gap === undefined
+    evidence.length === 0
       ? undefined
       : {
-          title: `The ring ends at node ${gap}`,
+          title: `The ring ends at ${sentenceToText(fewDhtNodesInSentence(evidence))}`,
           text: `${capitalize(sentenceToText(fewDhtNodesInSentence(stranded)))} ${stranded.length === 1 ? 'has' : 'have'} no live successor.`,
         }
   return [

@@ -233,14 +233,17 @@ export function listFeaturedDhtRequest({ recording, changes, end }: FinishedDhtR
 
 export function measureFeaturedDhtRequest(run: FinishedDhtRun): RunMeasure[] {
   const featured = listFeaturedDhtRequest(run).flatMap((operation) => [operation, findRival(run, operation)])
-  // A failed request keeps its row, even if a later request for another key succeeded.
+  // A failed request keeps its row, even if another request followed it.
   const findLatest = ({ end }: FinishedDhtRun, name: string) =>
     end.operations.findLast((one) => nameWithRouting(run, one) === name)
   const failed = run.end.operations
     .slice(-MAX_EXPLAINED_REQUESTS)
-    .findLast((one) => measureRequest(run, one).isBad && findLatest(run, nameWithRouting(run, one)) === one)
+    .findLast(
+      (one) =>
+        !featured.includes(one) && measureRequest(run, one).isBad && findLatest(run, nameWithRouting(run, one)) === one,
+    )
   const rows = featured.filter(isNotUndefined).map((operation) => measureRequest(run, operation))
-  if (failed === undefined || featured.includes(failed)) return rows
+  if (failed === undefined) return rows
   const { original } = run
   const before = original && findLatest(original, nameWithRouting(run, failed))
   return [{ ...measureRequest(run, failed), original: before && measureRequest(original, before).value }, ...rows]

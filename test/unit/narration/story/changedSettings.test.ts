@@ -1,10 +1,10 @@
 /** @module-tag slow */
 
 import { expect, test } from 'vitest'
-import { findNodeThatRuns } from '../../../../src/labs/chord/model/membership.ts'
 import { findUnavailableKeyRange } from '../../../../src/labs/chord/model/stepInterval.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { tellStoryOfRun } from '../../../../src/narration/story/tellStory.ts'
+import { findNodeThatRuns } from '../../../../src/scene/frameFocus.ts'
 import { changeLesson, dropInLesson } from '../../../support/changedRuns.ts'
 
 const keyStepsOf = ({ run }) => tellStoryOfRun(getLoadedProtocol(run.scenario.lab), run, [], 0)
@@ -188,4 +188,14 @@ test('a repaired ring is not credited to a successor that has crashed too', () =
   const actions = [{ do: 'crash', node: 8, at_step: 1 }]
   const { conclusion } = followSuggestion('chord-replicas-15', changeLesson('chord-replicas-15', { actions }))
   expect(conclusion).toMatch(/no reply from node 8.*now points to node 20/)
+})
+
+test('the note of a ring with two gaps names both', () => {
+  const actions = [58, 20].map((node, i) => ({ do: 'crash', node, at_step: 7 + i }))
+  expect(changeLesson('chord-join-50', { actions }).measures[0].note.title).toBe('The ring ends at nodes 20 and 58')
+})
+
+test('a failed write keeps its row beside the read that then finds no value', () => {
+  const { measures } = changeLesson('overlays-kademlia-lookup', { actions: [{ do: 'crash', node: 36, at_step: 1 }] })
+  expect(measures.slice(0, 2).map(({ value }) => value)).toEqual(['No answer', 'No value'])
 })
