@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { rectCenter, rectContains } from '../../src/scene/graphics/geometry.ts'
 import { publicText } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { job } from './locators/mapreduce.ts'
@@ -96,12 +97,15 @@ test('the outcome compares facts with the original run, marks their evidence, an
     await expect(row.getByRole('cell')).toHaveText([before.find((fact) => fact.label === label).value, value])
   }
 
-  await test.step('the number of the first fact is next to the crashed node', async () => {
+  await test.step('the note of the first fact points to the crashed node', async () => {
     expect(facts[0].evidence).toEqual([58])
-    const mark = outcome.evidenceMarks(page).first()
-    await expect(mark).toContainText('1')
-    const [markBox, nodeBox] = [await mark.boundingBox(), await figureNode(page, 58).boundingBox()]
-    expect(Math.hypot(markBox.x - nodeBox.x, markBox.y - nodeBox.y)).toBeLessThan(nodeBox.width)
+    await expect(page.locator('[data-leader]')).toHaveCount(facts.length)
+    const [line, node] = [
+      await page.locator('[data-leader]').first().boundingBox(),
+      await figureNode(page, 58).boundingBox(),
+    ]
+    expect(Math.hypot(line.x + line.width - node.x, line.y - node.y)).toBeLessThan(node.width)
+    await expect(outcome.evidenceMarks(page)).toHaveCount(0)
   })
 
   await expect(page.locator('[data-interval]')).toHaveAttribute('data-interval', '(44, 58]')
@@ -109,6 +113,14 @@ test('the outcome compares facts with the original run, marks their evidence, an
     facts.map(({ note }, i) => `${i + 1}${note.title} ${note.text}`),
   )
   await expectNoViolations(page, 'the outcome of a changed run')
+
+  await test.step('without the notes, the number of the first fact is next to the crashed node', async () => {
+    await figureNode(page, 44).click()
+    const mark = outcome.evidenceMarks(page).first()
+    await expect(mark).toContainText('1')
+    const [markBox, nodeBox] = [await mark.boundingBox(), await figureNode(page, 58).boundingBox()]
+    expect(Math.hypot(markBox.x - nodeBox.x, markBox.y - nodeBox.y)).toBeLessThan(nodeBox.width)
+  })
   await page.keyboard.press('ArrowLeft')
   await expect(outcome.evidenceMarks(page)).toHaveCount(0)
 })
@@ -290,3 +302,30 @@ for (const viewport of [
     await expect.poll(() => lastStep(page)).toBeGreaterThan(changed.lastStep)
   })
 }
+
+for (const [name, node] of [
+  ['chord-join-50', 58],
+  ['mapreduce-hdfs-write', 'w3'],
+  ['raft-election', 'S3'],
+] as const)
+  test(`${name} outlines a node while a partition separates it`, async ({ page }) => {
+    const { recording } = await modelOf(name)
+    const others = recording.addressesAt(0).filter((address) => address !== node)
+    const { schema, lab, config } = JSON.parse(publicText(name))
+    const actions = [{ do: 'partition', groups: [[node], others] }]
+    await openScenarioFile(page, { schema, lab, config, actions, title: name })
+    await pressTo(page, 'End', await lastStep(page))
+    const outline = page.locator('[data-partitioned]')
+    await expect(outline).toHaveAttribute('data-partitioned', `${node}`)
+    const [outer, inner] = [await outline.boundingBox(), await figureNode(page, node).boundingBox()]
+    expect(rectContains(outer, rectCenter(inner))).toBe(true)
+    await pressTo(page, 'Home', 0)
+    await expect(outline).toHaveCount(0)
+  })
+
+test('after a crash from a node’s menu, the finger table is that of a live node', async ({ page }) => {
+  await openAsUser(page, '#/chord/chord-lookup-54')
+  await crash(page, 42)
+  await expect(page.locator('[data-finger$=" 42"]')).toHaveCount(1)
+  await expect(page.locator('[data-finger^="42 "]')).toHaveCount(0)
+})

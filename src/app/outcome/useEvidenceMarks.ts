@@ -1,9 +1,10 @@
-import { least, sum } from 'd3-array'
-import { useEffect, useState } from 'react'
+import { useCallback, useEffect, useState } from 'react'
+import type { Address } from '../../engine/kernel/role.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
 import type { RunMeasure } from '../../narration/story/labStory.ts'
-import { clamp, overlapArea } from '../../scene/graphics/geometry.ts'
+import { clamp } from '../../scene/graphics/geometry.ts'
 import { getElementRectInViewport } from '../../ui/dom/cssZoom.ts'
+import { chooseRectOffText, findNodeShape, useFigureMeasurement } from '../../ui/stage/overlays/measureFigure.ts'
 
 /** More marks than this for one fact would cover the figure. */
 const MAX_MARKS_PER_FACT = 4
@@ -22,43 +23,33 @@ interface NodeMarks {
 
 /** Finds a place for each fact's number beside its nodes. It measures the drawn nodes, so it suits every lab. */
 export function useEvidenceMarks(rows: readonly RunMeasure[]) {
-  const [shown, setShown] = useState<{ figure: Element; marks: readonly NodeMarks[] }>()
-  useEffect(() => {
-    const figure = document.querySelector('main [data-figure]')
-    if (figure === null) return
-    let previous = ''
-    const measure = () => {
-      const marks = locateMarks(figure, rows)
-      // Drawing the marks changes the figure, which calls this function again.
-      if (JSON.stringify(marks) !== previous) setShown({ figure, marks })
-      previous = JSON.stringify(marks)
-    }
-    const observer = new MutationObserver(measure)
-    observer.observe(figure, { subtree: true, childList: true, attributes: true })
-    figure.addEventListener('transitionend', measure)
-    measure()
-    return () => {
-      observer.disconnect()
-      figure.removeEventListener('transitionend', measure)
-    }
-  }, [rows])
-  return shown
+  const [figure, setFigure] = useState<Element | null>(null)
+  useEffect(() => setFigure(document.querySelector('main [data-figure]')), [])
+  const measure = useCallback(
+    (drawn: Element) => {
+      // A fact whose note points to its evidence needs no second number in the figure.
+      const hasLeader = rows.map(({ label }) => drawn.querySelector(`[data-leader="${CSS.escape(label)}"]`) !== null)
+      const marks = locateMarks(
+        drawn,
+        rows.map(({ evidence = [] }, i) => (hasLeader[i] ? [] : evidence.slice(0, MAX_MARKS_PER_FACT))),
+      )
+      // A number without a mark would make the reader search the figure in vain.
+      const numbered = [...rows.keys()].filter((i) => hasLeader[i] || marks.some(({ facts }) => facts.includes(i)))
+      return { marks, numbered }
+    },
+    [rows],
+  )
+  return { figure, ...useFigureMeasurement(figure, measure) }
 }
 
-function locateMarks(figure: Element, rows: readonly RunMeasure[]): NodeMarks[] {
+function locateMarks(figure: Element, evidence: readonly (readonly Address[])[]): NodeMarks[] {
   // The facts are about the end of the run.
   if (figure.querySelector('[data-moment="earlier"]')) return []
   const origin = getElementRectInViewport(figure)
-  const evidence = rows.map(({ evidence = [] }) => evidence.slice(0, MAX_MARKS_PER_FACT).map(String))
-  const texts = [...figure.querySelectorAll('text')].map((text) => getElementRectInViewport(text))
   return distinctItems(evidence.flat()).flatMap((address) => {
-    const node = figure.querySelector(`[data-node="${CSS.escape(address)}"]`)
-    if (node === null) return []
-    // A node's group may also hold marks that lie far from it, so measure its largest visible shape.
-    const shapes = [...node.querySelectorAll(':scope > :is(circle, rect)')]
-      .filter(isPainted)
-      .map((shape) => getElementRectInViewport(shape))
-    const box = shapes.sort((a, b) => b.width - a.width)[0] ?? getElementRectInViewport(node)
+    const shape = findNodeShape(figure, address)
+    if (shape === undefined) return []
+    const box = getElementRectInViewport(shape)
     const facts = evidence.flatMap((nodes, i) => (nodes.includes(address) ? i : []))
     const [width, height] = [facts.length * MARK_SIZE, MARK_SIZE]
     const inset = box.width > MIN_CARD_WIDTH && facts.length > 1 ? width : MARK_INSET
@@ -70,12 +61,7 @@ function locateMarks(figure: Element, rows: readonly RunMeasure[]): NodeMarks[] 
         height,
       })),
     )
-    const { x, y } = least(corners, (corner) => sum(texts, (text) => overlapArea(corner, text))) ?? box
-    return box.width > 0 ? { left: Math.round(x - origin.left), top: Math.round(y - origin.top), facts } : []
+    const { x, y } = chooseRectOffText(figure, corners) ?? box
+    return { left: Math.round(x - origin.left), top: Math.round(y - origin.top), facts }
   })
-}
-
-function isPainted(shape: Element): boolean {
-  const { fill, stroke } = getComputedStyle(shape)
-  return [fill, stroke].some((paint) => paint !== 'none' && paint !== 'rgba(0, 0, 0, 0)')
 }

@@ -72,7 +72,7 @@ export interface RunMeasure {
   /** The nodes in the figure that show this fact. */
   readonly evidence?: readonly Address[]
   /** A caption for the evidence of a failure. */
-  readonly note?: { readonly title: string; readonly text: string } | undefined
+  readonly note?: { readonly title: string; readonly text: string; readonly isAboutKeys?: boolean } | undefined
 }
 
 /** One thing to try next: actions at the end of the run, or a new run with other settings. */

@@ -6,6 +6,7 @@ import { useTargetKeyStep } from '../../../store/player/player.ts'
 import { useIsStudying } from '../../../store/presentedStop.ts'
 import { HeldChildren } from '../../../ui/stage/HoldStillDuringAnimation.tsx'
 import { isFingerTableLong } from '../layout/fingerTableLayout.ts'
+import type { ChordRingShapes } from '../layout/ringShapes.ts'
 import type { RingAsideLayout } from '../layout/stageLayout.ts'
 import type { ChordStageInputs } from '../layout/stageShapes.ts'
 import type { NodeCardSlots } from '../model/cardSlots.ts'
@@ -38,8 +39,7 @@ interface ChordAsideProps {
   hasPageControls: boolean
   /** The facts of an outcome. If any has a note, the notes replace the cards. */
   facts: readonly RunMeasure[]
-  /** Whether a zoomed ring extends under the panel. */
-  isOnRing: boolean
+  shapes: ChordRingShapes | undefined
 }
 
 /** The panel or the node cards beside the ring, and the notice about a wrong result or about crashed nodes. */
@@ -53,7 +53,7 @@ export function ChordAside({
   ids,
   hasPageControls,
   facts,
-  isOnRing,
+  shapes,
 }: ChordAsideProps) {
   const { frame, focus, toggles, clicked, broken } = inputs
   const { kind, fingers, comparison } = panel
@@ -78,7 +78,7 @@ export function ChordAside({
     warning || (showsSuccessRate && !isFull && <LookupSuccessRateNotice {...{ frame, scenario, broken }} />)
   return (
     <div
-      className={`${styles.aside} ${isOnRing ? styles.onRing : ''}`}
+      className={`${styles.aside} ${shapes?.scene.box ? styles.onRing : ''}`}
       style={{ left: x, top: y, width, height, '--scale': scale } as CSSProperties}
       data-held={(isPassing && !kind) || undefined}
       data-below-ring={isBelowRing || undefined}
@@ -113,8 +113,8 @@ export function ChordAside({
             <KeysPerMachineChart world={frame} scenario={scenario} className={styles.load} />
           ) : comparison ? (
             <LookupPathComparisonPanel {...{ comparison, frame, scenario }} />
-          ) : cardSize !== 'compact' && facts.some(({ note }) => note) ? (
-            <ChordOutcomeNotes facts={facts} />
+          ) : shapes && cardSize !== 'compact' && facts.some(({ note }) => note) ? (
+            <ChordOutcomeNotes {...{ facts, shapes, aside }} />
           ) : (
             <HeldChildren isHeld={isPassing}>
               <ChordNodeCards {...{ slots, frame, focus, bits }} size={cardSize} />

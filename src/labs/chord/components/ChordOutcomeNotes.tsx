@@ -1,20 +1,38 @@
 import type { RunMeasure } from '../../../narration/story/labStory.ts'
+import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import { FactNumber } from '../../../ui/stage/FactNumber.tsx'
+import { layOutOutcomeNotes } from '../layout/outcomeNotes.ts'
+import type { ChordRingShapes } from '../layout/ringShapes.ts'
+import type { RingAsideLayout } from '../layout/stageLayout.ts'
 import styles from './ChordStage.module.css'
 
-/** Explains the numbered marks on a broken ring. The numbers are those of the outcome's table. */
-export function ChordOutcomeNotes({ facts }: { facts: readonly RunMeasure[] }) {
-  const marked = facts.filter(({ evidence = [] }) => evidence.length > 0)
+interface ChordOutcomeNotesProps {
+  facts: readonly RunMeasure[]
+  shapes: ChordRingShapes
+  aside: RingAsideLayout
+}
+
+/** Explains the evidence on a broken ring. The numbers are those of the outcome's table. */
+export function ChordOutcomeNotes({ facts, shapes, aside }: ChordOutcomeNotesProps) {
+  const notes = layOutOutcomeNotes(facts, shapes, aside)
   return (
-    <ul className={styles.notes} data-outcome-notes>
-      {marked.map(({ label, value, note, isBad }, i) => (
-        <li key={label}>
-          <FactNumber number={i + 1} isBad={isBad} />
-          <p>
-            <b>{note?.title ?? label}</b> {note?.text ?? value}
-          </p>
-        </li>
-      ))}
-    </ul>
+    <>
+      <ul className={styles.notes} data-outcome-notes>
+        {notes.map(({ fact: { label, value, note, isBad }, number, y, leader }) => (
+          <li key={label} style={{ top: y - aside.y }}>
+            <FactNumber number={number} isBad={isBad} />
+            <p>
+              <b className={leader && styles.withLeader}>{note?.title ?? label}</b> {note?.text ?? value}
+            </p>
+          </li>
+        ))}
+      </ul>
+      <svg className={styles.leaders} style={{ left: -aside.x, top: -aside.y }} aria-hidden="true">
+        {notes.map(
+          ({ fact: { label }, leader }) =>
+            leader && <polyline key={label} points={leader.map(formatSvgPoint).join(' ')} data-leader={label} />,
+        )}
+      </svg>
+    </>
   )
 }

@@ -83,7 +83,8 @@ function Stage({ opened }: { opened: ChordRun }) {
   const hasPageControls =
     !presenting && use(ComparedRunLetterContext) === undefined && use(NodeMenusInStackLayerContext) === undefined
 
-  const hasNotes = isAboutOutcome && broken && hasPageControls && !hasDots && !moment?.isShown && !panel.kind
+  const hasNotes =
+    !toggles.table && isAboutOutcome && broken && hasPageControls && !hasDots && !moment?.isShown && !panel.kind
   const facts = useMemo(() => (hasNotes ? compareWithOriginalRun(opened) : []), [hasNotes, opened])
 
   const { stepFocus, focus, subject, slots, runChanges, hasHeadline } = useChordFocus(opened, frame, clicked, {
@@ -130,6 +131,7 @@ function Stage({ opened }: { opened: ChordRun }) {
       label={`Ring of ${formatWithSeparators(ids.length)} nodes${newcomer === undefined ? '' : `; node ${newcomer} has not joined yet`}`}
       ids={ids}
       moment={moment}
+      partition={frame.networkPartition}
       menuOf={(id) =>
         (isTask && getChordTaskMenuItems(id as DhtId, frame, opened.scenario)) || [
           ...getChordNodeMenuItems(id as DhtId, opened.frame, opened.scenario),
@@ -176,9 +178,8 @@ function Stage({ opened }: { opened: ChordRun }) {
         </p>
       )}
       <ChordAside
-        {...{ inputs, panel, aside, slots, listOwner, ids, hasPageControls, facts }}
+        {...{ inputs, panel, aside, slots, listOwner, ids, hasPageControls, facts, shapes }}
         scenario={opened.scenario}
-        isOnRing={Boolean(scene?.box)}
       />
       {/* An outcome's table needs the wider sidebar. */}
       {summaryWidth !== undefined && !isOutcome && hasPageControls && !toggles.table && (

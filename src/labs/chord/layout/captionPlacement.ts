@@ -29,6 +29,8 @@ interface CaptionContent {
   readonly heading?: string
   /** The font size before zoom. The default is `CAPTION_FONT_SIZE`. */
   readonly size?: number
+  /** Whether the text is the label of a message that has arrived, which keeps the shape of a capsule. */
+  readonly isMessage?: boolean
   readonly tone: 'muted' | 'selected' | 'test' | 'key' | 'changed' | 'wrong'
 }
 
@@ -81,11 +83,13 @@ export function placeRingCaptions(
   const taken = [...rects]
 
   function place(request: CaptionRequest): RingCaption[] {
-    const { text, heading, tone, anchors, line, clearance = 0, sideMargin, fallback } = request
+    const { text, heading, tone, isMessage, anchors, line, clearance = 0, sideMargin, fallback } = request
     const size = (request.size ?? CAPTION_FONT_SIZE) * scale
     const headingSize = heading === undefined ? 0 : CAPTION_FONT_SIZE * scale
-    const width = Math.max(estimateTextWidth(text, size), estimateTextWidth(heading ?? '', headingSize)) + 4 * scale
-    const height = LINE_HEIGHT * (size + headingSize)
+    const width =
+      Math.max(estimateTextWidth(text, size), estimateTextWidth(heading ?? '', headingSize)) +
+      (isMessage ? 20 : 4) * scale
+    const height = LINE_HEIGHT * (size + headingSize) + (isMessage ? 8 * scale : 0)
     const crossesLine = (rect: PixelRect, own: readonly Point[] | undefined) =>
       lines.some((other) => other !== own && other.some((point) => rectContains(rect, point)))
     const { left = -Infinity, right = Infinity } = (sideMargin && layout.bounds) || {}
@@ -107,7 +111,9 @@ export function placeRingCaptions(
         )
           continue
         taken.push(surroundings)
-        return [{ text, heading, tone, size, rect, isOnLine: line !== undefined && request.gap === undefined }]
+        return [
+          { text, heading, tone, isMessage, size, rect, isOnLine: line !== undefined && request.gap === undefined },
+        ]
       }
     return fallback ? place(fallback) : []
   }

@@ -146,7 +146,9 @@ export function layOutChordMessages(
   const routes = messagesByImportance(frame).map(({ record, look }, rank): MessageWithCandidatePositions => {
     const [from, to, message] = [record.from as DhtId, record.to as DhtId, record.message as ChordMessage]
     const curveAt = (depth: number) => {
-      const curve = ringMessageCurve(layout, from, to, radiusOf(from), radiusOf(to), depth)
+      // The cross at the end of a lost message must not touch the crashed node.
+      const gap = look.lostAtReceiver ? 12 * zoom : 0
+      const curve = ringMessageCurve(layout, from, to, radiusOf(from), radiusOf(to) + gap, depth)
       return clip(curve) ?? curve
     }
     // A request that crosses the ring travels along the curve that will then show its hop, so that the line holds

@@ -127,9 +127,11 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     ...shapes.route.map((hop) => ({ ...hop, finger: '' })),
     ...messages.map((hop) => ({ ...hop, label: '' })),
   ].flatMap(({ curve, hop, finger, label = '' }) => {
-    const anchors = anchorsAlong(addLine(samplePointsOnCurve(curve)))
+    const line = addLine(samplePointsOnCurve(curve))
+    const anchors = anchorsAlong(line)
     const text = hop === undefined || shapes.route.length > MAX_CAPTIONS_OF_A_KIND ? label : `hop ${hop}`
     const caption = { text, tone: 'test', size: 15, anchors, gap: 8, isInward: true } as const
+    if (label) return { text, tone: 'test', isMessage: true, anchors, line, fallback: caption } as const
     const captions = text && finger ? [{ ...caption, text: `${text}: ${finger}` }, caption] : [caption]
     return firstThatFits(captions.flatMap((one) => [{ ...one, clearance: HOP_CLEARANCE }, one]))
   })
@@ -167,6 +169,8 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
         const captionTone = tone === 'new' ? 'changed' : tone === 'wrong' ? tone : plainTone
         // Outside the ring, the caption of a nested arrow would touch the arrow above it.
         if (isNested && tone === 'new') {
+          // In a sector that also holds a message, the caption would be one text too many.
+          if (interval && shapes.route.length > 0) return []
           const anchors = anchorsAlong(points).map((at) => ringPointAtId(layout, ringIdAtPoint(layout, at)))
           // Without the word "new", a caption this far from its arrow would seem to name a key on the ring.
           return [{ text: `new ${name}`, tone: captionTone, anchors, gap: 12, isInward: true }]
@@ -205,11 +209,19 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     const sorted = sort(named, ({ at }) => at.y)
     const examples = sorted.filter(({ tone }) => isCrowded && tone === 'plain')
     const labeled = withoutItems(sorted, examples)
-    const captions = labeled.map(({ key, at }, i): CaptionRequest => {
+    const captions = labeled.map(({ key, at, tone }, i): CaptionRequest => {
+      const isLost = tone === 'unavailable'
       // Beside a node, the caption needs to move a little along the ring.
       const { x, y } = unitVectorTowardRingId(layout, key)
       const anchors = [0, 6, -6, 12, -12].map((shift) => ({ x: at.x - shift * y * zoom, y: at.y + shift * x * zoom }))
-      const short = { text: `${key}`, tone: 'key', size: 13, anchors, gap: 11 } as const
+      const short = {
+        text: `${key}`,
+        tone: isLost ? 'wrong' : 'key',
+        size: 13,
+        anchors,
+        gap: 11,
+        isInward: isLost,
+      } as const
       if (isTarget) return { ...short, text: `key ${key}`, size: 17, gap: 14, fallback: { ...short, gap: 24 } }
       return i === 0 ? { ...short, text: `key ${key}`, fallback: short } : short
     })

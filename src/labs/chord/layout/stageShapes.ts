@@ -130,7 +130,8 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
   shapes = {
     ...shapes,
     pointers: toggles.neighbors || shown.pointers ? shapes.pointers.filter(isPointerShown) : [],
-
+    // The route of an iterative lookup is only its latest request or referral, which need not be the first hop.
+    route: mode === 'iterative' ? shapes.route.map((arrow) => ({ ...arrow, hop: undefined })) : shapes.route,
     fingers: fingers ? highlightFingers(shapes, fingers, isLookup && !toggles.receiver) : shapes.fingers,
     keys: shapes.keys.filter(({ at, tone }) => {
       // Idle keys would disturb the patterns that tell the machines apart, and they play no part in a search of fingers.
@@ -207,7 +208,7 @@ function chooseShadedInterval({
   const unavailable = isOutcome && !fingers && findUnavailableKeyRange(frame)
   // A node that the user has crashed from its menu is still selected.
   if (unavailable && (clicked ?? unavailable.to) === unavailable.to) return unavailable
-  const tested = runChanges ? undefined : findIntervalTestedInStep(frame.last)
+  const tested = runChanges ? undefined : findIntervalTestedInStep(frame.last, frame.recording)
   if (tested || fingers || toggles.lists) return tested
   const opening = findOpeningRequest(frame)
   const owner = clicked ?? (opening?.do === 'get' ? findKeyOwner(opening.key, liveDhtNodes(frame)) : undefined)

@@ -45,8 +45,14 @@ export function findUnavailableKeyRange(frame: ChordFrame): ShadedInterval | und
 }
 
 /** Returns the interval that decided a step, or undefined if the step tested none. */
-export function findIntervalTestedInStep(step: Step | undefined): ShadedInterval | undefined {
+export function findIntervalTestedInStep(
+  step: Step | undefined,
+  recording: ChordFrame['recording'],
+): ShadedInterval | undefined {
   const facts = (step?.facts ?? []) as readonly ChordFact[]
+  // The sender's test is the reason for a joining node's successor.
+  if (step?.causedBy && facts.some(({ kind }) => kind === 'successorFound'))
+    return findIntervalTestedInStep(recording.step(step.causedBy), recording)
   // If the node went on to search its fingers, then the finger table explains the step.
   if (facts.some((fact) => 'hop' in fact && fact.hop.tested !== undefined)) return undefined
   return facts.flatMap((fact) => getIntervalOfFact(fact, step?.node as DhtId) ?? []).at(-1)

@@ -94,6 +94,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
       ids={[MAPREDUCE_CLIENT, NAMENODE, ...datanodes, ...blocks]}
       moment={moment}
       menuTitle={String}
+      partition={frame.networkPartition}
       menuOf={(id) =>
         buildHdfsNodeOrBlockMenu(
           String(id),

@@ -1,5 +1,5 @@
+import { sort } from 'd3-array'
 import type { ReactNode } from 'react'
-import { maxOverItems } from '../../../engine/text/collections.ts'
 import { hasLiveRaftNodeWithFrozenTimers } from '../../../protocols/raft/cluster.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, ORIGIN_POINT, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
@@ -24,19 +24,23 @@ export function RaftClusterAnnotations({
 }: RaftViewModelAndLayoutProps) {
   const { lines, sides } = layOutRaftPartition(frame.networkPartition, layout)
   const { height, x } = layout
-  // A sample has the color of the newest entry that it explains.
+  // A sample has a cell for each of the latest terms, so that it stands for a fill and not for one term's color.
   const captionOfEntries = (text: string, isCommitted: boolean): Caption => {
     const entries = servers.flatMap(({ s, log }) => log.filter((_, i) => i < s.commitIndex === isCommitted))
-    const hue = hueOfRaftTerm(maxOverItems(entries, ({ term }) => term, 1))
-    const sample = { y: -8, width: 22, height: 16, rx: 4 }
+    const hues = sort(new Set(entries.map(({ term }) => term)))
+      .slice(-3)
+      .map(hueOfRaftTerm)
+    const pitch = 24 / hues.length
     return [
       logs && entries.length > 0 && text,
-      <rect
-        key="sample"
-        {...sample}
-        stroke={`var(--${hue}-ink)`}
-        fill={`var(--${hue}-${isCommitted ? 'ink' : 'tint'})`}
-      />,
+      hues.map((hue, i) => (
+        <rect
+          key={i}
+          {...{ x: i * pitch, y: -8, width: pitch - 2, height: 16, rx: 3 }}
+          stroke={`var(--${hue}-ink)`}
+          fill={`var(--${hue}-${isCommitted ? 'ink' : 'tint'})`}
+        />
+      )),
     ]
   }
   const hasCount = majority && getCountPosition(majority, layout) === 'caption' && !isEveryServerAvailable(majority)

@@ -62,6 +62,7 @@ export function RaftLogs({
         >
           <rect
             className={styles.card}
+            data-card-of={server.name}
             x={x.cards}
             y={-cardHeight / 2}
             width={x.logsEnd - x.cards}

@@ -11,6 +11,7 @@ import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/st
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { layOutRaftMessages } from '../layout/messageLayout.ts'
+import { layOutRaftPartition } from '../layout/partitionLayout.ts'
 import { getVisibleLogIndices, layOutRaftStage, type MaxLogLengthAndTerm } from '../layout/raftLayout.ts'
 import { listRaftMajorities } from '../model/majorities.ts'
 import type { RaftViewModel } from '../model/raftViewModel.ts'
@@ -86,6 +87,7 @@ function Stage({ model }: { model: RaftViewModel }) {
   const majorities = useMemo(() => (toggles.majority ? listRaftMajorities(model) : []), [model, toggles])
   // The end of the selected server's log stays visible.
   const indices = getVisibleLogIndices(layout, findByName(servers, selected)?.log.length ?? model.longestLogLength)
+  const { needsOutlines } = layOutRaftPartition(frame.networkPartition, layout)
   const shared = { model, layout, majorities, indices, toggles }
   return (
     <StageFigure
@@ -93,6 +95,7 @@ function Stage({ model }: { model: RaftViewModel }) {
       subject={frame.featuredMessages && 'message'}
       label={`Servers ${config.servers.join(', ')} with their logs`}
       ids={frame.addresses}
+      partition={needsOutlines ? frame.networkPartition : undefined}
       menuOf={(name) => getRaftNodeMenuItems(name, model)}
       staticShapes={
         <g className={styles.figure} transform={space.transform} data-key-object>

@@ -1,7 +1,6 @@
 import { groups } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { SparkNodeState } from '../../../protocols/spark/state.ts'
 import { sparkDriverOf } from '../../../protocols/spark/state.ts'
@@ -21,11 +20,10 @@ interface SparkNodeRowProps {
   isDimmed: boolean
 }
 
-/** Draws the driver and the executors, with a dashed line between neighbors that a network partition separates. */
+/** Draws the driver and the executors. */
 export function SparkNodeRow({ frame, nodes, chosen, isDimmed }: SparkNodeRowProps) {
-  return [...nodes].map(([node, rect], index, all) => {
+  return [...nodes].map(([node, rect], index) => {
     const { x, y, width, height } = rect
-    const next = all[index + 1]
     const state = frame.state(node)
     const activity = describeSparkNodeActivity(frame, node)
     const isMarkedLost = sparkDriverOf(frame).executors[node]?.isAlive === false
@@ -38,43 +36,30 @@ export function SparkNodeRow({ frame, nodes, chosen, isDimmed }: SparkNodeRowPro
       .join('; ')
 
     return (
-      <g key={node}>
-        {next && areSeparatedByPartition(frame.networkPartition, node, next[0]) && (
-          <path
-            className={styles.networkPartition}
-            d={`M${(x + width + next[1].x) / 2} ${y + height}v${-height - 40}`}
-            data-cut
-          />
-        )}
-        <g
-          className={styles.node}
-          data-node={node}
-          data-down={!isNodeUp(frame, node) || undefined}
-          data-idle={isDimmed || activity === 'idle' || undefined}
-          data-active={(!isDimmed && frame.last?.node === node) || undefined}
-        >
-          <title>{`${node}: ${activity}`}</title>
-          {node === chosen && <rect className={styles.halo} {...padRect(rect, 3.5)} rx={11} />}
-          <rect className={styles.nodeBody} {...rect} rx={8} />
-          <text className={styles.nodeName} x={x + 10} y={y + 18}>
-            {truncateTextToWidth(width > 280 && index > 0 ? `Executor ${node}` : String(node), width - 10, 13)}
+      <g
+        key={node}
+        className={styles.node}
+        data-node={node}
+        data-down={!isNodeUp(frame, node) || undefined}
+        data-idle={isDimmed || activity === 'idle' || undefined}
+        data-active={(!isDimmed && frame.last?.node === node) || undefined}
+      >
+        <title>{`${node}: ${activity}`}</title>
+        {node === chosen && <rect className={styles.halo} {...padRect(rect, 3.5)} rx={11} />}
+        <rect className={styles.nodeBody} {...rect} rx={8} />
+        <text className={styles.nodeName} x={x + 10} y={y + 18}>
+          {truncateTextToWidth(width > 280 && index > 0 ? `Executor ${node}` : String(node), width - 10, 13)}
+        </text>
+        {width > 190 && activity !== 'idle' && (
+          <text x={x + width - 10} y={y + 18} textAnchor="end" className={isMarkedLost ? styles.markedLost : undefined}>
+            {activity}
           </text>
-          {width > 190 && activity !== 'idle' && (
-            <text
-              x={x + width - 10}
-              y={y + 18}
-              textAnchor="end"
-              className={isMarkedLost ? styles.markedLost : undefined}
-            >
-              {activity}
-            </text>
-          )}
-          {height > 40 && cached.length > 0 && (
-            <text className={styles.tag} x={x + 10} y={y + 37}>
-              {truncateTextToWidth(width > 230 ? `caches ${cacheText}` : cacheText, width - 20, 13)}
-            </text>
-          )}
-        </g>
+        )}
+        {height > 40 && cached.length > 0 && (
+          <text className={styles.tag} x={x + 10} y={y + 37}>
+            {truncateTextToWidth(width > 230 ? `caches ${cacheText}` : cacheText, width - 20, 13)}
+          </text>
+        )}
       </g>
     )
   })

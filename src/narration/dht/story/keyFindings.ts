@@ -58,6 +58,7 @@ export function measureDhtKeys(run: FinishedDhtRun): RunMeasure[] {
   const note = {
     title: `${formatCount(keys.length, 'key is', 'keys are')} unavailable`,
     text: 'No live node stores a replica.',
+    isAboutKeys: true,
   }
   return total === 0 ? [] : [{ ...measure, ...(keys.length > 0 && { note }) }]
 }

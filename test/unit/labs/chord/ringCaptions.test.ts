@@ -31,7 +31,7 @@ describe('C3: the figure of join(50)', () => {
     expect(tests).toEqual([
       'identifier 50 is not in (15, 20]',
       'identifier 50 is in (44, 58]',
-      undefined,
+      'identifier 50 is in (44, 58]',
       'node 44 is not in (50, 58)',
       'node 50 is in (44, 58)',
       'node 50 is in (44, 58)',
@@ -60,7 +60,7 @@ describe('C3: the figure of join(50)', () => {
   test('labels a short successor arrow beside it, and a changed one in its color', () => {
     const captionAt = (step: number) => shapesAt(step).captions.find(({ text }) => text.endsWith('successor'))
     expect(captionAt(2)).toMatchObject({ text: 'successor', isOnLine: false })
-    expect(captionAt(7)).toMatchObject({ text: 'new successor', tone: 'changed' })
+    expect(captionAt(15)).toMatchObject({ tone: 'changed' })
   })
 
   test('keeps the path of the reply that has arrived', () => {

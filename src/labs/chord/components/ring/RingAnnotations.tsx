@@ -191,11 +191,13 @@ export const RingCaptions = memo(function RingCaptions({
   zoom: number
 }) {
   const headingSize = CAPTION_FONT_SIZE * Math.max(1, zoom)
-  return captions.map(({ text, heading, tone, size, rect, isOnLine }) => {
+  return captions.map(({ text, heading, tone, size, rect, isOnLine, isMessage }) => {
     const { x, y } = rectCenter(rect)
     return (
       <g key={`${text} ${tone} ${x}`} className={`${styles.caption} ${styles[tone]}`} data-caption={text}>
-        {isOnLine && <rect {...rect} rx={6} />}
+        {isOnLine && (
+          <rect {...rect} className={isMessage ? styles.line : undefined} rx={isMessage ? rect.height / 2 : 6} />
+        )}
         {heading && (
           <TextAtPoint className={styles.heading} at={{ x, y: y - 0.625 * size }} fontSize={headingSize}>
             {heading}

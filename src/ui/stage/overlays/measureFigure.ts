@@ -1,0 +1,52 @@
+import { least, sum } from 'd3-array'
+import { useEffect, useState } from 'react'
+import type { Address } from '../../../engine/kernel/role.ts'
+import { overlapArea, type PixelRect } from '../../../scene/graphics/geometry.ts'
+import { getElementRectInViewport } from '../../dom/cssZoom.ts'
+
+/** Measures a drawn figure, and again whenever it changes. The result of `measure` must be plain data. */
+export function useFigureMeasurement<Result>(
+  figure: Element | null,
+  measure: (figure: Element) => Result,
+): Result | undefined {
+  const [result, setResult] = useState<Result>()
+  useEffect(() => {
+    if (figure === null) return
+    let previous = ''
+    const update = () => {
+      const next = measure(figure)
+      // Drawing the result may change the figure, which calls this function again.
+      if (JSON.stringify(next) !== previous) setResult(next)
+      previous = JSON.stringify(next)
+    }
+    const observer = new MutationObserver(update)
+    observer.observe(figure, { subtree: true, childList: true, attributes: true })
+    figure.addEventListener('transitionend', update)
+    update()
+    return () => {
+      observer.disconnect()
+      figure.removeEventListener('transitionend', update)
+    }
+  }, [figure, measure])
+  return result
+}
+
+/** Returns a node's largest visible shape, because the node's group may also hold marks that lie far from it. */
+export function findNodeShape(figure: Element, address: Address): Element | undefined {
+  const node = figure.querySelector(`[data-node="${CSS.escape(String(address))}"]`)
+  if (node === null) return undefined
+  const shapes = [...node.querySelectorAll(':scope > :is(circle, rect)')].filter(isPainted)
+  const shape = least(shapes, (one) => -one.getBoundingClientRect().width) ?? node
+  return shape.getBoundingClientRect().width > 0 ? shape : undefined
+}
+
+function isPainted(shape: Element): boolean {
+  const { fill, stroke } = getComputedStyle(shape)
+  return [fill, stroke].some((paint) => paint !== 'none' && paint !== 'rgba(0, 0, 0, 0)')
+}
+
+/** Returns the first of the candidates, in viewport coordinates, that covers the least of the figure's text. */
+export function chooseRectOffText(figure: Element, candidates: readonly PixelRect[]): PixelRect | undefined {
+  const texts = [...figure.querySelectorAll('text')].map((text) => getElementRectInViewport(text))
+  return least(candidates, (candidate) => sum(texts, (text) => overlapArea(candidate, text)))
+}
