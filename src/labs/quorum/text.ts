@@ -19,7 +19,10 @@ export function formatShortQuorumMessageLabel(
   read: ReadRepairPolicy = 'none',
   showsTimestamp = false,
 ): string {
-  const text = truncateLabel(formatQuorumMessage(message), 10)
+  const whole = formatQuorumMessage(message)
+  const siblings = message.kind === 'answer' ? message.copy?.siblings : undefined
+  // Siblings often start alike, so a truncated list would hide their difference.
+  const text = siblings && whole.length > 10 ? `${siblings.length + 1} siblings` : truncateLabel(whole, 10)
   if (showsTimestamp && message.kind === 'answer' && message.copy)
     return `${text}, ${Math.round(message.copy.version.timestamp_us / 1000)} ms`
   if (message.kind === 'stored') return 'ack'

@@ -85,7 +85,9 @@ function FileBlocks({ file, caption, strip, blockWidth, drawing }: FileStripShap
   const size = file.bytes === undefined ? 'being written' : formatFileSize(file.bytes)
   const blockCount = formatCountWithSeparators(file.pieces.length, 'block')
   const { detail = '', isOver } = lastRequest ?? {}
-  const sizes = range ? [`${detail} ${isOver ? 'received' : 'requested'}`, detail] : [`${size} in ${blockCount}`, size]
+  const sizes = range
+    ? [`${detail} ${isOver ? 'received' : 'requested'}`, detail]
+    : [file.bytes === undefined ? `${size}, ${blockCount} so far` : `${size} in ${blockCount}`, size]
   const lostLook = drawing.toggles.outage ? 'unavailable' : 'lost'
   // A piece without an ID already has the color of the next free ID.
   const allocatedCount = file.pieces.filter(({ block }) => block).length

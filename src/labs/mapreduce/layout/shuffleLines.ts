@@ -48,7 +48,7 @@ export function layOutShuffleLines(
       const hasMarkedKey = senders.includes(map)
       // The lanes of the marked key end side by side at its row, because each lane fills its own slot there.
       const markedRow =
-        markedKey !== undefined && hasMarkedKey && layout.focus === 'shuffle'
+        markedKey !== undefined && hasMarkedKey && (layout.focus === 'shuffle' || layout.focus === 'output')
           ? layOutReducerRows(reduces[reducer]?.rows ?? [], box, layout, markedKey).rows.find(({ row }) =>
               reducerRowContainsKey(row, markedKey),
             )

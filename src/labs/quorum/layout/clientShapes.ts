@@ -193,7 +193,7 @@ function formatOutcomes(
   const namesVerdict = participants.sides.length > 0 && toggles.captions
   if (operation.do === 'put') return [namesVerdict ? verdict : operation.status]
   if (operation.status !== 'ok') return [operation.status]
-  const value = truncateLabel(formatGetResult(operation.status, operation.copy), 14)
+  const value = truncateLabel(formatGetResult(operation.status, operation.copy), 18)
   // A read that overlaps a write may return the old value. That is not stale, but it is not the newest value either.
   const isNewest = verdict === 'fresh' && operation.copy?.value === shown.put?.value
   return verdict === 'stale' || (namesVerdict && isNewest) ? [`${value} (${verdict})`, value] : [value]

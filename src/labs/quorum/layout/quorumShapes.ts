@@ -83,6 +83,8 @@ function layOutRegion(kind: QuorumKind, earlier: DisplayedPutAndGet, { shown, la
   const { need, votes, status } = operation
   const { title, letter, withLeader } = QUORUM_LABELS[kind]
   const hasTooFew = status !== 'pending' && countVotes(members, votes) < need
+  // Beside a finished read, a write quorum that is still growing would look like a failure of the overlap.
+  const isOvertaken = status === 'pending' && kind === 'write' && shown.get?.status === 'ok'
   const writeBack = kind === 'write' ? shown.put?.writeBack : undefined
   const label =
     scheme === 'leader'
@@ -92,7 +94,9 @@ function layOutRegion(kind: QuorumKind, earlier: DisplayedPutAndGet, { shown, la
             ? `No ${kind} quorum`
             : writeBack
               ? `Write-back by ${truncateLabel(writeBack.client, 8)}`
-              : title,
+              : isOvertaken
+                ? 'Incomplete write quorum'
+                : title,
           size: `${letter} = ${votes ? formatCount(need, 'vote') : need}`,
         }
   const before = earlier[verb]?.id === operation.id ? membersOf(earlier) : []

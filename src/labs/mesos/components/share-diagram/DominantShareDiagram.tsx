@@ -41,7 +41,7 @@ export const DominantShareDiagram = memo(function DominantShareDiagram({
   // A large 0% would distract from the only real share, unless the master is picking a framework.
   const isComparingZero =
     brackets.some(({ framework }) => framework.verdict.length > 0) ||
-    brackets.every(({ framework }) => framework.fraction === 0)
+    brackets.filter(({ framework }) => framework.fraction > 0).length !== 1
   const isRowEmpty = brackets.length === 0 && queues.length > 0 && master.status !== 'down'
   // A task that rises from a queue below the bars must pass in front of the lower bar.
   const isTaskRising = queues.some(({ framework, box }) =>

@@ -51,7 +51,7 @@ export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagr
           size={size}
           fill={status === 'down' ? 'var(--fail-ink)' : 'var(--ink-3)'}
         />
-        {isWide && chips.length > 0 && <MesosLabel {...note} text="Waiting" />}
+        {head.x > body.x && chips.length > 0 && <MesosLabel {...note} text="Waiting" />}
         {framework.waiting.length === 0 && diagram.partitions.length === 0 && status !== 'down' && (
           <MesosLabel
             {...note}

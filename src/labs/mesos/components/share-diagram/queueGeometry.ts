@@ -15,10 +15,15 @@ export function getQueueRowParts({ box }: ShareDiagramRow) {
   }
 }
 
-/** Returns the box of the first waiting task. A wide row leaves space for the word "Waiting" before it. */
+/** Returns the box of the first waiting task. If it can, a row leaves space for the word "Waiting" before it. */
 export function getQueueHead(row: ShareDiagramRow): PixelRect {
   const { body, isWide } = getQueueRowParts(row)
   const height = Math.min(36, body.height - 8)
   const width = maxOverItems(row.framework.waiting, widthOfMesosTaskChip, 34) + (isWide ? height / 2 : 0)
-  return { x: body.x + (isWide ? 68 : 0), y: body.y + (body.height - height) / 2, width, height }
+  return {
+    x: body.x + (isWide ? 68 : body.width > 220 ? 56 : 0),
+    y: body.y + (body.height - height) / 2,
+    width,
+    height,
+  }
 }
