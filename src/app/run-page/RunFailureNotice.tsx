@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import { findFirstInvariantViolations } from '../../scene/firstViolations.ts'
 import { formatViolatedProperty } from '../../scene/invariantStatus.ts'
@@ -49,7 +50,10 @@ function NoticeOfLab({ opened, views, presenting, offeredRemedy, isSpokenOnly }:
     [isAtEnd, protocol, frame, scenario],
   )
   const isExplained = findWrittenReplaySummary(opened) !== undefined
-  const [first, ...others] = hidesVerdicts || isExplained ? [] : userError === undefined ? atEnd : [userError]
+  const problems = hidesVerdicts || isExplained ? [] : userError === undefined ? atEnd : [userError]
+  const [first] = problems
+  // One cause may hold up several nodes, but it is one problem.
+  const others = distinctItems(problems.map(({ says }) => sentenceToText(says))).slice(1)
   const violation = useViolationMessage(opened, isAtEnd, hidesVerdicts ? undefined : views.describeViolation)
   const isKeyStepMode = useIsSteppingByKeySteps()
   const repeatsHeadline = isKeyStepMode && violation === undefined && getHeadlineForUserCodeError(opened) !== undefined

@@ -1,4 +1,6 @@
+import type { ChosenDatanodeWithReason } from '../../protocols/hdfs/namenode/replicaPlacement.ts'
 import type { ReplicaPlacementReason } from '../../protocols/hdfs/state.ts'
+import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
 
 /** Returns a few words that say why a datanode was chosen for a replica, such as "different rack". */
 export function formatPlacementReason(reason: ReplicaPlacementReason): string {
@@ -18,4 +20,14 @@ export function formatPlacementReason(reason: ReplicaPlacementReason): string {
     case 'fallback':
       return 'has free space'
   }
+}
+
+/** Lists datanodes with their reasons. A rack has the fewest replicas only after the other choices, so it comes last. */
+export function formatPlacements(placements: readonly ChosenDatanodeWithReason[]): string {
+  const isLate = ({ reason }: ChosenDatanodeWithReason) => Number(reason.kind === 'fewestReplicas')
+  const sorted = placements.toSorted((a, b) => isLate(a) - isLate(b))
+  return formatTruncatedList(
+    sorted.map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`),
+    4,
+  )
 }

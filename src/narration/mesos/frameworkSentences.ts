@@ -75,7 +75,7 @@ export const mesosFrameworkSentences: SentencesByFactKind<MesosFrameworkFact> = 
   declinedAsUnusable: ({ parts, hasWaitingTasks }, self) => ({
     line: 'offer.pick',
     value: 'no task fits',
-    says: say`${subject(self)} has no ${hasWaitingTasks ? `task that fits the offer of ${formatTotalResources(parts)} on ${formatAgentNamesInOffer(parts)}` : 'waiting tasks'}`,
+    says: say`${subject(self)} has no ${hasWaitingTasks ? `task that fits ${parts.length > 1 ? 'a single agent in ' : ''}the offer of ${formatTotalResources(parts)} on ${formatAgentNamesInOffer(parts)}` : 'waiting tasks'}`,
     sends: replyWithDecline(parts),
   }),
   declinedByUser: ({ agents }, self) => ({

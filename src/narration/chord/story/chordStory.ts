@@ -12,7 +12,7 @@ import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
 import { dhtNodeAtSentenceStart, dhtNodeInSentence, fewDhtNodesInSentence } from '../../dht/sentences.ts'
 import { concludeDhtRun } from '../../dht/story/conclusion.ts'
-import { type DhtStoryRules, listMembershipChanges, verbOfDhtStep } from '../../dht/story/dhtRun.ts'
+import type { DhtStoryRules } from '../../dht/story/dhtRun.ts'
 import { explainUnavailableDhtKeys, measureDhtKeys } from '../../dht/story/keyFindings.ts'
 import { chooseDhtKeySteps, DHT_HOP_LABEL } from '../../dht/story/keySteps.ts'
 import { measureFeaturedDhtRequest } from '../../dht/story/requestFindings.ts'
@@ -21,7 +21,12 @@ import { changedValueInSentence, say } from '../../sentence.ts'
 import type { Conclusion, LabStory, RunMeasure, StoryStep } from '../../story/labStory.ts'
 import type { RunFinding } from '../../story/storyParts.ts'
 import { findChordProblemsAtEndOfRun } from '../stuckWork.ts'
-import { explainCorrectChordRing, explainWrongChordPointers, type FinishedChordRun } from './ringFindings.ts'
+import {
+  explainCorrectChordRing,
+  explainWrongChordPointers,
+  type FinishedChordRun,
+  findFeaturedJoin,
+} from './ringFindings.ts'
 import { explainChordFingerTable, explainFailedChordTransfer, explainMovedChordKeys } from './storageFindings.ts'
 
 const KEY_STEP_LABELS = {
@@ -79,7 +84,6 @@ function measureRing(run: FinishedChordRun): RunMeasure[] {
   const stranded = members.filter((id) => best.get(id) === null)
   const value = live.length === 0 ? 'None' : stranded.length > 0 ? 'Broken' : cycles.length > 1 ? 'Split' : 'Closed'
   const evidence = distinctItems(stranded.map((id) => states.get(id)?.successor as DhtId))
-  const joiners = listMembershipChanges(run).filter((step) => verbOfDhtStep(step) === 'join')
   const note =
     evidence.length === 0
       ? undefined
@@ -89,7 +93,7 @@ function measureRing(run: FinishedChordRun): RunMeasure[] {
         }
   return [
     { label: 'Ring', value, isBad: value !== 'Closed', evidence, note },
-    ...joiners.slice(-1).map(({ node }): RunMeasure => {
+    ...[findFeaturedJoin(run)].filter(isNotUndefined).map(({ node }): RunMeasure => {
       const id = node as DhtId
       const hasJoined = ring.includes(id) || members.some((other) => other !== id && best.get(other) === id)
       const status = !states.has(id) ? 'Down' : hasJoined ? 'Joined' : 'Not joined'
@@ -139,7 +143,8 @@ function concludeChordRun(run: FinishedChordRun): Conclusion {
   const { original, scenario, changes } = run
   const conclusion = concludeDhtRun(run, rulesOf(run), explainRing(run, rulesOf(run)))
   // The finger table would take the place of the repaired pointers.
-  if (conclusion.kind === 'ringRepaired') return { ...conclusion, show: { fingers: false } }
+  const isAboutAddedNode = conclusion.kind === 'nodeJoined' && changes.some(({ action }) => action.do === 'join')
+  if (conclusion.kind === 'ringRepaired' || isAboutAddedNode) return { ...conclusion, show: { fingers: false } }
   const { virtualNodes } = scenario.config
   if (!original || changes.length > 0 || virtualNodes === original.scenario.config.virtualNodes) return conclusion
   const [load] = measureMachineLoad(run)

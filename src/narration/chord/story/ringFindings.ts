@@ -1,3 +1,4 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
@@ -157,9 +158,15 @@ const findFallback = ({ recording }: FinishedChordRun, dead: DhtId): Step<ChordS
     ({ kind, before, after }) => kind === 'timer' && before?.successor === dead && after?.successor !== dead,
   )
 
+/** Returns the latest join. A live node that the user has added matters more than one that the lesson adds later. */
+export const findFeaturedJoin = (run: FinishedChordRun): Step | undefined =>
+  run.changes.findLast(({ action, step }) => action.do === 'join' && isNodeUp(run.end, step.node as DhtId))?.step ??
+  listMembershipChanges(run).findLast((step) => verbOfDhtStep(step) === 'join')
+
 /** Explains how a ring with correct pointers has dealt with the latest change of membership. */
 export function explainCorrectChordRing(run: FinishedChordRun, { live, states }: ChordRingAnalysis): RunFinding {
-  const change = listMembershipChanges(run).at(-1)
+  const last = listMembershipChanges(run).at(-1)
+  const change = last && verbOfDhtStep(last) === 'join' ? findFeaturedJoin(run) : last
   if (change === undefined) {
     const cause = run.scenario.config.state
       ? 'each node points to its neighbors'

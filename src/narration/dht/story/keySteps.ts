@@ -56,9 +56,10 @@ export function chooseDhtKeySteps(
       .filter(({ fact, step }) => (kind === 'stabilized' ? step.milestone : !isHop || isUserHop(fact)))
       .map(({ step }) => step)
     const later = steps.filter(({ index }) => index >= since)
-    return (later.length > 0 ? later : steps)
-      .slice(0, isHop ? 3 : 1)
-      .map((step) => ({ step, label: isHop ? `At node ${step.node}` : label }))
+    return (later.length > 0 ? later : steps).slice(0, isHop ? 3 : 1).map((step) => ({
+      step,
+      label: kind === 'hopLearned' ? `Node ${step.from} replies` : isHop ? `At node ${step.node}` : label,
+    }))
   })
   const chosen = candidates
     .toSorted((a, b) => Number(a.step.index < since) - Number(b.step.index < since))

@@ -8,7 +8,7 @@ import { listFeaturedDhtRequest, routingOfDhtRequest } from './requestFindings.t
 /** The question for a remedy, by the verb of its first action. */
 const QUESTIONS: Readonly<Record<string, string>> = {
   heal: 'Do the nodes find each other again when the partition heals?',
-  recover: 'Can all pointers become correct again after a recovery?',
+  recover: 'Does a recovery make all pointers correct again?',
   repair: 'Does repair() bring the routing tables and keys up to date?',
   join: 'Does the join succeed on a second attempt?',
   lookup: 'Does the lookup succeed on a second attempt?',

@@ -53,5 +53,5 @@ function explainFault(run: FinishedHdfsRun, { kind, node, messageId }: Step): Se
 /** Says what absorbed a fault that left all data available and made no request time out. */
 export function describeAbsorbedHdfsFault(run: FinishedHdfsRun, step: Step): Conclusion | undefined {
   const reason = explainFault(run, step)
-  return reason && { kind: 'faultAbsorbed', says: say`${changedValueInSentence('No data is lost')}: ${reason}.` }
+  return reason && { kind: 'faultAbsorbed', says: say`${changedValueInSentence('No stored data is lost')}: ${reason}.` }
 }

@@ -9,6 +9,7 @@ import {
   describeFailedHdfsRequest,
   describeRetriedHdfsRequest,
   describeSuccessfulHdfsRequest,
+  describeTruncatedHdfsFile,
   type HdfsFileRequest,
   type HdfsRequestTimeout,
   listHdfsFileRequests,
@@ -77,7 +78,9 @@ function listFindings(run: FinishedHdfsRun): (Conclusion | undefined | false)[] 
   const failure = failed.find(({ lastStep }) => lastStep >= since)
   const unavailable = describeUnavailableHdfsData(run)
   const replication = unavailable === undefined && describeHdfsReplication(run)
-  if (failure !== undefined) {
+  // If later crashes have made data unavailable, that matters more than a request that had failed before them.
+  const isFailureOld = unavailable && change && failed.every(({ lastStep }) => lastStep < change.index)
+  if (failure !== undefined && !isFailureOld) {
     const next = failed.slice(failed.indexOf(failure) + 1).find(({ subject }) => subject !== failure.subject)
     const text = next ? `${next.subject} failed too.` : CONSEQUENCES[unavailable?.kind ?? '']
     return [
@@ -92,6 +95,7 @@ function listFindings(run: FinishedHdfsRun): (Conclusion | undefined | false)[] 
   const wait = run.facts('primaryUnavailable')?.find(({ step }) => step.index > since)?.fact
   const answered = !retried && asked?.hasSucceeded && showRequest(asked, describeSuccessfulHdfsRequest(run, asked))
   const [earlier] = failed
+  const absorbed = change && !(unavailable || outage || timeout) && describeAbsorbedHdfsFault(run, change)
   const balancing = describeHdfsBalancing(run)
   return [
     answered,
@@ -105,7 +109,8 @@ function listFindings(run: FinishedHdfsRun): (Conclusion | undefined | false)[] 
         says: say`The namenode could name a new primary only after the lease of ${wait.holder} had expired.`,
       },
     timeout && describeDuplicateRecord(run, timeout.request),
-    change && !(unavailable || outage || timeout) && describeAbsorbedHdfsFault(run, change),
+    absorbed,
+    absorbed && failed.map((request) => describeTruncatedHdfsFile(run, request)).find(Boolean),
     earlier && (unavailable || outage || answered)
       ? { kind: 'earlierFailure', says: say`${earlier.subject.replace('The', 'An earlier')} had failed.` }
       : earlier && describeFailedHdfsRequest(run, earlier),

@@ -14,7 +14,7 @@ import { nodesInSentence } from '../../nodesInSentence.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../../sentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
 import { stepOfFirstChange } from '../../story/storyParts.ts'
-import { formatPlacementReason } from '../formatPlacementReason.ts'
+import { formatPlacements } from '../formatPlacementReason.ts'
 import { nodeAsSentenceObject, nodeAsSentenceSubject } from '../nodePhrases.ts'
 import { findHdfsTimeoutAfterChange } from './concludeHdfsRun.ts'
 import { datanodesInSentence, type FinishedHdfsRun, type HdfsFrame } from './hdfsRun.ts'
@@ -92,7 +92,7 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
       'blockAllocated',
       'Placement',
       ({ block, placements }, step) =>
-        say`The namenode ${changedValueInSentence(`places ${block}`)} on ${formatTruncatedList(placements.map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`)) || 'no datanode'}.${explainExclusions(run.recording.step(step)?.input as MapReduceMessage)}`,
+        say`The namenode ${changedValueInSentence(`places ${block}`)} on ${formatPlacements(placements) || 'no datanode'}.${explainExclusions(run.recording.step(step)?.input as MapReduceMessage)}`,
     ),
     atFact(
       'recordOrdered',

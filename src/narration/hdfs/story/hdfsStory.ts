@@ -30,7 +30,7 @@ function measure(run: FinishedHdfsRun): RunMeasure[] {
     },
     {
       label: 'Fewest live replicas now',
-      value: `${live?.length ?? 'No blocks'}`,
+      value: `${live?.length ?? (Object.keys(mapReduceClusterOf(end).namenode.open).length > 0 ? 'File unfinished' : 'No blocks')}`,
       isBad: live !== undefined && live.length < scenario.config.replication,
       evidence: live?.length ? live : replicas,
     },

@@ -206,3 +206,17 @@ export function describeSuccessfulHdfsRequest(run: FinishedHdfsRun, request: Hdf
   }
   return { kind: 'requestSucceeded', says: say`${changedValueInSentence(`${subject} succeeded`)}: ${explain()}.` }
 }
+
+/** Says how much of a failed write the file holds, if the namenode has closed the file. */
+export function describeTruncatedHdfsFile(
+  { end }: FinishedHdfsRun,
+  { command, operation }: HdfsFileRequest,
+): Conclusion | undefined {
+  if (command.do !== 'write' || operation === undefined) return undefined
+  const write = hdfsWriteResultOf(operation, mapReduceClusterOf(end).namenode)
+  if (write.outcome !== 'recovered') return undefined
+  return {
+    kind: 'earlierFailure',
+    says: say`But the write of ${command.file} had failed, so the namenode closed the file with ${formatFileSize(write.stored_bytes)}.`,
+  }
+}

@@ -39,7 +39,8 @@ export function chooseKeyStepsOfJob(run: FinishedJobRun): StoryStep[] {
       : followKeyThroughJob(run)
   const chosen = [
     ...filterByKind(milestones, 'workerFailed').slice(-2),
-    ...['backupTask', 'mapsDoneAgain', 'jobFailed', 'rerunJob'].flatMap(firstOf),
+    ...filterByKind(milestones, 'backupTask').slice(0, 2),
+    ...['mapsDoneAgain', 'jobFailed', 'rerunJob'].flatMap(firstOf),
     ...(ends.length > 0 && phases.length > 0 ? [] : firstOf('mapsDone')),
     ...(phases.length > 0 ? [] : firstOf('shuffleDone')),
     ...ends.filter((_, i) => (ends.length - 1 - i) % stride === 0),

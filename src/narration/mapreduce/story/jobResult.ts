@@ -96,6 +96,9 @@ export function describeEffectOfJobSetting(run: FinishedJobRun): Sentence | unde
     const outcome = changedValueInSentence(`The output is correct, and the reducers receive ${received}`)
     if (pairs === oldPairs)
       return say`${outcome}. A combiner saves traffic only if it can merge pairs with the same key within one map task.`
+    const [bytes = 0, oldBytes = 0] = [summary, old].map(({ counters }) => counters.SHUFFLED_BYTES)
+    if ((pairs - oldPairs) * (bytes - oldBytes) < 0)
+      return say`${outcome}. Yet the shuffle has ${bytes < oldBytes ? 'fewer' : 'more'} bytes, because this combiner makes the values larger, and this input has too few pairs to merge.`
     const [lists = ''] = summary.keys.slice(0, MAX_COMPARED_KEYS).flatMap((key) => {
       const [list, oldList] = [key, old.keys.find((other) => other.key === key.key) ?? key].map(formatReducedValues)
       return list === oldList ? [] : `, so ${formatReducedKey(key)} gets ${list} instead of ${oldList}`

@@ -115,9 +115,10 @@ export function concludeWaitingMesosTasks(run: FinishedMesosRun, tasks: Tasks): 
   const shares = rankFrameworks(leadingMasterState(end)).map(
     ({ framework, dominant }) => `${framework} ${formatResourceShare(dominant)}`,
   )
+  const first = allocator === 'priority' ? ` (${leadingMasterState(end).order.slice(0, 3).join(' before ')})` : ''
   const weights = frameworks.some(({ weight }) => weight !== 1) && allocator !== 'priority' ? ' per unit of weight' : ''
   return conclude(
-    say`, because each offer goes first to the framework with ${NEXT_OFFER_CRITERION_TEXTS[allocator]}${weights}. No further task fits, and the dominant shares are ${formatTruncatedNameList(shares.sort())}`,
+    say`, and no further task fits. Each offer goes first to the framework with ${NEXT_OFFER_CRITERION_TEXTS[allocator]}${weights}${first}, so the dominant shares are ${formatTruncatedNameList(shares.sort())}`,
   )
 }
 

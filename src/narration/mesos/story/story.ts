@@ -4,6 +4,7 @@ import { findMesosViolations } from '../../../protocols/mesos/invariants/violati
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { activeAgents } from '../../../protocols/mesos/master/allocationState.ts'
 import { resourcesFit, sumResources } from '../../../protocols/mesos/resources.ts'
+import { HEAL_NETWORK_REMEDY } from '../../explanation.ts'
 import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import type { Conclusion, LabStory } from '../../story/labStory.ts'
 import { diagnoseStuckMesosTasks } from '../stuck.ts'
@@ -79,7 +80,13 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
     const frameworksOf = (some: typeof tasks) => distinctItems(some.map(({ framework }) => framework))
     const formatStarted = (some: typeof tasks) =>
       `${some.filter(({ execution }) => execution).length} of ${some.length}`
-    const waitedBefore = run.original ? listMesosTaskHistories(run.original).filter(({ execution }) => !execution) : []
+    const before = run.original ? listMesosTaskHistories(run.original) : []
+    const startedBefore = before.filter(({ execution }) => execution).length
+    // A full cluster leaves tasks waiting in the original run too.
+    const isWorse =
+      startedBefore < before.length
+        ? tasks.length - waiting.length < startedBefore && waiting.length > 0
+        : waiting.length > 0
     const frameworks = frameworksOf(tasks)
     const finish = { label: 'Last task finished', value: formatMesosFinishTime(run) ?? 'Not yet' }
     const hasFinishTime = [run, run.original].some((one) => one && formatMesosFinishTime(one))
@@ -88,9 +95,9 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
       {
         label: 'Tasks started',
         value: formatStarted(tasks),
-        // A full cluster leaves tasks waiting in the original run too.
-        isBad: waiting.length > waitedBefore.length,
-        evidence: frameworksOf(waiting),
+        isBad: isWorse,
+        // A framework's node shows its waiting tasks, which are evidence only if the change has held them up.
+        evidence: isWorse ? frameworksOf(waiting) : [],
       },
       {
         label: 'Tasks launched again',
@@ -106,7 +113,6 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
       ...(frameworks.length > 1 ? frameworks : []).map((name) => ({
         label: `Tasks started by ${name}`,
         value: formatStarted(tasks.filter(({ framework }) => framework === name)),
-        evidence: [name],
       })),
       ...(hasFinishTime ? [] : [finish]),
     ]
@@ -136,6 +142,10 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
           { do: 'addAgent', agent: { name: findFreeNumberedName(run.end, 'S'), ...sumResources([oversized]) } },
         ],
       }
+    if (run.end.networkPartition !== undefined)
+      return { question: 'What does the master do when the partition heals?', ...HEAL_NETWORK_REMEDY }
+    // The user has already compared two allocation modules.
+    if (run.original && run.original.scenario.config.allocator !== run.scenario.config.allocator) return undefined
     const allocator = run.scenario.config.allocator === 'drf' ? 'priority' : 'drf'
     if (run.scenario.config.scheduler !== 'mesos' || !doFrameworksCompete(run, tasks)) return undefined
     return {

@@ -91,7 +91,7 @@ function chooseLead(run: FinishedQuorumRun, state: RunFinding | undefined): Lead
   const read = reads.find(({ step }) => step >= stepOfFirstChange(run)) ?? reads[0]
   const difference = isRequested ? changed.at(-1) : (read ?? changed[0])
   const hasStaleRead = (one: FinishedQuorumRun) => includesKind(listQuorumFindings(one), 'staleRead')
-  if (difference && original && hasStaleRead(original) && !hasStaleRead(run))
+  if (difference?.verb === 'get' && original && hasStaleRead(original) && !hasStaleRead(run))
     return { ...difference, outcome: `no read is stale anymore: ${difference.outcome}` }
   if (difference) return difference
   if (state && changes.length === 0 && original && isStateNew)
@@ -171,13 +171,17 @@ function listFollowUps(run: FinishedQuorumRun, lead: Lead): (Sentence | false | 
     next && stateQuorumOutcome(next, false),
     hint && say`${hint.says}.`,
     isCrashUnnamed && /staleRead|lastWriteWins/.test(kind) && describeRemainingQuorums(run),
-    isRuleRelevant && describeGuarantee(run, kind),
+    isRuleRelevant && describeGuarantee(run, kind, /had not completed/.test(sentenceToText(lead.cause))),
     /noEffect|Fails/.test(kind) && describeRemainingQuorums(run),
   ]
 }
 
 /** Says why the settings allow or prevent the result of a read. */
-function describeGuarantee({ scenario, end }: FinishedQuorumRun, kind: string): Sentence | undefined {
+function describeGuarantee(
+  { scenario, end }: FinishedQuorumRun,
+  kind: string,
+  isDuringWrite = false,
+): Sentence | undefined {
   const { config } = scenario
   const { w, r, scheme, ackAfter, sloppy, unreachable, read } = config
   const isFresh = kind === 'freshRead'
@@ -193,6 +197,7 @@ function describeGuarantee({ scenario, end }: FinishedQuorumRun, kind: string): 
   if (w + r <= n) return say`W + R = ${w} + ${r} does not exceed N = ${n}, so a read quorum can miss the write quorum.`
   if (sloppy) return say`A sloppy quorum counts fallback nodes, so W + R > N no longer guarantees a fresh read.`
   if (unreachable === 'answerLocal') return say`The store favors availability, so it responds even without a quorum.`
+  if (isDuringWrite) return say`W + R > N guarantees the new value only after the write has completed.`
   if (isFresh && w + r - n > 1 && !config.votes && scenario.actions.some((action) => action.do === 'wipe'))
     return say`The quorums share at least W + R − N = ${w + r - n} replicas, so the overlap survives one lost disk.`
   return isFresh

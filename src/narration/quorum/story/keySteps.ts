@@ -1,4 +1,5 @@
 import type { Step } from '../../../engine/record/step.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { quorumRequestOf } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import type { QuorumCommand, QuorumNodeState } from '../../../protocols/quorum/messages.ts'
@@ -21,7 +22,10 @@ export function chooseQuorumKeySteps(run: FinishedQuorumRun): StoryStep[] {
     ...findings.filter(({ isBad }) => isBad).slice(0, 1),
     ...findings.filter(({ step }) => step > stepOfFirstChange(run)),
   ])
-  const faults = [...changes.slice(-MAX_FAULTS).map(({ step }) => step), ...recording.steps].flatMap(describeFault)
+  const faults = distinctItems([
+    ...changes.slice(-MAX_FAULTS).map(({ step }) => step),
+    ...recording.steps.slice(Math.max(0, stepOfFirstChange(run) - 1)),
+  ]).flatMap(describeFault)
   const state = explainFinalReplicas(run)
   return [
     ...introduceRun(run),

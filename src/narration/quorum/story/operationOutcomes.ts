@@ -175,7 +175,7 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
     return createFinding(
       'nothingWritten',
       outcome,
-      say`${puts.length > 0 && !copy ? say`it uses only ${readQuorum}, where no value had arrived` : 'no write had succeeded before it began'}`,
+      say`${puts.length > 0 && !copy ? say`it uses only ${readQuorum}, which had no value yet when asked` : 'no write had succeeded before it began'}`,
     )
   if (copy.siblings) {
     const cause = say`${copy.siblings.length > 1 ? 'no writer had read the others’ values' : 'neither writer had read the other’s value'}, so the vector clocks keep them as siblings`

@@ -1,7 +1,6 @@
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
-import { withoutItems } from '../../../engine/text/collections.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import {
   didOperationSucceed,
@@ -42,7 +41,7 @@ function measure(run: FinishedQuorumRun): RunMeasure[] {
     {
       label: 'Live, up-to-date replicas',
       value: `${holders.length} of ${run.scenario.config.n}`,
-      evidence: withoutItems(replicas, holders),
+      evidence: holders.length < replicas.length ? holders : [],
     },
     ...countSuccesses('Successful reads', reads),
     {

@@ -81,7 +81,9 @@ export function chooseRaftKeySteps(run: FinishedRaftRun): StoryStep[] {
     return { step: step.index, label, headline: say`${nodeInSentence(step.node)} ${predicate}` }
   })
   const violation = findRaftViolation(run)
-  const faults = [run.recording.steps.find(isFault), ...run.changes.slice(-2).map(({ step }) => step)]
+  // The lesson's own crash still happens after the user's change, and must not go unmentioned.
+  const lastCrash = run.recording.steps.findLast(({ kind }) => kind === 'crash')
+  const faults = [run.recording.steps.find(isFault), lastCrash, ...run.changes.slice(-2).map(({ step }) => step)]
   return [
     createStartStep(start),
     ...(violation ? [violation] : []),
@@ -103,7 +105,7 @@ function describeRepeatedElection(run: FinishedRaftRun, from: number): StoryStep
 
 const isFault = ({ kind }: Step): boolean => kind === 'crash' || kind === 'partition'
 
-function describeFault({ recording }: FinishedRaftRun, { index, node }: Step): StoryStep[] {
+function describeFault({ recording, changes }: FinishedRaftRun, { index, node }: Step): StoryStep[] {
   if (node === null)
     return [
       {
@@ -121,6 +123,7 @@ function describeFault({ recording }: FinishedRaftRun, { index, node }: Step): S
     const headline = say`The old leader ${nodeInSentence(node)} goes down. ${nodeInSentence(successor)} has already replaced it in a later term.`
     return [{ step: index, label: `${node} is down`, headline }]
   }
+  const isPlanned = changes.length > 0 && changes.every(({ step }) => step.kind !== 'crash')
   const consequence =
     role === 'client'
       ? 'it can receive no reply'
@@ -128,6 +131,10 @@ function describeFault({ recording }: FinishedRaftRun, { index, node }: Step): S
         ? 'its heartbeats stop. The other servers can notice this only by a timeout'
         : 'it can neither vote nor store entries'
   return [
-    { step: index, label: `${node} is down`, headline: say`${nodeInSentence(node)} goes down, so ${consequence}.` },
+    {
+      step: index,
+      label: `${node} is down`,
+      headline: say`${nodeInSentence(node)} goes down${isPlanned ? ', as planned in this scenario' : ''}, so ${consequence}.`,
+    },
   ]
 }

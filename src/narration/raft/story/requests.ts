@@ -11,6 +11,7 @@ import {
 } from '../../../protocols/raft/cluster.ts'
 import { logIncludingSnapshot } from '../../../protocols/raft/log.ts'
 import type { RaftClientRequest, RaftRequestOutcome } from '../../../protocols/raft/state.ts'
+import { nodesInSentence } from '../../nodesInSentence.ts'
 import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import { formatServersReachedByLeader } from './elections.ts'
 import { type FinishedRaftRun, findLogIndicesOfRequest, findRaftEvents, type RaftServerStep } from './history.ts'
@@ -153,9 +154,14 @@ export function explainUnansweredRaftRequest(
   if (asked.do !== 'put' || (isOverwritten && isHeld)) return [outcome, undefined]
   if (isOverwritten) {
     const time = lastFrame.networkPartition && !end.networkPartition ? 'After the partition healed, ' : 'Then '
+    const keepers = raftServersOf(end).flatMap(([server, other]) => (findEntry(other) > 0 ? server : []))
+    const exception = keepers.length > 0 ? say`, except on ${nodesInSentence(keepers)}` : ''
     const hasSteppedDown = oldLeader && end.state(oldLeader)?.role === 'follower'
     const stepDown = hasSteppedDown ? say`${nodeInSentence(oldLeader)} stepped down and ` : ''
-    return [outcome, say`${time}${stepDown}the new leader ${nodeInSentence(name)} overwrote the uncommitted entry.`]
+    return [
+      outcome,
+      say`${time}${stepDown}the new leader ${nodeInSentence(name)} overwrote the uncommitted entry${exception}.`,
+    ]
   }
   if (index === 0) return [outcome, say`The log of leader ${nodeInSentence(name)} does not contain this write.`]
   return [

@@ -127,7 +127,7 @@ const findLostExecutors = ({ recording }: FinishedSparkRun): Map<string, number>
 
 /** Says how the program recovered from lost executors. Returns undefined if no work was repeated. */
 function explainRecovery(run: FinishedSparkRun): Sentence | undefined {
-  const { launched, done, restored, rewrittenFiles } = summarizeSparkTasks(run)
+  const { launched, done, restored, rewrittenFiles, uncached } = summarizeSparkTasks(run)
   const interrupted = launched.length - done.length
   const data = formatCacheAndShuffleFileCounts(restored.length, rewrittenFiles)
   if (data === '' && interrupted === 0) return undefined
@@ -142,7 +142,7 @@ function explainRecovery(run: FinishedSparkRun): Sentence | undefined {
   if (data === '' && isSlower)
     return say`The driver ran ${formatCount(interrupted, 'interrupted task')} again, and only ${live} of ${executors.length} executors ${live === 1 ? 'was' : 'were'} left for the remaining tasks`
   return data === ''
-    ? say`The driver ran ${formatCount(interrupted, 'interrupted task')} again, and no stored data had to be recomputed`
+    ? say`The driver ran ${formatCount(interrupted, 'interrupted task')} again, and ${uncached.length > 0 ? 'other partitions were recomputed because they were not cached' : 'no stored data had to be recomputed'}`
     : say`Spark followed the lineage to recompute the lost data: ${data}`
 }
 

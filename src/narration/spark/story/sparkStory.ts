@@ -128,9 +128,11 @@ export const sparkStory: LabStory<FinishedSparkRun> = {
       { label: 'Shuffled', value: formatCount(bytes_shuffled, 'byte') },
     ]
   },
-  suggest({ end, scenario: { config } }) {
+  suggest({ end, changes, scenario: { config } }) {
     const remedy = suggestRemedyForJob(findStuckSparkWork(end))
     if (remedy) return remedy
+    // The conclusion would explain the user's fault again, instead of the effect of the cache.
+    if (changes.length > 0) return undefined
     const program = withoutCacheCalls(config.program)
     // A recording holds only the run of the unchanged program.
     return program === config.program || config.recording

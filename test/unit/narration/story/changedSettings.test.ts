@@ -16,6 +16,9 @@ const TINY_AGENT = { agents: [{ name: 'S1', cpus: 1, mem_gb: 1 }] }
 
 test.each([
   ['chord-virtual-nodes', { virtualNodes: 32 }, 'each machine has 36 to 43 keys instead of 21 to 72'],
+  ['quorum-stale-read', { w: 3, r: 3 }, 'guarantees the new value only after the write has completed'],
+  ['mapreduce-inverted-index', { combiner: false }, 'Yet the shuffle has fewer bytes'],
+  ['mesos-drf-contended', { allocator: 'priority' }, 'the highest priority (A before B), so the dominant shares'],
   ['quorum-put-k14', { w: 1 }, 'W + R = 1 + 2 does not exceed N = 3'],
   ['overlays-can-lookup', { dimensions: 3 }, 'More dimensions tend to give a node more neighbors'],
   ['spark-reduce-by-key', { executors: 8 }, 'no stage of this program can keep more than 3 executors busy'],
@@ -198,4 +201,40 @@ test('the note of a ring with two gaps names both', () => {
 test('a failed write keeps its row beside the read that then finds no value', () => {
   const { measures } = changeLesson('overlays-kademlia-lookup', { actions: [{ do: 'crash', node: 36, at_step: 1 }] })
   expect(measures.slice(0, 2).map(({ value }) => value)).toEqual(['No answer', 'No value'])
+})
+
+test('a lesson’s own crash stays a key step after the user’s fault', () => {
+  const quorum = changeLesson('quorum-leader-kept', { actions: [{ do: 'crash', node: 'N2', at_step: 0 }] })
+  expect(headlinesOf(quorum)).toContain('Node N1 crashes')
+  const groups = [
+    ['S1', 'S2'],
+    ['S3', 'S4', 'S5'],
+  ]
+  const raft = changeLesson('raft-election', { actions: [{ do: 'partition', groups, at_step: 0 }] })
+  expect(headlinesOf(raft)).toMatch(/S1 goes down/)
+})
+
+test('Mesos does not suggest the allocation module that the user has just replaced', () => {
+  expect(changeLesson('mesos-drf-contended').suggestion.label).toBe('Use strict priority')
+  expect(changeLesson('mesos-drf-contended', { config: { allocator: 'priority' } }).suggestion).toBeUndefined()
+})
+
+test('HDFS names the rack with the fewest replicas after the choices that made it so', () => {
+  const workers = [1, 2, 3, 4, 5, 6].map((i) => ({ name: `w${i}`, rack: i <= 3 ? 'r1' : 'r2' }))
+  const changed = changeLesson('mapreduce-hdfs-write', { config: { replication: 4, workers } })
+  expect(headlinesOf(changed)).toContain('w5 (same rack as w4) and w2 (rack with the fewest replicas)')
+})
+
+test('a recovered namenode does not hide that the write was cut short', () => {
+  const at_step = changeLesson('mapreduce-hdfs-write').keySteps[3].step
+  const crash = { do: 'crash', node: 'namenode', at_step }
+  const crashed = changeLesson('mapreduce-hdfs-write', { actions: [crash] })
+  expect(crashed.measures[1].value).toBe('File unfinished')
+  const actions = [crash, { do: 'recover', node: 'namenode', at_step: crashed.run.recording.length }]
+  expect(changeLesson('mapreduce-hdfs-write', { actions }).conclusion).toContain('closed the file with 64 bytes')
+})
+
+test('the table is about the node that the user added, although the lesson adds another later', () => {
+  const { measures } = changeLesson('chord-fingers-80', { actions: [{ do: 'join', node: 85, via: 20, at_step: 0 }] })
+  expect(measures.map(({ label }) => label)).toContain('Node 85')
 })

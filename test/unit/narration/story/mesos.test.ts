@@ -138,7 +138,7 @@ describe('the key steps and measures of a changed Mesos run', () => {
     const changed = changeLesson('mesos-drf-contended', { config: { allocator: 'priority' } })
     expect(headlineOf(changed, 'A again')).toMatch(/highest priority\. B is passed over.*\(0% vs\. 22%\)/)
     expect(changed.measures.filter(({ isBad }) => isBad)).toEqual([])
-    expect(changed.measures).toContainEqual({ label: 'Tasks started by B', value: '1 of 6', evidence: ['B'] })
+    expect(changed.measures).toContainEqual({ label: 'Tasks started by B', value: '1 of 6' })
   })
 })
 
