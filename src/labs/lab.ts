@@ -140,6 +140,8 @@ export interface LabCommand {
 
 /** A button that repairs a stuck run. */
 export interface StuckRunRepairButton {
+  /** The question that the repair answers. */
+  readonly question: string
   readonly label: string
   run(): void
 }

@@ -312,7 +312,9 @@ for (const [name, node] of [
     const { recording } = await modelOf(name)
     const others = recording.addressesAt(0).filter((address) => address !== node)
     const { schema, lab, config } = JSON.parse(publicText(name))
-    const actions = [{ do: 'partition', groups: [[node], others] }]
+    // HDFS also draws blocks as nodes, and they belong to no group.
+    const setup = lab === 'mapreduce' ? JSON.parse(publicText(name)).actions : []
+    const actions = [...setup, { do: 'partition', groups: [[node], others] }]
     await openScenarioFile(page, { schema, lab, config, actions, title: name })
     await pressTo(page, 'End', await lastStep(page))
     const outline = page.locator('[data-partitioned]')

@@ -110,7 +110,13 @@ function describeRun(main: Element, { frame, protocol }: LoadedRun): string[] {
   const messages = frame.inFlight
     .filter(({ id }) => drawnMessages.has(String(id)))
     .map(({ message, from, to }) => `“${protocol.label(message, frame)}” from ${from} to ${to}`)
-  return [formatList('Nodes', nodes, 20), formatList('Messages in flight', messages, 5)]
+  const sides =
+    frame.networkPartition?.map((group) => `(${group.slice(0, 20).join(', ')}${group.length > 20 ? ', …' : ''})`) ?? []
+  return [
+    formatList('Nodes', nodes, 20),
+    formatList('Sides of the network partition', sides, 5),
+    formatList('Messages in flight', messages, 5),
+  ]
 }
 
 function describeText({ svg }: SvgImage): string {

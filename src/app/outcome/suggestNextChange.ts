@@ -39,6 +39,7 @@ export function suggestNextChange(opened: LoadedRun, views: LabViews): Suggested
   const [stuck] = progress?.stuck?.(run.end, run.scenario) ?? []
   if (stuck === undefined) return undefined
   const question = `${sentenceToText(stuck.says).replace(/[.]?$/, '.')} Does the following change solve this problem?`
-  const repair = views.remedy?.(opened) ?? (stuck.remedy && { ...stuck.remedy, run: play(stuck.remedy.actions) })
-  return repair && { question, label: repair.label, run: repair.run }
+  return (
+    views.remedy?.(opened) ?? (stuck.remedy && { question, label: stuck.remedy.label, run: play(stuck.remedy.actions) })
+  )
 }

@@ -4,7 +4,7 @@ import { distinctItems } from '../../engine/text/collections.ts'
 import type { RunMeasure } from '../../narration/story/labStory.ts'
 import { clamp } from '../../scene/graphics/geometry.ts'
 import { getElementRectInViewport } from '../../ui/dom/cssZoom.ts'
-import { chooseRectOffText, findNodeShape, useFigureMeasurement } from '../../ui/stage/overlays/measureFigure.ts'
+import { createTextAvoider, findNodeShape, useFigureMeasurement } from '../../ui/stage/overlays/measureFigure.ts'
 
 /** More marks than this for one fact would cover the figure. */
 const MAX_MARKS_PER_FACT = 4
@@ -46,6 +46,7 @@ function locateMarks(figure: Element, evidence: readonly (readonly Address[])[])
   // The facts are about the end of the run.
   if (figure.querySelector('[data-moment="earlier"]')) return []
   const origin = getElementRectInViewport(figure)
+  const avoidText = createTextAvoider(figure)
   return distinctItems(evidence.flat()).flatMap((address) => {
     const shape = findNodeShape(figure, address)
     if (shape === undefined) return []
@@ -61,7 +62,7 @@ function locateMarks(figure: Element, evidence: readonly (readonly Address[])[])
         height,
       })),
     )
-    const { x, y } = chooseRectOffText(figure, corners) ?? box
+    const { x, y } = avoidText(corners) ?? box
     return { left: Math.round(x - origin.left), top: Math.round(y - origin.top), facts }
   })
 }

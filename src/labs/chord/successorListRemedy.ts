@@ -28,7 +28,11 @@ export function suggestRerunWithSuccessorLists({ frame, scenario }: ChordRun): S
   const isCutOff = (id: DhtId) => pointsToCrashed(frame, id, 'successor')
   if (frame.networkPartition !== undefined || !listJoinedChordNodes(frame).some(isCutOff)) return undefined
   const length = countNodesWithStatus(frame, 'crashed') + 1
-  return { label: 'Repair with successor lists', run: () => repair(length) }
+  return {
+    question: 'Can the ring repair itself if each node knows several successors?',
+    label: 'Repair with successor lists',
+    run: () => repair(length),
+  }
 }
 
 function repair(successors: number): void {

@@ -125,7 +125,7 @@ function ClusterStage({ frame }: { frame: MesosFrame }) {
       label={`Mesos cluster with ${agents.length} agents and ${frameworks.length} frameworks`}
       ids={ids}
       menuTitle={String}
-      partition={frame.networkPartition}
+      network={frame}
       menuOf={(id) => getMesosNodeMenuItems(String(id), frame)}
       background={squares && size && <AgentMapCanvasLayer world={frame} squares={squares} size={size} />}
       nodeUnder={layout && squares && ((at) => findMesosNodeAt(layout, squares, leader, at))}

@@ -47,6 +47,6 @@ export const raftLegend: readonly LegendEntry[] = [
     drawing: <path className={styles.partition} d="M4 16h56" />,
     name: 'Network partition',
     meaning:
-      'Messages cannot cross this line. Nodes with the same red number are in one group and can still communicate.',
+      'Messages cannot cross this line. Nodes with this outline, or with the same red number, are in one group and can still communicate.',
   },
 ]

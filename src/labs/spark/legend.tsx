@@ -38,7 +38,7 @@ export const sparkLegend: readonly LegendEntry[] = [
   partitionEntry(
     'lost',
     'Lost partition',
-    'The executor that held the cached partition or its shuffle file has crashed.',
+    'The executor that held the cached partition or its shuffle file has crashed or is marked lost.',
   ),
   partitionEntry(
     'recomputed',

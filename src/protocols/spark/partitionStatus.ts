@@ -49,17 +49,23 @@ export interface PartitionAndShuffleFileStatuses {
 
 /**
  * Returns the actual status of all partitions and shuffle files, including losses that the driver has not noticed yet.
+ *
+ * @param includesUnreachable whether the data of a live executor that the driver has marked lost counts as lost too.
  */
-export function partitionAndShuffleFileStatusesOf(world: World<SparkNodeState>): PartitionAndShuffleFileStatuses {
+export function partitionAndShuffleFileStatusesOf(
+  world: World<SparkNodeState>,
+  includesUnreachable = false,
+): PartitionAndShuffleFileStatuses {
   const partitions = new Map<string, RddPartitionStatus>()
   const shuffleFiles = new Map<string, ShuffleFileStatus>()
-  const { tasks, blockHistory } = sparkDriverOf(world)
+  const { tasks, blockHistory, executors } = sparkDriverOf(world)
   for (const { task } of Object.values(tasks)) {
     const executor = sparkExecutorOf(world, task.executor)
     const report = findTaskReport(world, task)
     const running = executor.running?.task
     if (report === undefined && (running?.id !== task.id || running.application !== task.application)) continue
-    const isLost = executor.incarnation !== task.incarnation
+    const isLost =
+      executor.incarnation !== task.incarnation || (includesUnreachable && !executors[task.executor]?.isAlive)
     task.computes.forEach(({ rdd, partition, isCached, recomputed }, i) => {
       const id = rddBlockId(rdd, partition)
       const earlier = partitions.get(id)

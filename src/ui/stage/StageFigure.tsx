@@ -11,7 +11,7 @@ import {
 import { createPortal } from 'react-dom'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { Address } from '../../engine/kernel/role.ts'
-import type { NetworkPartition } from '../../engine/network/partition.ts'
+import type { Frame } from '../../engine/record/frame.ts'
 import { findById } from '../../engine/text/collections.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
 import type { MessageDrawingModel } from '../../scene/graphics/messagePlacement.ts'
@@ -64,7 +64,7 @@ export function StageFigure({
   label,
   ids,
   moment,
-  partition,
+  network,
   menuTitle = (id) => `Node ${id}`,
   menuOf,
   staticShapes,
@@ -89,8 +89,8 @@ export function StageFigure({
   ids: readonly Address[]
   /** From `useOutcomeMoment`. */
   moment?: OutcomeMoment | undefined
-  /** The current network partition, unless the lab draws it. */
-  partition?: NetworkPartition | undefined
+  /** The drawn frame, whose partitioned nodes get an outline. A lab that draws partitions itself omits it. */
+  network?: Frame | undefined
   menuTitle?: (id: Address) => string
   /** Returns the menu items that are currently available for a node. */
   menuOf(id: Address): readonly MenuItem[]
@@ -205,7 +205,7 @@ export function StageFigure({
             <svg width={size.width} height={size.height} aria-hidden="true">
               {staticShapes}
             </svg>
-            <svg className={styles.moving} width={size.width} height={size.height} aria-hidden="true">
+            <svg data-moving className={styles.moving} width={size.width} height={size.height} aria-hidden="true">
               <AnimatedMessages messages={messages} zoom={zoom} onOpen={openMessage} />
             </svg>
           </>
@@ -213,8 +213,13 @@ export function StageFigure({
         {toggles.table && tableView}
         {emptyText !== undefined && <p className={styles.empty}>{emptyText}</p>}
       </div>
-      {partition && size && !toggles.table && (
-        <PartitionOutlines figure={box.current} zoom={Math.max(1, zoom)} {...{ partition, ids }} />
+      {network?.networkPartition && size && !toggles.table && (
+        <PartitionOutlines
+          figure={box.current}
+          zoom={Math.max(1, zoom)}
+          partition={network.networkPartition}
+          ids={network.addresses}
+        />
       )}
       {/* In presenter mode, the table view fills the stage, so hide the lab's cards, which would cover it. */}
       {!(presenting && toggles.table) && children}

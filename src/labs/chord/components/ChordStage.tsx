@@ -131,7 +131,7 @@ function Stage({ opened }: { opened: ChordRun }) {
       label={`Ring of ${formatWithSeparators(ids.length)} nodes${newcomer === undefined ? '' : `; node ${newcomer} has not joined yet`}`}
       ids={ids}
       moment={moment}
-      partition={frame.networkPartition}
+      network={frame}
       menuOf={(id) =>
         (isTask && getChordTaskMenuItems(id as DhtId, frame, opened.scenario)) || [
           ...getChordNodeMenuItems(id as DhtId, opened.frame, opened.scenario),

@@ -94,7 +94,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
       ids={[MAPREDUCE_CLIENT, NAMENODE, ...datanodes, ...blocks]}
       moment={moment}
       menuTitle={String}
-      partition={frame.networkPartition}
+      network={frame}
       menuOf={(id) =>
         buildHdfsNodeOrBlockMenu(
           String(id),

@@ -122,7 +122,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
       label={`${isChain ? `${formatChainedJobTitle(jobs, chainPositionOfDisplayedJob(frame))}. ` : ''}MapReduce job with ${formatCount(maps, 'map task')} and ${formatCount(reducers, 'reducer')}`}
       ids={[...listNonWorkerNodes(frame), ...listWorkerNames(frame)]}
       menuTitle={String}
-      partition={frame.networkPartition}
+      network={frame}
       menuOf={(id) => buildMapReduceNodeMenu(String(id), frame)}
       staticShapes={
         diagram ?? (frameLayout && <JobFigure drawing={frameLayout} toggles={toggles} onFocus={chooseFocus} />)

@@ -160,7 +160,12 @@ export function MesosBareNode({ node, box, children }: Pick<MesosNodeCardProps, 
   return (
     <g className={styles.clickable} data-node={node.name} data-standing={node.status}>
       <title>{node.name}</title>
-      <rect {...box} rx={6} fill={node.status === 'down' ? 'var(--fail-tint)' : 'transparent'} />
+      <rect
+        {...box}
+        data-card-of={node.name}
+        rx={6}
+        fill={node.status === 'down' ? 'var(--fail-tint)' : 'transparent'}
+      />
       {node.selected && <rect {...box} rx={6} className={styles.halo} />}
       {children}
     </g>

@@ -64,7 +64,7 @@ function Stage({ opened }: { opened: LoadedRun<OverlayNodeState> }) {
       stage={{ ...stage, selected: focusedNode }}
       label={`${OVERLAYS_BY_NAME[overlay].title} network with ${formatCountWithSeparators(ids.length, 'node')}`}
       ids={ids}
-      partition={frame.networkPartition}
+      network={frame}
       menuOf={(id) => getOverlayNodeMenuItems(id as DhtId, opened.frame)}
       moment={moment}
       nodeUnder={

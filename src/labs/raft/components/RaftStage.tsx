@@ -95,7 +95,7 @@ function Stage({ model }: { model: RaftViewModel }) {
       subject={frame.featuredMessages && 'message'}
       label={`Servers ${config.servers.join(', ')} with their logs`}
       ids={frame.addresses}
-      partition={needsOutlines ? frame.networkPartition : undefined}
+      network={needsOutlines ? frame : undefined}
       menuOf={(name) => getRaftNodeMenuItems(name, model)}
       staticShapes={
         <g className={styles.figure} transform={space.transform} data-key-object>

@@ -79,7 +79,7 @@ function Stage({ run: { frame, recording, length } }: { run: SparkRun }) {
       label={`Lineage graph of ${formatCount(model.driver.definedRdds, 'RDD')}, with the driver and the executors`}
       ids={frame.addresses}
       menuTitle={(node) => (node === SPARK_DRIVER_ADDRESS ? 'Driver' : `Executor ${node}`)}
-      partition={frame.networkPartition}
+      network={frame}
       menuOf={(node) => buildSparkNodeMenu(frame, node)}
       staticShapes={
         <g className={styles.figure} transform={space.transform} data-key-object>

@@ -64,7 +64,7 @@ export interface LineageModel extends PartitionAndShuffleFileStatuses {
 /** Collects the facts that decide the order and width of the columns. `world` is the run's last recorded state. */
 export function buildLineageOfWholeRun(world: World<SparkNodeState>): LineageOfWholeRun {
   const { rdds, jobs } = sparkDriverOf(world)
-  const data = partitionAndShuffleFileStatusesOf(world)
+  const data = partitionAndShuffleFileStatusesOf(world, true)
   const recordTexts = rdds.map((rdd) =>
     listPartitionStatuses(data, rdd).flatMap((status) => status?.records?.sample.map(formatRecordForFigure) ?? []),
   )
@@ -105,7 +105,7 @@ export function buildLineageModel(world: Frame<SparkNodeState>): LineageModel {
   )
   const tasksOfStep = findTasksOfStep(facts)
   return {
-    ...partitionAndShuffleFileStatusesOf(world),
+    ...partitionAndShuffleFileStatusesOf(world, true),
     driver,
     stageOfRdd: assignRddsToStages(driver),
     cacheReads: new Set(idsOfItems(inputs.filter(({ block }) => block === null))),

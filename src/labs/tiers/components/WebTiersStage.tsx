@@ -80,7 +80,7 @@ function Stage({ run }: { run: WebTiersRun }) {
       stage={stage}
       label={`The first and second tier of a cloud service, with ${frame.addresses.length} nodes`}
       ids={frame.addresses}
-      partition={frame.networkPartition}
+      network={frame}
       menuOf={(name) => buildWebTiersNodeMenu(name, run.frame)}
       moment={moment}
       staticShapes={

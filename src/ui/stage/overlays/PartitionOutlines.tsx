@@ -2,14 +2,16 @@ import { greatest } from 'd3-array'
 import { useCallback } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { NetworkPartition } from '../../../engine/network/partition.ts'
+import { areSeparatedByPartition, groupMembershipsOfNodes } from '../../../engine/network/partition.ts'
 import { clamp, type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
 import { getCssZoom, getElementRectInViewport } from '../../dom/cssZoom.ts'
 import styles from '../StageFigure.module.css'
-import { chooseRectOffText, findNodeShape, useFigureMeasurement } from './measureFigure.ts'
+import { createTextAvoider, findNodeShape, useFigureMeasurement } from './measureFigure.ts'
 
 /** In pixels before zoom. */
 const OUTLINE_GAP = { circle: 8, card: 4 } as const
 const LABEL_SIZE = { width: 80, height: 16 } as const
+const MAX_LABELS = 12
 
 interface PartitionOutlinesProps {
   figure: Element | null
@@ -20,36 +22,26 @@ interface PartitionOutlinesProps {
 
 /** Outlines the nodes outside the largest side of a network partition. It measures them, so it suits every lab. */
 export function PartitionOutlines({ figure, partition, ids, zoom }: PartitionOutlinesProps) {
-  const measure = useCallback(
-    (drawn: Element) => {
-      const largestSide = new Set(greatest(partition, (group) => group.length))
-      return layOutOutlines(
-        drawn,
-        ids.filter((id) => !largestSide.has(id)),
-        zoom,
-      )
-    },
-    [partition, ids, zoom],
-  )
-  const { outlines = [], label } = useFigureMeasurement(figure, measure) ?? {}
+  const measure = useCallback((drawn: Element) => layOutOutlines(drawn, partition, ids, zoom), [partition, ids, zoom])
+  const { outlines = [], labels = [] } = useFigureMeasurement(figure, measure) ?? {}
   return (
     <svg className={styles.partition} width="100%" height="100%" aria-hidden="true">
       {outlines.map(({ id, ...rect }) => (
         <rect key={id} {...rect} data-partitioned={id} />
       ))}
-      {label && (
-        <>
+      {labels.map(({ id, text, ...label }) => (
+        <g key={id}>
           <rect {...label} rx={4} />
           <text x={label.x + label.width / 2} y={label.y + label.height / 2} dy="0.34em" fontSize={13 * zoom}>
-            partitioned
+            {text}
           </text>
-        </>
-      )}
+        </g>
+      ))}
     </svg>
   )
 }
 
-function layOutOutlines(figure: Element, ids: readonly Address[], zoom: number) {
+function layOutOutlines(figure: Element, partition: NetworkPartition, ids: readonly Address[], zoom: number) {
   const [origin, cssZoom] = [getElementRectInViewport(figure), getCssZoom(figure)]
   const scale = zoom * cssZoom
   const toFigure = ({ x, y, width, height }: PixelRect): PixelRect => ({
@@ -58,7 +50,10 @@ function layOutOutlines(figure: Element, ids: readonly Address[], zoom: number) 
     width: width / cssZoom,
     height: height / cssZoom,
   })
+  const largestSide = new Set(greatest(partition, (group) => group.length))
+  const drawn = new Set(Array.from(figure.querySelectorAll('[data-node]'), (node) => node.getAttribute('data-node')))
   const nodes = ids.flatMap((id) => {
+    if (largestSide.has(id) || !drawn.has(String(id))) return []
     const shape = figure.querySelector(`[data-card-of="${CSS.escape(String(id))}"]`) ?? findNodeShape(figure, id)
     if (shape === undefined) return []
     const isCircle = shape.tagName === 'circle'
@@ -66,7 +61,7 @@ function layOutOutlines(figure: Element, ids: readonly Address[], zoom: number) 
     return { id, box, rx: isCircle ? box.width : 12 * zoom }
   })
   const [width, height] = [LABEL_SIZE.width * scale, LABEL_SIZE.height * scale]
-  const places = nodes.flatMap(({ box }) =>
+  const listPlaces = (box: PixelRect) =>
     [0.5, 1, 0].flatMap((share) =>
       [box.y - 0.75 * height, box.y + box.height - 0.25 * height].map((y) => ({
         x: clamp(box.x + share * (box.width - width), origin.left, origin.right - width),
@@ -74,8 +69,19 @@ function layOutOutlines(figure: Element, ids: readonly Address[], zoom: number) 
         width,
         height,
       })),
-    ),
-  )
-  const label = chooseRectOffText(figure, places)
-  return { outlines: nodes.map(({ id, box, rx }) => ({ id, rx, ...toFigure(box) })), label: label && toFigure(label) }
+    )
+  const groupsOf = (id: Address) =>
+    groupMembershipsOfNodes(partition)
+      .get(id)
+      ?.map((group) => group + 1)
+      .join(', ')
+  // If the outlined nodes cannot all reach each other, each one names its group.
+  const isOneSide = nodes.every(({ id }) => !areSeparatedByPartition(partition, id, nodes[0]?.id ?? id))
+  const avoidText = createTextAvoider(figure)
+  const labels = nodes.slice(0, isOneSide ? 1 : MAX_LABELS).flatMap(({ id, box }) => {
+    const place = avoidText(listPlaces(box))
+    const text = isOneSide ? 'partitioned' : groupsOf(id) ? `group ${groupsOf(id)}` : 'isolated'
+    return place ? { id, text, ...toFigure(place) } : []
+  })
+  return { outlines: nodes.map(({ id, box, rx }) => ({ id, rx, ...toFigure(box) })), labels }
 }

@@ -19,7 +19,10 @@ export function useFigureMeasurement<Result>(
       if (JSON.stringify(next) !== previous) setResult(next)
       previous = JSON.stringify(next)
     }
-    const observer = new MutationObserver(update)
+    const observer = new MutationObserver((changes) => {
+      // Messages move in every frame of an animation, but the nodes stay.
+      if (changes.some(({ target }) => !(target as Element).closest('[data-moving]'))) update()
+    })
     observer.observe(figure, { subtree: true, childList: true, attributes: true })
     figure.addEventListener('transitionend', update)
     update()
@@ -45,8 +48,8 @@ function isPainted(shape: Element): boolean {
   return [fill, stroke].some((paint) => paint !== 'none' && paint !== 'rgba(0, 0, 0, 0)')
 }
 
-/** Returns the first of the candidates, in viewport coordinates, that covers the least of the figure's text. */
-export function chooseRectOffText(figure: Element, candidates: readonly PixelRect[]): PixelRect | undefined {
+/** Returns a function that picks the first rectangle, in viewport coordinates, that covers the least text. */
+export function createTextAvoider(figure: Element): (candidates: readonly PixelRect[]) => PixelRect | undefined {
   const texts = [...figure.querySelectorAll('text')].map((text) => getElementRectInViewport(text))
-  return least(candidates, (candidate) => sum(texts, (text) => overlapArea(candidate, text)))
+  return (candidates) => least(candidates, (candidate) => sum(texts, (text) => overlapArea(candidate, text)))
 }
