@@ -81,6 +81,8 @@ export function describeRequest({ do: verb, ...fields }: ScenarioAction): string
   // All other sentences use only the identifier, so the user must learn here what became of a name.
   const name = (fields.names as NodeAndKeyNames | undefined)?.keys?.[0]
   const origin = name === undefined ? '' : ` (“${name}” hashes to ${key})`
+  if (verb === 'append' && file) return `started an append to ${file}`
+  if (verb === 'change' && Array.isArray(fields.members)) return `requested the members ${fields.members.join(', ')}`
   if (verb === 'addAgent') return 'added an agent'
   if (verb === 'submit' && framework) return `submitted tasks to ${framework}`
   if (verb === 'join' && node !== undefined) return `added node ${node}`
@@ -93,6 +95,7 @@ function describeAction(action: ScenarioAction, { protocol, recording }: LoadedR
   const verb = PAST_TENSE[action.do]
   const imperative = describeUserAction(action, protocol, recording)
   if (verb === undefined) return describeRequest(action) ?? `chose “${imperative}”`
+  if (action.node === 'all') return `${verb} all nodes`
   if (action.node !== undefined) return `${verb} ${sentenceToText(nodeNounPhrase(action.node))}`
   if (action.message === undefined) return verb
   const label = imperative.slice(action.do.length).trim()

@@ -50,7 +50,7 @@ function measureJobDelay(run: FinishedRun): number | undefined {
 export function formatJobDelay(run: FinishedRun): string {
   const delay_us = measureJobDelay(run)
   if (delay_us === undefined) return `after ${formatJobSeconds(findJobEnd(run)?.time_us ?? 0)}`
-  if (Math.abs(delay_us) < 1e3) return 'in the same time'
+  if (Math.abs(delay_us) < 1e3) return 'in the same time as before'
   return `${formatJobSeconds(Math.abs(delay_us))} ${delay_us > 0 ? 'later' : 'sooner'}`
 }
 

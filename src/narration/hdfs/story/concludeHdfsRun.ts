@@ -126,6 +126,7 @@ export function concludeHdfsRun(run: FinishedHdfsRun): Conclusion {
   const rest = second?.says.map((part) => (typeof part === 'object' && 'node' in part ? part : sentenceToText([part])))
   // With a moment, the figure shows an earlier step than the second sentence describes.
   const isAboutEnd = first.moment && !['consequence', 'leaseAwaited'].includes(second?.kind ?? '')
+  if (isAboutEnd && ['replicated', 'reReplicated'].includes(second?.kind ?? '')) return first
   const says = rest ? say`${first.says} ${isAboutEnd ? 'End of the run: ' : ''}${rest}` : first.says
   return sentenceToText(says).length > MAX_CONCLUSION_LENGTH ? first : { ...first, says }
 }

@@ -12,6 +12,11 @@ import { mapReduceProtocol } from '../../../protocols/mapreduce/protocol.ts'
 import { formatAttemptId, type MapTask, parseAttemptId } from '../../../protocols/mapreduce/state.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import { formatMapReduceTask } from '../../../protocols/mapreduce/text/taskNames.ts'
+import {
+  describeFailedHdfsRequest,
+  describeSuccessfulHdfsRequest,
+  listHdfsFileRequests,
+} from '../../hdfs/story/requestOutcomes.ts'
 import { joinSentences, changedValueInSentence as mark, nodeInSentence, say } from '../../sentence.ts'
 import { narrateStep } from '../../stepSentence.ts'
 import { explainSilenceOfNode } from '../../story/jobFaults.ts'
@@ -72,7 +77,19 @@ export function chooseKeyStepsOfJob(run: FinishedJobRun): StoryStep[] {
       headline: narrateStep(step, mapReduceProtocol),
     }))
   const events = chosen.map((milestone) => describeMilestone(run, milestone))
-  return [start, ...phases, ...events, ...findRepeatedFetch(run), ...crashes]
+  return [start, ...phases, ...events, ...findRepeatedFetch(run), ...crashes, ...describeUserRead(run)]
+}
+
+/** A read is no part of the job, so its steps need the row of nodes. */
+function describeUserRead(run: FinishedJobRun): StoryStep[] {
+  const start = run.changes.findLast(({ action }) => action.do === 'read')?.step
+  const request = start && listHdfsFileRequests(run).find(({ firstStep }) => firstStep === start.index)
+  if (!start || !request) return []
+  const { says } = (request.hasSucceeded ? describeSuccessfulHdfsRequest : describeFailedHdfsRequest)(run, request)
+  return [
+    { step: start.index, label: 'Read', headline: narrateStep(start, mapReduceProtocol), show: { nodes: true } },
+    { step: request.lastStep, label: 'Read ends', headline: says, show: { nodes: true } },
+  ]
 }
 
 /** Returns the step at which a worker sends a map output, after the network has lost the first request or reply. */

@@ -112,13 +112,14 @@ export function concludeWaitingMesosTasks(run: FinishedMesosRun, tasks: Tasks): 
     return conclude(
       say`. No agent has ${formatResourcesInWords(waiting[0] as Resources)} free for ${nameMesosTasks(waiting.slice(0, 1))}, and Mesos never takes resources back from running tasks`,
     )
-  const shares = rankFrameworks(leadingMasterState(end)).map(
-    ({ framework, dominant }) => `${framework} ${formatResourceShare(dominant)}`,
-  )
-  const first = allocator === 'priority' ? ` (${leadingMasterState(end).order.slice(0, 3).join(' before ')})` : ''
+  const unfinished = new Set(tasks.flatMap(({ framework, state }) => (state === 'finished' ? [] : framework)))
+  const ranked = rankFrameworks(leadingMasterState(end)).filter(({ framework }) => unfinished.has(framework))
+  const shares = ranked.map(({ framework, dominant }) => `${framework} ${formatResourceShare(dominant)}`)
+  const order = leadingMasterState(end).order.filter((name) => ranked.some(({ framework }) => framework === name))
+  const first = allocator === 'priority' && order.length > 1 ? ` (${order.slice(0, 3).join(' before ')})` : ''
   const weights = frameworks.some(({ weight }) => weight !== 1) && allocator !== 'priority' ? ' per unit of weight' : ''
   return conclude(
-    say`, and no further task fits. Each offer goes first to the framework with ${NEXT_OFFER_CRITERION_TEXTS[allocator]}${weights}${first}, so the dominant shares are ${formatTruncatedNameList(shares.sort())}`,
+    say`, and no further task fits now. Each offer goes first to the framework with ${NEXT_OFFER_CRITERION_TEXTS[allocator]}${weights}${first} and moves on if it is declined; the dominant shares are ${formatTruncatedNameList(shares.sort())}`,
   )
 }
 

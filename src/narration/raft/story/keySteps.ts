@@ -47,6 +47,14 @@ const EVENT_TEXTS: Readonly<Record<RaftEventKind, EventText>> = {
   ],
   append({ after }) {
     const index = lastLogIndex(after)
+    const { command } = after.log.at(-1) ?? {}
+    if (command?.do === 'configure')
+      return [
+        'New members',
+        command.old
+          ? say`appends a joint configuration as entry ${index}. It now needs a majority of the old members and a majority of the new members.`
+          : say`appends a new configuration as entry ${index}, and counts majorities among its members at once.`,
+      ]
     const id = after.log.at(-1)?.serial
     const [first = index] = findLogIndicesOfRequest(after, id)
     return id && first < index
@@ -88,6 +96,11 @@ export function chooseRaftKeySteps(run: FinishedRaftRun): StoryStep[] {
     createStartStep(start),
     ...(violation ? [violation] : []),
     ...faults.flatMap((step) => (step && isFault(step) ? describeFault(run, step) : [])),
+    ...(run.facts('removedFromCluster') ?? []).slice(-1).map(({ step: { index, node } }) => ({
+      step: index,
+      label: `${node} steps down`,
+      headline: say`Leader ${nodeInSentence(node as string)} steps down, because the committed configuration does not include it.`,
+    })),
     ...describeRepeatedElection(run, changedAtStep),
     ...events.slice(0, MAX_EVENT_STEPS),
   ]
@@ -105,7 +118,7 @@ function describeRepeatedElection(run: FinishedRaftRun, from: number): StoryStep
 
 const isFault = ({ kind }: Step): boolean => kind === 'crash' || kind === 'partition'
 
-function describeFault({ recording, changes }: FinishedRaftRun, { index, node }: Step): StoryStep[] {
+function describeFault({ recording, changes }: FinishedRaftRun, { index, node, action }: Step): StoryStep[] {
   if (node === null)
     return [
       {
@@ -123,7 +136,7 @@ function describeFault({ recording, changes }: FinishedRaftRun, { index, node }:
     const headline = say`The old leader ${nodeInSentence(node)} goes down. ${nodeInSentence(successor)} has already replaced it in a later term.`
     return [{ step: index, label: `${node} is down`, headline }]
   }
-  const isPlanned = changes.length > 0 && changes.every(({ step }) => step.kind !== 'crash')
+  const isPlanned = changes.length > 0 && changes.every(({ step }) => step.action !== action)
   const consequence =
     role === 'client'
       ? 'it can receive no reply'

@@ -18,7 +18,7 @@ test.each([
   ['chord-virtual-nodes', { virtualNodes: 32 }, 'each machine has 36 to 43 keys instead of 21 to 72'],
   ['quorum-stale-read', { w: 3, r: 3 }, 'guarantees the new value only after the write has completed'],
   ['mapreduce-inverted-index', { combiner: false }, 'Yet the shuffle has fewer bytes'],
-  ['mesos-drf-contended', { allocator: 'priority' }, 'the highest priority (A before B), so the dominant shares'],
+  ['mesos-drf-contended', { allocator: 'priority' }, 'the highest priority (A before B)'],
   ['quorum-put-k14', { w: 1 }, 'W + R = 1 + 2 does not exceed N = 3'],
   ['overlays-can-lookup', { dimensions: 3 }, 'More dimensions tend to give a node more neighbors'],
   ['spark-reduce-by-key', { executors: 8 }, 'no stage of this program can keep more than 3 executors busy'],
@@ -237,4 +237,25 @@ test('a recovered namenode does not hide that the write was cut short', () => {
 test('the table is about the node that the user added, although the lesson adds another later', () => {
   const { measures } = changeLesson('chord-fingers-80', { actions: [{ do: 'join', node: 85, via: 20, at_step: 0 }] })
   expect(measures.map(({ label }) => label)).toContain('Node 85')
+})
+
+test('Raft does not call the user’s pause planned', () => {
+  const changed = changeLesson('raft-split-vote', { actions: [{ do: 'pause', node: 'S1', at_step: 8 }] })
+  expect(headlinesOf(changed)).toContain('S1 goes down, so')
+})
+
+test('Raft explains a joint configuration, and why a removed leader steps down', () => {
+  const at_step = changeLesson('raft-request').keySteps[2].step
+  const changed = changeLesson('raft-request', { actions: [{ do: 'change', members: ['S3', 'S4', 'S5'], at_step }] })
+  expect(headlinesOf(changed)).toMatch(
+    /a majority of the old members.*the committed configuration does not include it/s,
+  )
+})
+
+test('a read during a job has a key step for its result', () => {
+  const at_step = changeLesson('mapreduce-worker-crash').keySteps[1].step
+  const read = { do: 'read', client: 'client', file: 'line1', offset: 0, length: 16, at_step }
+  expect(headlinesOf(changeLesson('mapreduce-worker-crash', { actions: [read] }))).toContain(
+    'The read of line1 succeeded',
+  )
 })
