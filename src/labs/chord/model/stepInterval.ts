@@ -16,6 +16,8 @@ export interface ShadedInterval {
   readonly tone: 'test' | 'key' | 'selected' | 'wrong'
   /** True if the step tested an identifier that lies outside the interval. */
   readonly isMissed?: boolean
+  /** True if an earlier step has already shown the interval, so that its sector does not open again. */
+  readonly isKept?: boolean
 }
 
 function describeTest(subject: string, isInside: boolean, from: DhtId, to: DhtId, bracket: ')' | ']'): ShadedInterval {
@@ -51,8 +53,10 @@ export function findIntervalTestedInStep(
 ): ShadedInterval | undefined {
   const facts = (step?.facts ?? []) as readonly ChordFact[]
   // The sender's test is the reason for a joining node's successor.
-  if (step?.causedBy && facts.some(({ kind }) => kind === 'successorFound'))
-    return findIntervalTestedInStep(recording.step(step.causedBy), recording)
+  if (step?.causedBy && facts.some(({ kind }) => kind === 'successorFound')) {
+    const tested = findIntervalTestedInStep(recording.step(step.causedBy), recording)
+    return tested && { ...tested, isKept: true }
+  }
   // If the node went on to search its fingers, then the finger table explains the step.
   if (facts.some((fact) => 'hop' in fact && fact.hop.tested !== undefined)) return undefined
   return facts.flatMap((fact) => getIntervalOfFact(fact, step?.node as DhtId) ?? []).at(-1)

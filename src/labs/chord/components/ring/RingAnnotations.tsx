@@ -50,10 +50,10 @@ export function RingSector({
   layout: RingLayout
   phase: StepAnimationPhase
 }) {
-  const { from, to, notation, tone } = interval
+  const { from, to, notation, tone, isKept } = interval
   const { zoom, radius } = layout
-  const arc = (t: number) => arcPath(layout, from, to, 0, t)
-  const sector = (t: number) => `${arcPath(layout, from, to, (-KEY_RANGE_BAND_WIDTH * zoom) / 2, t)}L0 0z`
+  const arc = (t: number) => arcPath(layout, from, to, 0, isKept ? 1 : t)
+  const sector = (t: number) => `${arcPath(layout, from, to, (-KEY_RANGE_BAND_WIDTH * zoom) / 2, isKept ? 1 : t)}L0 0z`
   const edge = (id: DhtId, isIncluded: boolean) => (
     <path
       d={`M0 0L${formatSvgPoint(pointAroundOrigin(ringAngleAtId(layout, id), radius))}`}
