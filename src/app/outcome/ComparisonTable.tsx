@@ -10,7 +10,7 @@ const MAX_UNBROKEN_LENGTH = 10
 /** Up to three facts about the end of the run, beside those of the original run. Numbers tie them to the figure. */
 export function ComparisonTable({ rows }: { rows: readonly ComparedMeasure[] }) {
   const hasOriginal = rows.some(({ original }) => original !== undefined)
-  const { figure, marks = [], numbered = [] } = useEvidenceMarks(rows)
+  const { figure, marks = [], numbered = [] } = useEvidenceMarks(rows) ?? {}
   const renderNumber = (row: number) => (
     <FactNumber key={row} number={numbered.indexOf(row) + 1 || undefined} isBad={rows[row]?.isBad} />
   )

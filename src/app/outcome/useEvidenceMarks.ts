@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useState } from 'react'
+import { useCallback } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
 import type { RunMeasure } from '../../narration/story/labStory.ts'
@@ -23,8 +23,6 @@ interface NodeMarks {
 
 /** Finds a place for each fact's number beside its nodes. It measures the drawn nodes, so it suits every lab. */
 export function useEvidenceMarks(rows: readonly RunMeasure[]) {
-  const [figure, setFigure] = useState<Element | null>(null)
-  useEffect(() => setFigure(document.querySelector('main [data-figure]')), [])
   const measure = useCallback(
     (drawn: Element) => {
       // A fact whose note points to its evidence needs no second number in the figure.
@@ -39,7 +37,7 @@ export function useEvidenceMarks(rows: readonly RunMeasure[]) {
     },
     [rows],
   )
-  return { figure, ...useFigureMeasurement(figure, measure) }
+  return useFigureMeasurement('main [data-figure]', measure)
 }
 
 function locateMarks(figure: Element, evidence: readonly (readonly Address[])[]): NodeMarks[] {

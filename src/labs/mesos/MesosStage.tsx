@@ -9,6 +9,7 @@ import { useSteppingMode, useTargetKeyStep } from '../../store/player/player.ts'
 import { useLectureTask } from '../../store/presentedStop.ts'
 import { useView } from '../../store/view.ts'
 import { MessageMenu } from '../../ui/stage/MessageMenu.tsx'
+import { PartitionOutlines } from '../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../ui/stage/StageFigure.tsx'
 import { SummaryCardContainer } from '../../ui/stage/SummaryCardContainer.tsx'
 import { useMainMoveSelector } from '../../ui/stage/useMainMoveSelector.ts'
@@ -125,7 +126,7 @@ function ClusterStage({ frame }: { frame: MesosFrame }) {
       label={`Mesos cluster with ${agents.length} agents and ${frameworks.length} frameworks`}
       ids={ids}
       menuTitle={String}
-      network={frame}
+      overlay={<PartitionOutlines stage={stage} frame={frame} />}
       menuOf={(id) => getMesosNodeMenuItems(String(id), frame)}
       background={squares && size && <AgentMapCanvasLayer world={frame} squares={squares} size={size} />}
       nodeUnder={layout && squares && ((at) => findMesosNodeAt(layout, squares, leader, at))}

@@ -11,13 +11,11 @@ import {
 import { createPortal } from 'react-dom'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { Address } from '../../engine/kernel/role.ts'
-import type { Frame } from '../../engine/record/frame.ts'
 import { findById } from '../../engine/text/collections.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
 import type { MessageDrawingModel } from '../../scene/graphics/messagePlacement.ts'
 import type { MessageTravelPath } from '../../scene/graphics/travelPath.ts'
 import { isEmbedded } from '../../store/embedded.ts'
-import { getRunOfMainSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { getElementRectInViewport } from '../dom/cssZoom.ts'
 import { getPointerPosition } from '../dom/pointerPosition.ts'
@@ -29,7 +27,6 @@ import type { DragBehaviorFactory } from './drag/dragBehavior.ts'
 import { FigureDragController } from './drag/FigureDragController.tsx'
 import { HoldStillDuringAnimation } from './HoldStillDuringAnimation.tsx'
 import { MessageMenu } from './MessageMenu.tsx'
-import { PartitionOutlines } from './overlays/PartitionOutlines.tsx'
 import { FigureViewOptionsContext, RunPageActionsContext } from './runPageActions.ts'
 import styles from './StageFigure.module.css'
 import { NodeMenusInStackLayerContext } from './stackLayerContext.ts'
@@ -46,7 +43,7 @@ const pointOf = ({ clientX, clientY }: PointerInfo): Point => ({ x: clientX, y: 
 const isOnMessage = (target: EventTarget | null): boolean => (target as Element).closest('[data-message]') !== null
 
 type OpenMenu = { readonly at: Point; readonly instruction?: string } & (
-  | { readonly node: Address; readonly wasSelected?: boolean }
+  | { readonly node: Address }
   | { readonly message: MessageId }
 )
 
@@ -64,7 +61,7 @@ export function StageFigure({
   label,
   ids,
   moment,
-  network,
+  overlay,
   menuTitle = (id) => `Node ${id}`,
   menuOf,
   staticShapes,
@@ -89,8 +86,8 @@ export function StageFigure({
   ids: readonly Address[]
   /** From `useOutcomeMoment`. */
   moment?: OutcomeMoment | undefined
-  /** The drawn frame, whose partitioned nodes get an outline. A lab that draws partitions itself omits it. */
-  network?: Frame | undefined
+  /** Marks that lie over the figure, such as `PartitionOutlines`. */
+  overlay?: ReactNode
   menuTitle?: (id: Address) => string
   /** Returns the menu items that are currently available for a node. */
   menuOf(id: Address): readonly MenuItem[]
@@ -129,7 +126,7 @@ export function StageFigure({
   const [clicked, setClicked] = useState(false)
   const openNode = (node: Address, at: Point) => {
     select(node)
-    if (!isEmbedded && layer?.menuOf(node).length !== 0) setMenu({ node, at, wasSelected: node === chosen })
+    if (!isEmbedded && layer?.menuOf(node).length !== 0) setMenu({ node, at })
   }
   const openMessage = (message: MessageId, at: Point) => {
     if (!isEmbedded) setMenu({ message, at })
@@ -213,14 +210,7 @@ export function StageFigure({
         {toggles.table && tableView}
         {emptyText !== undefined && <p className={styles.empty}>{emptyText}</p>}
       </div>
-      {network?.networkPartition && size && !toggles.table && (
-        <PartitionOutlines
-          figure={box.current}
-          zoom={Math.max(1, zoom)}
-          partition={network.networkPartition}
-          ids={network.addresses}
-        />
-      )}
+      {size && !toggles.table && overlay}
       {/* In presenter mode, the table view fills the stage, so hide the lab's cards, which would cover it. */}
       {!(presenting && toggles.table) && children}
       {!isEmbedded && (
@@ -247,9 +237,7 @@ export function StageFigure({
           at={menu.at}
           title={menuTitle(menu.node)}
           instruction={menu.instruction}
-          items={(layer?.menuOf(menu.node) ?? menuOf(menu.node)).map((item) =>
-            menu.wasSelected ? item : withDeselection(item, select),
-          )}
+          items={layer?.menuOf(menu.node) ?? menuOf(menu.node)}
           onClose={closeMenu}
         />
       )}
@@ -258,16 +246,6 @@ export function StageFigure({
       )}
     </div>
   )
-}
-
-/** If a node is selected only for its menu, the figure must explain the change to the run, and not that node. */
-function withDeselection(item: MenuItem, select: (id: undefined) => void): MenuItem {
-  const run = () => {
-    const before = getRunOfMainSession()?.recording
-    item.run()
-    if (getRunOfMainSession()?.recording !== before) select(undefined)
-  }
-  return { ...item, run }
 }
 
 function handleSelectionKey(

@@ -9,6 +9,7 @@ import { useIsStudying, useLectureTask } from '../../../store/presentedStop.ts'
 import { compareWithOriginalRun } from '../../../store/session/compareWithOriginalRun.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
+import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { isAtEndOfRun, SummaryCardContainer } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
@@ -131,7 +132,7 @@ function Stage({ opened }: { opened: ChordRun }) {
       label={`Ring of ${formatWithSeparators(ids.length)} nodes${newcomer === undefined ? '' : `; node ${newcomer} has not joined yet`}`}
       ids={ids}
       moment={moment}
-      network={frame}
+      overlay={<PartitionOutlines stage={stage} frame={frame} />}
       menuOf={(id) =>
         (isTask && getChordTaskMenuItems(id as DhtId, frame, opened.scenario)) || [
           ...getChordNodeMenuItems(id as DhtId, opened.frame, opened.scenario),

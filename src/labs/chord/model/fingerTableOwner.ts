@@ -22,7 +22,8 @@ export function chooseNodeWhoseFingersToShow(
   focus: DisplayedStepDetails,
   clicked: DhtId | undefined,
 ): DhtId | undefined {
-  if (clicked !== undefined && isPresent(frame, clicked)) return clicked
+  // A node that the user has crashed is still selected, but its table explains no later step.
+  if (clicked !== undefined && isNodeUp(frame, clicked)) return clicked
   // The sender's table explains why a lost query took this hop.
   const last = findChoiceOfLostHop(frame) ?? frame.last
   if (last?.node != null && !isFingerQuery(last) && last.notes.some(({ line = '' }) => FINGER_LINES.test(line)))
@@ -46,8 +47,6 @@ export function chooseNodeWhoseFingersToShow(
 function isFingerQuery({ kind, input }: Step): boolean {
   return kind === 'message' && getChordQueryFromMessage(input)?.do === 'finger'
 }
-
-const isPresent = (frame: ChordFrame, id: DhtId) => (frame.status(id) ?? 'stopped') !== 'stopped'
 
 /** At a crash, returns a node with a finger to the crashed node. A node on the latest lookup's path is preferred. */
 function findNodeWithFingerToCrash(frame: ChordFrame): DhtId | undefined {

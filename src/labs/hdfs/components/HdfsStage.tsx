@@ -4,6 +4,7 @@ import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.t
 import { selectStatesWithoutMessages } from '../../../store/player/mainMoves.ts'
 import { useIsSteppingByKeySteps } from '../../../store/player/player.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useMainMoveSelector } from '../../../ui/stage/useMainMoveSelector.ts'
 import { useOutcomeMoment } from '../../../ui/stage/useOutcomeMoment.ts'
@@ -94,7 +95,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
       ids={[MAPREDUCE_CLIENT, NAMENODE, ...datanodes, ...blocks]}
       moment={moment}
       menuTitle={String}
-      network={frame}
+      overlay={<PartitionOutlines stage={stage} frame={frame} />}
       menuOf={(id) =>
         buildHdfsNodeOrBlockMenu(
           String(id),

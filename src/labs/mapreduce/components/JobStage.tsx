@@ -9,6 +9,7 @@ import { useSteppingMode, useTargetKeyStep } from '../../../store/player/player.
 import { useLectureTask } from '../../../store/presentedStop.ts'
 import { TimeChart } from '../../../ui/diagram/TimeChart.tsx'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
+import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useMainMoveSelector } from '../../../ui/stage/useMainMoveSelector.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
@@ -122,7 +123,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
       label={`${isChain ? `${formatChainedJobTitle(jobs, chainPositionOfDisplayedJob(frame))}. ` : ''}MapReduce job with ${formatCount(maps, 'map task')} and ${formatCount(reducers, 'reducer')}`}
       ids={[...listNonWorkerNodes(frame), ...listWorkerNames(frame)]}
       menuTitle={String}
-      network={frame}
+      overlay={<PartitionOutlines stage={stage} frame={frame} />}
       menuOf={(id) => buildMapReduceNodeMenu(String(id), frame)}
       staticShapes={
         diagram ?? (frameLayout && <JobFigure drawing={frameLayout} toggles={toggles} onFocus={chooseFocus} />)

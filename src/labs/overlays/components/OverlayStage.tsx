@@ -10,6 +10,7 @@ import {
   STAGE_WIDE_BREAKPOINT_px,
   useSpaceAvailableToFigure,
 } from '../../../ui/stage/fitFigureIntoStage.ts'
+import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useOutcomeMoment } from '../../../ui/stage/useOutcomeMoment.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
@@ -64,7 +65,7 @@ function Stage({ opened }: { opened: LoadedRun<OverlayNodeState> }) {
       stage={{ ...stage, selected: focusedNode }}
       label={`${OVERLAYS_BY_NAME[overlay].title} network with ${formatCountWithSeparators(ids.length, 'node')}`}
       ids={ids}
-      network={frame}
+      overlay={<PartitionOutlines stage={stage} frame={frame} />}
       menuOf={(id) => getOverlayNodeMenuItems(id as DhtId, opened.frame)}
       moment={moment}
       nodeUnder={

@@ -24,7 +24,7 @@ export function RaftClusterAnnotations({
 }: RaftViewModelAndLayoutProps) {
   const { lines, sides } = layOutRaftPartition(frame.networkPartition, layout)
   const { height, x } = layout
-  // A sample has a cell for each of the latest terms, so that it stands for a fill and not for one term's color.
+  // A sample has a cell for each of the latest terms, because one color would seem to mean only one term.
   const captionOfEntries = (text: string, isCommitted: boolean): Caption => {
     const entries = servers.flatMap(({ s, log }) => log.filter((_, i) => i < s.commitIndex === isCommitted))
     const hues = sort(new Set(entries.map(({ term }) => term)))

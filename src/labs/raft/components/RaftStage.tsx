@@ -8,6 +8,7 @@ import { currentConclusion } from '../../../store/player/keySteps.ts'
 import { useSteppingMode } from '../../../store/player/player.ts'
 import { usePresenterZoom } from '../../../store/presenterZoom.ts'
 import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
+import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { layOutRaftMessages } from '../layout/messageLayout.ts'
@@ -95,7 +96,7 @@ function Stage({ model }: { model: RaftViewModel }) {
       subject={frame.featuredMessages && 'message'}
       label={`Servers ${config.servers.join(', ')} with their logs`}
       ids={frame.addresses}
-      network={needsOutlines ? frame : undefined}
+      overlay={needsOutlines && <PartitionOutlines stage={{ ...stage, zoom: space.zoom }} frame={frame} />}
       menuOf={(name) => getRaftNodeMenuItems(name, model)}
       staticShapes={
         <g className={styles.figure} transform={space.transform} data-key-object>

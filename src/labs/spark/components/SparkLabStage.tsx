@@ -5,6 +5,7 @@ import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePl
 import { selectMessageRounds, selectStatesWithoutMessages } from '../../../store/player/mainMoves.ts'
 import { useSteppingMode } from '../../../store/player/player.ts'
 import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
+import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useMainMoveSelector } from '../../../ui/stage/useMainMoveSelector.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
@@ -79,7 +80,7 @@ function Stage({ run: { frame, recording, length } }: { run: SparkRun }) {
       label={`Lineage graph of ${formatCount(model.driver.definedRdds, 'RDD')}, with the driver and the executors`}
       ids={frame.addresses}
       menuTitle={(node) => (node === SPARK_DRIVER_ADDRESS ? 'Driver' : `Executor ${node}`)}
-      network={frame}
+      overlay={<PartitionOutlines stage={stage} frame={frame} />}
       menuOf={(node) => buildSparkNodeMenu(frame, node)}
       staticShapes={
         <g className={styles.figure} transform={space.transform} data-key-object>

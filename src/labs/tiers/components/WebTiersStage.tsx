@@ -5,6 +5,7 @@ import { LOAD_BALANCER_NODE, WEB_SERVER_NODES } from '../../../protocols/tiers/n
 import { getRequestLatency_ms } from '../../../protocols/tiers/result.ts'
 import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
 import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
+import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useOutcomeMoment } from '../../../ui/stage/useOutcomeMoment.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
@@ -80,7 +81,7 @@ function Stage({ run }: { run: WebTiersRun }) {
       stage={stage}
       label={`The first and second tier of a cloud service, with ${frame.addresses.length} nodes`}
       ids={frame.addresses}
-      network={frame}
+      overlay={<PartitionOutlines stage={stage} frame={frame} />}
       menuOf={(name) => buildWebTiersNodeMenu(name, run.frame)}
       moment={moment}
       staticShapes={

@@ -3,9 +3,11 @@ import { useCallback } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { NetworkPartition } from '../../../engine/network/partition.ts'
 import { areSeparatedByPartition, groupMembershipsOfNodes } from '../../../engine/network/partition.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
 import { clamp, type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
 import { getCssZoom, getElementRectInViewport } from '../../dom/cssZoom.ts'
 import styles from '../StageFigure.module.css'
+import type { StageState } from '../useStage.ts'
 import { createTextAvoider, findNodeShape, useFigureMeasurement } from './measureFigure.ts'
 
 /** In pixels before zoom. */
@@ -14,16 +16,23 @@ const LABEL_SIZE = { width: 80, height: 16 } as const
 const MAX_LABELS = 12
 
 interface PartitionOutlinesProps {
-  figure: Element | null
-  partition: NetworkPartition
-  ids: readonly Address[]
-  zoom: number
+  stage: Pick<StageState, 'box' | 'zoom'>
+  frame: Frame
 }
 
 /** Outlines the nodes outside the largest side of a network partition. It measures them, so it suits every lab. */
-export function PartitionOutlines({ figure, partition, ids, zoom }: PartitionOutlinesProps) {
+export function PartitionOutlines({ stage, frame }: PartitionOutlinesProps) {
+  return frame.networkPartition && <Outlines stage={stage} frame={frame} partition={frame.networkPartition} />
+}
+
+function Outlines({
+  stage,
+  frame: { addresses: ids },
+  partition,
+}: PartitionOutlinesProps & { partition: NetworkPartition }) {
+  const zoom = Math.max(1, stage.zoom)
   const measure = useCallback((drawn: Element) => layOutOutlines(drawn, partition, ids, zoom), [partition, ids, zoom])
-  const { outlines = [], labels = [] } = useFigureMeasurement(figure, measure) ?? {}
+  const { outlines = [], labels = [] } = useFigureMeasurement(stage.box, measure) ?? {}
   return (
     <svg className={styles.partition} width="100%" height="100%" aria-hidden="true">
       {outlines.map(({ id, ...rect }) => (

@@ -1,22 +1,23 @@
 import { least, sum } from 'd3-array'
-import { useEffect, useState } from 'react'
+import { type RefObject, useEffect, useState } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { overlapArea, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import { getElementRectInViewport } from '../../dom/cssZoom.ts'
 
 /** Measures a drawn figure, and again whenever it changes. The result of `measure` must be plain data. */
 export function useFigureMeasurement<Result>(
-  figure: Element | null,
+  selectorOrRef: string | RefObject<Element | null>,
   measure: (figure: Element) => Result,
-): Result | undefined {
-  const [result, setResult] = useState<Result>()
+): (Result & { figure: Element }) | undefined {
+  const [result, setResult] = useState<Result & { figure: Element }>()
   useEffect(() => {
+    const figure = typeof selectorOrRef === 'string' ? document.querySelector(selectorOrRef) : selectorOrRef.current
     if (figure === null) return
     let previous = ''
     const update = () => {
       const next = measure(figure)
       // Drawing the result may change the figure, which calls this function again.
-      if (JSON.stringify(next) !== previous) setResult(next)
+      if (JSON.stringify(next) !== previous) setResult({ ...next, figure })
       previous = JSON.stringify(next)
     }
     const observer = new MutationObserver((changes) => {
@@ -30,7 +31,7 @@ export function useFigureMeasurement<Result>(
       observer.disconnect()
       figure.removeEventListener('transitionend', update)
     }
-  }, [figure, measure])
+  }, [selectorOrRef, measure])
   return result
 }
 
