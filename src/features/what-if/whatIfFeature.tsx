@@ -1,12 +1,17 @@
 import { Split } from 'lucide-react'
 import { searchFramesFromCursor } from '../../scene/startingPoints.ts'
 import { jumpToStep } from '../../store/player/player.ts'
+import { createOnDemandPanel } from '../../ui/hooks/loadOnDemand.tsx'
 import type { FeaturePropsBySlotName, RunPageFeature } from '../../ui/slots.tsx'
 import type { TryItActionOrUnavailableReason, TryItTabInputs } from '../../ui/tryIt.ts'
 import { ArrivalOrderBadge } from './ArrivalOrderBadge.tsx'
 import { DeliveryOrderPreviewOverlay } from './DeliveryOrderPreviewOverlay.tsx'
-import { WhatIfPanel } from './WhatIfPanel.tsx'
 import { isWhatIfAvailable, openWhatIfPanel, usePreviewedDeliveryOrder } from './whatIfStore.ts'
+
+const WhatIfPanel = createOnDemandPanel(
+  'the What if? panel',
+  async () => (await import('./WhatIfPanel.tsx')).WhatIfPanel,
+)
 
 /** "What if?": simulates every order in which the messages in flight can arrive. */
 export const whatIfFeature: RunPageFeature = {
