@@ -193,7 +193,8 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     return firstThatFits(candidates)
   })
 
-  const edges = interval && interval.tone !== 'wrong' ? [interval.from, interval.to] : []
+  // On a small ring, the label of the reply in a kept sector fits only across its first edge.
+  const edges = interval && interval.tone !== 'wrong' ? [...(interval.isKept ? [] : [interval.from]), interval.to] : []
   for (const id of edges) addLine(samplePointsOnSegment(centre, ringPointAtId(layout, id)))
 
   const pinned = measurements?.markers.find(({ isPinned }) => isPinned)
