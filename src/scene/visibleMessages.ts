@@ -46,7 +46,12 @@ export function visibleMessages(frame: Frame): VisibleMessage[] {
       ...(frame.featuredMessages?.includes(record.id) && { isFeatured: true }),
     },
   })
-  return [...frame.inFlight.map((record) => show(record, false)), ...frame.lostNow.map((record) => show(record, true))]
+  // An outcome can be about an earlier loss, which then takes the place of the last step's losses.
+  const earlier = (frame.featuredMessages ?? [])
+    .flatMap((id) => frame.recording.message(id) ?? [])
+    .filter(({ lost, endStep }) => lost && endStep < frame.cursor)
+  const losses = earlier.length > 0 ? earlier : frame.lostNow
+  return [...frame.inFlight.map((record) => show(record, false)), ...losses.map((record) => show(record, true))]
 }
 
 /** Returns the messages that a frame shows, the most important first. */

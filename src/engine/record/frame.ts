@@ -40,7 +40,7 @@ export class Frame<S = unknown> implements World<S> {
   readonly cursor: number
   /** Whether views may show what the next step does. False in Predict mode, where the user must guess the next step. */
   readonly revealsFuture: boolean
-  /** The in-flight messages that a key step is about. The figure labels them, and draws the others as unimportant. */
+  /** The messages that a key step or outcome is about. The figure labels them, and draws the others as unimportant. */
   readonly featuredMessages: readonly MessageId[] | undefined
   #addresses: readonly Address[] | undefined
   #operations: readonly UserOperation[] | undefined

@@ -1,4 +1,5 @@
 import type { Fact } from '../../engine/kernel/fact.ts'
+import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
@@ -58,6 +59,8 @@ export interface Conclusion extends Pick<StoryStep, 'show' | 'followedKey'> {
   readonly awaitsUser?: boolean
   /** Set if the outcome is about a request that the last step no longer shows. The figure then shows this step. */
   readonly moment?: { readonly step: number; readonly subject: string } | undefined
+  /** The lost message that caused the outcome. The last figure draws it again. */
+  readonly lostMessage?: MessageId | undefined
 }
 
 /** One fact about the end of a run, which the page compares with the original run. */

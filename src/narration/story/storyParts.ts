@@ -1,3 +1,4 @@
+import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { changedValueInSentence, wrongValueInSentence } from '../sentence.ts'
 import type { FinishedRun, StoryStep } from './labStory.ts'
@@ -8,6 +9,8 @@ export interface RunFinding {
   readonly outcome: string
   readonly cause: Sentence
   readonly isBad?: boolean
+  /** A lost message that shows the outcome, although the cause does not name it. */
+  readonly lostMessage?: MessageId | undefined
 }
 
 export const createBadFinding = (kind: string, outcome: string, cause: Sentence): RunFinding => ({

@@ -134,9 +134,9 @@ const isNode = (segment: SentenceSegment | undefined) => typeof segment === 'obj
 const MAX_LINE_LENGTH = 36
 
 /**
- * A word such as "(multiprogramming)", "producer-consumer" or "check_predecessor()", with any punctuation around it.
+ * A word such as "(multiprogramming)", "producer-consumer" or "find_successor(112)", with any punctuation around it.
  */
-const ORDINARY_WORD = /^\p{P}*\p{L}\p{Ll}{0,23}(([-’'/]\p{L}{1,15}){0,3}|_\p{Ll}{1,15}\(\))\p{P}*$/u
+const ORDINARY_WORD = /^\p{P}*\p{L}\p{Ll}{0,23}(([-’'/]\p{L}{1,15}){0,3}|(_\p{Ll}{1,15})?\(\d{0,10}\))\p{P}*$/u
 
 /** Truncates long words such as URLs, which do not fit in a sentence. The screen reader text keeps them in full. */
 const truncateLongWords = (text: string) =>

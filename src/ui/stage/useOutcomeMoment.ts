@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import type { Frame } from '../../engine/record/frame.ts'
+import { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { concludeRun } from '../../narration/story/tellStory.ts'
 import { currentConclusion } from '../../store/player/keySteps.ts'
@@ -26,7 +26,9 @@ export function useOutcomeMoment<State>(opened: LoadedRun<State>): [Frame<State>
   return useMemo(() => {
     const { protocol, recording, frame } = opened
     const isOutcome = !hasActivity && currentConclusion(opened) !== undefined
-    const moment = isOutcome ? concludeRun(protocol, finishedRunOf(opened))?.moment : undefined
+    const { moment, lostMessage } = (isOutcome && concludeRun(protocol, finishedRunOf(opened))) || {}
+    if (lostMessage !== undefined)
+      return [new Frame(recording, frame.cursor, frame.revealsFuture, [lostMessage]), undefined]
     if (moment === undefined) return [frame, undefined]
     const isShown = showsEndOf !== recording
     const toggle = () => setShowsEndOf(isShown ? recording : undefined)

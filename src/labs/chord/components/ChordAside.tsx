@@ -27,6 +27,8 @@ import type { ChordSidePanel } from './useChordSidePanel.ts'
 
 /** Three cards and a notice below them need this height, in pixels before scaling. */
 const MIN_HEIGHT_FOR_NOTICE = 290
+/** Below more notes than this, the notice would look like a further note that has lost its number. */
+const MAX_NOTES_WITH_NOTICE = 2
 
 interface ChordAsideProps {
   inputs: ChordStageInputs
@@ -74,8 +76,12 @@ export function ChordAside({
   // On a phone, the notice about crashed nodes and the lookup success rate appears in the State pane instead.
   const showsSuccessRate =
     toggles.successRate && !toggles.table && kind !== 'lists' && frame.addresses.some((id) => isNodeCrashed(frame, id))
+  const noteCount = facts.filter(({ note }) => note).length
   const notice =
-    warning || (showsSuccessRate && !isFull && <LookupSuccessRateNotice {...{ frame, scenario, broken }} />)
+    warning ||
+    (showsSuccessRate && !isFull && noteCount <= MAX_NOTES_WITH_NOTICE && (
+      <LookupSuccessRateNotice {...{ frame, scenario, broken }} />
+    ))
   return (
     <div
       className={`${styles.aside} ${shapes?.scene.box ? styles.onRing : ''}`}
@@ -113,7 +119,7 @@ export function ChordAside({
             <KeysPerMachineChart world={frame} scenario={scenario} className={styles.load} />
           ) : comparison ? (
             <LookupPathComparisonPanel {...{ comparison, frame, scenario }} />
-          ) : shapes && cardSize !== 'compact' && facts.some(({ note }) => note) ? (
+          ) : shapes && cardSize !== 'compact' && noteCount > 0 ? (
             <ChordOutcomeNotes {...{ facts, shapes, aside }} />
           ) : (
             <HeldChildren isHeld={isPassing}>

@@ -90,11 +90,14 @@ function Stage({ opened }: { opened: ChordRun }) {
 
   const { stepFocus, focus, subject, slots, runChanges, hasHeadline } = useChordFocus(opened, frame, clicked, {
     hasCards: !panel.kind,
-    sumsUp: isAtEnd && !toggles.stores && !moment?.isShown,
+    sumsUp: isAtEnd && !toggles.stores && !moment?.isShown && !frame.featuredMessages,
     isBelowRing: aside?.isBelowRing === true,
   })
   const listOwner = hasLists ? chooseNodeWhoseSuccessorsToShow(frame, clicked ?? subject) : undefined
-  const running = runChanges || (hasLists && subject !== undefined) ? undefined : findNodeThatRuns(stepFocus.lastStep)
+  const running =
+    runChanges || (isOutcome && frame.featuredMessages) || (hasLists && subject !== undefined)
+      ? undefined
+      : findNodeThatRuns(stepFocus.lastStep)
   const selected = listOwner ?? fingers?.table.owner ?? inspected
   const ring = useRingViewport(box, { frame, focus, selected, layout, size, toggles })
   const { scene, hovered, movable } = ring

@@ -162,7 +162,10 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
   // Each kind of pointer is labeled once, on the arrow that matters most.
   const pointers = CHORD_POINTER_NAMES.flatMap((name) => {
     const arrows = shapes.pointers.filter(({ kind, tone }) => kind === name && tone !== 'old')
+    // If the sentence is about a wrong pointer, a label on a correct one would seem to name the wrong node.
+    const hasWrong = arrows.some(({ tone }) => tone === 'wrong')
     const candidates = sort(arrows, ({ tone }) => POINTER_TONES_BY_IMPORTANCE.indexOf(tone))
+      .filter(({ tone }) => !hasWrong || tone === 'wrong' || tone === 'new')
       .slice(0, MAX_CAPTIONS_OF_A_KIND)
       .flatMap(({ tone, points, isNested }): CaptionRequest[] => {
         const plainTone = name === 'successor' && tone === 'plain' ? 'selected' : 'muted'

@@ -12,6 +12,7 @@ import {
   rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
 import { getMessageRectBetweenSteps } from '../../../scene/graphics/messagePlacement.ts'
+import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import { findHopsOfCurrentRequest, listMessageEndpoints } from '../../dht/ring/requestRoute.ts'
 import { clockwiseAngle, type RingLayout, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
 import type { RingNodeLabel } from '../../dht/ring/ringLabels.ts'
@@ -123,7 +124,7 @@ export function layOutChordRing(
   const listOwner = toggles.lists ? selected : undefined
   const inFocus = new Set([...(focus.nodes as readonly DhtId[]), ...highlighted])
   const table = fingerOwner === undefined ? [] : (frame.state(fingerOwner)?.fingers ?? [])
-  const onRoute = new Set(listMessageEndpoints([...route, ...frame.inFlight, ...frame.lostNow]))
+  const onRoute = new Set(listMessageEndpoints([...route, ...visibleMessages(frame).map(({ record }) => record)]))
   const nodes = layOutRingNodes(scene, selected, inFocus, onRoute, table, hovered)
   const clip = (curve: BezierCurve) => (scene.box === undefined ? curve : clipCurve(curve, scene.box))
   const ring = { ...scene, frame, focus, nodes, radiusOf: createRingNodeRadiusGetter(nodes), clip }

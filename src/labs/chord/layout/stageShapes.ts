@@ -119,6 +119,9 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
     if (shown.lists && !shown.pointers) return kind === 'predecessor' && tone === 'new' && runChanges === undefined
     if (tone === 'new' || tone === 'old') return tone === 'new' || runChanges === undefined
     if (hidesUnchanged) return false
+    // The predecessor of whichever node ran last says nothing about a lost message or a broken ring.
+    if (kind === 'predecessor' && inputs.isOutcome && (broken || frame.featuredMessages) && tone !== 'wrong')
+      return toggles.predecessors || from === clicked
     // Before the first step, only the successor of the node that acts first says what will happen.
     if (isAtStart && from !== clicked) return kind === 'successor' ? shown.pointers || !interval : toggles.predecessors
     // Without a last step, the focus describes a headline, which is about other pointers.

@@ -75,6 +75,7 @@ function explainRing(run: FinishedChordRun, rules: DhtStoryRules): RunFinding[] 
     explainFailedChordTransfer(run, rules, view, wrong === undefined),
     ...(wrong ? [wrong] : fingers?.isBad ? [fingers] : [explainCorrectChordRing(run, view), fingers]),
     explainUnavailableDhtKeys(run),
+    wrong && fingers?.isBad ? fingers : undefined,
     explainMovedChordKeys(run, view),
   ].filter(isNotUndefined)
 }
@@ -107,6 +108,12 @@ function measureRing(run: FinishedChordRun): RunMeasure[] {
       }
     }),
   ]
+}
+
+function relabelKeptSuccessor({ recording }: FinishedChordRun, keyStep: StoryStep): StoryStep {
+  const { before, after } = recording.step(keyStep.step) ?? {}
+  const isKept = keyStep.label === KEY_STEP_LABELS.stabilized && before?.successor === after?.successor
+  return isKept ? { ...keyStep, label: 'Stabilize' } : keyStep
 }
 
 /** Without its reason, a change from a live successor to a crashed one would look like a bug of the simulation. */
@@ -145,6 +152,7 @@ function concludeChordRun(run: FinishedChordRun): Conclusion {
   // The finger table would take the place of the repaired pointers.
   const isAboutAddedNode = conclusion.kind === 'nodeJoined' && changes.some(({ action }) => action.do === 'join')
   if (conclusion.kind === 'ringRepaired' || isAboutAddedNode) return { ...conclusion, show: { fingers: false } }
+  if (conclusion.kind === 'listsRepaired') return { ...conclusion, show: { fingers: false, lists: true } }
   const { virtualNodes } = scenario.config
   if (!original || changes.length > 0 || virtualNodes === original.scenario.config.virtualNodes) return conclusion
   const [load] = measureMachineLoad(run)
@@ -163,7 +171,7 @@ export const chordStory = {
       rulesOf(run),
       'Each key belongs to the first node at or after it on the ring',
       KEY_STEP_LABELS,
-    ).map((keyStep) => explainDeadSuccessor(run, keyStep)),
+    ).map((keyStep) => explainDeadSuccessor(run, relabelKeptSuccessor(run, keyStep))),
   conclude: concludeChordRun,
   measure: (run) => [
     ...measureMachineLoad(run),

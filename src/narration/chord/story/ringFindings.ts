@@ -19,8 +19,8 @@ import {
   verbOfDhtStep,
 } from '../../dht/story/dhtRun.ts'
 import { say } from '../../sentence.ts'
-import type { FinishedRun } from '../../story/labStory.ts'
-import { createBadFinding, createFinding, type RunFinding } from '../../story/storyParts.ts'
+import type { FinishedRun, UserChange } from '../../story/labStory.ts'
+import { createBadFinding, createFinding, type RunFinding, stepOfFirstChange } from '../../story/storyParts.ts'
 import { formatSuccessorList } from '../phrases.ts'
 
 export type FinishedChordRun = FinishedRun<ChordState, ChordConfig>
@@ -97,7 +97,8 @@ export function explainWrongChordPointers(
         : say`the successor list of ${node(stranded[0])} holds at most k = ${run.scenario.config.successors} nodes, and none of them is alive`)
     const detail =
       joiner !== undefined ? ` and node ${joiner} cannot finish joining` : isOnlyGap ? '' : ' in several places'
-    return createBadFinding('ringBroken', `The ring is broken${detail}`, cause)
+    const unanswered = run.recording.messages.findLast(({ from, to, lost }) => lost && from === joiner && to === dead)
+    return { ...createBadFinding('ringBroken', `The ring is broken${detail}`, cause), lostMessage: unanswered?.id }
   }
 
   const skipping = live.findIndex((id, i) => best.get(id) !== live[(i + 1) % live.length])
@@ -201,6 +202,16 @@ export function explainCorrectChordRing(run: FinishedChordRun, { live, states }:
         : say`its successor list, and now points to ${node(final)}`
     const cause = say`${node(fallback.node as DhtId)} got no reply from ${node(id)} and fell back on ${replacement}`
     const outdated = live.filter((other) => successorListOf(states.get(other) as ChordState).includes(id)).length
+    const latest = run.changes.at(-1)
+    const hadOutdatedList = ({ step }: UserChange<ChordState>) =>
+      step.before && successorListOf(step.before).includes(id)
+    const isAfterRepair = latest?.action.do === 'stabilize' && stepOfFirstChange(run) > fallback.index
+    if (outdated === 0 && isAfterRepair && run.changes.some(hadOutdatedList))
+      return createFinding(
+        'listsRepaired',
+        `No successor list includes the crashed node ${id} anymore`,
+        say`stabilize() rebuilds a node’s list from the list of its successor`,
+      )
     const rest =
       outdated > 0 ? `, but ${formatCount(outdated, 'list still includes', 'lists still include')} node ${id}` : ''
     return createFinding('ringRepaired', 'The ring is repaired', say`${cause}${rest}`)

@@ -1,12 +1,12 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import type { Step } from '../../../engine/record/step.ts'
+import type { MessageRecord, Step } from '../../../engine/record/step.ts'
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
 import { findById, isNotUndefined } from '../../../engine/text/collections.ts'
 import { say } from '../../sentence.ts'
 import type { Conclusion } from '../../story/labStory.ts'
 import { createFinding, outcomeInSentence, type RunFinding, stepOfFirstChange } from '../../story/storyParts.ts'
 import { dhtNodeInSentence as node } from '../sentences.ts'
-import { type DhtStoryRules, type FinishedDhtRun, listMembershipChanges } from './dhtRun.ts'
+import { type DhtStoryRules, describeDhtLoss, type FinishedDhtRun, listMembershipChanges } from './dhtRun.ts'
 import { type DhtRequestFinding, explainDhtRequests, explainSkippedDhtRequest } from './requestFindings.ts'
 
 const MAX_CONCLUSION_LENGTH = 250
@@ -29,7 +29,8 @@ export function concludeDhtRun(
   const failed = requests.find(({ isBad }) => isBad) ?? explainSkippedDhtRequest(run)
   const askedByUser = requests.find(({ startStep }) => startStep === lastChange)
   const isLatestNews = latest !== undefined && latest.endStep >= lastMembershipChange
-  const request = askedByUser ?? failed ?? (isLatestNews ? latest : undefined)
+  const isBeforeRepair = change?.action.do === 'stabilize' && change.step.index > (latest?.endStep ?? 0)
+  const request = askedByUser ?? failed ?? (isLatestNews && !isBeforeRepair ? latest : undefined)
   // Intact pointers are no news after a request, unless nodes have come or gone.
   const isMembershipNews = lastMembershipChange >= stepOfFirstChange(run)
   const others = structure.filter(({ isBad }) => isBad || request === undefined || isMembershipNews)
@@ -60,7 +61,9 @@ export function concludeDhtRun(
     .find((says) => sentenceToText(says).length <= MAX_CONCLUSION_LENGTH)
   const leadRequest = requests.find((one) => one === lead)
   const moment = leadRequest && findMoment(run, rules, leadRequest)
-  return { kind: lead.kind, says: both ?? withEffectOfSetting(first, run, lead, rules), moment }
+  const isCause = (sent: MessageRecord) => sent.lost && hasCauseOfLead({ cause: describeDhtLoss(run, rules, sent) })
+  const lostMessage = leadRequest ? undefined : (lead.lostMessage ?? run.recording.messages.findLast(isCause)?.id)
+  return { kind: lead.kind, says: both ?? withEffectOfSetting(first, run, lead, rules), moment, lostMessage }
 }
 
 /** Anything but an acknowledgment replaces a finished request's path in the figure. */

@@ -150,7 +150,10 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
     return report('wrongOwner', `wrongly ends at node ${owner}${right}`, cause)
   }
 
-  const earlier = [...(run.original?.end.operations ?? []), ...frame.operations.filter(({ id }) => id < operation.id)]
+  // The outcome's table compares a request with its counterpart in the original run, so that one goes last.
+  const originals = run.original?.end.operations ?? []
+  const counterpart = originals.filter(({ id }) => id === operation.id)
+  const earlier = [...originals, ...frame.operations.filter(({ id }) => id < operation.id), ...counterpart]
     .filter((other) => routingOfDhtRequest(other) === routingOfDhtRequest(operation))
     .map(toCheckedDhtLookup)
     .findLast((other) => other.do === verb && other.key === key && other.from === from && other.value === value)
