@@ -171,6 +171,7 @@ function PastMessageArrow({ arrow }: { arrow: PastMessageArrowShape }) {
       data-marked={isMarked || undefined}
       data-returned={isResult ? (isNewValue ? 'new' : 'old') : undefined}
     >
+      {arrow.untraveledPath && <path d={arrow.untraveledPath} opacity={0.3} />}
       <path d={path} markerEnd={crossAt ? undefined : head} />
       {label && (tone === 'response' || tone === 'surplus' || tone === 'ack') && (
         <rect {...label.bounds} rx={label.bounds.height / 2} />

@@ -27,6 +27,8 @@ export interface PastMessageArrowShape {
   /** The messages that the arrow stands for. */
   readonly messages?: readonly MessageId[]
   readonly path: string
+  /** The whole route of a request that a partition has stopped. It shows which replica the request was for. */
+  readonly untraveledPath?: string | undefined
   /**
    * A `response` has carried a value to the reader, and a `surplus` response is not part of the read quorum. A `lost`
    * or `refused` arrow ends in a cross.
@@ -119,6 +121,7 @@ export function layOutPastMessages(
           name: `${kind} ${replica}`,
           messages: idsOfItems(records),
           path: travelPathToSvg(curve, 0, hasFailed ? rest : 1),
+          untraveledPath: stopped && destination === 'replica' ? travelPathToSvg(route.curve) : undefined,
           tone: tone === 'response' && !readQuorumOf(get).includes(replica) ? 'surplus' : tone,
           isFaded: kind === 'write' && current === 'get' && tone === 'plain',
           isInWriteQuorum: kind === 'write' && tone === 'plain' && writeQuorumOf(put).includes(replica),

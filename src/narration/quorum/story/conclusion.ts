@@ -168,10 +168,13 @@ function listFollowUps(run: FinishedQuorumRun, lead: Lead): (Sentence | false | 
   )
   return [
     isRepairFutile && say`With R = 1, a read uses only one response, so read repair cannot correct its result.`,
+    kind === 'nothingWritten' &&
+      lead.isDuringWrite &&
+      say`NIL is allowed, because no write had succeeded when this read began.`,
     next && stateQuorumOutcome(next, false),
     hint && say`${hint.says}.`,
     isCrashUnnamed && /staleRead|lastWriteWins/.test(kind) && describeRemainingQuorums(run),
-    isRuleRelevant && describeGuarantee(run, kind, /had not completed/.test(sentenceToText(lead.cause))),
+    isRuleRelevant && describeGuarantee(run, kind, lead.isDuringWrite),
     /noEffect|Fails/.test(kind) && describeRemainingQuorums(run),
   ]
 }

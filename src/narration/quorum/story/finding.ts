@@ -9,8 +9,13 @@ import { outcomeInSentence, type RunFinding } from '../../story/storyParts.ts'
 
 export type FinishedQuorumRun = FinishedRun<QuorumNodeState, QuorumConfig>
 
+export interface OperationFinding extends RunFinding {
+  /** Whether a read may miss a write, because that write had not completed when the read began. */
+  readonly isDuringWrite?: boolean
+}
+
 /** The outcome of one read, write or anti-entropy comparison. */
-export interface QuorumFinding extends RunFinding {
+export interface QuorumFinding extends OperationFinding {
   readonly label: string
   readonly step: number
   /** Equal in two runs if the same request had the same result and, if it went wrong, the same cause. */

@@ -83,10 +83,12 @@ function explainComparisons(run: FinishedQuorumRun): QuorumFinding[] {
   return (filterByKind(starts, 'command') as Step<QuorumReplicaState>[])
     .slice(-MAX_EXPLAINED)
     .map(({ node, after, index, input }, number) => {
-      const sent = messages.filter(({ message }) => {
-        const { by, round, kind } = message as AntiEntropyMessage
-        return by === node && round === after?.rounds && kind !== 'inSync'
+      const all = messages.filter(({ message }) => {
+        const { by, round } = message as AntiEntropyMessage
+        return by === node && round === after?.rounds
       })
+      // The final confirmation changes no replica, so its loss is no failure.
+      const sent = all.filter(({ message }) => (message as AntiEntropyMessage).kind !== 'inSync')
       const last = sent.at(-1)
       const obstacle = last && findObstacleToMessage(run, last)
       const count = (last?.message as AntiEntropyMessage | undefined)?.spent.copies ?? 0
@@ -103,7 +105,7 @@ function explainComparisons(run: FinishedQuorumRun): QuorumFinding[] {
         cause: obstacle ? describeReplicaObstacles([obstacle]) : say`${difference}`,
         isBad: obstacle !== undefined,
         label: 'Anti-entropy',
-        step: Math.min(last?.endStep ?? index, length),
+        step: Math.min(all.at(-1)?.endStep ?? index, length),
         signature: `${number} ${result}`,
         verb: 'compare',
       }

@@ -30,6 +30,7 @@ export function chooseQuorumKeySteps(run: FinishedQuorumRun): StoryStep[] {
   return [
     ...introduceRun(run),
     ...faults.slice(0, MAX_FAULTS),
+    ...describeRecoveries(run, faults.slice(0, MAX_FAULTS)),
     ...[...ranked]
       .slice(0, MAX_FINDINGS)
       .map((one) => ({ step: one.step, label: one.label, headline: stateQuorumOutcome(one) })),
@@ -43,6 +44,23 @@ export function chooseQuorumKeySteps(run: FinishedQuorumRun): StoryStep[] {
         ]
       : []),
   ]
+}
+
+/** Without this step, the nodes whose crashes the story has told would seem to respond while they are down. */
+function describeRecoveries({ recording }: FinishedQuorumRun, faults: readonly StoryStep[]): StoryStep[] {
+  const recoveries = faults.flatMap(({ step }) => {
+    const crash = recording.step(step)
+    if (crash?.kind !== 'crash' || recording.stateAt(crash.node ?? '', step)?.role !== 'replica') return []
+    return recording.steps.slice(step).find(({ kind, node }) => kind === 'recover' && node === crash.node) ?? []
+  })
+  if (recoveries.length === 0) return []
+  const step = Math.max(...recoveries.map(({ index }) => index))
+  const names = distinctItems(recoveries.map(({ node }) => String(node))).filter(
+    (name) => recording.statusAt(name, step) === 'up',
+  )
+  const [noun, verb] = names.length === 1 ? ['Replica', 'has'] : ['Replicas', 'have']
+  const headline = say`${noun} ${replicasInSentence(names)} ${verb} recovered. A replica keeps its disk through a crash, but misses every write that arrives while it is down.`
+  return [{ step, label: 'Recovery', headline }]
 }
 
 function introduceRun({ scenario, recording }: FinishedQuorumRun): StoryStep[] {

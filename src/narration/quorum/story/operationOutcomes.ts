@@ -21,10 +21,10 @@ import {
 } from '../../../protocols/quorum/versions.ts'
 import { countVotes, formsQuorum, sendersOfReplies } from '../../../protocols/quorum/votes.ts'
 import { say } from '../../sentence.ts'
-import { createBadFinding, createFinding, type RunFinding } from '../../story/storyParts.ts'
+import { createBadFinding, createFinding } from '../../story/storyParts.ts'
 import { describeWriteOf } from '../describeWrite.ts'
 import { clientInSentence, nameWritesOfRead, replicasInSentence } from '../phrases.ts'
-import { type FinishedQuorumRun, formatShortReplicaValue } from './finding.ts'
+import { type FinishedQuorumRun, formatShortReplicaValue, type OperationFinding } from './finding.ts'
 import {
   describeReplicaObstacles,
   findLastReplicaRepair,
@@ -38,7 +38,11 @@ const formatWrittenValue = ({ operation }: OperationRecord): string =>
   formatShortReplicaValue(operation.description as QuorumPutRequest)
 
 /** @param subject names the operation, such as "the second read". */
-export function explainQuorumOperation(run: FinishedQuorumRun, record: OperationRecord, subject: string): RunFinding {
+export function explainQuorumOperation(
+  run: FinishedQuorumRun,
+  record: OperationRecord,
+  subject: string,
+): OperationFinding {
   const { operation, invokedStep, returnedStep } = record
   const { scheme, unreachable, ackAfter, timeout_ms, sloppy } = run.scenario.config
   if (operation.result === undefined) {
@@ -120,7 +124,7 @@ export function explainQuorumOperation(run: FinishedQuorumRun, record: Operation
   return createFinding('writeSucceeds', outcome, cause)
 }
 
-function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, outcome: string): RunFinding {
+function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, outcome: string): OperationFinding {
   const { recording, scenario } = run
   const { operation, invokedStep, returnedStep } = record
   const { scheme } = scenario.config
@@ -171,12 +175,11 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
     const afterNewer = `${outcome} after an earlier read returned ${formatShortReplicaValue(seen)}`
     return createBadFinding('newThenOld', afterNewer, explainMiss(seen.version))
   }
-  if (!copy || !source)
-    return createFinding(
-      'nothingWritten',
-      outcome,
-      say`${puts.length > 0 && !copy ? say`it uses only ${readQuorum}, which had no value yet when asked` : 'no write had succeeded before it began'}`,
-    )
+  if (!copy || !source) {
+    const version = copy ? undefined : puts.map((put) => versionWrittenByPut(put.operation)).at(-1)
+    if (!version) return createFinding('nothingWritten', outcome, say`no write had succeeded before it began`)
+    return { ...createFinding('nothingWritten', outcome, explainMiss(version)), isDuringWrite: true }
+  }
   if (copy.siblings) {
     const cause = say`${copy.siblings.length > 1 ? 'no writer had read the others’ values' : 'neither writer had read the other’s value'}, so the vector clocks keep them as siblings`
     return createFinding('siblings', outcome, cause)
@@ -200,7 +203,9 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
   const rival = puts.findLast((put) => put !== source && put.operation.node !== source.operation.node)
   const rivalVersion = rival && versionWrittenByPut(rival.operation)
   const unfinished = puts.findLast((put) => put.invokedStep > source.invokedStep && put.returnedStep > invokedStep)
-  let cause = repair?.cause ?? say`that write also reached ${holderNames}, outside its write quorum`
+  let cause =
+    repair?.cause ??
+    say`the ${describeWriteOf(formatWrittenValue(source))} also reached ${holderNames}, outside its write quorum`
   if (unfinished && !rival)
     cause = say`the ${describeWriteOf(formatWrittenValue(unfinished))} had not completed when the read began, so the older value is allowed`
   else if (scheme === 'leader') {
@@ -215,5 +220,5 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
     cause = responders.some((name) => resultOf(source).acks?.includes(name) && !overlap.includes(name))
       ? say`both quorums include ${replicasInSentence(overlap)}, which kept the value`
       : say`its read quorum (${readQuorum}) overlaps the write quorum in ${replicasInSentence(overlap)}`
-  return createFinding('freshRead', outcome, cause)
+  return { ...createFinding('freshRead', outcome, cause), isDuringWrite: unfinished && !rival }
 }

@@ -28,7 +28,10 @@ const isStale = ({ judgement }: UserOperation): boolean =>
 function measure(run: FinishedQuorumRun): RunMeasure[] {
   const { operations } = run.end
   const reads = operations.filter((one) => !isPutRequest(one))
-  const lastRead = reads.findLast(didOperationSucceed)
+  const lastRead = reads
+    .filter(didOperationSucceed)
+    .sort((a, b) => (a.returned_us ?? 0) - (b.returned_us ?? 0))
+    .at(-1)
   const { replicas = [], outdated = [], newest } = inspectFinalReplicas(run) ?? {}
   const holders = newest ? replicas.filter((name) => !outdated.includes(name) && isNodeUp(run.end, name)) : []
   const countSuccesses = (label: string, all: readonly UserOperation[]): RunMeasure[] => {
