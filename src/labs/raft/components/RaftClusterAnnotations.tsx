@@ -7,7 +7,7 @@ import { layOutRaftPartition } from '../layout/partitionLayout.ts'
 import { getCountPosition, type RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
 import { isEveryServerAvailable } from '../model/majorities.ts'
 import styles from './figure.module.css'
-import { hueOfRaftTerm } from './RaftLogEntryCell.tsx'
+import { hasSpaceToNameTerm, hueOfRaftTerm } from './RaftLogEntryCell.tsx'
 
 type Caption = [text: string | false | undefined, sample?: ReactNode]
 
@@ -23,7 +23,7 @@ export function RaftClusterAnnotations({
   toggles: { logs },
 }: RaftViewModelAndLayoutProps) {
   const { lines, sides } = layOutRaftPartition(frame.networkPartition, layout)
-  const { height, x } = layout
+  const { height, x, cell } = layout
   // A sample has a cell for each of the latest terms, because one color would seem to mean only one term.
   const captionOfEntries = (text: string, isCommitted: boolean): Caption => {
     const entries = servers.flatMap(({ s, log }) => log.filter((_, i) => i < s.commitIndex === isCommitted))
@@ -43,6 +43,8 @@ export function RaftClusterAnnotations({
       )),
     ]
   }
+  const firstTerm = servers.find(({ log }) => log.length > 0)?.log[0]?.term
+  const hasBareTerms = logs && firstTerm !== undefined && !hasSpaceToNameTerm(cell.width - cell.gap, cell.height)
   const hasCount = majority && getCountPosition(majority, layout) === 'caption' && !isEveryServerAvailable(majority)
   // The captions are in order of importance, because the last ones may not fit.
   const captions: Caption[] = [
@@ -51,6 +53,12 @@ export function RaftClusterAnnotations({
     [hasLiveRaftNodeWithFrozenTimers(frame) && 'timers frozen'],
     captionOfEntries('committed', true),
     captionOfEntries('not known to be committed', false),
+    [
+      hasBareTerms && `entry of term ${firstTerm}`,
+      <text key="sample" className={styles.strong} x={22} y={4.5} textAnchor="end">
+        {firstTerm} =
+      </text>,
+    ],
   ]
   let end = x.cards
   return (

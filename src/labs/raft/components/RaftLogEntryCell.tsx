@@ -1,13 +1,18 @@
 import { formatRaftCommand } from '../../../protocols/raft/labels.ts'
 import type { RaftLogEntry } from '../../../protocols/raft/state.ts'
-import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { clamp, formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import { formatRaftMembers } from '../model/text.ts'
 import styles from './figure.module.css'
 
-export const hueOfRaftTerm = (term: number): string => `cat-${getCategoryStyleForIndex(term + 3)}`
+/** The dark blue of category 1 and the purple of category 5 look alike, so consecutive terms never get both. */
+const TERM_CATEGORIES = [1, 3, 5, 2, 4]
+
+export const hueOfRaftTerm = (term: number): string => `cat-${TERM_CATEGORIES[term % TERM_CATEGORIES.length]}`
+
+/** A smaller cell shows only the number of its term. */
+export const hasSpaceToNameTerm = (width: number, height: number): boolean => width >= 52 && height >= 30
 
 /** Shortens a write's key first, because the value tells two writes apart. A value that is too long is still cut. */
 function shortenCommand(command: RaftLogEntry['command'], width: number, size: number): string {
@@ -58,7 +63,7 @@ export function RaftLogEntryCell({
 
       <rect className={styles.edge} fill={`var(--${hue}-tint)`} width={width} height={height} rx={rx} />
       <text className={styles.term} x={(indent || width) / 2} y={height / 2 + 4.5 + shift}>
-        {shift > 0 && width >= 52 ? `term ${term}` : term}
+        {hasSpaceToNameTerm(width, height) ? `term ${term}` : term}
       </text>
       {hasCommand && (
         <text className={styles.strong} fontSize={size} x={(width + indent) / 2} y={height / 2 + size * 0.4 - shift}>

@@ -131,7 +131,7 @@ function BracketLabel({ x, y, title, detail }: Point & { title: string; detail: 
 
 /** Shows the count in words and, if there is space, as one dot for each voter, with a line after the last needed dot. */
 function MajorityCount({ majority, width, height }: { majority: RaftMajorityProgress; width: number; height: number }) {
-  const { count, counted, noun, needed, voterCount, isReached } = majority
+  const { count, jointCount, counted, noun, needed, voterCount, isReached } = majority
   const [isTall, isLarge] = [height >= 42, height >= LARGE_COUNT_HEIGHT]
   const size = count.length > 6 ? 15 : isLarge ? 40 : clamp(Math.min(height / 2.3, width / 8), 15, 30)
   const nounSize = isLarge ? 17 : size > 22 ? 15 : 13
@@ -145,6 +145,18 @@ function MajorityCount({ majority, width, height }: { majority: RaftMajorityProg
   const jointVerdicts = isReached
     ? ['✓ Old and new majority', '✓ Majority']
     : ['Needs old and new majority', 'No majority']
+  if (jointCount && height >= 50 && estimateTextWidth(jointCount, 15) <= width)
+    return (
+      <text y={-13} fontSize={13} fontWeight={650}>
+        <tspan fontSize={15}>{jointCount}</tspan>{' '}
+        <tspan x={0} dy={18} fontWeight={450}>
+          {noun}
+        </tspan>{' '}
+        <tspan x={0} dy={18}>
+          {firstTextThatFits(jointVerdicts, width, 13)}
+        </tspan>
+      </text>
+    )
   return (
     <>
       <text y={isLarge ? -24 : isTall ? size * 0.3 - 8 : size * 0.35} fontSize={nounSize}>

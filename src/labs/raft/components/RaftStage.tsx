@@ -4,6 +4,7 @@ import type { NetworkPartition } from '../../../engine/network/partition.ts'
 import { findByName } from '../../../engine/text/collections.ts'
 import { lastLogIndex } from '../../../protocols/raft/log.ts'
 import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
+import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import { currentConclusion } from '../../../store/player/keySteps.ts'
 import { useSteppingMode } from '../../../store/player/player.ts'
 import { usePresenterZoom } from '../../../store/presenterZoom.ts'
@@ -73,7 +74,12 @@ function Stage({ model }: { model: RaftViewModel }) {
   const opened = useRaftRun()
   // A conclusion is about the whole run, whose last event is usually just a heartbeat.
   const isOutcome = opened !== undefined && currentConclusion(opened) !== undefined
-  const layout = useMemo(() => layOutRaftStage(config, extent, space.width, space.height), [config, extent, space])
+  const isQuiet =
+    isOutcome && visibleMessages(frame).every(({ record }) => (record.message as { isBeat?: boolean }).isBeat)
+  const layout = useMemo(
+    () => layOutRaftStage(config, extent, space.width, space.height, isQuiet),
+    [config, extent, space, isQuiet],
+  )
   const messages = useMemo(
     () =>
       toggles.messages

@@ -41,6 +41,8 @@ export interface RaftViewModelAndLayoutProps {
 }
 
 const MAX_CELL_WIDTH = 124
+const CLIENT_WIDTH = 124
+const THIN_LANE_WIDTH = 36
 /** A short log is followed by one or two empty slots, so that it still looks like a log. */
 const SHORT_LOG = { slots: 3, minCellWidth: 84 }
 /** No width is reserved for the count or the clients if that would make the log entries narrower than this. */
@@ -49,12 +51,15 @@ const MIN_CELL_WIDTH = { forCount: 40, forClients: 56 }
 /**
  * Gives each server one row: a lane for its messages, and a card with its role and its log. One horizontal line
  * can then mark a network partition. The clients have a column on the left, or else are above and below the lane.
+ *
+ * @param isQuiet set if no message needs a label. The lane then leaves its width to the clients and the logs.
  */
 export function layOutRaftStage(
   config: RaftConfig,
   extent: MaxLogLengthAndTerm,
   width: number,
   availableHeight: number,
+  isQuiet = false,
 ) {
   const { servers, clients } = config
   const isNarrow = width < 560
@@ -66,23 +71,32 @@ export function layOutRaftStage(
   /** Whether the role is above the log instead of beside it. */
   const isStacked = isNarrow && rowHeight >= 40
   const entries = Math.max(2, extent.entries)
-  const laneWidth = isNarrow ? width * (isStacked ? (entries > 8 ? 0.4 : 0.47) : 0.25) : clamp(width * 0.21, 204, 250)
   const cardHeight = Math.min(
     isStacked ? 104 : 80,
     rowHeight - (rowHeight > 56 ? (isStacked ? 8 : clamp(rowHeight - 60, 11, 16)) : 4),
   )
+  const hasClientColumn = !extent.hasIdleClients && clients.length <= servers.length && cardHeight >= 40
+  const hasThinLane = isQuiet && hasClientColumn && !isNarrow
+  const laneWidth = isNarrow
+    ? width * (isStacked ? (entries > 8 ? 0.4 : 0.47) : 0.25)
+    : hasThinLane
+      ? THIN_LANE_WIDTH
+      : clamp(width * 0.21, 204, 250)
   const radius = isNarrow ? (isStacked ? 15 : clamp(rowHeight / 2 - 0.5, 10, 12)) : clamp(cardHeight * 0.35, 10, 26)
   const nodeWidth = 2 * radius + (isNarrow ? 10 : 26)
   const roleWidth = isStacked ? 0 : isNarrow ? 106 : width < 1000 ? 152 : 166
-  let free = width - laneWidth - nodeWidth - roleWidth - (isNarrow ? 6 : 16)
+  let free = width - laneWidth - nodeWidth - roleWidth - (isNarrow ? 6 : 16) - (hasThinLane ? CLIENT_WIDTH : 0)
   const reserve = (wanted: number, minCellWidth: number) => {
     if (isNarrow || (free - wanted) / entries < minCellWidth) return 0
     free -= wanted
     return wanted
   }
   const countWidth = reserve(clamp(width * 0.19, 196, 230), MIN_CELL_WIDTH.forCount)
-  const hasClientColumn = !extent.hasIdleClients && clients.length <= servers.length && cardHeight >= 40
-  const clientWidth = hasClientColumn ? reserve(124, MIN_CELL_WIDTH.forClients) : 0
+  const clientWidth = hasThinLane
+    ? CLIENT_WIDTH
+    : hasClientColumn
+      ? reserve(CLIENT_WIDTH, MIN_CELL_WIDTH.forClients)
+      : 0
   const filled = clamp(Math.floor(free / (5 + 9 * String(extent.term).length)), 1, entries)
   const columns = clamp(Math.floor(free / SHORT_LOG.minCellWidth), filled, Math.max(filled + 1, SHORT_LOG.slots))
   const logWidth = Math.min(free, columns * MAX_CELL_WIDTH)

@@ -23,6 +23,8 @@ export interface RaftMajorityProgress {
   readonly isReached: boolean
   /** For example "2 of 5". A joint configuration has two counts. */
   readonly count: string
+  /** For a joint configuration, such as "1 of 3 old, 3 of 5 new". */
+  readonly jointCount: string | undefined
   readonly voterCount: number
   /** Undefined for a joint configuration. */
   readonly needed: number | undefined
@@ -36,6 +38,7 @@ function countServers({ name, configuration }: RaftServerViewModel, counts: (vot
     counted: votersInConfiguration(configuration).filter(counts),
     isReached: hasMajorityInConfiguration(configuration, counts),
     count: formatCountTowardMajority(configuration, counts, ', '),
+    jointCount: configuration.old ? `${formatCountTowardMajority(configuration, counts, ' old, ')} new` : undefined,
     voterCount: votersInConfiguration(configuration).length,
     needed: configuration.old ? undefined : Math.floor(configuration.members.length / 2) + 1,
   }

@@ -48,9 +48,18 @@ export function explainRaftElection(run: FinishedRaftRun, election: RaftServerSt
   const frame = run.recording.frame(index)
   const configuration = latestMembershipKnownToServer(frame, after)
   const live = configuration.members.filter((name) => isNodeUp(frame, name)).length
+  const latest = run.recording.steps.findLast(
+    (step) => step.index < index && (step.kind === 'crash' || step.kind === 'recover'),
+  )
+  const isRestored =
+    latest?.kind === 'recover' &&
+    configuration.members.includes(String(latest.node)) &&
+    2 * (live - 1) <= configuration.members.length
   const majority =
     live < configuration.members.length && !frame.networkPartition && !configuration.old
-      ? `the ${live} servers that were up are still a majority of ${configuration.members.length}`
+      ? isRestored
+        ? `the recovery of ${latest.node} restored a majority`
+        : `the ${live} servers that were up are still a majority of ${configuration.members.length}`
       : `${formatVotesOfElection(run, election)} voted for it`
   return say`${nodeInSentence(node)} ${changedValueInSentence(`becomes the leader of term ${after.currentTerm}`)}, because ${explainElectionTimeout(run, candidacy ?? election)} and ${majority}.`
 }

@@ -1,7 +1,11 @@
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { latestMembershipKnownToServer, raftServersOf } from '../../../protocols/raft/cluster.ts'
+import {
+  latestMembershipKnownToServer,
+  raftServersOf,
+  serversConnectedToMajority,
+} from '../../../protocols/raft/cluster.ts'
 import { lastLogIndex, logIncludingSnapshot, votersInConfiguration } from '../../../protocols/raft/log.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
 import { nodeInSentence, say } from '../../sentence.ts'
@@ -30,7 +34,7 @@ const EVENT_TEXTS: Readonly<Record<RaftEventKind, EventText>> = {
   ],
   candidacy: (step, run) => [
     `${step.node} times out`,
-    say`becomes a candidate in term ${step.after.currentTerm}, because ${explainElectionTimeout(run, step)}.`,
+    say`becomes a candidate in term ${step.after.currentTerm}, because ${explainCandidacy(step, run)}.`,
   ],
   commit: ({ after }) => [
     'Commit',
@@ -64,6 +68,24 @@ const EVENT_TEXTS: Readonly<Record<RaftEventKind, EventText>> = {
         ]
       : ['Append', say`appends entry ${index} for a client, but cannot reply until a majority stores it.`]
   },
+}
+
+function explainCandidacy(step: RaftServerStep, run: FinishedRaftRun): Sentence {
+  const { before } = step
+  return before.role === 'candidate'
+    ? say`its timer expired before it had a majority of the votes in term ${before.currentTerm}`
+    : explainElectionTimeout(run, step)
+}
+
+/** Without this step, a minority would seem to win the next election. */
+function describeRestoredMajority({ recording }: FinishedRaftRun): StoryStep[] {
+  const hasMajority = (step: number) => serversConnectedToMajority(recording.frame(step)).length > 0
+  const step = recording.steps.findLast(
+    ({ kind, index }) => kind === 'recover' && hasMajority(index) && !hasMajority(index - 1),
+  )
+  if (!step?.node) return []
+  const headline = say`${nodeInSentence(step.node)} recovers, so a majority of the servers can communicate again.`
+  return [{ step: step.index, label: `${step.node} recovers`, headline }]
 }
 
 /** The figure draws every server, so a majority of fewer servers would look like a minority. */
@@ -101,6 +123,7 @@ export function chooseRaftKeySteps(run: FinishedRaftRun): StoryStep[] {
       label: `${node} steps down`,
       headline: say`Leader ${nodeInSentence(node as string)} steps down, because the committed configuration does not include it.`,
     })),
+    ...describeRestoredMajority(run),
     ...describeRepeatedElection(run, changedAtStep),
     ...events.slice(0, MAX_EVENT_STEPS),
   ]
