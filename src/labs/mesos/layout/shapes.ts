@@ -107,7 +107,7 @@ export function buildMesosShapes(
       identity,
       box,
       lineHeight,
-      lines: toggles.tasks ? listFrameworkTaskLines(frame, identity, maxLines, toggles.blocked) : [],
+      lines: toggles.tasks ? listFrameworkTaskLines(frame, identity, maxLines, toggles) : [],
       share: now === undefined || !toggles.shares ? [] : [noun + now, now],
       waiting: toggles.tasks && !toggles.shares && maxLines < 1 ? summarizeWaitingTasks(frame, identity) : undefined,
       hasShareChanged: toggles.shares && before !== undefined && before !== now,

@@ -2,7 +2,7 @@ import { groups } from 'd3-array'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { copyResources, type Resources } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkTask } from '../../../protocols/mesos/state.ts'
-import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
+import { frameworkStateOf, type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 import { formatFrameworkTaskCounts, formatResourcesInWords } from '../text.ts'
 import { type FrameworkStyle, formatMesosTaskLabel } from './frameworkStyle.ts'
 
@@ -19,19 +19,20 @@ export interface FrameworkTaskLine {
 
 /**
  * Describes a framework's tasks in at most `maxLines` lines: one line for each task, or else for each job and state, or
- * else one line for all tasks. If the tasks `mustStartTogether`, a launched task is blocked while another task waits.
+ * else one line for all tasks. With `blocked`, a launched task is blocked while another task waits. With `files`,
+ * a finished task says where it read its input.
  */
 export function listFrameworkTaskLines(
   world: MesosWorld,
   identity: FrameworkStyle,
   maxLines: number,
-  mustStartTogether = false,
+  { blocked = false, files = false } = {},
 ): FrameworkTaskLine[] {
   const { tasks } = frameworkStateOf(world, identity.name)
   const entries = Object.entries(tasks)
   if (maxLines < 1) return []
   if (entries.length === 0) return [{ texts: ['No tasks yet'] }]
-  const isIncomplete = mustStartTogether && entries.some(([, { state }]) => state === 'waiting')
+  const isIncomplete = blocked && entries.some(([, { state }]) => state === 'waiting')
   const statusOf = (task: FrameworkTask) =>
     isIncomplete && task.state === 'running' ? 'blocked' : statusOfTask(world, task)
   if (entries.length <= maxLines)
@@ -41,6 +42,17 @@ export function listFrameworkTaskLines(
       const needs = formatResourcesInWords(task)
       const place = `${status === 'assigned' ? 'to' : 'on'} ${task.agent}`
       const texts = status === 'waiting' ? [`needs ${needs}`, needs] : [`${status} ${place}`, isActive ? place : status]
+      if (status === 'finished' && files && isInputDrawn(world, task)) {
+        const read = task.prefers.includes(task.agent ?? '') ? 'local read' : 'remote read'
+        texts.unshift(
+          `finished ${place}, ${read}`,
+          `ran ${place}, ${read}`,
+          `${read} ${place}`,
+          `${task.agent}: ${read}`,
+        )
+      }
+      if (status === 'running' && hasEndedOnAgent(world, identity.name, name, task))
+        texts.splice(0, 2, `ended ${place} (unreported)`, 'ended (unreported)', 'ended')
       if (status === 'lost') texts.unshift(`lost ${place} (unreported)`, 'lost (unreported)')
       const demand = status === 'waiting' ? copyResources(task) : undefined
       return { task: formatMesosTaskLabel(identity, name, task.job), texts: [...texts, status], isActive, demand }
@@ -49,6 +61,21 @@ export function listFrameworkTaskLines(
     statuses.map(([status, { length }]) => ({ texts: [`${job === null ? '' : `${job}: `}${length} ${status}`] })),
   )
   return lines.length <= maxLines ? lines : [{ texts: [formatFrameworkTaskCounts(tasks), `${entries.length} tasks`] }]
+}
+
+/** An agent that stores the file of a job shows only that file. */
+function isInputDrawn(world: MesosWorld, { prefers: [agent], job }: FrameworkTask): boolean {
+  const hasJobOn = ({ prefers, job }: FrameworkTask) => job !== null && prefers.includes(agent ?? '')
+  const hasNamedFile = mesosNodesWithRole(world, 'framework').some(([, { tasks }]) =>
+    Object.values(tasks).some(hasJobOn),
+  )
+  return agent !== undefined && (job !== null || !hasNamedFile)
+}
+
+/** A framework believes that a task is running until the agent's status update arrives. */
+function hasEndedOnAgent(world: MesosWorld, framework: string, name: string, { agent }: FrameworkTask): boolean {
+  const state = world.state(agent ?? '')
+  return state?.role === 'agent' && !state.tasks.some((one) => one.framework === framework && one.task === name)
 }
 
 function statusOfTask(world: MesosWorld, { state, agent }: FrameworkTask): string {

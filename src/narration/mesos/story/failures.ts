@@ -3,7 +3,7 @@ import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { distinctItems, filterByKind, withoutItems } from '../../../engine/text/collections.ts'
 import { isPartitionedFromMesosLeader, leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { AGENT_REREGISTRATION_TIMEOUT_us, MAX_MISSED_AGENT_REPORTS } from '../../../protocols/mesos/master/agents.ts'
-import type { MesosMessageOf } from '../../../protocols/mesos/messages.ts'
+import type { MesosMessage, MesosMessageOf } from '../../../protocols/mesos/messages.ts'
 import { isTaskActive } from '../../../protocols/mesos/state.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
 import { nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
@@ -94,9 +94,18 @@ export function concludeLostMesosTasks(run: FinishedMesosRun, tasks: Tasks): Con
   const others = withoutItems(tasks, lost).filter(({ attempt }) => attempt > 1)
   const also = others.length > 0 ? `, and ${nameMesosTasks(others)} also needed a second launch` : ''
   const progress = summarizeMesosProgress(run).replace(/^The /, 'the ')
+  const accepts = recording.messages.filter(({ message, from, sentStep }) => {
+    const sent = message as MesosMessage
+    const isOfLostTask = sent.kind === 'accept' && sent.launches.some(({ task }) => names.has(`${from} ${task}`))
+    return isOfLostTask && sentStep < last.step
+  })
+  const place =
+    accepts.length > 0 && accepts.every((sent) => sent.lost)
+      ? 'with an accept message'
+      : say`on ${nodeInSentence(last.agent)}`
   return {
     kind: 'tasksLost',
-    says: say`${describeLoss(lost)} on ${nodeInSentence(last.agent)} and ${retry}${also}. ${explainDetection(run, last.agent, last.step)}${waiting.length > 0 ? '' : `, and ${progress}`}.`,
+    says: say`${describeLoss(lost)} ${place} and ${retry}${also}. ${explainDetection(run, last.agent, last.step)}${waiting.length > 0 ? '' : `, and ${progress}`}.`,
   }
 }
 

@@ -1,6 +1,7 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { findByKind, maxOverItems } from '../../../engine/text/collections.ts'
+import { distinctItems, findByKind, maxOverItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
+import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
 import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
@@ -45,7 +46,7 @@ export function concludeOversizedMesosTask({ end }: FinishedMesosRun, tasks: Tas
   const lacking = nonzeroResourceKinds(task).find((kind) => resourceAmount(task, kind) > largestOf(kind))
   const largest = lacking && agents.find(([, { total }]) => resourceAmount(total, lacking) === largestOf(lacking))
   const limit = largest
-    ? say`the agent with the most ${RESOURCE_LABELS[lacking]} capacity, ${nodeInSentence(largest[0])}, has ${formatAmountInWords(lacking, largestOf(lacking))}`
+    ? say`the ${agents.length === 1 ? 'only agent' : `agent with the most ${RESOURCE_LABELS[lacking]} capacity`}, ${nodeInSentence(largest[0])}, has ${formatAmountInWords(lacking, largestOf(lacking))}`
     : 'no agent is that large'
   const others = oversized.length - alike.length
   const rest = others > 0 ? `. ${formatCount(others, 'other task is', 'other tasks are')} also too large` : ''
@@ -118,9 +119,26 @@ export function concludeWaitingMesosTasks(run: FinishedMesosRun, tasks: Tasks): 
   const order = leadingMasterState(end).order.filter((name) => ranked.some(({ framework }) => framework === name))
   const first = allocator === 'priority' && order.length > 1 ? ` (${order.slice(0, 3).join(' before ')})` : ''
   const weights = frameworks.some(({ weight }) => weight !== 1) && allocator !== 'priority' ? ' per unit of weight' : ''
-  return conclude(
-    say`, and no further task fits now. Each offer goes first to the framework with ${NEXT_OFFER_CRITERION_TEXTS[allocator]}${weights}${first} and moves on if it is declined; the dominant shares are ${formatTruncatedNameList(shares.sort())}`,
+  const conclusion = conclude(
+    say`, and no further task fits now. Each offer goes first to the framework with ${NEXT_OFFER_CRITERION_TEXTS[allocator]}${weights}${first}${describePassedOffers(run, tasks)}; the dominant shares are ${formatTruncatedNameList(shares.sort())}`,
   )
+  // A lesson with one agent has drawn the shares as bars, and the user wants to compare them.
+  return run.original && listRemainingAgents(run.original.end).length === 1
+    ? { ...conclusion, show: { drf: true } }
+    : conclusion
+}
+
+/** Names the frameworks that declined an offer before the last launch, which can leave the shares unequal. */
+function describePassedOffers({ facts }: FinishedMesosRun, tasks: Tasks): string {
+  const lastLaunch = facts('tasksPlaced')?.at(-1)?.step
+  const isTooSmall = (node: unknown, part: Resources) =>
+    !tasks.some((task) => task.framework === node && resourcesFit(task, part))
+  const decliners = (facts('declinedAsUnusable') ?? [])
+    .filter(({ step }) => lastLaunch && step.index < lastLaunch.index && step.node !== lastLaunch.node)
+    .filter(({ fact, step }) => fact.hasWaitingTasks && fact.parts.every((part) => isTooSmall(step.node, part)))
+    .map(({ step }) => String(step.node))
+  if (decliners.length === 0) return ' and moves on if it is declined'
+  return `, but some offers were too small for ${formatTruncatedList(distinctItems(decliners).sort())}`
 }
 
 const explainJoinOrder = (framework: string): Sentence =>

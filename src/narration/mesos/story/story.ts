@@ -136,7 +136,7 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
     const [oversized] = listOversizedMesosTasks(run.end, tasks)
     if (oversized !== undefined)
       return {
-        question: 'Does the task start if one agent is large enough?',
+        question: 'Does an oversized task start if one agent is large enough?',
         label: 'Add an agent that fits',
         actions: [
           { do: 'addAgent', agent: { name: findFreeNumberedName(run.end, 'S'), ...sumResources([oversized]) } },

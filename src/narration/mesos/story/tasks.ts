@@ -47,7 +47,7 @@ export const formatMesosSeconds = (time_us: number): string =>
 /** Names one or two tasks, and counts more. */
 export const nameMesosTasks = (tasks: readonly MesosTaskHistory[]): string =>
   tasks.length > 2
-    ? `${tasks.length} tasks`
+    ? `${tasks.length} tasks${tasks.every(({ framework }) => framework === tasks[0]?.framework) ? ` of ${tasks[0]?.framework}` : ''}`
     : tasks
         .map(({ framework, label }, i) => (tasks[i - 1]?.framework === framework ? label : `${framework}’s ${label}`))
         .join(' and ')

@@ -24,7 +24,7 @@ test.each([
   ['spark-reduce-by-key', { executors: 8 }, 'no stage of this program can keep more than 3 executors busy'],
   ['spark-reduce-by-key', { executors: 2 }, 'the executors limit how many tasks run in parallel'],
   ['quorum-sloppy', { nodes: ['a', 'b', 'c'], w: 3 }, 'The write of value 1 times out'],
-  ['mesos-drf', TINY_AGENT, 'the most memory capacity, S1, has 1 GB. 2 other tasks are also too large'],
+  ['mesos-drf', TINY_AGENT, 'the only agent, S1, has 1 GB. 2 other tasks are also too large'],
 ])('the conclusion of %s with %j answers the change', (name, config, text) => {
   expect(changeLesson(name, { config }).conclusion).toContain(text)
 })
