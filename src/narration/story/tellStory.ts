@@ -101,7 +101,7 @@ const CHANGE_LABELS: Readonly<Record<string, string>> = {
   deliver: 'Early delivery',
 }
 
-function labelUserChange({ action, step: { kind, node, milestone } }: UserChange): string {
+export function labelUserChange({ action, step: { kind, node, milestone } }: UserChange): string {
   if (node !== null && (kind === 'crash' || kind === 'recover')) {
     const name = typeof node === 'number' ? sentenceToText(nodeNounPhrase(node, true)) : node
     return `${name} ${kind === 'crash' ? 'crashes' : 'recovers'}`

@@ -11,7 +11,7 @@ import type { MapReduceFact } from '../../../protocols/mapreduce/facts.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
-import { changedValueInSentence, nodeInSentence, say } from '../../sentence.ts'
+import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
 import { stepOfFirstChange } from '../../story/storyParts.ts'
 import { formatPlacements } from '../formatPlacementReason.ts'
@@ -76,11 +76,10 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
       ({ block, from, to, sourceUse, targetUse }, index) =>
         say`The balancer ${changedValueInSentence('orders a move')} of ${block} from ${nodeInSentence(from)} to ${nodeInSentence(to)}, because their disks are ${formatDiskUsage(sourceUse)} and ${formatDiskUsage(targetUse)} full.${[from, to].some((name) => run.recording.statusAt(name, index) === 'crashed') ? ' The namenode has not noticed the crash yet.' : ''}`,
     ),
-    atFact(
-      'replicaSent',
-      'New replica',
-      ({ block, to }) =>
-        say`On the namenode’s order, a datanode ${changedValueInSentence(`copies ${block}`)} directly to ${nodeInSentence(to)}, so no data passes through the namenode.`,
+    atFact('replicaSent', 'Block copy', ({ block, to }, index) =>
+      run.recording.statusAt(to, index) === 'crashed'
+        ? say`A datanode sends a replica of ${block} to ${nodeInSentence(to)}, which ${wrongValueInSentence('cannot store it while it is down')}. The sender follows the namenode’s order and does not know of the crash.`
+        : say`On the namenode’s order, a datanode ${changedValueInSentence(`copies ${block}`)} directly to ${nodeInSentence(to)}, so no data passes through the namenode.`,
     ),
     atFact(
       'datanodeMarkedAlive',

@@ -21,6 +21,7 @@ import { joinSentences, changedValueInSentence as mark, nodeInSentence, say } fr
 import { narrateStep } from '../../stepSentence.ts'
 import { explainSilenceOfNode } from '../../story/jobFaults.ts'
 import type { StoryStep } from '../../story/labStory.ts'
+import { labelUserChange } from '../../story/tellStory.ts'
 import { formatMapReduceTasks } from '../jobPhrases.ts'
 import { formatExampleOfOutput } from './jobResult.ts'
 import { explainStragglerOfJob } from './jobStraggler.ts'
@@ -68,16 +69,38 @@ export function chooseKeyStepsOfJob(run: FinishedJobRun): StoryStep[] {
         : say`The input is stored in HDFS as ${mark(count(splits, 'input split'))}. Each split gets its own map task, so that workers can process splits in parallel.`,
   }
   // Later sentences refer to these events, so none of them may be left out among the user's other actions.
-  const crashes = run.changes
-    .filter(({ step }) => step.kind === 'crash' || step.kind === 'recover')
+  const crashes = run.recording.steps
+    .filter((step) => step.kind === 'crash' || step.kind === 'recover')
     .slice(-MAX_CRASH_STEPS)
-    .map(({ step }) => ({
+    .map((step) => ({
       step: step.index,
       label: `${step.node} ${step.kind === 'crash' ? 'crashes' : 'recovers'}`,
       headline: narrateStep(step, mapReduceProtocol),
     }))
   const events = chosen.map((milestone) => describeMilestone(run, milestone))
-  return [start, ...phases, ...events, ...findRepeatedFetch(run), ...crashes, ...describeUserRead(run)]
+  return [
+    start,
+    ...phases,
+    ...events,
+    ...findRepeatedFetch(run),
+    ...crashes,
+    ...describeUserRead(run),
+    ...describeMessageFault(run),
+  ]
+}
+
+/** The figure draws a control message only with the row of nodes, so the user's action on one needs that row. */
+function describeMessageFault({ changes, recording }: FinishedJobRun): StoryStep[] {
+  const change = changes.findLast(({ action }) => ['drop', 'delay', 'duplicate'].includes(action.do))
+  const record = recording.message(change?.step.messageId ?? -1)
+  const message = record?.message as MapReduceMessage
+  if (!change || !record || message.kind === 'piece') return []
+  const isAssignment = message.kind === 'assignMap' || message.kind === 'assignReduce'
+  const headline =
+    isAssignment && change.action.do === 'drop'
+      ? say`The master’s assignment of ${message.kind === 'assignMap' ? 'map task' : 'reducer'} ${message.task} to ${nodeInSentence(record.to)} ${mark('is lost')}. A worker cannot start a task until an assignment reaches it.`
+      : narrateStep(change.step, mapReduceProtocol)
+  return [{ step: change.step.index, label: labelUserChange(change), headline, show: { nodes: true } }]
 }
 
 /** A read is no part of the job, so its steps need the row of nodes. */

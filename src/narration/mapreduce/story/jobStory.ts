@@ -1,3 +1,4 @@
+import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { findJobEnd, formatJobSeconds, suggestRemedyForJob } from '../../story/jobFaults.ts'
@@ -23,7 +24,10 @@ function measureJob(run: FinishedJobRun): RunMeasure[] {
     {
       label: 'Wasted task attempts',
       value: String(wasted.length),
-      evidence: distinctItems(wasted.map(({ worker }) => worker)),
+      // A live worker is drawn with its current task, which need not be the wasted one.
+      evidence: distinctItems(wasted.map(({ worker }) => worker)).filter(
+        (worker) => isDone || isNodeCrashed(run.end, worker),
+      ),
     },
     ...(isDone
       ? [

@@ -58,7 +58,7 @@ export function concludeUnfinishedJob(run: FinishedJobRun): Conclusion {
 
 /** Returns the rest of a conclusion after "because". */
 function explainFailure(run: FinishedJobRun, failure: JobFailure): Sentence {
-  const { workers, namenode, wasted } = summarizeJobRun(run)
+  const { workers, namenode, wasted, job } = summarizeJobRun(run)
   const step = findLastStepWithMilestone(run, 'jobFailed')?.index ?? run.recording.length
   const silenceOf = (node: Address) => explainSilenceOfNode(run, node, step)
   const frame = run.recording.frame(step)
@@ -84,7 +84,12 @@ function explainFailure(run: FinishedJobRun, failure: JobFailure): Sentence {
       const holders = workers.flatMap(({ name, state }) => (state.blocks[blocks[cause.index]?.id ?? ''] ? name : []))
       const [first] = holders
       if (first === undefined) break
-      const data = blocks.length > 1 ? `a block of ${cause.file}` : cause.file
+      // The figure names the input by its split.
+      const splits = (job?.maps ?? []).flatMap(({ split }, i) => (split.file === cause.file ? i : []))
+      const data =
+        blocks.length > 1
+          ? `a block of ${cause.file}`
+          : `${cause.file}${splits.length === 1 ? ` (split ${splits[0]})` : ''}`
       const where =
         holders.length === 1
           ? say`the only replica of ${data} is on ${nodesInSentence(holders)}`

@@ -49,7 +49,9 @@ test('a finished map task runs again, because its output was on the crashed work
 
 test('a job fails if the only replica of its input is on a crashed worker', () => {
   const { conclusion, suggestion, run } = changeLesson('mapreduce-hello-world', crash('w2', 23))
-  expect(conclusion).toMatch(/fails, because the only replica of file02 is on w2.*map task 1 has failed 4 times/)
+  expect(conclusion).toMatch(
+    /fails, because the only replica of file02 \(split 1\) is on w2.*map task 1 has failed 4 times/,
+  )
   const remedy = suggestion.actions.map((action, i) => ({ ...action, at_step: run.recording.length + i }))
   const actions = [...crash('w2', 23).actions, ...remedy]
   expect(changeLesson('mapreduce-hello-world', { actions }).conclusion).toMatch(/correct output.*submitted it again/)

@@ -17,7 +17,7 @@ const CONCLUSIONS = {
   'hdfs-write-namenode-crashes': /write.*failed.*only the namenode can place and locate.*read.*failed/,
   'kademlia-replica-crashes': /still returns V20.*node 23 has a replica.*only 1 of its k = 2/,
   'mapreduce-no-combiner': /26 pairs instead of 16.*"rose" gets \[1, 1, 1, 1\] instead of \[1, 3\]/,
-  'mapreduce-only-replica-crashes': /job fails.*only replica of file02 is on w2.*failed 4 times/,
+  'mapreduce-only-replica-crashes': /job fails.*only replica of file02 \(split 1\) is on w2.*failed 4 times/,
   'mapreduce-own-text': /13 words.*10 different.*"the".*total 4.*\[1, 1, 2\] to reducer 2/,
   'mapreduce-worker-crashes-after-map': /correct output 5.1 s later.*local disk of w2.*map task 1 ran again on w3/,
   'mesos-busy-agent-crashes': /task H2 was lost on S2.*ran on S1.*5 missed reports.*96 s/,

@@ -1,0 +1,113 @@
+import { expect, test } from 'vitest'
+import { Frame } from '../../../../src/engine/record/frame.ts'
+import { getAllFrameworkStyles } from '../../../../src/labs/mesos/model/frameworkStyle.ts'
+import { listFrameworkTaskLines } from '../../../../src/labs/mesos/model/taskLines.ts'
+import { layOutRaftStage } from '../../../../src/labs/raft/layout/raftLayout.ts'
+import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
+import { concludeRun, tellStoryOfRun } from '../../../../src/narration/story/tellStory.ts'
+import { visibleMessages } from '../../../../src/scene/visibleMessages.ts'
+import { changeLesson, dropInLesson } from '../../../support/changedRuns.ts'
+import { publicScenario } from '../../../support/scenarios.ts'
+
+const conclusionOf = ({ run }) => concludeRun(getLoadedProtocol(run.scenario.lab), run)
+const keyStepsOf = ({ run }) =>
+  tellStoryOfRun(getLoadedProtocol(run.scenario.lab), run, [], 0).map(({ definition }) => definition)
+const headlinesOf = (changed) =>
+  keyStepsOf(changed)
+    .map(({ claim }) => claim)
+    .join('\n')
+const dropFirst = (name, kind) => dropInLesson(name, ({ message }) => message.kind === kind)
+
+function crashAtKeyStep(name, index, ...nodes) {
+  const { step } = changeLesson(name).keySteps[index]
+  return changeLesson(name, { actions: nodes.map((node, i) => ({ do: 'crash', node, at_step: step + i })) })
+}
+
+test.each([
+  ['a dropped request', () => dropFirst('chord-join-50', 'askPredecessor')],
+  ['a crashed successor', () => crashAtKeyStep('chord-join-50', 1, 58)],
+])('after %s, the last figure of join(50) draws only the lost request of node 50', (_, change) => {
+  const changed = change()
+  const { recording } = changed.run
+  const frame = new Frame(recording, recording.length, true, [conclusionOf(changed).lostMessage])
+  expect(visibleMessages(frame)).toMatchObject([{ record: { from: 50, to: 58 }, look: { tone: 'lost' } }])
+})
+
+test('a repair of the successor lists ends with those lists', () => {
+  const changed = changeLesson('chord-replicas-15', { actions: [4, 58].map((node) => ({ do: 'stabilize', node })) })
+  expect(changed.conclusion).toMatch(/^No successor list includes the crashed node 15/)
+  expect(conclusionOf(changed).show.lists).toBe(true)
+})
+
+test('a broken ring also explains an unfinished finger table', () => {
+  expect(crashAtKeyStep('chord-fingers-80', 2, 96).conclusion).toContain('only 5 of its 7 fingers')
+})
+
+test('a read of NIL names the lost disk, even if the write failed', () => {
+  expect(headlinesOf(changeLesson('quorum-lost-copy', { config: { w: 3 } }))).toContain(
+    'N1 lost its disk and N3 refused',
+  )
+})
+
+test('a read of NIL during the first write is allowed, and is not the last read to return', () => {
+  const { conclusion, measures } = dropFirst('quorum-write-back', 'read')
+  expect(conclusion).toContain('NIL is allowed')
+  expect(measures.find(({ label }) => label === 'Last value read').value).toBe('1')
+})
+
+test('crashed replicas recover in the story before they serve a read', () => {
+  const headlines = headlinesOf(changeLesson('quorum-sloppy', { config: { sloppy: false } }))
+  expect(headlines).toMatch(/a and c have recovered.*first read/s)
+})
+
+test('the key step of a dropped assignment shows the master', () => {
+  expect(keyStepsOf(dropFirst('mapreduce-pairs', 'assignReduce'))).toContainEqual(
+    expect.objectContaining({ claim: expect.stringContaining('assignment of reducer 0'), show: { nodes: true } }),
+  )
+})
+
+test('a job with other settings keeps the key step of the lesson’s crash', () => {
+  const keySteps = keyStepsOf(changeLesson('mapreduce-worker-crash', { config: { workers: 3 } }))
+  expect(keySteps.map(({ label }) => label)).toContain('w3 crashes')
+})
+
+test('a move to a crashed datanode is told as a failure', () => {
+  expect(headlinesOf(crashAtKeyStep('mapreduce-hdfs-rebalance', 2, 'w5'))).toMatch(
+    /cannot store it.*its move to w5 failed/s,
+  )
+})
+
+test('an election that needs a recovery names that recovery', () => {
+  expect(headlinesOf(crashAtKeyStep('raft-snapshot', 1, 'S1'))).toMatch(/S3 recovers.*the recovery of S3 restored/s)
+})
+
+test('a repeated candidacy is blamed on the missing votes', () => {
+  expect(headlinesOf(crashAtKeyStep('raft-election', 2, 'S2', 'S3'))).toContain('majority of the votes in term 2')
+})
+
+test('without labeled messages, Raft’s clients get a column and its entries get wider', () => {
+  const { config } = changeLesson('raft-retry').run.scenario
+  const [busy, quiet] = [false, true].map((isQuiet) =>
+    layOutRaftStage(config, { entries: 5, term: 2 }, 900, 500, isQuiet),
+  )
+  expect(quiet.cell.width).toBeGreaterThan(busy.cell.width)
+  expect(quiet.x.lane).toBeGreaterThan(busy.x.lane)
+})
+
+test('a task whose accept message is lost is not lost on an agent', () => {
+  const changed = dropInLesson(
+    'mesos-three-masters',
+    ({ from, message }) => from === 'MPI' && message.kind === 'accept',
+  )
+  expect(changed.conclusion).toContain('lost with an accept message')
+})
+
+test('a finished task says where it read its input, if the figure draws that input', () => {
+  const linesOf = ({ run: { end } }, name) =>
+    listFrameworkTaskLines(end, getAllFrameworkStyles(end).get(name), 2, { files: true }).map(({ texts }) => texts[0])
+  const lesson = changeLesson('mesos-blue-file')
+  expect(linesOf(lesson, 'Hadoop')).toEqual(['finished on S2, local read', 'finished on S3, local read'])
+  expect(linesOf(lesson, 'MPI')).toEqual(['finished on S2', 'finished on S3'])
+  const { config } = publicScenario('mesos-blue-file').lesson.suggestion.rerun
+  expect(linesOf(changeLesson('mesos-blue-file', { config }), 'Hadoop')).toContain('finished on S1, remote read')
+})
