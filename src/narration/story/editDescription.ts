@@ -1,4 +1,5 @@
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { capitalize } from '../../engine/text/plural.ts'
 import { findPseudocodeLine } from '../stepSentence.ts'
 import type { AnyProtocol } from './labStory.ts'
 
@@ -35,7 +36,8 @@ export function withTitleDescribingEdits(protocol: AnyProtocol, edited: Scenario
   if (changes.length === 0) {
     return { ...edited, title: `${from} with your actions`, summary: `This is ${from} with your own actions added.` }
   }
-  const whole = `${LIST.format(changes.map(({ now }) => now))} in ${from}`
+  // A symbol, as in "k = 3", and a name, as in "w1", keep their case.
+  const whole = `${LIST.format(changes.map(({ now }) => now))} in ${from}`.replace(/^[a-z]+ (?!=)/, capitalize)
   return {
     ...edited,
     title: whole.length <= MAX_TITLE_LENGTH ? whole : `${changes.length} changes in ${from}`,

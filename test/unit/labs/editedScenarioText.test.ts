@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
+import { capitalize } from '../../../src/engine/text/plural.ts'
 import { withWorkerCount } from '../../../src/labs/mapreduce/jobSizes.ts'
 import { withAgentCount, withFrameworkCount } from '../../../src/labs/mesos/parameters/resizeCluster.ts'
 import { withOverlayConfig, withOverlayNodeCount } from '../../../src/labs/overlays/model/scenarioEdits.ts'
@@ -135,7 +136,7 @@ describe('the title and summary of a built-in scenario after any edit', () => {
       for (const { name: parameter, now } of changes) {
         expect(described.summary).toContain(now)
         // A title with many changes gives their count instead.
-        if (changes.length === 1) expect(described.title).toContain(now)
+        if (changes.length === 1) expect([now, capitalize(now)]).toContain(described.title.slice(0, now.length))
         if (!(parameter in VALUES)) continue
         expect(Number(/\d+/.exec(now)?.[0]), parameter).toBe(VALUES[parameter](edited))
         checkedValues++
@@ -155,7 +156,7 @@ test('the summary lists changed values first, then disabled lines', () => {
   expect(summary).toMatch(/77.*succ\.notify\(n\)/)
   expect([title, summary]).toMatchInlineSnapshot(`
     [
-      "seed 77 and without “succ.notify(n)” in “Node 50 joins the ring”",
+      "Seed 77 and without “succ.notify(n)” in “Node 50 joins the ring”",
       "This is “Node 50 joins the ring”, but with seed 77 instead of 1, and without “succ.notify(n)”.",
     ]
   `)
