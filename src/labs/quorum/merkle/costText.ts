@@ -7,5 +7,5 @@ export function formatAntiEntropyCost({ hashes, copies, messages }: MerkleCompar
 }
 
 /** Returns a text such as "instead of 8 values". Only a finished comparison has saved the exchange of all values. */
-export const formatCostOfSendingAllValues = ({ keys, done }: MerkleComparisonViewModel): string =>
-  done ? `instead of ${formatCount(keys, 'value')}` : 'not finished'
+export const formatCostOfSendingAllValues = ({ keys, done, isConfirming }: MerkleComparisonViewModel): string =>
+  done || isConfirming ? `instead of ${formatCount(keys, 'value')}` : 'not finished'

@@ -9,7 +9,7 @@ import {
 } from '../../../protocols/quorum/anti-entropy/merkle.ts'
 import type { MerkleComparison } from '../../../protocols/quorum/anti-entropy/messages.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import type { QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
+import type { QuorumMessage, QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import { asQuorumReplicaState } from '../model/typedFrame.ts'
 
@@ -77,6 +77,11 @@ function buildComparisonView(
     other,
     depth,
     done,
+    /** Whether only the final confirmation is missing, which carries no hashes or values. */
+    isConfirming: frame.inFlight.some(
+      ({ from, to, message }) =>
+        (message as QuorumMessage).kind === 'inSync' && [by, other].every((node) => node === from || node === to),
+    ),
     ...latest.spent,
     /**
      * The number of values that a full exchange would send. The replicas record this number when the comparison is

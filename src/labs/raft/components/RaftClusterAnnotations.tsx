@@ -1,6 +1,7 @@
 import { sort } from 'd3-array'
 import type { ReactNode } from 'react'
 import { hasLiveRaftNodeWithFrozenTimers } from '../../../protocols/raft/cluster.ts'
+import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, ORIGIN_POINT, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { layOutRaftPartition } from '../layout/partitionLayout.ts'
@@ -48,7 +49,16 @@ export function RaftClusterAnnotations({
   const hasCount = majority && getCountPosition(majority, layout) === 'caption' && !isEveryServerAvailable(majority)
   // The captions are in order of importance, because the last ones may not fit.
   const captions: Caption[] = [
-    [hasCount && `${majority.count} ${majority.noun}${majority.isReached ? ' ✓' : ''}`],
+    [
+      hasCount &&
+        firstTextThatFits(
+          [`${majority.count} ${majority.noun}`, majority.jointCount ?? majority.count].map((text) =>
+            majority.isReached ? `${text} ✓` : text,
+          ),
+          layout.width - x.captions,
+          13,
+        ),
+    ],
     [lines.length > 0 && 'partition', <path key="sample" className={styles.partition} d="M0 0h22" />],
     [hasLiveRaftNodeWithFrozenTimers(frame) && 'timers frozen'],
     captionOfEntries('committed', true),
@@ -60,7 +70,7 @@ export function RaftClusterAnnotations({
       </text>,
     ],
   ]
-  let end = x.cards
+  let end = x.captions
   return (
     <>
       {lines.map((y) => (

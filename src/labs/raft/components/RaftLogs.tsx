@@ -25,6 +25,9 @@ export function RaftLogs({
 }: RaftViewModelAndLayoutProps & { isOutcome?: boolean }) {
   const { x, cell, top, rowHeight, cardHeight } = layout
   const [majority] = majorities
+  const { last, next, featuredMessages } = model.frame
+  // Before the delivery that a key step is about, the last event can be that of an unrelated server.
+  const active = featuredMessages?.some((id) => !last?.sent.includes(id)) ? next?.node : last?.node
   const every = Math.ceil((9 * String(indices.at(-1)).length + 3) / cell.width)
   const leader = greatest(
     model.servers.filter(({ isUp, s }) => isUp && s.role === 'leader'),
@@ -57,7 +60,7 @@ export function RaftLogs({
           key={server.name}
           transform={`translate(0 ${top + (row + 0.5) * rowHeight})`}
           data-log={server.name}
-          data-active={(!isOutcome && server.name === model.frame.last?.node) || undefined}
+          data-active={(!isOutcome && server.name === active) || undefined}
           data-down={!server.isUp || undefined}
         >
           <rect

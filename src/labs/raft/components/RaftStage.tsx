@@ -3,6 +3,8 @@ import { useMemo } from 'react'
 import type { NetworkPartition } from '../../../engine/network/partition.ts'
 import { findByName } from '../../../engine/text/collections.ts'
 import { lastLogIndex } from '../../../protocols/raft/log.ts'
+import { isRaftHeartbeat } from '../../../protocols/raft/protocol.ts'
+import type { RaftMessage } from '../../../protocols/raft/state.ts'
 import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import { currentConclusion } from '../../../store/player/keySteps.ts'
@@ -75,7 +77,7 @@ function Stage({ model }: { model: RaftViewModel }) {
   // A conclusion is about the whole run, whose last event is usually just a heartbeat.
   const isOutcome = opened !== undefined && currentConclusion(opened) !== undefined
   const isQuiet =
-    isOutcome && visibleMessages(frame).every(({ record }) => (record.message as { isBeat?: boolean }).isBeat)
+    isOutcome && visibleMessages(frame).every(({ record }) => isRaftHeartbeat(record.message as RaftMessage))
   const layout = useMemo(
     () => layOutRaftStage(config, extent, space.width, space.height, isQuiet),
     [config, extent, space, isQuiet],

@@ -85,7 +85,10 @@ export function layOutRaftStage(
   const radius = isNarrow ? (isStacked ? 15 : clamp(rowHeight / 2 - 0.5, 10, 12)) : clamp(cardHeight * 0.35, 10, 26)
   const nodeWidth = 2 * radius + (isNarrow ? 10 : 26)
   const roleWidth = isStacked ? 0 : isNarrow ? 106 : width < 1000 ? 152 : 166
-  let free = width - laneWidth - nodeWidth - roleWidth - (isNarrow ? 6 : 16) - (hasThinLane ? CLIENT_WIDTH : 0)
+  // On a phone, the clients stay above and below the rows, which then extend under them.
+  const overhang = isQuiet && isStacked && hasCommitPointer ? laneWidth - THIN_LANE_WIDTH / 2 : 0
+  let free =
+    width + overhang - laneWidth - nodeWidth - roleWidth - (isNarrow ? 6 : 16) - (hasThinLane ? CLIENT_WIDTH : 0)
   const reserve = (wanted: number, minCellWidth: number) => {
     if (isNarrow || (free - wanted) / entries < minCellWidth) return 0
     free -= wanted
@@ -108,7 +111,7 @@ export function layOutRaftStage(
     y: isStacked ? 8 : 0,
   }
   // The messages get the width that a short log leaves.
-  const cards = clientWidth + laneWidth + Math.min(free - logWidth, 110)
+  const cards = clientWidth + laneWidth - overhang + Math.min(free - logWidth, 110)
   const roles = cards + nodeWidth
   const logs = roles + roleWidth
   const logsEnd = logs + columns * cell.width + (isStacked ? 6 : 0)
@@ -146,7 +149,7 @@ export function layOutRaftStage(
     top,
     rowHeight,
     /** Whether there is space above the log indices to point at the leader's commitIndex. */
-    hasCommitPointer,
+    hasCommitPointer: hasCommitPointer && overhang === 0,
     cardHeight,
     isNarrow,
     isStacked,
@@ -161,6 +164,7 @@ export function layOutRaftStage(
     x: {
       lane: clientWidth,
       cards,
+      captions: Math.max(cards, laneWidth),
       roles,
       logs,
       logsEnd,

@@ -67,7 +67,10 @@ function findProgress(
     (index) => index > settled && hasMajorityInConfiguration(configuration, stores(index)),
   )
   const index = max(onMajority) ?? log.length
-  const counted = countServers(server, stores(index))
+  // The leader appends the new configuration as soon as it commits the joint one, which needed both majorities.
+  const { command } = log[index - 1] ?? {}
+  const isJoint = command?.do === 'configure' && command.old && index <= s.commitIndex
+  const counted = countServers(isJoint ? { ...server, configuration: { ...command, index } } : server, stores(index))
   const unaware = counted.counted.filter((voter) => (findByName(servers, voter)?.s.commitIndex ?? index) < index)
   const isSettled = index <= server.committedBefore
   return [{ ...counted, kind: 'entry', noun: `confirm entry ${index}`, index, ...(isSettled && { unaware }) }]
