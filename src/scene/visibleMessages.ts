@@ -32,7 +32,7 @@ export interface VisibleMessage {
   readonly look: MessageAppearance
 }
 
-/** Returns the messages that a frame shows: those in flight, in sending order, followed by those just lost. */
+/** Returns the messages that a frame shows: those in flight, in sending order, followed by the lost ones. */
 export function visibleMessages(frame: Frame): VisibleMessage[] {
   const narrated = new Set(idsOfItems(messagesMentionedInNarration(frame)))
   const arriving = nextArrivingMessage(frame)

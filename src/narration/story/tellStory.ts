@@ -12,6 +12,9 @@ import type { AnyProtocol, Conclusion, FinishedRun, StoryStep, UserChange } from
 /** Of many actions, only the first and the latest ones become key steps. */
 const MAX_LATEST_CHANGES = 2
 
+export const listChangesWithKeySteps = ({ changes }: Pick<FinishedRun, 'changes'>): UserChange[] =>
+  changes.filter((_, i) => i === 0 || i >= changes.length - MAX_LATEST_CHANGES)
+
 export const OUTCOME_LABEL = 'Outcome'
 
 /**
@@ -26,9 +29,9 @@ export function tellStoryOfRun(
   written: readonly KeyStepWithStepNumber[],
   changedAtStep: number,
 ): KeyStepWithStepNumber[] {
-  const { recording, changes } = run
+  const { recording } = run
   const byStep = new Map<number, StoryStep>()
-  for (const change of [...changes.slice(0, 1), ...changes.slice(-MAX_LATEST_CHANGES)]) {
+  for (const change of listChangesWithKeySteps(run)) {
     const { step } = change
     // A machine crashes one node at a time, and only its last step describes the crash.
     if (step.kind === 'crash' && isRoutineStep(step)) continue

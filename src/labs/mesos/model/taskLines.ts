@@ -1,6 +1,7 @@
 import { groups } from 'd3-array'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { copyResources, type Resources } from '../../../protocols/mesos/resources.ts'
+import type { MesosOperationDescription } from '../../../protocols/mesos/result.ts'
 import type { FrameworkTask } from '../../../protocols/mesos/state.ts'
 import { frameworkStateOf, type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 import { formatFrameworkTaskCounts, formatResourcesInWords } from '../text.ts'
@@ -37,7 +38,7 @@ export function listFrameworkTaskLines(
     isIncomplete && task.state === 'running' ? 'blocked' : statusOfTask(world, task)
   if (entries.length <= maxLines)
     return entries.map(([name, task]) => {
-      const status = statusOf(task)
+      const status = findUnreportedEnd(world, identity.name, name, task) ?? statusOf(task)
       const isActive = status === 'assigned' || status === 'running'
       const needs = formatResourcesInWords(task)
       const place = `${status === 'assigned' ? 'to' : 'on'} ${task.agent}`
@@ -51,9 +52,8 @@ export function listFrameworkTaskLines(
           `${task.agent}: ${read}`,
         )
       }
-      if (status === 'running' && hasEndedOnAgent(world, identity.name, name, task))
-        texts.splice(0, 2, `ended ${place} (unreported)`, 'ended (unreported)', 'ended')
-      if (status === 'lost') texts.unshift(`lost ${place} (unreported)`, 'lost (unreported)')
+      if (status === 'lost' || status === 'ended')
+        texts.unshift(`${status} ${place} (unreported)`, `${status} (unreported)`)
       const demand = status === 'waiting' ? copyResources(task) : undefined
       return { task: formatMesosTaskLabel(identity, name, task.job), texts: [...texts, status], isActive, demand }
     })
@@ -72,10 +72,16 @@ function isInputDrawn(world: MesosWorld, { prefers: [agent], job }: FrameworkTas
   return agent !== undefined && (job !== null || !hasNamedFile)
 }
 
-/** A framework believes that a task is running until the agent's status update arrives. */
-function hasEndedOnAgent(world: MesosWorld, framework: string, name: string, { agent }: FrameworkTask): boolean {
-  const state = world.state(agent ?? '')
-  return state?.role === 'agent' && !state.tasks.some((one) => one.framework === framework && one.task === name)
+/** A framework believes that a task is running until a status update arrives, even if the agent has restarted. */
+function findUnreportedEnd(world: MesosWorld, framework: string, name: string, task: FrameworkTask) {
+  const agent = world.state(task.agent ?? '')
+  const isThisTask = (one: { framework: string; task: string }) => one.framework === framework && one.task === name
+  if (task.state !== 'running' || agent?.role !== 'agent' || agent.tasks.some(isThisTask)) return undefined
+  const execution = world.operations.findLast(({ description }) => {
+    const about = description as MesosOperationDescription
+    return about.of === 'task' && isThisTask(about)
+  })
+  return (execution?.result as { state: string } | undefined)?.state === 'finished' ? 'ended' : 'lost'
 }
 
 function statusOfTask(world: MesosWorld, { state, agent }: FrameworkTask): string {

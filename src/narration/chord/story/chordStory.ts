@@ -98,7 +98,10 @@ function measureRing(run: FinishedChordRun): RunMeasure[] {
       const id = node as DhtId
       const hasJoined = ring.includes(id) || members.some((other) => other !== id && best.get(other) === id)
       const status = !states.has(id) ? 'Down' : hasJoined ? 'Joined' : 'Not joined'
-      const note = { title: `Node ${id} has not joined`, text: 'No live node has it as its successor.' }
+      const text = stranded.includes(id)
+        ? `Node ${states.get(id)?.successor} cannot reply, so stabilize() fails.`
+        : 'No live node has it as its successor.'
+      const note = { title: `Node ${id} has not joined`, text }
       return {
         label: `Node ${id}`,
         value: status,

@@ -29,7 +29,8 @@ export function concludeDhtRun(
   const failed = requests.find(({ isBad }) => isBad) ?? explainSkippedDhtRequest(run)
   const askedByUser = requests.find(({ startStep }) => startStep === lastChange)
   const isLatestNews = latest !== undefined && latest.endStep >= lastMembershipChange
-  const isBeforeRepair = change?.action.do === 'stabilize' && change.step.index > (latest?.endStep ?? 0)
+  const isBeforeRepair =
+    lastMembershipChange >= 0 && change?.action.do === 'stabilize' && change.step.index > (latest?.endStep ?? 0)
   const request = askedByUser ?? failed ?? (isLatestNews && !isBeforeRepair ? latest : undefined)
   // Intact pointers are no news after a request, unless nodes have come or gone.
   const isMembershipNews = lastMembershipChange >= stepOfFirstChange(run)
@@ -61,7 +62,10 @@ export function concludeDhtRun(
     .find((says) => sentenceToText(says).length <= MAX_CONCLUSION_LENGTH)
   const leadRequest = requests.find((one) => one === lead)
   const moment = leadRequest && findMoment(run, rules, leadRequest)
-  const isCause = (sent: MessageRecord) => sent.lost && hasCauseOfLead({ cause: describeDhtLoss(run, rules, sent) })
+  // After a recovery or a healing, the old loss would make that repair look useless.
+  const lastRepair = run.recording.steps.findLast(({ kind }) => kind === 'recover' || kind === 'heal')?.index ?? 0
+  const isCause = (sent: MessageRecord) =>
+    sent.lost && sent.endStep > lastRepair && hasCauseOfLead({ cause: describeDhtLoss(run, rules, sent) })
   const lostMessage = leadRequest ? undefined : (lead.lostMessage ?? run.recording.messages.findLast(isCause)?.id)
   return { kind: lead.kind, says: both ?? withEffectOfSetting(first, run, lead, rules), moment, lostMessage }
 }

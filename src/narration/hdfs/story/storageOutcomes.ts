@@ -68,7 +68,7 @@ export function describeHdfsBalancing({ end }: FinishedHdfsRun): Conclusion | un
         : formatBalancerOutcome(outcome)
   const moved = targets.length > 0 ? say` to ${datanodesInSentence(distinctItems(targets))} and stopped` : ''
   const unreached = moves.find(({ to }) => !isHdfsNodeLive(end, to))?.to
-  const failure = targets.length === 0 && unreached ? say`its move to ${nodeInSentence(unreached)} failed and ` : ''
+  const failure = targets.length === 0 && unreached ? say`its move to ${nodeInSentence(unreached)} failed, and ` : ''
   return {
     kind: 'rebalanced',
     says: say`${changedValueInSentence(`The balancer moved ${formatCount(targets.length, 'block')}`)}${moved}, because ${failure}${reason}.`,

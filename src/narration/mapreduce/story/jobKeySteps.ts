@@ -20,8 +20,8 @@ import {
 import { joinSentences, changedValueInSentence as mark, nodeInSentence, say } from '../../sentence.ts'
 import { narrateStep } from '../../stepSentence.ts'
 import { explainSilenceOfNode } from '../../story/jobFaults.ts'
-import type { StoryStep } from '../../story/labStory.ts'
-import { labelUserChange } from '../../story/tellStory.ts'
+import type { StoryStep, UserChange } from '../../story/labStory.ts'
+import { labelUserChange, listChangesWithKeySteps } from '../../story/tellStory.ts'
 import { formatMapReduceTasks } from '../jobPhrases.ts'
 import { formatExampleOfOutput } from './jobResult.ts'
 import { explainStragglerOfJob } from './jobStraggler.ts'
@@ -85,16 +85,16 @@ export function chooseKeyStepsOfJob(run: FinishedJobRun): StoryStep[] {
     ...findRepeatedFetch(run),
     ...crashes,
     ...describeUserRead(run),
-    ...describeMessageFault(run),
+    ...listChangesWithKeySteps(run).flatMap((change) => describeMessageFault(run, change)),
   ]
 }
 
 /** The figure draws a control message only with the row of nodes, so the user's action on one needs that row. */
-function describeMessageFault({ changes, recording }: FinishedJobRun): StoryStep[] {
-  const change = changes.findLast(({ action }) => ['drop', 'delay', 'duplicate'].includes(action.do))
-  const record = recording.message(change?.step.messageId ?? -1)
+function describeMessageFault({ recording }: FinishedJobRun, change: UserChange): StoryStep[] {
+  if (!['drop', 'delay', 'duplicate'].includes(change.action.do)) return []
+  const record = recording.message(change.step.messageId ?? -1)
   const message = record?.message as MapReduceMessage
-  if (!change || !record || message.kind === 'piece') return []
+  if (!record || message.kind === 'piece') return []
   const isAssignment = message.kind === 'assignMap' || message.kind === 'assignReduce'
   const headline =
     isAssignment && change.action.do === 'drop'

@@ -89,7 +89,7 @@ function explainFailure(run: FinishedJobRun, failure: JobFailure): Sentence {
       const data =
         blocks.length > 1
           ? `a block of ${cause.file}`
-          : `${cause.file}${splits.length === 1 ? ` (split ${splits[0]})` : ''}`
+          : `${cause.file}${splits.length === 1 && cause.file !== `split${splits[0]}` ? ` (split ${splits[0]})` : ''}`
       const where =
         holders.length === 1
           ? say`the only replica of ${data} is on ${nodesInSentence(holders)}`

@@ -101,7 +101,7 @@ export function concludeLostMesosTasks(run: FinishedMesosRun, tasks: Tasks): Con
   })
   const place =
     accepts.length > 0 && accepts.every((sent) => sent.lost)
-      ? 'with an accept message'
+      ? 'before the launch, because an accept message never arrived,'
       : say`on ${nodeInSentence(last.agent)}`
   return {
     kind: 'tasksLost',

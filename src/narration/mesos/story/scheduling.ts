@@ -123,7 +123,7 @@ export function concludeWaitingMesosTasks(run: FinishedMesosRun, tasks: Tasks): 
     say`, and no further task fits now. Each offer goes first to the framework with ${NEXT_OFFER_CRITERION_TEXTS[allocator]}${weights}${first}${describePassedOffers(run, tasks)}; the dominant shares are ${formatTruncatedNameList(shares.sort())}`,
   )
   // A lesson with one agent has drawn the shares as bars, and the user wants to compare them.
-  return run.original && listRemainingAgents(run.original.end).length === 1
+  return run.changes.length === 0 && run.original && listRemainingAgents(run.original.end).length === 1
     ? { ...conclusion, show: { drf: true } }
     : conclusion
 }

@@ -168,9 +168,7 @@ function listFollowUps(run: FinishedQuorumRun, lead: Lead): (Sentence | false | 
   )
   return [
     isRepairFutile && say`With R = 1, a read uses only one response, so read repair cannot correct its result.`,
-    kind === 'nothingWritten' &&
-      lead.isDuringWrite &&
-      say`NIL is allowed, because no write had succeeded when this read began.`,
+    kind === 'unconfirmedWriteMissed' && say`NIL is allowed, because no write had succeeded when this read began.`,
     next && stateQuorumOutcome(next, false),
     hint && say`${hint.says}.`,
     isCrashUnnamed && /staleRead|lastWriteWins/.test(kind) && describeRemainingQuorums(run),

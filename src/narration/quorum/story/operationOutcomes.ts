@@ -178,7 +178,9 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
   if (!copy || !source) {
     const version = copy ? undefined : puts.map((put) => versionWrittenByPut(put.operation)).at(-1)
     if (!version) return createFinding('nothingWritten', outcome, say`no write had succeeded before it began`)
-    return { ...createFinding('nothingWritten', outcome, explainMiss(version)), isDuringWrite: true }
+    // A leader gives a write its version, which the client of an unfinished write does not know.
+    const cause = scheme === 'leader' ? say`the leader ${readQuorum} had no value when asked` : explainMiss(version)
+    return createFinding('unconfirmedWriteMissed', outcome, cause)
   }
   if (copy.siblings) {
     const cause = say`${copy.siblings.length > 1 ? 'no writer had read the others’ values' : 'neither writer had read the other’s value'}, so the vector clocks keep them as siblings`

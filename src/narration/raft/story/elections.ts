@@ -3,6 +3,7 @@ import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { maxOverItems } from '../../../engine/text/collections.ts'
 import {
+  findRaftLeader,
   hasLiveRaftNodeWithFrozenTimers,
   latestMembershipKnownToServer,
   type NamedRaftServer,
@@ -53,6 +54,8 @@ export function explainRaftElection(run: FinishedRaftRun, election: RaftServerSt
   )
   const isRestored =
     latest?.kind === 'recover' &&
+    !findRaftLeader(run.recording.frame(latest.index)) &&
+    findRaftEvents(run, 'election').find((step) => step.index > latest.index)?.index === index &&
     configuration.members.includes(String(latest.node)) &&
     2 * (live - 1) <= configuration.members.length
   const majority =

@@ -7,7 +7,6 @@ import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { concludeRun, tellStoryOfRun } from '../../../../src/narration/story/tellStory.ts'
 import { visibleMessages } from '../../../../src/scene/visibleMessages.ts'
 import { changeLesson, dropInLesson } from '../../../support/changedRuns.ts'
-import { publicScenario } from '../../../support/scenarios.ts'
 
 const conclusionOf = ({ run }) => concludeRun(getLoadedProtocol(run.scenario.lab), run)
 const keyStepsOf = ({ run }) =>
@@ -99,7 +98,7 @@ test('a task whose accept message is lost is not lost on an agent', () => {
     'mesos-three-masters',
     ({ from, message }) => from === 'MPI' && message.kind === 'accept',
   )
-  expect(changed.conclusion).toContain('lost with an accept message')
+  expect(changed.conclusion).toContain('an accept message never arrived')
 })
 
 test('a finished task says where it read its input, if the figure draws that input', () => {
@@ -108,6 +107,22 @@ test('a finished task says where it read its input, if the figure draws that inp
   const lesson = changeLesson('mesos-blue-file')
   expect(linesOf(lesson, 'Hadoop')).toEqual(['finished on S2, local read', 'finished on S3, local read'])
   expect(linesOf(lesson, 'MPI')).toEqual(['finished on S2', 'finished on S3'])
-  const { config } = publicScenario('mesos-blue-file').lesson.suggestion.rerun
+  const config = { frameworks: lesson.run.scenario.config.frameworks.map((one) => ({ ...one, wait_s: 0 })) }
   expect(linesOf(changeLesson('mesos-blue-file', { config }), 'Hadoop')).toContain('finished on S1, remote read')
+})
+
+test('a task stays lost when its agent recovers', () => {
+  const actions = ['crash', 'recover'].map((verb, i) => ({ do: verb, node: 'S1', at_step: 25 + i }))
+  const frame = changeLesson('mesos-two-frameworks', { actions }).run.recording.frame(27)
+  const [{ texts }] = listFrameworkTaskLines(frame, getAllFrameworkStyles(frame).get('Hadoop'), 2)
+  expect(texts[0]).toBe('lost on S1 (unreported)')
+})
+
+test('stabilizing an intact ring leaves the lookup in the outcome', () => {
+  expect(changeLesson('chord-lookup-54', { actions: [{ do: 'stabilize', node: 1 }] }).conclusion).toContain('key 54')
+})
+
+test('the last figure does not draw a loss at a node that has recovered', () => {
+  const changed = changeLesson('overlays-can-failure', { actions: [{ do: 'recover', node: 47, at_step: 44 }] })
+  expect(conclusionOf(changed).lostMessage).toBeUndefined()
 })
