@@ -11,7 +11,12 @@ import {
   type ShuffleFileShape,
 } from '../layout/dependencyArrows.ts'
 import type { LineageDrawingProps, PositionedRddColumnOrPlaceholder } from '../layout/lineageLayout.ts'
-import { isPartitionOutsideStep, isPartitionRecomputed, type LineageModel } from '../model/lineageModel.ts'
+import {
+  isPartitionOutsideStep,
+  isPartitionRecomputed,
+  isReadFromCacheInStep,
+  type LineageModel,
+} from '../model/lineageModel.ts'
 import { formatShuffleBlock } from '../model/recordText.ts'
 import { colorOfShuffleTarget as colorOf } from '../model/shuffleColors.ts'
 import styles from './lineage.module.css'
@@ -36,7 +41,7 @@ function toneOf({ dependency, target, block }: DependencyArrow, model: LineageMo
   const quiet = dependency.kind === 'narrow' ? 'pale' : 'band'
   // When the first job starts, its shuffles explain the stages.
   if (model.driver.jobs.length > 0 && model.partitions.size === 0) return quiet === 'band' ? 'planned' : 'used'
-  if (partition === undefined) return quiet
+  if (partition === undefined || isReadFromCacheInStep(model, target.rdd, target.partition)) return quiet
   // A shuffle has many arrows, so they are marked as recomputed only if the partition was lost.
   const isHighlighted = dependency.kind === 'narrow' || partition.recomputed === 'lost'
   if (isPartitionRecomputed(partition) && isHighlighted) return 'recomputed'

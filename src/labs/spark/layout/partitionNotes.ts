@@ -1,6 +1,6 @@
 import { rddBlockId } from '../../../protocols/spark/state.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
-import { describePartitionLocation, type LineageModel } from '../model/lineageModel.ts'
+import { describePartitionLocation, isReadFromCacheInStep, type LineageModel } from '../model/lineageModel.ts'
 import type { LineageLayout } from './lineageLayout.ts'
 
 /** Returns the possible notes for a partition, longest first. */
@@ -16,7 +16,10 @@ function listNoteTexts(model: LineageModel, rdd: number, row: number): string[] 
   const { status, wasStored, recomputed } = partition
   if (status === 'computing' && !recomputed) return [`task ${task.partition} runs on ${executor}`, shortest]
   if (status === 'unpersisted') return [`dropped on ${executor}`, shortest]
-  if (status === 'cached' && model.cacheReads.has(id))
+  if (
+    status === 'cached' &&
+    (model.cacheReads.has(id) || (model.isAboutOneTask && isReadFromCacheInStep(model, rdd, row)))
+  )
     return [`read from ${executor}’s cache`, `read on ${executor}`, shortest]
   if (status === 'computed' && recomputed === null && task.shuffle !== null)
     return [`task ${task.partition} ran on ${executor}`, shortest]

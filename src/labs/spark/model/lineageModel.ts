@@ -83,10 +83,18 @@ export function buildLineageOfWholeRun(world: World<SparkNodeState>): LineageOfW
   }
 }
 
-function findTasksOfStep(facts: readonly SparkFact[]): LineageModel['tasksOfStep'] {
+function findTasksOfStep(driver: SparkDriverState, facts: readonly SparkFact[]): LineageModel['tasksOfStep'] {
+  // The end of a job is about its whole result, not about the task that happened to report last.
+  const last = driver.activeJob ? undefined : facts.find((fact) => fact.kind === 'taskSucceeded')?.task
+  const resultTasks =
+    last &&
+    Object.values(driver.tasks).flatMap(({ task, status }) =>
+      status === 'done' && task.stage === last.stage ? task : [],
+    )
   // If the driver launches new tasks, they matter more than the task that has just finished.
   const tasks =
     facts.find((fact) => fact.kind === 'tasksLaunched')?.tasks ??
+    resultTasks ??
     facts.flatMap((fact) => ('report' in fact ? fact.report.task : 'task' in fact ? fact.task : []))
   return new Map(
     tasks.flatMap((task) =>
@@ -103,7 +111,7 @@ export function buildLineageModel(world: Frame<SparkNodeState>): LineageModel {
   const inputs = Object.keys(driver.executors).flatMap(
     (name) => sparkExecutorOf(world, name).running?.task.inputs ?? [],
   )
-  const tasksOfStep = findTasksOfStep(facts)
+  const tasksOfStep = findTasksOfStep(driver, facts)
   return {
     ...partitionAndShuffleFileStatusesOf(world, true),
     driver,
@@ -180,6 +188,12 @@ export function isPartitionOutsideStep(
   partition: number,
 ): boolean {
   return isAboutOneTask && !tasksOfStep.has(rddBlockId(rdd, partition))
+}
+
+/** Whether a task of this step takes the partition from the cache, and so uses none of its dependencies. */
+export function isReadFromCacheInStep({ tasksOfStep }: LineageModel, rdd: number, partition: number): boolean {
+  const task = tasksOfStep.get(rddBlockId(rdd, partition))
+  return task !== undefined && !task.computes.some((one) => one.rdd === rdd && one.partition === partition)
 }
 
 export function isPartitionRecomputed(partition: RddPartitionStatus | undefined): boolean {

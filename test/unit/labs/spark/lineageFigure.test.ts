@@ -4,7 +4,11 @@ import { chooseClusterParts, layOutSparkNodes } from '../../../../src/labs/spark
 import { layOutDependencyArrows } from '../../../../src/labs/spark/layout/dependencyArrows.ts'
 import { layOutLineage } from '../../../../src/labs/spark/layout/lineageLayout.ts'
 import { choosePartitionCaption } from '../../../../src/labs/spark/layout/partitionNotes.ts'
-import { buildLineageModel, buildLineageOfWholeRun } from '../../../../src/labs/spark/model/lineageModel.ts'
+import {
+  buildLineageModel,
+  buildLineageOfWholeRun,
+  isReadFromCacheInStep,
+} from '../../../../src/labs/spark/model/lineageModel.ts'
 import {
   formatCombinedValues,
   formatRecordForFigure,
@@ -282,4 +286,19 @@ test('a stage counts a task as done as soon as the task’s note says that it ra
   const { index } = recording.steps.find(({ kind, input }) => kind === 'timer' && input.kind === 'taskComputed')
   const { model } = at(DESKTOP, index)
   expect(describeStageProgress(model.driver.stages[0], model.doneTasks)).toBe('1 of 3 tasks done')
+})
+
+test.each([
+  ['spark-pagerank', true],
+  ['spark-pagerank-no-cache', false],
+])('in %s, a task takes the links from the cache: %s', (name, isCached) => {
+  const { recording } = recordScenario(publicScenario(name))
+  const models = recording.steps.slice(0, 120).map(({ index }) => buildLineageModel(recording.frame(index)))
+  const { id } = models.at(-1).driver.rdds.find((rdd) => rdd.name === 'links')
+  expect(models.some((model) => isReadFromCacheInStep(model, id, 0))).toBe(isCached)
+})
+
+test('the end of a job highlights every partition of its result', () => {
+  const { model } = recordScenario(publicScenario('spark-pagerank')).at()
+  expect(new Set([...model.tasksOfStep.values()].map(({ partition }) => partition))).toEqual(new Set([0, 1, 2]))
 })
