@@ -123,7 +123,7 @@ function ServerShape({ server, layout, isChosen, timesOutNext, hasCount }: Serve
   // A vote matters only until the server knows the leader.
   const hasVoted = role === 'follower' && s.leaderId === null && s.votedFor !== null
   const timeouts =
-    timesOutNext && timeLeft ? ['timeout in', 'timeout'].map((words) => `${term}, ${words} ${timeLeft.ms} ms`) : []
+    timesOutNext && timeLeft ? [`${term}, timeout in ${timeLeft.ms} ms`, `${term}, timer at ${timeLeft.ms} ms`] : []
   const status = hasVoted ? `${term}, voted for ${s.votedFor}` : firstTextThatFits(timeouts, textWidth, 13) || term
   const lines = isOneLine
     ? [fitRaftRoleAndTerm(formatRaftRole(server), s.currentTerm, textWidth)]

@@ -46,7 +46,7 @@ function countServers({ name, configuration }: RaftServerViewModel, counts: (vot
 
 function findProgress(
   server: RaftServerViewModel,
-  { frame: { last }, servers }: RaftViewModel,
+  { frame: { last, networkPartition }, servers }: RaftViewModel,
 ): RaftMajorityProgress[] {
   const { name, s, log, configuration } = server
   const facts = (last?.facts ?? []) as readonly RaftFact[]
@@ -55,9 +55,18 @@ function findProgress(
   if (isRaftServerRequestingVotes(server) || hasJustWon)
     return [{ ...countServers(server, (voter) => s.votes.includes(voter)), kind: 'votes', noun: `${noun} for ${name}` }]
 
-  // A committed entry matters until the followers that store it know that it is committed.
+  // Before a read, the replies to a round of heartbeats are counted like votes.
+  const [read] = server.isUp && s.role === 'leader' ? s.reads : []
+  const confirmed = read && countServers(server, (voter) => voter === name || (s.heardRound[voter] ?? 0) >= read.round)
+  if (confirmed && !confirmed.isReached) return [{ ...confirmed, kind: 'votes', noun: `confirm ${name}` }]
+
+  // A committed entry matters until the reachable followers that store it know that it is committed.
   const isNews = servers.some(
-    (other) => other.isUp && other.s.commitIndex < s.commitIndex && s.matchIndex[other.name] === log.length,
+    (other) =>
+      other.isUp &&
+      !areSeparatedByPartition(networkPartition, name, other.name) &&
+      other.s.commitIndex < s.commitIndex &&
+      s.matchIndex[other.name] === log.length,
   )
   const settled = Math.min(server.committedBefore, log.length - Number(isNews))
   if (!server.isUp || s.role !== 'leader' || log.length <= settled) return []

@@ -106,3 +106,13 @@ test.each([180, 200, 220, 250])('on a phone with a height of %i, servers stay ap
   )
   expect(labels).toEqual(['leader, term 3', 'follower, term 3', 'candidate (3)'])
 })
+
+test('an isolated leader with a waiting read counts only itself', () => {
+  const { majority } = listMajoritiesOfRun('raft-read-index').find(({ model }) => model.servers[0].s.reads.length > 0)
+  expect(majority).toMatchObject({ collector: 'S1', count: '1 of 3', isReached: false })
+})
+
+test('the commit of a joint configuration shows both majorities', () => {
+  const { majority } = listMajoritiesOfRun('raft-joint').find(({ model }) => model.servers[0].s.commitIndex === 3)
+  expect(majority).toMatchObject({ jointCount: '3 of 3 old, 3 of 5 new', isReached: true })
+})
