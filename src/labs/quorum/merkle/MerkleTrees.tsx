@@ -21,8 +21,9 @@ export function MerkleTrees({ shown, width, height }: MerkleTreesProps) {
   return (
     <figure className={styles.trees} data-comparison={`${shown.by} ${shown.other}`}>
       <div className={styles.head}>
-        <b>Merkle tree of {shown.by}</b>
-        <b>Merkle tree of {shown.other}</b>
+        {[shown.by, shown.other].map((name) => (
+          <b key={name}>{shown.isRepaired(name) ? `Tree of ${name} before repair` : `Merkle tree of ${name}`}</b>
+        ))}
       </div>
       <svg width={width} height={height} fontSize={fontSize} aria-hidden="true">
         {bands.map((band) => (

@@ -106,6 +106,7 @@ function buildComparisonView(
     },
     stores: (node: QuorumNodeName, key: string) => Object.hasOwn(copiesOf(node), key),
     /** Whether a replica has received a key in this comparison, so that its compared hashes are older than its keys. */
+    isRepaired: (node: QuorumNodeName) => Boolean((node === name ? mine : theirs)?.repaired.length),
     hasReceived: (node: QuorumNodeName, key: string) => (node === name ? mine : theirs)?.repaired.includes(key),
     keysOf: (leaf: string) => leaves.get(leaf) ?? [],
   }
