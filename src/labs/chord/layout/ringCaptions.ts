@@ -136,8 +136,10 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     return firstThatFits(captions.flatMap((one) => [{ ...one, clearance: HOP_CLEARANCE }, one]))
   })
 
-  const fingers = shapes.fingers.toReversed().flatMap(({ label, curve, tone, isPastKey, to }) => {
+  const fingers = shapes.fingers.toReversed().flatMap(({ label, curve, tone, isPastKey, from, to }) => {
     const line = addLine(samplePointsOnCurve(curve))
+    // Two nodes that fall back on each other share one line, which needs only one label.
+    if (from > to && shapes.fingers.some((other) => other.from === to && other.to === from)) return []
     const captionTone = FINGER_CAPTION_TONES[tone]
     const texts = isPastKey ? [`${label}: past the key`, label] : [label]
     const captions: CaptionRequest[] = texts.flatMap((text) => captionsOfLine(text, captionTone, line))
