@@ -17,7 +17,7 @@ export interface OutcomeMoment {
 
 /**
  * Returns the frame to draw. It is the current frame, unless the sentence is an outcome about an earlier request, which
- * the last frame would contradict.
+ * the last frame would contradict. If a lost message caused the outcome, the frame features that message.
  */
 export function useOutcomeMoment<State>(opened: LoadedRun<State>): [Frame<State>, OutcomeMoment | undefined] {
   const [showsEndOf, setShowsEndOf] = useState<Recording>()

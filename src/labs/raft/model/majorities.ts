@@ -12,6 +12,7 @@ import { isRaftServerRequestingVotes } from './text.ts'
 
 /** The votes that a candidate has received, the acknowledgments of a leader's entry, or the available servers. */
 export interface RaftMajorityProgress {
+  /** `votes` also counts the confirmations that a leader needs before it answers a read. */
   readonly kind: 'votes' | 'entry' | 'available'
   /** The candidate or leader, or else any running member. */
   readonly collector: string
