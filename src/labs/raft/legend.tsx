@@ -1,6 +1,7 @@
 import type { LegendEntry } from '../lab.ts'
 import styles from './components/figure.module.css'
 import { RaftLogEntryCell } from './components/RaftLogEntryCell.tsx'
+import { NextIndexMark } from './components/RaftLogs.tsx'
 import { ElectionTimerArc } from './components/RaftNodes.tsx'
 
 const drawCell = (is: 'committed' | 'open' | 'deleted') => (
@@ -41,7 +42,17 @@ export const raftLegend: readonly LegendEntry[] = [
   {
     drawing: drawCell('deleted'),
     name: 'Deleted entry',
-    meaning: 'The server deleted this entry in this step, because it conflicts with the leader’s log.',
+    meaning: 'The server has deleted this entry since the previous step, because it conflicts with the leader’s log.',
+  },
+  {
+    drawing: (
+      <g transform="translate(0 16)">
+        <NextIndexMark x={28} height={24} />
+      </g>
+    ),
+    name: 'nextIndex',
+    meaning:
+      'The leader sends this follower the entries after the flag. It moves the flag left until the entry before it matches.',
   },
   {
     drawing: <path className={styles.partition} d="M4 16h56" />,

@@ -7,8 +7,10 @@ import { formatSvgPoint, ORIGIN_POINT, rectCenteredAt } from '../../../scene/gra
 import { layOutRaftPartition } from '../layout/partitionLayout.ts'
 import { getCountPosition, type RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
 import { isEveryServerAvailable } from '../model/majorities.ts'
+import { findLoweredNextIndices } from '../model/raftViewModel.ts'
 import styles from './figure.module.css'
 import { hasSpaceToNameTerm, hueOfRaftTerm } from './RaftLogEntryCell.tsx'
+import { NextIndexMark } from './RaftLogs.tsx'
 
 type Caption = [text: string | false | undefined, sample?: ReactNode]
 
@@ -18,11 +20,12 @@ const CAPTIONS_WIDTH = 440
 
 /** Draws the annotations for the whole cluster: the network partition, and the captions below the rows. */
 export function RaftClusterAnnotations({
-  model: { frame, servers },
+  model,
   layout,
   majorities: [majority],
-  toggles: { logs },
+  toggles: { logs, nextIndex, sequenceNumbers },
 }: RaftViewModelAndLayoutProps) {
+  const { frame, servers } = model
   const { lines, sides } = layOutRaftPartition(frame.networkPartition, layout)
   const { height, x, cell } = layout
   // A sample has a cell for each of the latest terms, because one color would seem to mean only one term.
@@ -61,6 +64,11 @@ export function RaftClusterAnnotations({
     ],
     [lines.length > 0 && 'partition', <path key="sample" className={styles.partition} d="M0 0h22" />],
     [hasLiveRaftNodeWithFrozenTimers(frame) && 'timers frozen'],
+    [
+      logs && nextIndex && findLoweredNextIndices(model).size > 0 && 'nextIndex',
+      <NextIndexMark key="sample" x={12} height={16} />,
+    ],
+    [sequenceNumbers && '#1 = sequence number 1'],
     captionOfEntries('committed', true),
     captionOfEntries('not known to be committed', false),
     [

@@ -1,5 +1,6 @@
 import { formatRaftCommand } from '../../../protocols/raft/labels.ts'
 import type { RaftLogEntry } from '../../../protocols/raft/state.ts'
+import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { clamp, formatSvgPoint } from '../../../scene/graphics/geometry.ts'
@@ -23,29 +24,40 @@ function shortenCommand(command: RaftLogEntry['command'], width: number, size: n
     if (estimateTextWidth(value, size) <= width) return value
     if (estimateTextWidth(value.slice(1), size) <= width) return value.slice(1)
   }
+  if (command.do === 'get' && width < 44) return 'get'
   return truncateTextToWidth(formatRaftCommand(command), width, size)
 }
 
 /** Draws one log entry with its term and, if there is space, its command. */
 export function RaftLogEntryCell({
-  entry: { term, command },
+  entry: { term, command, serial },
   is,
   isNew = false,
+  showsSerial = false,
   x,
   y,
   width,
   height,
-}: PixelRect & { entry: RaftLogEntry; is: 'committed' | 'open' | 'deleted'; isNew?: boolean }) {
+}: PixelRect & {
+  entry: RaftLogEntry
+  is: 'committed' | 'open' | 'deleted'
+  isNew?: boolean
+  showsSerial?: boolean | undefined
+}) {
   const whole = formatRaftCommand(command)
   const isTall = height >= 30
-  const hasCommand = width >= (isTall ? 34 : 66)
+  const namesTerm = hasSpaceToNameTerm(width, height)
+  const minWidth = isTall ? Math.min(34, command.do === 'get' ? 26 : estimateTextWidth(whole, 13) + 2) : 66
+  // In a long log, the word "no-op" in every cell would hide the terms, which tell the entries apart.
+  const hasCommand = width >= minWidth && (command.do !== 'noop' || namesTerm || !isTall)
+  const request = showsSerial && isTall && serial && firstTextThatFits([`${serial.client} #${serial.seq}`], width, 13)
   const maxSize = height >= 44 && width >= 66 ? Math.min(19, width / 4.4) : 13
   // A long write gets a smaller font before it is cut off.
   const fittingSize = Math.floor((maxSize * (width - 4)) / estimateTextWidth(whole, maxSize))
   const size = command.do === 'put' ? clamp(fittingSize, 13, maxSize) : maxSize
   // A low cell has its term beside its command instead of below it.
   const indent = hasCommand && !isTall ? 22 : 0
-  const abbreviation = command.do === 'configure' ? (command.old ? 'joint' : 'new') : command.do === 'noop' && 'noop'
+  const abbreviation = command.do === 'configure' && (command.old ? 'joint' : 'new')
   const short = abbreviation || shortenCommand(command, width - indent, size)
   const label = estimateTextWidth(whole, size) <= width - indent ? whole : short
   const shift = hasCommand && isTall ? maxSize * 0.54 : 0
@@ -63,7 +75,7 @@ export function RaftLogEntryCell({
 
       <rect className={styles.edge} fill={`var(--${hue}-tint)`} width={width} height={height} rx={rx} />
       <text className={styles.term} x={(indent || width) / 2} y={height / 2 + 4.5 + shift}>
-        {hasSpaceToNameTerm(width, height) ? `term ${term}` : term}
+        {request || (namesTerm ? `term ${term}` : term)}
       </text>
       {hasCommand && (
         <text className={styles.strong} fontSize={size} x={(width + indent) / 2} y={height / 2 + size * 0.4 - shift}>

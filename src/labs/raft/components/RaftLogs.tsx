@@ -4,6 +4,7 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import type { RaftLayout, RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
 import type { RaftServerViewModel } from '../model/raftViewModel.ts'
+import { findLoweredNextIndices } from '../model/raftViewModel.ts'
 import { formatRaftStateMachine } from '../model/text.ts'
 import styles from './figure.module.css'
 import { RaftLogEntryCell } from './RaftLogEntryCell.tsx'
@@ -20,7 +21,7 @@ export function RaftLogs({
   layout,
   indices,
   majorities,
-  toggles: { logs },
+  toggles: { logs, nextIndex, sequenceNumbers },
   isOutcome,
 }: RaftViewModelAndLayoutProps & { isOutcome?: boolean }) {
   const { x, cell, top, rowHeight, cardHeight } = layout
@@ -28,6 +29,7 @@ export function RaftLogs({
   const { last, next, featuredMessages } = model.frame
   // Before the delivery that a key step is about, the last event can be that of an unrelated server.
   const active = featuredMessages?.some((id) => !last?.sent.includes(id)) ? next?.node : last?.node
+  const lowered = nextIndex ? findLoweredNextIndices(model) : undefined
   const every = Math.ceil((9 * String(indices.at(-1)).length + 3) / cell.width)
   const leader = greatest(
     model.servers.filter(({ isUp, s }) => isUp && s.role === 'leader'),
@@ -90,12 +92,29 @@ export function RaftLogs({
                     />
                   ),
               )}
-              <Entries server={server} layout={layout} indices={indices} />
+              <Entries server={server} layout={layout} indices={indices} showsSerial={sequenceNumbers} />
+              {indices.map(
+                (index, i) =>
+                  index === lowered?.get(server.name) && (
+                    <NextIndexMark key={index} x={x.logs + i * cell.width - cell.gap / 2} height={cell.height + 4} />
+                  ),
+              )}
             </g>
           )}
         </g>
       ))}
     </>
+  )
+}
+
+/** Marks the left edge of the first entry that the leader sends to a follower. */
+export function NextIndexMark({ x, height }: { x: number; height: number }) {
+  return (
+    <path
+      className={styles.nextIndex}
+      d={`M${x} ${height / 2}v${-height}l${height / 5} ${height / 10}l${-height / 5} ${height / 10}`}
+      data-next-index
+    />
   )
 }
 
@@ -124,7 +143,8 @@ function Entries({
   server: { s, log, unchangedCount, deleted, committedBefore },
   layout: { x, cell },
   indices,
-}: RowProps) {
+  showsSerial,
+}: RowProps & { showsSerial: boolean | undefined }) {
   const hidden = (indices[0] as number) - 1
   const endOf = (index: number) => x.logs + clamp(index - hidden, 0, indices.length) * cell.width
   const y = -cell.height / 2
@@ -148,7 +168,7 @@ function Entries({
         .filter((index) => index > saved)
         .map((index) => {
           const [entry, deletedEntry] = [log[index - 1], deleted[index - 1 - unchangedCount]]
-          // If the last step overwrote an entry, the old entry and the new entry are drawn in the same cell.
+          // An overwritten entry and its replacement are drawn in the same cell.
           const box = {
             x: endOf(index - 1),
             y,
@@ -165,6 +185,7 @@ function Entries({
                   {...box}
                   y={deletedEntry ? 0 : y}
                   entry={entry}
+                  showsSerial={showsSerial}
                   is={index <= s.commitIndex ? 'committed' : 'open'}
                   isNew={index > unchangedCount || (index > committedBefore && index <= s.commitIndex)}
                 />

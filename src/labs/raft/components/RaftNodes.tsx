@@ -55,7 +55,11 @@ function ClientCard({ name, model: { frame }, layout, chosen }: RaftNodesProps &
   const isTall = radius >= 20
   const size = radius >= 26 ? 15 : 13
   const title = truncateTextToWidth(width >= 110 && name.length <= 2 ? `Client ${name}` : name, width - 20, size)
-  const statuses = isUp ? (last ? [`${last.asked} ${last.answer}`, last.answer] : ['idle']) : ['crashed']
+  const statuses = isUp
+    ? last
+      ? [`${last.asked} ${last.answer}`, last.answer, ...(last.answer === 'pending' ? ['waits'] : [])]
+      : ['idle']
+    : ['crashed']
   const statusWidth = width - 20 - (isTall ? 0 : estimateTextWidth(title, size))
   const box = {
     ...rectCenteredAt(ORIGIN_POINT, width, 2 * radius),
@@ -126,7 +130,10 @@ function ServerShape({ server, layout, isChosen, timesOutNext, hasCount }: Serve
     timesOutNext && timeLeft ? [`${term}, timeout in ${timeLeft.ms} ms`, `${term}, timer at ${timeLeft.ms} ms`] : []
   const status = hasVoted ? `${term}, voted for ${s.votedFor}` : firstTextThatFits(timeouts, textWidth, 13) || term
   const lines = isOneLine
-    ? [fitRaftRoleAndTerm(formatRaftRole(server), s.currentTerm, textWidth)]
+    ? [
+        (hasVoted && firstTextThatFits([status, `${term}, voted ${s.votedFor}`], textWidth, 13)) ||
+          fitRaftRoleAndTerm(formatRaftRole(server), s.currentTerm, textWidth),
+      ]
     : [formatRaftRole(server), status]
   const textTop = isStacked ? 2 - cardHeight / 2 : hasCount ? (cardHeight < 59 ? -17 : -29) : -8.5 * lines.length
   return (

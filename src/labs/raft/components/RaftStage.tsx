@@ -10,6 +10,7 @@ import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import { currentConclusion } from '../../../store/player/keySteps.ts'
 import { useSteppingMode } from '../../../store/player/player.ts'
 import { usePresenterZoom } from '../../../store/presenterZoom.ts'
+import { useRunSummaryAvailability } from '../../../store/summary.ts'
 import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
@@ -76,8 +77,10 @@ function Stage({ model }: { model: RaftViewModel }) {
   const opened = useRaftRun()
   // A conclusion is about the whole run, whose last event is usually just a heartbeat.
   const isOutcome = opened !== undefined && currentConclusion(opened) !== undefined
+  const isBesideSummary = useRunSummaryAvailability(({ isAvailable }) => isAvailable) && !stage.presenting
   const isQuiet =
-    isOutcome && visibleMessages(frame).every(({ record }) => isRaftHeartbeat(record.message as RaftMessage))
+    (isOutcome || isBesideSummary) &&
+    visibleMessages(frame).every(({ record }) => isRaftHeartbeat(record.message as RaftMessage))
   const layout = useMemo(
     () => layOutRaftStage(config, extent, space.width, space.height, isQuiet),
     [config, extent, space, isQuiet],
@@ -86,12 +89,12 @@ function Stage({ model }: { model: RaftViewModel }) {
     () =>
       toggles.messages
         ? convertMessagesToScreenPixels(
-            layOutRaftMessages(model, layout, toggles, isKeyStep, isOutcome),
+            layOutRaftMessages(model, layout, toggles, isKeyStep, isOutcome || isQuiet),
             space.zoom,
             space.origin,
           )
         : [],
-    [model, layout, toggles, isKeyStep, isOutcome, space],
+    [model, layout, toggles, isKeyStep, isOutcome, isQuiet, space],
   )
   const majorities = useMemo(() => (toggles.majority ? listRaftMajorities(model) : []), [model, toggles])
   // The end of the selected server's log stays visible.

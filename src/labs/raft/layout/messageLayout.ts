@@ -34,6 +34,7 @@ function listPositions(
   { nodes, x, rowHeight, cardHeight, isNarrow }: RaftLayout,
   { from, to, message }: MessageRecord,
   barriers: readonly number[],
+  label: string,
   isDot: boolean,
 ): MessagePositionOnPath<RoundedPolyline>[] {
   const isReply = REPLY_KINDS.includes((message as RaftMessage).kind)
@@ -53,7 +54,7 @@ function listPositions(
     ? { x: asker.x - asker.width / 2 + (isReply ? 20 : 10), y: asker.y + Math.sign(asked.y - asker.y) * asker.radius }
     : { x: isClient ? x.lane + 2 : port.x, y: asker.y + askerOffset }
   const laneWidth = x.cards - x.lane
-  const halfLabel = messageLabelWidth(formatRaftMessageLabel(message as RaftMessage).slice(0, MAX_LABEL_LENGTH)) / 2
+  const halfLabel = messageLabelWidth(label.slice(0, MAX_LABEL_LENGTH)) / 2
   const middle = isNarrow ? x.cards / 2 - 4 : x.cards - Math.max(halfLabel + 16, laneWidth * 0.4)
   // Two candidates have separate lines, so that it is clear who asks whom.
   const inset = isNarrow ? 2 : laneWidth * 0.05 + (isClient ? 0 : 6 + asker.row * 3)
@@ -91,7 +92,7 @@ function listPositions(
 export function layOutRaftMessages(
   { frame }: RaftViewModel,
   layout: RaftLayout,
-  { heartbeats, clients }: RaftToggles,
+  { heartbeats, clients, sequenceNumbers }: RaftToggles,
   isKeyStep = false,
   isOutcome = false,
 ): MessageDrawingModel<RoundedPolyline>[] {
@@ -106,20 +107,23 @@ export function layOutRaftMessages(
       const isLeftOver = isKeyStep && !frame.recording.step(frame.cursor + 1) && frame.state(from)?.role !== 'leader'
       if ((small && (!heartbeats || isLeftOver)) || (!clients && 'seq' in message)) return []
       const isPartitioned = showsLostIconBeforeLabel(look) && areSeparatedByPartition(frame.networkPartition, from, to)
-
+      const label = formatRaftMessageLabel(message) + (sequenceNumbers && 'seq' in message ? ` #${message.seq}` : '')
       return [
         {
           record,
           // The next key step is several deliveries away, so the next delivery needs no emphasis.
           look: isKeyStep && look.tone === 'next' ? { ...look, tone: 'waiting' } : look,
           small,
-          label: formatRaftMessageLabel(message),
-          candidates: (isDot) => listPositions(layout, record, isPartitioned ? lines : [], isDot),
+          label,
+          candidates: (isDot) => listPositions(layout, record, isPartitioned ? lines : [], label, isDot),
         },
       ]
     },
   )
-  return placeMessages(routes, {
+  // Beside the labeled message of a key step, the lines of unrelated heartbeats would look like loose wires.
+  const isAboutMessage = isKeyStep && routes.some(({ small, look }) => !small && look.tone === 'told')
+  const drawn = routes.filter(({ small, look }) => !(isAboutMessage && small && look.tone === 'waiting'))
+  return placeMessages(drawn, {
     obstacles: [...layout.nodes.values()].map((node) => rectCenteredAt(node, node.width, 2 * node.radius)),
     area: { left: -10, right: layout.x.cards + 2 },
     maxLabelLength: MAX_LABEL_LENGTH,

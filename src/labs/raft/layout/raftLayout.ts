@@ -48,6 +48,55 @@ const SHORT_LOG = { slots: 3, minCellWidth: 84 }
 /** No width is reserved for the count or the clients if that would make the log entries narrower than this. */
 const MIN_CELL_WIDTH = { forCount: 40, forClients: 56 }
 
+/** Divides the height between `count` servers. `top` is the top of the first row. */
+function measureRows(count: number, width: number, availableHeight: number) {
+  const isNarrow = width < 560
+  const margin = availableHeight / (count + 2) > 56 ? 38 : 32
+  const hasCommitPointer = availableHeight / (count + 2) > 44
+  const top = hasCommitPointer ? 52 : margin
+  const rowHeight = Math.min(130, (availableHeight - top - margin) / count)
+  const height = top + margin + rowHeight * count
+  /** Whether the role is above the log instead of beside it. */
+  const isStacked = isNarrow && rowHeight >= 40
+  const cardHeight = Math.min(
+    isStacked ? 104 : 80,
+    rowHeight - (rowHeight > 56 ? (isStacked ? 8 : clamp(rowHeight - 60, 11, 16)) : 4),
+  )
+  return { isNarrow, isStacked, hasCommitPointer, top, height, rowHeight, cardHeight }
+}
+
+/** Places the clients in their column or, if `clientWidth` is 0, above and below the message lane. */
+function placeClients(
+  { servers, clients }: RaftConfig,
+  extent: MaxLogLengthAndTerm,
+  { top, height, rowHeight, cardHeight }: ReturnType<typeof measureRows>,
+  clientWidth: number,
+  laneWidth: number,
+): Map<Address, RaftNodePositionAndSize> {
+  const nodes = new Map<Address, RaftNodePositionAndSize>()
+  const freeRows = new Set(servers.keys())
+  clients.forEach((name, i) => {
+    // The clients are spread evenly from the top, but each stays on its side of the partition.
+    const preferred = (i * servers.length) / clients.length
+    const cost = (row: number) =>
+      Math.abs(row - preferred) + (areSeparatedByPartition(extent.cut, name, servers[row] as string) ? 100 : 0)
+    const row = least(freeRows, cost) ?? 0
+    freeRows.delete(row)
+    const y = top + (row + 0.5) * rowHeight
+    nodes.set(name, { x: clientWidth / 2, y, radius: cardHeight / 2, width: clientWidth, row })
+  })
+  if (clientWidth === 0) {
+    const fromTop = sort(clients, (name) => nodes.get(name)?.row)
+    const half = Math.ceil(clients.length / 2)
+    const wide = Math.min(laneWidth / half - 6, extent.hasIdleClients ? 124 : Infinity)
+    fromTop.forEach((name, i) => {
+      const [y, row] = i < half ? [14, -1] : [height - 14, servers.length]
+      nodes.set(name, { x: (i % half) * (wide + 6) + wide / 2, y, radius: 13, width: wide, row })
+    })
+  }
+  return nodes
+}
+
 /**
  * Gives each server one row: a lane for its messages, and a card with its role and its log. One horizontal line
  * can then mark a network partition. The clients have a column on the left, or else are above and below the lane.
@@ -62,19 +111,9 @@ export function layOutRaftStage(
   isQuiet = false,
 ) {
   const { servers, clients } = config
-  const isNarrow = width < 560
-  const margin = availableHeight / (servers.length + 2) > 56 ? 38 : 32
-  const hasCommitPointer = availableHeight / (servers.length + 2) > 44
-  const top = hasCommitPointer ? 52 : margin
-  const rowHeight = Math.min(130, (availableHeight - top - margin) / servers.length)
-  const height = top + margin + rowHeight * servers.length
-  /** Whether the role is above the log instead of beside it. */
-  const isStacked = isNarrow && rowHeight >= 40
+  const rows = measureRows(servers.length, width, availableHeight)
+  const { isNarrow, isStacked, hasCommitPointer, top, rowHeight, cardHeight } = rows
   const entries = Math.max(2, extent.entries)
-  const cardHeight = Math.min(
-    isStacked ? 104 : 80,
-    rowHeight - (rowHeight > 56 ? (isStacked ? 8 : clamp(rowHeight - 60, 11, 16)) : 4),
-  )
   const hasClientColumn = !extent.hasIdleClients && clients.length <= servers.length && cardHeight >= 40
   const hasThinLane = isQuiet && hasClientColumn && !isNarrow
   const laneWidth = isNarrow
@@ -121,38 +160,12 @@ export function layOutRaftStage(
       { x: cards + nodeWidth / 2, y: top + (row + 0.5) * rowHeight, radius, width: 2 * radius, row },
     ]),
   )
-  const freeRows = new Set(servers.keys())
-  clients.forEach((name, i) => {
-    // The clients are spread evenly from the top, but each stays on its side of the partition.
-    const preferred = (i * servers.length) / clients.length
-    const cost = (row: number) =>
-      Math.abs(row - preferred) + (areSeparatedByPartition(extent.cut, name, servers[row] as string) ? 100 : 0)
-    const row = least(freeRows, cost) ?? 0
-    freeRows.delete(row)
-    const y = top + (row + 0.5) * rowHeight
-    nodes.set(name, { x: clientWidth / 2, y, radius: cardHeight / 2, width: clientWidth, row })
-  })
-  if (clientWidth === 0) {
-    const fromTop = sort(clients, (name) => nodes.get(name)?.row)
-    const half = Math.ceil(clients.length / 2)
-    const wide = Math.min(laneWidth / half - 6, extent.hasIdleClients ? 124 : Infinity)
-    fromTop.forEach((name, i) => {
-      const [y, row] = i < half ? [14, -1] : [height - 14, servers.length]
-      nodes.set(name, { x: (i % half) * (wide + 6) + wide / 2, y, radius: 13, width: wide, row })
-    })
-  }
   return {
     width,
-    height,
-    nodes,
-    /** The top of the first row. */
-    top,
-    rowHeight,
+    ...rows,
+    nodes: new Map([...nodes, ...placeClients(config, extent, rows, clientWidth, laneWidth)]),
     /** Whether there is space above the log indices to point at the leader's commitIndex. */
     hasCommitPointer: hasCommitPointer && overhang === 0,
-    cardHeight,
-    isNarrow,
-    isStacked,
     /** Whether a timer fits around its server. Otherwise it is drawn on the server's outline. */
     hasTimerRing: rowHeight >= 2 * radius + 10,
     /** Whether the counts of the majorities have a column after the logs. */

@@ -1,3 +1,5 @@
+import { greatest } from 'd3-array'
+import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { maxOverItems } from '../../../engine/text/collections.ts'
@@ -5,7 +7,7 @@ import { raftServersOf } from '../../../protocols/raft/cluster.ts'
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
 import { latestClusterConfiguration, logIncludingSnapshot, votersInConfiguration } from '../../../protocols/raft/log.ts'
 import { isSameLogEntry } from '../../../protocols/raft/longLogs.ts'
-import type { RaftNodeState, RaftServerState, RaftTimer } from '../../../protocols/raft/state.ts'
+import type { RaftLogEntry, RaftNodeState, RaftServerState, RaftTimer } from '../../../protocols/raft/state.ts'
 
 /** The data needed to draw one server. */
 export type RaftServerViewModel = RaftViewModel['servers'][number]
@@ -20,13 +22,24 @@ export function getRaftDisplayedRole({ s, isUp, isMember }: RaftServerViewModel)
 
 export type RaftViewModel = ReturnType<typeof buildRaftViewModel>
 
-export function buildRaftViewModel(frame: Frame<RaftNodeState>, config: RaftConfig) {
+/** Returns how many leading entries of `old` are still in `log`, and the entries after them. */
+function compareLogs(old: RaftServerState, log: readonly RaftLogEntry[]) {
+  const entries = logIncludingSnapshot(old)
+  const differs = entries.findIndex((entry, i) => !isSameLogEntry(entry, log[i]))
+  const unchangedCount = differs < 0 ? entries.length : differs
+  return { unchangedCount, deleted: entries.slice(unchangedCount) }
+}
+
+/** @param sinceStep the step that the reader saw last, if several events have happened since then */
+export function buildRaftViewModel(frame: Frame<RaftNodeState>, config: RaftConfig, sinceStep?: number) {
   const { last, timers, now_us } = frame
   const servers = raftServersOf(frame).map(([name, s]) => {
     const before = last?.node === name ? ((last.before as RaftServerState | undefined) ?? s) : s
-    const [log, old] = [logIncludingSnapshot(s), logIncludingSnapshot(before)]
-    const differs = old.findIndex((entry, i) => !isSameLogEntry(entry, log[i]))
-    const unchangedCount = differs < 0 ? old.length : differs
+    const log = logIncludingSnapshot(s)
+    const lastChange = compareLogs(before, log)
+    // The last event can delete an entry that did not exist yet at the earlier step.
+    const earlier =
+      sinceStep === undefined || lastChange.deleted.length > 0 ? undefined : frame.recording.stateAt(name, sinceStep)
     const configuration = latestClusterConfiguration(s, config.servers)
     const isUp = isNodeUp(frame, name)
     const due = timers.findLast(({ node, timer }) => isUp && node === name && (timer as RaftTimer).kind === 'election')
@@ -37,12 +50,7 @@ export function buildRaftViewModel(frame: Frame<RaftNodeState>, config: RaftConf
       isUp,
       /** The whole log, including the entries that the snapshot has replaced. */
       log,
-      /**
-       * The number of leading entries that the last step did not change. The step removed the later entries of the old
-       * log, which are in `deleted`.
-       */
-      unchangedCount,
-      deleted: old.slice(unchangedCount),
+      ...(earlier ? compareLogs(earlier as RaftServerState, log) : lastChange),
       committedBefore: before.commitIndex,
       /** Whether the last step changed the server's role, term or vote. */
       hasNewStatus: before.role !== s.role || before.currentTerm !== s.currentTerm || before.votedFor !== s.votedFor,
@@ -56,4 +64,23 @@ export function buildRaftViewModel(frame: Frame<RaftNodeState>, config: RaftConf
     }
   })
   return { frame, config, servers, longestLogLength: maxOverItems(servers, ({ log }) => log.length) }
+}
+
+/**
+ * Returns the nextIndex of each follower whose log the newest leader is repairing: the leader has lowered the index
+ * from its first guess, and has not heard of a match yet.
+ */
+export function findLoweredNextIndices({ servers }: RaftViewModel): Map<Address, number> {
+  const live = servers.filter(({ isUp }) => isUp)
+  const leaders = live.filter(({ s }) => s.role === 'leader')
+  const leader = greatest(leaders, ({ s }) => s.currentTerm)
+  if (!leader) return new Map()
+  const { currentTerm, nextIndex, matchIndex } = leader.s
+  const firstGuess = leader.log.filter(({ term }) => term < currentTerm).length + 1
+  return new Map(
+    live.flatMap(({ name }) => {
+      const index = nextIndex[name] ?? firstGuess
+      return index < firstGuess && !matchIndex[name] ? [[name, index]] : []
+    }),
+  )
 }

@@ -1,6 +1,8 @@
 export const RAFT_TOGGLES = [
   { name: 'logs', label: 'Logs', on: true },
   { name: 'majority', label: 'Progress toward a majority', on: true },
+  { name: 'nextIndex', label: 'nextIndex during a log repair', on: true },
+  { name: 'sequenceNumbers', label: 'Sequence numbers of requests', on: false },
   { name: 'timers', label: 'Election timers', on: true },
   { name: 'clients', label: 'Clients', on: true },
   { name: 'messages', label: 'Messages', on: true },
