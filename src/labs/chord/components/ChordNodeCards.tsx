@@ -15,7 +15,7 @@ import styles from './ChordNodeCards.module.css'
 import { renderSuccessorOrPredecessor } from './renderPointer.tsx'
 
 /** A card has space for this many characters of a list of keys or successors. */
-const MAX_LIST_LENGTH = { keys: 14, successors: 12 } as const
+const MAX_LIST_LENGTH = { keys: 14, successors: 12, compact: 7 } as const
 /** With longer identifiers, a card has no space for a pointer's old value or for the node's status. */
 const MAX_DIGITS = { full: 3, short: 3, compact: 2 } as const
 const POINTER_LABELS = { successor: ['Successor', 'succ'], predecessor: ['Predecessor', 'pred'] } as const
@@ -63,7 +63,7 @@ export function ChordNodeCards({ slots, frame, focus, bits, size }: ChordNodeCar
                 {POINTER_LABELS[name][size === 'compact' ? 1 : 0]}
                 <b className={state[name] === null ? styles.nil : undefined}>
                   {renderSuccessorOrPredecessor(node, name)}
-                  {name === 'successor' && size !== 'compact' && <FurtherSuccessors {...node} />}
+                  {name === 'successor' && <FurtherSuccessors {...node} isCompact={size === 'compact'} />}
                 </b>
               </span>
             ))}
@@ -93,15 +93,15 @@ function KeyRow({ id, state, focus }: ChordNodeAtDisplayedStep) {
 }
 
 /** The successor list after its first entry. These entries are highlighted if the step changes them. */
-function FurtherSuccessors(node: ChordNodeAtDisplayedStep) {
+function FurtherSuccessors({ isCompact, ...node }: ChordNodeAtDisplayedStep & { isCompact: boolean }) {
   const { before, after, changed } = getOldAndNewSuccessorList(node)
   // A changed successor also shows its old value and an arrow, and has a highlight of its own.
   const isFirstNew = before[0] !== after[0]
   const first = isFirstNew ? `${before[0] ?? 'nil'} → ${after[0]}` : String(after[0])
-  const maxLength = MAX_LIST_LENGTH.successors - first.length
-  // Beside a changed successor, there is no space for the ellipsis of a shortened list.
-  const required = after.slice(1, isFirstNew ? undefined : 2).join(', ')
+  const maxLength = MAX_LIST_LENGTH[isCompact ? 'compact' : 'successors'] - first.length
+  // Beside a changed successor or on a compact card, there is no space for the ellipsis of a shortened list.
+  const required = after.slice(1, isFirstNew || isCompact ? undefined : 2).join(', ')
   if (after.length < 2 || required.length + 2 > maxLength) return null
-  const list = formatIdList(after.slice(1), maxLength - 4)
+  const list = isCompact ? required : formatIdList(after.slice(1), maxLength - 4)
   return <span className={changed && !isFirstNew ? styles.changed : styles.nil}>, {list}</span>
 }

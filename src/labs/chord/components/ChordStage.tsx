@@ -176,9 +176,9 @@ function Stage({ opened }: { opened: ChordRun }) {
       tableView={<ChordTableView frame={frame} focus={stepFocus} ids={ids} config={config} selected={inspected} />}
       actions={actions}
     >
-      {layout && ids.length === 0 && (
+      {layout && ids.length === 0 && !frame.next && (
         <p className={styles.empty} style={{ left: layout.centre.x, top: layout.centre.y, width: 1.5 * layout.radius }}>
-          The ring is empty. Add a node, or type a list of nodes in the Nodes field.
+          The ring is empty. Add a node, or type a list of nodes in Settings.
         </p>
       )}
       <ChordAside

@@ -1,6 +1,7 @@
+import { sum } from 'd3-array'
 import { findById } from '../../../engine/text/collections.ts'
 import type { ChordFact } from '../../../protocols/chord/facts.ts'
-import type { ChordCommand } from '../../../protocols/chord/messages.ts'
+import type { ChordCommand, ChordMessage, ChordQuery } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type DhtLookupResult, pathIncludingOwner } from '../../../protocols/dht/lookupResults.ts'
 import type { ChordFrame } from '../typedRun.ts'
@@ -11,6 +12,8 @@ export interface LookupDistances {
   readonly key: DhtId
   /** The nodes on the path with their clockwise distance to the key, the farthest first. */
   readonly nodes: readonly { readonly id: DhtId; readonly distance: number }[]
+  /** For a finished lookup, the number of timeouts before each hop. The list is empty if there were none. */
+  readonly timeouts?: readonly number[]
 }
 
 /** Before the first step of a run, returns the lookup, read or write that the run begins with. */
@@ -51,7 +54,26 @@ export function findFinishedLookupDistances(frame: ChordFrame, idSpaceSize: numb
   const { key } = query
   const path = pathIncludingOwner(result.owner, result.path)
   const nodes = path.map((id) => ({ id, distance: (key - id + idSpaceSize) % idSpaceSize }))
-  return nodes.length > 1 ? { key, nodes } : undefined
+  return nodes.length > 1 ? { key, nodes, timeouts: countTimeoutsPerHop(frame, query.operation, result) } : undefined
+}
+
+/** A query counts the timeouts since its last hop, so the messages along the final path tell where they happened. */
+function countTimeoutsPerHop(
+  { recording, cursor }: ChordFrame,
+  operation: ChordQuery['operation'],
+  result: DhtLookupResult,
+): number[] {
+  const total = (result.timeouts ?? 0) + (result.lastTimeouts ?? 0)
+  if (total === 0) return []
+  const counts = [0, ...result.path.map(() => 0)]
+  for (const { message, sentStep } of recording.messages) {
+    const query =
+      sentStep <= cursor && (message as ChordMessage).kind !== 'answer' ? getChordQueryFromMessage(message) : undefined
+    if (query && query.operation === operation && query.path.every((id, i) => id === result.path[i]))
+      counts[query.path.length] = query.lastTimeouts ?? 0
+  }
+  // After a lost acknowledgment, a second copy of the query has timeouts that the result does not include.
+  return sum(counts) === total ? counts : []
 }
 
 /** Returns the opacity of a distance's arc and bar. The latest is solid, and earlier distances fade. */

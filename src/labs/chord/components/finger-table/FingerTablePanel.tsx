@@ -1,4 +1,5 @@
 import type { CSSProperties, ReactNode } from 'react'
+import { formatCount } from '../../../../engine/text/plural.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { jumpToStep } from '../../../../store/player/player.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
@@ -127,17 +128,22 @@ function DistanceChart({ distances: { key, nodes }, maxBars }: { distances: Look
 }
 
 /** Shows the distance after every hop of a finished lookup. The owner lies past the key, so it has no bar. */
-function HopChart({ distances: { key, nodes } }: { distances: LookupDistances }) {
+function HopChart({ distances: { key, nodes, timeouts = [] } }: { distances: LookupDistances }) {
   return (
     <>
       <h2>Clockwise distance to key {key} after each hop</h2>
-      <dl className={`${styles.distances} ${styles.hops}`}>
+      <dl className={`${styles.distances} ${styles.hops}`} data-timeouts={timeouts.length > 0 || undefined}>
         {nodes.map(({ id, distance }, hop) => (
           <div key={`${hop} ${id}`}>
             <dt>
               <b>{hop === 0 ? 'Start' : `Hop ${hop}`}</b> <span>node {id}</span>
+              {Boolean(timeouts[hop]) && <em>{formatCount(timeouts[hop] ?? 0, 'timeout')}</em>}
             </dt>
-            {hop === nodes.length - 1 ? <dd>owner found</dd> : <DistanceBar distance={distance} nodes={nodes} />}
+            {hop === nodes.length - 1 ? (
+              <dd>{timeouts[hop] ? 'owner' : 'owner found'}</dd>
+            ) : (
+              <DistanceBar distance={distance} nodes={nodes} />
+            )}
           </div>
         ))}
       </dl>

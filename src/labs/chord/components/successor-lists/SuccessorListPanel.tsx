@@ -13,6 +13,8 @@ import type { ChordFrame } from '../../typedRun.ts'
 import styles from './SuccessorListPanel.module.css'
 
 const MAX_ROWS = 9
+/** A longer list does not fit on one line, so the panel then shows only one node’s list, with one entry per line. */
+const MAX_ENTRIES_PER_ROW = 6
 
 interface SuccessorListPanelProps {
   frame: ChordFrame
@@ -59,6 +61,21 @@ export function SuccessorListPanel({ frame, focus, ids, owner }: SuccessorListPa
     )
   }
 
+  const ownList = owner === undefined || !isNodeUp(frame, owner) ? [] : listOf(owner).after
+  if (ownList.length > MAX_ENTRIES_PER_ROW) {
+    const firstLive = ownList.findIndex((id) => isNodeUp(frame, id))
+    return (
+      <Panel title={`Successor list of node ${owner}`} className={styles.single}>
+        {ownList.map((id, i) => (
+          <Row key={i} label={`Entry ${i + 1}`} isCurrent={i === firstLive}>
+            {chips([id])}
+            <small>{isNodeUp(frame, id) ? i === firstLive && i > 0 && 'first live successor' : 'down'}</small>
+          </Row>
+        ))}
+      </Panel>
+    )
+  }
+
   // For a large ring, list only the nodes near the node that acts in the current step.
   const first = clamp(ids.indexOf(current as DhtId) - MAX_ROWS / 2, 0, ids.length - MAX_ROWS)
   return (
@@ -72,10 +89,18 @@ export function SuccessorListPanel({ frame, focus, ids, owner }: SuccessorListPa
   )
 }
 
-function Panel({ title, children }: { title: string; children: ReactNode }) {
+function Panel({
+  title,
+  className = '',
+  children,
+}: {
+  title: string
+  className?: string | undefined
+  children: ReactNode
+}) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll long lists
-    <section className={styles.panel} aria-label={title} tabIndex={0} data-successor-lists>
+    <section className={`${styles.panel} ${className}`} aria-label={title} tabIndex={0} data-successor-lists>
       <h2>{title}</h2>
       <dl>{children}</dl>
     </section>
