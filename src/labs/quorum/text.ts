@@ -63,3 +63,17 @@ export function formatReplicaNames(all: readonly string[]): string {
 
 /** Formats a write that a node stores for an unreachable replica, such as "v2 for N3". */
 export const formatHandoffHint = ({ home, copy }: HandoffHint): string => `${formatReplicaValue(copy)} for ${home}`
+
+/** Writes vector clocks with the writers' initials, as in "[a1 b1]". Returns nothing if that would be ambiguous. */
+export function abbreviateVectorClocks(
+  values: readonly { version: WriteVersion }[],
+  writers: readonly string[],
+): string[] {
+  const initials = new Set(writers.flatMap((name) => /^\p{L}/u.exec(name)?.[0] ?? []))
+  if (initials.size < writers.length || values.some(({ version }) => !version.clock)) return []
+  const entriesOf = ({ clock = {} }: WriteVersion) =>
+    Object.entries(clock)
+      .map(([[initial], count]) => `${initial}${count}`)
+      .sort()
+  return [values.map(({ version }) => `[${entriesOf(version).join(' ')}]`).join(' | ')]
+}

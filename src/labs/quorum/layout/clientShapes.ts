@@ -192,7 +192,7 @@ function formatOutcomes(
 ): string[] {
   const namesVerdict = participants.sides.length > 0 && toggles.captions
   if (operation.do === 'put') return [namesVerdict ? verdict : operation.status]
-  if (operation.status !== 'ok') return [operation.status]
+  if (operation.status !== 'ok') return [operation.status, 'failed']
   const value = truncateLabel(formatGetResult(operation.status, operation.copy), 18)
   // A read that overlaps a write may return the old value. That is not stale, but it is not the newest value either.
   const isNewest = verdict === 'fresh' && operation.copy?.value === shown.put?.value
@@ -214,7 +214,12 @@ function formatProgress(operation: ShownOperation, { scheme }: QuorumDrawingCont
 /** Returns ever shorter forms of a call. The value outlasts the key, because all cards show the same key. */
 function listFormsOfCall(operation: ShownOperation): string[] {
   const withKey = [Infinity, 8, 5].map((length) => formatCall(operation, length))
-  return [...withKey, formatCall({ ...operation, key: '…' }, 5), operation.do]
+  return [
+    ...withKey,
+    formatCall({ ...operation, key: '…' }, 5),
+    ...(operation.do === 'put' ? [`put ${operation.value}`] : []),
+    operation.do,
+  ]
 }
 
 function formatCall(operation: ShownOperation, longest = Infinity): string {

@@ -3,6 +3,7 @@ import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import { idsOfItems } from '../../../engine/text/collections.ts'
 import type { PhraseTable } from '../../../engine/text/phraseTable.ts'
 import type { QuorumMessage } from '../../../protocols/quorum/messages.ts'
+import { listVersions } from '../../../protocols/quorum/versions.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import {
   clamp,
@@ -12,9 +13,10 @@ import {
   rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
 import { pointOnTravelPath, travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
-import { readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
+import { findConcurrentPuts, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
 import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
 import type { QuorumMessageRecord } from '../model/typedFrame.ts'
+import { asQuorumReplicaState } from '../model/typedFrame.ts'
 import { formatGetResult, formatShortQuorumMessageLabel, type ReadRepairPolicy } from '../text.ts'
 import type { QuorumToggles } from '../toggles.ts'
 import { routeBetweenCardAndReplica, routeQuorumMessage, stopRouteAtPartition } from './messagePath.ts'
@@ -39,9 +41,9 @@ export interface PastMessageArrowShape {
   readonly isResult?: boolean
   /** Whether this response carried the value of the put. Unordered writes have no new value. */
   readonly isNewValue?: boolean
-  /** Whether the arrow only shows an earlier put arriving, while the figure is about a get. */
+  /** Whether the arrow only shows an earlier put arriving, while the figure is about a get or a winning put. */
   readonly isFaded?: boolean
-  /** Whether the arrow carried a put to a member of its write quorum. */
+  /** Whether the arrow carried a put to its write quorum or, among concurrent puts, to a replica that kept it. */
   readonly isInWriteQuorum?: boolean
 
   readonly label?: { readonly text: string; readonly bounds: PixelRect }
@@ -90,7 +92,9 @@ export function layOutPastMessages(
     const label = isRectClearOfObstacles(bounds, taken) ? { text: 'hint delivered', bounds } : undefined
     return [{ name: 'handoff', path: travelPathToSvg(handoffRoute.curve), tone: 'handoff', label }]
   }
-  return [put, get].flatMap((operation) => {
+  // A write quorum's region belongs to one put. Without it, the arrows show whose value each replica has kept.
+  const rivals = toggles.sets ? [] : findConcurrentPuts(frame, put)
+  return [...rivals, put, get].flatMap((operation) => {
     const kind = operation?.do === 'put' ? 'write' : 'read'
     const card = operation && findClientCard(layout, operation.client, kind)
     if (operation === undefined || card === undefined) return []
@@ -116,15 +120,19 @@ export function layOutPastMessages(
       if (stopped ? records.at(-1)?.lost !== 'partition' : layout.dense && !hasFailed) return []
       const { curve, rest } = stopped ?? route
       const at = pointOnTravelPath(curve, rest)
+      const isWritten = operation.do === 'put' && tone === 'plain'
+      const copy = asQuorumReplicaState(frame.state(replica))?.copies[operation.key]
+      const isKept =
+        isWritten && copy !== undefined && listVersions(copy).some(({ value }) => value === operation.value)
       return [
         {
-          name: `${kind} ${replica}`,
+          name: `${kind} ${replica}${operation === put || operation === get ? '' : ` by ${card.name}`}`,
           messages: idsOfItems(records),
           path: travelPathToSvg(curve, 0, hasFailed ? rest : 1),
           untraveledPath: stopped && destination === 'replica' ? travelPathToSvg(route.curve) : undefined,
           tone: tone === 'response' && !readQuorumOf(get).includes(replica) ? 'surplus' : tone,
-          isFaded: kind === 'write' && current === 'get' && tone === 'plain',
-          isInWriteQuorum: kind === 'write' && tone === 'plain' && writeQuorumOf(put).includes(replica),
+          isFaded: isWritten && (rivals.length > 0 ? !isKept : current === 'get'),
+          isInWriteQuorum: isWritten && (rivals.length > 0 ? isKept : writeQuorumOf(put).includes(replica)),
           crossAt: hasFailed ? at : undefined,
           isResult:
             tone === 'response' &&

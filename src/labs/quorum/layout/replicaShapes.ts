@@ -1,10 +1,12 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { formatReplicaValue, type QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { listVersions, type ReplicaValue } from '../../../protocols/quorum/versions.ts'
 import { findFieldChangeInCurrentStep, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import {
@@ -18,7 +20,7 @@ import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
 import { findWhyReplicaWasNotRead, REPLICA_NOT_READ_REASON_LABELS } from '../model/replicaReadStatus.ts'
 import { buildReplicaCaptions, type ReplicaCaption } from '../model/schemeNotes.ts'
 import { asQuorumReplicaState, isQuorumPut, quorumOperationsOnKey } from '../model/typedFrame.ts'
-import { formatHandoffHint, formatShortWriteVersion } from '../text.ts'
+import { abbreviateVectorClocks, formatHandoffHint, formatShortWriteVersion } from '../text.ts'
 import type { QuorumToggles } from '../toggles.ts'
 import type { QuorumParticipants } from './replicaRow.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
@@ -129,6 +131,7 @@ export function layOutQuorumReplicas(scene: QuorumDrawingContext, shared: readon
   const copyIn = (copies: unknown) => (key === undefined ? undefined : (copies as Record<string, ReplicaValue>)?.[key])
   const { put } = shown
   const puts = quorumOperationsOnKey(frame, key).filter(isQuorumPut)
+  const writers = distinctItems(puts.map(({ node }) => node))
   const isLatestPut = put && put.id === puts.at(-1)?.id
   const messagesOfPut = isLatestPut ? messagesOfQuorumOperation(frame, put.id) : []
   const freshnessOf = (name: QuorumNodeName) =>
@@ -143,12 +146,16 @@ export function layOutQuorumReplicas(scene: QuorumDrawingContext, shared: readon
     const hinted = isOther ? state?.hints.find((item) => item.key === key)?.copy : undefined
     const versions = listVersions(hinted ?? copy)
     const clocks = participants.hasVersions && toggles.versions ? versions : []
-    const clockText = clocks.map(({ version }) => formatShortWriteVersion(version)).join(' | ')
-    // A truncated version would be misleading, so it is shown whole or not at all.
-    const showsClocks = clockText !== '' && estimateTextWidth(clockText, layout.captionSize) <= layout.cell.width - 2
+    const whole = clocks.map(({ version }) => formatShortWriteVersion(version)).join(' | ')
+    // A truncated version would be misleading, so every entry is shown, or none.
+    const clockText = firstTextThatFits(
+      [whole, ...abbreviateVectorClocks(clocks, writers)],
+      layout.cell.width - 2,
+      layout.captionSize,
+    )
     const note: ReplicaCaption | undefined = hint
       ? { text: `hint: ${hint}`, leads: true }
-      : (notes.get(name) ?? (showsClocks ? { text: clockText } : undefined))
+      : (notes.get(name) ?? (clockText ? { text: clockText } : undefined))
     const freshness = freshnessOf(name)
     const hasDiscardedPut =
       clocks.length > 0 &&
@@ -179,7 +186,8 @@ export function layOutQuorumReplicas(scene: QuorumDrawingContext, shared: readon
         return { statuses: ['lost its data', 'lost'], statusTone: 'failed' }
       if (state?.refusing) return { statuses: ['refuses the next write', 'refuses'], statusTone: 'failed' }
       if (isOther) return { statuses: [hint || scene.sloppy ? 'fallback' : 'other keys'] }
-      if (hasDiscardedPut) return { statuses: ['discarded the write', 'discarded'], statusTone: 'failed' }
+      if (hasDiscardedPut)
+        return { statuses: ['discarded the write', 'write ignored', 'ignored it'], statusTone: 'failed' }
       if (readStatus)
         return {
           statuses: [REPLICA_NOT_READ_REASON_LABELS[readStatus]],

@@ -14,10 +14,10 @@ interface QuorumStageAreas {
 
 /** A narrower stage has no space beside the figure. */
 export const MIN_WIDTH_FOR_ASIDE = 640
-/** The figure needs this height if anything is placed below it. */
+/** The figure needs this height if an explanation is placed below it. */
 const MIN_FIGURE_HEIGHT = 236
 const TIMELINE_HEIGHT = 64
-const TREES = { widthFraction: 0.6, maxHeight: 520, heightBelow: 164 } as const
+const TREES = { widthFraction: 0.6, maxHeight: 520, heightBelow: 164, minFigureHeight: 190 } as const
 /** `minLength` is the width, in ems, of the single line that is always reserved. `width` is the width of its column. */
 const EXPLANATION = { minLength: 88, emsPerCharacter: 0.53, lineHeight: 1.35, width: 230 } as const
 
@@ -53,7 +53,7 @@ export function divideQuorumStage(
     return isWide && height - textHeight < MIN_FIGURE_HEIGHT ? beside(EXPLANATION.width, height) : below(textHeight)
   }
   if (content === 'trees' && isWide) return beside(width * TREES.widthFraction, Math.min(TREES.maxHeight, height - 16))
-  return content && height - TREES.heightBelow >= MIN_FIGURE_HEIGHT
+  return content && height - TREES.heightBelow >= TREES.minFigureHeight
     ? below(TREES.heightBelow)
     : { figure: size, fontSize }
 }

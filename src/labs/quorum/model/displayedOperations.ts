@@ -214,3 +214,16 @@ export function lastOperationOfClient(
   )
   return last && (isQuorumPut(last) ? toDisplayedPut(frame, last) : toDisplayedGet(frame, last))
 }
+
+/** Returns the latest put of each other client that was in progress at the same time as `put`. */
+export function findConcurrentPuts(frame: Frame, put: DisplayedQuorumPut | undefined): DisplayedQuorumPut[] {
+  const puts = quorumOperationsOnKey(frame, put?.key).filter(isQuorumPut)
+  const own = findById(puts, put?.id)
+  if (own === undefined) return []
+  return [...new Map(puts.map((other) => [other.node, other])).values()]
+    .filter(
+      ({ node, invoked_us, returned_us = Infinity }) =>
+        node !== own.node && invoked_us < (own.returned_us ?? Infinity) && own.invoked_us < returned_us,
+    )
+    .map((other) => toDisplayedPut(frame, other))
+}
