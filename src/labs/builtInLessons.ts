@@ -1,3 +1,8 @@
+import type { ScenarioAction } from '../engine/scenario/scenario.ts'
+import { keyStepsOfRun } from '../store/player/keySteps.ts'
+import { jumpToStep } from '../store/player/player.ts'
+import { performAction } from '../store/session/performAction.ts'
+import { getRunOfMainSession } from '../store/session/session.ts'
 import type { LabLessons, Lesson, SerializableLesson } from './lesson.ts'
 import { editConfigAndShowLastStep } from './showOutcome.ts'
 
@@ -18,4 +23,16 @@ export function attachButtonHandlersToLessons(
     return [name, { ...lesson, suggestion: run ? { ...suggestion, run } : suggestion } as Lesson]
   })
   return Object.fromEntries(lessons)
+}
+
+/**
+ * Moves to a key step, and performs the action there. `at` names the key step, for example "becomeLeader(master 2)".
+ * Does nothing if the run has no such key step.
+ */
+export function goToKeyStepAndPerformAction(at: string, action: ScenarioAction): void {
+  const opened = getRunOfMainSession()
+  const found = opened && keyStepsOfRun(opened).find(({ definition }) => definition.at === at)
+  if (found === undefined) return
+  jumpToStep(found.step)
+  performAction(action)
 }

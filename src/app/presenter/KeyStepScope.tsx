@@ -1,22 +1,10 @@
 import { type ReactNode, useMemo } from 'react'
-import type { KeyStepWithStepNumber } from '../../narration/story/keyStepClaims.ts'
-import {
-  applyViewTogglesOfKeyStep,
-  findDisplayedKeyStep,
-  rewindRunToShowMessageInFlight,
-} from '../../store/player/keyStepDisplay.ts'
-import { useSteppingMode, useTargetKeyStep } from '../../store/player/player.ts'
+import { applyViewTogglesOfKeyStep, rewindRunToShowMessageInFlight } from '../../store/player/keyStepDisplay.ts'
+import { useDisplayedKeyStep } from '../../store/player/useDisplayedKeyStep.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { deriveReadOnlyStore } from '../../store/runStore.ts'
-import { SessionStoreContext, useLoadedRun, useSessionStore } from '../../store/session/session.ts'
+import { SessionStoreContext, useSessionStore } from '../../store/session/session.ts'
 import { useViewStore, ViewStoreContext } from '../../store/view.ts'
-
-function useDisplayedKeyStep(): KeyStepWithStepNumber | undefined {
-  const opened = useLoadedRun()
-  const steppingMode = useSteppingMode()
-  const targetKeyStep = useTargetKeyStep()
-  return opened && findDisplayedKeyStep(opened, { steppingMode, targetKeyStep })
-}
 
 /**
  * Applies the current key step's display options (its `show` field) to the child components, without changing the

@@ -1,7 +1,6 @@
 import type { LogicalTimeSettingsOfKeyStep } from '../../engine/scenario/scenario.ts'
-import { findDisplayedKeyStep } from '../../store/player/keyStepDisplay.ts'
-import { useSteppingMode, useTargetKeyStep } from '../../store/player/player.ts'
-import { anyKeyStepShowsLogicalTime, mainSession, useLoadedRun, useSession } from '../../store/session/session.ts'
+import { useDisplayedKeyStep } from '../../store/player/useDisplayedKeyStep.ts'
+import { anyKeyStepShowsLogicalTime, mainSession, useSession } from '../../store/session/session.ts'
 import { revealPane, useSidebar } from '../../store/sidebar.ts'
 import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView, useView } from '../../store/view.ts'
 
@@ -44,10 +43,7 @@ export function closeLogicalTime(): void {
 
 /** Returns the settings of the displayed key step, if it has any. */
 export function useLogicalTimeSettingsOfKeyStep(): LogicalTimeSettings | undefined {
-  const opened = useLoadedRun()
-  const steppingMode = useSteppingMode()
-  const targetKeyStep = useTargetKeyStep()
-  return opened && findDisplayedKeyStep(opened, { steppingMode, targetKeyStep })?.definition.logical_time
+  return useDisplayedKeyStep()?.definition.logical_time
 }
 
 /**

@@ -1,8 +1,8 @@
 import texts from 'virtual:lessons/mesos'
-import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
+import { attachButtonHandlersToLessons, goToKeyStepAndPerformAction } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
 import { withAgentCount } from './parameters/resizeCluster.ts'
-import { goToKeyStepAndPerformAction, openEditorForFirstOffer, rerunWithMesosConfig } from './suggestions.ts'
+import { openEditorForFirstOffer, rerunWithMesosConfig } from './suggestions.ts'
 import type { MesosRun } from './typedRun.ts'
 
 export const mesosLessons: LabLessons<MesosRun> = {

@@ -1,12 +1,9 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import { kindOfHandlerInput } from '../../engine/run/stableNamesOfSteps.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { MesosConfig } from '../../protocols/mesos/scenario/config.ts'
-import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { jumpToStep } from '../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
 import { editScenarioConfig } from '../../store/session/editConfig.ts'
-import { performAction } from '../../store/session/performAction.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
 import { LAST_STEP_CURSOR } from '../showOutcome.ts'
 import { openOfferAnswerEditor } from './answer/draft.ts'
@@ -26,18 +23,6 @@ export function rerunWithMesosConfig(description: string, change: (config: Mesos
 function firstTasksPlacedStep({ steps }: Recording): number {
   const kinds = steps.map(({ input }) => kindOfHandlerInput(input))
   return kinds.lastIndexOf('runTask', kinds.indexOf('taskEnds')) + 1 || LAST_STEP_CURSOR
-}
-
-/**
- * Moves to a key step, and performs the action there. `at` names the key step, for example "becomeLeader(master 2)".
- * Does nothing if the run has no such key step.
- */
-export function goToKeyStepAndPerformAction(at: string, action: ScenarioAction): void {
-  const opened = getRunOfMainSession()
-  const found = opened && keyStepsOfRun(opened).find(({ definition }) => definition.at === at)
-  if (found === undefined) return
-  jumpToStep(found.step)
-  performAction(action)
 }
 
 /** Opens the answer editor for the first offer that waits for the user. */

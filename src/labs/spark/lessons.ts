@@ -1,6 +1,5 @@
 import texts from 'virtual:lessons/spark'
-
-import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
+import { attachButtonHandlersToLessons, goToKeyStepAndPerformAction } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
 import type { SparkRun } from './typedRun.ts'
 
@@ -16,6 +15,8 @@ const FALLBACK: LabLessons['fallback'] = {
 }
 
 export const sparkLessons: LabLessons<SparkRun> = {
-  byScenario: attachButtonHandlersToLessons(texts),
+  byScenario: attachButtonHandlersToLessons(texts, {
+    'spark-lazy': () => goToKeyStepAndPerformAction('jobDone(0)', { do: 'crash', node: 'E1' }),
+  }),
   fallback: FALLBACK,
 }

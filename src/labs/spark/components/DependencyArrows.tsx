@@ -6,6 +6,7 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import {
   type DependencyArrow,
+  getRecordRow,
   type layOutDependencyArrows,
   RECORD_INSET,
   type ShuffleFileShape,
@@ -17,7 +18,7 @@ import {
   isReadFromCacheInStep,
   type LineageModel,
 } from '../model/lineageModel.ts'
-import { formatShuffleBlock } from '../model/recordText.ts'
+import { formatRecordForFigure, formatShuffleBlock } from '../model/recordText.ts'
 import { colorOfShuffleTarget as colorOf } from '../model/shuffleColors.ts'
 import styles from './lineage.module.css'
 import { fileIconSvgPath } from './RddPartitionBox.tsx'
@@ -151,16 +152,24 @@ function OpenFilesColumn({ model, layout, slot }: LineageDrawingProps & { slot: 
 }
 
 function ShuffleFile({ model, layout, placed }: LineageDrawingProps & { placed: ShuffleFileShape }) {
-  const { shuffle, partition, blocks, sheet, contents = [] } = placed
+  const { shuffle, partition, blocks, sheet, listsRecords, contents = [] } = placed
   const id = shuffleFileId(shuffle, partition)
   const file = model.shuffleFiles.get(id)
   const tone = file?.status === 'stored' && file.lostOn !== null ? 'recomputed' : (file?.status ?? 'pending')
   const texts = contents.map(formatShuffleBlock)
-  const shownBlocks = blocks.filter((_, i) => texts[i])
+  const pills = blocks.flatMap((block, target) => {
+    const [text, records = []] = [texts[target], contents[target]?.sample]
+    if (!listsRecords) return text ? [{ ...block, target, text }] : []
+    return records.map((record, i) => ({
+      ...getRecordRow(block, i, records.length),
+      target,
+      text: formatRecordForFigure(record),
+    }))
+  })
   const size = clamp(
     Math.min(
-      ((sheet?.width ?? 0) - 34) / maxOverItems(texts, (text) => estimateTextWidth(text, 1, 'code'), 1),
-      minOverItems(shownBlocks, ({ height }) => height / 1.9),
+      ((sheet?.width ?? 0) - 34) / maxOverItems(pills, ({ text }) => estimateTextWidth(text, 1, 'code'), 1),
+      minOverItems(pills, ({ height }) => height / 1.9),
     ),
     13,
     layout.hasNotes ? 18 : 13,
@@ -182,24 +191,21 @@ function ShuffleFile({ model, layout, placed }: LineageDrawingProps & { placed: 
         data-tone={tone}
       />
       {sheet &&
-        blocks.map(
-          (block, i) =>
-            texts[i] && (
-              <RecordPill
-                key={i}
-                rect={rectCenteredAt(
-                  rectCenter(block),
-                  Math.max(block.width - 2 * RECORD_INSET, estimateTextWidth(texts[i], 13, 'code') + 8),
-                  Math.min(2 * size, block.height),
-                )}
-                target={i}
-                look={isDimmed(i) ? 'dimmed' : 'solid'}
-                fontSize={size}
-              >
-                {texts[i]}
-              </RecordPill>
-            ),
-        )}
+        pills.map(({ target, text, ...row }, i) => (
+          <RecordPill
+            key={i}
+            rect={rectCenteredAt(
+              rectCenter(row),
+              Math.max(row.width - 2 * RECORD_INSET, estimateTextWidth(text, 13, 'code') + 8),
+              Math.min(2 * size, row.height),
+            )}
+            target={target}
+            look={isDimmed(target) ? 'dimmed' : 'solid'}
+            fontSize={size}
+          >
+            {text}
+          </RecordPill>
+        ))}
     </g>
   )
 }

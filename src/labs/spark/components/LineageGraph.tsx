@@ -1,3 +1,4 @@
+import { includesKind } from '../../../engine/text/collections.ts'
 import { rddBlockId } from '../../../protocols/spark/state.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { layOutDependencyArrows } from '../layout/dependencyArrows.ts'
@@ -126,10 +127,15 @@ function Footer({
   const firstShown = results.findIndex(
     (_, index) => estimateTextWidth(results.slice(index).join('   '), 13, 'code') <= resultWidth,
   )
+  const last = model.results.at(-1)
+  // If not even the last result fits, its value matters more than its call.
+  const text = firstShown < 0 && last && !hasPrinted ? last.value : results.slice(firstShown).join('   ')
   // Until the stages have headers, there is space for the label below any lane.
   const hasHeaders = layout.headers.length > 0
   const labeled = boundaries.filter(({ x }) => x > left + 60 && x < width - 60)
-  const boundary = labeled.at(hasHeaders ? 0 : -1)
+  // While an RDD with narrow dependencies is new, the label would seem to describe that RDD.
+  const isAboutNarrow = includesKind(model.driver.rdds[model.newestRdd ?? -1]?.dependencies ?? [], 'narrow')
+  const boundary = isAboutNarrow ? undefined : labeled.at(hasHeaders ? 0 : -1)
   return (
     <>
       {range && <text y={y}>{range}</text>}
@@ -137,7 +143,7 @@ function Footer({
         <text x={left} y={y} data-action-results>
           <tspan className={styles.stageName}>{hasPrinted ? 'Output' : 'Result'}</tspan>
           <tspan className={styles.record} x={left + 50}>
-            {truncateTextToWidth(results.slice(firstShown).join('   '), resultWidth, 13, 'code')}
+            {truncateTextToWidth(text, resultWidth, 13, 'code')}
           </tspan>
         </text>
       ) : (

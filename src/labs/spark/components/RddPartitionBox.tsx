@@ -5,7 +5,7 @@ import type { SparkRecordsSummary } from '../../../protocols/spark/state.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth, truncateTextToWidth, wrapText } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
-import { horizontalCurveTo, RECORD_INSET, type ShuffleFileShape } from '../layout/dependencyArrows.ts'
+import { getRecordRow, horizontalCurveTo, RECORD_INSET, type ShuffleFileShape } from '../layout/dependencyArrows.ts'
 import { describePartitionLocation, isPartitionRecomputed } from '../model/lineageModel.ts'
 import { formatCombinedValues, formatRecordForFigure, formatRecordsAsLines } from '../model/recordText.ts'
 import { colorOfShuffleTarget } from '../model/shuffleColors.ts'
@@ -146,6 +146,11 @@ export function RddPartitionBox({
     const fits = width + MIN_MERGE_WIDTH < gap && block.height >= 20
     return { text: fits && text, width, x: block.x - 16 - width / 2, y: rectCenter(block).y }
   })
+  const rowInFile = (index: number) => {
+    const block = blocks?.[targets[index] ?? -1]
+    const sameBlock = [...targets.keys()].filter((other) => targets[other] === targets[index])
+    return block && openFile?.listsRecords ? getRecordRow(block, sameBlock.indexOf(index), sameBlock.length) : block
+  }
   // All curves end before the first junction, so that no line crosses its label.
   const curveEnd = right + gap - maxOverItems(junctions, ({ text, width }) => (text ? width + 16 : 0))
   return (
@@ -183,15 +188,15 @@ export function RddPartitionBox({
       )}
       {lines.map((line, index) => {
         const target = targets[index]
-        const junction = junctions[target ?? -1]
+        const row = rowInFile(index)
         const y = baseline(index) - size * 0.35
         return (
           <g key={index}>
-            {junction && (
+            {row && (
               <path
                 className={styles.merge}
                 stroke={colorOfShuffleTarget(target ?? 0)}
-                d={`M${left + linesWidth} ${y}${horizontalCurveTo({ x: left + linesWidth + 8, y }, { x: curveEnd, y: junction.y })}H${right + gap + RECORD_INSET}`}
+                d={`M${left + linesWidth} ${y}${horizontalCurveTo({ x: left + linesWidth + 8, y }, { x: curveEnd, y: rectCenter(row).y })}H${right + gap + RECORD_INSET}`}
               />
             )}
             {target !== undefined && (

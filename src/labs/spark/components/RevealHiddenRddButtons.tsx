@@ -10,7 +10,6 @@ const MIN_BUTTON_HEIGHT = 54
 interface FoldButtonsProps {
   layout: LineageLayout
   space: SpaceAvailableToFigure
-  focusRdd: number
   onFocus(rdd: number): void
 }
 
@@ -18,9 +17,8 @@ interface FoldButtonsProps {
  * Draws a button for each fold, which is a group of hidden columns. The button brings the nearest hidden RDD into view.
  */
 export function RevealHiddenRddButtons({
-  layout: { slots },
+  layout: { slots, focusRdd },
   space: { origin, zoom },
-  focusRdd,
   onFocus,
 }: FoldButtonsProps) {
   const focusIndex = slots.findIndex(({ columns }) =>

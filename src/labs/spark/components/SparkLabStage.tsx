@@ -1,9 +1,11 @@
 import { useMemo, useState } from 'react'
+import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { SPARK_DRIVER_ADDRESS } from '../../../protocols/spark/state.ts'
 import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
 import { selectMessageRounds, selectStatesWithoutMessages } from '../../../store/player/mainMoves.ts'
 import { useSteppingMode } from '../../../store/player/player.ts'
+import { useDisplayedKeyStep } from '../../../store/player/useDisplayedKeyStep.ts'
 import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
@@ -57,15 +59,17 @@ function Stage({ run: { frame, recording, length } }: { run: SparkRun }) {
   const outline = lastOutline.rdds.length < model.driver.rdds.length ? buildLineageOfWholeRun(frame) : lastOutline
   // Hidden columns that the user has brought into view stay in view until the user moves to another step.
   const [opened, setOpened] = useState<{ frame: unknown; rdd: number }>()
-  const focusRdd = opened?.frame === frame ? opened.rdd : model.focus.rdd
+  const focusRdd = opened?.frame === frame ? opened.rdd : undefined
+  const keyStep = useDisplayedKeyStep()
+  const headline = keyStep?.headline ? sentenceToText(keyStep.headline) : keyStep?.definition.claim
   const showsEveryRdd = stage.toggles.everyRdd
   const clusterParts = chooseClusterParts(frame, {
     showsMessages: stage.toggles.messages,
     isRequired: useSteppingMode() !== 'keySteps' || stage.chosen !== undefined,
   })
   const layout = useMemo(
-    () => layOutLineage(outline, model, { ...space, focusRdd, showsEveryRdd, clusterParts }),
-    [outline, model, space, focusRdd, showsEveryRdd, clusterParts],
+    () => layOutLineage(outline, model, { ...space, focusRdd, headline, showsEveryRdd, clusterParts }),
+    [outline, model, space, focusRdd, headline, showsEveryRdd, clusterParts],
   )
   const nodes = useMemo(() => layOutSparkNodes(frame.addresses, layout.cluster), [frame, layout])
   const messages = useMemo(
@@ -107,12 +111,7 @@ function Stage({ run: { frame, recording, length } }: { run: SparkRun }) {
       actions={<SparkActionBar />}
     >
       {stage.size && !stage.toggles.table && (
-        <RevealHiddenRddButtons
-          layout={layout}
-          space={space}
-          focusRdd={focusRdd}
-          onFocus={(rdd) => setOpened({ frame, rdd })}
-        />
+        <RevealHiddenRddButtons layout={layout} space={space} onFocus={(rdd) => setOpened({ frame, rdd })} />
       )}
     </StageFigure>
   )

@@ -1,7 +1,13 @@
 import { range, sum } from 'd3-array'
 import type { RddDependency } from '../../../protocols/spark/program/types.ts'
-import { type SparkRecordsSummary, shuffleFileId } from '../../../protocols/spark/state.ts'
-import { formatSvgPoint, type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { rddBlockId, type SparkRecordsSummary, shuffleFileId } from '../../../protocols/spark/state.ts'
+import {
+  formatSvgPoint,
+  type PixelRect,
+  type Point,
+  rectCenter,
+  rectCenteredAt,
+} from '../../../scene/graphics/geometry.ts'
 import type { LineageColumn } from '../model/lineageColumns.ts'
 import type { LineageModel } from '../model/lineageModel.ts'
 import { NOTE_IN_BOX_HEIGHT } from './lineageLanes.ts'
@@ -9,6 +15,7 @@ import type { LineageLayout, PositionedRddColumnOrPlaceholder } from './lineageL
 
 const MIN_BLOCK_PITCH = 8
 const MAX_BLOCK_PITCH = 72
+const RECORD_PITCH = { min: 19, max: 34 }
 /** The distance between the arrows that arrive from open shuffle files, which leaves space for a slot at each. */
 const FETCH_PITCH = { min: 25, max: 34 }
 /** The place of a shuffle file that does not show its records, measured from its partition. */
@@ -44,6 +51,8 @@ export interface ShuffleFileShape {
   readonly contents: readonly SparkRecordsSummary[] | undefined
   /** The outline of a file that shows its records. */
   readonly sheet: PixelRect | undefined
+  /** Whether each record has its own row, which shows that the task has combined nothing. */
+  readonly listsRecords: boolean
 }
 
 /** Returns the SVG path commands for a curve that leaves and arrives horizontally. */
@@ -52,16 +61,23 @@ export function horizontalCurveTo(from: Point, to: Point): string {
   return `C${middle} ${from.y} ${middle} ${to.y} ${to.x - 6} ${to.y}H${to.x}`
 }
 
-/** Centers the blocks in `area`. A block that is not shown has no height. */
-function stackBlocks(area: PixelRect, isShown: readonly boolean[]): PixelRect[] {
-  const pitch = Math.min(MAX_BLOCK_PITCH, area.height / Math.max(1, sum(isShown, Number)))
+/** Centers the blocks in `area`. `rows` has the number of rows of each block, which is 0 for a hidden block. */
+function stackBlocks(area: PixelRect, rows: readonly number[]): PixelRect[] {
+  const pitch = Math.min(MAX_BLOCK_PITCH, area.height / Math.max(1, sum(rows)))
   const gap = pitch > 26 ? 7 : 3
-  const top = area.y + (area.height - sum(isShown, Number) * pitch + gap) / 2
-  return isShown.map((shown, i) => ({
+  const top = area.y + (area.height - sum(rows) * pitch + gap) / 2
+  return rows.map((count, i) => ({
     ...area,
-    y: top + sum(isShown.slice(0, i), Number) * pitch - (shown ? 0 : gap / 2),
-    height: shown ? Math.max(0, pitch - gap) : 0,
+    y: top + sum(rows.slice(0, i)) * pitch - (count > 0 ? 0 : gap / 2),
+    height: Math.max(0, count * pitch - gap),
   }))
+}
+
+/** Returns the place of one record in a block that lists its `count` records. */
+export function getRecordRow(block: PixelRect, index: number, count: number): PixelRect {
+  const pitch = Math.min(RECORD_PITCH.max, (block.height + 2) / count)
+  const center = rectCenter(block)
+  return rectCenteredAt({ ...center, y: center.y + (index - (count - 1) / 2) * pitch }, block.width, pitch - 2)
 }
 
 /**
@@ -84,7 +100,7 @@ function listSlotDependencies(slots: readonly PositionedRddColumnOrPlaceholder[]
 }
 
 /** Routes the arrows. An arrow between columns that are not neighbors passes below the boxes between them. */
-export function layOutDependencyArrows({ slots }: LineageLayout, { shuffleFiles }: LineageModel) {
+export function layOutDependencyArrows({ slots }: LineageLayout, { shuffleFiles, partitions }: LineageModel) {
   const arrows: DependencyArrow[] = []
   const files = new Map<string, ShuffleFileShape>()
   for (const { from, to, child, dependency } of listSlotDependencies(slots)) {
@@ -104,10 +120,15 @@ export function layOutDependencyArrows({ slots }: LineageLayout, { shuffleFiles 
       const contents = file?.status === 'stored' ? file.blocks : undefined
       const hasFile = dependency.kind === 'shuffle' && !parentSlot.isFold
       const sheet = hasFile && parentSlot.file ? { ...box, ...parentSlot.file } : undefined
-      const isShown = range(child.rdd.partitions).map((i) => hasPairsFor(partition, i))
+      const counts = contents?.map(({ count, sample }) => (count > sample.length ? Infinity : count)) ?? []
+      const listsRecords =
+        counts.some((count) => count > 1) &&
+        sum(counts) * RECORD_PITCH.min <= box.height &&
+        sum(counts) === partitions.get(rddBlockId(dependency.parent, partition))?.records?.count
+      const rows = listsRecords ? counts : range(child.rdd.partitions).map((i) => Number(hasPairsFor(partition, i)))
       const strip = { ...box, x: box.x + box.width + CLOSED_FILE.gap, width: CLOSED_FILE.width }
-      const closed = box.height / isShown.length >= MIN_BLOCK_PITCH ? isShown.map(() => true) : [true]
-      const blocks = sheet ? stackBlocks(sheet, isShown) : hasFile ? stackBlocks(strip, closed) : []
+      const closed = box.height / rows.length >= MIN_BLOCK_PITCH ? rows.map(() => 1) : [1]
+      const blocks = sheet ? stackBlocks(sheet, rows) : hasFile ? stackBlocks(strip, closed) : []
       // A partition with several shuffle files shows only the file for the nearest child.
       const key = `${from} ${partition}`
       if (hasFile && !files.has(key))
@@ -118,6 +139,7 @@ export function layOutDependencyArrows({ slots }: LineageLayout, { shuffleFiles 
           blocks,
           contents,
           sheet,
+          listsRecords,
         })
       for (const target of targets) {
         if (

@@ -61,6 +61,8 @@ interface LineageLayoutOptions extends ElementSize {
   readonly clusterParts?: 'messages' | 'nodes' | 'none'
   /** The RDD to keep in view instead of the model's focus. It is set after the user has clicked on hidden columns. */
   readonly focusRdd?: number | undefined
+  /** The sentence of the key step. The first RDD that it quotes stays in view. */
+  readonly headline?: string | undefined
 }
 
 /**
@@ -75,6 +77,11 @@ export function layOutLineage(
   const whole = layOutWithShuffleFiles(outline, model, options)
   const { newestRdd = -1 } = model
   const slotOf = (id: number) => whole.slots.find(({ columns }) => columns.some(({ rdd }) => rdd.id === id))
+  const name = /“(.+?)”/.exec(options.headline ?? '')?.[1]
+  // In a loop, every iteration has an RDD of this name.
+  const quoted = outline.rdds.findLast((rdd) => rdd.name === name && rdd.id <= model.focus.rdd)
+  if (quoted && newestRdd < 0 && options.focusRdd === undefined && slotOf(quoted.id)?.isFold)
+    return layOutWithShuffleFiles(outline, model, { ...options, focusRdd: quoted.id })
   const newest = slotOf(newestRdd)
   const isCrowded =
     whole.slots.some(({ isFold, columns }) => isFold && columns.some(({ rdd }) => rdd.id <= newestRdd)) ||
@@ -208,6 +215,7 @@ function placeColumns(
   })
   return {
     ...heights,
+    focusRdd,
     width,
     slots,
     /** The visible rows of all lanes. */

@@ -21,6 +21,11 @@ function listNoteTexts(model: LineageModel, rdd: number, row: number): string[] 
     (model.cacheReads.has(id) || (model.isAboutOneTask && isReadFromCacheInStep(model, rdd, row)))
   )
     return [`read from ${executor}’s cache`, `read on ${executor}`, shortest]
+  // It matters that an RDD is not stored if every iteration of a loop needs it.
+  const isReused =
+    model.driver.rdds.filter(({ dependencies }) => dependencies.some(({ parent }) => parent === rdd)).length > 2
+  if (status === 'computed' && recomputed === null && !wasStored && isReused)
+    return [`not stored on ${executor}`, shortest]
   if (status === 'computed' && recomputed === null && task.shuffle !== null)
     return [`task ${task.partition} ran on ${executor}`, shortest]
   if (status === 'computed' && !wasStored && recomputed === null) {
