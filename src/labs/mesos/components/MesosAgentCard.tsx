@@ -15,6 +15,7 @@ import {
   MesosNodeCard,
   MesosTaskChip,
   MesosTitle,
+  pickTextThatFits,
   widthOfMesosTaskChip,
 } from './figureParts.tsx'
 import styles from './MesosFigure.module.css'
@@ -22,6 +23,10 @@ import { ResourceCells } from './ResourceCells.tsx'
 
 /** Shortens “H1 input, H2 input” to “H1, H2 input”, which leaves space for the agent's capacity. */
 const REPEATED_LAST_WORD = /( \S+)(?=,.*\1$)/g
+
+/** A truncated list of tasks would name only some of the inputs. */
+const fitFileName = (name: string, width: number): string =>
+  name.endsWith(' input') ? pickTextThatFits([name, 'input'], width, 13) : truncateTextToWidth(name, width, 13)
 
 /** Draws an agent with its name, a row of cells for each resource, and its executors. */
 export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: AgentShape }) {
@@ -31,7 +36,7 @@ export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: A
   const size = box.height > 100 && width > 240 ? 17 : 14
   const title = truncateTextToWidth(width > 240 ? `Agent ${name}` : name, width, size)
   const titleWidth = estimateTextWidth(title, size) + 10
-  const fileName = file && truncateTextToWidth(file.replaceAll(REPEATED_LAST_WORD, ''), (width - titleWidth) * 0.6, 13)
+  const fileName = file && fitFileName(file.replaceAll(REPEATED_LAST_WORD, ''), (width - titleWidth) * 0.6)
   // The lecture's “blue file” keeps the default color, which is blue.
   const fileColor = getFrameworkColors(file === 'blue file' ? undefined : agent.fileReader).ink
   const fileWidth = fileName && width > 130 ? estimateTextWidth(fileName, 13) + 20 : 0
@@ -106,10 +111,12 @@ function TaskChips({ x, y, right, cells }: Point & { right: number; cells: Agent
 
 /** Returns the versions of a row of executors, from the widest to the narrowest. */
 function listExecutorVersions(executors: readonly ExecutorShape[]) {
-  const version = (suffix: string, nameField: 'name' | 'letters', hasTasks: boolean) =>
+  const version = (suffix: string, nameField: 'name' | 'letters', tasks?: 'names' | 'count') =>
     executors.map((executor) => {
-      const chips = hasTasks ? executor.tasks : []
-      const title = executor.identity[nameField] + suffix
+      const chips = tasks === 'names' ? executor.tasks : []
+      const count =
+        tasks === 'count' && executor.tasks.length > 0 ? `: ${formatCount(executor.tasks.length, 'task')}` : ''
+      const title = executor.identity[nameField] + suffix + count
       const titleWidth = estimateTextWidth(title, 13) + 16
       return {
         ...executor,
@@ -120,11 +127,13 @@ function listExecutorVersions(executors: readonly ExecutorShape[]) {
       }
     })
   return [
-    version(' executor', 'name', true),
-    version('', 'name', true),
-    version(' executor', 'name', false),
-    version('', 'name', false),
-    version('', 'letters', false),
+    version(' executor', 'name', 'names'),
+    version('', 'name', 'names'),
+    version('', 'name', 'count'),
+    version('', 'letters', 'names'),
+    version(' executor', 'name'),
+    version('', 'name'),
+    version('', 'letters'),
   ]
 }
 

@@ -52,6 +52,9 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
   const subjects = layout.hasRows ? rows.filter((row) => row.isHighlighted || row.acceptedBy) : []
   const title = formatMesosMasterTitle(master.name)
   const offerTitles = [`Offer${receivers.length > 1 ? 's' : ''} to ${receivers.join(', ')}`, `${title}’s offer`]
+  // A narrow figure has no column headings, so only this title names the master.
+  if (!layout.isWide && awaitedAnswer === undefined && receivers.length === 1)
+    offerTitles.unshift(`${title}’s offer`, title)
   const idleTitles =
     master.status === 'down'
       ? [`${title} crashed`, 'Crashed']

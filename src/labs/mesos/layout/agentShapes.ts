@@ -121,12 +121,16 @@ export function getAgentInputFiles(world: MesosWorld): Map<string, string> {
   const identities = getAllFrameworkStyles(world)
   const inputs = mesosNodesWithRole(world, 'framework').flatMap(([name, { tasks }]) =>
     Object.entries(tasks).flatMap(([task, { prefers, job }]) =>
-      prefers.map((agent) => ({ agent, job, label: formatMesosTaskLabel(identities.get(name), task) })),
+      prefers.map((agent) => ({ agent, job, label: formatMesosTaskLabel(identities.get(name), task, job) })),
     ),
   )
   const nameFiles = (stored: typeof inputs) => {
     const jobs = distinctItems(stored.flatMap(({ job }) => job ?? []))
-    if (jobs.length > 0) return formatTruncatedNameList(jobs)
+    // A job's name would promise the input of all its tasks, so a few separate inputs are named after their tasks.
+    const isPartial =
+      stored.length <= 3 &&
+      inputs.some(({ job, label }) => job !== null && jobs.includes(job) && !stored.some((own) => own.label === label))
+    if (jobs.length > 0 && !isPartial) return formatTruncatedNameList(jobs)
     return stored.length > 3 ? 'input' : `${stored.map(({ label }) => label).join(', ')} input`
   }
   return rollup(inputs, nameFiles, ({ agent }) => agent)

@@ -119,8 +119,12 @@ export function concludeWaitingMesosTasks(run: FinishedMesosRun, tasks: Tasks): 
   const order = leadingMasterState(end).order.filter((name) => ranked.some(({ framework }) => framework === name))
   const first = allocator === 'priority' && order.length > 1 ? ` (${order.slice(0, 3).join(' before ')})` : ''
   const weights = frameworks.some(({ weight }) => weight !== 1) && allocator !== 'priority' ? ' per unit of weight' : ''
+  const starved =
+    allocator === 'priority' &&
+    order.find((name, i) => i > 0 && !tasks.some(({ framework, execution }) => framework === name && execution))
+  const passed = starved ? `, and ${starved} starves` : describePassedOffers(run, tasks)
   const conclusion = conclude(
-    say`, and no further task fits now. Each offer goes first to the framework with ${NEXT_OFFER_CRITERION_TEXTS[allocator]}${weights}${first}${describePassedOffers(run, tasks)}; the dominant shares are ${formatTruncatedNameList(shares.sort())}`,
+    say`, and no further task fits now. Each offer goes first to the framework with ${NEXT_OFFER_CRITERION_TEXTS[allocator]}${weights}${first}${passed}; the dominant shares are ${formatTruncatedNameList(shares.sort())}`,
   )
   // A lesson with one agent has drawn the shares as bars, and the user wants to compare them.
   return run.changes.length === 0 && run.original && listRemainingAgents(run.original.end).length === 1

@@ -1,9 +1,15 @@
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, maxOverItems } from '../../../engine/text/collections.ts'
 import { findFreeNumberedName } from '../../../protocols/mesos/freeNames.ts'
 import { findMesosViolations } from '../../../protocols/mesos/invariants/violations.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { activeAgents } from '../../../protocols/mesos/master/allocationState.ts'
-import { resourcesFit, sumResources } from '../../../protocols/mesos/resources.ts'
+import {
+  nonzeroResourceKinds,
+  type Resources,
+  resourceAmount,
+  resourcesFit,
+  sumResources,
+} from '../../../protocols/mesos/resources.ts'
 import { HEAL_NETWORK_REMEDY } from '../../explanation.ts'
 import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import type { Conclusion, LabStory } from '../../story/labStory.ts'
@@ -47,6 +53,16 @@ function doFrameworksCompete({ end }: FinishedMesosRun, tasks: readonly MesosTas
   return (
     tasks.some(({ framework }) => framework !== tasks[0]?.framework) && !resourcesFit(sumResources(tasks), capacity)
   )
+}
+
+/** Returns the resources of an agent on which each of the tasks fits, one at a time. */
+function findSmallestAgentFor(tasks: readonly Resources[]): Resources {
+  const total = sumResources(tasks)
+  const largest = nonzeroResourceKinds(total).map((kind) => [
+    kind,
+    maxOverItems(tasks, (task) => resourceAmount(task, kind)),
+  ])
+  return { ...total, ...Object.fromEntries(largest) }
 }
 
 export const mesosStory: LabStory<FinishedMesosRun> = {
@@ -133,19 +149,21 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
         : 'Can the remaining tasks still finish?'
       return { question, ...remedy }
     }
-    const [oversized] = listOversizedMesosTasks(run.end, tasks)
-    if (oversized !== undefined)
+    const oversized = listOversizedMesosTasks(run.end, tasks)
+    if (oversized.length > 0)
       return {
         question: 'Does an oversized task start if one agent is large enough?',
         label: 'Add an agent that fits',
         actions: [
-          { do: 'addAgent', agent: { name: findFreeNumberedName(run.end, 'S'), ...sumResources([oversized]) } },
+          { do: 'addAgent', agent: { name: findFreeNumberedName(run.end, 'S'), ...findSmallestAgentFor(oversized) } },
         ],
       }
     if (run.end.networkPartition !== undefined)
       return { question: 'What does the master do when the partition heals?', ...HEAL_NETWORK_REMEDY }
     // The user has already compared two allocation modules.
     if (run.original && run.original.scenario.config.allocator !== run.scenario.config.allocator) return undefined
+    // After a fault, the outcome would still be about the fault, and would not answer the question.
+    if (tasks.some(({ attempt }) => attempt > 1)) return undefined
     const allocator = run.scenario.config.allocator === 'drf' ? 'priority' : 'drf'
     if (run.scenario.config.scheduler !== 'mesos' || !doFrameworksCompete(run, tasks)) return undefined
     return {
