@@ -18,7 +18,7 @@ export function formatPlacementReason(reason: ReplicaPlacementReason): string {
     case 'requested':
       return 'requested rack'
     case 'fallback':
-      return 'fallback choice'
+      return 'no suitable rack'
   }
 }
 

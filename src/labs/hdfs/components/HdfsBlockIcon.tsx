@@ -12,6 +12,8 @@ export function iconStyleOfDiskBlock({ status }: DiskBlockViewModel, isShaded: b
   return status === 'stored' ? (isShaded ? 'chosen' : 'plain') : status
 }
 
+export const MIN_BLOCK_HEIGHT_FOR_DETAIL = 40
+
 interface HdfsBlockIconProps {
   box: PixelRect
   look: BlockIconStyle
@@ -33,7 +35,9 @@ export function HdfsBlockIcon(props: HdfsBlockIconProps) {
   const cut = Math.min(12, width * 0.2, height * 0.28)
   const fontSize = height > 26 && width > 48 ? (width > 64 ? 16 : 14) : 13
   const label = height >= 15 && firstTextThatFits([id, shortenBlockId(id)], width - 2, fontSize)
-  const hasDetail = height >= (id ? 40 : 15) && (parts !== undefined || firstTextThatFits([detail], width - 10, 13))
+  const hasDetail =
+    height >= (id ? MIN_BLOCK_HEIGHT_FOR_DETAIL : 15) &&
+    (parts !== undefined || firstTextThatFits([detail], width - 10, 13))
   const upper = hasDetail ? { ...box, y: y + 2, height: height - 23 } : box
   const lower = id ? { ...box, y: y + height - (height > 56 ? 28 : 23), height: 19 } : box
   const xAt = (offset: number) => x + 3 + ((width - 6) * offset) / blockBytes

@@ -11,7 +11,7 @@ import { colorOfBlock } from '../model/blockColor.ts'
 import { hasUsableReplica } from '../model/hdfsViewModel.ts'
 import { describeDataRead } from '../model/readResult.ts'
 import styles from './figure.module.css'
-import { HdfsBlockIcon } from './HdfsBlockIcon.tsx'
+import { HdfsBlockIcon, MIN_BLOCK_HEIGHT_FOR_DETAIL } from './HdfsBlockIcon.tsx'
 import { HdfsCardFrame } from './HdfsCardFrame.tsx'
 import { nodeCardAttributes } from './nodeCardAttributes.ts'
 
@@ -34,7 +34,9 @@ export function HdfsClientCard({ drawing }: { drawing: HdfsFigureAtStep }) {
     blockBytes < MIN_REALISTIC_BLOCK_BYTES
       ? [`A block has ${blockBytes} bytes here, 64 or 128 MB in real HDFS`, `Blocks of ${blockBytes} bytes`]
       : []
-  const hasPadding = viewModel.blocks.some(({ parts }) => parts?.some(({ record }) => record === null))
+  const hasPadding =
+    client.files.some(({ strip }) => strip.height >= MIN_BLOCK_HEIGHT_FOR_DETAIL) &&
+    viewModel.blocks.some(({ parts }) => parts?.some(({ record }) => record === null))
   const hints = hasPadding ? ['The gray part of a block is padding', 'Gray: padding'] : blockSize
   // The card already names the file, so a failure that is too long omits the name.
   const failure = lastRequest?.failure

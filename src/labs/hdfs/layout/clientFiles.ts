@@ -37,7 +37,9 @@ export function layOutClientCard(
 ): ClientCardLayout {
   const body = bodyOfHdfsCard(layout.client, layout)
   const isNarrow = body.width < MIN_WIDTH_FOR_SUBTITLE
-  const top = isNarrow ? 2 * NOTE_LINE_HEIGHT + 2 : 0
+  // Appended records need high blocks, and matter more than the description of the request.
+  const hasRequestLines = isNarrow && !viewModel.blocks.some(({ parts }) => parts)
+  const top = hasRequestLines ? 2 * NOTE_LINE_HEIGHT + 2 : 0
   const minRowHeight = CAPTION_HEIGHT + STRIP_HEIGHT.min + 4
   const space = body.height - top
   // The footer gives way to a file, but takes the space that is too low for one.
@@ -63,7 +65,11 @@ export function layOutClientCard(
     }
   })
   return {
-    requestLines: isNarrow ? wrapText(viewModel.lastRequest?.words ?? '', body.width, 13, 2) : undefined,
+    requestLines: hasRequestLines
+      ? wrapText(viewModel.lastRequest?.words ?? '', body.width, 13, 2)
+      : isNarrow
+        ? []
+        : undefined,
     files,
     footer: { ...body, y: area.y + area.height, height: footerHeight },
   }

@@ -1,6 +1,7 @@
 import { sum } from 'd3-array'
 import { useMemo } from 'react'
 import { plannedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import type { StageState } from '../../../ui/stage/useStage.ts'
 import { jobDataKindOf, listHiddenJobColumns } from '../layout/columnWidths.ts'
 import { countLinesOfJobContent } from '../layout/contentLines.ts'
@@ -39,8 +40,13 @@ export function useJobLayout(
   const hasCombiner = viewModel.shape.combiner
   const isChain = useMemo(() => plannedJobsOf(config).length > 1, [config])
   const { nodes: hasNodes, mapOutput: showsMapOutput, reducers: showsReducers, allPhases: wantsAllPhases } = toggles
+  // A phone fits only two columns of long values, and a file repeats the results of reduce.
+  const isCramped =
+    content === 'custom' && focus === 'output' && reducers > 0 && (size?.width ?? 0) < STAGE_PHONE_BREAKPOINT_px
+  const hasFiles = viewModel.outputs.every(({ status }) => status === 'stored' || status === 'gone')
+  const omitted = isCramped && (hasFiles ? 'result' : 'output')
   return useMemo(() => {
-    const hidden = listHiddenJobColumns(showsMapOutput, showsReducers)
+    const hidden = listHiddenJobColumns(showsMapOutput, showsReducers).concat(omitted || [])
     const job = { ...final, maps, reducers, content, hasCombiner, isChain, hasNodes, wantsAllPhases, hidden }
     return size && layOutJobFigure(size, zoom, job, focus)
   }, [
@@ -57,5 +63,6 @@ export function useJobLayout(
     showsReducers,
     wantsAllPhases,
     focus,
+    omitted,
   ])
 }

@@ -225,6 +225,6 @@ function capsulesOfPartition(
   const [value] = markedKey === undefined ? [] : findValuesForKey(data, encodeUtf8(markedKey))
   if (markedKey === undefined || value === undefined) return [{ label: count, key: undefined }]
   const first = capsuleOf([markedKey, pairValueForDisplay(value)])
-  const label = [`${first.label} +${records - 1}`, first.label].find((label) => fits([{ ...first, label }]))
-  return [{ label: label ?? count, key: markedKey }]
+  const label = `${first.label} +${records - 1}`
+  return [{ label: fits([{ ...first, label }]) ? label : count, key: markedKey }]
 }

@@ -102,6 +102,8 @@ export function layOutJobColumns(
 ): Record<JobColumn, JobColumnExtent> {
   const open = { ...PLANS[plan].open }
   for (const column of hidden) delete open[column]
+  // Without the results of reduce, the file is the only place that shows them.
+  if (open.output && open.reduce && !open.result) open.output = open.reduce
   const neededBy = (column: JobColumn) => {
     const needed = (open[column]?.[0] ?? 0) * zoom
     if (column === 'lanes') return Math.min(needed, width * 0.26)

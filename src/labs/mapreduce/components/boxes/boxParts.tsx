@@ -92,7 +92,7 @@ export function JobBoxTitle({ box, layout, names, notes = [], isQuiet, indent = 
   // A note about a failure or a backup matters more than the full name.
   const urgent = notes.filter(({ tone }) => tone !== 'faint')
   // The new worker alone is better than an abbreviated name beside both workers.
-  if (urgent[0]?.isDispensable && !fits(names[0] ?? '', urgent) && fits(names[0] ?? '', urgent.slice(1)))
+  if (urgent[0]?.isDispensable && !fits(names[0] ?? '', urgent))
     return <JobBoxTitle {...{ box, layout, names, isQuiet, indent }} notes={urgent.slice(1)} />
   const name = names.find((text) => fits(text, urgent)) ?? names.find((text) => fits(text, [])) ?? ''
   const fitted = fits(name, notes) ? notes : notes.map((note) => ({ ...note, text: note.shortText ?? note.text }))
@@ -131,11 +131,18 @@ export function notesAboutWorkers(
     })
   if (worker === undefined) return notes
   if (byBackup) {
-    notes.push({ text: `backup on ${worker}`, tone: 'greenInk' })
+    notes.push({ text: `backup on ${worker}`, shortText: worker, tone: 'greenInk' })
     return killed === undefined ? notes : [...notes, { text: `killed on ${killed}`, tone: 'faint' }]
   }
   const place = failed === undefined ? 'on' : failed === worker ? 'again on' : 'now'
-  notes.push({ text: `${place} ${worker}`, tone: failed === undefined ? 'faint' : 'greenInk' }, ...backup)
+  notes.push(
+    {
+      text: `${place} ${worker}`,
+      ...(failed !== undefined && { shortText: worker }),
+      tone: failed === undefined ? 'faint' : 'greenInk',
+    },
+    ...backup,
+  )
   if (backupWorker === undefined && slow > 1) notes.push({ text: `${slow}× slower`, tone: 'struck' })
   return notes
 }
