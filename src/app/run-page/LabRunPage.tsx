@@ -131,7 +131,9 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   const Intro = hasIntro ? views.intro?.Screen : undefined
   const hasConclusion = !hasActivity && currentConclusion(opened) !== undefined
   // A notice below the sentence would shrink the last headline of a lesson, so the summary takes it if there is space.
-  const isCramped = useMediaQuery(BREAKPOINTS.narrow) || presenting || shownPane !== undefined
+  // A phone has that space inside its folded summary.
+  const isSummaryFolded = useMediaQuery(BREAKPOINTS.phone) && isKeyStepMode
+  const isCramped = (useMediaQuery(BREAKPOINTS.narrow) && !isSummaryFolded) || presenting || shownPane !== undefined
   const isLesson = opened.source.builtIn !== undefined && opened.branch === 0 && scenario.beats !== undefined
   const isNoticeInSummary = isLesson && summaryTarget !== undefined && !isCramped
   const summary = <SummaryCard hasNotice={isNoticeInSummary} />

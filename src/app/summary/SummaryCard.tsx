@@ -63,6 +63,7 @@ function CardOfRun({ opened, views, hasNotice }: { opened: LoadedRun; views: Lab
         'data-suggestion': true,
       }
     : onward
+  const notice = hasNotice && <RunFailureNotice opened={opened} views={views} offeredRemedy={suggestion?.label} />
   return (
     <section className={styles.card} aria-label="Summary" data-summary={isOutcome ? 'outcome' : 'lesson'}>
       {idea &&
@@ -70,6 +71,7 @@ function CardOfRun({ opened, views, hasNotice }: { opened: LoadedRun; views: Lab
           <details className={styles.facts}>
             <summary>Summary of the lesson</summary>
             <p className={styles.idea}>{idea}</p>
+            {notice}
           </details>
         ) : (
           <>
@@ -87,7 +89,7 @@ function CardOfRun({ opened, views, hasNotice }: { opened: LoadedRun; views: Lab
           ))}
         </p>
       )}
-      {hasNotice && <RunFailureNotice opened={opened} views={views} offeredRemedy={suggestion?.label} />}
+      {!(idea && isFolded) && notice}
       {isOutcome &&
         (isNarrow ? (
           <div>
