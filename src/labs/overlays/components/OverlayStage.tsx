@@ -3,6 +3,7 @@ import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { OVERLAYS_BY_NAME } from '../../../protocols/overlays/overlaysByName.ts'
 import type { OverlayNodeState } from '../../../protocols/overlays/peer.ts'
+import { useDisplayedKeyStep } from '../../../store/player/useDisplayedKeyStep.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useChosenNode } from '../../../store/view.ts'
 import {
@@ -53,13 +54,14 @@ function Stage({ opened }: { opened: LoadedRun<OverlayNodeState> }) {
   const stage = useStage(FIGURE_TOGGLES_BY_DHT[overlay])
   const { size, toggles } = stage
   const { zoom, origin, width, height } = useSpaceAvailableToFigure(stage, SIZING)
+  const isKeyStep = useDisplayedKeyStep()?.step === opened.cursor || frame.featuredMessages !== undefined
   const drawn = useMemo(() => {
     if (size === undefined || toggles.table) return undefined
     const bounds = { x: origin.x / zoom, y: TOP, width, height: height - TOP }
     const figure = FIGURE_BUILDERS_BY_DHT[picture.rules.overlay](picture, bounds, toggles)
     const hops = toggles.route ? layOutOverlayHops(picture, figure.plan) : []
-    return { ...figure, hops, messages: layOutOverlayMessages(picture, figure.plan, hops, zoom) }
-  }, [picture, size, zoom, origin, width, height, toggles])
+    return { ...figure, hops, messages: layOutOverlayMessages(picture, figure.plan, hops, zoom, isKeyStep) }
+  }, [picture, size, zoom, origin, width, height, toggles, isKeyStep])
   return (
     <StageFigure
       stage={{ ...stage, selected: focusedNode }}

@@ -1,4 +1,7 @@
+import { Frame } from '../../../engine/record/frame.ts'
+import { kindOfHandlerInput } from '../../../engine/run/stableNamesOfSteps.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { DhtRequestTimeout } from '../../../protocols/dht/pendingRequests.ts'
 import type { OverlayMessage } from '../../../protocols/overlays/messages.ts'
 import { formatOverlayMessage, formatShortOverlayMessage } from '../../../protocols/overlays/messages.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
@@ -13,8 +16,9 @@ import {
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { type MessageTravelPath, pointOnTravelPath, travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
-import { messagesByImportance } from '../../../scene/visibleMessages.ts'
+import { messagesByImportance, type VisibleMessage } from '../../../scene/visibleMessages.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
+import type { OverlayFrame } from '../typedRun.ts'
 import type { CenteredRect, DhtFigureLayout, OverlayNodeShape } from './overlayLayout.ts'
 
 /** The numbered arrow for one hop of a query. */
@@ -64,14 +68,46 @@ function getObstacles({ marks }: DhtFigureLayout): { at: Point; radius: number }
   )
 }
 
+/** A key step draws the messages that it is about. For a timeout, that is the request that got no reply. */
+export function listMessagesOfKeyStep(frame: OverlayFrame): VisibleMessage[] {
+  const { last, recording, cursor } = frame
+  const timer = last?.kind === 'timer' ? (last.input as DhtRequestTimeout) : undefined
+  const unanswered =
+    timer?.kind === 'timeout' &&
+    recording.messages.findLast(
+      ({ from, lost, endStep, message }) =>
+        lost && endStep < cursor && from === last?.node && Object(message).request === timer.request,
+    )
+  const retry = last?.sent.length === 1 ? last.sent : []
+  const shown = messagesByImportance(
+    unanswered && !frame.featuredMessages
+      ? new Frame(recording, cursor, frame.revealsFuture, [unanswered.id, ...retry])
+      : frame,
+  )
+  const subjects = shown.filter(
+    ({ look, record }) =>
+      look.tone === 'lost' || (look.tone === 'told' && (record.message as OverlayMessage).kind !== 'ack'),
+  )
+  // Parallel queries belong together, even if an earlier step has sent some of them.
+  const isParallel = ({ record: { from, message } }: VisibleMessage) =>
+    subjects.some(
+      ({ look, record }) =>
+        look.tone === 'told' &&
+        record.from === from &&
+        kindOfHandlerInput(record.message) === kindOfHandlerInput(message),
+    )
+  return subjects.length > 0 ? shown.filter((one) => subjects.includes(one) || isParallel(one)) : shown
+}
+
 /** Lays out the in-flight messages in screen pixels. The most important message comes last. */
 export function layOutOverlayMessages(
   { frame }: OverlayViewModel,
   layout: DhtFigureLayout,
   hops: readonly OverlayHopArrowShape[],
   zoom: number,
+  isKeyStep = false,
 ): MessageDrawingModel<MessageTravelPath>[] {
-  const routes = messagesByImportance(frame)
+  const routes = (isKeyStep ? listMessagesOfKeyStep(frame) : messagesByImportance(frame))
     .slice(0, MAX_DRAWN_ITEMS)
     .flatMap(({ record, look }): MessageWithCandidatePositions<MessageTravelPath>[] => {
       const [from, to] = [layout.marks.get(record.from as DhtId), layout.marks.get(record.to as DhtId)]

@@ -88,7 +88,7 @@ export function buildPrefixRoutingTableModel(model: OverlayViewModel): {
   }
   const { pointers } = after as TapestryNodeState
   const isSought = (key: DhtId) => key === request?.task.key
-  const cells = sort(Object.keys(pointers).map(Number), (key) => !isSought(key)).map((key) =>
+  let cells = sort(Object.keys(pointers).map(Number), (key) => !isSought(key)).map((key) =>
     cell(
       isSought(key) ? 'pointers' : undefined,
       pointers[key] ?? [],
@@ -96,6 +96,7 @@ export function buildPrefixRoutingTableModel(model: OverlayViewModel): {
       (id) => [`key ${key} → ${id}`, `${key} → ${id}`, `→ ${id}`],
     ),
   )
+  if (!isNodeUp(frame, focusedNode)) cells = cells.map((pointer) => ({ ...pointer, isDead: true }))
   const rest: PrefixTableCell = { labels: [`${cells.length - 2} more`], look: 'itself', isDead: false }
   return {
     rows,
