@@ -19,6 +19,7 @@ interface ReplyTimeBarsProps extends WebTiersFigureProps {
 /** Draws the time that the web server has waited for each reply, in the row of the reply's shard. */
 export function ReplyTimeBars({ picture: { waits, operation, elapsed_ms }, plan, xOf }: ReplyTimeBarsProps) {
   const latest_ms = maxOverItems(waits, ({ to_ms }) => to_ms)
+  const isWaiting = waits.some(({ outcome }) => outcome === 'waiting')
   const nowX = xOf(elapsed_ms)
   // The total time that the user waited. It is longer than the longest bar, because the response must still travel from
   // the web server through the load balancer to the user.
@@ -50,7 +51,13 @@ export function ReplyTimeBars({ picture: { waits, operation, elapsed_ms }, plan,
                 key={i}
                 className={
                   styles[
-                    outcome === 'unused' ? outcome : isRetry ? 'again' : to_ms === latest_ms ? 'longest' : 'answered'
+                    outcome === 'unused'
+                      ? outcome
+                      : isRetry
+                        ? 'again'
+                        : (isWaiting ? outcome === 'waiting' : to_ms === latest_ms)
+                          ? 'longest'
+                          : 'answered'
                   ]
                 }
                 x={xOf(from_ms)}
@@ -62,6 +69,13 @@ export function ReplyTimeBars({ picture: { waits, operation, elapsed_ms }, plan,
                 data-outcome={outcome}
               />
             ))}
+            {row.some(({ outcome }) => outcome === 'waiting') &&
+              plan.hasRowLabels &&
+              plan.width - nowX > 2 * LABEL_SPACE && (
+                <text x={nowX + 6} y={4}>
+                  waiting
+                </text>
+              )}
             {isOver && plan.hasRowLabels && (
               <text x={(nowX - endX < LABEL_SPACE ? nowX : endX) + 6} y={4}>
                 {Math.round(end_ms)}

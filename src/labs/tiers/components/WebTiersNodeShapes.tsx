@@ -14,7 +14,10 @@ import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
 import { webTiersMessagePath } from '../layout/messages.ts'
 import type { WebTiersLayout } from '../layout/tiersLayout.ts'
 import type { WebTiersViewModel } from '../model/tiersViewModel.ts'
+import { findCachedVersion } from '../model/tiersViewModel.ts'
 import styles from './figure.module.css'
+
+const VERSION_HEIGHT = 18
 
 const WIRES = [
   ...[...WEB_TIERS_USERS, ...WEB_SERVER_NODES].map((from) => ({ from, to: LOAD_BALANCER_NODE })),
@@ -30,11 +33,8 @@ export interface WebTiersFigureProps {
 }
 
 /** Draws the nodes of both tiers, and the paths that the current request has taken between them. */
-export function WebTiersNodeShapes({
-  picture: { frame, sent, active },
-  plan,
-  chosen,
-}: WebTiersFigureProps & { chosen?: Address }) {
+export function WebTiersNodeShapes({ picture, plan, chosen }: WebTiersFigureProps & { chosen?: Address }) {
+  const { frame, sent, active } = picture
   const pathsOf = (ends: readonly { from: Address; to: Address }[]) =>
     ends.map(({ from, to }) => travelPathToSvg(webTiersMessagePath(plan, from, to))).join('')
   return (
@@ -49,6 +49,7 @@ export function WebTiersNodeShapes({
         const rx = depth === 1 || depth === 4 ? 8 : height / (height < 20 ? 4 : 2)
         const isDown = !isNodeUp(frame, name)
         const activity = plan.isNarrow ? undefined : describeActivity(frame.state(name))
+        const cached = isDown || plan.pitch < height + VERSION_HEIGHT ? undefined : findCachedVersion(picture, name)
         const isThin = depth === 3 && !plan.hasRowLabels
         return (
           <g
@@ -72,6 +73,11 @@ export function WebTiersNodeShapes({
             {!isThin && (
               <text className={styles.name} y={activity ? -4 : 4.5}>
                 {name}
+              </text>
+            )}
+            {cached && (
+              <text className={cached.isStale ? styles.failed : styles.strong} y={-height / 2 - 5}>
+                v{cached.version}
               </text>
             )}
             {activity && <text y={13}>{activity}</text>}

@@ -12,10 +12,11 @@ import type { WebTiersViewModel } from '../model/tiersViewModel.ts'
 import type { WebTiersLayout, WebTiersNodeBox } from './tiersLayout.ts'
 
 /**
- * The maximum number of messages to draw. If more are in flight, the least important ones are omitted. This limit does
+ * The maximum number of messages to draw. If more are in flight, only a sample is drawn. This limit does
  * not apply to the bars that show the reply times.
  */
 const MAX_MESSAGES = 24
+const SAMPLE_SIZE = 10
 
 /** Returns the path of a message. A reply follows its request's path in reverse. */
 export function webTiersMessagePath(layout: WebTiersLayout, from: Address, to: Address): RoundedPolyline {
@@ -62,7 +63,11 @@ export function layOutWebTiersMessages(
   { frame }: WebTiersViewModel,
   layout: WebTiersLayout,
 ): MessageDrawingModel<RoundedPolyline>[] {
-  const routes = messagesByImportance(frame)
+  const all = messagesByImportance(frame)
+  // An even sample of a large fan-out spans all shards. Its first messages would reach only the top rows.
+  const stride = all.length > MAX_MESSAGES ? Math.ceil(all.length / SAMPLE_SIZE) : 1
+  const routes = all
+    .filter(({ look }, i) => i % stride === 0 || i === all.length - 1 || look.arrives || look.tone === 'lost')
     .slice(0, MAX_MESSAGES)
     .map(({ record, look }) => ({
       record,

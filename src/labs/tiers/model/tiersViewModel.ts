@@ -118,3 +118,13 @@ const CACHE_RESULT_BY_KIND: Partial<Record<WebTiersMessage['kind'], ShardReplyWa
   find: 'miss',
   ack: 'put',
 }
+
+/** Returns the version of the requested page in a replica's cache, once that page has been updated. */
+export function findCachedVersion({ frame, operation }: WebTiersViewModel, name: Address) {
+  const state = frame.state(name)
+  const key: number = Object(operation?.description).key
+  const latest = (frame.state('db') as WebTiersDatabaseState).versions[key]
+  if (!latest || state?.role !== 'copy' || !state.cache.includes(key)) return undefined
+  const version = state.versions[key] ?? 0
+  return { version, isStale: version < latest }
+}
