@@ -1,4 +1,4 @@
-import { useLayoutEffect, useRef, useState } from 'react'
+import { type CSSProperties, useLayoutEffect, useRef, useState } from 'react'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { TableWithColumnTitles } from '../../../ui/page/tableRows.tsx'
 import tiles from '../interleavings/InterleavingList.module.css'
@@ -32,7 +32,12 @@ export function ExecutedLinesList({ picture }: { picture: ThreadsViewModel }) {
         {rows.map(({ number, thread, text, result, watched }) => (
           <tr key={number}>
             <th scope="row">
-              <b className={threads.indexOf(thread) % 2 === 1 ? tiles.second : tiles.first}>{thread}</b>
+              <b
+                className={threads.indexOf(thread) % 2 === 1 ? tiles.second : tiles.first}
+                style={colorsOfLaterThread(threads.indexOf(thread))}
+              >
+                {thread}
+              </b>
             </th>
             <td>
               <code>{text}</code> {result !== undefined && <small>→ {result}</small>}
@@ -45,3 +50,9 @@ export function ExecutedLinesList({ picture }: { picture: ThreadsViewModel }) {
     </section>
   )
 }
+
+/** The first two threads have the colors of the interleavings. The next three get their own. */
+const colorsOfLaterThread = (index: number): CSSProperties | undefined =>
+  index > 1 && index < 5
+    ? { background: `var(--cat-${index + 1}-tint)`, color: `var(--cat-${index + 1}-ink)`, boxShadow: 'inset 0 0 0 1px' }
+    : undefined

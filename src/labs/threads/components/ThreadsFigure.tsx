@@ -27,11 +27,14 @@ export function ThreadsFigure(props: ThreadsFigureProps) {
 
 /** Draws the threads above their shared objects, with the held locks, the wait-for graph and the last memory access. */
 function SharedMemoryFigure({ picture, plan, chosen }: ThreadsFigureProps) {
-  const { survey, actor, lastAccess } = picture
+  const { survey, actor, lastAccess, mail } = picture
   const { blockedForever, race } = survey
   const at = (name: string) => plan.nodes.get(name) as CenteredBox
   const cell = (name: string) => plan.cells.get(name) as CenteredBox
   const band = plan.nodes.get(SHARED_MEMORY_ADDRESS)
+  const [firstWait] = survey.threads.flatMap((thread) =>
+    survey.waitsFor(thread).map((other) => curveOfWaitForGraphEdge(at(thread.name), at(other), plan.area)),
+  )
   const isLastAccess = (name: string, on: string) => name === actor && on === lastAccess?.on
   return (
     <>
@@ -75,10 +78,16 @@ function SharedMemoryFigure({ picture, plan, chosen }: ThreadsFigureProps) {
           </g>
         )
       })}
+      {firstWait && !mail && (
+        <text className={`${styles.text} ${styles.onLine}`} {...pointOnCurve(firstWait, 0.5)} dy="0.35em">
+          waits for
+        </text>
+      )}
       {[...plan.cells].map(([name, spot]) => {
         const kind = survey.code.shared[name]?.kind as string
-        const text = formatSharedObjectValue(survey, name)
         const isChanged = lastAccess?.on === name && lastAccess.op !== 'read' && !lastAccess.answer.waits
+        // The last arrival resets the barrier's count at once.
+        const text = kind === 'barrier' && isChanged ? 'open' : formatSharedObjectValue(survey, name)
         const isRaced = race?.on === name
         return (
           <g
@@ -109,6 +118,13 @@ function SharedMemoryFigure({ picture, plan, chosen }: ThreadsFigureProps) {
         )
       })}
       {actor && lastAccess && <AccessArrow thread={at(actor)} cell={cell(lastAccess.on)} used={lastAccess} />}
+      {mail && (
+        <LabeledArrow
+          way={curveOfWaitForGraphEdge(at(mail.from), at(mail.to), plan.area)}
+          text={`send ${mail.value}`}
+          position={0.5}
+        />
+      )}
     </>
   )
 }
@@ -134,11 +150,15 @@ function AccessArrow({ thread, cell, used: { op, value = 0, answer } }: AccessAr
   const way = op === 'read' ? curveBetweenShapes(cell, thread) : curveBetweenShapes(thread, cell)
   const addend = value < 0 ? `− ${-value}` : `+ ${value}`
   const text = op === 'read' || op === 'write' ? `${op} ${answer.value}` : op === 'add' ? addend : op
+  return <LabeledArrow way={way} text={text} position={op === 'read' ? 0.6 : 0.4} />
+}
+
+function LabeledArrow({ way, text, position }: { way: BezierCurve; text: string; position: number }) {
   const width = estimateTextWidth(text, 17) + 20
   return (
     <g className={styles.use}>
       <path d={curveToSvgPath(way)} markerEnd="url(#head-message)" />
-      <g transform={`translate(${formatSvgPoint(pointOnCurve(way, op === 'read' ? 0.6 : 0.4))})`}>
+      <g transform={`translate(${formatSvgPoint(pointOnCurve(way, position))})`}>
         <rect {...rectCenteredAt(ORIGIN_POINT, width, 24)} rx={12} />
         <text className={styles.code} dy="0.35em">
           {text}

@@ -7,6 +7,7 @@ import type {
   MemoryAccess,
   MemoryAccessResult,
   ThreadState,
+  ThreadsMessage,
   ThreadsNodeState,
 } from '../../../protocols/threads/state.ts'
 
@@ -18,6 +19,8 @@ export interface ThreadsViewModel {
   readonly actor?: string
   /** The access to the shared memory in the line that has just run. */
   readonly lastAccess?: MemoryAccess & { readonly answer: MemoryAccessResult }
+  /** The message that one thread has just received from another. */
+  readonly mail?: { readonly from: string; readonly to: string; readonly value: number }
 }
 
 export function buildThreadsViewModel(frame: Frame<ThreadsNodeState>): ThreadsViewModel {
@@ -25,7 +28,9 @@ export function buildThreadsViewModel(frame: Frame<ThreadsNodeState>): ThreadsVi
   const { last } = frame
   if (last?.before?.role !== 'thread' || isRoutineStep(last)) return { frame, survey }
   const actor = last.node as string
-  const answer = last.input as MemoryAccessResult | null
+  const answer = last.input as ThreadsMessage | null
+  if (answer?.kind === 'mail')
+    return { frame, survey, actor, mail: { from: last.from as string, to: actor, value: answer.value } }
   if (answer?.kind !== 'answer') return { frame, survey, actor }
   const access = survey.code.accessOf(actor, last.before)
   return { frame, survey, actor, lastAccess: access && { ...access, answer } }
