@@ -85,6 +85,9 @@ export function layOutCombinedSystemsMessages(
       // The message travels along a horizontal line below the sender's row or the receiver's row, whichever is higher.
       const rowOf = (node: Address) => layout.rows[layerOfNode(node, record.message)]
       const { from, to } = record
+      // The client already looks up its next word, which would seem to belong to the finished request on screen.
+      if (model.isAtKeyStep && model.active.layer === 'quorum' && model.request?.answer && rowOf(to).layer === 'chord')
+        return []
       const messageY = Math.min(rowOf(from).street, rowOf(to).street)
       const out = connectorPath(model, layout, from, rowOf(from), messageY, -10)
       const into = connectorPath(model, layout, to, rowOf(to), messageY, 10).reverse()

@@ -61,7 +61,7 @@ export function findTaskOfCurrentStep(
 
 /**
  * The put or get that the figure shows for the key-value store. It is the request that the current step belongs to. For
- * other steps, it is the request in progress, or else the latest request.
+ * other steps, it is the request in progress, or else the latest request, preferably for a quoted word.
  */
 export interface KeyValueStoreRequest {
   readonly verb: 'put' | 'get'
@@ -80,6 +80,7 @@ export function currentKeyValueStoreRequest(
   frame: Frame,
   { parts: { quorum } }: CombinedSystemsConfig,
   lastCrashStep: number,
+  headline = '',
 ): KeyValueStoreRequest | undefined {
   const { errands, lookupTimer, operations } = getStoreClientState(frame)
   const [errand] = errands
@@ -90,10 +91,14 @@ export function currentKeyValueStoreRequest(
     need: verb === 'put' ? quorum.w : quorum.r,
   })
   const { part, body } = Object(frame.last?.input)
+  const quoted = frame.operations.findLast(
+    ({ node, description }) =>
+      node === STORE_CLIENT_ADDRESS && headline.includes(`“${(description as QuorumRequest).key}”`),
+  )
   const touched = part === 'quorum' ? findOperationById(frame.operations, body.operation ?? 0) : undefined
   if (touched === undefined && errand !== undefined && lookupTimer !== null)
     return { ...describeRequest(errand.value === null ? 'get' : 'put', errand.word), responders: [], answer: undefined }
-  const operation = touched ?? frame.operations.findLast(({ node }) => node === STORE_CLIENT_ADDRESS)
+  const operation = touched ?? quoted ?? frame.operations.findLast(({ node }) => node === STORE_CLIENT_ADDRESS)
   if (operation === undefined) return undefined
   const description = operation.description as QuorumRequest
   const result = operation.result as QuorumPutResult | QuorumGetResult | undefined

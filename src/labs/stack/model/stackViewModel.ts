@@ -25,6 +25,7 @@ export interface CombinedSystemsViewModel {
   readonly machines: readonly StackMachineViewModel[]
   /** The layer and machine on which the last step happened. */
   readonly active: { readonly layer: CombinedSystemsLayer | undefined; readonly machine: string | undefined }
+  readonly isAtKeyStep: boolean
   readonly currentTask: TaskWithMachineAndBlock | undefined
   readonly request: KeyValueStoreRequest | undefined
   /**
@@ -38,6 +39,7 @@ export function buildCombinedSystemsViewModel(
   frame: Frame,
   config: CombinedSystemsConfig,
   outage?: MachineOutage,
+  headline?: string,
 ): CombinedSystemsViewModel {
   const { recording, cursor, last } = frame
   const previous = new Frame(recording, Math.max(0, cursor - 1))
@@ -61,6 +63,7 @@ export function buildCombinedSystemsViewModel(
     machines,
     currentTask,
     failure,
+    isAtKeyStep: headline !== undefined,
     active: {
       // A crash or a recovery affects all layers of a machine at once.
       layer:
@@ -69,6 +72,6 @@ export function buildCombinedSystemsViewModel(
           : layerOfNode(last.node, last.input),
       machine: currentTask?.machine ?? findMachineOfNode(last?.node, config),
     },
-    request: currentKeyValueStoreRequest(frame, config, world.cursor),
+    request: currentKeyValueStoreRequest(frame, config, world.cursor, headline),
   }
 }

@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import { useDisplayedKeyStep } from '../../../store/player/useDisplayedKeyStep.ts'
 import { useChosenNode } from '../../../store/view.ts'
 import { useCombinedSystemsRun } from '../typedRun.ts'
 import { findMachineOfNode } from './layerNodes.ts'
@@ -12,11 +13,12 @@ import { buildCombinedSystemsViewModel, type CombinedSystemsViewModel } from './
 export function useStackViewModel(): CombinedSystemsViewModel | undefined {
   const { frame, scenario, recording } = useCombinedSystemsRun() ?? {}
   const chosen = useChosenNode()
+  const headline = useDisplayedKeyStep()?.definition.claim
   return useMemo(() => {
     if (!scenario || !frame || !recording) return undefined
     const { config } = scenario
     const past = machineOutagesOf(recording).filter(({ crashStep }) => crashStep.index <= frame.cursor)
     const outage = past.findLast(({ machine }) => machine === findMachineOfNode(chosen, config)) ?? past.at(-1)
-    return buildCombinedSystemsViewModel(frame, config, outage)
-  }, [frame, scenario, recording, chosen])
+    return buildCombinedSystemsViewModel(frame, config, outage, headline)
+  }, [frame, scenario, recording, chosen, headline])
 }
