@@ -26,8 +26,8 @@ import { type CustomNodeBox, type CustomProtocolFigureLayout, getNodeBoxRect } f
  * its reply from using the same line.
  */
 const CURVE_OFFSETS = [22, 56, -46, 90, -90, 140, -140]
-/** A message between two cards on one side makes a wide turn through the network. */
-const SAME_SIDE_OFFSETS = [110, -110, 170, -170, 60, -60]
+/** A message between two cards on one side makes a turn through the network. Each direction has its own turn. */
+const SAME_SIDE_OFFSETS = [110, -40, 170, -110, 60, -170]
 const PROBES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9]
 /** Messages that share a channel line up from `front` backward over `length`. Both are fractions of the path. */
 const QUEUE = { front: 0.9, length: 0.8 }

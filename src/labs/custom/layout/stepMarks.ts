@@ -69,7 +69,7 @@ export function layOutCustomStepMarks(
   const text = sets.flatMap(({ label }) => label ?? []).join(' · ')
   return {
     ...labelOutlines(outlines, text, layout),
-    arrivals: layOutArrivals(causes, module, layout),
+    arrivals: layOutArrivals(causes, module, layout, frame),
     viewError: errors.find(isNotUndefined),
   }
 }
@@ -79,12 +79,12 @@ export function layOutCustomStepMarks(
  * Returns nothing if the messages that the step sends matter more. A message that was just lost draws itself.
  */
 function findCauses(
-  { last, recording, cursor }: Frame,
+  { last, recording, cursor, featuredMessages }: Frame,
   members: readonly string[],
   isKeyStep: boolean,
 ): MessageRecord[] {
   const latest = last && recording.message(last.messageId ?? -1)
-  if (last === undefined || latest?.endStep !== cursor) return []
+  if (last === undefined || latest?.endStep !== cursor || featuredMessages?.length) return []
   const describe = ({ message, to, lost }: MessageRecord) => [(message as CustomMessage).kind, to, lost].join()
   const others = members.includes(latest.from as string) ? withoutItem(members, latest.from as string) : []
   const earlier = others.flatMap(
@@ -140,7 +140,12 @@ function labelOutlines(outlines: readonly PixelRect[], label: string, { setLabel
   }
 }
 
-function layOutArrivals(records: readonly MessageRecord[], module: ProtocolModule, layout: CustomProtocolFigureLayout) {
+function layOutArrivals(
+  records: readonly MessageRecord[],
+  module: ProtocolModule,
+  layout: CustomProtocolFigureLayout,
+  { inFlight }: Frame,
+) {
   const { nodes, network } = layout
   if (nodes[0]?.card === undefined) return []
   const hasBubbles = network.width >= MIN_NETWORK_FOR_BUBBLES.width && network.height >= MIN_NETWORK_FOR_BUBBLES.height
@@ -157,7 +162,9 @@ function layOutArrivals(records: readonly MessageRecord[], module: ProtocolModul
     }
     const width =
       Math.max(measureCardText(label), field ? measureCardText(field.name + field.value, 'ui') + 18 : 0) + 22
-    const bubble = (hasBubbles ? BUBBLE_POSITIONS : [])
+    // A message that has arrived is ahead of the messages that are still in its channel.
+    const isAhead = inFlight.some(({ from, to }) => from === record.from && to === record.to)
+    const bubble = (hasBubbles ? [...(isAhead ? [0.82, 0.74] : []), ...BUBBLE_POSITIONS] : [])
       .map((t) => rectCenteredAt(pointOnCurve(path, t), width, field ? 46 : 24))
       .find(
         (rect) =>
