@@ -4,7 +4,7 @@ import { LogicalTimeDiagramOrChildren } from '../../features/logical-time/logica
 import { useHeadlineIfSelectionChanged, useLogicalTimeSettings } from '../../features/logical-time/settings.ts'
 import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
-import { currentConclusion } from '../../store/player/keySteps.ts'
+import { currentConclusion, currentKeyStepHeadline } from '../../store/player/keySteps.ts'
 import { useIsSteppingByKeySteps } from '../../store/player/player.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { usePresenterZoom } from '../../store/presenterZoom.ts'
@@ -22,6 +22,7 @@ import { FeatureSlot, RunPageFeaturesContext } from '../../ui/slots.tsx'
 import { HoldStillDuringAnimation } from '../../ui/stage/HoldStillDuringAnimation.tsx'
 import { RunPageActionsContext } from '../../ui/stage/runPageActions.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
+import { isAtEndOfRun } from '../../ui/stage/SummaryCardContainer.tsx'
 import { FigureZoomContext } from '../../ui/stage/zoom/figureZoom.ts'
 import { formatStepPosition } from '../../ui/timeline/controls/stepCounterText.ts'
 import { Timeline } from '../../ui/timeline/Timeline.tsx'
@@ -136,6 +137,8 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   const isCramped = (useMediaQuery(BREAKPOINTS.narrow) && !isSummaryFolded) || presenting || shownPane !== undefined
   const isLesson = opened.source.builtIn !== undefined && opened.branch === 0 && scenario.beats !== undefined
   const isNoticeInSummary = isLesson && summaryTarget !== undefined && !isCramped
+  const isExplainedByLesson =
+    isLesson && isKeyStepMode && !isAtEndOfRun(opened) && currentKeyStepHeadline(opened) !== undefined
   const summary = <SummaryCard hasNotice={isNoticeInSummary} />
   const editor = presenting ? undefined : views.editor
   const topicLine = (
@@ -186,7 +189,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
                           opened={opened}
                           views={views}
                           presenting={presenting}
-                          isSpokenOnly={isNoticeInSummary}
+                          isSpokenOnly={isNoticeInSummary || isExplainedByLesson}
                         />
                       )}
                     </div>
