@@ -42,7 +42,8 @@ export const raftLegend: readonly LegendEntry[] = [
   {
     drawing: drawCell('deleted'),
     name: 'Deleted entry',
-    meaning: 'The server has deleted this entry since the previous step, because it conflicts with the leader’s log.',
+    meaning:
+      'The server has deleted this entry since the previous step or key step, because it conflicts with the leader’s log.',
   },
   {
     drawing: (
@@ -52,7 +53,7 @@ export const raftLegend: readonly LegendEntry[] = [
     ),
     name: 'nextIndex',
     meaning:
-      'The leader sends this follower the entries after the flag. It moves the flag left until the entry before it matches.',
+      'The leader sends this follower the entries after the flag. The flag moves left until the preceding entry matches.',
   },
   {
     drawing: <path className={styles.partition} d="M4 16h56" />,

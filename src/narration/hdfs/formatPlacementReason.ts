@@ -18,7 +18,7 @@ export function formatPlacementReason(reason: ReplicaPlacementReason): string {
     case 'requested':
       return 'requested rack'
     case 'fallback':
-      return 'no suitable rack'
+      return 'no node fits the rack rule'
   }
 }
 

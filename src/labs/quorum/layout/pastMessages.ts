@@ -3,7 +3,7 @@ import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import { idsOfItems } from '../../../engine/text/collections.ts'
 import type { PhraseTable } from '../../../engine/text/phraseTable.ts'
 import type { QuorumMessage } from '../../../protocols/quorum/messages.ts'
-import { listVersions } from '../../../protocols/quorum/versions.ts'
+import { isSamePut, listVersions } from '../../../protocols/quorum/versions.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import {
   clamp,
@@ -123,7 +123,9 @@ export function layOutPastMessages(
       const isWritten = operation.do === 'put' && tone === 'plain'
       const copy = asQuorumReplicaState(frame.state(replica))?.copies[operation.key]
       const isKept =
-        isWritten && copy !== undefined && listVersions(copy).some(({ value }) => value === operation.value)
+        isWritten &&
+        copy !== undefined &&
+        listVersions(copy).some(({ version }) => isSamePut(version, operation.version))
       return [
         {
           name: `${kind} ${replica}${operation === put || operation === get ? '' : ` by ${card.name}`}`,

@@ -187,7 +187,7 @@ export function layOutQuorumReplicas(scene: QuorumDrawingContext, shared: readon
       if (state?.refusing) return { statuses: ['refuses the next write', 'refuses'], statusTone: 'failed' }
       if (isOther) return { statuses: [hint || scene.sloppy ? 'fallback' : 'other keys'] }
       if (hasDiscardedPut)
-        return { statuses: ['discarded the write', 'write ignored', 'ignored it'], statusTone: 'failed' }
+        return { statuses: ['discarded the write', 'write discarded', 'discarded'], statusTone: 'failed' }
       if (readStatus)
         return {
           statuses: [REPLICA_NOT_READ_REASON_LABELS[readStatus]],

@@ -68,7 +68,7 @@ export function RaftClusterAnnotations({
       logs && nextIndex && findLoweredNextIndices(model).size > 0 && 'nextIndex',
       <NextIndexMark key="sample" x={12} height={16} />,
     ],
-    [sequenceNumbers && '#1 = sequence number 1'],
+    [sequenceNumbers && frame.operations.length > 0 && '#1 = sequence number 1'],
     captionOfEntries('committed', true),
     captionOfEntries('not known to be committed', false),
     [

@@ -131,7 +131,7 @@ function ServerShape({ server, layout, isChosen, timesOutNext, hasCount }: Serve
   const status = hasVoted ? `${term}, voted for ${s.votedFor}` : firstTextThatFits(timeouts, textWidth, 13) || term
   const lines = isOneLine
     ? [
-        (hasVoted && firstTextThatFits([status, `${term}, voted ${s.votedFor}`], textWidth, 13)) ||
+        (hasVoted && firstTextThatFits([status, `${term}, vote: ${s.votedFor}`], textWidth, 13)) ||
           fitRaftRoleAndTerm(formatRaftRole(server), s.currentTerm, textWidth),
       ]
     : [formatRaftRole(server), status]

@@ -25,7 +25,7 @@ function listNoteTexts(model: LineageModel, rdd: number, row: number): string[] 
   const isReused =
     model.driver.rdds.filter(({ dependencies }) => dependencies.some(({ parent }) => parent === rdd)).length > 2
   if (status === 'computed' && recomputed === null && !wasStored && isReused)
-    return [`not stored on ${executor}`, shortest]
+    return [`on ${executor}, not stored`, 'not stored']
   if (status === 'computed' && recomputed === null && task.shuffle !== null)
     return [`task ${task.partition} ran on ${executor}`, shortest]
   if (status === 'computed' && !wasStored && recomputed === null) {

@@ -95,7 +95,9 @@ export function JobBoxTitle({ box, layout, names, notes = [], isQuiet, indent = 
   if (urgent[0]?.isDispensable && !fits(names[0] ?? '', urgent))
     return <JobBoxTitle {...{ box, layout, names, isQuiet, indent }} notes={urgent.slice(1)} />
   const name = names.find((text) => fits(text, urgent)) ?? names.find((text) => fits(text, [])) ?? ''
-  const fitted = fits(name, notes) ? notes : notes.map((note) => ({ ...note, text: note.shortText ?? note.text }))
+  const fitted = notes.map((note) =>
+    fits(name, urgent.includes(note) ? urgent : notes) ? note : { ...note, text: note.shortText ?? note.text },
+  )
   const shown = fitted.filter((_, i) => fits(name, fitted.slice(0, i + 1)))
   const y = jobBoxTitleCenterY(box, layout) + fontSize * 0.355
   return (

@@ -44,7 +44,7 @@ export function adviseOnProgramError(
   if (causeOfUndefined !== undefined && /^(TypeError|(undefined|NaN) is not JSON|The result must)/.test(problem))
     return causeOfUndefined
   if (problem === 'undefined is not JSON: record')
-    return 'Look for a missing return statement, or for an input line that lacks a field.'
+    return 'Look for a missing return statement, a misspelled field, or an input line that lacks a field.'
   if (problem.startsWith('A function is not JSON')) return 'To call a function, add ().'
   if (problem.startsWith('SyntaxError')) return SYNTAX_ADVICE.find(([pattern]) => pattern.test(sourceLine))?.[1]
   const name = /^ReferenceError: '?(\w+)'? is not defined/.exec(problem)?.[1]
