@@ -151,7 +151,7 @@ function parameters(config: RaftConfig): Record<string, string> {
   const { servers, timeout_ms, spread_ms, preVote, readIndex, noop, snapshotEvery, batch, membership } = config
   return {
     servers: formatCount(servers.length, 'server'),
-    timeouts: `election timeouts of ${timeout_ms} to ${timeout_ms + spread_ms} ms`,
+    timeouts: `election timeouts of ${spread_ms > 0 ? `${timeout_ms} to` : 'exactly'} ${timeout_ms + spread_ms} ms`,
     preVote: preVote ? 'pre-vote' : 'no pre-vote',
     readIndex: readIndex ? 'reads that use the read index' : 'reads through the log',
     noop: noop ? 'a no-op after each election' : 'elections without a no-op entry',

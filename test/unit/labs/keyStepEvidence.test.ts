@@ -131,3 +131,10 @@ test('the stack shows the word that the sentence quotes', () => {
   const { frame, config, claim } = openKeyStep('stack-replica-dies', 2)
   expect(buildCombinedSystemsViewModel(frame, config, undefined, claim).request.word).toBe('rose')
 })
+
+test.each([
+  ['tiers-hedged', { hedge_ms: 10 }, /hedged request after 10 ms .* 3a/],
+  ['raft-pre-vote', { preVote: false }, /higher term forced leader S1/],
+])('the outcome of %s with %o names the setting’s effect', (name, config, cause) => {
+  expect(openKeyStep(name, -1, { config }).claim).toMatch(cause)
+})

@@ -122,7 +122,8 @@ export function layOutRaftMessages(
   )
   // Beside the labeled message of a key step, the lines of unrelated heartbeats would look like loose wires.
   const isAboutMessage = isKeyStep && routes.some(({ small, look }) => !small && look.tone === 'told')
-  const drawn = routes.filter(({ small, look }) => !(isAboutMessage && small && look.tone === 'waiting'))
+  // In an outcome, only the last broadcast remains.
+  const drawn = routes.filter(({ small, look }) => !(isAboutMessage && (small || isOutcome) && look.tone === 'waiting'))
   return placeMessages(drawn, {
     obstacles: [...layout.nodes.values()].map((node) => rectCenteredAt(node, node.width, 2 * node.radius)),
     area: { left: -10, right: layout.x.cards + 2 },

@@ -201,6 +201,8 @@ function describeGuarantee(
   if (isDuringWrite) return say`W + R > N guarantees the new value only after the write has completed.`
   if (isFresh && w + r - n > 1 && !config.votes && scenario.actions.some((action) => action.do === 'wipe'))
     return say`The quorums share at least W + R − N = ${w + r - n} replicas, so the overlap survives one lost disk.`
+  if (isFresh && w === n && n > 1 && !config.votes)
+    return say`With W = N, all quorums overlap, but a write fails if one replica does not acknowledge it.`
   return isFresh
     ? say`W + R = ${w} + ${r} exceeds N = ${n}, so every read quorum overlaps every write quorum.`
     : say`W + R > N helps only if the replicas keep the values that they acknowledged.`

@@ -38,6 +38,9 @@ export function explainElectionTimeout(run: FinishedRaftRun, { index, node, acti
       .findLast((step) => step.index < index && step.before?.role === 'leader')
     return say`${leader} ${last?.kind === 'recover' ? 'had crashed' : 'had stepped down'}`
   }
+  const termOf = (name: string) => (frame.state(name) as NamedRaftServer[1]).currentTerm
+  if (action !== undefined && termOf(node) > termOf(previous) + 1)
+    return say`its higher term forced ${leader} to step down`
   return action === undefined
     ? say`no heartbeat of ${leader} reached it in time`
     : say`its election timer was made to expire`

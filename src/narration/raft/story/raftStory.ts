@@ -1,6 +1,11 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
-import { findRaftLeader, hasLiveRaftNodeWithFrozenTimers, raftServersOf } from '../../../protocols/raft/cluster.ts'
+import {
+  findRaftLeader,
+  hasLiveRaftNodeWithFrozenTimers,
+  raftServersOf,
+  serversConnectedToMajority,
+} from '../../../protocols/raft/cluster.ts'
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
 import type { LabStory, RunMeasure, SuggestedChange } from '../../story/labStory.ts'
 import { concludeRaftRun, findRaftCompletionMs } from './conclusion.ts'
@@ -56,6 +61,18 @@ function measure(run: FinishedRaftRun): RunMeasure[] {
 function suggest({ end, scenario }: FinishedRaftRun): SuggestedChange<RaftConfig> {
   const leader = findRaftLeader(end)
   const down = scenario.config.servers.find((name) => !isNodeUp(end, name))
+  const { spread_ms, timeout_ms } = scenario.config
+  if (
+    !leader &&
+    spread_ms === 0 &&
+    serversConnectedToMajority(end).filter(([, s]) => s.role === 'candidate').length > 1 &&
+    !hasLiveRaftNodeWithFrozenTimers(end)
+  )
+    return {
+      question: 'Do random timeouts end the split votes?',
+      label: 'Randomize the timeouts',
+      config: { spread_ms: Math.ceil(Math.min(timeout_ms, 1000) / 2) },
+    }
   if (hasLiveRaftNodeWithFrozenTimers(end))
     return {
       question: 'Which log do the servers agree on once their timers run?',

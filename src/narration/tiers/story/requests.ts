@@ -195,6 +195,16 @@ function explainLatency({ scenario }: FinishedWebTiersRun, messages: readonly Me
       ? `, and the page must wait for the last of its ${fanOut} parts`
       : ''
   if (isSlow) return ['slow', say`replica ${replica} was slow${consequence}`]
+  // A page can be complete before the reply to a first request only because a hedged request has replaced it.
+  const firstAsked = ofKind(messages, 'ask').flatMap(({ to, sentStep }) => (sentStep === first.sentStep ? to : []))
+  const overtaken = ofKind(messages, 'part').findLast(
+    ({ from, lost, endStep }) => !lost && firstAsked.includes(from) && endStep > answer.sentStep,
+  )
+  if (overtaken && hedge_ms > 0)
+    return [
+      'hedged',
+      say`a hedged request after ${hedge_ms} ms replaced the late reply of replica ${nodeInSentence(overtaken.from)}`,
+    ]
   return [
     'fast',
     fanOut > 1

@@ -176,7 +176,13 @@ export const webTiersStory: LabStory<FinishedWebTiersRun> = {
     const failed = operations.filter(
       (operation) => getWebTiersResponse(operation)?.missing !== 0 || wasStaleRead(operation),
     )
-    const slowest = maxOverItems(operations, (operation) => getRequestLatency_ms(operation) ?? 0, 0)
+    const formatSlowest = (verb: 'request' | 'update') => {
+      const own = operations.filter((operation) => getWebTiersRequest(operation).do === verb)
+      const slowest = maxOverItems(own, (operation) => getRequestLatency_ms(operation) ?? 0, 0)
+      return slowest > 0 ? `${Math.round(slowest)} ms` : 'None'
+    }
+    const stale = operations.filter(wasStaleRead).length
+    const hasUpdates = operations.some((operation) => getWebTiersRequest(operation).do === 'update')
     const { hits, misses, databaseReads } = getWebTiersCacheStats(end)
     return [
       {
@@ -185,7 +191,13 @@ export const webTiersStory: LabStory<FinishedWebTiersRun> = {
         isBad: failed.length > 0,
         evidence: failed.map(({ node }) => node),
       },
-      { label: 'Slowest reply', value: slowest > 0 ? `${Math.round(slowest)} ms` : 'None' },
+      ...(hasUpdates
+        ? [
+            { label: 'Stale reads', value: `${stale}`, isBad: stale > 0 },
+            { label: 'Slowest update', value: formatSlowest('update') },
+          ]
+        : []),
+      { label: 'Slowest read', value: formatSlowest('request') },
       { label: 'Database reads', value: `${databaseReads}`, evidence: databaseReads > 0 ? ['db'] : [] },
       { label: 'Cache reads', value: `${hits + misses}` },
     ]
