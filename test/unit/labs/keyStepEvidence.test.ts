@@ -4,6 +4,7 @@ import { getAgentInputFiles } from '../../../src/labs/mesos/layout/agentShapes.t
 import { listMessagesOfKeyStep } from '../../../src/labs/overlays/layout/messageLayout.ts'
 import { displayedOperationsAt, findConcurrentPuts } from '../../../src/labs/quorum/model/displayedOperations.ts'
 import { abbreviateVectorClocks } from '../../../src/labs/quorum/text.ts'
+import { listRaftMajorities } from '../../../src/labs/raft/model/majorities.ts'
 import { buildRaftViewModel, findLoweredNextIndices } from '../../../src/labs/raft/model/raftViewModel.ts'
 import { layOutDependencyArrows } from '../../../src/labs/spark/layout/dependencyArrows.ts'
 import { layOutLineage } from '../../../src/labs/spark/layout/lineageLayout.ts'
@@ -137,4 +138,13 @@ test.each([
   ['raft-pre-vote', { preVote: false }, /higher term forced leader S1/],
 ])('the outcome of %s with %o names the setting’s effect', (name, config, cause) => {
   expect(openKeyStep(name, -1, { config }).claim).toMatch(cause)
+})
+
+test('in figure 8 (c) of the Raft paper, the majority of entry 2 is marked as insufficient', () => {
+  const { frame, config } = openKeyStep('raft-figure-8', 3)
+  expect(listRaftMajorities(buildRaftViewModel(frame, config))[0]).toMatchObject({
+    index: 2,
+    isReached: true,
+    isOfOlderTerm: true,
+  })
 })

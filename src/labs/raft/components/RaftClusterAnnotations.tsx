@@ -56,7 +56,7 @@ export function RaftClusterAnnotations({
       hasCount &&
         firstTextThatFits(
           [`${majority.count} ${majority.noun}`, majority.jointCount ?? majority.count].map((text) =>
-            majority.isReached ? `${text} ✓` : text,
+            majority.isReached && !majority.isOfOlderTerm ? `${text} ✓` : text,
           ),
           layout.width - x.captions,
           13,

@@ -97,7 +97,7 @@ export function RaftMajorities({ model, layout, majorities, indices, toggles }: 
               x={countX}
               y={owner.y}
               title="Committed"
-              detail={needed ? `on ${majority.count}, ${needed} needed` : 'on both majorities'}
+              detail={needed ? `confirmed by ${majority.count}` : 'on both majorities'}
             />
             <BracketLabel x={countX} y={rowY((labelFrom + labelTo) / 2)} title="Stored" detail="commit not yet known" />
           </>
@@ -140,7 +140,9 @@ function MajorityCount({ majority, width, height }: { majority: RaftMajorityProg
   const nounWidth = width - (isLarge ? 0 : estimateTextWidth(count, size))
   const verdictSize = isLarge ? 15 : 13
   const verdicts = isReached
-    ? [`✓ Majority, ${needed} needed`, '✓ Majority']
+    ? majority.isOfOlderTerm
+      ? ['Majority, but older term', 'Not committed', 'Older term']
+      : [`✓ Majority, ${needed} needed`, '✓ Majority']
     : [`No majority, ${needed} needed`, `${needed} needed`]
   const jointVerdicts = isReached
     ? ['✓ Old and new majority', '✓ Majority']
@@ -166,7 +168,7 @@ function MajorityCount({ majority, width, height }: { majority: RaftMajorityProg
         <tspan {...(isLarge && { x: 0, dy: 24 })}>
           {firstTextThatFits([noun, noun.split(' ')[0] as string], nounWidth, nounSize)}
         </tspan>
-        {!isTall && isReached && ' ✓'}
+        {!isTall && isReached && !majority.isOfOlderTerm && ' ✓'}
       </text>
       {isTall && (
         <g transform={`translate(0 ${isLarge ? 25 : size * 0.7 - 4})`}>

@@ -112,7 +112,7 @@ function Stage({ model }: { model: RaftViewModel }) {
       staticShapes={
         <g className={styles.figure} transform={space.transform} data-key-object>
           <RaftMajorities {...shared} />
-          <RaftLogs {...shared} isOutcome={isOutcome} />
+          <RaftLogs {...shared} isOutcome={isOutcome || (isKeyStep && isBesideSummary)} />
           <RaftNodes {...shared} chosen={chosen} />
           <RaftClusterAnnotations {...shared} />
         </g>

@@ -122,8 +122,12 @@ export function layOutRaftMessages(
   )
   // Beside the labeled message of a key step, the lines of unrelated heartbeats would look like loose wires.
   const isAboutMessage = isKeyStep && routes.some(({ small, look }) => !small && look.tone === 'told')
-  // In an outcome, only the last broadcast remains.
-  const drawn = routes.filter(({ small, look }) => !(isAboutMessage && (small || isOutcome) && look.tone === 'waiting'))
+  // If a run ends amid the broadcasts of several candidates, the outcome draws only the last broadcast.
+  const lastSender = isOutcome && routes.length > layout.nodes.size ? routes.at(-1)?.record.from : undefined
+  const drawn = routes.filter(
+    ({ record, small, look }) =>
+      !(isAboutMessage && small && look.tone === 'waiting') && record.from === (lastSender ?? record.from),
+  )
   return placeMessages(drawn, {
     obstacles: [...layout.nodes.values()].map((node) => rectCenteredAt(node, node.width, 2 * node.radius)),
     area: { left: -10, right: layout.x.cards + 2 },

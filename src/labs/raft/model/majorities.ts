@@ -22,6 +22,8 @@ export interface RaftMajorityProgress {
   /** The counted servers that have not learned of the entry's commit. Set only after the step of that commit. */
   readonly unaware?: readonly string[]
   readonly isReached: boolean
+  /** Set for an uncommitted entry of an older term, which a majority alone does not commit. */
+  readonly isOfOlderTerm?: boolean
   /** For example "2 of 5". A joint configuration has two counts. */
   readonly count: string
   /** For a joint configuration, such as "1 of 3 old, 3 of 5 new". */
@@ -82,8 +84,11 @@ function findProgress(
   const isJoint = command?.do === 'configure' && command.old && index <= s.commitIndex
   const counted = countServers(isJoint ? { ...server, configuration: { ...command, index } } : server, stores(index))
   const unaware = counted.counted.filter((voter) => (findByName(servers, voter)?.s.commitIndex ?? index) < index)
+  const isOfOlderTerm = index > s.commitIndex && log[index - 1]?.term !== s.currentTerm
   const isSettled = index <= server.committedBefore
-  return [{ ...counted, kind: 'entry', noun: `confirm entry ${index}`, index, ...(isSettled && { unaware }) }]
+  return [
+    { ...counted, kind: 'entry', noun: `confirm entry ${index}`, index, isOfOlderTerm, ...(isSettled && { unaware }) },
+  ]
 }
 
 /**
