@@ -60,7 +60,11 @@ function Stage({ opened }: { opened: LoadedRun<OverlayNodeState> }) {
     const bounds = { x: origin.x / zoom, y: TOP, width, height: height - TOP }
     const figure = FIGURE_BUILDERS_BY_DHT[picture.rules.overlay](picture, bounds, toggles)
     const hops = toggles.route ? layOutOverlayHops(picture, figure.plan) : []
-    return { ...figure, hops, messages: layOutOverlayMessages(picture, figure.plan, hops, zoom, isKeyStep) }
+    return {
+      ...figure,
+      hops,
+      messages: toggles.messages ? layOutOverlayMessages(picture, figure.plan, hops, zoom, isKeyStep) : [],
+    }
   }, [picture, size, zoom, origin, width, height, toggles, isKeyStep])
   return (
     <StageFigure

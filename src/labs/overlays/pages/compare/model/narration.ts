@@ -57,7 +57,7 @@ function narrateLastStep({ runs, key: sought }: LookupComparedAcrossDhts): Sente
     'do',
   )
   if (missing !== undefined)
-    return say`${missing} not find the correct node for ${keyInSentence(sought)}, because the lookup found no way around the crashed nodes, and nothing has repaired the routing tables.`
+    return say`${missing} not find the correct node for ${keyInSentence(sought)}, because the lookup found no route around the crashed nodes, and nothing has repaired the routing tables.`
   const owners = new Set(runs.map(({ owner }) => owner)).size
   const explanation =
     owners === 1
