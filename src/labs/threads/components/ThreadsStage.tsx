@@ -8,6 +8,7 @@ import {
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
+import { useDisplayedKeyStep } from '../../../store/player/useDisplayedKeyStep.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useIsPresenting, useSetViewToggle } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -44,7 +45,13 @@ export const listThreadsPanelToggles = (showsInterleavings: boolean) =>
 
 /** Draws the threads, next to either the lines that they have run or all interleavings of the program. */
 export function ThreadsStage() {
-  const model = useThreadsViewModel()
+  const current = useThreadsViewModel()
+  // The last sentence of a lesson is about the whole run, so the last line gets no arrow.
+  const isSummary = useDisplayedKeyStep()?.definition.at === 'end' && !current?.frame.next
+  const model = useMemo(
+    () => (current && isSummary ? { frame: current.frame, survey: current.survey } : current),
+    [current, isSummary],
+  )
   return model && <Stage picture={model} />
 }
 
