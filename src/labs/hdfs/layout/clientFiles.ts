@@ -32,13 +32,13 @@ const MAX_BLOCK_WIDTH = 440
 export function layOutClientCard(
   layout: HdfsLayout,
   viewModel: HdfsViewModel,
-  { files: names, maxBlocksPerFile }: ReservedBlockPositions,
+  { files: names, maxBlocksPerFile, appendedBlocks }: ReservedBlockPositions,
   currentFile: string | undefined,
 ): ClientCardLayout {
   const body = bodyOfHdfsCard(layout.client, layout)
   const isNarrow = body.width < MIN_WIDTH_FOR_SUBTITLE
   // Appended records need high blocks, and matter more than the description of the request.
-  const hasRequestLines = isNarrow && !viewModel.blocks.some(({ parts }) => parts)
+  const hasRequestLines = isNarrow && appendedBlocks.size === 0
   const top = hasRequestLines ? 2 * NOTE_LINE_HEIGHT + 2 : 0
   const minRowHeight = CAPTION_HEIGHT + STRIP_HEIGHT.min + 4
   const space = body.height - top
