@@ -29,10 +29,10 @@ test.each([
   expect(changeLesson(name, { config }).conclusion).toContain(text)
 })
 
-test('the suggested agents let the oversized tasks run', () => {
+test('one suggested agent is large enough for each oversized task', () => {
   const first = changeLesson('mesos-drf', { config: TINY_AGENT }).suggestion.actions
-  const second = changeLesson('mesos-drf', { config: TINY_AGENT, actions: first }).suggestion.actions
-  const { measures } = changeLesson('mesos-drf', { config: TINY_AGENT, actions: [...first, ...second] })
+  expect(first).toMatchObject([{ agent: { cpus: 3, mem_gb: 4 } }])
+  const { measures } = changeLesson('mesos-drf', { config: TINY_AGENT, actions: first })
   expect(measures.find(({ label }) => label === 'Tasks started').value).toBe('5 of 5')
 })
 
