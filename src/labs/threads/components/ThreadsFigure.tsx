@@ -78,7 +78,8 @@ function SharedMemoryFigure({ picture, plan, chosen }: ThreadsFigureProps) {
           </g>
         )
       })}
-      {firstWait && !mail && (
+      {/* A message between two threads needs this space for its own label. */}
+      {firstWait && !mail && picture.frame.inFlight.length === 0 && (
         <text className={`${styles.text} ${styles.onLine}`} {...pointOnCurve(firstWait, 0.5)} dy="0.35em">
           waits for
         </text>
