@@ -9,7 +9,8 @@ export const webTiersLegend: readonly LegendEntry[] = [
   {
     drawing: [bar('answered', 4, 24), bar('longest', 18, 56)],
     name: 'Reply time',
-    meaning: 'The time until a shard’s reply reaches the web server. The longest bar is highlighted.',
+    meaning:
+      'The time until a shard’s reply reaches the web server. The awaited replies are highlighted, or else the slowest reply.',
   },
   {
     drawing: [bar('unused', 4, 56), bar('again', 18, 30)],
@@ -19,7 +20,8 @@ export const webTiersLegend: readonly LegendEntry[] = [
   {
     drawing: [bar('room', 11, 56), bar('cached', 11, 36)],
     name: 'Cache',
-    meaning: 'One bar per replica shows how full its cache is.',
+    meaning:
+      'One bar per replica shows how full its cache is. After an update, a label such as v1 gives the cached version. An outdated version is red.',
   },
   {
     drawing: [8, 14, 20, 26, 54].map((x) => (
