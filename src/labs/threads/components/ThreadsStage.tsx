@@ -46,8 +46,9 @@ export const listThreadsPanelToggles = (showsInterleavings: boolean) =>
 /** Draws the threads, next to either the lines that they have run or all interleavings of the program. */
 export function ThreadsStage() {
   const current = useThreadsViewModel()
-  // The last sentence of a lesson is about the whole run, so the last line gets no arrow.
-  const isSummary = useDisplayedKeyStep()?.definition.at === 'end' && !current?.frame.next
+  // Unless a lesson's last sentence names the thread that ran last, it is about the whole run and needs no arrow.
+  const { at, claim } = useDisplayedKeyStep()?.definition ?? {}
+  const isSummary = at === 'end' && claim?.includes(`[${current?.actor}]`) === false && !current?.frame.next
   const model = useMemo(
     () => (current && isSummary ? { frame: current.frame, survey: current.survey } : current),
     [current, isSummary],
