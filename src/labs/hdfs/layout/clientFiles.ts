@@ -25,6 +25,8 @@ export interface ClientCardLayout {
 
 const CAPTION_HEIGHT = 21
 const STRIP_HEIGHT = { min: 20, max: 76 } as const
+/** In a row of this height, the blocks show their appended records. */
+const ROW_HEIGHT_FOR_RECORDS = 69
 const MIN_WIDTH_FOR_SUBTITLE = 250
 const MAX_BLOCK_WIDTH = 440
 
@@ -43,7 +45,8 @@ export function layOutClientCard(
   const minRowHeight = CAPTION_HEIGHT + STRIP_HEIGHT.min + 4
   const space = body.height - top
   // The footer gives way to a file, but takes the space that is too low for one.
-  const footerHeight = space >= minRowHeight + 20 || (space >= 16 && space + 4 < minRowHeight) ? Math.min(20, space) : 0
+  const wanted = appendedBlocks.size > 0 ? ROW_HEIGHT_FOR_RECORDS : minRowHeight
+  const footerHeight = space >= wanted + 20 || (space >= 16 && space + 4 < minRowHeight) ? Math.min(20, space) : 0
   const area = { ...body, y: body.y + top, height: body.height - top - footerHeight }
   const rows = clamp(Math.floor((area.height + 4) / minRowHeight), 0, Math.max(1, names.length))
   const maxColumns = Math.floor(area.width / Math.max(110, 56 * maxBlocksPerFile))

@@ -15,7 +15,7 @@ import type { LineageLayout, PositionedRddColumnOrPlaceholder } from './lineageL
 
 const MIN_BLOCK_PITCH = 8
 const MAX_BLOCK_PITCH = 72
-const RECORD_PITCH = { min: 19, max: 34 }
+const RECORD_PITCH = { min: 16, max: 34 }
 /** The distance between the arrows that arrive from open shuffle files, which leaves space for a slot at each. */
 const FETCH_PITCH = { min: 25, max: 34 }
 /** The place of a shuffle file that does not show its records, measured from its partition. */
