@@ -122,7 +122,7 @@ export function concludeWaitingMesosTasks(run: FinishedMesosRun, tasks: Tasks): 
   const starved =
     allocator === 'priority' &&
     order.find((name, i) => i > 0 && !tasks.some(({ framework, execution }) => framework === name && execution))
-  const passed = starved ? `, and ${starved} starves` : describePassedOffers(run, tasks)
+  const passed = starved ? `, and ${starved} has started no task` : describePassedOffers(run, tasks)
   const conclusion = conclude(
     say`, and no further task fits now. Each offer goes first to the framework with ${NEXT_OFFER_CRITERION_TEXTS[allocator]}${weights}${first}${passed}; the dominant shares are ${formatTruncatedNameList(shares.sort())}`,
   )
