@@ -20,6 +20,12 @@ interface ReplyTimeBarsProps extends WebTiersFigureProps {
 export function ReplyTimeBars({ picture: { waits, operation, elapsed_ms }, plan, xOf }: ReplyTimeBarsProps) {
   const latest_ms = maxOverItems(waits, ({ to_ms }) => to_ms)
   const isWaiting = waits.some(({ outcome }) => outcome === 'waiting')
+  function chooseBarStyle(outcome: string, isRetry: boolean, to_ms: number) {
+    if (outcome === 'unused') return 'unused'
+    if (isRetry) return 'again'
+    const isHighlighted = isWaiting ? outcome === 'waiting' : to_ms === latest_ms
+    return isHighlighted ? 'longest' : 'answered'
+  }
   const nowX = xOf(elapsed_ms)
   // The total time that the user waited. It is longer than the longest bar, because the response must still travel from
   // the web server through the load balancer to the user.
@@ -49,17 +55,7 @@ export function ReplyTimeBars({ picture: { waits, operation, elapsed_ms }, plan,
             {row.map(({ target, from_ms, to_ms, outcome, isRetry }, i) => (
               <rect
                 key={i}
-                className={
-                  styles[
-                    outcome === 'unused'
-                      ? outcome
-                      : isRetry
-                        ? 'again'
-                        : (isWaiting ? outcome === 'waiting' : to_ms === latest_ms)
-                          ? 'longest'
-                          : 'answered'
-                  ]
-                }
+                className={styles[chooseBarStyle(outcome, isRetry, to_ms)]}
                 x={xOf(from_ms)}
                 y={(i - row.length / 2) * height}
                 width={Math.max(2, xOf(to_ms) - xOf(from_ms))}
