@@ -20,7 +20,7 @@ interface StuckRunNoticeProps {
   presenting?: boolean
   /** The label of a button nearby, which the notice does not repeat. */
   offeredRemedy?: string
-  /** Set while the summary shows the notice. A live region that appears with its text would not be announced. */
+  /** Set if the summary or the lesson says the same. A live region that appears with its text would not be announced. */
   isSpokenOnly?: boolean
 }
 
