@@ -55,6 +55,8 @@ export interface CompletedHopArrow {
   readonly curve: BezierCurve
   /** The number of the hop, counted from 1. Only the hops of a user's request have a number. */
   readonly hop: number | undefined
+  /** Why the request took this hop, such as "finger". */
+  readonly reason?: string | undefined
   /** Scallops along the inside of the ring join into one line, which has an arrowhead only at its end. */
   readonly isScallop: boolean
   /** The label of a message that has arrived and is not part of a route. */
@@ -73,8 +75,20 @@ export function layOutCompletedHopArrows(
   isNumbered: boolean,
 ): CompletedHopArrow[] {
   const { radius, zoom } = layout
-  const isWalk = hops.filter(({ from, to }) => frame.state(from)?.successor === to).length > hops.length / 2
+  const isToSuccessor = ({ from, to }: ForwardedRequestHop) => frame.state(from)?.successor === to
+  const isWalk = hops.filter(isToSuccessor).length > hops.length / 2
   const maxLength = isWalk ? radius : MIN_ARROW_LENGTH * zoom
+  // The pointers are worth naming once the route has followed both kinds.
+  const isMixed = hops.some(isToSuccessor) && !isWalk
+  const explain = (hop: ForwardedRequestHop) => {
+    if (hop.isRetry) return 'after a timeout'
+    if (!isMixed) return undefined
+    return isToSuccessor(hop)
+      ? 'successor'
+      : frame.state(hop.from)?.fingers.includes(hop.to as DhtId)
+        ? 'finger'
+        : undefined
+  }
   return hops.flatMap((hop, i) => {
     const [from, to] = [hop.from as DhtId, hop.to as DhtId]
     const [start, span] = [ringAngleAtId(layout, from), clockwiseAngle(layout, from, to)]
@@ -87,7 +101,9 @@ export function layOutCompletedHopArrows(
         ? { from: inside(0, ends), control: inside(0.1, depth), control2: inside(0.9, depth), to: inside(1, ends) }
         : hopCurveAcrossRing(layout, from, to, radiusOf(from), radiusOf(to)),
     )
-    return curve ? [{ name: `${i} ${from} ${to}`, curve, hop: isNumbered ? i + 1 : undefined, isScallop }] : []
+    return curve
+      ? [{ name: `${i} ${from} ${to}`, curve, hop: isNumbered ? i + 1 : undefined, reason: explain(hop), isScallop }]
+      : []
   })
 }
 

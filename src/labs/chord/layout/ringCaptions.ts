@@ -124,7 +124,7 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
   })
 
   const hops = [
-    ...shapes.route.map((hop) => ({ ...hop, finger: '' })),
+    ...shapes.route.map((hop) => ({ ...hop, finger: hop.reason })),
     ...messages.map((hop) => ({ ...hop, label: '' })),
   ].flatMap(({ curve, hop, finger, label = '' }) => {
     const line = addLine(samplePointsOnCurve(curve))

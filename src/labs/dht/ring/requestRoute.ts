@@ -9,6 +9,8 @@ import { messagesMentionedInNarration } from '../../../scene/visibleMessages.ts'
 export interface ForwardedRequestHop {
   readonly from: Address
   readonly to: Address
+  /** Whether the sender took this hop after a timeout. */
+  readonly isRetry?: boolean
 }
 
 /** Returns the sender and the receiver of each message. */
@@ -30,7 +32,8 @@ export function findHopsOfCurrentRequest(
   { label: labelOf }: NarratableProtocol,
   includesSingleHop = false,
 ): ForwardedRequestHop[] {
-  const inFlight = messagesMentionedInNarration(frame)[0]
+  const dropped = frame.last?.kind === 'drop' ? frame.recording.message(frame.last.messageId ?? -1) : undefined
+  const inFlight = dropped ?? messagesMentionedInNarration(frame)[0]
   const arrived = frame.last && isMessage(frame.last) ? frame.last : undefined
   const head = inFlight?.message ?? arrived?.input
   if (head === undefined) return []
@@ -41,7 +44,8 @@ export function findHopsOfCurrentRequest(
   let step = inFlight !== undefined || isAnswer ? before : arrived
   const label = step && labelOf(step.input)
   while (step && isMessage(step) && labelOf(step.input) === label && route.length < MAX_HOPS) {
-    route.unshift({ from: step.from as Address, to: step.node as Address })
+    const isRetry = frame.recording.step(step.causedBy ?? 0)?.kind === 'timer'
+    route.unshift({ from: step.from as Address, to: step.node as Address, ...(isRetry && { isRetry }) })
     step = sendingStep(frame, step.causedBy)
   }
   const isForwarded = route.length > 1 || (inFlight !== undefined && !isAnswer && route.length === 1)
