@@ -1,7 +1,7 @@
 import { extent, rollup, sum } from 'd3-array'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { distinctItems, isNotUndefined } from '../../../engine/text/collections.ts'
-import { capitalize } from '../../../engine/text/plural.ts'
+import { capitalize, formatCount } from '../../../engine/text/plural.ts'
 import { nodesWithWrongPointers } from '../../../protocols/chord/checks/properties.ts'
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordFact } from '../../../protocols/chord/facts.ts'
@@ -83,8 +83,14 @@ function explainRing(run: FinishedChordRun, rules: DhtStoryRules): RunFinding[] 
 function measureRing(run: FinishedChordRun): RunMeasure[] {
   const { live, members, best, cycles, ring, states } = analyzeChordRing(run.end)
   const stranded = members.filter((id) => best.get(id) === null)
-  const value = live.length === 0 ? 'None' : stranded.length > 0 ? 'Broken' : cycles.length > 1 ? 'Split' : 'Closed'
-  const evidence = distinctItems(stranded.map((id) => states.get(id)?.successor as DhtId))
+  const join = findFeaturedJoin(run)
+  // The joining node has its own row.
+  const skipped = members.filter((id) => id !== join?.node && !ring.includes(id))
+  const extent = skipped.length > 0 ? `Skips ${formatCount(skipped.length, 'node')}` : 'Closed'
+  const value = live.length === 0 ? 'None' : stranded.length > 0 ? 'Broken' : cycles.length > 1 ? 'Split' : extent
+  // The corrected protocol fills an exhausted successor list with identifiers that belong to no node.
+  const endOf = (id: DhtId) => (run.end.addresses.find((other) => other === states.get(id)?.successor) ?? id) as DhtId
+  const evidence = distinctItems(stranded.map(endOf))
   const note =
     evidence.length === 0
       ? undefined
@@ -94,7 +100,7 @@ function measureRing(run: FinishedChordRun): RunMeasure[] {
         }
   return [
     { label: 'Ring', value, isBad: value !== 'Closed', evidence, note },
-    ...[findFeaturedJoin(run)].filter(isNotUndefined).map(({ node }): RunMeasure => {
+    ...[join].filter(isNotUndefined).map(({ node }): RunMeasure => {
       const id = node as DhtId
       const hasJoined = ring.includes(id) || members.some((other) => other !== id && best.get(other) === id)
       const status = !states.has(id) ? 'Down' : hasJoined ? 'Joined' : 'Not joined'

@@ -119,7 +119,7 @@ export function explainWrongChordPointers(
       )
     }
     const isAnnounced = stateOf(successor).predecessor === skipped
-    const notYet = say`${node(id)} still points to ${node(successor)} and looks for a closer successor only in its next stabilize()`
+    const notYet = say`${node(id)} ${id === successor ? 'points to itself' : say`still points to ${node(successor)}`} and looks for a closer successor only in its next stabilize()`
     const cause = isAnnounced
       ? (blameEditedChordLine(run, 'stabilize.adopt') ?? lossInStabilize(id, successor) ?? notYet)
       : best.get(skipped) === successor
@@ -225,6 +225,8 @@ export function explainCorrectChordRing(run: FinishedChordRun, { live, states }:
     : createFinding(
         'ringCorrect',
         `The ring is closed without node ${id}`,
-        say`no node has it as its successor or predecessor`,
+        run.end.state(id)?.successor === null
+          ? say`that node crashed before it had joined`
+          : say`no node has it as its successor or predecessor`,
       )
 }

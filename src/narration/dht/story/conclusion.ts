@@ -136,7 +136,10 @@ function explainAbsorbedFault(
   if (!isSentAgain && label !== 'ack' && timer?.node != null) {
     const wait_us = timer.time_us - (run.recording.step(timer.causedBy ?? 0)?.time_us ?? record.sentAt_us)
     const wait = say`${node(timer.node)} waited ${Math.round(wait_us / 1000)} ms for a reply`
-    return createFinding('faultAbsorbed', `The loss of “${label}” costs time`, wait)
+    const hasGivenUp = timer.sent.length === 0 && label.startsWith('join')
+    return hasGivenUp
+      ? createFinding('faultAbsorbed', `The loss of “${label}” ends that join attempt`, say`${wait} and gave up`)
+      : createFinding('faultAbsorbed', `The loss of “${label}” costs time`, wait)
   }
   const cause = isSentAgain
     ? say`${node(record.from)} sent that message again later`
