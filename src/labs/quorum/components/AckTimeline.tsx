@@ -6,7 +6,7 @@ import styles from './AckTimeline.module.css'
 
 /** Shows on a time axis when each reply to a put or get arrived. A bar covers the time that the client waited. */
 export function AckTimeline({ frame, id, showsWait }: { frame: Frame; id: OperationId; showsWait: boolean }) {
-  const { invoked_us = 0, returned_us } = findOperationById(frame.operations, id) ?? {}
+  const { invoked_us = 0, returned_us, description } = findOperationById(frame.operations, id) ?? {}
   const replies = messagesOfQuorumOperation(frame, id).filter(
     ({ message, lost, endStep }) => ['ack', 'answer'].includes(message.kind) && !lost && endStep <= frame.cursor,
   )
@@ -16,7 +16,7 @@ export function AckTimeline({ frame, id, showsWait }: { frame: Frame; id: Operat
     <div className={styles.timeline} data-reply={replies[0]?.message.kind}>
       {showsWait && <i style={{ width: positionOf(returned_us ?? frame.now_us) }} />}
       <p>
-        <b>sent</b> 0
+        <b>{(description as { do: string } | undefined)?.do === 'get' ? 'Read' : 'Write'}</b> sent
       </p>
       {replies.map(({ id, from, dueAt_us = 0 }) => (
         <p key={id} style={{ left: positionOf(dueAt_us) }}>

@@ -103,12 +103,16 @@ export function layOutPastMessages(
       ({ from, to }) => (from === card.name ? to : from),
     )
     const arrows = layout.row.flatMap((replica): PastMessageArrowShape[] => {
-      const records = exchanges.get(replica)
+      // A hidden repair that is still in flight must not hide the response before it.
+      const records = exchanges
+        .get(replica)
+        ?.filter(({ message, endStep }) => toggles.messages || message.kind !== 'repair' || endStep <= frame.cursor)
       // A message that is in flight, or was lost in the last step, draws its own path.
-      if (records === undefined || records.some(({ endStep, lost }) => endStep > frame.cursor - (lost ? 1 : 0)))
-        return []
+      if (!records?.length || records.some(({ endStep, lost }) => endStep > frame.cursor - (lost ? 1 : 0))) return []
+      // The timeline then shows the latencies of the get, which those of the put would contradict.
       const summary =
-        (kind === 'write' && summarizeAck(records, toggles)) || summarizeExchange(records, kind, replica, read, labelOf)
+        (kind === 'write' && !(toggles.latency && get) && summarizeAck(records, toggles)) ||
+        summarizeExchange(records, kind, replica, read, labelOf)
       const { tone, destination } = summary
       const hasFailed = tone === 'lost' || tone === 'refused'
       // An arrow has no label that needs space beside its neighbor, so it can point at even a small circle.

@@ -73,7 +73,7 @@ export function explainStaleRead(
   const step = formatStepNumber(places, returnedStep)
   const answer = formatReplicaValue(get.copy)
   if (isDropped)
-    return `The write of ${value} completed at step ${step}, before this read began. The replicas discarded it, because ${answer} has a later timestamp.`
+    return `The write of ${value} completed at step ${step}, before this read began. It was discarded, because ${answer} has a later timestamp.`
   const answered = sendersOfReplies(get.answers)
   const lost = answered.filter((name) => acks.includes(name))
   const reason =

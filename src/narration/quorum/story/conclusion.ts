@@ -23,7 +23,9 @@ export function concludeQuorumRun(run: FinishedQuorumRun): Conclusion {
   const state = explainFinalReplicas(run)
   const lead = chooseLead(run, state)
   const first = stateQuorumOutcome(lead)
-  const ending = state && state.kind !== lead.kind && stateQuorumOutcome(state, false)
+  // A change without an effect needs no second sentence about replicas that differ as they did before.
+  const isStateNews = lead.kind !== 'noEffect' || state?.kind === 'repaired' || hasNewFinalState(run, state)
+  const ending = state && isStateNews && state.kind !== lead.kind && stateQuorumOutcome(state, false)
   // A partition that did not cause the lead shows in the replicas.
   const isPartitionNews = run.end.networkPartition && run.changes.length > 0 && !/partition/.test(sentenceToText(first))
   const seconds = [isPartitionNews && ending, warnOfLostOverlap(run, lead), ...listFollowUps(run, lead), ending]
@@ -36,10 +38,15 @@ export function concludeQuorumRun(run: FinishedQuorumRun): Conclusion {
   return { kind: lead.kind, says: says ?? [...first.slice(0, 1), '.'], moment }
 }
 
+const doQuorumsOverlap = ({ scenario: { config } }: FinishedQuorumRun): boolean =>
+  config.scheme !== 'quorum' || config.w + config.r > totalReplicaVotes(config)
+
+const hasNewFinalState = ({ original }: FinishedQuorumRun, state: RunFinding | undefined): boolean =>
+  state?.outcome !== (original && explainFinalReplicas(original))?.outcome
+
 /** Reads can be fresh by luck, which would make new settings without an overlap look safe. */
 function warnOfLostOverlap(run: FinishedQuorumRun, { kind }: Lead): Sentence | undefined {
-  const overlaps = ({ scenario: { config } }: FinishedQuorumRun) => config.w + config.r > totalReplicaVotes(config)
-  const isLost = run.scenario.config.scheme === 'quorum' && run.original && overlaps(run.original) && !overlaps(run)
+  const isLost = run.original && doQuorumsOverlap(run.original) && !doQuorumsOverlap(run)
   return isLost && run.changes.length === 0 && kind !== 'staleRead' ? describeGuarantee(run, 'freshRead') : undefined
 }
 
@@ -55,19 +62,24 @@ function findRequestAfterWrite(
 }
 
 /** A later request replaces the lead's request in the figure. Only a write stays beside the reads of its key. */
-function findMoment(run: FinishedQuorumRun, { step, subject, verb, key }: Lead): Conclusion['moment'] {
+function findMoment(
+  run: FinishedQuorumRun,
+  { step, subject, verb, key, operation = Infinity }: Lead,
+): Conclusion['moment'] {
   if (step === undefined || subject === undefined) return undefined
-  const isReplaced = listQuorumFindings(run).some(
-    (later) => later.step > step && !(verb === 'put' && later.verb === 'get' && later.key === key),
+  const isReplaced = listQuorumFindings(run).some((other) =>
+    other.step > step
+      ? !(verb === 'put' && other.verb === 'get' && other.key === key)
+      : verb === 'put' && other.verb === 'put' && (other.operation ?? 0) > operation,
   )
-  return isReplaced ? { step, subject } : undefined
+  return isReplaced && step < run.recording.length ? { step, subject } : undefined
 }
 
 function chooseLead(run: FinishedQuorumRun, state: RunFinding | undefined): Lead {
   const { original, changes, end } = run
   const findings = listQuorumFindings(run)
   const changed = listChangedQuorumFindings(run)
-  const isStateNew = state?.outcome !== (original && explainFinalReplicas(original))?.outcome
+  const isStateNew = hasNewFinalState(run, state)
   // A new request of the user asks a new question, so a failure before that request is no longer the answer.
   const latest = changes.at(-1)
   const askedAt = latest && REQUEST_VERB.test(latest.action.do) ? latest.step.index : 0
@@ -92,7 +104,10 @@ function chooseLead(run: FinishedQuorumRun, state: RunFinding | undefined): Lead
   const difference = isRequested ? changed.at(-1) : (read ?? changed[0])
   const hasStaleRead = (one: FinishedQuorumRun) => includesKind(listQuorumFindings(one), 'staleRead')
   if (difference?.verb === 'get' && original && hasStaleRead(original) && !hasStaleRead(run))
-    return { ...difference, outcome: `no read is stale anymore: ${difference.outcome}` }
+    return {
+      ...difference,
+      outcome: `no read is stale ${changes.length === 0 && doQuorumsOverlap(run) ? 'anymore' : 'this time'}: ${difference.outcome}`,
+    }
   if (difference) return difference
   if (state && changes.length === 0 && original && isStateNew)
     return state.kind === 'replicasDiffer'
@@ -151,7 +166,15 @@ function explainHarmlessChange(run: FinishedQuorumRun, { action, step }: UserCha
     later.find(({ kind }) => kind === 'lostUpdate') ?? own ?? later.find(({ verb }) => verb === 'get') ?? later[0]
   if (next === undefined) return absorbedBy(say`every read and write had already returned`)
   const { cause, isBad, subject } = next
-  return { kind: 'noEffect', outcome: `${outcome}: ${next.outcome}`, cause, isBad, subject, step: next.step }
+  // A message can be lost after its request has returned, and the figure must show that loss.
+  return {
+    kind: 'noEffect',
+    outcome: `${outcome}: ${isBad ? 'as before, ' : ''}${next.outcome}`,
+    cause,
+    isBad,
+    subject,
+    step: Math.max(next.step, step.index),
+  }
 }
 
 /** Returns the sentences that could follow the lead, the best first. */
@@ -160,7 +183,8 @@ function listFollowUps(run: FinishedQuorumRun, lead: Lead): (Sentence | false | 
   const { config } = run.scenario
   const next = findRequestAfterWrite(run, lead)
   const [hint] = explainUndeliveredHints(run.end, config)
-  const isRuleRelevant = /staleRead|newThenOld/.test(kind) || (kind === 'freshRead' && run.changes.length === 0)
+  const isRuleRelevant =
+    /staleRead|newThenOld/.test(kind) || (kind === 'freshRead' && (run.changes.length === 0 || !doQuorumsOverlap(run)))
   const isRepairFutile =
     kind === 'staleRead' && config.r === 1 && config.read !== (run.original?.scenario.config.read ?? config.read)
   const isCrashUnnamed = run.changes.some(
@@ -173,7 +197,8 @@ function listFollowUps(run: FinishedQuorumRun, lead: Lead): (Sentence | false | 
     hint && say`${hint.says}.`,
     isCrashUnnamed && /staleRead|lastWriteWins/.test(kind) && describeRemainingQuorums(run),
     isRuleRelevant && describeGuarantee(run, kind, lead.isDuringWrite),
-    /noEffect|Fails/.test(kind) && describeRemainingQuorums(run),
+    (/Fails/.test(kind) || (kind === 'noEffect' && run.changes.some(({ step }) => step.messageId === null))) &&
+      describeRemainingQuorums(run),
   ]
 }
 

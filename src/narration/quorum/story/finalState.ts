@@ -99,7 +99,7 @@ export function describeRemainingQuorums(run: FinishedQuorumRun): Sentence | und
     .sort(ascendingBy('count'))
   if (worst === undefined || replicas.every((name) => worst.reachable.includes(name))) return undefined
   const { client, reachable, count } = worst
-  const subject = say`Now ${clientInSentence(client)} can reach`
+  const subject = say`In the end, ${clientInSentence(client)} can reach`
   if (reachable.length === 0) return say`${subject} no replica, so its next request would time out.`
   const reach = say`${subject} only ${replicasInSentence(reachable)}`
   if (scheme === 'leader') {

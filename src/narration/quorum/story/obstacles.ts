@@ -4,11 +4,12 @@ import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { isNotUndefined } from '../../../engine/text/collections.ts'
+import { distinctItems, isNotUndefined } from '../../../engine/text/collections.ts'
 import type { QuorumMessage, QuorumNodeState, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import {
   hasVersionOrNewer,
+  haveSameVersions,
   isSamePut,
   listVersions,
   type ReplicaValue,
@@ -51,9 +52,10 @@ export function findLastReplicaRepair(
   steps: readonly Step<QuorumNodeState>[],
   key: string,
 ) {
-  const update = steps.findLast(
+  const updates = steps.filter(
     ({ before, after }) => replicaValueInState(before, key) !== replicaValueInState(after, key),
   )
+  const update = updates.at(-1)
   const hasFailedRound = recording.messages.some(
     ({ message, lost, from, to, endStep }) =>
       lost && update && 'round' in Object(message) && endStep < update.index && [from, to].includes(update.node ?? ''),
@@ -65,7 +67,16 @@ export function findLastReplicaRepair(
   }
   const name = names[(update?.input as QuorumMessage | undefined)?.kind ?? '']
   if (!update?.node || !name) return undefined
-  return { step: update.index, cause: say`${name} brought the value to ${replicasInSentence([update.node])}` }
+  const repaired = updates.filter(
+    ({ input, after }) =>
+      (input as QuorumMessage | null)?.kind === (update.input as QuorumMessage).kind &&
+      haveSameVersions(replicaValueInState(after, key), replicaValueInState(update.after, key)),
+  )
+  const nodes = distinctItems(repaired.map(({ node }) => String(node))).sort()
+  return {
+    step: update.index,
+    cause: say`${name} brought the value to ${replicasInSentence(hasFailedRound ? [update.node] : nodes)}`,
+  }
 }
 
 /** Returns the reason why a message has had no effect by a step, or undefined if it was handled normally. */

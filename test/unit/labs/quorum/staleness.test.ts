@@ -89,7 +89,7 @@ describe('a stale get', () => {
     const { get, missed, marks, recording } = at(lost, recordedQuorum(lost).length)
     expect(missed).toMatchObject({ value: 'book+pen', returnedStep: 14, isDropped: true })
     expect(explainStaleRead(get, missed, recording)).toMatchInlineSnapshot(
-      `"The write of book+pen completed at step 14, before this read began. The replicas discarded it, because book has a later timestamp."`,
+      `"The write of book+pen completed at step 14, before this read began. It was discarded, because book has a later timestamp."`,
     )
     expect(marks.replicas.some(({ missed: is }) => is)).toBe(false)
   })
