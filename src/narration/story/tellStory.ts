@@ -123,7 +123,7 @@ export function concludeRun(protocol: AnyProtocol, run: FinishedRun): Conclusion
     // The figure never goes back before the user's last change, because that change would seem to have no effect.
     const changedAt = run.changes.findLast(({ action }) => action.do !== 'advance')?.step.index ?? 0
     const hidesChange = conclusion?.moment !== undefined && conclusion.moment.step < changedAt
-    conclusions.set(run, hidesChange ? { ...conclusion, moment: undefined } : conclusion)
+    conclusions.set(run, hidesChange ? { ...conclusion, moment: undefined, lostMessage: undefined } : conclusion)
   }
   return conclusions.get(run)
 }

@@ -27,11 +27,11 @@ export function useOutcomeMoment<State>(opened: LoadedRun<State>): [Frame<State>
     const { protocol, recording, frame } = opened
     const isOutcome = !hasActivity && currentConclusion(opened) !== undefined
     const { moment, lostMessage } = (isOutcome && concludeRun(protocol, finishedRunOf(opened))) || {}
-    if (lostMessage !== undefined)
-      return [new Frame(recording, frame.cursor, frame.revealsFuture, [lostMessage]), undefined]
-    if (moment === undefined) return [frame, undefined]
+    const featureLoss = (one: Frame<State>) =>
+      lostMessage === undefined ? one : new Frame(recording, one.cursor, one.revealsFuture, [lostMessage])
+    if (moment === undefined) return [featureLoss(frame), undefined]
     const isShown = showsEndOf !== recording
     const toggle = () => setShowsEndOf(isShown ? recording : undefined)
-    return [isShown ? recording.frame(moment.step) : frame, { subject: moment.subject, isShown, toggle }]
+    return [isShown ? featureLoss(recording.frame(moment.step)) : frame, { subject: moment.subject, isShown, toggle }]
   }, [opened, hasActivity, showsEndOf])
 }

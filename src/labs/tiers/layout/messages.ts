@@ -72,7 +72,9 @@ export function layOutWebTiersMessages(
     .map(({ record, look }) => ({
       record,
       look,
-      label: formatWebTiersMessage(record.message as WebTiersMessage),
+      // The outcome's sentence names its lost message, and a long label would cover the users.
+      label:
+        look.isFeatured && look.tone === 'lost' ? 'lost' : formatWebTiersMessage(record.message as WebTiersMessage),
       candidates: () => candidatePositionsAlongPaths([webTiersMessagePath(layout, record.from, record.to)]),
     }))
   const obstacles = [...layout.nodeBoxes.values()].map((box) => rectCenteredAt(box, box.width, box.height))

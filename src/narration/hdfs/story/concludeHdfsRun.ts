@@ -64,13 +64,13 @@ function listFindings(run: FinishedHdfsRun): (Conclusion | undefined | false)[] 
     conclusion: Conclusion,
   ): Conclusion =>
     operation &&
-    (firstStep === change?.index || !hasSucceeded) &&
+    (firstStep === change?.index || !hasSucceeded || conclusion.lostMessage !== undefined) &&
     requests.some((later) => later.operation && later.lastStep > lastStep)
       ? {
           ...conclusion,
           moment: {
             step: lastStep,
-            subject: `${firstStep === change?.index ? 'your' : 'the failed'} ${command.do} request`,
+            subject: `${firstStep === change?.index ? 'your' : hasSucceeded ? 'the delayed' : 'the failed'} ${command.do} request`,
           },
         }
       : conclusion
@@ -90,7 +90,10 @@ function listFindings(run: FinishedHdfsRun): (Conclusion | undefined | false)[] 
   }
   const asked = requests.find(({ firstStep }) => firstStep === change?.index)
   const timeout = findHdfsTimeoutAfterChange(run)
-  const retried = timeout?.request.hasSucceeded && showRequest(timeout.request, describeRetriedHdfsRequest(timeout))
+  const lostMessage = timeout?.fault.lost === 'dropped' ? timeout.fault.id : undefined
+  const retried =
+    timeout?.request.hasSucceeded &&
+    showRequest(timeout.request, { ...describeRetriedHdfsRequest(timeout), lostMessage })
   const outage = describeEndedBlockOutage(run, since)
   const wait = run.facts('primaryUnavailable')?.find(({ step }) => step.index > since)?.fact
   const answered = !retried && asked?.hasSucceeded && showRequest(asked, describeSuccessfulHdfsRequest(run, asked))

@@ -92,7 +92,9 @@ function explainFailure(run: FinishedHdfsRun, request: HdfsFileRequest): Sentenc
   const text: string | undefined = Object(operation?.result).why
   if (operation === undefined) return say`${nodeAsSentenceObject(node)} was down and could not start it`
   if (!isNodeUp(frame, node) || text === `${node} crashed`)
-    return say`${nodeAsSentenceObject(node)} crashed in the middle of it`
+    return node === MAPREDUCE_CLIENT
+      ? say`${nodeAsSentenceObject(node)} crashed in the middle of it`
+      : say`the client program ran on ${nodeAsSentenceObject(node)}, which crashed in the middle of it`
   if (text === undefined) return say`the run ended before it was finished`
   if (why?.kind === 'noSuchFile' || why?.kind === 'fileExists' || why?.kind === 'fileLeased') return [text]
   const fault = listHdfsRequestTimeouts(run, request).at(-1)?.fault

@@ -168,7 +168,11 @@ export const webTiersStory: LabStory<FinishedWebTiersRun> = {
       explainStoredFailedUpdate(run, request) ??
       explainUnusedHedging(run, request) ??
       (showsMoment ? [] : describeLaterRequest(run, request))
-    return { kind, says: [...says, ...(canAddDetail ? detail : sideEffect)], moment }
+    const isShown = showsMoment || request === run.recording.operationRecords.at(-1)
+    const loss = run.recording.messages.find(
+      ({ lost, message }) => isShown && lost && Object(message).op === request.operation.id,
+    )
+    return { kind, says: [...says, ...(canAddDetail ? detail : sideEffect)], moment, lostMessage: loss?.id }
   },
 
   measure({ end }) {
