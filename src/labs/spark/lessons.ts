@@ -1,4 +1,5 @@
 import texts from 'virtual:lessons/spark'
+import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
 import { attachButtonHandlersToLessons, goToKeyStepAndPerformAction } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
 import type { SparkRun } from './typedRun.ts'
@@ -14,9 +15,18 @@ const FALLBACK: LabLessons['fallback'] = {
   next: { title: 'Lazy evaluation', path: '/spark/spark-lazy' },
 }
 
+const RECOVERY = {
+  question: 'Which partitions must Spark recompute if an executor with cached data crashes?',
+  label: 'Open the recovery lesson',
+  path: '/spark/spark-recovery',
+  answer: 'Spark follows the lineage to recompute only the lost partitions and the shuffle files that they need.',
+}
+
 export const sparkLessons: LabLessons<SparkRun> = {
   byScenario: attachButtonHandlersToLessons(texts, {
     'spark-lazy': () => goToKeyStepAndPerformAction('jobDone(0)', { do: 'crash', node: 'E1' }),
   }),
   fallback: FALLBACK,
+  fallbackFor: (opened) =>
+    builtInScenarioNameOf(opened)?.startsWith('spark-pagerank') ? { ...FALLBACK, suggestion: RECOVERY } : FALLBACK,
 }

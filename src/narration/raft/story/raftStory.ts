@@ -87,7 +87,9 @@ function suggest({ end, scenario }: FinishedRaftRun): SuggestedChange<RaftConfig
     }
   if (down !== undefined)
     return {
-      question: leader ? `How does ${down} catch up when it recovers?` : `Is a leader elected if ${down} recovers?`,
+      question: leader
+        ? `How does server ${down} catch up when it recovers?`
+        : `Is a leader elected if server ${down} recovers?`,
       label: `Recover ${down}`,
       actions: [{ do: 'recover', node: down }],
     }
