@@ -1,7 +1,7 @@
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
-import { LIST_WITHOUT_SERIAL_COMMA } from '../../engine/text/plural.ts'
+import { formatCount, LIST_WITHOUT_SERIAL_COMMA } from '../../engine/text/plural.ts'
 import { nodeNounPhrase } from '../../narration/stepSentence.ts'
 import {
   findEditedScenarioParameters,
@@ -38,7 +38,14 @@ export function describeChangesOfRun(opened: LoadedRun): string | undefined {
   const changes = distinctItems(all)
   const rest = changes.length - MAX_NAMED_CHANGES
   const named = rest > 1 ? [...changes.slice(0, MAX_NAMED_CHANGES), `made ${rest} more changes`] : changes
-  return `you ${named.length === 0 ? 'changed the scenario' : LIST_WITHOUT_SERIAL_COMMA.format(named)}`
+  // A branch omits the faults that the lesson has tied to later steps, which can explain a better result.
+  const canceled =
+    lesson && settings.length === 0
+      ? [...findActionsAddedByUser(scripted, scenario).values()].filter(({ message }) => message !== undefined)
+      : []
+  const instead =
+    canceled.length > 0 ? `, so the lesson skips ${formatCount(canceled.length, 'later message fault')}` : ''
+  return `you ${named.length === 0 ? 'changed the scenario' : LIST_WITHOUT_SERIAL_COMMA.format(named)}${instead}`
 }
 
 const REQUEST_NOUNS: Readonly<Record<string, string>> = {
@@ -103,5 +110,5 @@ function describeAction(action: ScenarioAction, { protocol, recording }: LoadedR
   // A label that is only a value, such as a page's number, does not identify the message.
   if (/^\d/.test(label) && sender !== undefined)
     return `${verb} a message from ${sentenceToText(nodeNounPhrase(sender))}`
-  return `${verb} the message ${label}`
+  return `${verb} the message ${/^\w+\(/.test(label) ? label : `“${label}”`}`
 }

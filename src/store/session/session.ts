@@ -12,7 +12,7 @@ import { isEmbedded } from '../embedded.ts'
 import { getCachedBuiltInScenario, loadBuiltInScenario } from '../loading/builtInScenarios.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showInfoNotice } from '../notices.ts'
 import { type ReadOnlyStore, useStoreSelector } from '../runStore.ts'
-import { showNoticeAboutSkippedActions } from '../skippedActionNotice.ts'
+import { omitActionsOfLesson, showNoticeAboutSkippedActions } from '../skippedActionNotice.ts'
 import { precomputeUserFunctionResults } from '../user-code/precompute.ts'
 import { mainView } from '../view.ts'
 import { type BranchDefinition, type BranchId, BranchTree } from './branchTree.ts'
@@ -198,7 +198,9 @@ export const createSessionStore = (initial?: LoadedRun) =>
               // pointless, and that is not a mistake in the file.
               if (get().opened?.recording === recording)
                 showNoticeAboutSkippedActions(
-                  inProgress || branch > 0 || undoHistory.position > 0 ? [] : recorder.skippedActions(),
+                  inProgress || branch > 0 || undoHistory.position > 0
+                    ? []
+                    : omitActionsOfLesson(recorder.skippedActions(), shown.scenario),
                 )
             })
             if (!inProgress || recording.length >= shown.cursor) resolve()
