@@ -118,6 +118,15 @@ export function explainFaultAbsorbedByJob(
     return say`The duplicated ${subject} did no harm, because handling it twice changes no result.`
   if (kind === 'delay')
     return say`The delayed ${subject} ${mayBeLate ? 'can only cost time, because the result does not depend on when a message arrives' : 'cost no time, because the end of the job did not have to wait for it'}.`
+  const { messages, steps } = run.recording
+  const isRepeated = messages.some(
+    ({ from, to, sentStep, lost }) => from === record.from && to === record.to && sentStep > index && !lost,
+  )
+  const crash = steps
+    .slice(index, findJobEnd(run)?.index)
+    .find((step) => step.kind === 'crash' && (step.node === record.from || step.node === record.to))
+  if (crash?.node && !isRepeated)
+    return say`The lost ${subject} did not affect the result, because the job went on without ${formatJobNode(crash.node)}, which crashed.`
   const [, recovery = 'a request that gets no reply is repeated after a timeout'] =
     Object.entries(recoveries).find(([kinds]) =>
       kinds.split('|').includes((record.message as { kind: string }).kind),

@@ -45,13 +45,14 @@ export const mapReduceJobStory: LabStory<FinishedJobRun> = {
   conclude: concludeJob,
   measure: measureJob,
   suggest(run) {
-    const { client, isDone } = summarizeJobRun(run)
+    const { client, isDone, counters } = summarizeJobRun(run)
     const { combiner } = run.scenario.config
     const remedy = suggestRemedyForJob(findStuckMapReduceWork(run.end, run.scenario))
     if (remedy) return remedy
     if (client.phase === 'idle')
       return { question: 'How does the job divide its work?', label: 'Run the job', actions: [{ do: 'submit' }] }
     if (!isDone || client.recordedOutput) return undefined
+    if (counters.COMBINE_INPUT_RECORDS === counters.COMBINE_OUTPUT_RECORDS) return undefined
     // If the user has just switched the combiner, switching it back would show nothing new.
     return combiner && run.original?.scenario.config.combiner !== false
       ? {

@@ -126,3 +126,29 @@ test('the last figure does not draw a loss at a node that has recovered', () => 
   const changed = changeLesson('overlays-can-failure', { actions: [{ do: 'recover', node: 47, at_step: 44 }] })
   expect(conclusionOf(changed).lostMessage).toBeUndefined()
 })
+
+test.each([
+  ['tiers-update', 'written'],
+  ['mapreduce-hdfs-read', 'data'],
+])('the outcome of %s draws the lost message "%s"', (name, kind) => {
+  const changed = dropFirst(name, kind)
+  expect(conclusionOf(changed).lostMessage).toBe(changed.run.changes[0].step.messageId)
+})
+
+test('the figure shows a failed write, and not the concurrent write that began later', () => {
+  const { moment, run } = dropInLesson('quorum-order-lost', ({ from }) => from === 'alice')
+  expect(run.recording.step(moment.step)).toMatchObject({ kind: 'timer', node: 'alice' })
+})
+
+test('a worker that crashes is not said to repeat its lost report', () => {
+  const { conclusion } = dropInLesson(
+    'mapreduce-worker-crash',
+    ({ message, from }) => message.kind === 'mapDone' && from === 'w3',
+  )
+  expect(conclusion).toContain('went on without w3')
+})
+
+test('a broken ring ends at a node that exists', () => {
+  const [ring] = crashAtKeyStep('chord-broken-no-ring-corrected', 1, 12).measures
+  expect(ring).toMatchObject({ value: 'Broken', evidence: [6] })
+})

@@ -1,3 +1,4 @@
+import { formatTruncatedList } from '../../../../protocols/mapreduce/text/phrases.ts'
 import { firstTextThatFits } from '../../../../scene/graphics/firstTextThatFits.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import type { JobFigureAtStep } from '../../layout/jobFrameLayout.ts'
@@ -44,10 +45,13 @@ export function MapTaskActivity({ map, box, drawing: { layout, viewModel } }: Ma
 function describeActivity(map: MapTaskViewModel, { splits, job }: JobViewModel): string {
   const { index, worker = '', activity } = map
   if (map.down) return `Worker ${worker} has crashed.${map.backup ? ` A backup runs on ${map.backup}.` : ''}`
+  const { hosts = [], lostHosts = [] } = splits[index] ?? {}
+  if (map.status === 'waiting' && hosts.length === 0 && lostHosts.length > 0)
+    return `Split ${index} was only on ${formatTruncatedList(lostHosts)}.`
   if (map.status === 'waiting') return job?.phase === 'failed' ? 'The job has failed.' : 'Waiting for a worker'
   if (map.lineOf !== undefined) return `Map task ${map.lineOf} reads this text.`
   if (map.pairs === 0) return 'No pairs'
-  const isLocal = splits[index]?.hosts.includes(worker)
+  const isLocal = hosts.includes(worker)
   if (activity === 'starting') return isLocal ? `Starting on ${worker}, which stores split ${index}` : 'Starting'
   if (activity === 'reading') return `Reading split ${index} ${isLocal ? 'from the local disk' : 'over the network'}`
   return activity === 'mapping' ? 'Running map' : ''

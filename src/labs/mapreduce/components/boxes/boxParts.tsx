@@ -127,7 +127,7 @@ export function notesAboutWorkers(
   const notes: JobBoxNote[] = []
   if (failed !== undefined && failed !== worker)
     notes.push({
-      text: isLostWorkerDown ? `${failed} ✕` : `was on ${failed}`,
+      text: isLostWorkerDown ? `${failed} ✕` : `lost on ${failed}`,
       tone: 'struck',
       isDispensable: worker !== undefined,
     })
