@@ -2,7 +2,7 @@ import { sentenceToText } from '../../engine/record/stepNote.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import type { SuggestedLessonExperiment } from '../../labs/lesson.ts'
-import { editConfigAndShowLastStep } from '../../labs/showOutcome.ts'
+import { editConfigAndShowLastStep, editScenarioAndShowLastStep } from '../../labs/showOutcome.ts'
 import { switchSteppingMode, usePlayer } from '../../store/player/player.ts'
 import { findContinuation } from '../../store/session/continueRun.ts'
 import { finishedRunOf } from '../../store/session/finishedRunOf.ts'
@@ -34,6 +34,14 @@ export function suggestNextChange(opened: LoadedRun, views: LabViews): Suggested
   if (suggested !== undefined) {
     const { question, label } = suggested
     if ('actions' in suggested) return { question, label, run: play(suggested.actions) }
+    if ('until_ms' in suggested) {
+      const { until_ms } = suggested
+      return {
+        question,
+        label,
+        run: () => editScenarioAndShowLastStep('the end time', (old) => ({ ...old, until_ms })),
+      }
+    }
     return { question, label, run: () => editConfigAndShowLastStep('the settings', suggested.config) }
   }
   const [stuck] = progress?.stuck?.(run.end, run.scenario) ?? []

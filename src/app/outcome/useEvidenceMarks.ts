@@ -41,8 +41,8 @@ export function useEvidenceMarks(rows: readonly RunMeasure[]) {
 }
 
 function locateMarks(figure: Element, evidence: readonly (readonly Address[])[]): NodeMarks[] {
-  // The facts are about the end of the run.
-  if (figure.querySelector('[data-moment="earlier"]')) return []
+  // The facts are about the end of the run, and a schedule's rows are too close together for a mark.
+  if (figure.querySelector('[data-moment="earlier"], [data-diagram="schedule"]')) return []
   const origin = getElementRectInViewport(figure)
   const avoidText = createTextAvoider(figure)
   return distinctItems(evidence.flat()).flatMap((address) => {

@@ -2,12 +2,15 @@ import { useEffect, useMemo, useState } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import { namesOfItems } from '../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
+import type { FinishedMesosRun } from '../../narration/mesos/story/tasks.ts'
 import { mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
 import { findDisplayedKeyStep } from '../../store/player/keyStepDisplay.ts'
 import { useSteppingMode, useTargetKeyStep } from '../../store/player/player.ts'
 import { useLectureTask } from '../../store/presentedStop.ts'
+import { finishedRunOf } from '../../store/session/finishedRunOf.ts'
 import { useView } from '../../store/view.ts'
+import { TimeChart } from '../../ui/diagram/TimeChart.tsx'
 import { MessageMenu } from '../../ui/stage/MessageMenu.tsx'
 import { PartitionOutlines } from '../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../ui/stage/StageFigure.tsx'
@@ -23,6 +26,7 @@ import { summarizeAgentUsage } from './components/agent-map/summary.ts'
 import { MesosFigure } from './components/MesosFigure.tsx'
 import { MesosTableView } from './components/MesosTableView.tsx'
 import { OfferTimeChart } from './components/OfferTimeChart.tsx'
+import { buildMesosRunSchedule } from './layout/runSchedule.ts'
 import { buildMesosShapes } from './layout/shapes.ts'
 import { layOutMesosStage } from './layout/stageLayout.ts'
 
@@ -103,6 +107,11 @@ function ClusterStage({ frame }: { frame: MesosFrame }) {
   const { frameworks, agents, standbys } = getMesosAgentsAndFrameworks(frame)
   const leader = mesosLeaderOf(frame)
   const ids = [...frameworks, leader, ...standbys, ...namesOfItems(agents)]
+  const schedule =
+    toggles.schedule &&
+    run?.recording.complete &&
+    size &&
+    buildMesosRunSchedule(finishedRunOf(run) as FinishedMesosRun, frame, size.height)
   const chart =
     opened && size && toggles.times ? (
       <OfferTimeChart
@@ -113,6 +122,8 @@ function ClusterStage({ frame }: { frame: MesosFrame }) {
         showsFiles={toggles.files}
         showsUtilization={toggles.utilization}
       />
+    ) : schedule && size ? (
+      <TimeChart name="schedule" size={size} {...schedule} />
     ) : undefined
   const squares = chart || shapes?.diagram ? undefined : layout?.map
   const usage = layout?.hasRows === false && summarizeAgentUsage(buildAgentMapCells(frame, namesOfItems(agents)))

@@ -5,6 +5,7 @@ type MesosToggleName =
   | 'dominant'
   | 'partitions'
   | 'times'
+  | 'schedule'
   | 'utilization'
   | 'offers'
   | 'locks'
@@ -23,6 +24,7 @@ const togglesWithDrf = (isDrfOn: boolean): readonly FigureToggle<MesosToggleName
   { name: 'partitions', label: 'Static partitions, for comparison', on: false },
   { name: 'times', label: 'Time chart', on: false },
   { name: 'utilization', label: 'Utilization in the time chart', on: false },
+  { name: 'schedule', label: 'Schedule with faults', on: false },
   { name: 'offers', label: 'Offers', on: true },
   { name: 'locks', label: 'Locks on offered resources', on: false },
   { name: 'tasks', label: 'Task lists', on: true },

@@ -2,7 +2,6 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { MesosMembershipFact } from '../../protocols/mesos/facts.ts'
 import { AGENT_REREGISTRATION_TIMEOUT_us, MAX_MISSED_AGENT_REPORTS } from '../../protocols/mesos/master/agents.ts'
-import { ZOOKEEPER_SESSION_TIMEOUT_us } from '../../protocols/mesos/master/leadership.ts'
 import { formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
 import { formatResourcesInWords } from '../../protocols/mesos/resources.ts'
 import type { SentencesByFactKind } from '../createFactNarration.ts'
@@ -189,5 +188,5 @@ const describeForwarding = (agent: string, framework: string, isFrameworkGone: b
 
 export const describeLeadingMasterCrash = (self: Address, hasStandby: boolean): Sentence =>
   hasStandby
-    ? say`${master(self)} crashes. Running tasks continue, and a standby master will take over after ${ZOOKEEPER_SESSION_TIMEOUT_us / 1e6} s`
+    ? say`${master(self)} crashes. Running tasks continue, and a standby master will take over after a session timeout`
     : say`${master(self)} crashes. Running tasks continue, but no offers are made until it recovers`

@@ -55,6 +55,10 @@ function findOriginalScenario(
 ): Scenario | undefined {
   if (builtIn?.lab === scenario.lab) {
     const isOwnCode = hasEditedCode(protocol, scenario, builtIn) && findActionsAddedByUser(scenario, builtIn).size > 0
+    // A changed run that the user has continued is compared with an equally long original.
+    const { until_ms = 0 } = scenario
+    if (until_ms > (builtIn.until_ms ?? Infinity) && findActionsAddedByUser(scenario, builtIn).size > 0)
+      return { ...builtIn, until_ms }
     if (!isOwnCode) return producesSameRun(scenario, builtIn) ? undefined : builtIn
   }
   // Key steps without `changed_at_step` were written for the run with all its actions.

@@ -78,10 +78,11 @@ export interface RunMeasure {
   readonly note?: { readonly title: string; readonly text: string; readonly isAboutKeys?: boolean } | undefined
 }
 
-/** One thing to try next: actions at the end of the run, or a new run with other settings. */
+/** One thing to try next: actions at the end of the run, or a new run with other settings or a later end. */
 export type SuggestedChange<Config = unknown> = { readonly question: string; readonly label: string } & (
   | { readonly actions: readonly ScenarioAction[] }
   | { readonly config: Partial<Config> }
+  | { readonly until_ms: number }
 )
 
 /** How a lab explains any run, from its facts and its final state. It never looks at the scenario's name. */

@@ -7,21 +7,7 @@ import type { ElementSize } from '../hooks/useElementSize.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../stage/fitFigureIntoStage.ts'
 import { DiagramBox, type DiagramBoxStyle, DiagramText } from './DiagramBox.tsx'
 import styles from './diagram.module.css'
-
-export interface TimeChartBar {
-  readonly from_s: number
-  readonly to_s: number
-  readonly look: DiagramBoxStyle
-  /** The chart draws the first label that fits. */
-  readonly labels: readonly string[]
-  /** Bars that overlap in time need different slots. */
-  readonly slot?: number
-  /** The number of slots that the bar covers, from `slot` downward. */
-  readonly span?: number
-  /** Whether the bar marks a short event, whose label follows it. */
-  readonly isMark?: boolean
-  readonly colors?: TimeChartRow['colors']
-}
+import { type TimeChartBar, TimeChartBars } from './TimeChartBars.tsx'
 
 /** A point on the bars of a row's slot. `level` runs from 0 at their top to 1 at their bottom. */
 interface TimeChartPoint {
@@ -46,10 +32,12 @@ export interface TimeChartRow {
   readonly subtitles?: readonly string[]
   readonly look?: DiagramBoxStyle
   /** Overrides the color variables of the looks in this row. */
-  readonly colors?: Readonly<Record<`--${string}`, string>>
+  readonly colors?: TimeChartBar['colors']
   readonly bars: readonly TimeChartBar[]
   /** Reserves space for this many slots, so that the bars do not move when a slot is added. */
   readonly minSlots?: number
+  /** The height of the row in relation to the other rows. */
+  readonly weight?: number
   /** The files on the node's disk at the current time, in two lines. A low row draws only the first line. */
   readonly files?: readonly (readonly Pick<TimeChartBar, 'look' | 'labels' | 'colors'>[])[]
   readonly heartbeats_s?: readonly number[]
@@ -64,13 +52,19 @@ interface TimeChartProps {
   readonly nowLabel?: string
   /** The axis grows in steps of this length, so that similar runs share a scale and the axis does not reveal the end. */
   readonly axisStep_s: number
-  readonly barrier_s?: number | undefined
+  /** A labeled moment, such as the barrier of a job. */
+  readonly marker?: { readonly time_s: number; readonly label: string } | undefined
   /** Explains an abbreviation in the labels. */
   readonly legend?: string | undefined
 }
 
 const MAX_ROW_HEIGHT = 100
 export const TIME_CHART_FILES_PER_LINE = 3
+
+export const countTimeChartSlots = ({ bars, minSlots = 1 }: Pick<TimeChartRow, 'bars' | 'minSlots'>): number =>
+  maxOverItems(bars, (bar) => (bar.slot ?? 0) + (bar.span ?? 1), minSlots)
+
+export const sumTimeChartWeights = (rows: readonly TimeChartRow[]): number => sum(rows, ({ weight = 1 }) => weight)
 
 /** Draws rows of bars on a time axis. Unlike the timeline, the chart draws time to scale. */
 export function TimeChart({
@@ -81,7 +75,7 @@ export function TimeChart({
   now_s,
   nowLabel = 'Now',
   axisStep_s,
-  barrier_s,
+  marker,
   legend,
 }: TimeChartProps) {
   const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
@@ -101,16 +95,14 @@ export function TimeChart({
   const area = { x: margin, y: 56, width: size.width - 2 * margin, height }
   const axis_s = axisStep_s * Math.max(1, Math.ceil(now_s / axisStep_s))
   const xAt = (time_s: number) => axisX + (size.width - margin - axisX) * Math.min(1, time_s / axis_s)
-  const rowAt = (i: number) => rowOfRect(area, rows.length, rows.length > 7 ? 4 : rows.length > 2 ? 10 : 24, i)
-  const laneAt = (i: number, slot: number) => {
-    const { bars, minSlots = 1 } = rows[i] as TimeChartRow
-    return rowOfRect(
-      rowAt(i),
-      maxOverItems(bars, (bar) => (bar.slot ?? 0) + (bar.span ?? 1), minSlots),
-      3,
-      slot,
-    )
-  }
+  const gap = rows.length > 7 ? 4 : rows.length > 2 ? 10 : 24
+  const unit = (height - gap * (rows.length - 1)) / sumTimeChartWeights(rows)
+  const rowAt = (i: number) => ({
+    ...area,
+    y: area.y + unit * sumTimeChartWeights(rows.slice(0, i)) + gap * i,
+    height: unit * (rows[i]?.weight ?? 1),
+  })
+  const laneAt = (i: number, slot: number) => rowOfRect(rowAt(i), countTimeChartSlots(rows[i] as TimeChartRow), 3, slot)
   const pointAt = ({ row, slot, time_s, level }: TimeChartPoint) => {
     const lane = laneAt(row, slot)
     return { x: xAt(time_s), y: lane.y + level * lane.height }
@@ -137,16 +129,16 @@ export function TimeChart({
           data-node={node}
         />
       ))}
-      {barrier_s !== undefined && (
-        <g className={styles.barrier}>
+      {marker && (
+        <g className={styles.marker}>
           {/* The line skips the first row, where it would cross the master's labels. */}
-          <path d={`M${xAt(barrier_s)} 32V${area.y}m0 ${rowAt(0).height}V${height + 60}`} />
-          <DiagramText x={xAt(barrier_s) - 8} y={40} anchor="end" size={fontSize} tone="strong">
-            Barrier
+          <path d={`M${xAt(marker.time_s)} 32V${area.y}m0 ${rowAt(0).height}V${height + 60}`} />
+          <DiagramText x={xAt(marker.time_s) - 8} y={40} anchor="end" size={fontSize} tone="strong">
+            {marker.label}
           </DiagramText>
         </g>
       )}
-      <path className={styles.now} d={`M${xAt(now_s)} 32v${height + 28}`} />
+      <path className={styles.now} d={`M${xAt(now_s)} ${marker && marker.time_s > now_s ? 50 : 32}V${height + 60}`} />
       {links.map(drawLink)}
       {rows.map(({ node, titles, subtitles = [], look = 'plain', colors, bars, files = [], heartbeats_s }, i) => {
         const row = rowAt(i)
@@ -174,31 +166,7 @@ export function TimeChart({
                 )
               }),
             )}
-            {bars.map(({ from_s, to_s, look, labels, slot = 0, span = 1, isMark, colors }, k) => {
-              const [{ y }, bottom] = [laneAt(i, slot), laneAt(i, slot + span - 1)]
-              const box = {
-                y,
-                height: bottom.y + bottom.height - y,
-                x: xAt(from_s),
-                width: Math.max(2, xAt(to_s) - xAt(from_s)),
-              }
-              // The last bar of a slot has free space after it, so it needs no abbreviation.
-              const isLast = k === bars.findLastIndex((bar) => (bar.slot ?? 0) === slot)
-              const end = isMark ? xAt(bars[k + 1]?.from_s ?? now_s) : size.width
-              const after = (isMark || isLast) && firstTextThatFits(labels, end - xAt(to_s) - 20, fontSize)
-              const isCurrent = after === labels[0] && to_s === now_s
-              const label = firstTextThatFits(isCurrent ? labels.slice(0, 1) : labels, box.width - 4, fontSize)
-              return (
-                <g key={k} style={colors as CSSProperties}>
-                  <DiagramBox box={box} radius={4} look={look} label={label} fontSize={fontSize} />
-                  {!label && (
-                    <DiagramText x={xAt(to_s) + 10} y={box.y + box.height / 2} size={fontSize}>
-                      {after}
-                    </DiagramText>
-                  )}
-                </g>
-              )
-            })}
+            <TimeChartBars {...{ bars, xAt, now_s, fontSize }} laneAt={(slot) => laneAt(i, slot)} right={size.width} />
             {heartbeats_s?.map((time_s) => (
               <circle key={time_s} className={styles.heartbeat} cx={xAt(time_s)} cy={row.y + row.height} r={3} />
             ))}

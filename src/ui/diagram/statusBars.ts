@@ -2,20 +2,23 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep } from '../../engine/record/step.ts'
 import { createRecordingScanner } from './recordingScanner.ts'
-import type { TimeChartBar } from './TimeChart.tsx'
+import type { TimeChartBar } from './TimeChartBars.tsx'
 
 export type TimeChartStatus = Pick<TimeChartBar, 'look' | 'labels'>
 type Change = TimeChartStatus & { index: number; time_us: number }
 
 /**
  * Returns a function that turns the history of each row's status into bars. A bar ends when the first label changes, and
- * a status without labels has no bar. Times count from the first status.
+ * a status without labels has no bar. By default, times count from the first status.
  */
-export function createStatusBarScanner<State>(statusesOf: (frame: Frame<State>) => [string, TimeChartStatus][]) {
+export function createStatusBarScanner<State>(
+  statusesOf: (frame: Frame<State>) => [string, TimeChartStatus][],
+  { startsAtZero = false, includesRoutineSteps = false } = {},
+) {
   const scan = createRecordingScanner<State, Map<string, Change[]>>(
     () => new Map(),
     (step, rows, recording) => {
-      if (isRoutineStep(step)) return
+      if (!includesRoutineSteps && isRoutineStep(step)) return
       for (const [row, status] of statusesOf(recording.frame(step.index))) {
         const changes = rows.get(row) ?? []
         if (changes.at(-1)?.labels[0] === status.labels[0]) continue
@@ -25,7 +28,7 @@ export function createStatusBarScanner<State>(statusesOf: (frame: Frame<State>) 
   )
   return ({ cursor, now_us }: Frame<State>, recording: Recording<State>) => {
     const all = scan(recording, cursor)
-    const start_us = Math.min(now_us, [...all.values()][0]?.[0]?.time_us ?? now_us)
+    const start_us = startsAtZero ? 0 : Math.min(now_us, [...all.values()][0]?.[0]?.time_us ?? now_us)
     const toSeconds = (time_us = now_us) => (time_us - start_us) / 1e6
     const barsOf = (row: string): TimeChartBar[] =>
       (all.get(row) ?? [])
@@ -36,6 +39,6 @@ export function createStatusBarScanner<State>(statusesOf: (frame: Frame<State>) 
           to_s: toSeconds(past[i + 1]?.time_us),
         }))
         .filter(({ labels }) => labels.length > 0)
-    return { barsOf, now_s: toSeconds() }
+    return { barsOf, toSeconds, now_s: toSeconds() }
   }
 }

@@ -217,7 +217,7 @@ test('a reducer that starts early waits until the barrier', () => {
   const { recording } = recordJob({ ...scenario, config: { ...scenario.config, slowstart: 0.75 } })
   const chart = buildTaskScheduleChart(openedAt(recording), size.width)
   const waits = chart.rows.flatMap(({ bars }) => bars.filter(({ look }) => look === 'planned'))
-  expect(waits.map(({ to_s }) => to_s)).toEqual(Array(3).fill(chart.barrier_s))
+  expect(waits.map(({ to_s }) => to_s)).toEqual(Array(3).fill(chart.marker.time_s))
 })
 
 test('a bar that is too short for its label has the label after it', () => {

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { prepareScenarioForExport } from '../../../src/app/export/shownKeySteps.ts'
+import { describeChangesOfRun } from '../../../src/app/outcome/describeChanges.ts'
 import { validateScenario } from '../../../src/engine/scenario/parse.ts'
 import { toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
 import { mesosLessons } from '../../../src/labs/mesos/lessons.ts'
@@ -24,6 +25,7 @@ import {
 import { editScenario } from '../../../src/store/session/editScenario.ts'
 import { performAction } from '../../../src/store/session/performAction.ts'
 import { mainSession } from '../../../src/store/session/session.ts'
+import { omitActionsOfLesson } from '../../../src/store/skippedActionNotice.ts'
 import { formatLink, parseLink } from '../../../src/store/url/link.ts'
 import { getStepCounterText } from '../../../src/ui/timeline/controls/stepCounterText.ts'
 import { publicScenario, publicText } from '../../support/scenarios.ts'
@@ -220,7 +222,7 @@ describe('an edited built-in scenario', () => {
     )
   })
 
-  test('a Mesos suggestion shows the placed tasks', async () => {
+  test('a Mesos suggestion shows the placed tasks in the schedule', async () => {
     const name = 'mesos-blue-file'
     await openBuiltIn(name)
     mesosLessons.byScenario[name].suggestion.run()
@@ -228,7 +230,11 @@ describe('an edited built-in scenario', () => {
     const { tasks } = opened().protocol.result(opened().frame)
     const placed = tasks.filter(({ agent }) => agent !== null)
     expect(placed.some(({ framework }) => framework === 'Hadoop')).toBe(true)
-    expect(tasks.some(({ state }) => state === 'finished')).toBe(false)
+    const { definition } = keyStepsOfRun(opened()).find(({ step }) => step === opened().cursor)
+    expect(definition).toMatchObject({
+      claim: expect.stringContaining('without data locality'),
+      show: { schedule: true },
+    })
   })
 })
 
@@ -280,4 +286,24 @@ test('a headline that was true at its key step does not stay at the end, where i
   expect(currentKeyStepHeadline(opened())).toBeDefined()
   player().seek(opened().length)
   expect(finalKeyStepHeadline(opened())).toBeUndefined()
+})
+
+test('the description of a change names the faults of the lesson that the change cancels', async () => {
+  const describeCrashAt = async (step) => {
+    await openBuiltIn('quorum-put-at-3-get-at-3')
+    player().seek(step)
+    performAction({ do: 'crash', node: 'N1' })
+    return describeChangesOfRun(opened())
+  }
+  expect(await describeCrashAt(3)).toMatch(/N1, so the lesson skips 2 later message faults/)
+  expect(await describeCrashAt(18)).toMatch(/N1$/)
+})
+
+test('a link to a changed lesson reports only the skipped actions of the user', async () => {
+  await openBuiltIn('chord-join-50')
+  const actions = [...opened().scenario.actions, { do: 'drop', message: 99 }]
+  const skipped = actions.map((action, index) => ({ action, index }))
+  expect(omitActionsOfLesson(skipped, { ...opened().scenario, actions, basedOn: 'chord-join-50' })).toEqual(
+    skipped.slice(-1),
+  )
 })

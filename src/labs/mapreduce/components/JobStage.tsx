@@ -1,12 +1,15 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
 import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
+import type { FinishedJobRun } from '../../../narration/mapreduce/story/jobSummary.ts'
 import { stripHeadlineMarkup } from '../../../narration/story/keyStepClaims.ts'
 import { plannedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import { findDisplayedKeyStep } from '../../../store/player/keyStepDisplay.ts'
+import { currentConclusion } from '../../../store/player/keySteps.ts'
 import { selectStatesWithoutMessages } from '../../../store/player/mainMoves.ts'
 import { useSteppingMode, useTargetKeyStep } from '../../../store/player/player.ts'
-import { useLectureTask } from '../../../store/presentedStop.ts'
+import { useCurrentLectureStopStore, useLectureTask } from '../../../store/presentedStop.ts'
+import { finishedRunOf } from '../../../store/session/finishedRunOf.ts'
 import { TimeChart } from '../../../ui/diagram/TimeChart.tsx'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
@@ -17,12 +20,13 @@ import { JobActionBar } from '../controls/JobActionBar.tsx'
 import { buildMapReduceNodeMenu } from '../controls/nodeActions.ts'
 import { useMapReduceToggles } from '../controls/useMapReduceToggles.ts'
 import { ExecutionOverviewDiagram } from '../diagrams/ExecutionOverviewDiagram.tsx'
+import { buildOutcomeScheduleChart } from '../diagrams/outcomeScheduleChart.ts'
 import { findDiagramArea } from '../diagrams/ScaledDiagram.tsx'
 import { buildTaskScheduleChart } from '../diagrams/taskScheduleChart.ts'
 import { useMarkedJobKey } from '../follow-word/useFollowedWordEvents.ts'
 import { layOutJobFigureAtStep } from '../layout/jobFrameLayout.ts'
 import { hasTooManyTasksForBoxes } from '../layout/jobLayout.ts'
-import { chainPositionOfDisplayedJob } from '../model/displayedJob.ts'
+import { chainPositionOfDisplayedJob, findJobOnMaster } from '../model/displayedJob.ts'
 import { findSubjectsOfHeadline, findSubjectsOfKeyStep } from '../model/headlineSubjects.ts'
 import { currentJobFocus, currentJobPhase, type JobFocus, phaseOfMapStep } from '../model/jobPhase.ts'
 import { buildJobViewModel, countJobTasks, listNonWorkerNodes, listWorkerNames } from '../model/jobViewModel.ts'
@@ -105,12 +109,21 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   // A barrier that opens during the animation would only flash.
   const skipsBarrier = !subjects?.hasBarrier && target?.viewModel.maps.every(({ status }) => status === 'done')
   const isAboutKey = marked !== undefined && (marked.isNarrated || Boolean(subjects?.key))
+  // A chapter's task compares runs on one scale, and its questions are about the disks.
+  const hasFixedView = useCurrentLectureStopStore((stop) => stop.isStudying || stop.hasActivity)
+  const isOutcome = !hasFixedView && currentConclusion(opened) !== undefined && !findJobOnMaster(opened.frame)?.chain
   const area = findDiagramArea(size)
   const overview =
     area && toggles.overview && !toggles.shuffle ? <ExecutionOverviewDiagram opened={opened} area={area} /> : undefined
   const diagram =
-    size && toggles.schedule && !marked?.isNarrated ? (
-      <TimeChart name="schedule" size={size} {...buildTaskScheduleChart(opened, size.width)} />
+    size && toggles.schedule && !(marked && (marked.isNarrated || isOutcome)) ? (
+      <TimeChart
+        name="schedule"
+        size={size}
+        {...(isOutcome
+          ? buildOutcomeScheduleChart(finishedRunOf(opened) as FinishedJobRun, size.width)
+          : buildTaskScheduleChart(opened, size.width))}
+      />
     ) : (
       overview
     )

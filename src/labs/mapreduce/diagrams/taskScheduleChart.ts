@@ -2,12 +2,8 @@ import { groups, max } from 'd3-array'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { MAPREDUCE_MASTER, nameOfOutputFile } from '../../../protocols/mapreduce/state.ts'
-import {
-  TIME_CHART_FILES_PER_LINE,
-  type TimeChartBar,
-  type TimeChartLink,
-  type TimeChartRow,
-} from '../../../ui/diagram/TimeChart.tsx'
+import { TIME_CHART_FILES_PER_LINE, type TimeChartLink, type TimeChartRow } from '../../../ui/diagram/TimeChart.tsx'
+import type { TimeChartBar } from '../../../ui/diagram/TimeChartBars.tsx'
 import { diagramColorsOfReducer } from '../components/shapes.tsx'
 import { findJobOnMaster } from '../model/displayedJob.ts'
 import { listWorkerNames } from '../model/jobViewModel.ts'
@@ -29,10 +25,16 @@ const MIN_WIDTH_PER_SECOND = 35
  * Describes each task attempt as a bar in its worker's row, beside the files on the worker's disk. The shuffle lines and the
  * reducers have the colors of the job figure. The master's row shows its latest assignment, and how long it takes to
  * detect a crash.
+ *
+ * @param start_us the start of an axis that fits this run. By default, similar jobs share an axis from the job's start.
  */
-export function buildTaskScheduleChart({ frame, recording }: Pick<MapReduceRun, 'frame' | 'recording'>, width: number) {
-  const { bars: attempts, barrier_s, now_s, isDone } = buildTaskSchedule(frame)
-  const events = listWorkerEvents(frame, recording).filter(({ time_s }) => time_s <= now_s)
+export function buildTaskScheduleChart(
+  { frame, recording }: Pick<MapReduceRun, 'frame' | 'recording'>,
+  width: number,
+  start_us?: number,
+) {
+  const { bars: attempts, barrier_s, now_s, isDone } = buildTaskSchedule(frame, start_us)
+  const events = listWorkerEvents(frame, recording, start_us).filter(({ time_s }) => time_s <= now_s)
   const timesOf = (kind: string, worker: string, from_s = 0) =>
     events.flatMap((one) => (one.kind === kind && one.worker === worker && one.time_s >= from_s ? one.time_s : []))
   const { maps = [], reduces = [], phase, chain } = findJobOnMaster(frame) ?? {}
@@ -44,7 +46,7 @@ export function buildTaskScheduleChart({ frame, recording }: Pick<MapReduceRun, 
   // A straggler that has crashed still counts, so that the axis does not shrink and then grow again.
   const minAxis_s = names.some((worker) => slowdownOf(worker) > 1) ? 36 : 21
   // The axis then grows with the run, because after a jump a slower run would look shorter.
-  const axisStep_s = Math.max(minAxis_s, 1.04 * now_s)
+  const axisStep_s = Math.max(start_us === undefined ? minAxis_s : 1, 1.04 * now_s)
   // All bars of a kind get the same form of name, so that one task does not look like two.
   const isTight = width / axisStep_s < MIN_WIDTH_PER_SECOND
   // A finished shuffle is one bar for each reducer, because its many lines would hide the lines that a crash causes. So
@@ -52,7 +54,9 @@ export function buildTaskScheduleChart({ frame, recording }: Pick<MapReduceRun, 
   const isShuffleOver = attempts.some((one) => !one.isMap && (one.state === 'done' || (one.attempt > 0 && !one.backup)))
   const drawn = attempts.map((attempt) => {
     const own = events.filter(({ reducer }) => reducer?.task === attempt.index && reducer.attempt === attempt.attempt)
-    const crash_s = timesOf('crash', attempt.worker, attempt.from_s)[0]
+    // The master can assign a task to a worker whose crash it has not noticed yet.
+    const recovered_s = timesOf('recover', attempt.worker).findLast((time_s) => time_s <= attempt.from_s)
+    const crash_s = timesOf('crash', attempt.worker).find((time_s) => time_s > (recovered_s ?? -Infinity))
     const fetches = attempt.isMap ? [] : own.slice(-MAX_SHUFFLE_LINES)
     const bars = listBarsOfAttempt(attempt, attempts, fetches, isTight, crash_s)
     const { from_s, slot } = attempt
@@ -85,7 +89,7 @@ export function buildTaskScheduleChart({ frame, recording }: Pick<MapReduceRun, 
       from_s: crashes[0]?.time_s ?? 0,
       to_s,
       look: 'changed',
-      labels: [`No heartbeat from ${silent}`, 'Silence'],
+      labels: [`No heartbeat from ${silent}`, `Waits for ${silent}`, 'Silence'],
     }
   })
   const outages = timesOf('crash', MAPREDUCE_MASTER).map((from_s): TimeChartBar => {
@@ -155,7 +159,8 @@ export function buildTaskScheduleChart({ frame, recording }: Pick<MapReduceRun, 
   const links = [...shuffle.slice(-MAX_SHUFFLE_LINES), ...arrows]
   const nowLabel = isDone ? 'Job done' : phase === 'failed' ? 'Job failed' : 'Now'
   const legend = isTight && attempts.some(({ isMap }) => !isMap) ? 'R: reducer' : undefined
-  return { rows, links, axisStep_s, now_s, nowLabel, barrier_s, legend }
+  const marker = barrier_s === undefined ? undefined : { time_s: barrier_s, label: 'Barrier' }
+  return { rows, links, axisStep_s, now_s, nowLabel, marker, legend }
 }
 
 /**
@@ -169,9 +174,10 @@ function listBarsOfAttempt(
   isTight: boolean,
   crash_s = Infinity,
 ): TimeChartBar[] {
-  const to_s = Math.min(end_s, crash_s)
+  const to_s = Math.max(from_s, Math.min(end_s, crash_s))
   const isWasted = state !== 'done' && state !== 'running'
-  const suffix = isWasted ? `, ${state}` : backup ? ', backup' : attempt > 0 ? ', again' : ''
+  const fate = crash_s < from_s ? 'never started' : isMap && state === 'failed' && crash_s < Infinity ? 'lost' : state
+  const suffix = isWasted ? `, ${fate}` : backup ? ', backup' : attempt > 0 ? ', again' : ''
   const [long, short, code] = isMap ? ['Map task ', 'Map ', 'M'] : ['Reducer ', 'R', 'R']
   const name = `${isTight ? short : long}${index}`
   const labels = [

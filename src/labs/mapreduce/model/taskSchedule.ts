@@ -17,10 +17,9 @@ function findChartStart_us(world: World<MapReduceState>): number | undefined {
 }
 
 /** Returns the task attempts of the displayed job, as the master knows them. Times count from the job's start. */
-export function buildTaskSchedule(world: World<MapReduceState>) {
+export function buildTaskSchedule(world: World<MapReduceState>, start_us = findChartStart_us(world)) {
   const job = findJobOnMaster(world)
   const jobTimes = findOperationById(world.operations, job?.operation ?? -1)
-  const start_us = findChartStart_us(world)
   const toSeconds = (time_us = world.now_us) => (time_us - (start_us ?? time_us)) / 1e6
   const attempts = [job?.maps ?? [], job?.reduces ?? []].flatMap((tasks, phase) =>
     tasks.flatMap((task, index) =>
@@ -88,8 +87,11 @@ const scanWorkerEvents = createRecordingScanner<MapReduceState, WorkerEvent[]>(
 )
 
 /** Returns the events of the displayed job's workers up to the current step. */
-export function listWorkerEvents(frame: Frame<MapReduceState>, recording: Recording<MapReduceState>) {
-  const start_us = findChartStart_us(frame) ?? Infinity
+export function listWorkerEvents(
+  frame: Frame<MapReduceState>,
+  recording: Recording<MapReduceState>,
+  start_us = findChartStart_us(frame) ?? Infinity,
+) {
   return scanWorkerEvents(recording, frame.cursor)
     .filter(({ index, time_us }) => index <= frame.cursor && time_us >= start_us)
     .map((event) => ({ ...event, time_s: (event.time_us - start_us) / 1e6 }))

@@ -1,15 +1,16 @@
-import { min, sum } from 'd3-array'
+import { sum } from 'd3-array'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { getMesosOperationsAbout, utilizationOfMesosCluster } from '../../../protocols/mesos/result.ts'
 import type { FrameworkState, MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { frameworkStateOf, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 import { createStatusBarScanner, type TimeChartStatus } from '../../../ui/diagram/statusBars.ts'
-import { TimeChart, type TimeChartBar } from '../../../ui/diagram/TimeChart.tsx'
+import { TimeChart } from '../../../ui/diagram/TimeChart.tsx'
+import type { TimeChartBar } from '../../../ui/diagram/TimeChartBars.tsx'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
-import { getAgentInputFiles } from '../layout/agentShapes.ts'
+import { buildAgentTimeRows, getTimeChartColors } from '../layout/agentTimeRows.ts'
 import { assignTimeChartSlots } from '../layout/timeChartSlots.ts'
-import { formatMesosTaskLabel, getAllFrameworkStyles, getFrameworkColors } from '../model/frameworkStyle.ts'
+import { formatMesosTaskLabel, getAllFrameworkStyles } from '../model/frameworkStyle.ts'
 import type { MesosRun } from '../typedRun.ts'
 
 /** A row has no space for the waits of more tasks. */
@@ -29,24 +30,21 @@ function statusOfFramework({ tasks, policy, queue }: FrameworkState): TimeChartS
   return { look: 'planned', labels: states.every((state) => state === 'finished') ? [] : ['Tasks wait', 'Wait'] }
 }
 
-const scanTasks = createStatusBarScanner<MesosNodeState>((frame) =>
-  mesosNodesWithRole(frame, 'framework').flatMap(([name, framework]): [string, TimeChartStatus][] => [
-    [name, statusOfFramework(framework)],
-    ...listDelayedTasks(framework).map((task): [string, TimeChartStatus] => [
-      `${name}/${task}`,
-      { look: 'planned', labels: framework.queue.includes(task) ? ['Waits'] : [] },
+const scanTasks = createStatusBarScanner<MesosNodeState>(
+  (frame) =>
+    mesosNodesWithRole(frame, 'framework').flatMap(([name, framework]): [string, TimeChartStatus][] => [
+      [name, statusOfFramework(framework)],
+      ...listDelayedTasks(framework).map((task): [string, TimeChartStatus] => [
+        `${name}/${task}`,
+        { look: 'planned', labels: framework.queue.includes(task) ? ['Waits'] : [] },
+      ]),
     ]),
-  ]),
+  { startsAtZero: true },
 )
 
 /** The chart leaves out shorter waits and offers, which last no longer than a usual allocation round. */
 const MIN_DURATION_s = 1.5
-/** A shorter gap between two tasks is only the time for one declined and one accepted offer. */
-const MIN_IDLE_s = 3
 const MAX_AGENT_ROWS = 6
-const MAX_LABELED_TASKS = 12
-const MAX_SLOTS_PER_AGENT = 8
-const INPUT_NOTES = { local: ['reads its local input', 'local'], remote: ['reads over the network', 'remote'] }
 
 /** On a phone, the waits of two tasks share a low row, where a border would touch the label. */
 const BORDERLESS_WAIT = {
@@ -87,13 +85,8 @@ export function OfferTimeChart({
   watchedFramework,
   hungFramework,
 }: OfferTimeChartProps) {
-  const { barsOf, now_s } = scanTasks(frame, recording)
-  const toSeconds = (time_us = frame.now_us) => now_s - (frame.now_us - time_us) / 1e6
+  const { barsOf, toSeconds, now_s } = scanTasks(frame, recording)
   const styles = getAllFrameworkStyles(frame)
-  const colorsOf = (framework: string) => {
-    const { base, tint, ink } = getFrameworkColors(styles.get(framework))
-    return { '--key': base, '--key-tint': tint, '--key-ink': ink }
-  }
   const offers = getMesosOperationsAbout(frame, 'offer')
   const offerBars = offers.map((offer): TimeChartBar => {
     const { framework, resources } = offer.description
@@ -131,51 +124,7 @@ export function OfferTimeChart({
   }
   const agents = mesosNodesWithRole(frame, 'agent')
   const hasAgentRows = showsTasks && agents.length <= MAX_AGENT_ROWS
-  const files = showsFiles ? getAgentInputFiles(frame) : undefined
-  const allTasks = getMesosOperationsAbout(frame, 'task')
-  const tasksOn = (agent: string) => allTasks.filter(({ description }) => description.agent === agent)
-  // All rows decide alike, so that no single task of a framework keeps a label.
-  const crowded = [...styles.keys()].filter((framework) =>
-    agents.some(
-      ([name]) =>
-        tasksOn(name).filter(({ description }) => description.framework === framework).length > MAX_LABELED_TASKS,
-    ),
-  )
-  const agentRows = (hasAgentRows ? agents : []).map(([name, { total }]) => {
-    const tasks = tasksOn(name)
-    const cpusPerSlot = Math.max(
-      min(tasks, ({ description }) => description.cpus) ?? 0,
-      total.cpus / MAX_SLOTS_PER_AGENT,
-    )
-    const bars = tasks.map(({ description: { framework, task, cpus }, invoked_us, returned_us }): TimeChartBar => {
-      const { job, prefers = [] } = frameworkStateOf(frame, framework).tasks[task] ?? {}
-      const label = formatMesosTaskLabel(styles.get(framework), task, job)
-      const inputNotes = INPUT_NOTES[prefers.includes(name) ? 'local' : 'remote']
-      // The chart cuts off a running task, which would otherwise look like a fast read.
-      const runningNotes = [...inputNotes.map((note) => `${note}, not finished`), 'not finished', 'running']
-      const readerNotes = returned_us === undefined ? runningNotes : inputNotes
-      const notes = job && prefers.length > 0 ? readerNotes : [formatCount(cpus, 'CPU')]
-      const labels = crowded.includes(framework) ? [] : [...notes.map((note) => `${label}: ${note}`), label]
-      return {
-        from_s: toSeconds(invoked_us),
-        to_s: toSeconds(returned_us),
-        look: 'data',
-        span: Math.max(1, cpus / cpusPerSlot || 1),
-        labels,
-        colors: colorsOf(framework),
-      }
-    })
-    const placed = assignTimeChartSlots(bars)
-    const idleBars = (tasks.length > 0 ? placed.gaps : [{ from_s: 0, to_s: now_s }])
-      .filter(({ from_s, to_s }) => to_s - from_s >= MIN_IDLE_s)
-      .map((gap): TimeChartBar => ({ ...gap, look: 'planned', labels: ['Idle'] }))
-    return {
-      node: name,
-      titles: [`Agent ${name}`, name],
-      subtitles: [files?.get(name) ?? formatCount(total.cpus, 'CPU')],
-      bars: [...idleBars, ...placed.bars],
-    }
-  })
+  const agentRows = hasAgentRows ? buildAgentTimeRows({ frame, recording }, showsFiles) : []
   const frameworkRows = [...styles.keys()].flatMap((name) => {
     const framework = frameworkStateOf(frame, name)
     const { policy, tasks } = framework
@@ -234,7 +183,13 @@ export function OfferTimeChart({
       return hasAgentRows ? [] : [bar]
     })
     const bars = taskWaits.length > 0 ? assignTimeChartSlots(taskWaits).bars : frameworkBars
-    const row = { node: name, titles: [name], look: 'data' as const, colors: colorsOf(name), bars }
+    const row = {
+      node: name,
+      titles: [name],
+      look: 'data' as const,
+      colors: getTimeChartColors(styles.get(name)),
+      bars,
+    }
     if (!lastRun) return hasAgentRows && bars.length === 0 ? [] : [row]
     // The job has its own uncolored bar, so that it does not look like a task.
     const end = `${Math.round(lastRun.to_s)} s`

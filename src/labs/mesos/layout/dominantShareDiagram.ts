@@ -89,8 +89,8 @@ export interface DominantShareDiagramLayout {
   readonly isEqual: boolean
   /** Whether the diagram recalls the largest allocation of the run, because all tasks have finished. */
   readonly isPeak?: boolean
-  /** The crashed framework whose open offers hold all the unallocated resources. */
-  readonly lockedBy?: string | undefined
+  /** A crashed framework, and the resources in its open offers. */
+  readonly locked?: { readonly by: string; readonly amount: Resources } | undefined
 }
 
 /** The minimum and maximum height of each kind of row. */
@@ -119,7 +119,7 @@ export function layOutDominantShareDiagram(
     diagram && {
       ...diagram,
       isPeak: peak !== undefined,
-      lockedBy: toggles.offers ? findCrashedHolderOfFreeResources(frame, master) : undefined,
+      locked: toggles.offers ? findOffersOfCrashedFramework(frame, master) : undefined,
       measure: measures[master.allocator] ?? diagram.measure,
       ranksByShare: master.allocator !== 'priority',
       brackets: toggles.shares ? diagram.brackets : [],
@@ -128,11 +128,13 @@ export function layOutDominantShareDiagram(
   )
 }
 
-function findCrashedHolderOfFreeResources(frame: MesosFrame, master: MesosMasterState): string | undefined {
+function findOffersOfCrashedFramework(
+  frame: MesosFrame,
+  master: MesosMasterState,
+): DominantShareDiagramLayout['locked'] {
   const holder = master.offers.find(({ framework }) => isNodeCrashed(frame, framework))?.framework
   const offered = master.offers.flatMap(({ framework, parts }) => (framework === holder ? parts : []))
-  const allocated = activeAgents(master).map(([, agent]) => agent.allocated)
-  return resourcesEqual(sumResources([...offered, ...allocated]), totalClusterResources(master)) ? holder : undefined
+  return holder === undefined ? undefined : { by: holder, amount: sumResources(offered) }
 }
 
 /** Returns the master's state at the busiest moment if all tasks have finished, because the bars would then be empty. */

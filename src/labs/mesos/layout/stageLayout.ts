@@ -1,4 +1,4 @@
-import { mean, range, sort } from 'd3-array'
+import { mean, range, sort, sum } from 'd3-array'
 import { createArray, createMap, maxOverItems, namesOfItems } from '../../../engine/text/collections.ts'
 import { nonzeroResourceKinds, type Resources, sumResources } from '../../../protocols/mesos/resources.ts'
 import { clamp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
@@ -164,10 +164,16 @@ export function layOutMesosStage(
     SHORT_FRAMEWORK_CARD.extraHeight,
     (master.height - columnHeight) / (crampedRows.length || 1),
   )
+  // High cards divide their column by their numbers of tasks.
+  const counts = order.map((i) => Math.min(3, tasksAtEnd?.[i]?.length ?? 0))
+  const heightPerTask = slotHeight > 200 ? SHORT_FRAMEWORK_CARD.extraHeight : 0
+  const extras = counts.map((count, row) =>
+    crampedRows.includes(row) ? extraHeight : heightPerTask * (count - (mean(counts) ?? 0)),
+  )
   const frameworkCards = frameworkBoxes.map((box, row) => ({
     ...box,
-    y: box.y + extraHeight * crampedRows.filter((other) => other < row).length,
-    height: box.height + (crampedRows.includes(row) ? extraHeight : 0),
+    y: box.y + sum(extras.slice(0, row)),
+    height: box.height + (extras[row] ?? 0),
   }))
   const standbysWidth = Math.max(masterWidth, standbys.length * STANDBY_CARD.minWidth)
   const standbyRow = {

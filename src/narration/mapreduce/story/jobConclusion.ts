@@ -45,8 +45,21 @@ export function concludeJob(run: FinishedJobRun): Conclusion {
   // The finished columns look the same however long the job took. Only the schedule shows the waiting.
   const [now, before] = [run.scenario.config, run.original?.scenario.config]
   const isAboutBackups = before?.speculative && now.reducers === before.reducers && now.combiner === before.combiner
-  const show = isAboutBackups && run.changes.length === 0 && explainStragglerOfJob(run) ? { schedule: true } : undefined
+  const isAboutTime = run.changes.length === 0 ? isAboutBackups && explainStragglerOfJob(run) : isAboutReExecution(run)
+  const show = isAboutTime ? { schedule: true } : undefined
   return { kind: 'jobDone', says, show, followedKey }
+}
+
+/** The schedule of a job with more attempts or workers has no space for labels. */
+const MAX_SCHEDULE_SIZE = { tasks: 12, workers: 8 }
+
+/** Whether the user's crashes have made tasks of a small job run again, and nothing else has changed the job. */
+function isAboutReExecution(run: FinishedJobRun): boolean {
+  const { job, workers, wasted } = summarizeJobRun(run)
+  if (!job || job.chain || describeEffectOfJobSetting(run) || findLastStepWithMilestone(run, 'rerunJob')) return false
+  if (job.maps.length + job.reduces.length > MAX_SCHEDULE_SIZE.tasks || workers.length > MAX_SCHEDULE_SIZE.workers)
+    return false
+  return run.changes.every(({ step }) => step.kind === 'crash' && wasted.some(({ worker }) => worker === step.node))
 }
 
 function findFlawOfFinishedJob(run: FinishedJobRun): Conclusion | undefined {

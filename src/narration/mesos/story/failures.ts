@@ -1,7 +1,7 @@
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { distinctItems, filterByKind, withoutItems } from '../../../engine/text/collections.ts'
-import { isPartitionedFromMesosLeader, leadingMasterState } from '../../../protocols/mesos/leader.ts'
+import { isMesosLeaderUp, isPartitionedFromMesosLeader, leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { AGENT_REREGISTRATION_TIMEOUT_us, MAX_MISSED_AGENT_REPORTS } from '../../../protocols/mesos/master/agents.ts'
 import type { MesosMessage, MesosMessageOf } from '../../../protocols/mesos/messages.ts'
 import { isTaskActive } from '../../../protocols/mesos/state.ts'
@@ -46,6 +46,10 @@ export function concludeStuckMesosTasks(run: FinishedMesosRun, tasks: Tasks): Co
   const [outcome = '', cause = ''] = sentenceToText(stuck.says).split(/(?=, (?:because|so|which) )/)
   const unstarted = tasks.filter(({ execution }) => execution === undefined)
   const unreported = tasks.filter((task) => task.hasFinished && isTaskActive(task))
+  const offers = isMesosLeaderUp(run.end) ? leadingMasterState(run.end).offers : []
+  const holder = offers.find(
+    ({ framework }) => isNodeCrashed(run.end, framework) && cause.includes(framework),
+  )?.framework
   let rest = ''
   if (['accept', 'decline'].includes(stuck.remedy?.actions[0]?.do ?? '')) {
     // An open offer is not the cause if no waiting task would fit anyway.
@@ -57,7 +61,9 @@ export function concludeStuckMesosTasks(run: FinishedMesosRun, tasks: Tasks): Co
     rest =
       unreported.length > 0
         ? `. So ${nameMesosTasks(unstarted)} cannot launch, and the end of ${nameMesosTasks(unreported)} is not reported`
-        : '. To launch a task, the framework, the master and an agent must all exchange messages'
+        : holder
+          ? `. The resources offered to ${holder} stay locked until the master notices the crash`
+          : '. To launch a task, the framework, the master and an agent must all exchange messages'
   return { kind: 'stuck', says: say`${wrongValueInSentence(outcome)}${cause}${rest}.` }
 }
 
@@ -118,7 +124,7 @@ function explainDetection({ recording }: FinishedMesosRun, agent: string, step: 
   if (state !== 'lost')
     return crash
       ? `The master noticed the crash only after ${agent} had restarted`
-      : 'The master had no record of the launch'
+      : 'The master needed two heartbeats to notice the missing task'
   if (silent * report_us > AGENT_REREGISTRATION_TIMEOUT_us)
     return `The new leader waited ${formatMesosSeconds(AGENT_REREGISTRATION_TIMEOUT_us)} for ${agent} to register again`
   const reports = `${MAX_MISSED_AGENT_REPORTS} missed reports`

@@ -1,7 +1,8 @@
+import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import { distinctItems, maxOverItems } from '../../../engine/text/collections.ts'
 import { findFreeNumberedName } from '../../../protocols/mesos/freeNames.ts'
 import { findMesosViolations } from '../../../protocols/mesos/invariants/violations.ts'
-import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
+import { isMesosLeaderUp, leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { activeAgents } from '../../../protocols/mesos/master/allocationState.ts'
 import {
   nonzeroResourceKinds,
@@ -10,6 +11,7 @@ import {
   resourcesFit,
   sumResources,
 } from '../../../protocols/mesos/resources.ts'
+import { mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 import { HEAL_NETWORK_REMEDY } from '../../explanation.ts'
 import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import type { Conclusion, LabStory } from '../../story/labStory.ts'
@@ -25,6 +27,8 @@ import {
 } from './scheduling.ts'
 import {
   type FinishedMesosRun,
+  findMesosFinishTime,
+  fitsOnSomeMesosAgent,
   formatMesosFinishTime,
   isMesosTaskRemote,
   listMesosTaskHistories,
@@ -65,6 +69,47 @@ function findSmallestAgentFor(tasks: readonly Resources[]): Resources {
   return { ...total, ...Object.fromEntries(largest) }
 }
 
+/** Long enough for the master to notice an early crash. */
+const CONTINUED_RUN_ms = 110_000
+
+/** Once all tasks have finished, the cluster is empty, and only the schedule shows the effect of a change. */
+function isAboutSchedule(run: FinishedMesosRun, { kind }: Conclusion): boolean {
+  if (run.changes.length > 0 && (run.scenario.until_ms ?? 0) >= CONTINUED_RUN_ms) return true
+  const finish_us = findMesosFinishTime(run)
+  if (finish_us === undefined || run.original === undefined || ['stuck', 'wrongRecords'].includes(kind)) return false
+  // A long wait after the last task, for an idle agent that has crashed, would fill the chart.
+  if (run.end.now_us > 2 * finish_us) return false
+  // With one agent, other settings are about the shares, which have their own diagram.
+  if (run.changes.length === 0) return mesosNodesWithRole(run.end, 'agent').length > 1
+  return run.changes.every(({ step }) => step.time_us < finish_us)
+}
+
+/** Whether a lesson's fixed end comes before the master has dealt with the user's change. */
+function endsBeforeConsequence(run: FinishedMesosRun, tasks: readonly MesosTaskHistory[]): boolean {
+  const {
+    end,
+    changes,
+    scenario: { until_ms = Infinity, goal },
+  } = run
+  if (goal || until_ms >= CONTINUED_RUN_ms || changes.length === 0 || end.networkPartition || !isMesosLeaderUp(end))
+    return false
+  const hasUnnoticedCrash = activeAgents(leadingMasterState(end)).some(([name]) => isNodeCrashed(end, name))
+  return hasUnnoticedCrash || tasks.some((task) => task.execution === undefined && fitsOnSomeMesosAgent(end, task))
+}
+
+/** Tasks that the user submits after all faults and retries ask a new question. */
+function isAboutNewWork({ changes }: FinishedMesosRun, tasks: readonly MesosTaskHistory[]): boolean {
+  const lastFault = changes.findLastIndex(({ action }) => !['submit', 'addAgent'].includes(action.do))
+  const submit = changes.slice(lastFault + 1).find(({ action }) => action.do === 'submit')?.step
+  return (
+    submit !== undefined &&
+    tasks.every(
+      ({ hasFinished, attempt, execution }) =>
+        hasFinished && (attempt === 1 || (execution?.returnedStep ?? 0) < submit.index),
+    )
+  )
+}
+
 export const mesosStory: LabStory<FinishedMesosRun> = {
   keySteps: chooseMesosKeySteps,
 
@@ -76,16 +121,17 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
         says: say`${changedValueInSentence('The agents stay idle')}, because no framework has a task to launch.`,
       }
     const { without = [], instead } = run.scenario
-    return (
+    const conclusion =
       (without.length > 0 || instead ? concludeWrongRecords(run) : undefined) ??
       concludeKilledMesosTasks(run, tasks) ??
       concludeOversizedMesosTask(run, tasks) ??
       concludeStuckMesosTasks(run, tasks) ??
-      concludeLostMesosTasks(run, tasks) ??
-      concludeToleratedMesosFault(run) ??
+      (isAboutNewWork(run, tasks)
+        ? undefined
+        : (concludeLostMesosTasks(run, tasks) ?? concludeToleratedMesosFault(run))) ??
       concludeWaitingMesosTasks(run, tasks) ??
       concludeMesosSchedule(run, tasks)
-    )
+    return isAboutSchedule(run, conclusion) ? { ...conclusion, show: { schedule: true } } : conclusion
   },
 
   measure(run) {
@@ -105,6 +151,11 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
         : waiting.length > 0
     const frameworks = frameworksOf(tasks)
     const finish = { label: 'Last task finished', value: formatMesosFinishTime(run) ?? 'Not yet' }
+    const locality = {
+      label: 'Tasks without locality',
+      value: `${remote.length}`,
+      evidence: distinctItems(remote.map(({ agent }) => agent as string)),
+    }
     const hasFinishTime = [run, run.original].some((one) => one && formatMesosFinishTime(one))
     return [
       ...(hasFinishTime ? [finish] : []),
@@ -121,11 +172,7 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
         isBad: retried.length > 0,
         evidence: frameworksOf(retried),
       },
-      {
-        label: 'Tasks without locality',
-        value: `${remote.length}`,
-        evidence: distinctItems(remote.map(({ agent }) => agent as string)),
-      },
+      ...(tasks.some(({ prefers }) => prefers.length > 0) ? [locality] : []),
       ...(frameworks.length > 1 ? frameworks : []).map((name) => ({
         label: `Tasks started by ${name}`,
         value: formatStarted(tasks.filter(({ framework }) => framework === name)),
@@ -136,6 +183,8 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
 
   suggest(run) {
     const tasks = listMesosTaskHistories(run)
+    if (endsBeforeConsequence(run, tasks))
+      return { question: 'What happens if the run goes on?', label: 'Continue', until_ms: CONTINUED_RUN_ms }
     if (findFrameworkFavoredByJoinOrder(run, tasks) !== undefined)
       return {
         question: 'How is the cluster shared if all frameworks register before the first offer?',
@@ -162,8 +211,8 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
       return { question: 'What does the master do when the partition heals?', ...HEAL_NETWORK_REMEDY }
     // The user has already compared two allocation modules.
     if (run.original && run.original.scenario.config.allocator !== run.scenario.config.allocator) return undefined
-    // After a fault, the outcome would still be about the fault, and would not answer the question.
-    if (tasks.some(({ attempt }) => attempt > 1)) return undefined
+    // After an action or a fault, the comparison would mix two causes, and would not answer the question.
+    if (run.changes.length > 0 || tasks.some(({ attempt }) => attempt > 1)) return undefined
     const allocator = run.scenario.config.allocator === 'drf' ? 'priority' : 'drf'
     if (run.scenario.config.scheduler !== 'mesos' || !doFrameworksCompete(run, tasks)) return undefined
     return {

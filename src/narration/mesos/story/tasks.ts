@@ -62,10 +62,15 @@ export const isMesosTaskRemote = ({ prefers, agent, execution }: MesosTaskHistor
   execution !== undefined && prefers.length > 0 && !prefers.includes(agent as string)
 
 /** Returns when the last task finished, or undefined if some task has not finished. */
-export function formatMesosFinishTime(run: FinishedMesosRun): string | undefined {
+export function findMesosFinishTime(run: FinishedMesosRun): number | undefined {
   const tasks = listMesosTaskHistories(run)
   if (tasks.length === 0 || !tasks.every(({ hasFinished }) => hasFinished)) return undefined
-  return formatMesosSeconds(maxOverItems(tasks, (task) => task.execution?.operation.returned_us ?? 0, 0))
+  return maxOverItems(tasks, (task) => task.execution?.operation.returned_us ?? 0, 0)
+}
+
+export function formatMesosFinishTime(run: FinishedMesosRun): string | undefined {
+  const time_us = findMesosFinishTime(run)
+  return time_us === undefined ? undefined : formatMesosSeconds(time_us)
 }
 
 /** Whether the tasks have come exactly as far as in the original run. */

@@ -107,7 +107,7 @@ function explainPartition(run: FinishedMesosRun, { index }: Step): Sentence {
   return say`The partition separates ${formatTruncatedNameList(isolated)} from the leading master, which prevents new launches there but stops no running task`
 }
 
-function explainCrash(run: FinishedMesosRun, { node, index }: Step<MesosNodeState>): Sentence {
+function explainCrash(run: FinishedMesosRun, { node, index, time_us }: Step<MesosNodeState>): Sentence {
   const name = nodeInSentence(node as string)
   const state = run.recording.stateAt(node as string, index)
   const isBack = isNodeUp(run.end, node as string)
@@ -117,10 +117,15 @@ function explainCrash(run: FinishedMesosRun, { node, index }: Step<MesosNodeStat
     const cost = hasSameMesosProgress(run) ? '' : ', but its resources were unusable while it was down'
     return say`The crash of agent ${name} lost no task, because no task was running there${cost}`
   }
-  const hasOpenOffer =
-    isMesosLeaderUp(run.end) && leadingMasterState(run.end).offers.some(({ framework }) => framework === node)
-  if (hasOpenOffer && !isBack)
+  const hasOpenOffer = (frame: typeof run.end) =>
+    isMesosLeaderUp(frame) && leadingMasterState(frame).offers.some(({ framework }) => framework === node)
+  if (hasOpenOffer(run.end) && !isBack)
     return say`The run ends before the master notices the crash of ${name}, so the resources offered to ${name} are still locked`
+  const noticed = run.recording.milestones.find(
+    ({ kind, args, step }) => kind === 'disconnect' && args[0] === node && step > index,
+  )
+  if (noticed && hasOpenOffer(run.recording.frame(noticed.step - 1)))
+    return say`The resources offered to ${name} stayed locked, because the master needed ${formatMesosSeconds(run.recording.frame(noticed.step).now_us - time_us)} to notice the crash`
   if (state?.role === 'framework')
     return say`Framework ${name} could launch no tasks ${isBack ? 'until it had restarted' : 'after its crash'}, but running tasks do not depend on their scheduler`
   if (!state?.leading) return say`The crash of ${name} did no harm, because it was only a standby`

@@ -19,7 +19,6 @@ import { startWaitingForFrameworks } from './registrationWait.ts'
 const LEADER_HEARTBEAT_us = secondsToMicroseconds(2.5)
 /** A standby considers the leader dead after this many missed heartbeats. This models a ZooKeeper session timeout. */
 const HEARTBEATS_PER_SESSION = 4
-export const ZOOKEEPER_SESSION_TIMEOUT_us = HEARTBEATS_PER_SESSION * LEADER_HEARTBEAT_us
 
 /** Starts this master as the leader at the beginning of a run. */
 export function startAsInitialLeader(m: MesosMasterState, ctx: MesosHandlerContext): void {

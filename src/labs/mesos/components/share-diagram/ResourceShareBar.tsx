@@ -19,7 +19,7 @@ interface ResourceShareBarProps {
 
 /** Draws one resource of the cluster, divided into its tasks and its free part. */
 export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarProps) {
-  const { area, queues, lockedBy } = diagram
+  const { area, queues, locked } = diagram
   const { kind, capacity, box, slots, free } = bar
   const unit = box.width / capacity
   const { y } = rectCenter(box)
@@ -55,15 +55,16 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
     )
   }
   const freeAmount = roundToThousandths(free[1] - free[0])
-  const freeCells = splitIntoResourceCells(...free, lockedBy || unit < MIN_FREE_CELL_WIDTH ? 0 : unit).map(
+  const lockedAmount = Math.min(freeAmount, locked ? resourceAmount(locked.amount, kind) : 0)
+  const lockedCell = inset(box.x + free[0] * unit, lockedAmount * unit)
+  const lockedWords = `${formatAmountInWords(kind, lockedAmount)} locked`
+  const freeCells = splitIntoResourceCells(free[0] + lockedAmount, free[1], unit < MIN_FREE_CELL_WIDTH ? 0 : unit).map(
     ([from, to]) => inset(box.x + from * unit, (to - from) * unit),
   )
   const labeledCell = freeCells.find(({ width }) => width >= MIN_FREE_CELL_WIDTH - 4)
-  const freeWords = formatAmountInWords(kind, freeAmount)
+  const freeWords = formatAmountInWords(kind, roundToThousandths(freeAmount - lockedAmount))
   // A total inside one of several cells would look like that cell's amount.
-  const freeTexts = lockedBy
-    ? [`${freeWords} locked in the offer to ${lockedBy}`, `${freeWords} locked`, 'locked']
-    : [...(freeCells.length === 1 ? [`${freeWords} free`] : []), 'free']
+  const freeTexts = [...(freeCells.length === 1 ? [`${freeWords} free`] : []), 'free']
   const isFull = freeAmount <= 0 && slots.every(({ state }) => state !== 'next')
   const total = formatAmountInWords(kind, capacity)
   const totals = agentName ? [`${total} on ${agentName}`, total] : [total]
@@ -75,19 +76,27 @@ export function ResourceShareBar({ bar, agentName, diagram }: ResourceShareBarPr
         </g>
       )}
       {caption(area.x, RESOURCE_TITLES[kind], totals, box.x - area.x, 'var(--ink)')}
-      <g className={lockedBy ? styles.lockedPart : styles.freePart}>
+      {locked && lockedAmount > 0 && (
+        <>
+          <g className={styles.lockedPart}>
+            <rect {...lockedCell} />
+          </g>
+          <MesosLabel
+            {...rectCenter(lockedCell)}
+            text={[`${lockedWords} in the offer to ${locked.by}`, lockedWords, 'locked']}
+            fill="var(--fail-ink)"
+            width={lockedCell.width}
+            anchor="middle"
+          />
+        </>
+      )}
+      <g className={styles.freePart}>
         {freeCells.map((cell) => (
           <rect key={cell.x} {...cell} />
         ))}
       </g>
       {labeledCell && (
-        <MesosLabel
-          {...rectCenter(labeledCell)}
-          text={freeTexts}
-          {...(lockedBy && { fill: 'var(--fail-ink)' })}
-          width={labeledCell.width}
-          anchor="middle"
-        />
+        <MesosLabel {...rectCenter(labeledCell)} text={freeTexts} width={labeledCell.width} anchor="middle" />
       )}
       {slots.map(({ framework, label, amount, state, box: slot }) => {
         const { base, ink } = getFrameworkColors(framework.identity)
