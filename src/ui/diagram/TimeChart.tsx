@@ -1,4 +1,4 @@
-import { sum, ticks } from 'd3-array'
+import { sum } from 'd3-array'
 import type { CSSProperties } from 'react'
 import { maxOverItems } from '../../engine/text/collections.ts'
 import { columnOfRect, rowOfRect } from '../../scene/graphics/evenDivision.ts'
@@ -8,6 +8,7 @@ import { STAGE_PHONE_BREAKPOINT_px } from '../stage/fitFigureIntoStage.ts'
 import { DiagramBox, type DiagramBoxStyle, DiagramText } from './DiagramBox.tsx'
 import styles from './diagram.module.css'
 import { type TimeChartBar, TimeChartBars } from './TimeChartBars.tsx'
+import { createTimeAxis } from './timeAxis.ts'
 
 /** A point on the bars of a row's slot. `level` runs from 0 at their top to 1 at their bottom. */
 interface TimeChartPoint {
@@ -52,6 +53,8 @@ interface TimeChartProps {
   readonly nowLabel?: string
   /** The axis grows in steps of this length, so that similar runs share a scale and the axis does not reveal the end. */
   readonly axisStep_s: number
+  /** If set, the axis shortens a long period between two of these times. */
+  readonly events_s?: readonly number[] | undefined
   /** A labeled moment, such as the barrier of a job. */
   readonly marker?: { readonly time_s: number; readonly label: string } | undefined
   /** Explains an abbreviation in the labels. */
@@ -66,7 +69,7 @@ export const countTimeChartSlots = ({ bars, minSlots = 1 }: Pick<TimeChartRow, '
 
 export const sumTimeChartWeights = (rows: readonly TimeChartRow[]): number => sum(rows, ({ weight = 1 }) => weight)
 
-/** Draws rows of bars on a time axis. Unlike the timeline, the chart draws time to scale. */
+/** Draws rows of bars on a time axis. Unlike the timeline, it draws time to scale by default. */
 export function TimeChart({
   name,
   size,
@@ -75,6 +78,7 @@ export function TimeChart({
   now_s,
   nowLabel = 'Now',
   axisStep_s,
+  events_s,
   marker,
   legend,
 }: TimeChartProps) {
@@ -94,7 +98,8 @@ export function TimeChart({
   )
   const area = { x: margin, y: 56, width: size.width - 2 * margin, height }
   const axis_s = axisStep_s * Math.max(1, Math.ceil(now_s / axisStep_s))
-  const xAt = (time_s: number) => axisX + (size.width - margin - axisX) * Math.min(1, time_s / axis_s)
+  const axis = createTimeAxis(axis_s, events_s)
+  const xAt = (time_s: number) => axisX + (size.width - margin - axisX) * axis.fractionAt(time_s)
   const gap = rows.length > 7 ? 4 : rows.length > 2 ? 10 : 24
   const unit = (height - gap * (rows.length - 1)) / sumTimeChartWeights(rows)
   const rowAt = (i: number) => ({
@@ -149,7 +154,7 @@ export function TimeChart({
           <g key={i} data-node={node} style={colors as CSSProperties}>
             <DiagramBox box={{ ...row, width: nameWidth }} radius={8} look={look} />
             <DiagramText x={nameX} y={middle - offset} anchor="middle" size={fontSize} tone="strong">
-              {firstTextThatFits(titles, nameWidth, fontSize) ?? titles.at(-1)}
+              {firstTextThatFits(titles, nameWidth - 4, fontSize) ?? titles.at(-1)}
             </DiagramText>
             <DiagramText x={nameX} y={middle + offset} anchor="middle" size={smallFontSize} tone="faint">
               {subtitle}
@@ -188,9 +193,9 @@ export function TimeChart({
           {legend}
         </DiagramText>
       )}
-      {ticks(0, axis_s, 5).map((time_s) => (
+      {axis.labels.map(({ time_s, text }) => (
         <DiagramText key={time_s} x={xAt(time_s)} y={height + 78} anchor="middle" size={fontSize} tone="faint">
-          {time_s} s
+          {text}
         </DiagramText>
       ))}
       <DiagramText

@@ -3,6 +3,7 @@ import { buildOutcomeScheduleChart } from '../../../src/labs/mapreduce/diagrams/
 import { buildMesosRunSchedule } from '../../../src/labs/mesos/layout/runSchedule.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { concludeRun } from '../../../src/narration/story/tellStory.ts'
+import { createTimeAxis } from '../../../src/ui/diagram/timeAxis.ts'
 import { changeLesson, dropInLesson } from '../../support/changedRuns.ts'
 
 const showsSchedule = ({ run }) => concludeRun(getLoadedProtocol(run.scenario.lab), run).show?.schedule === true
@@ -29,7 +30,7 @@ test('the tasks of a crashed agent end at the crash, and run again only after th
 test('a lost offer stays open until the next heartbeat', () => {
   const chart = mesosChartOf(dropInLesson('mesos-drf', ({ message, to }) => message.kind === 'offer' && to === 'B'))
   expect(summarize(barsOf(chart, 'Network'))).toEqual([['Message lost: offer(S1)', 1, 1]])
-  expect(summarize(barsOf(chart, 'master'))).toEqual([['Waits for B to answer an offer', 1, 15]])
+  expect(summarize(barsOf(chart, 'master'))).toEqual([['Resources locked in the offer to B', 1, 15]])
 })
 
 test('a framework whose status update is lost does not seem to wait', () => {
@@ -64,4 +65,13 @@ test('the schedule of a job with a crashed worker ends at the time in the table'
 test('a task that the master assigns to a crashed worker takes no time there', () => {
   const { run } = crash('mapreduce-word-count', 'w1', 480)
   expect(summarize(barsOf(buildOutcomeScheduleChart(run, 950), 'w1'))).toEqual([['Map task 0, never started', 1, 1]])
+})
+
+test('the axis shortens the wait for a crashed agent, says so, and keeps both attempts on one scale', () => {
+  const { axisStep_s, events_s } = mesosChartOf(crash('mesos-two-frameworks', 'S1', 2000))
+  const { fractionAt, labels } = createTimeAxis(axisStep_s, events_s)
+  expect(labels.map(({ text }) => text)).toEqual(['0 s', '7 s', '90 s', 'not to scale'])
+  expect(fractionAt(6)).toBeGreaterThan(0.2)
+  expect(fractionAt(97) - fractionAt(91)).toBeCloseTo(fractionAt(6))
+  expect(fractionAt(axisStep_s)).toBeCloseTo(1)
 })

@@ -124,7 +124,7 @@ export function OfferTimeChart({
   }
   const agents = mesosNodesWithRole(frame, 'agent')
   const hasAgentRows = showsTasks && agents.length <= MAX_AGENT_ROWS
-  const agentRows = hasAgentRows ? buildAgentTimeRows({ frame, recording }, showsFiles) : []
+  const agentRows = hasAgentRows ? buildAgentTimeRows({ frame, recording }, { showsFiles }) : []
   const frameworkRows = [...styles.keys()].flatMap((name) => {
     const framework = frameworkStateOf(frame, name)
     const { policy, tasks } = framework

@@ -3,6 +3,7 @@ import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatMesosTaskLabel } from '../../../narration/mesos/taskLabels.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
+import type { Resources } from '../../../protocols/mesos/resources.ts'
 import { getMesosOperationsAbout } from '../../../protocols/mesos/result.ts'
 import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { frameworkStateOf, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
@@ -38,17 +39,23 @@ const scanCrashes = createStatusBarScanner<MesosNodeState>(
   { startsAtZero: true },
 )
 
-/** Returns a row of a time chart for each agent, with the tasks that it has run and the time that it was down. */
+/**
+ * Returns a row of a time chart for each agent, with the tasks that it has run and the time that it was down. The
+ * summary of a run has no lesson to introduce it, so it also states the memory, and it omits the idle time.
+ */
 export function buildAgentTimeRows(
   { frame, recording }: Pick<MesosRun, 'frame' | 'recording'>,
-  showsFiles = false,
-  showsIdleTime = true,
+  { showsFiles = false, isSummary = false },
 ): TimeChartRow[] {
   const { barsOf, toSeconds, now_s } = scanCrashes(frame, recording)
   const styles = getAllFrameworkStyles(frame)
   const agents = mesosNodesWithRole(frame, 'agent')
   const files = showsFiles ? getAgentInputFiles(frame) : undefined
   const allTasks = getMesosOperationsAbout(frame, 'task')
+  const listSizes = ({ cpus, mem_gb }: Resources) => [
+    ...(isSummary ? [`${formatCount(cpus, 'CPU')}, ${mem_gb} GB`] : []),
+    formatCount(cpus, 'CPU'),
+  ]
   const hasRetries = allTasks.some(({ description }) => description.attempt > 1)
   const tasksOn = (agent: string) => allTasks.filter(({ description }) => description.agent === agent)
   // All rows decide alike, so that no single task of a framework keeps a label.
@@ -60,20 +67,21 @@ export function buildAgentTimeRows(
   )
   return agents.map(([name, { total }]) => {
     const tasks = tasksOn(name)
+    const file = files?.get(name)
     const outages = barsOf(name)
     const cpusPerSlot = Math.max(
-      min(tasks, ({ description }) => description.cpus) ?? 0,
+      min(isSummary ? allTasks : tasks, ({ description }) => description.cpus) ?? 0,
       total.cpus / MAX_SLOTS_PER_AGENT,
     )
     const bars = tasks.map(
-      ({ description: { framework, task, cpus, attempt }, invoked_us, returned_us, result }): TimeChartBar => {
+      ({ description: { framework, task, cpus, mem_gb, attempt }, invoked_us, returned_us, result }): TimeChartBar => {
         const { job, prefers = [], attempt: latestAttempt = 0 } = frameworkStateOf(frame, framework).tasks[task] ?? {}
         const label = formatMesosTaskLabel(styles.get(framework), task, job)
         const inputNotes = INPUT_NOTES[prefers.includes(name) ? 'local' : 'remote']
         // The chart cuts off a running task, which would otherwise look like a fast read.
         const runningNotes = [...inputNotes.map((note) => `${note}, not finished`), 'not finished', 'running']
         const readerNotes = returned_us === undefined ? runningNotes : inputNotes
-        const notes = job && prefers.length > 0 ? readerNotes : [formatCount(cpus, 'CPU')]
+        const notes = job && prefers.length > 0 ? readerNotes : listSizes({ cpus, mem_gb })
         const [from_s, end_s] = [toSeconds(invoked_us), toSeconds(returned_us)]
         const outage = outages.find((bar) => bar.from_s >= from_s && bar.from_s <= end_s)
         const ending = (result as { state: string } | undefined)?.state ?? (outage && 'lost')
@@ -94,12 +102,12 @@ export function buildAgentTimeRows(
     )
     const placed = assignTimeChartSlots(bars)
     const idleBars = (tasks.length > 0 ? placed.gaps : [{ from_s: 0, to_s: now_s }])
-      .filter(({ from_s, to_s }) => showsIdleTime && outages.length === 0 && to_s - from_s >= MIN_IDLE_s)
+      .filter(({ from_s, to_s }) => !isSummary && outages.length === 0 && to_s - from_s >= MIN_IDLE_s)
       .map((gap): TimeChartBar => ({ ...gap, look: 'planned', labels: ['Idle'] }))
     return {
       node: name,
       titles: [`Agent ${name}`, name],
-      subtitles: [files?.get(name) ?? formatCount(total.cpus, 'CPU')],
+      subtitles: file ? [...(isSummary ? [`has ${file}`] : []), file] : listSizes(total),
       bars: [...idleBars, ...placed.bars, ...outages.map((bar) => nameLostTasks(bar, placed.bars))],
     }
   })

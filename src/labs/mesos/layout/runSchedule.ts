@@ -5,6 +5,7 @@ import {
   findMesosFinishTime,
   formatMesosSeconds,
   hasSameMesosProgress,
+  listMesosTaskHistories,
 } from '../../../narration/mesos/story/tasks.ts'
 import { labelMesosMessage } from '../../../narration/mesos/taskLabels.ts'
 import { activeAgents } from '../../../protocols/mesos/master/allocationState.ts'
@@ -58,7 +59,7 @@ function statusOfNode(frame: MesosFrame, name: string): TimeChartStatus {
   if (absent) return { look: 'changed', labels: [`Waits for ${absent} to register again`, `Waits for ${absent}`] }
   const holder = state.offers[0]?.framework
   return holder
-    ? { look: 'changed', labels: [`Waits for ${holder} to answer an offer`, `Waits for ${holder}`] }
+    ? { look: 'changed', labels: [`Resources locked in the offer to ${holder}`, `Locked for ${holder}`] }
     : waiting()
 }
 
@@ -106,7 +107,7 @@ export function buildMesosRunSchedule(run: FinishedMesosRun, frame: MesosFrame, 
     ),
     ...listCoordinators(frame).map((name) => ({
       node: name,
-      titles: [name],
+      titles: name.length > 2 ? [name] : [`Framework ${name}`, name],
       ...(styles.has(name) && { look: 'data' as const, colors: getTimeChartColors(styles.get(name)) }),
       bars: barsOf(name).filter(
         ({ look, from_s, to_s }) =>
@@ -114,9 +115,9 @@ export function buildMesosRunSchedule(run: FinishedMesosRun, frame: MesosFrame, 
           (to_s - from_s >= Math.max(MIN_WAIT_s, now_s / 12) && !(isHarmless && look === 'changed')),
       ),
     })),
-    ...buildAgentTimeRows({ frame, recording }, true, false).map((row) => ({
+    ...buildAgentTimeRows({ frame, recording }, { showsFiles: true, isSummary: true }).map((row) => ({
       ...row,
-      weight: Math.max(1.3, 0.7 * countTimeChartSlots(row)),
+      weight: Math.max(1, 0.7 * countTimeChartSlots(row)),
     })),
   ]
   if (sumTimeChartWeights(rows) * MIN_ROW_HEIGHT > height) return undefined
@@ -131,6 +132,10 @@ export function buildMesosRunSchedule(run: FinishedMesosRun, frame: MesosFrame, 
     now_s,
     nowLabel: isAtFinish ? 'Finished' : 'Now',
     marker,
+    // The wait for a second attempt can be many times longer than the tasks.
+    events_s: listMesosTaskHistories(run).some(({ attempt }) => attempt > 1)
+      ? [0, marker?.time_s ?? 0, ...rows.flatMap(({ bars }) => bars.flatMap(({ from_s, to_s }) => [from_s, to_s]))]
+      : undefined,
     axisStep_s: Math.max(1, now_s, marker?.time_s ?? 0),
   }
 }
