@@ -75,3 +75,12 @@ test('the axis shortens the wait for a crashed agent, says so, and keeps both at
   expect(fractionAt(97) - fractionAt(91)).toBeCloseTo(fractionAt(6))
   expect(fractionAt(axisStep_s)).toBeCloseTo(1)
 })
+
+test('a job with the user’s own code shows its output after a crash', () => {
+  const { job } = changeLesson('mapreduce-inverted-index').run.scenario.config
+  const changed = changeLesson('mapreduce-word-count', {
+    config: { job },
+    actions: [{ do: 'crash', node: 'w1', at_ms: 2000 }],
+  })
+  expect([changed.kind, showsSchedule(changed)]).toEqual(['jobDone', false])
+})

@@ -1,10 +1,12 @@
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
+import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { namesOfItems } from '../../../engine/text/collections.ts'
 import { blocksOfOutputFile } from '../../../protocols/mapreduce/cluster.ts'
 import { keyAsText } from '../../../protocols/mapreduce/data/keys.ts'
 import { mapReduceProperties } from '../../../protocols/mapreduce/properties.ts'
+import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
 import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
@@ -56,6 +58,13 @@ const MAX_SCHEDULE_SIZE = { tasks: 12, workers: 8 }
 /** Whether the user's crashes have made tasks of a small job run again, and nothing else has changed the job. */
 function isAboutReExecution(run: FinishedJobRun): boolean {
   const { job, workers, wasted } = summarizeJobRun(run)
+  const { scenario, original } = run
+  // The author of a program needs to see that its output has survived the crash.
+  if (
+    prerecordedJobOf(scenario.config) ||
+    !areEqualAsJson(scenario.config.job, original?.scenario.config.job ?? 'wordcount')
+  )
+    return false
   if (!job || job.chain || describeEffectOfJobSetting(run) || findLastStepWithMilestone(run, 'rerunJob')) return false
   if (job.maps.length + job.reduces.length > MAX_SCHEDULE_SIZE.tasks || workers.length > MAX_SCHEDULE_SIZE.workers)
     return false

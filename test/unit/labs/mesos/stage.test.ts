@@ -236,7 +236,9 @@ describe('the dominant share diagram', () => {
   test('does not call the resources free that are locked in a crashed framework’s offer', () => {
     const { step } = publicRun('mesos-gpus').milestones.find(({ id }) => id === 'offer(Spark)')
     const { recording } = changeLesson('mesos-gpus', { actions: [{ do: 'crash', node: 'Spark', at_step: step }] }).run
-    const holders = [step, step + 1, recording.length].map((i) => layOutMesosFrame(recording, i).marks.diagram.lockedBy)
+    const holders = [step, step + 1, recording.length].map(
+      (i) => layOutMesosFrame(recording, i).marks.diagram.locked?.by,
+    )
     expect(holders).toEqual([undefined, 'Spark', undefined])
   })
 
