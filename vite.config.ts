@@ -16,7 +16,7 @@ const LICENSES_FILE = 'licenses.txt'
 
 /** The modules that may join the chunk `page`. The others belong to one lab or to a page that is loaded on demand. */
 const SHARED_SOURCE =
-  /src\/(?!(?:labs|protocols|narration|upgrade)\/(?!story\/)\w+\/|sandbox\/(?!lazy)|experiments|ui\/(?:chart|exercise|page\/use(?:Url|Page)State|code-editor\/InputFilesEditor)|labs\/ProblemFigureView|page-models|problems|cli|app\/(?!run-page\/LabRunPage))/
+  /src\/(?!(?:labs|protocols|narration|upgrade)\/(?!story\/)\w+\/|narration\/story\/(?:jobFaults|lateChange)|sandbox\/(?!lazy)|experiments|ui\/(?:chart|exercise|page\/use(?:Url|Page)State|code-editor\/InputFilesEditor)|labs\/ProblemFigureView|page-models|problems|cli|app\/(?!run-page\/LabRunPage))/
 /** Only exports and the user's own code need these packages, so a lesson must not load them. */
 const LARGE_PACKAGES = /pdf-lib|pako|acorn|quickjs|codemirror|lezer|style-mod|w3c-keyname|crelt|find-cluster-break/
 

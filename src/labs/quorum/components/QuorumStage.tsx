@@ -31,10 +31,10 @@ import { PartitionDrawingOverlay } from './PartitionGesture.tsx'
 import figureStyles from './QuorumFigure.module.css'
 import { QuorumFigure } from './QuorumFigure.tsx'
 import styles from './QuorumStage.module.css'
-import { QuorumTableView } from './QuorumTableView.tsx'
 import { createReadQuorumDragBehavior, MOVE_READ_QUORUM_MENU_ITEM } from './readQuorumDrag.tsx'
 
 const AckTimeline = lazyComponent(async () => (await import('./AckTimeline.tsx')).AckTimeline)
+const QuorumTableView = lazyComponent(async () => (await import('./QuorumTableView.tsx')).QuorumTableView)
 
 /** Shows the replicas of a key, with the write quorum coming from above and the read quorum from below. */
 export function QuorumStage() {
@@ -147,7 +147,9 @@ function Stage({ opened }: { opened: QuorumRun }) {
       }
       messages={messages}
       tableView={
-        <QuorumTableView frame={frame} shown={shown} config={config} placed={placed} comparison={comparison} />
+        <Suspense>
+          <QuorumTableView frame={frame} shown={shown} config={config} placed={placed} comparison={comparison} />
+        </Suspense>
       }
       actions={<QuorumActionBar />}
     >
