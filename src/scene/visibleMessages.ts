@@ -1,6 +1,6 @@
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Frame } from '../engine/record/frame.ts'
-import { isRoutineStep, type MessageRecord, type Step } from '../engine/record/step.ts'
+import { addedDelay_ms, isRoutineStep, type MessageRecord, type Step } from '../engine/record/step.ts'
 import { kindOfHandlerInput } from '../engine/run/stableNamesOfSteps.ts'
 import { idsOfItems } from '../engine/text/collections.ts'
 
@@ -25,6 +25,8 @@ export interface MessageAppearance {
   readonly lostAtReceiver: boolean
   /** Present if the current key step is about this message. Such a message is never shrunk to a dot without a label. */
   readonly isFeatured?: true
+  /** Present if an action has delayed the message. */
+  readonly delay_ms?: number
 }
 
 export interface VisibleMessage {
@@ -44,6 +46,7 @@ export function visibleMessages(frame: Frame): VisibleMessage[] {
       sentNow: record.sentStep === frame.cursor,
       lostAtReceiver: lost && record.lost === 'receiverDown',
       ...(frame.featuredMessages?.includes(record.id) && { isFeatured: true }),
+      ...(!lost && addedDelay_ms(record) > 0 && { delay_ms: addedDelay_ms(record) }),
     },
   })
   // An outcome can be about an earlier loss, which then takes the place of the last step's losses.

@@ -1,3 +1,5 @@
+import type { Address } from '../../engine/kernel/role.ts'
+import { hasOverlappingGroups, type NetworkPartition } from '../../engine/network/partition.ts'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
@@ -15,6 +17,7 @@ import { builtInScenarioNameOf, type LoadedRun, scenarioOfCurrentBranch } from '
 import { describeUserAction } from '../../ui/timeline/actionText.ts'
 
 const MAX_NAMED_CHANGES = 3
+const MAX_NAMED_NODES = 3
 
 /** Says how the user has changed a lesson, such as "you crashed node 58". Returns undefined for an unchanged run. */
 export function describeChangesOfRun(opened: LoadedRun): string | undefined {
@@ -104,11 +107,25 @@ function describeAction(action: ScenarioAction, { protocol, recording }: LoadedR
   if (verb === undefined) return describeRequest(action) ?? `chose “${imperative}”`
   if (action.node === 'all') return `${verb} all nodes`
   if (action.node !== undefined) return `${verb} ${sentenceToText(nodeNounPhrase(action.node))}`
+  if (action.do === 'partition')
+    return describePartition(action.groups as NetworkPartition, recording.addressesAt(0)) ?? verb
   if (action.message === undefined) return verb
-  const label = imperative.slice(action.do.length).trim()
+  const label = describeUserAction({ ...action, ms: undefined }, protocol, recording)
+    .slice(action.do.length)
+    .trim()
+  const duration = action.ms === undefined ? '' : ` by ${Number(action.ms)} ms`
   const sender = recording.message(Number(action.message))?.from
   // A label that is only a value, such as a page's number, does not identify the message.
   if (/^\d/.test(label) && sender !== undefined)
-    return `${verb} a message from ${sentenceToText(nodeNounPhrase(sender))}`
-  return `${verb} the message ${/^\w+\(/.test(label) ? label : `“${label}”`}`
+    return `${verb} a message from ${sentenceToText(nodeNounPhrase(sender))}${duration}`
+  return `${verb} the message ${/^\w+\(/.test(label) ? label : `“${label}”`}${duration}`
+}
+
+/** Names the smaller side of a partition into two sides. */
+function describePartition(groups: NetworkPartition, nodes: readonly Address[]): string | undefined {
+  const [side = []] = groups.toSorted((a, b) => a.length - b.length)
+  const isSimple = groups.length === 2 && !hasOverlappingGroups(groups) && groups.flat().length >= nodes.length
+  return isSimple && side.length <= MAX_NAMED_NODES
+    ? `partitioned ${side.length > 1 ? 'nodes' : 'node'} ${LIST_WITHOUT_SERIAL_COMMA.format(side.map(String))} from the rest`
+    : undefined
 }

@@ -79,6 +79,10 @@ export interface MessageRecord {
   readonly copyOf: MessageId | undefined
 }
 
+/** Returns how much later a message is due than when it was sent. */
+export const addedDelay_ms = ({ dueAt_us = 0, earlierPlans }: MessageRecord): number =>
+  Math.round((dueAt_us - (earlierPlans?.[0]?.dueAt_us ?? dueAt_us)) / 1000)
+
 /** A timer from the time when it is set until it fires or is canceled. */
 export interface TimerRecord {
   readonly seq: number

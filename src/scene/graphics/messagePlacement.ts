@@ -220,17 +220,22 @@ export function placeMessages<Path extends MessageTravelPath>(
         mayOverlap: _mayOverlap,
         ...content
       } = route
-      const label = truncateLabel(content.label, maxLabelLength).replace(/\s+…$/, '…')
-      const message = {
+      const withLabel = (label: string) => ({
         ...look,
         ...content,
         id: record.id,
         label,
         width: (messageLabelWidth(label) + (content.hasDiamond ? MESSAGE_LABEL_DIMENSIONS.diamond : 0)) * zoom,
         small: false,
-      }
+      })
+      const message = withLabel(truncateLabel(content.label, maxLabelLength).replace(/\s+…$/, '…'))
       const hasLabel = (!route.small && labelCount++ < maxLabels) || look.isFeatured
-      const capsule = hasLabel ? place(route, message) : undefined
+      // A label states its delay only where the longer label has space.
+      const withDelay =
+        hasLabel &&
+        look.delay_ms &&
+        place({ ...route, mayOverlap: false }, withLabel(`${message.label} (+${look.delay_ms} ms)`))
+      const capsule = withDelay || (hasLabel ? place(route, message) : undefined)
       return { route, dot: { ...message, small: true }, capsule: capsule ?? placeIfFeatured(route, message) }
     })
     .map(({ route, dot, capsule }) => {

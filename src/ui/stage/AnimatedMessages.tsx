@@ -77,6 +77,7 @@ function MessagePath({ message, zoom }: { message: MessageDrawingModel<MessageTr
       ref={group}
       className={`${styles[tone]} ${small ? styles.small : ''}`}
       data-path-tone={tone}
+      data-featured={message.isFeatured}
       data-variant={message.variant}
     >
       {message.hasCasing && (
@@ -130,6 +131,7 @@ function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
       data-message={message.id}
       data-tone={tone}
       data-small={small || undefined}
+      data-delay={message.delay_ms}
       data-variant={message.variant}
       onClick={open}
       onContextMenu={open}
@@ -165,7 +167,7 @@ function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
         <polygon
           points="-5,0 0,-5 5,0 0,5"
           transform={`translate(${x + diamondWidth} 0) scale(${zoom})`}
-          fill="var(--on-ink)"
+          fill={message.delay_ms ? 'var(--ink)' : 'var(--on-ink)'}
         />
       )}
       <FeatureSlot name="MessageBadge" message={message.id} x={x - 8 * zoom} y={y} zoom={zoom} />

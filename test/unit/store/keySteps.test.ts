@@ -9,6 +9,7 @@ import { scenarioFormats } from '../../../src/narration/registry.ts'
 import { locateKeySteps } from '../../../src/narration/story/keyStepClaims.ts'
 import { formatStepNumber } from '../../../src/scene/stepNumber.ts'
 import { createAxisWithEvenKeyStepSpacing } from '../../../src/scene/timeline/keyStepAxis.ts'
+import { visibleMessages } from '../../../src/scene/visibleMessages.ts'
 import { loadBuiltInScenario } from '../../../src/store/loading/builtInScenarios.ts'
 import {
   currentKeyStepHeadline,
@@ -306,4 +307,14 @@ test('a link to a changed lesson reports only the skipped actions of the user', 
   expect(omitActionsOfLesson(skipped, { ...opened().scenario, actions, basedOn: 'chord-join-50' })).toEqual(
     skipped.slice(-1),
   )
+})
+
+test('a message shows its delay from the step of the delay on, and the description quotes only its label', async () => {
+  await openBuiltIn('quorum-stale-read')
+  player().seek(1)
+  const [{ id }] = opened().frame.inFlight
+  performAction({ do: 'delay', message: id, ms: 100 })
+  const delaysAt = (step) => visibleMessages(opened().recording.frame(step)).flatMap(({ look }) => look.delay_ms ?? [])
+  expect([delaysAt(1), delaysAt(2)]).toEqual([[], [100]])
+  expect(describeChangesOfRun(opened())).toBe('you delayed the message “v1” by 100 ms')
 })
