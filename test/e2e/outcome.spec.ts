@@ -331,3 +331,19 @@ test('after a crash from a node’s menu, the finger table is that of a live nod
   await expect(page.locator('[data-finger$=" 42"]')).toHaveCount(1)
   await expect(page.locator('[data-finger^="42 "]')).toHaveCount(0)
 })
+
+test('the keyboard reaches a crashed node beside a finger table, and a closed menu returns the focus', async ({
+  page,
+}) => {
+  await open(page, '#/chord/chord-lookup-54/1')
+  await crash(page, 42)
+  await page.keyboard.press('End')
+  await figureNode(page, 38).click()
+  for (const node of [42, 48]) {
+    await expect(common.stage(page)).toBeFocused()
+    await page.keyboard.press('ArrowDown')
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('menu')).toContainText(String(node))
+    await page.keyboard.press('Escape')
+  }
+})

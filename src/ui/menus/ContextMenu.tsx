@@ -1,5 +1,5 @@
 import { DropdownMenu } from 'radix-ui'
-import type { ComponentProps } from 'react'
+import { type ComponentProps, useState } from 'react'
 import type { Point } from '../../scene/graphics/geometry.ts'
 import styles from './ContextMenu.module.css'
 
@@ -66,12 +66,15 @@ export function ContextMenu({ at, title, instruction, items, onClose }: ContextM
   // A menu with an instruction is too tall to fit below the point. It would open upward and cover the narration, so
   // open it to the side.
   const side = instruction !== undefined && window.innerWidth >= MIN_WIDTH_FOR_SIDE ? 'right' : 'bottom'
+  const [opener] = useState(() => document.activeElement as HTMLElement | null)
+  // The menu would give the focus to its anchor, which is gone by then. A dialog that an item has opened keeps it.
+  const restoreFocus = () => document.activeElement === document.body && opener?.focus({ preventScroll: true })
   return (
     <DropdownMenu.Root open modal={false} onOpenChange={(open) => !open && onClose()}>
       <DropdownMenu.Trigger asChild>
         <span className={styles.anchor} style={{ left: at.x, top: at.y }} />
       </DropdownMenu.Trigger>
-      <MenuContent side={side} aria-label={title}>
+      <MenuContent side={side} aria-label={title} onCloseAutoFocus={restoreFocus}>
         <MenuInstructionRow text={instruction} />
         <DropdownMenu.Label className={styles.title}>{title}</DropdownMenu.Label>
         <MenuItemRows items={items} />

@@ -171,7 +171,7 @@ export function StageFigure({
         tabIndex={0}
         role="group"
         aria-label={`${label}. Use the up and down arrow keys to select a node, and Enter to open its menu.`}
-        onKeyDown={(event) => handleSelectionKey(event, ids, selected, select, openNode)}
+        onKeyDown={(event) => handleSelectionKey(event, ids, chosen ?? selected, select, openNode)}
         onClick={(event: MouseEvent) => {
           const node = nodeAt(event)
           // A click on the selected node opens its menu. A click on the background clears the selection.
