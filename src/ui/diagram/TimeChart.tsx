@@ -193,6 +193,12 @@ export function TimeChart({
           {legend}
         </DiagramText>
       )}
+      {axis.shortened && (
+        <path
+          className={styles.axisBreak}
+          d={zigzagPath(xAt(axis.shortened.from_s), xAt(axis.shortened.to_s), height + 66)}
+        />
+      )}
       {axis.labels.map(({ time_s, text }) => (
         <DiagramText key={time_s} x={xAt(time_s)} y={height + 78} anchor="middle" size={fontSize} tone="faint">
           {text}
@@ -209,4 +215,10 @@ export function TimeChart({
       </DiagramText>
     </g>
   )
+}
+
+function zigzagPath(left: number, right: number, y: number): string {
+  const count = Math.max(1, Math.round((right - left) / 12))
+  const dx = (right - left) / count / 2
+  return `M${left} ${y}${`l${dx} -6l${dx} 6`.repeat(count)}`
 }

@@ -27,5 +27,9 @@ export function createTimeAxis(length_s: number, events_s: readonly number[] = [
     time_s,
     text: `${Math.round(time_s)} s`,
   }))
-  return { fractionAt, labels: [...ends, { time_s: from_s + quiet_s / 2, text: 'not to scale' }] }
+  return {
+    fractionAt,
+    shortened: { from_s, to_s },
+    labels: [...ends, { time_s: from_s + quiet_s / 2, text: 'not to scale' }],
+  }
 }

@@ -58,13 +58,18 @@ test('the schedule of a job with a crashed worker ends at the time in the table'
   const chart = buildOutcomeScheduleChart(changed.run, 950)
   expect(showsSchedule(changed)).toBe(true)
   expect(chart.now_s).toBeCloseTo(Number.parseFloat(changed.measures.at(-1).value), 1)
-  expect(barsOf(chart, 'w1')).toMatchObject([{ look: 'failed', to_s: 2 }])
+  expect(barsOf(chart, 'w1')).toMatchObject([
+    { look: 'failed', to_s: 2 },
+    { from_s: 2, to_s: chart.now_s, labels: ['Crashed', '✕'] },
+  ])
   expect(chart.marker.label).toBe('Original: 10.1 s')
 })
 
 test('a task that the master assigns to a crashed worker takes no time there', () => {
   const { run } = crash('mapreduce-word-count', 'w1', 480)
-  expect(summarize(barsOf(buildOutcomeScheduleChart(run, 950), 'w1'))).toEqual([['Map task 0, never started', 1, 1]])
+  expect(summarize(barsOf(buildOutcomeScheduleChart(run, 950), 'w1'))).toEqual([
+    ['Crashed: Map task 0 never started', 0, expect.any(Number)],
+  ])
 })
 
 test('the axis shortens the wait for a crashed agent, says so, and keeps both attempts on one scale', () => {

@@ -56,7 +56,15 @@ function statusOfNode(frame: MesosFrame, name: string): TimeChartStatus {
     ) ?? []
   if (silent) return { look: 'changed', labels: [`Waits for a report from ${silent}`, `Waits for ${silent}`] }
   const [absent] = Object.entries(state.agents).find(([, agent]) => agent.state === 'recovering') ?? []
-  if (absent) return { look: 'changed', labels: [`Waits for ${absent} to register again`, `Waits for ${absent}`] }
+  if (absent)
+    return {
+      look: 'changed',
+      labels: [
+        `New leader: waits for ${absent} to register`,
+        `Waits for ${absent} to register again`,
+        `Waits for ${absent}`,
+      ],
+    }
   const holder = state.offers[0]?.framework
   return holder
     ? { look: 'changed', labels: [`Resources locked in the offer to ${holder}`, `Locked for ${holder}`] }
