@@ -49,6 +49,7 @@ export function LookupSuccessRateNotice({ frame, scenario, broken = false }: Loo
       </span>
       <span title={`${describeHowLookupsWereSampled(reach)} (${describeChordRoutingSettings(settings)})`}>
         <b>{formatLookupSuccessRate(found)}</b> of lookups would reach the owner
+        {frame.networkPartition && ' without the partition'}
       </span>
     </p>
   )

@@ -59,6 +59,7 @@ export interface CompletedHopArrow {
   readonly reason?: string | undefined
   /** Scallops along the inside of the ring join into one line, which has an arrowhead only at its end. */
   readonly isScallop: boolean
+  readonly isCramped: boolean
   /** The label of a message that has arrived and is not part of a route. */
   readonly label?: string
 }
@@ -67,6 +68,7 @@ export interface CompletedHopArrow {
 const MIN_ARROW_LENGTH = 64
 /** The distances of a scallop's ends and of its control points from the ring, in pixels before zoom. */
 const SCALLOP_DEPTH = { ends: 9, min: 24, max: 38 } as const
+const MIN_GAP_FOR_HOP = 24
 
 /** On a ring of dots, short hops are scallops. So are all hops of a walk along successors, so that they look alike. */
 export function layOutCompletedHopArrows(
@@ -96,13 +98,33 @@ export function layOutCompletedHopArrows(
     const inside = (t: number, depth: number) => ringPointAtAngle(layout, start + t * span, -depth * zoom)
     const { ends, min, max } = SCALLOP_DEPTH
     const depth = Math.min(max, min + (span * radius) / (4 * zoom), radius / (4 * zoom))
+    const across = hopCurveAcrossRing(layout, from, to, radiusOf(from), radiusOf(to))
+    // Between nodes that nearly touch, the usual curve is shorter than its arrowhead.
+    const isCramped = !isScallop && span > 0 && span * radius - radiusOf(from) - radiusOf(to) < MIN_GAP_FOR_HOP * zoom
+    const edge = Math.max(radiusOf(from), radiusOf(to)) / zoom
     const curve = clip(
       isScallop
         ? { from: inside(0, ends), control: inside(0.1, depth), control2: inside(0.9, depth), to: inside(1, ends) }
-        : hopCurveAcrossRing(layout, from, to, radiusOf(from), radiusOf(to)),
+        : isCramped
+          ? {
+              from: inside(0.05, edge + 2),
+              control: inside(0, edge + depth),
+              control2: inside(0.8, edge + depth),
+              to: inside(0.95, edge + 6),
+            }
+          : across,
     )
     return curve
-      ? [{ name: `${i} ${from} ${to}`, curve, hop: isNumbered ? i + 1 : undefined, reason: explain(hop), isScallop }]
+      ? [
+          {
+            name: `${i} ${from} ${to}`,
+            curve,
+            hop: isNumbered ? i + 1 : undefined,
+            reason: explain(hop),
+            isScallop,
+            isCramped,
+          },
+        ]
       : []
   })
 }

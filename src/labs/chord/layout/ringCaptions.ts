@@ -124,16 +124,19 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
   })
 
   const hops = [
-    ...shapes.route.map((hop) => ({ ...hop, finger: hop.reason })),
-    ...messages.map((hop) => ({ ...hop, label: '' })),
-  ].flatMap(({ curve, hop, finger, label = '' }) => {
+    // The last hops choose first, and a cramped hop has only one place for its caption.
+    ...shapes.route
+      .toSorted((a, b) => Number(a.isCramped) - Number(b.isCramped))
+      .map((hop) => ({ ...hop, finger: hop.reason })),
+    ...messages.map((hop) => ({ ...hop, label: '', isCramped: false })),
+  ].flatMap(({ curve, hop, finger, isCramped, label = '' }) => {
     const line = addLine(samplePointsOnCurve(curve))
     const anchors = anchorsAlong(line)
     const text = hop === undefined || shapes.route.length > MAX_CAPTIONS_OF_A_KIND ? label : `hop ${hop}`
     const caption = { text, tone: 'test', size: 15, anchors, gap: 8, isInward: true } as const
     if (label) return { text, tone: 'test', isMessage: true, anchors, line, fallback: caption } as const
     const captions = text && finger ? [{ ...caption, text: `${text}: ${finger}` }, caption] : [caption]
-    return firstThatFits(captions.flatMap((one) => [{ ...one, clearance: HOP_CLEARANCE }, one]))
+    return firstThatFits(captions.flatMap((one) => [{ ...one, clearance: isCramped ? 0 : HOP_CLEARANCE }, one]))
   })
 
   const fingers = shapes.fingers.toReversed().flatMap(({ label, curve, tone, isPastKey, from, to }) => {

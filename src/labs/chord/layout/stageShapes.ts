@@ -251,7 +251,7 @@ function layOutArrivedMessage(
   if (BOOKKEEPING_LABEL.test(label)) return []
   const radiusOf = createRingNodeRadiusGetter(nodes, layout.zoom)
   const curve = ringMessageCurve(layout, from, to, radiusOf(from), radiusOf(to), RING_MESSAGE_CURVATURES[0])
-  return [{ name: `arrived ${from} ${to}`, curve, hop: undefined, isScallop: false, label }]
+  return [{ name: `arrived ${from} ${to}`, curve, hop: undefined, isScallop: false, isCramped: false, label }]
 }
 
 function isSpaceAroundRingFree({ scene, nodes, pointers, paths = [], replicas = [] }: ChordRingShapes): boolean {

@@ -26,6 +26,10 @@ export const listHeadlineNodes = (frame: ChordFrame, headlines?: KeyStepHeadline
  */
 export function getStepDetailsWithHeadline(frame: ChordFrame, headlines?: KeyStepHeadlines): DisplayedStepDetails {
   const step = getDisplayedStepDetails(frame)
+  // An outcome about an earlier loss has nothing to do with the node that happened to run last.
+  const loss = frame.recording.message(frame.featuredMessages?.[0] ?? -1)
+  if (loss?.lost && loss.endStep < frame.cursor)
+    return { ...step, nodes: distinctItems([loss.from, loss.to, ...step.changes.map(({ node }) => node)]) }
   const named = listHeadlineNodes(frame, headlines)
   const checked = (headlines?.get(frame.cursor)?.paths ?? []).flatMap((path) => {
     const [, node, field] = CHECKED_POINTER.exec(path) ?? []
