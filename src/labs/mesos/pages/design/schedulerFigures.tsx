@@ -42,7 +42,7 @@ export function buildGlobalSchedulerFigure(
   return {
     sentence: marksFrameworkInputs
       ? `Every framework must supply *${FRAMEWORK_INPUTS.length} of the ${ALL_SCHEDULING_INPUTS.length} inputs*. This makes a global scheduler complex and hard to extend.`
-      : `A *global scheduler* knows all jobs and nodes, so it can search for the best schedule. This schedule takes ${run.figures.makespan_s} s.`,
+      : `A *global scheduler* knows all jobs and nodes, so it can search for a short schedule. This schedule takes ${run.figures.makespan_s} s.`,
     panels: [<GlobalInputsPanel key="inputs" marksFrameworkInputs={marksFrameworkInputs} />, drawOutputPanel(run)],
     table: {
       titles: ['Input', 'Examples', 'Supplied by'],

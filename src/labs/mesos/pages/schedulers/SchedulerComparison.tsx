@@ -85,12 +85,8 @@ function SchedulerGanttLegend({ outcomes }: { outcomes: ComparedSchedulerResults
           Conflict
         </li>
       )}
-      <LegendItem
-        label="Queued tasks (below line)"
-        className={marks.waiting}
-        fill={getFillOfExampleFramework('Hadoop')}
-      />
-      <li>Rows: machines. Left to right: time.</li>
+      <li>Rows: machines. Below the line: queued tasks.</li>
+      <li>Left to right: time.</li>
     </ul>
   )
 }

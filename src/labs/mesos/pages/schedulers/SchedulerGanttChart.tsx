@@ -60,6 +60,9 @@ export function SchedulerGanttChart({ outcome, scale, now_us, size }: SchedulerG
   )
 }
 
+/** The outline of a narrower idle period would fill it with black. In pixels. */
+const MIN_OUTLINED_WIDTH = 10
+
 type BarsProps = Pick<SchedulerGanttProps, 'outcome' | 'scale'>
 
 const Bars = memo(({ outcome, scale }: BarsProps) => {
@@ -90,7 +93,12 @@ const Bars = memo(({ outcome, scale }: BarsProps) => {
         <rect key={`${span.machine} ${span.from_us}`} className={styles.locked} {...box(span, y(span.machine))} />
       ))}
       {idleSpans.map(({ row, rows, ...span }) => (
-        <rect key={`${row} ${span.from_us}`} className={styles.hole} {...box(span, TOP + row * rowHeight, rows)} />
+        <rect
+          key={`${row} ${span.from_us}`}
+          className={styles.hole}
+          data-narrow={x(span.to_us) - x(span.from_us) < MIN_OUTLINED_WIDTH || undefined}
+          {...box(span, TOP + row * rowHeight, rows)}
+        />
       ))}
       {scheduler === 'static' && (
         <path className={styles.border} d={`M0 ${TOP + (machines.length / 2) * rowHeight}H${end}`} />
