@@ -42,8 +42,7 @@ export const raftLegend: readonly LegendEntry[] = [
   {
     drawing: drawCell('deleted'),
     name: 'Deleted entry',
-    meaning:
-      'The server has deleted this entry since the previous step or key step, because it conflicts with the leader’s log.',
+    meaning: 'The server has recently deleted this entry, because it conflicts with the leader’s log.',
   },
   {
     drawing: (

@@ -133,7 +133,7 @@ interface OfferBandProps extends MesosFigureProps {
 }
 
 /** The band that carries an agent's free cells into its part of the offer. */
-function OfferBand({ row: { name, box: to, isHighlighted }, agent, shapes, layout }: OfferBandProps) {
+function OfferBand({ row: { name, box: to, isHighlighted, isLocked }, agent, shapes, layout }: OfferBandProps) {
   const place = agent?.place
   const hasTask = shapes.taskCards.some((card) => card.place.name === name)
   const from = place?.box ?? layout.agentArea
@@ -142,22 +142,24 @@ function OfferBand({ row: { name, box: to, isHighlighted }, agent, shapes, layou
     to.x - x,
     place ? heightOfResourceCells(place.scale) + (place.box.height > 120 && hasTask ? 26 : 8) : 56,
   ]
+  const hasLock = shapes.showsLocks || (isLocked && width < 60)
+  const hue = isLocked ? 'fail' : 'msg'
   const lockSize = Math.min(26, width - 2, height - 2)
   return (
     <g className={getFadingClassOfAgent(agent)}>
-      <rect x={x} y={y - height / 2} width={width} height={height} fill="var(--msg-tint)" />
-      {shapes.showsLocks && (
-        <Lock x={x + (width - lockSize) / 2} y={y - lockSize / 2} size={lockSize} color="var(--msg-ink)" />
+      <rect x={x} y={y - height / 2} width={width} height={height} fill={`var(--${hue}-tint)`} />
+      {hasLock && (
+        <Lock x={x + (width - lockSize) / 2} y={y - lockSize / 2} size={lockSize} color={`var(--${hue}-ink)`} />
       )}
-      {!shapes.showsLocks && !hasTask && (
+      {!hasLock && !hasTask && (
         <MesosLabel
           x={x + width / 2}
           y={y}
-          text={['free →', '→']}
+          text={isLocked ? ['locked'] : ['free →', '→']}
           width={width - (width > 80 ? 20 : 6)}
           size={15}
           weight={isHighlighted ? 600 : 500}
-          fill="var(--msg-ink)"
+          fill={`var(--${hue}-ink)`}
           anchor="middle"
         />
       )}

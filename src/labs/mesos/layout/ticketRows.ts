@@ -34,6 +34,8 @@ export interface OfferTicketRow {
   /** Whether the framework has declined the whole offer. Only meaningful if `isOffered`. */
   readonly isDeclined: boolean
   readonly isNewOffer: boolean
+  /** Whether the offer stays open because its framework has crashed. */
+  readonly isLocked: boolean
   /** Whether the sentence highlights the amount of this row. */
   readonly isHighlighted: boolean
 }
@@ -75,6 +77,7 @@ export function buildOfferTicketRows(
     const identity = identities.get(part?.framework ?? '')
     const isOffered = parts.some(({ isOpen }) => isOpen)
     const isDeclined = !parts.some(({ isOpen, reply }) => isOpen && reply?.kind !== 'decline')
+    const isLocked = isOffered && parts.every(({ framework, reply }) => !reply && isNodeCrashed(world, framework))
     const words = formatResourcesInWords(amount)
     // An author may also write an amount as the lecture does: <6 CPU, 4 GB>.
     const isHighlighted =
@@ -99,7 +102,7 @@ export function buildOfferTicketRows(
       box: { ...layout.master, y: layout.master.y + i * height, height },
       amounts:
         active.length > 0
-          ? [`${words} free`, words]
+          ? [`${words} ${isLocked ? 'locked' : 'free'}`, words]
           : [INACTIVE_AGENT_LABELS[entries[0]?.state ?? 'active'] ?? 'not registered'],
       cells: [
         { id: 'accepted', use: candidate ? 'planned' : 'task', amount: used, identity },
@@ -114,6 +117,7 @@ export function buildOfferTicketRows(
       acceptedBy: own.length > 0 || candidate ? identity : undefined,
       isOffered,
       isDeclined,
+      isLocked,
       isNewOffer: parts.some(({ isNew }) => isNew),
       isHighlighted,
     }

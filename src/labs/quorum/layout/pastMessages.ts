@@ -164,7 +164,7 @@ export function layOutPastMessages(
 }
 
 /** The names of the kinds of messages that the narration calls differently. */
-const MESSAGE_NOUNS: PhraseTable = { write: 'message', read: 'request', answer: 'response', refused: 'reply' }
+const MESSAGE_NOUNS: PhraseTable = { write: 'message', read: 'request', answer: 'response', refused: 'refusal' }
 
 /** By default, an ack has no mark, because it extends the quorum's region. */
 function summarizeAck(records: readonly QuorumMessageRecord[], toggles: QuorumToggles): ExchangeSummary | undefined {

@@ -186,6 +186,9 @@ export function layOutQuorumReplicas(scene: QuorumDrawingContext, shared: readon
         return { statuses: ['lost its data', 'lost'], statusTone: 'failed' }
       if (state?.refusing) return { statuses: ['refuses the next write', 'refuses'], statusTone: 'failed' }
       if (isOther) return { statuses: [hint || scene.sloppy ? 'fallback' : 'other keys'] }
+      // A leader applies a write only after its followers, so it would look as if it had missed the write.
+      if (freshness?.kind !== 'current' && state?.orders[key ?? '']?.entries.some(({ answered }) => !answered))
+        return { statuses: ['write pending', 'pending'] }
       if (hasDiscardedPut)
         return { statuses: ['discarded the write', 'write discarded', 'discarded'], statusTone: 'failed' }
       if (readStatus)
