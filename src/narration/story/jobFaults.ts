@@ -71,7 +71,7 @@ export function explainSilenceOfNode({ recording }: FinishedRun, node: Address, 
 }
 
 /** Returns a node's chip, with an article if its name is a role such as "master". */
-const formatJobNode = (node: Address): Sentence =>
+export const formatJobNode = (node: Address): Sentence =>
   say`${/^(client|master|namenode|driver)$/.test(String(node)) ? 'the ' : ''}${nodeInSentence(node)}`
 
 /** Whether a crash or a partition has stopped a message that the job had to wait for. */

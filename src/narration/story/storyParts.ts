@@ -1,5 +1,6 @@
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
+import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { changedValueInSentence, wrongValueInSentence } from '../sentence.ts'
 import type { FinishedRun, StoryStep } from './labStory.ts'
 
@@ -30,3 +31,8 @@ export const stepOfFirstChange = ({ changes }: Pick<FinishedRun, 'changes'>): nu
 
 /** Returns the key step that introduces a run. */
 export const createStartStep = (headline: Sentence): StoryStep => ({ step: 0, label: 'Start', headline })
+
+const MAX_CONCLUSION_LENGTH = 260
+
+export const isShortEnoughForConclusion = (says: Sentence): boolean =>
+  sentenceToText(says).length <= MAX_CONCLUSION_LENGTH

@@ -1,5 +1,6 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
+import { addedDelay_ms } from '../../../engine/record/step.ts'
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
 import { findById, isNotUndefined } from '../../../engine/text/collections.ts'
 import { say } from '../../sentence.ts'
@@ -35,12 +36,16 @@ export function concludeDhtRun(
   // Intact pointers are no news after a request, unless nodes have come or gone.
   const isMembershipNews = lastMembershipChange >= stepOfFirstChange(run)
   const others = structure.filter(({ isBad }) => isBad || request === undefined || isMembershipNews)
+  // Right after a crash, lost keys matter more than an intact ring.
+  if (change?.step.kind === 'crash' && !others[0]?.isBad)
+    others.sort((a, b) => Number(b.kind === 'keysUnavailable') - Number(a.kind === 'keysUnavailable'))
   const hasRecovered = request?.isBad && !latest?.isBad
   // The user's latest change matters more than a request that had ended before it, or that a join has not harmed.
+  const { endStep = Infinity, lostStep = endStep } = requests.find((one) => one === request) ?? {}
   const isChangeFirst =
     request !== undefined &&
     request !== askedByUser &&
-    ((requests.find((one) => one === request)?.endStep ?? Infinity) < (lastChange ?? 0) ||
+    ((change?.step.kind === 'recover' ? lostStep : endStep) < (lastChange ?? 0) ||
       (change?.action.do === 'join' && !request.isBad))
   const findings = (
     isChangeFirst ? others.toSpliced(1, 0, request) : [request, ...others, hasRecovered ? latest : undefined]
@@ -116,8 +121,20 @@ function explainAbsorbedFault(
   const isAsBefore = run.end.verdicts.every(({ holds }, i) => holds || original?.[i]?.holds === false)
   if (record === undefined || (findings.some(({ isBad }) => isBad) && !isAsBefore) || findings[0]?.isBad)
     return undefined
-  if (step.kind === 'duplicate') return harmless('duplicate', say`a node handles each message only once`)
-  if (step.kind === 'delay') return record.lost ? undefined : harmless('delay', say`the message still arrives`)
+  if (step.kind === 'duplicate') {
+    const lastArrival = Math.max(record.endStep, messages.findLast(({ copyOf }) => copyOf === record.id)?.endStep ?? 0)
+    const isRepeated = messages.some(
+      ({ sentStep, message }) => sentStep === lastArrival && rules.formatMessage(message) !== 'ack',
+    )
+    return harmless(
+      'duplicate',
+      isRepeated ? say`the second copy only causes repeated work` : say`the second copy starts no further work`,
+    )
+  }
+  if (step.kind === 'delay')
+    return record.lost
+      ? undefined
+      : harmless('delay', say`the message still arrives, ${addedDelay_ms(record)} ms later`)
   const label = rules.formatMessage(record.message)
   // All acknowledgments have the same label, so a later one is not a repetition.
   const similar = messages.filter(

@@ -1,3 +1,4 @@
+import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
 import { includesKind, isNotUndefined } from '../../../engine/text/collections.ts'
@@ -56,10 +57,16 @@ export function chooseDhtKeySteps(
       .filter(({ fact, step }) => (kind === 'stabilized' ? step.milestone : !isHop || isUserHop(fact)))
       .map(({ step }) => step)
     const later = steps.filter(({ index }) => index >= since)
-    return (later.length > 0 ? later : steps).slice(0, isHop ? 3 : 1).map((step) => ({
-      step,
-      label: kind === 'hopLearned' ? `Node ${step.from} replies` : isHop ? `At node ${step.node}` : label,
-    }))
+    // A duplicated request repeats its hops, and two equal key steps would look like a stuck key.
+    const isNew = (step: Step, i: number, all: Step[]) => !areEqualAsJson(step.notes, all[i - 1]?.notes)
+    return (later.length > 0 ? later : steps)
+      .slice(0, 6)
+      .filter(isNew)
+      .slice(0, isHop ? 3 : 1)
+      .map((step) => ({
+        step,
+        label: kind === 'hopLearned' ? `Node ${step.from} replies` : isHop ? `At node ${step.node}` : label,
+      }))
   })
   const chosen = candidates
     .toSorted((a, b) => Number(a.step.index < since) - Number(b.step.index < since))

@@ -25,8 +25,10 @@ function explainNodeFault(run: FinishedHdfsRun, node: Address): Sentence {
   }
   if (!recording.milestones.some(({ kind, args }) => kind === 'markDead' && args?.includes(node)))
     return say`${name} was back with its disk before the namenode marked it dead`
-  const hasSurplus = run.facts('replicasRejected')?.some(({ fact }) => fact.surplus.length > 0)
-  return say`${name} was marked dead but came back with its disk${hasSurplus ? ', and the namenode removed the surplus replicas' : ''}`
+  const surplus = run.facts('replicasRejected')?.flatMap(({ fact }) => fact.surplus) ?? []
+  const removal =
+    surplus.length > 0 ? `, and the namenode removed the surplus ${surplus.length > 1 ? 'replicas' : 'replica'}` : ''
+  return say`${name} was marked dead but came back with its disk${removal}`
 }
 
 function explainFault(run: FinishedHdfsRun, { kind, node, messageId }: Step): Sentence | undefined {

@@ -1,7 +1,9 @@
+import type { Step } from '../../../engine/record/step.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { say } from '../../sentence.ts'
 import type { Conclusion } from '../../story/labStory.ts'
+import { isShortEnoughForConclusion } from '../../story/storyParts.ts'
 import { describeAbsorbedHdfsFault } from './absorbedFaults.ts'
 import type { FinishedHdfsRun } from './hdfsRun.ts'
 import {
@@ -22,11 +24,19 @@ import {
   describeUnavailableHdfsData,
 } from './storageOutcomes.ts'
 
-const MAX_CONCLUSION_LENGTH = 260
-
-/** A repair or a new request asks a new question, so the conclusion leads with the events from that step on. */
-function findFirstRelevantStep({ changes }: FinishedHdfsRun): number {
-  const latest = changes.findLast(({ step }) => ['command', 'recover', 'heal'].includes(step.kind)) ?? changes[0]
+/**
+ * A repair, a new request or a datanode's crash after successful requests asks a new question, so the conclusion leads
+ * with the events from that step on.
+ */
+function findFirstRelevantStep(run: FinishedHdfsRun): number {
+  const { changes } = run
+  const isLateCrash = ({ kind, index, node }: Step) =>
+    kind === 'crash' &&
+    run.end.state(node ?? '')?.role === 'worker' &&
+    listHdfsFileRequests(run).every(({ lastStep, hasSucceeded }) => hasSucceeded && lastStep < index)
+  const latest =
+    changes.findLast(({ step }) => ['command', 'recover', 'heal'].includes(step.kind) || isLateCrash(step)) ??
+    changes[0]
   return latest?.step.index ?? 0
 }
 
@@ -131,5 +141,5 @@ export function concludeHdfsRun(run: FinishedHdfsRun): Conclusion {
   const isAboutEnd = first.moment && !['consequence', 'leaseAwaited'].includes(second?.kind ?? '')
   if (isAboutEnd && ['replicated', 'reReplicated'].includes(second?.kind ?? '')) return first
   const says = rest ? say`${first.says} ${isAboutEnd ? 'End of the run: ' : ''}${rest}` : first.says
-  return sentenceToText(says).length > MAX_CONCLUSION_LENGTH ? first : { ...first, says }
+  return isShortEnoughForConclusion(says) ? { ...first, says } : first
 }

@@ -18,7 +18,7 @@ import { formatPlacements } from '../formatPlacementReason.ts'
 import { nodeAsSentenceObject, nodeAsSentenceSubject } from '../nodePhrases.ts'
 import { findHdfsTimeoutAfterChange } from './concludeHdfsRun.ts'
 import { datanodesInSentence, type FinishedHdfsRun, type HdfsFrame } from './hdfsRun.ts'
-import { describeFailedHdfsRequest, listHdfsFileRequests } from './requestOutcomes.ts'
+import { describeFailedHdfsRequest, describeSuccessfulHdfsRequest, listHdfsFileRequests } from './requestOutcomes.ts'
 
 const MAX_KEY_STEPS = 6
 
@@ -36,6 +36,10 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
     const found = run.facts(kind)?.find(({ step }) => step.index > since)
     return found ? at(found.step.index, label, describe(found.fact, found.step.index)) : []
   }
+  const datanodeAt = (step: number) => nodeInSentence(run.recording.step(step)?.node ?? '')
+  const write = listHdfsFileRequests(run).find(
+    ({ command, hasSucceeded, lastStep }) => command.do === 'write' && hasSucceeded && lastStep > since,
+  )
   const failure = listHdfsFileRequests(run).find(({ hasSucceeded, lastStep }) => !hasSucceeded && lastStep >= since)
   const timeout = findHdfsTimeoutAfterChange(run)
   const allCrashes = run.recording.steps.filter(
@@ -78,8 +82,8 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
     ),
     atFact('replicaSent', 'Block copy', ({ block, to }, index) =>
       run.recording.statusAt(to, index) === 'crashed'
-        ? say`A datanode sends a replica of ${block} to ${nodeInSentence(to)}, which ${wrongValueInSentence('cannot store it while it is down')}. The sender follows the namenode’s order and does not know of the crash.`
-        : say`On the namenode’s order, a datanode ${changedValueInSentence(`copies ${block}`)} directly to ${nodeInSentence(to)}, so no data passes through the namenode.`,
+        ? say`Datanode ${datanodeAt(index)} sends a replica of ${block} to ${nodeInSentence(to)}, which ${wrongValueInSentence('cannot store it while it is down')}. The sender follows the namenode’s order and does not know of the crash.`
+        : say`On the namenode’s order, datanode ${datanodeAt(index)} ${changedValueInSentence(`copies ${block}`)} directly to ${nodeInSentence(to)}, so no data passes through the namenode.`,
     ),
     atFact(
       'datanodeMarkedAlive',
@@ -102,9 +106,10 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
     atFact(
       'blockForwarded',
       'Pipeline',
-      ({ block, next }) =>
-        say`Block ${block} flows down ${changedValueInSentence('a pipeline')}: a datanode forwards it to ${nodeInSentence(next)}, so the writer has to send it only once.`,
+      ({ block, next }, step) =>
+        say`Block ${block} flows down ${changedValueInSentence('a pipeline')}: datanode ${datanodeAt(step)} forwards it to ${nodeInSentence(next)}, so the writer has to send it only once.`,
     ),
+    write ? at(write.lastStep, 'File written', describeSuccessfulHdfsRequest(run, write).says) : [],
     atFact('blockLocated', 'Locate', (fact, step) => describeLookup(run.recording.frame(step), fact)),
   ]
   return candidates.flat().slice(0, MAX_KEY_STEPS)

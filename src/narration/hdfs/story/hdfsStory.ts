@@ -44,7 +44,7 @@ function suggest(run: FinishedHdfsRun): SuggestedChange<MapReduceConfig> {
   if (end.networkPartition !== undefined)
     return {
       question: 'What does the namenode do when the partition heals?',
-      label: 'Heal the partition',
+      label: 'Heal the network',
       actions: [{ do: 'heal' }],
     }
   const needed = [NAMENODE, MAPREDUCE_CLIENT, ...(weakest?.replicas ?? [])].find((name) => !isNodeUp(end, name))

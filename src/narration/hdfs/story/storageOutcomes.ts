@@ -102,7 +102,10 @@ export function describeHdfsReplication(run: FinishedHdfsRun): Conclusion {
     return kind === 'replica' && !moves && !lost && findById(blocks, block)?.live.includes(String(to))
   })
   if (copies.length > 0) {
-    const copied = formatTruncatedList(distinctItems<string>(copies.map(({ message }) => Object(message).block)).sort())
+    const ids = distinctItems<string>(copies.map(({ message }) => Object(message).block))
+    // A list of blocks before a list of datanodes would read as pairs.
+    const isAmbiguous = ids.length > 1 && copies.some(({ to }) => to !== copies[0]?.to)
+    const copied = isAmbiguous ? formatCount(ids.length, 'block') : formatTruncatedList(ids.sort())
     const targets = datanodesInSentence(distinctItems(copies.map(({ to }) => String(to))).sort())
     return {
       kind: 'reReplicated',

@@ -1,9 +1,10 @@
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
+import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { namesOfItems } from '../../../engine/text/collections.ts'
-import { blocksOfOutputFile } from '../../../protocols/mapreduce/cluster.ts'
+import { blocksOfOutputFile, mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import { keyAsText } from '../../../protocols/mapreduce/data/keys.ts'
 import { mapReduceProperties } from '../../../protocols/mapreduce/properties.ts'
 import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
@@ -15,11 +16,13 @@ import {
   chooseMainFaultOfJob,
   explainFaultAbsorbedByJob,
   explainSilenceOfNode,
+  findJobEnd,
   findLastStepWithMilestone,
   formatJobDelay,
   isNodeHitByUser,
 } from '../../story/jobFaults.ts'
 import type { Conclusion } from '../../story/labStory.ts'
+import { withLateChange } from '../../story/lateChange.ts'
 import { explainWastedAttempts, JOB_MESSAGE_RECOVERIES } from './jobRecovery.ts'
 import { describeEffectOfJobSetting, describeJobResult } from './jobResult.ts'
 import { explainSpeedChange, explainStragglerOfJob } from './jobStraggler.ts'
@@ -36,7 +39,15 @@ const MUTATION_EFFECTS: Readonly<Record<string, string>> = {
 }
 
 export function concludeJob(run: FinishedJobRun): Conclusion {
-  if (!summarizeJobRun(run).isDone) return concludeUnfinishedJob(run)
+  if (!summarizeJobRun(run).isDone)
+    return withLateChange(
+      run,
+      concludeUnfinishedJob(run),
+      ({ index }) =>
+        hasJobFailedBy(run, index - 1) &&
+        hasJobFailedBy(run, run.recording.length) &&
+        'a failed job does not restart by itself',
+    )
   const flaw = findFlawOfFinishedJob(run)
   if (flaw) return flaw
   const says = explainCorrectJob(run)
@@ -49,8 +60,21 @@ export function concludeJob(run: FinishedJobRun): Conclusion {
   const isAboutBackups = before?.speculative && now.reducers === before.reducers && now.combiner === before.combiner
   const isAboutTime = run.changes.length === 0 ? isAboutBackups && explainStragglerOfJob(run) : isAboutReExecution(run)
   const show = isAboutTime ? { schedule: true } : undefined
-  return { kind: 'jobDone', says, show, followedKey }
+  return withLateChange(
+    run,
+    { kind: 'jobDone', says, show, followedKey },
+    (step) => isAfterStoredOutput(run, step) && 'the job had already stored its output in HDFS',
+  )
 }
+
+/** A recovery can make the output readable again, and no file can be read without the namenode. */
+function isAfterStoredOutput(run: FinishedJobRun, { index, node }: Step): boolean {
+  if (index <= (findJobEnd(run)?.index ?? index) || run.end.state(node ?? '')?.role !== 'worker') return false
+  return findFlawOfFinishedJob({ ...run, end: run.recording.frame(index - 1) }) === undefined
+}
+
+const hasJobFailedBy = ({ recording }: FinishedJobRun, step: number): boolean =>
+  mapReduceClusterOf(recording.frame(step)).master.job?.phase === 'failed'
 
 /** The schedule of a job with more attempts or workers has no space for labels. */
 const MAX_SCHEDULE_SIZE = { tasks: 12, workers: 8 }

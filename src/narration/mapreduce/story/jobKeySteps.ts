@@ -97,8 +97,8 @@ function describeMessageFault({ recording }: FinishedJobRun, change: UserChange)
   if (!record || message.kind === 'piece') return []
   const isAssignment = message.kind === 'assignMap' || message.kind === 'assignReduce'
   const headline =
-    isAssignment && change.action.do === 'drop'
-      ? say`The master’s assignment of ${message.kind === 'assignMap' ? 'map task' : 'reducer'} ${message.task} to ${nodeInSentence(record.to)} ${mark('is lost')}. A worker cannot start a task until an assignment reaches it.`
+    isAssignment && change.action.do !== 'duplicate'
+      ? say`The master’s assignment of ${message.kind === 'assignMap' ? 'map task' : 'reducer'} ${message.task} to ${nodeInSentence(record.to)} ${mark(change.action.do === 'drop' ? 'is lost' : 'is delayed')}. A worker cannot start a task until an assignment reaches it.`
       : narrateStep(change.step, mapReduceProtocol)
   return [{ step: change.step.index, label: labelUserChange(change), headline, show: { nodes: true } }]
 }

@@ -51,7 +51,7 @@ export function formatReducedValues({ values }: ReducedKey): string {
 }
 
 /** Collects what the story needs from the end of a run. In a chain, `counters` and `keys` describe the last job. */
-export const summarizeJobRun = cacheByIdentity(({ end, scenario: { config } }: FinishedJobRun) => {
+export const summarizeJobRun = cacheByIdentity(({ end, changes, scenario: { config, beats } }: FinishedJobRun) => {
   const cluster = mapReduceClusterOf(end)
   const { job, finishedJobs = [] } = cluster.master
   const isSum = config.job === 'wordcount'
@@ -70,9 +70,15 @@ export const summarizeJobRun = cacheByIdentity(({ end, scenario: { config } }: F
   const wrongKey = isDone && findCombinerOutputMismatch(cluster)?.wrongPairs[0]?.pair[0]
   const rank = ({ key, values }: ReducedKey) =>
     wrongKey && decodeUtf8(key) === wrongKey ? 2 : Number(values.length > 1)
+  // After an action in the middle of a lesson, the story stays with the lesson's word.
+  const quoted =
+    changes.length > 0 ? beats?.map(({ claim }) => /“(.+?)”/.exec(claim)?.[1]).findLast(Boolean) : undefined
+  const isQuoted = ({ key }: ReducedKey) => Number(key === quoted)
   // Unless a result is wrong, a key with several values shows best why the shuffle is needed. Of equal keys, a long
   // word is easiest to spot.
-  keys.sort((a, b) => rank(b) - rank(a) || b.total - a.total || b.key.length - a.key.length)
+  keys.sort(
+    (a, b) => rank(b) - rank(a) || b.total - a.total || isQuoted(b) - isQuoted(a) || b.key.length - a.key.length,
+  )
   const jobs = job ? [...finishedJobs, job] : []
   return {
     ...cluster,

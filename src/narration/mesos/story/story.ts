@@ -15,6 +15,7 @@ import { mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 import { HEAL_NETWORK_REMEDY } from '../../explanation.ts'
 import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import type { Conclusion, LabStory } from '../../story/labStory.ts'
+import { withLateChange } from '../../story/lateChange.ts'
 import { diagnoseStuckMesosTasks } from '../stuck.ts'
 import { concludeKilledMesosTasks, concludeLostMesosTasks, concludeStuckMesosTasks } from './failures.ts'
 import { chooseMesosKeySteps } from './keySteps.ts'
@@ -131,7 +132,14 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
         : (concludeLostMesosTasks(run, tasks) ?? concludeToleratedMesosFault(run))) ??
       concludeWaitingMesosTasks(run, tasks) ??
       concludeMesosSchedule(run, tasks)
-    return isAboutSchedule(run, conclusion) ? { ...conclusion, show: { schedule: true } } : conclusion
+    if (isAboutSchedule(run, conclusion)) return { ...conclusion, show: { schedule: true } }
+    return withLateChange(run, conclusion, ({ kind, index, node }) => {
+      const isOver = ({ hasFinished, execution }: MesosTaskHistory) =>
+        hasFinished && (execution?.returnedStep ?? index) < index
+      const own = tasks.filter(({ framework }) => framework === node)
+      if (own.length > 0) return kind === 'crash' && own.every(isOver) && 'its tasks had already finished'
+      return run.end.state(node ?? '')?.role === 'agent' && tasks.every(isOver) && 'all tasks had already finished'
+    })
   },
 
   measure(run) {

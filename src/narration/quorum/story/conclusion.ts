@@ -6,15 +6,21 @@ import type { QuorumNodeState } from '../../../protocols/quorum/messages.ts'
 import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { say } from '../../sentence.ts'
 import type { Conclusion, UserChange } from '../../story/labStory.ts'
-import { createBadFinding, createFinding, type RunFinding, stepOfFirstChange } from '../../story/storyParts.ts'
+import {
+  createBadFinding,
+  createFinding,
+  isShortEnoughForConclusion,
+  type RunFinding,
+  stepOfFirstChange,
+} from '../../story/storyParts.ts'
 import { clientInSentence } from '../phrases.ts'
 import { explainUndeliveredHints } from '../stuckWork.ts'
+import { explainAftermath } from './aftermath.ts'
 import { describeRemainingQuorums, explainFinalReplicas } from './finalState.ts'
 import { type FinishedQuorumRun, type QuorumFinding, stateQuorumOutcome } from './finding.ts'
 import { listChangedQuorumFindings, listQuorumFindings } from './findings.ts'
 import { findObstacleToMessage, quorumMessageOf } from './obstacles.ts'
 
-const MAX_CONCLUSION_LENGTH = 260
 const REQUEST_VERB = /put|get|antiEntropy/
 
 type Lead = RunFinding & Partial<QuorumFinding>
@@ -22,15 +28,33 @@ type Lead = RunFinding & Partial<QuorumFinding>
 export function concludeQuorumRun(run: FinishedQuorumRun): Conclusion {
   const state = explainFinalReplicas(run)
   const lead = chooseLead(run, state)
+  const aftermath = explainAftermath(run, lead.step)
+  if (aftermath) {
+    const news = stateQuorumOutcome(aftermath)
+    const earlier = say`${news} Before that, ${lead.outcome}`
+    const says = [
+      ...(lead.isBad && lead.kind !== 'noEffect' ? [say`${earlier}, because ${lead.cause}.`, say`${earlier}.`] : []),
+      news,
+    ].find(isShortEnoughForConclusion)
+    if (says) return { kind: lead.kind, says, moment: findMoment(run, aftermath) }
+  }
   const first = stateQuorumOutcome(lead)
   // A change without an effect needs no second sentence about replicas that differ as they did before.
   const isStateNews = lead.kind !== 'noEffect' || state?.kind === 'repaired' || hasNewFinalState(run, state)
   const ending = state && isStateNews && state.kind !== lead.kind && stateQuorumOutcome(state, false)
   // A partition that did not cause the lead shows in the replicas.
   const isPartitionNews = run.end.networkPartition && run.changes.length > 0 && !/partition/.test(sentenceToText(first))
-  const seconds = [isPartitionNews && ending, warnOfLostOverlap(run, lead), ...listFollowUps(run, lead), ending]
+  const change = run.changes.at(-1)?.step
+  const isLateCrash = change?.kind === 'crash' && change.index > (lead.step ?? Infinity)
+  const seconds = [
+    isLateCrash && describeRemainingQuorums(run),
+    isPartitionNews && ending,
+    warnOfLostOverlap(run, lead),
+    ...listFollowUps(run, lead),
+    ending,
+  ]
   const candidates = [...seconds.flatMap((second) => (second ? [say`${first} ${second}`] : [])), first]
-  const says = candidates.find((text) => sentenceToText(text).length <= MAX_CONCLUSION_LENGTH)
+  const says = candidates.find(isShortEnoughForConclusion)
   // If the second sentence is about a read of the lead's write, the figure must show that read and not the last one.
   const next = findRequestAfterWrite(run, lead)
   const isNextNamed = next && says && sentenceToText(says).endsWith(sentenceToText(stateQuorumOutcome(next, false)))

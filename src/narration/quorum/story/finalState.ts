@@ -106,7 +106,7 @@ export function describeRemainingQuorums(run: FinishedQuorumRun): Sentence | und
     const needed = Math.max(n - Math.max(1, ackAfter), Math.min(ackAfter + 1, n))
     return say`${reach}, ${reachable.length >= needed ? 'which is enough for a failover' : `but a failover needs ${needed} of the ${n} replicas`}.`
   }
-  if (client === 'reader' && count >= r && count < w) return say`${reach}, which is enough for R = ${r}.`
+  if (client === 'reader' && count >= r) return say`${reach}, which is enough for R = ${r}.`
   if (count >= Math.max(w, r)) return say`${reach}, which is enough for W = ${w} and R = ${r}.`
   const isReader = client === 'reader' || count >= w
   const request = isReader && count < r ? `read (R = ${r})` : `write (W = ${w})`

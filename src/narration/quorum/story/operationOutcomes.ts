@@ -196,9 +196,10 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
   )
   if (!didOperationSucceed(source.operation) || source.returnedStep > returnedStep) {
     const hasFailed = source.returnedStep < returnedStep
+    const failedWrite = puts.length > 1 ? 'the failed write of that value' : 'a failed write'
     const cause =
       repair?.cause ??
-      say`${hasFailed ? 'a failed write is not undone on' : 'the unfinished write has already reached'} ${holderNames}`
+      say`${hasFailed ? `${failedWrite} is not undone on` : 'the unfinished write has already reached'} ${holderNames}`
     return createFinding('unconfirmedValue', hasFailed ? `${outcome} anyway` : outcome, cause)
   }
   const overlap = holders.filter((name) => resultOf(source).acks?.includes(name))

@@ -19,10 +19,12 @@ import {
   chooseMainFaultOfJob,
   explainFaultAbsorbedByJob,
   explainSilenceOfNode,
+  findJobEnd,
   formatJobDelay,
   isNodeHitByUser,
 } from '../../story/jobFaults.ts'
 import type { Conclusion, FinishedRun } from '../../story/labStory.ts'
+import { withLateChange } from '../../story/lateChange.ts'
 import { formatCacheAndShuffleFileCounts, formatRddName, formatRddPartition } from '../phrases.ts'
 
 export type FinishedSparkRun = FinishedRun<SparkNodeState, SparkConfig, SparkFact>
@@ -79,7 +81,11 @@ export function concludeSparkRun(run: FinishedSparkRun): Conclusion {
       kind: 'noAction',
       says: say`${changedValueInSentence('No task runs')}, because the program calls no action. Transformations are lazy: they only add RDDs to the lineage.`,
     }
-  return { kind: 'programDone', says: explainFinishedProgram(run) }
+  return withLateChange(
+    run,
+    { kind: 'programDone', says: explainFinishedProgram(run) },
+    ({ index }) => index > (findJobEnd(run)?.index ?? index) && 'the last task had already finished',
+  )
 }
 
 function explainFinishedProgram(run: FinishedSparkRun): Sentence {

@@ -13,6 +13,7 @@ import { getRequestLatency_ms, getWebTiersCacheStats } from '../../../protocols/
 import { changedValueInSentence, say } from '../../sentence.ts'
 import { narrateStep } from '../../stepSentence.ts'
 import type { Conclusion, LabStory, StoryStep } from '../../story/labStory.ts'
+import { withLateChange } from '../../story/lateChange.ts'
 import { createStartStep } from '../../story/storyParts.ts'
 import {
   explainStoredFailedUpdate,
@@ -172,7 +173,16 @@ export const webTiersStory: LabStory<FinishedWebTiersRun> = {
     const loss = run.recording.messages.find(
       ({ lost, message }) => isShown && lost && Object(message).op === request.operation.id,
     )
-    return { kind, says: [...says, ...(canAddDetail ? detail : sideEffect)], moment, lostMessage: loss?.id }
+    const conclusion = { kind, says: [...says, ...(canAddDetail ? detail : sideEffect)], moment, lostMessage: loss?.id }
+    return withLateChange(
+      run,
+      conclusion,
+      ({ index }) =>
+        !explainStoredFailedUpdate(run, request) &&
+        run.recording.operationRecords.every(({ returnedStep }) => returnedStep < index) &&
+        'every request had already ended',
+      nameWebTiersNode,
+    )
   },
 
   measure({ end }) {

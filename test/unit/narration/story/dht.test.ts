@@ -190,3 +190,13 @@ test('the machines have the loads that the lesson about virtual nodes quotes', (
     changeLesson('chord-virtual-nodes', { config: { virtualNodes } }).measures[0].value
   expect([4, 16, 32].map(rangeWith)).toEqual(['21 to 72', '13 to 65', '36 to 43'])
 })
+
+test('a duplicated lookup is forwarded twice, but has one key step for each hop', () => {
+  const { id, sentStep } = changeLesson('chord-lookup-54').run.recording.messages[0]
+  const { conclusion, keySteps, run } = changeLesson('chord-lookup-54', {
+    actions: [{ do: 'duplicate', message: id, at_step: sentStep }],
+  })
+  expect(run.recording.messages.filter(({ from, to }) => from === 42 && to === 51)).toHaveLength(2)
+  expect(conclusion).toContain('causes repeated work')
+  expect(keySteps.filter(({ label }) => label === 'At node 42')).toHaveLength(1)
+})

@@ -90,7 +90,7 @@ test('a conclusion about the user’s retried read shows that read', () => {
 test('the repair is not credited to a deleted block or to a crashed datanode', () => {
   const at_step = changeLesson('mapreduce-hdfs-silent').keySteps[3].step
   const { conclusion } = changeLesson('mapreduce-hdfs-silent', { actions: [{ do: 'crash', node: 'w2', at_step }] })
-  expect(conclusion.split('the namenode had ')[1]).toMatch(/^blk_1 and blk_2 copied to (?!.*w2)/)
+  expect(conclusion.split('the namenode had ')[1]).toBe('2 blocks copied to w5 and w6.')
 })
 
 test('a move from a crashed datanode is only ordered', () => {
