@@ -192,8 +192,10 @@ for (const [lab, { scenario, node }] of runs) {
       await page.locator('[data-flying]').first().focus()
       await page.keyboard.press('Enter')
       await chooseByKeyboard(page, messageMenu.anyDelay(page).first())
-      // A link does not keep the selected node, so deselect it by clicking the background.
-      await page.locator('[data-stage] [role=group][tabindex="0"]').first().dispatchEvent('click')
+      // A link keeps neither the selected node nor the focused message. A click on the background clears both.
+      const figure = page.locator('[data-stage] [role=group][tabindex="0"]').first()
+      await figure.focus()
+      await figure.dispatchEvent('click')
     }
     await press(page, 'ArrowRight')
     const frame = await frameOf(page)
