@@ -338,6 +338,7 @@ test('the keyboard reaches a crashed node beside a finger table, and a closed me
   await open(page, '#/chord/chord-lookup-54/1')
   await crash(page, 42)
   await page.keyboard.press('End')
+  await expect(common.stage(page)).not.toBeFocused()
   await figureNode(page, 38).click()
   for (const node of [42, 48]) {
     await expect(common.stage(page)).toBeFocused()

@@ -61,12 +61,13 @@ interface ContextMenuProps {
   onClose(): void
 }
 
-/** A menu that opens at a point on the page, for a shape in a figure. Closing it restores the previous focus. */
+/** A menu that opens at a point on the page, for a shape in a figure. Closing it restores the keyboard focus. */
 export function ContextMenu({ at, title, instruction, items, onClose }: ContextMenuProps) {
   // A menu with an instruction is too tall to fit below the point. It would open upward and cover the narration, so
   // open it to the side.
   const side = instruction !== undefined && window.innerWidth >= MIN_WIDTH_FOR_SIDE ? 'right' : 'bottom'
-  const [opener] = useState(() => document.activeElement as HTMLElement | null)
+  // After a click, a restored focus would draw a frame around the figure at the next key press.
+  const [opener] = useState(() => document.querySelector<HTMLElement>(':focus-visible'))
   // The menu would give the focus to its anchor, which is gone by then. A dialog that an item has opened keeps it.
   const restoreFocus = () => document.activeElement === document.body && opener?.focus({ preventScroll: true })
   return (
