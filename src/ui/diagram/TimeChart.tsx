@@ -196,7 +196,7 @@ export function TimeChart({
       {axis.shortened && (
         <path
           className={styles.axisBreak}
-          d={zigzagPath(xAt(axis.shortened.from_s), xAt(axis.shortened.to_s), height + 66)}
+          d={axisBreakPath(xAt(axis.shortened.from_s), xAt(axis.shortened.to_s), height + 66)}
         />
       )}
       {axis.labels.map(({ time_s, text }) => (
@@ -217,7 +217,7 @@ export function TimeChart({
   )
 }
 
-function zigzagPath(left: number, right: number, y: number): string {
+function axisBreakPath(left: number, right: number, y: number): string {
   const count = Math.max(1, Math.round((right - left) / 12))
   const dx = (right - left) / count / 2
   return `M${left} ${y}${`l${dx} -6l${dx} 6`.repeat(count)}`

@@ -12,7 +12,7 @@ import { quorumMessageOf } from './obstacles.ts'
  * Says what has followed the user's last change, if that change came after the step of the run's main finding. The
  * figure never goes back before that change, so it would contradict a sentence about the earlier request alone.
  */
-export function explainAftermath(
+export function explainQuorumAftermath(
   run: FinishedQuorumRun,
   mainStep = Infinity,
 ): (RunFinding & Partial<QuorumFinding>) | undefined {

@@ -15,7 +15,7 @@ import {
 } from '../../story/storyParts.ts'
 import { clientInSentence } from '../phrases.ts'
 import { explainUndeliveredHints } from '../stuckWork.ts'
-import { explainAftermath } from './aftermath.ts'
+import { explainQuorumAftermath } from './aftermath.ts'
 import { describeRemainingQuorums, explainFinalReplicas } from './finalState.ts'
 import { type FinishedQuorumRun, type QuorumFinding, stateQuorumOutcome } from './finding.ts'
 import { listChangedQuorumFindings, listQuorumFindings } from './findings.ts'
@@ -28,7 +28,7 @@ type Lead = RunFinding & Partial<QuorumFinding>
 export function concludeQuorumRun(run: FinishedQuorumRun): Conclusion {
   const state = explainFinalReplicas(run)
   const lead = chooseLead(run, state)
-  const aftermath = explainAftermath(run, lead.step)
+  const aftermath = explainQuorumAftermath(run, lead.step)
   if (aftermath) {
     const news = stateQuorumOutcome(aftermath)
     const earlier = say`${news} Before that, ${lead.outcome}`
