@@ -53,6 +53,23 @@ async function openScenarioFile(page: Page, scenario: { title: string }) {
   await waitUntilReady(page)
 }
 
+test('a long conclusion keeps its cause in the headline, and its second sentence moves to the card', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
+  const { changed } = await crashNode58DuringJoin(page)
+  await page.keyboard.press('End')
+  const { conclusion } = changed.explanation
+  const [headline, detail] = conclusion.split(/(?<=\.) /)
+  await expect(page.getByTestId('narration')).toHaveText(headline)
+  await expect(page.locator('[data-summary=outcome]')).toContainText(detail)
+  await expect(plainNarration(page)).toHaveText(conclusion)
+
+  // A phone folds the card, so the headline has both sentences.
+  await page.setViewportSize({ width: 390, height: 844 })
+  await expect(page.getByTestId('narration')).toHaveText(conclusion)
+})
+
 test('a crash in join(50) gets key steps and a conclusion, and one click leads back', async ({ page }) => {
   const { lesson, step, changed } = await crashNode58DuringJoin(page)
   await followKeySteps(page, changed, step + 1)

@@ -28,6 +28,7 @@ import { formatStepPosition } from '../../ui/timeline/controls/stepCounterText.t
 import { Timeline } from '../../ui/timeline/Timeline.tsx'
 import { RUN_PAGE_FEATURES } from '../features.ts'
 import { useLabTitle } from '../header/useCurrentTopic.ts'
+import { divideConclusion } from '../outcome/divideConclusion.ts'
 import { WhatIfStrip } from '../outcome/WhatIfStrip.tsx'
 import { KeyStepTogglesProvider, SessionBeforeDeliveryProvider } from '../presenter/KeyStepScope.tsx'
 import { useMarkLessonFinished } from '../progress/useMarkLessonFinished.ts'
@@ -134,12 +135,15 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   // A notice below the sentence would shrink the last headline of a lesson, so the summary takes it if there is space.
   // A phone has that space inside its folded summary.
   const isSummaryFolded = useMediaQuery(BREAKPOINTS.phone) && isKeyStepMode
-  const isCramped = (useMediaQuery(BREAKPOINTS.narrow) && !isSummaryFolded) || presenting || shownPane !== undefined
+  const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
+  const isCramped = (isNarrow && !isSummaryFolded) || presenting || shownPane !== undefined
+  const isShort = useMediaQuery(BREAKPOINTS.short)
   const isLesson = opened.source.builtIn !== undefined && opened.branch === 0 && scenario.beats !== undefined
   const isNoticeInSummary = isLesson && summaryTarget !== undefined && !isCramped
   const isExplainedByLesson =
     isLesson && isKeyStepMode && !isAtEndOfRun(opened) && currentKeyStepHeadline(opened) !== undefined
-  const summary = <SummaryCard hasNotice={isNoticeInSummary} />
+  const divided = hasConclusion && hasSummary && !isCramped && !isShort ? divideConclusion(opened) : undefined
+  const summary = <SummaryCard hasNotice={isNoticeInSummary} detail={divided?.detail} />
   const editor = presenting ? undefined : views.editor
   const topicLine = (
     <BackToExerciseLink opened={opened}>
@@ -182,7 +186,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
                     <div className={styles.narration} data-conclusion={hasConclusion || undefined}>
                       <div className={styles.topic}>{topicLine}</div>
                       <div className={styles.sentence}>
-                        <StepNarration headline={diagramHeadline} opened={opened} />
+                        <StepNarration headline={diagramHeadline} shortConclusion={divided?.headline} opened={opened} />
                       </div>
                       {said === undefined && !isGuided && !(presenting && isKeyStepMode) && (
                         <RunFailureNotice

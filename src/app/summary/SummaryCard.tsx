@@ -27,17 +27,23 @@ import styles from './SummaryCard.module.css'
 import { findWrittenReplaySummary, getRunSummaryTexts } from './summaryContent.ts'
 import { useIsTappingOver } from './useIsTappingOver.ts'
 
+interface SummaryCardProps {
+  readonly hasNotice?: boolean
+  /** The part of the conclusion that the headline leaves out. */
+  readonly detail?: string | undefined
+}
+
 /**
  * The card at the end of a run. After a lesson, it has the main idea. After any other run, it has the facts behind the
  * conclusion. Both end with one thing to try and the next topic.
  */
-export function SummaryCard({ hasNotice = false }: { hasNotice?: boolean }) {
+export function SummaryCard(props: SummaryCardProps) {
   const opened = useLoadedRun()
   const views = use(LabContext)?.views
-  return opened && views && <CardOfRun opened={opened} views={views} hasNotice={hasNotice} />
+  return opened && views && <CardOfRun opened={opened} views={views} {...props} />
 }
 
-function CardOfRun({ opened, views, hasNotice }: { opened: LoadedRun; views: LabViews; hasNotice: boolean }) {
+function CardOfRun({ opened, views, hasNotice, detail }: SummaryCardProps & { opened: LoadedRun; views: LabViews }) {
   const answer = useAskedQuestion()?.answer
   const { summary, rows, suggestion, next, related, isLesson } = useMemo(
     () => buildCardContent(opened, views),
@@ -79,6 +85,7 @@ function CardOfRun({ opened, views, hasNotice }: { opened: LoadedRun; views: Lab
             <p className={styles.idea}>{idea}</p>
           </>
         ))}
+      {detail && <p className={styles.detail}>{detail}</p>}
       {related && (
         <p className={styles.related}>
           See also:

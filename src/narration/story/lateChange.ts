@@ -1,6 +1,6 @@
 import type { Step } from '../../engine/record/step.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
-import { say } from '../sentence.ts'
+import { say, splitAfterFirstSentence } from '../sentence.ts'
 import { formatJobNode } from './jobFaults.ts'
 import type { Conclusion, FinishedRun } from './labStory.ts'
 import { isShortEnoughForConclusion } from './storyParts.ts'
@@ -21,11 +21,6 @@ export function withLateChange(
   const reason = (step?.kind === 'crash' || step?.kind === 'recover') && findReason(step)
   if (!reason) return conclusion
   const change = say`${step.kind === 'crash' ? 'crash' : 'recovery'} of ${nameNode(String(step.node))}`
-  const says = say`${firstSentenceOf(conclusion.says)} The later ${change} does not change this result, because ${reason}.`
+  const says = say`${splitAfterFirstSentence(conclusion.says)[0]} The later ${change} does not change this result, because ${reason}.`
   return isShortEnoughForConclusion(says) ? { ...conclusion, says } : conclusion
-}
-
-function firstSentenceOf(says: Sentence): Sentence {
-  const last = says.findIndex((part) => typeof part === 'string' && /\.( |$)/.test(part))
-  return last < 0 ? says : [...says.slice(0, last), (says[last] as string).replace(/\. .*/, '.')]
 }

@@ -11,6 +11,8 @@ import { useSentenceBreaks } from './useSentenceBreaks.ts'
 
 interface NarrationProps {
   sentence: Sentence
+  /** The text for screen readers, if it is longer than the visible sentence. */
+  spoken?: Sentence
   isLive?: boolean
   /** Whether the figure has moved on, and the next sentence is about to appear. */
   isOutdated?: boolean
@@ -22,10 +24,9 @@ interface NarrationProps {
  * Shows the sentences that describe the current step. The first mention of each node is drawn as a chip. An ARIA live
  * region gives screen readers the same text.
  */
-export function Narration({ sentence, isLive = true, isOutdated, toneOf }: NarrationProps) {
+export function Narration({ sentence, spoken = sentence, isLive = true, isOutdated, toneOf }: NarrationProps) {
   const toneInRun = useNodeChipStyle()
-  const text = sentenceToText(sentence)
-  const paragraph = useSentenceBreaks(text)
+  const paragraph = useSentenceBreaks(sentenceToText(sentence))
 
   return (
     <>
@@ -38,7 +39,7 @@ export function Narration({ sentence, isLive = true, isOutdated, toneOf }: Narra
         aria-hidden="true"
       />
       <p className="visually-hidden" aria-live={isLive ? 'polite' : 'off'}>
-        {text}
+        {sentenceToText(spoken)}
       </p>
     </>
   )
@@ -57,7 +58,7 @@ export function NarrationWithoutAriaLive({
   sentence,
   toneOf = getPlainNodeChipStyle,
   ...attributes
-}: Omit<NarrationProps, 'isLive' | 'isOutdated'> & { ref?: Ref<HTMLParagraphElement> }) {
+}: Omit<NarrationProps, 'spoken' | 'isLive' | 'isOutdated'> & { ref?: Ref<HTMLParagraphElement> }) {
   const isLong = sentenceToText(sentence).length > MAX_SENTENCE_LENGTH
   return (
     <p className={`${styles.narration} ${isLong ? styles.long : ''}`} {...attributes}>

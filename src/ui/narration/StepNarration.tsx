@@ -1,3 +1,4 @@
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { narrationBeforeFirstStep, narrationForFrame } from '../../scene/caption.ts'
 import {
@@ -17,13 +18,15 @@ interface StepNarrationProps {
   opened: LoadedRun
   /** Replaces the key step's headline. */
   headline?: string
+  /** Replaces the conclusion on screen, because the outcome's card shows the rest. */
+  shortConclusion?: Sentence | undefined
 }
 
 /**
  * The sentence above the figure. It is the first of these that exists: a preview of the user's pending action, a
  * question or task for the user, the error of a failed user function, the key step's headline, or a description of the event.
  */
-export function StepNarration({ opened, headline }: StepNarrationProps) {
+export function StepNarration({ opened, headline, shortConclusion }: StepNarrationProps) {
   const said = useView((view) => view.narrationOverride)
   const asked = useView((view) => view.narrationPrompt)
   const task = useLectureTask()
@@ -42,16 +45,17 @@ export function StepNarration({ opened, headline }: StepNarrationProps) {
       (shown.frame.revealsFuture ? currentStoryHeadline(shown) : undefined) ??
       finalKeyStepHeadline(shown))
     : (currentConclusion(shown) ?? (opened.scenario.basedOn ? finalKeyStepHeadline(shown) : undefined))
+  const sentence =
+    said ??
+    asked ??
+    (task && parseKeyStepHeadline(task.claim, opened.frame.addresses)) ??
+    claim ??
+    narrationForFrame(shown.frame, opened.protocol, narrationBeforeFirstStep(opened.scenario))
   return (
     <Narration
       isOutdated={heldStep !== undefined && task === undefined}
-      sentence={
-        said ??
-        asked ??
-        (task && parseKeyStepHeadline(task.claim, opened.frame.addresses)) ??
-        claim ??
-        narrationForFrame(shown.frame, opened.protocol, narrationBeforeFirstStep(opened.scenario))
-      }
+      sentence={shortConclusion && sentence === currentConclusion(opened) ? shortConclusion : sentence}
+      spoken={sentence}
     />
   )
 }
