@@ -249,6 +249,7 @@ export function layOutRingCaptions(shapes: ChordRingShapes, note?: CaptionReques
     ...otherKeys,
     ...(note ? [note] : []),
     ...markers.filter(({ fallback }) => !fallback),
+    ...createDistortionCaption(layout),
     // The nodes of a small ring show their identifiers, so only the origin needs a label.
     ...createTickCaptions(scene, -1).filter(({ text }) => hasScale || text === '0'),
   ].filter(({ text }) => text !== '')
@@ -312,6 +313,14 @@ function createIntervalCaption(
     { ...short, anchors },
     { ...short, anchors: onEdges, gap: 7 },
   ])
+}
+
+/** Warns that distances on the ring do not match the differences between identifiers. */
+function createDistortionCaption(layout: RingLayout): CaptionRequest[] {
+  const id = layout.spread?.compressedId
+  if (id === undefined) return []
+  const anchors = [0, 0.2, -0.2].map((turn) => ringPointAtAngle(layout, ringAngleAtId(layout, id) + turn))
+  return [{ text: 'not to scale', tone: 'muted', size: 13, anchors, gap: 12, isInward: true }]
 }
 
 /** Labels every eighth tick of the ring, outside it (`side` is 1) or inside it (-1). */

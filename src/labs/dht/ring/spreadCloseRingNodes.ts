@@ -2,35 +2,52 @@
 export interface RingSpread {
   positionOf(id: number): number
   idAt(position: number): number
+  /** Set if the scale is far from uniform: an identifier in the middle of the compressed part of the ring. */
+  readonly compressedId: number | undefined
 }
 
-/** As shares of the ring: neighbors closer than `min` would collide, and are drawn `drawn` apart. */
-const NODE_GAP = { min: 1 / 40, drawn: 1 / 28 } as const
+/** As a share of the ring: closer neighbors would leave no space for an arrow between them. */
+const MIN_NODE_GAP = 1 / 22
+/**
+ * As shares of the ring: if all nodes lie within `maxSpan`, they are drawn across `drawnSpan`, with at most `maxGap`
+ * between neighbors.
+ */
+const CLUSTER = { maxSpan: 1 / 4, drawnSpan: 3 / 4, maxGap: 1 / 6 } as const
 /** With more nodes, the wider gaps would distort the whole ring. */
 const MAX_SPREAD_NODES = 16
 const RELAXATION_ROUNDS = 200
 
 /**
  * Stretches the ring between nodes with nearly equal identifiers, so that their circles and arrows stay readable.
+ * Nodes that all lie in one corner of the ring also get the space that the rest of the ring does not use.
  * Returns undefined if the ring can be drawn to scale.
  */
 export function spreadCloseRingNodes(nodes: readonly number[], size: number): RingSpread | undefined {
   const ids = nodes.toSorted((a, b) => a - b)
   const gapAfter = (positions: readonly number[], i: number) =>
     (positions[i + 1] ?? (positions[0] as number) + size) - (positions[i] as number)
-  const gaps = ids.map((_, i) => gapAfter(ids, i) / size)
-  if (ids.length > MAX_SPREAD_NODES || gaps.every((gap) => gap >= NODE_GAP.min)) return undefined
-  const wanted = gaps.map((gap) => size * (gap < NODE_GAP.min ? NODE_GAP.drawn : Math.min(gap, NODE_GAP.drawn)))
+  if (ids.length > MAX_SPREAD_NODES) return undefined
+  const gaps = ids.map((_, i) => gapAfter(ids, i))
+  const widest = Math.max(...gaps)
+  const isCluster = size - widest <= CLUSTER.maxSpan * size
+  const minGap = size * (isCluster ? Math.min(CLUSTER.maxGap, CLUSTER.drawnSpan / (ids.length - 1)) : MIN_NODE_GAP)
+  if (gaps.every((gap) => gap >= minGap)) return undefined
   let positions = ids
   for (let round = 0; round < RELAXATION_ROUNDS; round++) {
     const previous = positions
-    const pushes = wanted.map((gap, i) => Math.max(0, gap - gapAfter(previous, i)) / 2)
+    const pushes = previous.map((_, i) => Math.max(0, minGap - gapAfter(previous, i)) / 2)
     positions = previous.map((position, i) => position - (pushes[i] as number) + (pushes.at(i - 1) as number))
   }
   const aroundZero = (values: readonly number[]) =>
     [-2, -1, 0, 1, 2].flatMap((turn) => values.map((v) => v + turn * size))
   const [from, to] = [aroundZero(ids), aroundZero(positions)]
-  return { positionOf: (id) => interpolate(from, to, id), idAt: (position) => interpolate(to, from, position) }
+  // Identifier 0 stays at the top.
+  const shift = interpolate(from, to, 0)
+  return {
+    positionOf: (id) => interpolate(from, to, id) - shift,
+    idAt: (position) => interpolate(to, from, position + shift),
+    compressedId: isCluster ? (ids[gaps.indexOf(widest)] as number) + widest / 2 : undefined,
+  }
 }
 
 /** A piecewise linear function. D3's scales would add the chart library to every Chord lesson. */

@@ -30,3 +30,14 @@ test('a stretched ring keeps the order of identifiers, and a point leads back to
   })
   fc.assert(property, { seed: 1 })
 })
+
+test.each([
+  [[6, 10, 12], 64, 1 / 6],
+  [[4, 8, 15, 20, 32, 35, 44, 58], 1024, 0.1],
+])('the nodes %j in one corner of %i identifiers spread around the ring', (ids, size, share) => {
+  const layout = layoutOf(ids, size)
+  for (const [i, id] of ids.slice(1).entries())
+    expect(clockwiseAngle(layout, ids[i], id)).toBeGreaterThan(0.99 * share * 2 * Math.PI)
+  expect(ringPointAtId(layout, 0).x).toBeCloseTo(0)
+  expect(layout.spread.compressedId).toBeGreaterThan(ids.at(-1))
+})
