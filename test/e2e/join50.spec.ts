@@ -156,3 +156,15 @@ test('in presenter mode, the ring stays in place and every card stays fully visi
     expect(Number(boxes[0]?.split(',')[3]), `card of ${id}`).toBeLessThan(bottom)
   }
 })
+
+test('the summary of join(50) marks the keys that have moved', async ({ page }) => {
+  await open(page, '#/chord/chord-join-50')
+  await page.keyboard.press('End')
+  await expect(page.locator('[data-stage] [data-emphasis="plain"]')).toHaveText(['Key 46', 'Key 48'])
+})
+
+test('a card marks a pointer to a crashed node', async ({ page }) => {
+  await open(page, '#/chord/chord-broken-no-ring')
+  await page.keyboard.press('End')
+  await expect(page.locator('[data-card="12"] [data-crashed]')).toHaveText('10')
+})

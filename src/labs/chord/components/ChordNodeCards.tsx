@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { emptyChordState } from '../../../protocols/chord/state.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
@@ -7,6 +8,7 @@ import { getOldAndNewStoredKeys } from '../../dht/storedKeyChange.ts'
 import { formatIdList } from '../layout/formatIdList.ts'
 import type { RingAsideLayout } from '../layout/stageLayout.ts'
 import type { NodeCardSlots } from '../model/cardSlots.ts'
+import { formatNodeIdOrNil } from '../model/nodeText.ts'
 import { CHORD_POINTER_NAMES } from '../model/pointerChanges.ts'
 import { getRingNodeStatus } from '../model/ringSnapshot.ts'
 import { type ChordNodeAtDisplayedStep, getOldAndNewSuccessorList } from '../model/successorLists.ts'
@@ -62,8 +64,10 @@ export function ChordNodeCards({ slots, frame, focus, bits, size }: ChordNodeCar
               <span key={name} className={styles.row} data-field={name}>
                 {POINTER_LABELS[name][size === 'compact' ? 1 : 0]}
                 <b className={state[name] === null ? styles.nil : undefined}>
-                  {renderSuccessorOrPredecessor(node, name)}
-                  {name === 'successor' && <FurtherSuccessors {...node} isCompact={size === 'compact'} />}
+                  {renderSuccessorOrPredecessor(node, name, (pointer) =>
+                    markCrashedNodes(formatNodeIdOrNil(pointer), frame),
+                  )}
+                  {name === 'successor' && <FurtherSuccessors {...node} frame={frame} isCompact={size === 'compact'} />}
                 </b>
               </span>
             ))}
@@ -93,7 +97,11 @@ function KeyRow({ id, state, focus }: ChordNodeAtDisplayedStep) {
 }
 
 /** The successor list after its first entry. These entries are highlighted if the step changes them. */
-function FurtherSuccessors({ isCompact, ...node }: ChordNodeAtDisplayedStep & { isCompact: boolean }) {
+function FurtherSuccessors({
+  isCompact,
+  frame,
+  ...node
+}: ChordNodeAtDisplayedStep & { isCompact: boolean; frame: ChordFrame }) {
   const { before, after, changed } = getOldAndNewSuccessorList(node)
   // A changed successor also shows its old value and an arrow, and has a highlight of its own.
   const isFirstNew = before[0] !== after[0]
@@ -103,5 +111,17 @@ function FurtherSuccessors({ isCompact, ...node }: ChordNodeAtDisplayedStep & { 
   const required = after.slice(1, isFirstNew || isCompact ? undefined : 2).join(', ')
   if (after.length < 2 || required.length + 2 > maxLength) return null
   const list = isCompact ? required : formatIdList(after.slice(1), maxLength - 4)
-  return <span className={changed && !isFirstNew ? styles.changed : styles.nil}>, {list}</span>
+  return <span className={changed && !isFirstNew ? styles.changed : styles.nil}>, {markCrashedNodes(list, frame)}</span>
 }
+
+/** Marks the identifiers of crashed nodes, so that a dangling pointer is visible on its card. */
+const markCrashedNodes = (text: string, frame: ChordFrame): ReactNode =>
+  text.split(/(\d+)/).map((part, i) =>
+    i % 2 === 1 && frame.status(Number(part)) === 'crashed' ? (
+      <span key={i} className={styles.crashed} data-crashed>
+        {part}
+      </span>
+    ) : (
+      part
+    ),
+  )

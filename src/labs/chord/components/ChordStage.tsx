@@ -123,6 +123,11 @@ function Stage({ opened }: { opened: ChordRun }) {
   const zoom = layout?.zoom ?? 1
   const isJump = hasFingerRuler(shapes?.measurements)
   const isAboutDistance = isJump || shapes?.measurements?.arcs.some(({ tone }) => tone === 'key')
+  // Amber marks a change. Without one, a headline is about the blue interval or the blue finger.
+  const isAboutTest =
+    hasHeadline &&
+    focus.changes.length === 0 &&
+    (shapes?.interval?.tone === 'test' || fingers?.highlight?.tone === 'used')
 
   // A chapter's chart of hop counts is about the whole ring, so zoom buttons would only distract from it.
   const isOverview = isStudying && panel.kind === 'hopCounts' && !scene?.box
@@ -131,7 +136,7 @@ function Stage({ opened }: { opened: ChordRun }) {
     <StageFigure
       stage={{ ...stage, selected: frame.status(selected as DhtId) === undefined ? undefined : selected }}
       figureClass={`${movable ? styles.movable : ''} ${scene?.box ? styles.zoomed : ''} ${isJump ? styles.jump : ''}`}
-      subject={isAboutDistance ? 'key' : undefined}
+      subject={isAboutDistance ? 'key' : isAboutTest && 'message'}
       label={`Ring of ${formatWithSeparators(ids.length)} nodes${newcomer === undefined ? '' : `; node ${newcomer} has not joined yet`}`}
       ids={ids}
       moment={moment}

@@ -3,7 +3,14 @@ import { keysTransferredByMessage } from '../../../protocols/chord/state.ts'
 import { type DhtId, inHalfOpenInterval } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { distance, type Point } from '../../../scene/graphics/geometry.ts'
-import { keyRangeBandSvgPath, type RingLayout, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
+import {
+  clockwiseAngle,
+  keyRangeBandSvgPath,
+  type RingLayout,
+  ringAngleAtId,
+  ringPointAtAngle,
+  ringPointAtId,
+} from '../../dht/ring/ringGeometry.ts'
 import { getChordQueryFromMessage } from '../model/getChordQueryFromMessage.ts'
 import { findOpeningRequest } from '../model/lookupDistances.ts'
 import { getKeyRangeStart, listStoredRingKeys } from '../model/ringSnapshot.ts'
@@ -109,8 +116,14 @@ export function layOutRingKeys(
   const circles = nodes.filter(({ hasLabelInside }) => hasLabelInside)
   return Array.from(tones, ([key, tone]) => {
     const onRing = ringPointAtId(layout, key)
-    const cover = circles.find(({ at, radius }) => distance(at, onRing) < radius)
-    return { key, tone, at: cover ? ringPointAtId(layout, key, cover.radius + 6 * layout.zoom) : onRing }
+    const clearance = 6 * layout.zoom
+    const node = circles.find(({ at, radius }) => distance(at, onRing) < radius + clearance)
+    if (!node) return { key, tone, at: onRing }
+    const depth = node.radius + clearance - distance(node.at, onRing)
+    // A key that only touches a node slides along the ring, and a key below the node moves outside the ring.
+    if (depth > clearance) return { key, tone, at: ringPointAtId(layout, key, node.radius + clearance) }
+    const direction = clockwiseAngle(layout, node.id, key) < Math.PI ? 1 : -1
+    return { key, tone, at: ringPointAtAngle(layout, ringAngleAtId(layout, key) + (direction * depth) / layout.radius) }
   })
 }
 

@@ -25,6 +25,7 @@ import {
 import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 import { createSuccessorArrowBuilder, withFallbackArrows, withFirstLiveSuccessorArrows } from './bestSuccessors.ts'
 import type { FingerArrow } from './fingerArrows.ts'
+import type { RingKeyShape } from './keyShapes.ts'
 import type { CompletedHopArrow } from './messageShapes.ts'
 import { createRingNodeRadiusGetter } from './nodeShapes.ts'
 import type { RingPointerArrow } from './pointerArrows.ts'
@@ -130,13 +131,17 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
     const isAboutTarget = from === to || to === interval?.to || focus.nodes.includes(to)
     return shown.pointers || tone === 'wrong' || from === clicked || isAboutTarget
   }
+  const keys = shapes.keys.map(
+    (shape): RingKeyShape =>
+      shape.tone === 'faint' && runChanges?.receivedKeys.has(shape.key) ? { ...shape, tone: 'plain' } : shape,
+  )
   shapes = {
     ...shapes,
     pointers: toggles.neighbors || shown.pointers ? shapes.pointers.filter(isPointerShown) : [],
     // The route of an iterative lookup is only its latest request or referral, which need not be the first hop.
     route: mode === 'iterative' ? shapes.route.map((arrow) => ({ ...arrow, hop: undefined })) : shapes.route,
     fingers: fingers ? highlightFingers(shapes, fingers, isLookup && !toggles.receiver) : shapes.fingers,
-    keys: shapes.keys.filter(({ at, tone }) => {
+    keys: keys.filter(({ at, tone }) => {
       // Idle keys would disturb the patterns that tell the machines apart, and they play no part in a search of fingers.
       if (toggles.stores || ((layout.lettered || (fingers && distances)) && tone === 'faint')) return false
       if (tone === 'identifier' && (hidesNextRequest || !toggles.messages || runChanges)) return false

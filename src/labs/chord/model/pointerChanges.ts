@@ -16,6 +16,8 @@ export interface RecentPointerChanges {
    */
   readonly since: 'start' | 'crash' | 'join'
   readonly changes: readonly StateFieldChange[]
+  /** The keys that a live node has received since that point. */
+  readonly receivedKeys: ReadonlySet<DhtId>
 }
 
 /**
@@ -29,15 +31,18 @@ export function findRecentPointerChanges(frame: ChordFrame, joinStep = 0): Recen
   const { recording } = frame
   let baseline = frame.cursor
   while (baseline > joinStep && recording.step(baseline)?.kind !== 'crash') baseline--
-  const changes = (frame.addresses as readonly DhtId[])
+  const states = (frame.addresses as readonly DhtId[])
     .filter((node) => isNodeUp(frame, node))
-    .flatMap((node) => {
-      const old = recording.stateAt(node, baseline)
-      const current = frame.state(node) as ChordState
-      return CHORD_POINTER_NAMES.map((field) => ({ node, field, before: old?.[field] ?? null, after: current[field] }))
-    })
+    .map((node) => ({ node, old: recording.stateAt(node, baseline), current: frame.state(node) as ChordState }))
+  const changes = states
+    .flatMap(({ node, old, current }) =>
+      CHORD_POINTER_NAMES.map((field) => ({ node, field, before: old?.[field] ?? null, after: current[field] })),
+    )
     .filter(({ before, after }) => before !== after)
-  return changes.length === 0
-    ? undefined
-    : { since: baseline === 0 ? 'start' : baseline === joinStep ? 'join' : 'crash', changes }
+  if (changes.length === 0) return undefined
+  const received = states.flatMap(({ old, current }) =>
+    Object.keys(current.keys).filter((key) => !(key in (old?.keys ?? {}))),
+  )
+  const since = baseline === 0 ? 'start' : baseline === joinStep ? 'join' : 'crash'
+  return { since, changes, receivedKeys: new Set(received.map(Number)) }
 }
