@@ -89,3 +89,10 @@ test('a job with the user’s own code shows its output after a crash', () => {
   })
   expect([changed.kind, showsSchedule(changed)]).toEqual(['jobDone', false])
 })
+
+test('the schedule of a failover draws one bar for the time in which the standby is the leader', () => {
+  const { rows, now_s } = mesosChartOf(changeLesson('mesos-three-masters'))
+  const { bars } = rows.find(({ node }) => node === 'master 2')
+  expect(bars.map(({ labels }) => labels[0])).toEqual(['Standby', 'Leader'])
+  expect(bars[1].to_s).toBe(now_s)
+})

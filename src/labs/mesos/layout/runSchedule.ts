@@ -22,11 +22,14 @@ import { buildAgentTimeRows, CRASHED_STATUS, getTimeChartColors } from './agentT
 const MAX_STEPS = 3_000
 /** Includes the row's part of the gaps and of the axis. */
 const MIN_ROW_HEIGHT = 24
+/** A master or framework without any bar needs only the space for its name. */
+const EMPTY_ROW_HEIGHT = 48
 const NETWORK_ROW = ' network'
 /** A shorter wait is only the time until the next allocation round. */
 const MIN_WAIT_s = 1.5
 const MESSAGE_FAULTS: Readonly<Record<string, string>> = { drop: 'lost', delay: 'delayed', duplicate: 'duplicated' }
 
+const LEADER: TimeChartStatus = { look: 'plain', labels: ['Leader'] }
 const waiting = (...labels: string[]): TimeChartStatus => ({ look: 'planned', labels })
 
 /** Says what holds up a master or a framework. */
@@ -66,9 +69,20 @@ function statusOfNode(frame: MesosFrame, name: string): TimeChartStatus {
       ],
     }
   const holder = state.offers[0]?.framework
-  return holder
-    ? { look: 'changed', labels: [`Resources locked in the offer to ${holder}`, `Locked for ${holder}`] }
-    : waiting()
+  if (holder) return { look: 'changed', labels: [`Resources locked in the offer to ${holder}`, `Locked for ${holder}`] }
+  return mesosNodesWithRole(frame, 'master').length > 1 ? LEADER : waiting()
+}
+
+/** Closes the gaps that a leader's short waits have left, because the master was the leader during those waits too. */
+function joinLeaderBars(bars: readonly TimeChartBar[]): TimeChartBar[] {
+  const joined: TimeChartBar[] = []
+  for (const bar of bars) {
+    const previous = joined.at(-1)
+    if (bar.look === LEADER.look && previous?.look === LEADER.look)
+      joined.splice(-1, 1, { ...previous, to_s: bar.to_s })
+    else joined.push(bar)
+  }
+  return joined
 }
 
 const listCoordinators = (frame: MesosFrame): string[] =>
@@ -117,10 +131,13 @@ export function buildMesosRunSchedule(run: FinishedMesosRun, frame: MesosFrame, 
       node: name,
       titles: name.length > 2 ? [name] : [`Framework ${name}`, name],
       ...(styles.has(name) && { look: 'data' as const, colors: getTimeChartColors(styles.get(name)) }),
-      bars: barsOf(name).filter(
-        ({ look, from_s, to_s }) =>
-          look === 'failed' ||
-          (to_s - from_s >= Math.max(MIN_WAIT_s, now_s / 12) && !(isHarmless && look === 'changed')),
+      bars: joinLeaderBars(
+        barsOf(name).filter(
+          ({ look, from_s, to_s }) =>
+            look === 'failed' ||
+            look === LEADER.look ||
+            (to_s - from_s >= Math.max(MIN_WAIT_s, now_s / 12) && !(isHarmless && look === 'changed')),
+        ),
       ),
     })),
     ...buildAgentTimeRows({ frame, recording }, { showsFiles: true, isSummary: true }).map((row) => ({
@@ -128,7 +145,9 @@ export function buildMesosRunSchedule(run: FinishedMesosRun, frame: MesosFrame, 
       weight: Math.max(1, 0.7 * countTimeChartSlots(row)),
     })),
   ]
-  if (sumTimeChartWeights(rows) * MIN_ROW_HEIGHT > height) return undefined
+  const rowHeight = height / sumTimeChartWeights(rows)
+  if (rowHeight < MIN_ROW_HEIGHT) return undefined
+  const emptyWeight = Math.min(1, EMPTY_ROW_HEIGHT / rowHeight)
   const [finish_us, before_us] = [findMesosFinishTime(run), original && findMesosFinishTime(original)]
   const marker =
     before_us === undefined || isHarmless
@@ -136,7 +155,7 @@ export function buildMesosRunSchedule(run: FinishedMesosRun, frame: MesosFrame, 
       : { time_s: toSeconds(before_us), label: `Original: ${formatMesosSeconds(before_us)}` }
   const isAtFinish = finish_us !== undefined && Math.abs(toSeconds(finish_us) - now_s) < 0.1
   return {
-    rows,
+    rows: rows.map((row) => (row.bars.length > 0 || row.weight ? row : { ...row, weight: emptyWeight })),
     now_s,
     nowLabel: isAtFinish ? 'Finished' : 'Now',
     marker,

@@ -35,9 +35,15 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
   const label = pickTextThatFits(labels, length - (length > 0.8 * box.width ? 70 : 6), labelSize)
 
   const percent = formatResourceShare(fraction)
-  const size = clamp(Math.min(box.height / 2, box.width / 12), 16, 44)
-  const percentWidth = estimateTextWidth(percent, size)
   const percentX = length + 16
+  // Beside a long bracket, a slightly smaller number compares better with the others than a small one inside the band.
+  const fullSize = clamp(Math.min(box.height / 2, box.width / 12), 16, 44)
+  const size = clamp(
+    Math.floor((box.width - percentX) / estimateTextWidth(percent, 1)),
+    Math.max(16, 0.65 * fullSize),
+    fullSize,
+  )
+  const percentWidth = estimateTextWidth(percent, size)
   const isInside = percentX + percentWidth > box.width
   const verdictX = percentX + percentWidth + 14
   const verdictSize = clamp(size / 2, 14, 20)
