@@ -2,7 +2,7 @@ import { type KeyStepWithStepNumber, stripHeadlineMarkup } from '../../../narrat
 
 /** The parts of a job that a key step's headline talks about. */
 export interface JobHeadlineSubjects {
-  /** The first quoted word or tuple, such as [1, 2]. A tuple is returned as its key, without spaces. */
+  /** The quoted word, or the first tuple, such as [1, 2]. A tuple is returned as its key, without spaces. */
   readonly key: string | undefined
   /** The names of the boxes, such as `map 0` or `reduce 2`. */
   readonly boxes: ReadonlySet<string>
@@ -22,8 +22,10 @@ export function findSubjectsOfHeadline(headline: string): JobHeadlineSubjects {
     numbers.split(' and ').flatMap((index) => (COLUMNS_BY_NOUN[noun] ?? []).map((column) => `${column} ${index}`)),
   )
   const [word, tuple] = /(?<=["“])[^"”]+(?=["”])|(\[\d+(?:, ?\d+)+\])/.exec(headline) ?? []
+  // A headline that lists several words is not about the first of them.
+  const isList = new Set(headline.match(/“[^”]+”/g)).size > 1
   return {
-    key: tuple?.replaceAll(' ', '') ?? word,
+    key: tuple?.replaceAll(' ', '') ?? (isList ? undefined : word),
     boxes: new Set(boxes),
     hasBarrier: /barrier/i.test(headline),
   }

@@ -169,3 +169,8 @@ describe('HDFS', () => {
     expect(busyAt(cluster.recording.length)).toEqual([])
   })
 })
+
+test('a headline that lists several words marks none of them', () => {
+  expect(findSubjectsOfHeadline('“Hadoop” and “Hello” occur twice.').key).toBeUndefined()
+  expect(findSubjectsOfHeadline('Two pairs for “be” become (“be”, 2).').key).toBe('be')
+})
