@@ -102,6 +102,7 @@ export function describeRequest({ do: verb, ...fields }: ScenarioAction): string
 }
 
 function describeAction(action: ScenarioAction, { protocol, recording }: LoadedRun): string {
+  if (action.do === 'failPart') return `crashed ${Number(action.percent)}% of the nodes`
   const verb = PAST_TENSE[action.do]
   const imperative = describeUserAction(action, protocol, recording)
   if (verb === undefined) return describeRequest(action) ?? `chose “${imperative}”`

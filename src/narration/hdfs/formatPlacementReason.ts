@@ -18,13 +18,16 @@ export function formatPlacementReason(reason: ReplicaPlacementReason): string {
     case 'requested':
       return 'requested rack'
     case 'fallback':
-      return 'no node fits the rack rule'
+      return 'no other node in the preferred rack'
   }
 }
 
-/** Lists datanodes with their reasons. A rack has the fewest replicas only after the other choices, so it comes last. */
+/** These reasons are true only after the other datanodes have been chosen. */
+const LATE_REASONS: readonly ReplicaPlacementReason['kind'][] = ['fallback', 'fewestReplicas']
+
+/** Lists datanodes with their reasons, in an order in which each reason is true. */
 export function formatPlacements(placements: readonly ChosenDatanodeWithReason[]): string {
-  const isLate = ({ reason }: ChosenDatanodeWithReason) => Number(reason.kind === 'fewestReplicas')
+  const isLate = ({ reason }: ChosenDatanodeWithReason) => LATE_REASONS.indexOf(reason.kind)
   const sorted = placements.toSorted((a, b) => isLate(a) - isLate(b))
   return formatTruncatedList(
     sorted.map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`),

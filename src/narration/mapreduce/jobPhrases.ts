@@ -8,7 +8,10 @@ export function formatMapReduceTasks(ids: readonly string[], shown = 3): string 
   return distinctItems(ids.map(mapReduceTaskNoun))
     .map((noun) => {
       const numbers = ids.filter((id) => mapReduceTaskNoun(id) === noun).map(mapReduceTaskNumber)
-      return `${noun}${numbers.length === 1 ? '' : 's'} ${formatTruncatedList(numbers, shown)}`
+      numbers.sort((a, b) => Number(a) - Number(b))
+      // “And 1 more” would be longer than the last number, and would look like one of the numbers.
+      const list = formatTruncatedList(numbers, numbers.length === shown + 1 ? numbers.length : shown)
+      return `${noun}${numbers.length === 1 ? '' : 's'} ${list}`
     })
     .join(' and ')
 }

@@ -25,7 +25,9 @@ export function formatMesosTaskLabel(
   const number = getNumericSuffix(task)
   const jobs = formatJobLabel(job)
   if (jobs !== undefined && number !== undefined) return `${jobs}·${number}`
-  return `${style?.letters ?? ''}${number ?? task.slice(0, 3)}`
+  const letters = style?.letters ?? ''
+  // Task 1 of framework F3 must not look like task 31.
+  return `${letters}${/\d$/.test(letters) ? '·' : ''}${number ?? task.slice(0, 3)}`
 }
 
 /** Returns "J1" for job 1. Returns undefined for a job name without a number, which would be too long for a figure. */

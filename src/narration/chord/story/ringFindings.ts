@@ -90,13 +90,17 @@ export function explainWrongChordPointers(
       (id) => isJoiner(id) && run.recording.steps.every(({ after }) => after?.successor !== id),
     )
     const isOnlyGap = pointing.length === stranded.length
+    const hasSeveralGaps = !isOnlyGap && joiner === undefined
     const cause =
       (run.end.status(dead) === 'stopped' ? blameEditedChordLine(run, 'left.successor') : undefined) ??
+      (hasSeveralGaps && run.scenario.config.successors === 1
+        ? say`${nodes(stranded)} each know only one successor, and those successors are gone`
+        : undefined) ??
       (run.scenario.config.successors === 1
         ? say`${node(dead)}, the only successor of ${nodes(pointing)}, ${describeDhtAbsence(run, dead)}`
         : say`the successor list of ${node(stranded[0])} holds at most k = ${run.scenario.config.successors} nodes, and none of them is alive`)
     const detail =
-      joiner !== undefined ? ` and node ${joiner} cannot finish joining` : isOnlyGap ? '' : ' in several places'
+      joiner !== undefined ? ` and node ${joiner} cannot finish joining` : hasSeveralGaps ? ' in several places' : ''
     const unanswered = run.recording.messages.findLast(({ from, to, lost }) => lost && from === joiner && to === dead)
     return { ...createBadFinding('ringBroken', `The ring is broken${detail}`, cause), lostMessage: unanswered?.id }
   }

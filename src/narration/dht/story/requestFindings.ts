@@ -184,7 +184,14 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
   const newOwner = rules.findOwner(run.end, key) ?? owner
   const hasTakenKey = mapDhtKeysToHolders(run.end).get(key)?.includes(newOwner) ?? true
   if (verb !== 'get' && newOwner !== owner && hasTakenKey && isNodeUp(run.end, owner)) {
-    const cause = say`${node(newOwner)} became responsible for the key only later`
+    const hadHandedOver =
+      !holders.includes(owner) &&
+      recording.steps.some(
+        ({ index, node: id, before }) => id === owner && index < endStep && key in (before?.keys ?? {}),
+      )
+    const cause = hadHandedOver
+      ? say`the nodes on its path did not yet know that ${node(newOwner)} had taken over the key`
+      : say`${node(newOwner)} became responsible for the key only later`
     return report('requestAnswered', `ended at the previous owner, node ${owner}`, cause, false)
   }
   if (stepOfFirstChange(run) > endStep)

@@ -1,6 +1,6 @@
 import type { RecordedMilestone } from '../../../engine/record/recording.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { descendingBy, filterByKind, findByName } from '../../../engine/text/collections.ts'
+import { descendingBy, filterByKind, findByName, idsOfItems } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators as count } from '../../../engine/text/plural.ts'
 import { sumOverItems } from '../../../protocols/collections.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
@@ -155,7 +155,10 @@ function describeMilestone(
       const reason = hasLostOutput ? '. Local map output is lost' : ''
       // One check of the heartbeats can find several dead workers, but a step has only one milestone.
       const dead = facts.flatMap((fact) => (fact.kind === 'workerTimedOut' ? fact.worker : []))
-      const silences = joinSentences(dead.slice(0, 2).map((worker) => explainSilenceOfNode(run, worker, step)))
+      const silences =
+        dead.every((worker) => run.recording.statusAt(worker, step) === 'crashed') && dead.length > 1
+          ? say`${dead.length} workers crashed`
+          : joinSentences(dead.slice(0, 2).map((worker) => explainSilenceOfNode(run, worker, step)))
       const headline =
         dead.length === 0
           ? say`The master learns that ${nodeInSentence(name)} ${mark('has restarted')} and lost its work${tasks && `, so it must run ${tasks} again`}.`
@@ -186,11 +189,18 @@ function describeMilestone(
       )
     case 'rerunJob':
       return at(say`The client ${mark('submits the job again')}, because a failed job cannot be resumed.`)
-    case 'mapsDone':
+    case 'mapsDone': {
+      const { maps = [] } = mapReduceClusterOf(run.recording.frame(step)).master.job ?? {}
+      const lost = maps.filter(({ attempts }) =>
+        attempts.some(({ state, worker }) => state === 'done' && run.recording.statusAt(worker, step) === 'crashed'),
+      )
       return at(
-        say`${mark('Every map task is done')}. Reduce had to wait for this barrier, because any map task could emit another value for a key.`,
+        lost.length > 0
+          ? say`The master ${mark('believes that every map task is done')}. It does not know yet that the output of ${formatMapReduceTasks(idsOfItems(lost))} is lost.`
+          : say`${mark('Every map task is done')}. Reduce had to wait for this barrier, because any map task could emit another value for a key.`,
         'Barrier',
       )
+    }
     case 'shuffleDone':
       return at(
         say`${mark('The shuffle is complete')}, so each reducer has all values of its keys and can call reduce.`,

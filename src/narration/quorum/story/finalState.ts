@@ -62,12 +62,13 @@ export function explainFinalReplicas(run: FinishedQuorumRun): (RunFinding & { re
     const stored = valueStoredOnReplica(end, firstOutdated, key)
     const lacking = listVersions(newest).find(({ version }) => !hasVersionOrNewer(stored, version)) ?? newest
     const nodes = outdated.filter((name) => !hasVersionOrNewer(valueStoredOnReplica(end, name, key), lacking.version))
+    const ofKey = replicasByAccessedKey(end).size > 1 ? ` of key ${truncateQuorumLabel(key)}` : ''
     const isUnordered = scenario.config.scheme === 'everyone'
     return {
       kind: 'replicasDiffer',
       outcome: isUnordered
         ? 'the replicas end with different values'
-        : `in the end, the value ${truncateQuorumLabel(lacking.value)} is missing on ${nodes.length} of ${replicas.length} replicas`,
+        : `in the end, the value ${truncateQuorumLabel(lacking.value)}${ofKey} is missing on ${nodes.length} of ${replicas.length} replicas`,
       cause: explainAbsence(nodes, lacking.version),
       isBad: isUnordered,
     }

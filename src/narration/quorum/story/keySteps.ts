@@ -22,6 +22,12 @@ export function chooseQuorumKeySteps(run: FinishedQuorumRun): StoryStep[] {
     ...findings.filter(({ isBad }) => isBad).slice(0, 1),
     ...findings.filter(({ step }) => step > stepOfFirstChange(run)),
   ])
+  const told = [...ranked].slice(0, MAX_FINDINGS)
+  // A stale read makes sense only after the write that it has missed.
+  const badRead = told.find(({ verb, isBad }) => verb === 'get' && isBad)
+  const missedWrites = findings.filter(
+    ({ verb, key, step }) => badRead && verb === 'put' && key === badRead.key && step < badRead.step,
+  )
   const faults = distinctItems([
     ...changes.slice(-MAX_FAULTS).map(({ step }) => step),
     ...recording.steps.slice(Math.max(0, stepOfFirstChange(run) - 1)),
@@ -31,9 +37,11 @@ export function chooseQuorumKeySteps(run: FinishedQuorumRun): StoryStep[] {
     ...introduceRun(run),
     ...faults.slice(0, MAX_FAULTS),
     ...describeRecoveries(run, faults.slice(0, MAX_FAULTS)),
-    ...[...ranked]
-      .slice(0, MAX_FINDINGS)
-      .map((one) => ({ step: one.step, label: one.label, headline: stateQuorumOutcome(one) })),
+    ...distinctItems([...told, ...missedWrites.slice(-1)]).map((one) => ({
+      step: one.step,
+      label: one.label,
+      headline: stateQuorumOutcome(one),
+    })),
     ...(state?.step
       ? [
           {

@@ -1,3 +1,4 @@
+import { truncateQuorumLabel } from '../../../protocols/quorum/messages.ts'
 // Explains the result of one read or write.
 
 import type { OperationRecord } from '../../../engine/record/recording.ts'
@@ -177,7 +178,12 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
   }
   if (!copy || !source) {
     const version = copy ? undefined : puts.map((put) => versionWrittenByPut(put.operation)).at(-1)
-    if (!version) return createFinding('nothingWritten', outcome, say`no write had succeeded before it began`)
+    if (!version)
+      return createFinding(
+        'nothingWritten',
+        outcome,
+        say`no write of key ${truncateQuorumLabel(key)} had succeeded before it began`,
+      )
     // A leader gives a write its version, which the client of an unfinished write does not know.
     const cause = scheme === 'leader' ? say`the leader ${readQuorum} had no value when asked` : explainMiss(version)
     return createFinding('unconfirmedWriteMissed', outcome, cause)

@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest'
+import { formatMapReduceTasks } from '../../../../src/narration/mapreduce/jobPhrases.ts'
+import { formatMesosTaskLabel } from '../../../../src/narration/mesos/taskLabels.ts'
+import { changeLesson } from '../../../support/changedRuns.ts'
+
+const crashAll = (nodes, step) => nodes.map((node, i) => ({ do: 'crash', node, at_step: step + i }))
+const headlinesOf = ({ keySteps }) => keySteps.map(({ headline }) => headline).join('\n')
+
+test('a lookup that arrives after the handover of its key blames the outdated path', () => {
+  const { conclusion } = changeLesson('chord-join-50', {
+    actions: [{ do: 'lookup', from: 15, key: 48, at_step: 8 }],
+  })
+  expect(conclusion).toContain('did not yet know that node 50 had taken over the key')
+})
+
+test('a ring with several gaps names the node before each gap', () => {
+  const { conclusion } = changeLesson('chord-join-50', { actions: crashAll([8, 32], 16) })
+  expect(conclusion).toContain('broken in several places, because nodes 4 and 20 each know only one successor')
+})
+
+test('the barrier does not call map tasks done whose workers have crashed', () => {
+  const config = { workers: 3 }
+  const { step } = changeLesson('mapreduce-word-count', { config }).keySteps.find(({ label }) => label === 'Barrier')
+  const headlines = headlinesOf(
+    changeLesson('mapreduce-word-count', { config, actions: crashAll(['w1', 'w2', 'w3'], step - 1) }),
+  )
+  expect(headlines).toMatch(/believes that every map task is done.*output of map tasks 0, 1, 2 and 3 is lost/)
+  expect(headlines).toContain('because 3 workers crashed')
+})
+
+test('a list of tasks is sorted, and never ends in "1 more"', () => {
+  expect(formatMapReduceTasks(['m0', 'm3', 'm1', 'm2'])).toBe('map tasks 0, 1, 2 and 3')
+  expect(formatMapReduceTasks(['m10', 'm3', 'm1', 'm2', 'm4'])).toBe('map tasks 1, 2, 3 and 2 more')
+})
+
+test('HDFS gives the reason for a fallback after the datanode whose rack had no other node', () => {
+  const { step } = changeLesson('mapreduce-hdfs-write').keySteps[2]
+  expect(headlinesOf(changeLesson('mapreduce-hdfs-write', { actions: crashAll(['w3'], step) }))).toContain(
+    'w4 (different rack) and w2 (no other node in the preferred rack)',
+  )
+})
+
+test('a quorum outcome about two keys names both keys', () => {
+  const { conclusion } = changeLesson('quorum-put-k14', {
+    actions: [{ do: 'get', client: 'reader', key: 'K7', at_step: changeLesson('quorum-put-k14').run.recording.length }],
+  })
+  expect(conclusion).toMatch(/no write of key K7 had succeeded.*V14 of key K14 is missing/)
+})
+
+test('the key steps tell the write that a stale read has missed', () => {
+  expect(headlinesOf(changeLesson('quorum-stale-read', { config: { r: 2 } }))).toMatch(
+    /The write of v2 succeeds.*returns v1 instead of v2/s,
+  )
+})
+
+test('a task of a framework whose name ends in a digit keeps the two numbers apart', () => {
+  expect(formatMesosTaskLabel({ letters: 'F3' }, 'task 1')).toBe('F3·1')
+})
