@@ -38,8 +38,10 @@ export const DominantShareDiagram = memo(function DominantShareDiagram({
     : master.status === 'down'
       ? ['crashed']
       : ['makes offers', 'offers']
-  // A large 0% would distract from the only real share, unless the master is picking a framework.
+  // A large 0% would distract from the only real share, unless the master is picking a framework. Under strict
+  // priority, the 0% is the lesson.
   const isComparingZero =
+    !diagram.ranksByShare ||
     brackets.some(({ framework }) => framework.verdict.length > 0) ||
     brackets.filter(({ framework }) => framework.fraction > 0).length !== 1
   const isRowEmpty = brackets.length === 0 && queues.length > 0 && master.status !== 'down'
