@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react'
+import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { emptyChordState } from '../../../protocols/chord/state.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { findNodeThatRuns } from '../../../scene/frameFocus.ts'
 import { useChosenNode, useView } from '../../../store/view.ts'
@@ -35,6 +37,8 @@ export function ChordNodeCards({ slots, frame, focus, bits, size }: ChordNodeCar
   const select = useView((view) => view.select)
   const selected = useChosenNode()
   const isLong = String(2 ** bits - 1).length > MAX_DIGITS[size]
+  const describePointer = (id: DhtId | null) =>
+    `${formatNodeIdOrNil(id)}${id !== null && isNodeCrashed(frame, id) ? ' (crashed)' : ''}`
   return (
     <div className={`${styles.cards} ${styles[size]} ${isLong ? styles.long : ''}`}>
       {slots.map((id, slot) => {
@@ -52,7 +56,7 @@ export function ChordNodeCards({ slots, frame, focus, bits, size }: ChordNodeCar
             className={`${styles.card} ${styles[status] ?? ''} ${isRunning || id === selected ? styles.strong : ''}`}
             disabled={!exists}
             aria-pressed={id === selected}
-            aria-label={`Node ${id}: successor ${state.successor ?? 'nil'}, predecessor ${state.predecessor ?? 'nil'}`}
+            aria-label={`Node ${id}: successor ${describePointer(state.successor)}, predecessor ${describePointer(state.predecessor)}`}
             onClick={() => select(id)}
             data-card={id}
           >
@@ -117,7 +121,7 @@ function FurtherSuccessors({
 /** Marks the identifiers of crashed nodes, so that a dangling pointer is visible on its card. */
 const markCrashedNodes = (text: string, frame: ChordFrame): ReactNode =>
   text.split(/(\d+)/).map((part, i) =>
-    i % 2 === 1 && frame.status(Number(part)) === 'crashed' ? (
+    i % 2 === 1 && isNodeCrashed(frame, Number(part)) ? (
       <span key={i} className={styles.crashed} data-crashed>
         {part}
       </span>

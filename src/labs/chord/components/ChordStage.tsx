@@ -123,6 +123,7 @@ function Stage({ opened }: { opened: ChordRun }) {
   const zoom = layout?.zoom ?? 1
   const isJump = hasFingerRuler(shapes?.measurements)
   const isAboutDistance = isJump || shapes?.measurements?.arcs.some(({ tone }) => tone === 'key')
+  const isAboutKeyRange = hasHeadline && clicked === undefined && shapes?.interval?.tone === 'key'
   // Amber marks a change. Without one, a headline is about the blue interval or the blue finger.
   const isAboutTest =
     hasHeadline &&
@@ -136,7 +137,7 @@ function Stage({ opened }: { opened: ChordRun }) {
     <StageFigure
       stage={{ ...stage, selected: frame.status(selected as DhtId) === undefined ? undefined : selected }}
       figureClass={`${movable ? styles.movable : ''} ${scene?.box ? styles.zoomed : ''} ${isJump ? styles.jump : ''}`}
-      subject={isAboutDistance ? 'key' : isAboutTest && 'message'}
+      subject={isAboutDistance || isAboutKeyRange ? 'key' : isAboutTest && 'message'}
       label={`Ring of ${formatWithSeparators(ids.length)} nodes${newcomer === undefined ? '' : `; node ${newcomer} has not joined yet`}`}
       ids={ids}
       moment={moment}

@@ -15,6 +15,8 @@ const MIN_NODE_GAP = 1 / 22
 const CLUSTER = { maxSpan: 1 / 4, drawnSpan: 3 / 4, maxGap: 1 / 6 } as const
 /** With more nodes, the wider gaps would distort the whole ring. */
 const MAX_SPREAD_NODES = 16
+/** As a share of the ring: a node that moves further than this changes the apparent key ranges. */
+const MAX_UNLABELED_SHIFT = 1 / 12
 const RELAXATION_ROUNDS = 200
 
 /**
@@ -43,10 +45,13 @@ export function spreadCloseRingNodes(nodes: readonly number[], size: number): Ri
   const [from, to] = [aroundZero(ids), aroundZero(positions)]
   // Identifier 0 stays at the top.
   const shift = interpolate(from, to, 0)
+  const isDistorted =
+    isCluster ||
+    positions.some((position, i) => Math.abs(position - shift - (ids[i] as number)) > MAX_UNLABELED_SHIFT * size)
   return {
     positionOf: (id) => interpolate(from, to, id) - shift,
     idAt: (position) => interpolate(to, from, position + shift),
-    compressedId: isCluster ? (ids[gaps.indexOf(widest)] as number) + widest / 2 : undefined,
+    compressedId: isDistorted ? (ids[gaps.indexOf(widest)] as number) + widest / 2 : undefined,
   }
 }
 

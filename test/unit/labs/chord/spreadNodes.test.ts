@@ -41,3 +41,8 @@ test.each([
   expect(ringPointAtId(layout, 0).x).toBeCloseTo(0)
   expect(layout.spread.compressedId).toBeGreaterThan(ids.at(-1))
 })
+
+test('only a strong distortion is labeled', () => {
+  expect(spreadCloseRingNodes([8, 32, 55, 56], 64).compressedId).toBeUndefined()
+  expect(spreadCloseRingNodes([...Array(15).keys(), 300], 1024).compressedId).toBeGreaterThan(300)
+})
