@@ -65,6 +65,10 @@ test('a long conclusion keeps its cause in the headline, and its second sentence
   await expect(page.locator('[data-summary=outcome]')).toContainText(detail)
   await expect(plainNarration(page)).toHaveText(conclusion)
 
+  await page.emulateMedia({ media: 'print' })
+  await expect(page.getByTestId('narration')).toHaveText(conclusion)
+  await page.emulateMedia({ media: 'screen' })
+
   // A phone folds the card, so the headline has both sentences.
   await page.setViewportSize({ width: 390, height: 844 })
   await expect(page.getByTestId('narration')).toHaveText(conclusion)

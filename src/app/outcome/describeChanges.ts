@@ -73,6 +73,7 @@ const PAST_TENSE: Readonly<Record<string, string>> = {
   addFramework: 'added a framework',
   removeAgent: 'removed an agent',
   removeFramework: 'removed a framework',
+  failPart: 'crashed randomly chosen nodes',
   failMaster: 'crashed the master',
   timeout: 'started an election at',
   pause: 'paused',
@@ -102,7 +103,6 @@ export function describeRequest({ do: verb, ...fields }: ScenarioAction): string
 }
 
 function describeAction(action: ScenarioAction, { protocol, recording }: LoadedRun): string {
-  if (action.do === 'failPart') return `crashed ${Number(action.percent)}% of the nodes`
   const verb = PAST_TENSE[action.do]
   const imperative = describeUserAction(action, protocol, recording)
   if (verb === undefined) return describeRequest(action) ?? `chose “${imperative}”`

@@ -18,7 +18,7 @@ export function formatPlacementReason(reason: ReplicaPlacementReason): string {
     case 'requested':
       return 'requested rack'
     case 'fallback':
-      return 'no other node in the preferred rack'
+      return 'no node fits the rack rule'
   }
 }
 

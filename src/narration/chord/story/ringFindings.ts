@@ -1,6 +1,7 @@
-import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { isNodeCrashed, isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { ChordRingAnalysis } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
@@ -91,10 +92,12 @@ export function explainWrongChordPointers(
     )
     const isOnlyGap = pointing.length === stranded.length
     const hasSeveralGaps = !isOnlyGap && joiner === undefined
+    const successors = distinctItems(stranded.map((id) => stateOf(id).successor as DhtId))
+    const haveAllCrashed = successors.every((id) => isNodeCrashed(run.end, id))
     const cause =
       (run.end.status(dead) === 'stopped' ? blameEditedChordLine(run, 'left.successor') : undefined) ??
-      (hasSeveralGaps && run.scenario.config.successors === 1
-        ? say`${nodes(stranded)} each know only one successor, and those successors are gone`
+      (hasSeveralGaps && haveAllCrashed && run.scenario.config.successors === 1
+        ? say`${nodes(stranded)} each know only one successor, and ${nodes(successors)} are down`
         : undefined) ??
       (run.scenario.config.successors === 1
         ? say`${node(dead)}, the only successor of ${nodes(pointing)}, ${describeDhtAbsence(run, dead)}`

@@ -190,7 +190,7 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
         ({ index, node: id, before }) => id === owner && index < endStep && key in (before?.keys ?? {}),
       )
     const cause = hadHandedOver
-      ? say`the nodes on its path did not yet know that ${node(newOwner)} had taken over the key`
+      ? say`${node(path.findLast((id) => id !== owner) ?? from)} did not yet treat ${node(newOwner)} as the key’s owner`
       : say`${node(newOwner)} became responsible for the key only later`
     return report('requestAnswered', `ended at the previous owner, node ${owner}`, cause, false)
   }

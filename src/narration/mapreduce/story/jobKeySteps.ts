@@ -137,6 +137,17 @@ function findRepeatedFetch({ recording }: FinishedJobRun): StoryStep[] {
   return [{ step: retry.sentStep, label: 'Retry', headline }]
 }
 
+/** Returns the map tasks that the master counts as done, although their workers have crashed since those tasks began. */
+function listMapTasksLostUnnoticed({ recording }: FinishedJobRun, step: number): string[] {
+  const mapsAt = (index: number) => mapReduceClusterOf(recording.frame(index)).master.job?.maps ?? []
+  const crashes = filterByKind(recording.steps.slice(0, step), 'crash')
+  const lost = mapsAt(step).filter(({ attempts }, task) => {
+    const done = attempts.findIndex(({ state }) => state === 'done')
+    return crashes.some(({ node, index }) => node === attempts[done]?.worker && mapsAt(index)[task]?.attempts[done])
+  })
+  return idsOfItems(lost)
+}
+
 function describeMilestone(
   run: FinishedJobRun,
   { kind, args: [subject = ''], step, label }: RecordedMilestone,
@@ -190,13 +201,10 @@ function describeMilestone(
     case 'rerunJob':
       return at(say`The client ${mark('submits the job again')}, because a failed job cannot be resumed.`)
     case 'mapsDone': {
-      const { maps = [] } = mapReduceClusterOf(run.recording.frame(step)).master.job ?? {}
-      const lost = maps.filter(({ attempts }) =>
-        attempts.some(({ state, worker }) => state === 'done' && run.recording.statusAt(worker, step) === 'crashed'),
-      )
+      const lost = listMapTasksLostUnnoticed(run, step)
       return at(
         lost.length > 0
-          ? say`The master ${mark('believes that every map task is done')}. It does not know yet that the output of ${formatMapReduceTasks(idsOfItems(lost))} is lost.`
+          ? say`The master ${mark('believes that every map task is done')}. It does not know yet that the output of ${formatMapReduceTasks(lost)} is lost.`
           : say`${mark('Every map task is done')}. Reduce had to wait for this barrier, because any map task could emit another value for a key.`,
         'Barrier',
       )

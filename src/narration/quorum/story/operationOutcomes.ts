@@ -1,4 +1,3 @@
-import { truncateQuorumLabel } from '../../../protocols/quorum/messages.ts'
 // Explains the result of one read or write.
 
 import type { OperationRecord } from '../../../engine/record/recording.ts'
@@ -12,7 +11,12 @@ import {
   quorumRequestOf,
   versionWrittenByPut,
 } from '../../../protocols/quorum/invariants/checkOperation.ts'
-import type { QuorumGetResult, QuorumPutRequest, QuorumPutResult } from '../../../protocols/quorum/messages.ts'
+import {
+  type QuorumGetResult,
+  type QuorumPutRequest,
+  type QuorumPutResult,
+  truncateQuorumLabel,
+} from '../../../protocols/quorum/messages.ts'
 import {
   compareVersions,
   hasVersionOrNewer,

@@ -10,12 +10,14 @@ test('a lookup that arrives after the handover of its key blames the outdated pa
   const { conclusion } = changeLesson('chord-join-50', {
     actions: [{ do: 'lookup', from: 15, key: 48, at_step: 8 }],
   })
-  expect(conclusion).toContain('did not yet know that node 50 had taken over the key')
+  expect(conclusion).toContain('node 44 did not yet treat node 50 as the key’s owner')
 })
 
 test('a ring with several gaps names the node before each gap', () => {
   const { conclusion } = changeLesson('chord-join-50', { actions: crashAll([8, 32], 16) })
-  expect(conclusion).toContain('broken in several places, because nodes 4 and 20 each know only one successor')
+  expect(conclusion).toContain(
+    'broken in several places, because nodes 4 and 20 each know only one successor, and nodes 8 and 32 are down',
+  )
 })
 
 test('the barrier does not call map tasks done whose workers have crashed', () => {
@@ -28,6 +30,13 @@ test('the barrier does not call map tasks done whose workers have crashed', () =
   expect(headlines).toContain('because 3 workers crashed')
 })
 
+test('the barrier does not call a map task done whose worker has restarted', () => {
+  const config = { workers: 3 }
+  const { step } = changeLesson('mapreduce-word-count', { config }).keySteps.find(({ label }) => label === 'Barrier')
+  const actions = [...crashAll(['w2'], step - 1), { do: 'recover', node: 'w2', at_step: step }]
+  expect(headlinesOf(changeLesson('mapreduce-word-count', { config, actions }))).toContain('map task 1 is lost')
+})
+
 test('a list of tasks is sorted, and never ends in "1 more"', () => {
   expect(formatMapReduceTasks(['m0', 'm3', 'm1', 'm2'])).toBe('map tasks 0, 1, 2 and 3')
   expect(formatMapReduceTasks(['m10', 'm3', 'm1', 'm2', 'm4'])).toBe('map tasks 1, 2, 3 and 2 more')
@@ -36,7 +45,7 @@ test('a list of tasks is sorted, and never ends in "1 more"', () => {
 test('HDFS gives the reason for a fallback after the datanode whose rack had no other node', () => {
   const { step } = changeLesson('mapreduce-hdfs-write').keySteps[2]
   expect(headlinesOf(changeLesson('mapreduce-hdfs-write', { actions: crashAll(['w3'], step) }))).toContain(
-    'w4 (different rack) and w2 (no other node in the preferred rack)',
+    'w4 (different rack) and w2 (no node fits the rack rule)',
   )
 })
 
