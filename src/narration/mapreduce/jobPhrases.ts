@@ -8,10 +8,7 @@ export function formatMapReduceTasks(ids: readonly string[], shown = 3): string 
   return distinctItems(ids.map(mapReduceTaskNoun))
     .map((noun) => {
       const numbers = ids.filter((id) => mapReduceTaskNoun(id) === noun).map(mapReduceTaskNumber)
-      numbers.sort((a, b) => Number(a) - Number(b))
-      // “And 1 more” would be longer than the last number, and would look like one of the numbers.
-      const list = formatTruncatedList(numbers, numbers.length === shown + 1 ? numbers.length : shown)
-      return `${noun}${numbers.length === 1 ? '' : 's'} ${list}`
+      return `${noun}${numbers.length === 1 ? '' : 's'} ${formatTruncatedList(numbers, shown)}`
     })
     .join(' and ')
 }

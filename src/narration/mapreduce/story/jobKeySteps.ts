@@ -137,6 +137,13 @@ function findRepeatedFetch({ recording }: FinishedJobRun): StoryStep[] {
   return [{ step: retry.sentStep, label: 'Retry', headline }]
 }
 
+/** Lists a set of tasks in order. “And 1 more” would look like another task's number, so a short list is complete. */
+const formatAllTasks = (ids: readonly string[]): string =>
+  formatMapReduceTasks(
+    ids.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })),
+    4,
+  )
+
 /** Returns the map tasks that the master counts as done, although their workers have crashed since those tasks began. */
 function listMapTasksLostUnnoticed({ recording }: FinishedJobRun, step: number): string[] {
   const mapsAt = (index: number) => mapReduceClusterOf(recording.frame(index)).master.job?.maps ?? []
@@ -159,7 +166,7 @@ function describeMilestone(
     case 'workerFailed': {
       const facts = (event?.facts ?? []) as readonly MapReduceFact[]
       const requeued = facts.flatMap((fact) => (fact.kind === 'tasksRequeued' ? fact.tasks : []))
-      const tasks = formatMapReduceTasks(requeued)
+      const tasks = formatAllTasks(requeued)
       const hasLostOutput = mapReduceClusterOf(run.recording.frame(step - 1)).master.job?.maps.some(
         ({ id, attempts }) => requeued.includes(id) && attempts.at(-1)?.state === 'done',
       )
@@ -204,7 +211,7 @@ function describeMilestone(
       const lost = listMapTasksLostUnnoticed(run, step)
       return at(
         lost.length > 0
-          ? say`The master ${mark('believes that every map task is done')}. It does not know yet that the output of ${formatMapReduceTasks(lost)} is lost.`
+          ? say`The master ${mark('believes that every map task is done')}. It does not know yet that the output of ${formatAllTasks(lost)} is lost.`
           : say`${mark('Every map task is done')}. Reduce had to wait for this barrier, because any map task could emit another value for a key.`,
         'Barrier',
       )

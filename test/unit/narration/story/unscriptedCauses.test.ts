@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { formatMapReduceTasks } from '../../../../src/narration/mapreduce/jobPhrases.ts'
 import { formatMesosTaskLabel } from '../../../../src/narration/mesos/taskLabels.ts'
 import { changeLesson } from '../../../support/changedRuns.ts'
 
@@ -27,7 +26,7 @@ test('the barrier does not call map tasks done whose workers have crashed', () =
     changeLesson('mapreduce-word-count', { config, actions: crashAll(['w1', 'w2', 'w3'], step - 1) }),
   )
   expect(headlines).toMatch(/believes that every map task is done.*output of map tasks 0, 1, 2 and 3 is lost/)
-  expect(headlines).toContain('because 3 workers crashed')
+  expect(headlines).toMatch(/because 3 workers crashed.*map tasks 0, 1, 2 and 3/)
 })
 
 test('the barrier does not call a map task done whose worker has restarted', () => {
@@ -35,11 +34,6 @@ test('the barrier does not call a map task done whose worker has restarted', () 
   const { step } = changeLesson('mapreduce-word-count', { config }).keySteps.find(({ label }) => label === 'Barrier')
   const actions = [...crashAll(['w2'], step - 1), { do: 'recover', node: 'w2', at_step: step }]
   expect(headlinesOf(changeLesson('mapreduce-word-count', { config, actions }))).toContain('map task 1 is lost')
-})
-
-test('a list of tasks is sorted, and never ends in "1 more"', () => {
-  expect(formatMapReduceTasks(['m0', 'm3', 'm1', 'm2'])).toBe('map tasks 0, 1, 2 and 3')
-  expect(formatMapReduceTasks(['m10', 'm3', 'm1', 'm2', 'm4'])).toBe('map tasks 1, 2, 3 and 2 more')
 })
 
 test('HDFS gives the reason for a fallback after the datanode whose rack had no other node', () => {
