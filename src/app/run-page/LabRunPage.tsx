@@ -142,7 +142,8 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   const isNoticeInSummary = isLesson && summaryTarget !== undefined && !isCramped
   const isExplainedByLesson =
     isLesson && isKeyStepMode && !isAtEndOfRun(opened) && currentKeyStepHeadline(opened) !== undefined
-  const divided = hasConclusion && hasSummary && !isCramped && !isShort ? divideConclusion(opened) : undefined
+  const hasTallCard = hasSummary && !isCramped && !isNarrow && !isShort
+  const divided = hasConclusion && hasTallCard ? divideConclusion(opened) : undefined
   const summary = <SummaryCard hasNotice={isNoticeInSummary} detail={divided?.detail} />
   const editor = presenting ? undefined : views.editor
   const topicLine = (
