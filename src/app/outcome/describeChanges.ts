@@ -11,10 +11,10 @@ import {
   hasEditedCode,
 } from '../../narration/story/editDescription.ts'
 import { findActionsAddedByUser } from '../../narration/story/finishedRun.ts'
-import type { NodeAndKeyNames } from '../../protocols/dht/hashedNames.ts'
 import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { builtInScenarioNameOf, type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { describeUserAction } from '../../ui/timeline/actionText.ts'
+import { describeRequest, PAST_TENSE } from './actionPhrases.ts'
 
 const MAX_NAMED_CHANGES = 3
 const MAX_NAMED_NODES = 3
@@ -51,61 +51,11 @@ export function describeChangesOfRun(opened: LoadedRun): string | undefined {
   return `you ${named.length === 0 ? 'changed the scenario' : LIST_WITHOUT_SERIAL_COMMA.format(named)}${instead}`
 }
 
-const REQUEST_NOUNS: Readonly<Record<string, string>> = {
-  put: 'write',
-  write: 'write',
-  get: 'read',
-  read: 'read',
-  lookup: 'lookup',
-}
-
-const PAST_TENSE: Readonly<Record<string, string>> = {
-  crash: 'crashed',
-  fail: 'crashed',
-  recover: 'recovered',
-  drop: 'dropped',
-  delay: 'delayed',
-  duplicate: 'duplicated',
-  deliver: 'delivered',
-  fire: 'fired a timer at',
-  partition: 'partitioned the network',
-  heal: 'healed the network',
-  addFramework: 'added a framework',
-  removeAgent: 'removed an agent',
-  removeFramework: 'removed a framework',
-  failPart: 'crashed randomly chosen nodes',
-  failMaster: 'crashed the master',
-  timeout: 'started an election at',
-  pause: 'paused',
-  hold: 'froze the timers',
-  leave: 'removed',
-  stabilize: 'ran stabilize() on',
-  wipe: 'erased the disk of',
-  slow: 'changed the speed of',
-  clear: 'emptied the cache of',
-  rebalance: 'started the balancer',
-}
-
-/** Describes the requests that the action bars offer. It says “started”, because a request can fail. */
-export function describeRequest({ do: verb, ...fields }: ScenarioAction): string | undefined {
-  const { key, value, file, node, framework } = fields as Partial<Record<string, string | number>>
-  // All other sentences use only the identifier, so the user must learn here what became of a name.
-  const name = (fields.names as NodeAndKeyNames | undefined)?.keys?.[0]
-  const origin = name === undefined ? '' : ` (“${name}” hashes to ${key})`
-  if (verb === 'append' && file) return `started an append to ${file}`
-  if (verb === 'change' && Array.isArray(fields.members)) return `requested the members ${fields.members.join(', ')}`
-  if (verb === 'addAgent') return 'added an agent'
-  if (verb === 'submit' && framework) return `submitted tasks to ${framework}`
-  if (verb === 'join' && node !== undefined) return `added node ${node}`
-  const noun = REQUEST_NOUNS[verb]
-  const target = key === undefined ? file : value === undefined ? `key ${key}` : `${key} = ${value}`
-  return noun && target ? `started a ${noun} of ${target}${origin}` : undefined
-}
-
 function describeAction(action: ScenarioAction, { protocol, recording }: LoadedRun): string {
+  const request = describeRequest(action)
   const verb = PAST_TENSE[action.do]
-  const imperative = describeUserAction(action, protocol, recording)
-  if (verb === undefined) return describeRequest(action) ?? `chose “${imperative}”`
+  if (request || !verb) return request ?? `chose “${describeUserAction(action, protocol, recording)}”`
+  if (typeof action.framework === 'string') return `${verb} ${action.framework}`
   if (action.node === 'all') return `${verb} all nodes`
   if (action.node !== undefined) return `${verb} ${sentenceToText(nodeNounPhrase(action.node))}`
   if (action.do === 'partition')
