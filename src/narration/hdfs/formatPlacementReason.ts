@@ -1,3 +1,4 @@
+import { withoutItems } from '../../engine/text/collections.ts'
 import type { ChosenDatanodeWithReason } from '../../protocols/hdfs/namenode/replicaPlacement.ts'
 import type { ReplicaPlacementReason } from '../../protocols/hdfs/state.ts'
 import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
@@ -29,8 +30,10 @@ const LATE_REASONS: readonly ReplicaPlacementReason['kind'][] = ['fallback', 'fe
 export function formatPlacements(placements: readonly ChosenDatanodeWithReason[]): string {
   const isLate = ({ reason }: ChosenDatanodeWithReason) => LATE_REASONS.indexOf(reason.kind)
   const sorted = placements.toSorted((a, b) => isLate(a) - isLate(b))
-  return formatTruncatedList(
-    sorted.map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`),
-    4,
-  )
+  const format = ({ datanode, reason }: ChosenDatanodeWithReason) => `${datanode} (${formatPlacementReason(reason)})`
+  const extra = sorted.filter(({ reason }) => reason.kind === 'fewestReplicas')
+  // The pipeline does not keep the order in which several extra replicas were chosen, so they share one reason.
+  if (extra.length < 2) return formatTruncatedList(sorted.map(format), 4)
+  const first = withoutItems(sorted, extra).map(format)
+  return `${first.join(', ')} and ${extra.length} more, each in the rack with the fewest replicas so far`
 }

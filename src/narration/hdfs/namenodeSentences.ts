@@ -12,7 +12,7 @@ import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
 import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { explanation } from '../explanation.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
-import { formatPlacementReason } from './formatPlacementReason.ts'
+import { formatPlacements } from './formatPlacementReason.ts'
 import { nodeAsSentenceObject } from './nodePhrases.ts'
 
 const namenode = nodeInSentence(NAMENODE)
@@ -32,13 +32,11 @@ export const namenodeSentences: SentencesByFactKind<NamenodeFact> = {
   blockAllocated({ client, file, block, placements, isFileCreated, isHdfsOnly }) {
     const pipeline = placements.map(({ datanode }) => datanode)
     // In a scenario with a MapReduce job, the narration is about the job, so it omits why each datanode was chosen.
-    const targets = isHdfsOnly
-      ? placements.map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`)
-      : pipeline
+    const targets = isHdfsOnly ? formatPlacements(placements) : formatTruncatedList(pipeline)
     const placement =
       pipeline.length === 0
         ? say`finds no datanode that can store ${block}`
-        : say`${changedValueInSentence(`places ${block}`)} on ${formatTruncatedList(targets)}`
+        : say`${changedValueInSentence(`places ${block}`)} on ${targets}`
     const choice = { line: 'allocate.choose', value: pipeline.join(', ') || 'none' }
     const reply = { line: 'allocate.return', value: block }
     if (!isFileCreated) return [choice, { ...reply, says: say`The ${namenode} ${placement}`, sends: repliesTo(client) }]

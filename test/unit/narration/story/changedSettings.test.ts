@@ -225,6 +225,12 @@ test('HDFS names the rack with the fewest replicas after the choices that made i
   expect(headlinesOf(changed)).toContain('w5 (same rack as w4) and w2 (rack with the fewest replicas)')
 })
 
+test('HDFS does not call a rack the emptiest while another rack has no replica', () => {
+  expect(headlinesOf(changeLesson('mapreduce-hdfs-write', { config: { replication: 5 } }))).toContain(
+    'w4 (same rack as w3) and 2 more, each in the rack with the fewest replicas so far',
+  )
+})
+
 test('a recovered namenode does not hide that the write was cut short', () => {
   const at_step = changeLesson('mapreduce-hdfs-write').keySteps[3].step
   const crash = { do: 'crash', node: 'namenode', at_step }
