@@ -170,6 +170,9 @@ const PATH_CLEARANCE = { size: 52, weight: ARROW_WEIGHT / 4 } as const
 /** The square that keeps the tip of a shaded sector visible. Enlarged labels need this space, so they ignore it. */
 const TIP_CLEARANCE = { size: 28, weight: 4 * ARROW_WEIGHT } as const
 
+/** With more messages in flight, those that the sentence does not mention are dots. */
+const MAX_LABELED_MESSAGES = 5
+
 /** Lays out the messages in flight, and places their labels where they cover nothing. */
 export function layOutChordMessages(
   { frame, layout, area, nodes, radiusOf, clip }: RingWithPositionedNodes,
@@ -181,7 +184,8 @@ export function layOutChordMessages(
   const labelWidth = (maxWidth * (layout.unzoomedRadius ?? layout.radius)) / zoom - MESSAGE_LABEL_DIMENSIONS.padding
   const maxLabelLength = Math.max(4, countMonospaceCharsThatFit(labelWidth, MESSAGE_LABEL_DIMENSIONS.fontSize))
   const arrowObstacles = arrows.flat().map((point) => ({ ...rectCenteredAt(point, 2), weight: ARROW_WEIGHT }))
-  const routes = messagesByImportance(frame).map(({ record, look }, rank): MessageWithCandidatePositions => {
+  const messages = messagesByImportance(frame)
+  const routes = messages.map(({ record, look }, rank): MessageWithCandidatePositions => {
     const [from, to, message] = [record.from as DhtId, record.to as DhtId, record.message as ChordMessage]
     const curveAt = (depth: number) => {
       // The cross at the end of a lost message must not touch the crashed node.
@@ -209,6 +213,7 @@ export function layOutChordMessages(
       look,
       label: keepsName ? label : truncateLabel(label, maxLabelLength),
       mayOverlap: rank === 0,
+      small: messages.length > MAX_LABELED_MESSAGES && rank > 0 && look.tone !== 'told' && look.tone !== 'lost',
       // A message to a node behind a pointer has to cross that pointer, so it passes over it like a bridge.
       // In a shaded sector, the casing would show as a white trail.
       hasCasing: sector === 'none',

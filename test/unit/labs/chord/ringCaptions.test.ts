@@ -263,3 +263,14 @@ test('a fallback arrow bypasses the crashed node 20, until stabilization has rep
   expect(nodes.filter(({ id }) => id === 15 || id === 32).map(({ active }) => active)).toEqual([true, true])
   expect(arrowsAt(recording.length)).toEqual([])
 })
+
+test('a round of maintenance labels only the messages that the sentence mentions', () => {
+  const actions = [{ do: 'maintain', rounds: 1, at_step: 0 }]
+  const { recording, shapesAt } = openChordStage('chord-join-50', BOXES.desktop, {}, { actions })
+  const crowded = recording.steps.map(({ index }) => shapesAt(index).messages).filter(({ length }) => length > 5)
+  expect(crowded.length).toBeGreaterThan(0)
+  for (const messages of crowded) {
+    expect(messages.at(-1).small).toBe(false)
+    expect(messages.slice(0, -1).filter(({ small, tone }) => !small && tone !== 'told')).toEqual([])
+  }
+})
