@@ -94,7 +94,14 @@ export interface DominantShareDiagramLayout {
 }
 
 /** The minimum and maximum height of each kind of row. */
-const ROW_HEIGHTS = { line: [34, 44], column: [52, 90], arrow: [18, 44], bar: [28, 78], bracket: [30, 84] } as const
+const ROW_HEIGHTS = {
+  line: [34, 44],
+  column: [52, 90],
+  arrow: [18, 44],
+  bar: [28, 78],
+  bracket: [30, 84],
+  gapBelowBrackets: [0, 26],
+} as const
 const MIN_COLUMN_WIDTH = 64
 /** From this width on, a framework's name, its demand and its queue fit on one line. */
 export const MIN_ONE_LINE_QUEUE_WIDTH = 700
@@ -159,15 +166,19 @@ function layOutShareRows(
 ): DominantShareDiagramLayout | undefined {
   const kinds = nonzeroResourceKinds(total)
   const frameworks = sort(unsorted, ({ kind }) => kinds.indexOf(kind))
-  const { line, column, arrow, bar, bracket } = ROW_HEIGHTS
+  const { line, column, arrow, bar, bracket, gapBelowBrackets } = ROW_HEIGHTS
   const gutter = area.width < 600 ? 68 : 124
   // If each of two bars is the dominant resource of one framework, that framework's queue is beside it.
   const isMirrored =
     kinds.length === 2 &&
     kinds.every((kind) => filterByKind(frameworks, kind).length === 1) &&
     area.width - gutter >= MIN_ONE_LINE_QUEUE_WIDTH
+  // The brackets are between the bars, where they are close to each other, unless all of them measure the same bar.
+  const sharedKind = kinds.find((kind) => filterByKind(frameworks, kind).length === frameworks.length)
+  const hasGap = sharedKind !== undefined && sharedKind !== kinds.at(-1)
   const heightAt = (end: 0 | 1) =>
     (isMirrored ? 2 * (line[end] + arrow[end]) : column[end] + arrow[end]) +
+    (hasGap ? gapBelowBrackets[end] : 0) +
     kinds.length * bar[end] +
     frameworks.length * bracket[end]
   const isTooSmall = heightAt(0) > area.height || frameworks.length * MIN_COLUMN_WIDTH > area.width
@@ -194,20 +205,21 @@ function layOutShareRows(
     }),
   )
   nextBox(arrow)
-  // The brackets are between the bars, where they are close to each other.
   const brackets: ShareDiagramRow[] = []
   const bars = kinds.map((kind) => {
     const own = filterByKind(frameworks, kind)
-    const isLast = kind === kinds.at(-1)
-    if (isLast) brackets.push(...rowsFor(own.toReversed(), bracket, -1))
+    const isAbove = kind === kinds.at(-1) && sharedKind === undefined
+    if (isAbove) brackets.push(...rowsFor(own.toReversed(), bracket, -1))
     const box = nextBox(bar)
-    if (!isLast) brackets.push(...rowsFor(own, bracket, 1))
+    if (!isAbove) brackets.push(...rowsFor(own, bracket, 1))
+    if (hasGap && kind === sharedKind) nextBox(gapBelowBrackets)
     return fillBar(kind, resourceAmount(total, kind), { ...box, y: box.y + 2, height: box.height - 4 }, frameworks)
   })
   nextBox(arrow)
   queues.push(...rowsFor(frameworks.slice(above.length), line, 1))
   const bracketsTop = (brackets[0] as ShareDiagramRow).box.y
-  const bracketsBottom = bars.find(({ box }) => box.y > bracketsTop)?.box.y ?? bracketsTop
+  const { box: lastBracket } = brackets.at(-1) as ShareDiagramRow
+  const bracketsBottom = bars.find(({ box }) => box.y > bracketsTop)?.box.y ?? lastBracket.y + lastBracket.height
   const captionColumn = { x: area.x - 4, width: gutter + 2 }
   return {
     area,
@@ -227,7 +239,10 @@ function layOutShareRows(
   }
 }
 
-/** Fills a bar from the left with the frameworks whose dominant resource it is, and from the right with the others. */
+/**
+ * Fills a bar from the left with the frameworks whose dominant resource it is, and from the right with the others. A
+ * resource that is dominant for no framework is filled from the left.
+ */
 function fillBar(
   kind: ResourceKind,
   capacity: number,
@@ -236,11 +251,13 @@ function fillBar(
 ): ShareDiagramBar {
   const unit = box.width / capacity
   let [left, right] = [0, capacity]
+  const isDominant = filterByKind(frameworks, kind).length > 0
   const slots = frameworks.flatMap((framework) =>
     framework.tasks.flatMap((task) => {
       const amount = resourceAmount(task.amount, kind)
-      const start = framework.kind === kind ? left : right - amount
-      if (framework.kind === kind) left += amount
+      const isFromLeft = framework.kind === kind || !isDominant
+      const start = isFromLeft ? left : right - amount
+      if (isFromLeft) left += amount
       else right -= amount
       return amount > 0 ? { ...task, framework, box: { ...box, x: box.x + start * unit, width: amount * unit } } : []
     }),
