@@ -31,11 +31,12 @@ export function changeLesson(name, { config, actions = [], edit, continues = tru
     const wait = { do: 'advance', seconds, at_step: recording.length }
     return changeLesson(name, { config, edit, actions: [...actions, wait], continues: false })
   }
-  const { kind, says, moment } = concludeRun(protocol, run)
+  const { kind, says, moment, show } = concludeRun(protocol, run)
   return {
     run,
     kind,
     moment,
+    show,
     conclusion: sentenceToText(says),
     keySteps: explainRecordedRun(protocol, scenario, recording, builtIn).keySteps,
     measures: protocol.story.measure(run),

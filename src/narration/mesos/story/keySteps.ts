@@ -1,3 +1,4 @@
+import { greatest } from 'd3-array'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { RecordedMilestone } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
@@ -7,15 +8,17 @@ import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.t
 import type { MesosFact } from '../../../protocols/mesos/facts.ts'
 import { leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
 import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
+import { totalClusterResources } from '../../../protocols/mesos/master/allocationState.ts'
 import { formatTruncatedNameList, type MesosMessage } from '../../../protocols/mesos/messages.ts'
 import { mesosProtocol } from '../../../protocols/mesos/protocol.ts'
-import { formatResourceShare, RESOURCE_LABELS } from '../../../protocols/mesos/resources.ts'
+import { formatResourceShare, formatResourcesInWords, RESOURCE_LABELS } from '../../../protocols/mesos/resources.ts'
 import { frameworkStateOf } from '../../../protocols/mesos/world.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../../sentence.ts'
 import { narrateStep, narrateStepWithoutSends } from '../../stepSentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
 import { createStartStep } from '../../story/storyParts.ts'
 import { NEXT_OFFER_CRITERION_TEXTS } from '../phrases.ts'
+import { keepShareDiagram } from './scheduling.ts'
 import type { FinishedMesosRun } from './tasks.ts'
 import { describeMesosRepair } from './toleratedFaults.ts'
 
@@ -72,10 +75,11 @@ export function chooseMesosKeySteps(run: FinishedMesosRun): StoryStep[] {
     2,
     0,
     ...(loss ? [] : describe(rival, 'Next offer')),
-    ...(shares ? [{ step: peak, label: 'Shares', headline: shares }] : []),
+    ...(shares ? [{ step: peak, label: 'Shares', headline: shares, ...keepShareDiagram(run) }] : []),
   )
   return [
     ...describeMesosRepair(run),
+    ...describeAddedAgent(run),
     ...describeUnequalOffer(run, from),
     ...chosen.slice(0, MAX_KEY_STEPS),
     ...(first
@@ -116,6 +120,25 @@ function explainCountedOffers({ recording }: FinishedMesosRun, { index, facts }:
     .filter(({ framework }) => holders.includes(framework))
     .map(({ framework, figure }) => `${framework} has ${ALLOCATION_MODULES[offer.allocator].formatSortKey(figure)}`)
   return `. This comparison counts the open offer to ${holders.join(' and to ')}; with tasks alone, ${withoutOffers.join(' and ')}`
+}
+
+/** Explains why a share falls when the user adds an agent. */
+function describeAddedAgent(run: FinishedMesosRun): StoryStep[] {
+  const change = run.changes.findLast(({ action }) => action.do === 'addAgent')
+  const name = (change?.action.agent as { name: string } | undefined)?.name
+  const admission = run.facts('agentAdmitted')?.find(({ fact }) => fact.agent === name && !fact.isKnown)
+  if (admission === undefined) return []
+  const { index } = admission.step
+  const masterAt = (step: number) => leadingMasterState(run.recording.frame(step))
+  const before = greatest(rankFrameworks(masterAt(index - 1)), ({ dominant }) => dominant)
+  const after = rankFrameworks(masterAt(index)).find(({ framework }) => framework === before?.framework)
+  // With an open offer, the step must explain instead how the master counts that offer.
+  if (!before || !after || masterAt(index - 1).offers.length > 0) return []
+  const [from, to] = [before, after].map(({ dominant }) => formatResourceShare(dominant))
+  if (from === to) return []
+  const total = formatResourcesInWords(totalClusterResources(masterAt(index)))
+  const headline = say`With agent ${nodeInSentence(admission.fact.agent)}, the cluster has ${total}. A share is a fraction of the whole cluster, so ${nodeInSentence(after.framework)}’s dominant share ${changedValueInSentence(`falls from ${from} to ${to}`)}.`
+  return [{ step: index, label: 'Shares fall', headline, ...keepShareDiagram(run) }]
 }
 
 /** Explains the first offer that the allocation module gives to a framework with a higher dominant share. */

@@ -4,6 +4,7 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
+import { activeAgents } from '../../../protocols/mesos/master/allocationState.ts'
 import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import {
   formatAmountInWords,
@@ -15,6 +16,8 @@ import {
   type Resources,
   resourceAmount,
   resourcesFit,
+  subtractResources,
+  sumResources,
 } from '../../../protocols/mesos/resources.ts'
 import { frameworkStateOf, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
@@ -95,7 +98,13 @@ export function concludeWaitingMesosTasks(run: FinishedMesosRun, tasks: Tasks): 
   if (waiting.length === 0 && !tasks.some(({ state }) => state === 'failed')) return undefined
   const { end, scenario } = run
   const outcome = changedValueInSentence(summarizeMesosProgress(run))
-  const conclude = (cause: Sentence) => ({ kind: 'tasksWait', says: say`${outcome}${cause}.` })
+  // The diagram adds up all agents, so it would show space for a task that fits on none of them.
+  const free = sumResources(
+    activeAgents(leadingMasterState(end)).map(([, { total, allocated }]) => subtractResources(total, allocated)),
+  )
+  const isFragmented = waiting.some((task) => resourcesFit(task, free) && !fitsOnSomeMesosAgent(end, task))
+  const figure = isFragmented ? {} : keepShareDiagram(run)
+  const conclude = (cause: Sentence) => ({ kind: 'tasksWait', says: say`${outcome}${cause}.`, ...figure })
   const failed = tasks.filter(({ state }) => state === 'failed')
   if (failed.length > 0)
     return conclude(say`. The framework gave up ${nameMesosTasks(failed)} instead of launching again`)
@@ -123,13 +132,19 @@ export function concludeWaitingMesosTasks(run: FinishedMesosRun, tasks: Tasks): 
     allocator === 'priority' &&
     order.find((name, i) => i > 0 && !tasks.some(({ framework, execution }) => framework === name && execution))
   const passed = starved ? `, and ${starved} has started no task` : describePassedOffers(run, tasks)
-  const conclusion = conclude(
+  return conclude(
     say`, and no further task fits now. Each offer goes first to the framework with ${NEXT_OFFER_CRITERION_TEXTS[allocator]}${weights}${first}${passed}; the dominant shares are ${formatTruncatedNameList(shares.sort())}`,
   )
-  // A lesson with one agent has drawn the shares as bars, and the user wants to compare them.
-  return run.changes.length === 0 && run.original && listRemainingAgents(run.original.end).length === 1
-    ? { ...conclusion, show: { drf: true } }
-    : conclusion
+}
+
+/** A DRF lesson with one agent has drawn the shares as bars. With more agents, the user wants to compare these bars. */
+export function keepShareDiagram({ changes, original, scenario }: FinishedMesosRun): Pick<Conclusion, 'show'> {
+  const isComparable =
+    original !== undefined &&
+    listRemainingAgents(original.end).length === 1 &&
+    scenario.config.frameworks.every(({ tasksPerOffer }) => tasksPerOffer === 1) &&
+    changes.every(({ action }) => action.do === 'addAgent')
+  return isComparable ? { show: { drf: true } } : {}
 }
 
 /** Names the frameworks that declined an offer before the last launch, which can leave the shares unequal. */

@@ -116,6 +116,23 @@ describe('the key steps and measures of a changed Mesos run', () => {
     return changeLesson('mesos-two-frameworks', { actions: [{ do: 'drop', message: id, at_step: sentStep }] })
   }
 
+  const addAgentAtEnd = (agent) => {
+    const at_step = changeLesson('mesos-drf-contended').run.recording.length
+    return changeLesson('mesos-drf-contended', { actions: [{ do: 'addAgent', agent, at_step }] })
+  }
+
+  it('explain why an added agent lowers the shares, and keep the share diagram', () => {
+    const changed = addAgentAtEnd({ name: 'S2', cpus: 8, mem_gb: 16 })
+    // 6 of 9 CPUs become 6 of 17 CPUs, and 12 of 18 GB become 12 of 34 GB.
+    expect(headlineOf(changed, 'Shares fall')).toMatch(/has 17 CPUs, 34 GB\. .* falls from 67% to 35%\.$/)
+    expect(changed.show).toEqual({ drf: true })
+  })
+
+  it('draw the agents separately if a task fits only into the sum of their free resources', () => {
+    // A's task needs 1 CPU and 4 GB. Agent S1 has no free CPU, and agent S2 has too little memory.
+    expect(addAgentAtEnd({ name: 'S2', cpus: 1, mem_gb: 1 }).show).toBeUndefined()
+  })
+
   it('say when a share includes an open offer, and do not mark more started tasks as bad', () => {
     const at_step = changeLesson('mesos-drf-contended').keySteps[2].step
     const agent = { name: 'S2', cpus: 8, mem_gb: 16 }
