@@ -90,7 +90,7 @@ function Stage({ opened }: { opened: ChordRun }) {
 
   const { stepFocus, focus, subject, slots, runChanges, hasHeadline } = useChordFocus(opened, frame, clicked, {
     hasCards: !panel.kind,
-    sumsUp: isAtEnd && !toggles.stores && !moment?.isShown && !frame.featuredMessages,
+    isAtEnd: isAtEnd && !toggles.stores && !moment?.isShown && !frame.featuredMessages,
     isBelowRing: aside?.isBelowRing === true,
   })
   const listOwner = hasLists ? chooseNodeWhoseSuccessorsToShow(frame, clicked ?? subject) : undefined

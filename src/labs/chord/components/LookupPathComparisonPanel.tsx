@@ -1,6 +1,11 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
-import { type ChordLookupProgress, formatLookupProgress, type SameKeyLookupPair } from '../model/lookupComparison.ts'
+import {
+  type ChordLookupProgress,
+  formatLookupProgress,
+  getLookupLineStyle,
+  type SameKeyLookupPair,
+} from '../model/lookupComparison.ts'
 import { countNodesWithStatus } from '../model/ringSnapshot.ts'
 import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 import styles from './LookupPathComparisonPanel.module.css'
@@ -36,9 +41,9 @@ export function LookupPathComparisonPanel({ comparison, frame, scenario }: Looku
             data-hops={lookup.hops}
             data-state={lookup.state}
           >
-            <p className={lookup.wrong ? styles.wrong : styles[lookup.routing]}>
+            <p className={lookup.wrong ? styles.wrong : styles[getLookupLineStyle(comparison, lookup)]}>
               <svg className={styles.line} viewBox="0 0 22 8" aria-hidden="true">
-                <path className={styles[lookup.routing]} d="M0 4H22" />
+                <path className={styles[getLookupLineStyle(comparison, lookup)]} d="M0 4H22" />
               </svg>
               {formatLookupProgress(lookup)}
             </p>

@@ -13,13 +13,13 @@ import type { ChordFrame, ChordRun } from '../typedRun.ts'
 
 /**
  * Chooses the nodes and changes to highlight. `stepFocus` describes the step and its headline. `focus` adds the nodes
- * that have a card. If the stage `sumsUp`, `focus` holds the changes of the whole run.
+ * that have a card. If the stage `isAtEnd`, `focus` holds the changes of the whole run.
  */
 export function useChordFocus(
   opened: ChordRun,
   frame: ChordFrame,
   clicked: DhtId | undefined,
-  { hasCards, sumsUp, isBelowRing }: Record<'hasCards' | 'sumsUp' | 'isBelowRing', boolean>,
+  { hasCards, isAtEnd, isBelowRing }: Record<'hasCards' | 'isAtEnd' | 'isBelowRing', boolean>,
 ) {
   const isStudying = useIsStudying()
   const keySteps = keyStepsOfRun(opened)
@@ -35,7 +35,10 @@ export function useChordFocus(
       ]),
     )
   }, [keySteps, isByKeySteps, isStudying])
-  const joinStep = sumsUp ? finishedRunOf(opened).changes.findLast(({ action }) => action.do === 'join')?.step.index : 0
+  const userChanges = isAtEnd ? finishedRunOf(opened).changes.filter(({ action }) => action.do !== 'advance') : []
+  const joinStep = userChanges.findLast(({ action }) => action.do === 'join')?.step.index
+  // The outcome of the user's request is about its path, and not about the pointers that changed before it.
+  const sumsUp = isAtEnd && userChanges.at(-1)?.action.key === undefined
   const chosen = useMemo(() => {
     const stepFocus = getStepDetailsWithHeadline(frame, headlines)
     const named = listHeadlineNodes(frame, headlines)

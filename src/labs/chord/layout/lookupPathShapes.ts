@@ -11,7 +11,7 @@ import {
   smoothPathThrough,
 } from '../../dht/ring/ringPointers.ts'
 import type { VisibleLookupPaths } from '../components/useVisibleLookupPaths.ts'
-import type { SameKeyLookupPair } from '../model/lookupComparison.ts'
+import { getLookupLineStyle, type SameKeyLookupPair } from '../model/lookupComparison.ts'
 import { samplePointsOnCurve } from './captionPlacement.ts'
 
 const SAMPLES = 24
@@ -55,7 +55,7 @@ export interface NumberedLookupHopArrow {
   /** Whether a message's label or a node lies on the number, which is then not drawn. */
   readonly isNumberCovered?: boolean
   readonly side: 'inside' | 'outside'
-  /** The routing method. Each method has its own line style, which the list and the plot beside the ring also use. */
+  /** The routing method whose line style the hop has. The list and the plot beside the ring use the same styles. */
   readonly routing: ChordRoutingMethod
 }
 
@@ -70,20 +70,22 @@ const SECOND_LOOKUP_DEPTH = 0.62
 
 /** Lays out the paths of the compared lookups: the first inside the ring and the second outside. */
 export function layOutLookupPaths(
-  { lookups, from }: SameKeyLookupPair,
+  comparison: SameKeyLookupPair,
   layout: RingLayout,
   radiusOf: (id: DhtId) => number,
   mode: ChordConfig['mode'],
   shown: VisibleLookupPaths,
 ): NumberedLookupHopArrow[] {
-  return lookups.flatMap(({ path, operation, routing }, index) => {
+  const { lookups, from } = comparison
+  return lookups.flatMap((lookup, index) => {
+    const { path, operation, routing } = lookup
     if (lookups.length === 2 && shown !== 'both' && shown !== (['first', 'second'] as const)[index]) return []
     const isFingerStyle = index === 0 && (lookups.length === 2 || routing === 'finger')
     return path.slice(1, MAX_DRAWN_HOPS + 1).map((to, i): NumberedLookupHopArrow => {
       // In an iterative lookup, the starting node contacts each node itself.
       const start = mode === 'iterative' ? from : (path[i] as DhtId)
 
-      const common = { name: `${operation} ${i + 1}`, number: i + 1, routing }
+      const common = { name: `${operation} ${i + 1}`, number: i + 1, routing: getLookupLineStyle(comparison, lookup) }
       const [rFrom, rTo] = [radiusOf(start), radiusOf(to)]
       if (!isFingerStyle && mode !== 'iterative') {
         const { points, crest } = layOutHopArcOutsideRing(layout, start, to, rFrom, rTo)

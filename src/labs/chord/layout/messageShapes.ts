@@ -81,7 +81,8 @@ export function layOutCompletedHopArrows(
   const isWalk = hops.filter(isToSuccessor).length > hops.length / 2
   const maxLength = isWalk ? radius : MIN_ARROW_LENGTH * zoom
   // The pointers are worth naming once the route has followed both kinds.
-  const isMixed = hops.some(isToSuccessor) && !isWalk
+  // An iterative lookup follows the pointers of other nodes than its sender.
+  const isMixed = hops.some(isToSuccessor) && !isWalk && hops[0]?.from !== hops[1]?.from
   const explain = (hop: ForwardedRequestHop) => {
     if (hop.isRetry) return 'after a timeout'
     if (!isMixed) return undefined

@@ -18,6 +18,7 @@ import { clockwiseAngle, type RingLayout, ringPointAtId } from '../../dht/ring/r
 import type { RingNodeLabel } from '../../dht/ring/ringLabels.ts'
 import { findNearestRingNode } from '../../dht/ring/ringViewport.ts'
 import type { VisibleLookupPaths } from '../components/useVisibleLookupPaths.ts'
+import { listIterativeRequests } from '../model/iterativeRequests.ts'
 import type { SameKeyLookupPair } from '../model/lookupComparison.ts'
 import { buildRingSnapshot, findNextJoiningNode } from '../model/ringSnapshot.ts'
 import type { ChordToggleValues } from '../model/ringToggles.ts'
@@ -113,11 +114,12 @@ export function layOutChordRing(
   )
   const route =
     toggles.route && (isUserRequest || isForwarding)
-      ? findHopsOfCurrentRequest(
+      ? (listIterativeRequests(frame) ??
+        findHopsOfCurrentRequest(
           frame,
           { label: (message) => formatChordMessageLabel(message as ChordMessage) },
           isUserRequest,
-        )
+        ))
       : []
   const visited = isUserRequest ? listMessageEndpoints(route) : []
   const highlighted = route.length > MAX_HIGHLIGHTED_HOPS ? [...visited.slice(0, 1), ...visited.slice(-2)] : visited

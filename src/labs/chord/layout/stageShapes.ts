@@ -138,8 +138,6 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
   shapes = {
     ...shapes,
     pointers: toggles.neighbors || shown.pointers ? shapes.pointers.filter(isPointerShown) : [],
-    // The route of an iterative lookup is only its latest request or referral, which need not be the first hop.
-    route: mode === 'iterative' ? shapes.route.map((arrow) => ({ ...arrow, hop: undefined })) : shapes.route,
     fingers: fingers ? highlightFingers(shapes, fingers, isLookup && !toggles.receiver) : shapes.fingers,
     keys: keys.filter(({ at, tone }) => {
       // Idle keys would disturb the patterns that tell the machines apart, and they play no part in a search of fingers.

@@ -32,6 +32,12 @@ export interface ChordLookupProgress {
   readonly repeatNote?: string
 }
 
+/** Returns the routing method whose line style a lookup gets. If both use one method, the earlier one is faint. */
+export function getLookupLineStyle({ lookups }: SameKeyLookupPair, lookup: ChordLookupProgress): ChordRoutingMethod {
+  if (lookups[1]?.repeatNote === undefined) return lookup.routing
+  return lookup === lookups[1] ? 'finger' : 'successor'
+}
+
 /** Two lookups of the same key from the same node, shown side by side. The current step belongs to one of them. */
 export interface SameKeyLookupPair {
   readonly key: DhtId

@@ -300,7 +300,7 @@ const Node = memo(
           strokeWidth={(isActive || status !== 'member' ? 2.25 : 1.25) * zoom}
         />
         {status === 'down' && (
-          <g className={styles.crashBadge} strokeWidth={1.6 * zoom}>
+          <g className={styles.crashBadge} strokeWidth={1.6 * zoom} data-crash-mark>
             <CircleAtPoint at={badge} r={badgeRadius} />
             <path d={createCrossMarkSvgPath(badge, 0.36 * badgeRadius)} />
           </g>
