@@ -1,9 +1,10 @@
 import { type ReactNode, useMemo } from 'react'
 import { applyViewTogglesOfKeyStep, rewindRunToShowMessageInFlight } from '../../store/player/keyStepDisplay.ts'
+import { currentConclusion, keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { useDisplayedKeyStep } from '../../store/player/useDisplayedKeyStep.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { deriveReadOnlyStore } from '../../store/runStore.ts'
-import { SessionStoreContext, useSessionStore } from '../../store/session/session.ts'
+import { SessionStoreContext, useLoadedRun, useSessionStore } from '../../store/session/session.ts'
 import { useViewStore, ViewStoreContext } from '../../store/view.ts'
 
 /**
@@ -13,7 +14,14 @@ import { useViewStore, ViewStoreContext } from '../../store/view.ts'
 export function KeyStepTogglesProvider({ children }: { children: ReactNode }) {
   const userView = useViewStore()
   const displayed = useDisplayedKeyStep()?.definition
-  const show = useCurrentLectureStopStore((stop) => stop.fixedToggles) ?? displayed?.show
+  const opened = useLoadedRun()
+  const outcome = opened && currentConclusion(opened) && keyStepsOfRun(opened).at(-1)?.definition.show
+  // All messages mode ends on the same sentence. It keeps its own figure, but hides the marks that would distract.
+  const hidden = useMemo(
+    () => outcome && Object.fromEntries(Object.entries(outcome).filter(([, isOn]) => !isOn)),
+    [outcome],
+  )
+  const show = useCurrentLectureStopStore((stop) => stop.fixedToggles) ?? displayed?.show ?? hidden
   const view = useMemo(
     () => (show ? deriveReadOnlyStore(userView, (state) => applyViewTogglesOfKeyStep(state, show)) : userView),
     [userView, show],

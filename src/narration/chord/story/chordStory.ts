@@ -71,10 +71,15 @@ function explainRing(run: FinishedChordRun, rules: DhtStoryRules): RunFinding[] 
   }
   const wrong = explainWrongChordPointers(run, rules, view)
   const fingers = explainChordFingerTable(run, rules)
+  const transfer = explainFailedChordTransfer(run, rules, view, wrong === undefined)
+  // The user's crash is the news, and the previous outcome has already explained an earlier loss.
+  const crash = run.changes.findLast(({ step }) => step.kind === 'crash')?.step.index ?? 0
+  const isOldLoss = wrong && (run.recording.message(transfer?.lostMessage ?? -1)?.endStep ?? crash) < crash
   return [
-    explainFailedChordTransfer(run, rules, view, wrong === undefined),
+    isOldLoss ? undefined : transfer,
     ...(wrong ? [wrong] : fingers?.isBad ? [fingers] : [explainCorrectChordRing(run, view), fingers]),
     explainUnavailableDhtKeys(run),
+    isOldLoss ? transfer : undefined,
     wrong && fingers?.isBad ? fingers : undefined,
     explainMovedChordKeys(run, view),
   ].filter(isNotUndefined)
@@ -103,17 +108,23 @@ function measureRing(run: FinishedChordRun): RunMeasure[] {
     ...[join].filter(isNotUndefined).map(({ node }): RunMeasure => {
       const id = node as DhtId
       const hasJoined = ring.includes(id) || members.some((other) => other !== id && best.get(other) === id)
-      const status = !states.has(id) ? 'Down' : hasJoined ? 'Joined' : 'Not joined'
+      const wasMember = run.recording.steps.some((step) => step.node !== id && step.after?.successor === id)
+      const lacksPredecessor = members.length > 1 && states.get(id)?.predecessor === null
+      const [present, absent] = [
+        lacksPredecessor ? 'No predecessor' : 'Joined',
+        wasMember ? 'Unreachable' : 'Not joined',
+      ]
+      const status = !states.has(id) ? 'Down' : hasJoined ? present : absent
       const text = stranded.includes(id)
         ? `Node ${states.get(id)?.successor} cannot reply, so stabilize() fails.`
         : 'No live node has it as its successor.'
-      const note = { title: `Node ${id} has not joined`, text }
+      const note = { title: `Node ${id} ${wasMember ? 'is unreachable' : 'has not joined'}`, text }
       return {
         label: `Node ${id}`,
         value: status,
         isBad: status !== 'Joined',
         evidence: [id],
-        ...(status === 'Not joined' && { note }),
+        ...(status === absent && { note }),
       }
     }),
   ]
@@ -160,7 +171,8 @@ function concludeChordRun(run: FinishedChordRun): Conclusion {
   const conclusion = concludeDhtRun(run, rulesOf(run), explainRing(run, rulesOf(run)))
   // The finger table would take the place of the repaired pointers.
   const isAboutAddedNode = conclusion.kind === 'nodeJoined' && changes.some(({ action }) => action.do === 'join')
-  if (conclusion.kind === 'ringRepaired' || isAboutAddedNode) return { ...conclusion, show: { fingers: false } }
+  const isAboutRing = conclusion.kind === 'ringRepaired' || (conclusion.kind === 'ringBroken' && changes.length > 0)
+  if (isAboutRing || isAboutAddedNode) return { ...conclusion, show: { fingers: false } }
   if (conclusion.kind === 'listsRepaired') return { ...conclusion, show: { fingers: false, lists: true } }
   const { virtualNodes } = scenario.config
   if (!original || changes.length > 0 || virtualNodes === original.scenario.config.virtualNodes) return conclusion

@@ -33,7 +33,7 @@ export function explainFailedChordTransfer(
     if (gone.length === 0) continue
     const outcome = `${formatDhtKeyList(gone)} ${gone.length === 1 ? 'is' : 'are'} lost for good`
     const cause = say`${describeDhtLoss(run, rules, loss)}, and the sender kept no replica`
-    return createBadFinding('keysLost', outcome, cause)
+    return { ...createBadFinding('keysLost', outcome, cause), lostMessage: loss.id }
   }
   const misplaced = [...holders]
     .filter(([key, ids]) => ids.some((id) => isNodeUp(run.end, id)) && !ids.includes(findKeyOwner(key, live) as DhtId))

@@ -57,7 +57,7 @@ export function measureDhtKeys(run: FinishedDhtRun): RunMeasure[] {
   const measure = { label: 'Keys on live nodes', value: `${live} of ${total}`, isBad: live < total, evidence: holders }
   const note = {
     title: `${formatCount(keys.length, 'key is', 'keys are')} unavailable`,
-    text: 'No live node stores a replica.',
+    text: `No live node stores a replica.${total > stored.length ? ` Another ${formatCount(total - stored.length, 'key was', 'keys were')} lost in a transfer.` : ''}`,
     isAboutKeys: true,
   }
   return total === 0 ? [] : [{ ...measure, ...(keys.length > 0 && { note }) }]

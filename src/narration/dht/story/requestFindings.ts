@@ -89,7 +89,8 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
   const losses = findLossesCausedBy(run, start).filter(({ sentStep }) => sentStep < endStep || owner === null)
   // A lost acknowledgment is the cause only if nothing else was lost.
   const loss = losses.findLast(({ message }) => rules.formatMessage(message) !== 'ack') ?? losses[0]
-  const timeout = request.timeouts || owner === null ? findFirstTimeout(run, startStep, endStep) : undefined
+  const timeouts = request.timeouts || owner === null ? listTimeouts(run, startStep, endStep) : []
+  const [timeout] = timeouts
   const lossClause = loss
     ? describeDhtLoss(run, rules, loss)
     : timeout && say`${node(timeout.from)} got no reply from ${node(timeout.to)} in time`
@@ -196,16 +197,17 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
   }
   if (stepOfFirstChange(run) > endStep)
     return report('requestAnswered', `${outcome} in ${distance}`, ['it had finished before your change'], false)
+  const bypassed = distinctItems(timeouts.flatMap((one) => (one.from === timeout?.from ? one.to : [])))
   const cause = isReplica
     ? say`${node(owner)} has a replica and answers in place of the crashed ${nodes(crashedHolders)}`
     : timeout
-      ? say`${node(timeout.from)} routed around ${node(timeout.to)} after a timeout`
+      ? say`${node(timeout.from)} routed around ${nodes(bypassed)} after ${bypassed.length > 1 ? 'timeouts' : 'a timeout'}`
       : helper !== undefined
         ? say`${node(helper)} had already done its part before it crashed`
         : loss?.lost === 'receiverDown'
           ? say`${node(owner)} replied, so it needed no reply from the crashed ${node(loss.to)}`
           : hops === 0
-            ? say`${node(from)}, where it started, can answer it itself`
+            ? say`${node(from)}, where it started, ${rules.findOwner(frame, key) === from ? 'is itself responsible for that key' : 'can answer it itself'}`
             : !loss && down.length > 0 && !down.some((id) => path.includes(id))
               ? say`its path avoids ${down.length > 3 ? 'all crashed nodes' : say`the crashed ${nodes(down)}`}`
               : [rules.describeRouting(routingOfDhtRequest(operation))]
@@ -217,17 +219,12 @@ function explainRequest(run: FinishedDhtRun, rules: DhtStoryRules, operation: Us
   )
 }
 
-function findFirstTimeout(
-  { recording }: FinishedDhtRun,
-  first: number,
-  last: number,
-): { from: DhtId; to: DhtId } | undefined {
-  for (const step of recording.steps.slice(first, last)) {
+function listTimeouts({ recording }: FinishedDhtRun, first: number, last: number): { from: DhtId; to: DhtId }[] {
+  return recording.steps.slice(first, last).flatMap((step) => {
     const fact =
       step.kind === 'timer' && step.facts.find(({ kind }) => ['hopTimedOut', 'contactTimedOut'].includes(kind))
-    if (fact && 'to' in fact) return { from: step.node as DhtId, to: fact.to as DhtId }
-  }
-  return undefined
+    return fact && 'to' in fact ? { from: step.node as DhtId, to: fact.to as DhtId } : []
+  })
 }
 
 const isOverallTimeout = ({ kind }: { kind: string }): boolean =>

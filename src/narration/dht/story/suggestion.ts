@@ -2,7 +2,7 @@ import type { BlockedWorkExplanation } from '../../../engine/run/protocol.ts'
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
 import { toCheckedDhtLookup } from '../../../protocols/dht/lookupResults.ts'
 import type { SuggestedChange } from '../../story/labStory.ts'
-import type { FinishedDhtRun } from './dhtRun.ts'
+import { type FinishedDhtRun, listMembershipChanges } from './dhtRun.ts'
 import { listFeaturedDhtRequest, routingOfDhtRequest } from './requestFindings.ts'
 
 /** The question for a remedy, by the verb of its first action. */
@@ -32,8 +32,11 @@ export function suggestNextDhtChange(
   const [request] = listFeaturedDhtRequest(run).map(toCheckedDhtLookup)
   // With another routing method, the lookup would take another path.
   const [routing] = listFeaturedDhtRequest(run).map(routingOfDhtRequest)
+  // So it might after a node has come or gone.
+  const [returned = 0] = listFeaturedDhtRequest(run).map(({ id }) => run.recording.returnedStep(id))
   const onPath =
     request &&
+    listMembershipChanges(run).every(({ index }) => index <= returned) &&
     live.includes(request.from) &&
     request.path.slice(1).find((id) => id !== request.from && live.includes(id))
   if (request && typeof onPath === 'number')
