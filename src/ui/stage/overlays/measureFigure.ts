@@ -49,8 +49,23 @@ function isPainted(shape: Element): boolean {
   return [fill, stroke].some((paint) => paint !== 'none' && paint !== 'rgba(0, 0, 0, 0)')
 }
 
-/** Returns a function that picks the first rectangle, in viewport coordinates, that covers the least text. */
-export function createTextAvoider(figure: Element): (candidates: readonly PixelRect[]) => PixelRect | undefined {
-  const texts = [...figure.querySelectorAll('text')].map((text) => getElementRectInViewport(text))
+/** The box of a longer arrow is mostly empty. In pixels. */
+const MAX_AVOIDED_MARK_SIZE = 70
+
+/**
+ * Returns a function that picks the first rectangle, in viewport coordinates, that covers the least text. Small
+ * elements that match `markSelector` count as text.
+ */
+export function createTextAvoider(
+  figure: Element,
+  markSelector?: string,
+): (candidates: readonly PixelRect[]) => PixelRect | undefined {
+  const measure = (selector: string) =>
+    [...figure.querySelectorAll(selector)].map((one) => getElementRectInViewport(one))
+  const marks = markSelector ? measure(markSelector) : []
+  const texts = [
+    ...measure('text'),
+    ...marks.filter(({ width, height }) => Math.max(width, height) < MAX_AVOIDED_MARK_SIZE),
+  ]
   return (candidates) => least(candidates, (candidate) => sum(texts, (text) => overlapArea(candidate, text)))
 }
