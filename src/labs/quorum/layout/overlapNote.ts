@@ -68,7 +68,7 @@ function describeOverlap({ frame, shown, participants, toggles }: QuorumDrawingC
   }
   if (!shared && !missed && source) {
     const hasThisPut = listVersions(source.copy).some(({ version }) => isSamePut(version, put.version))
-    const fact = hasThisPut ? 'received the write before it responded' : 'has a value with a newer version'
+    const fact = hasThisPut ? 'got the value before it responded' : 'has a value with a newer version'
     const reason = `replica ${truncateLabel(source.from, 8)} ${fact}`
     return { tone: 'neutral', texts: [`No overlap, but ${reason}`, 'No overlap, but not stale', 'No overlap'] }
   }

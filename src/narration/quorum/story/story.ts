@@ -28,10 +28,10 @@ const isStale = ({ judgement }: UserOperation): boolean =>
 function measure(run: FinishedQuorumRun): RunMeasure[] {
   const { operations } = run.end
   const reads = operations.filter((one) => !isPutRequest(one))
-  const lastRead = reads
+  const values = reads
     .filter(didOperationSucceed)
     .sort((a, b) => (a.returned_us ?? 0) - (b.returned_us ?? 0))
-    .at(-1)
+    .map(({ result }) => formatShortReplicaValue((result as QuorumGetResult).copy))
   const { replicas = [], outdated = [], newest } = inspectFinalReplicas(run) ?? {}
   const holders = newest ? replicas.filter((name) => !outdated.includes(name) && isNodeUp(run.end, name)) : []
   const countSuccesses = (label: string, all: readonly UserOperation[]): RunMeasure[] => {
@@ -47,10 +47,8 @@ function measure(run: FinishedQuorumRun): RunMeasure[] {
       evidence: holders.length < replicas.length ? holders : [],
     },
     ...countSuccesses('Successful reads', reads),
-    {
-      label: 'Last value read',
-      value: lastRead ? formatShortReplicaValue((lastRead.result as QuorumGetResult).copy) : 'None',
-    },
+    { label: 'Last value read', value: values.at(-1) ?? 'None' },
+    ...(values.length > 1 ? [{ label: 'First value read', value: values[0] as string }] : []),
   ]
 }
 

@@ -331,8 +331,8 @@ describe('layout', () => {
   })
 
   test.each([
-    ['quorum-stale-read', 'No overlap, but replica N4 received the write before it responded'],
-    ['quorum-sloppy', 'No overlap, but replica a received the write before it responded'],
+    ['quorum-stale-read', 'No overlap, but replica N4 got the value before it responded'],
+    ['quorum-sloppy', 'No overlap, but replica a got the value before it responded'],
     ['quorum-new-then-old', 'The write had not completed when this read began'],
   ])('at the end of %s, the note says that the overlap did not decide the result', (name, text) => {
     const { recording, draw } = recordQuorumRun(name)
