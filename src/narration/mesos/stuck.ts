@@ -183,7 +183,7 @@ export function diagnoseMesosQuota(name: string, task: string, world: MesosWorld
   const roles = formatTruncatedNameList(reservingRoles.map(({ role }) => role))
   return withRemedy(
     say`${nodeInSentence(name)}’s ${formatMesosTaskAfterOwner(world, name, task)} is waiting, because the quota for ${roles} reserves ${kept.join(', ')}`,
-    `Remove the guarantee for ${roles}`,
+    `End the reservation for ${roles}`,
     ...reservingRoles.map(({ role, quota }) => ({ do: 'setQuota', role, limit: quota.limit })),
   )
 }

@@ -88,7 +88,11 @@ export function buildAgentTimeRows(
         // A framework launches a task again if the report of its end does not arrive.
         const failure = ending === 'finished' ? attempt < latestAttempt && 'end not reported' : ending
         const remarks = failure ? [failure] : attempt > 1 ? [`attempt ${attempt}`] : hasRetries ? [] : notes
-        const labels = crowded.includes(framework) ? [] : [...remarks.map((note) => `${label}: ${note}`), label]
+        // The sentence of a summary can name any task.
+        const labelsInCrowd = isSummary ? [label] : []
+        const labels = crowded.includes(framework)
+          ? labelsInCrowd
+          : [...remarks.map((note) => `${label}: ${note}`), label]
         return {
           from_s,
           to_s: outage?.from_s ?? end_s,

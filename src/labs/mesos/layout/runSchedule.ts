@@ -29,6 +29,7 @@ const NETWORK_ROW = ' network'
 const MIN_WAIT_s = 1.5
 const MESSAGE_FAULTS: Readonly<Record<string, string>> = { drop: 'lost', delay: 'delayed', duplicate: 'duplicated' }
 
+const STANDBY = 'Standby'
 const LEADER: TimeChartStatus = { look: 'plain', labels: ['Leader'] }
 const waiting = (...labels: string[]): TimeChartStatus => ({ look: 'planned', labels })
 
@@ -52,7 +53,7 @@ function statusOfNode(frame: MesosFrame, name: string): TimeChartStatus {
     return lost ? waiting(`Does not know that ${lost.agent} is down`, 'Not informed') : waiting()
   }
   if (state?.role !== 'master') return waiting()
-  if (!state.leading) return waiting('Standby')
+  if (!state.leading) return waiting(STANDBY)
   const [silent] =
     activeAgents(state).find(
       ([agent]) => isNodeCrashed(frame, agent) || areSeparatedByPartition(frame.networkPartition, name, agent),
@@ -83,6 +84,15 @@ function joinLeaderBars(bars: readonly TimeChartBar[]): TimeChartBar[] {
     else joined.push(bar)
   }
   return joined
+}
+
+/** A master that crashes right after its election has no time for a bar of its own as the leader. */
+function nameCrashOfNewLeader(bar: TimeChartBar, i: number, bars: readonly TimeChartBar[]): TimeChartBar {
+  const standby = bars.slice(0, i).findLast(({ labels }) => labels[0] === STANDBY)
+  const isNewLeader = standby && standby !== bars[i - 1] && bar.from_s - standby.to_s < MIN_WAIT_s
+  return bar.look === 'failed' && isNewLeader
+    ? { ...bar, labels: ['Became the leader, then crashed', 'New leader crashed', ...bar.labels] }
+    : bar
 }
 
 const listCoordinators = (frame: MesosFrame): string[] =>
@@ -132,12 +142,14 @@ export function buildMesosRunSchedule(run: FinishedMesosRun, frame: MesosFrame, 
       titles: name.length > 2 ? [name] : [`Framework ${name}`, name],
       ...(styles.has(name) && { look: 'data' as const, colors: getTimeChartColors(styles.get(name)) }),
       bars: joinLeaderBars(
-        barsOf(name).filter(
-          ({ look, from_s, to_s }) =>
-            look === 'failed' ||
-            look === LEADER.look ||
-            (to_s - from_s >= Math.max(MIN_WAIT_s, now_s / 12) && !(isHarmless && look === 'changed')),
-        ),
+        barsOf(name)
+          .map(nameCrashOfNewLeader)
+          .filter(
+            ({ look, from_s, to_s }) =>
+              look === 'failed' ||
+              look === LEADER.look ||
+              (to_s - from_s >= Math.max(MIN_WAIT_s, now_s / 12) && !(isHarmless && look === 'changed')),
+          ),
       ),
     })),
     ...buildAgentTimeRows({ frame, recording }, { showsFiles: true, isSummary: true }).map((row) => ({

@@ -3,6 +3,7 @@ import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import { namesOfItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
+import { totalClusterResources } from '../../../protocols/mesos/master/allocationState.ts'
 import {
   formatResources,
   formatResourcesInWords,
@@ -96,7 +97,9 @@ export function buildOfferTicketRows(
     const otherNotes = isLeftOut ? explainWhyNotOffered(master, group.join(), amount, receivers) : offerNotes
     const tasks = offered.size === 0 ? active.flatMap(({ tasks }) => tasks) : []
     const usage = [`Allocated: ${formatResourcesInWords(sumResources(tasks))}`]
-    const idleNotes = isOutdated ? ['Crash not noticed yet', 'Unnoticed'] : tasks.length > 0 ? usage : otherNotes
+    const unusedNotes =
+      otherNotes.length === 0 && active.length > 0 && offered.size === 0 ? describeQuota(master) : otherNotes
+    const idleNotes = isOutdated ? ['Crash not noticed yet', 'Unnoticed'] : tasks.length > 0 ? usage : unusedNotes
     return {
       name: layout.hasRows ? group.join() : formatCount(parts.length || active.length || group.length, 'agent'),
       box: { ...layout.master, y: layout.master.y + i * height, height },
@@ -122,6 +125,16 @@ export function buildOfferTicketRows(
       isHighlighted,
     }
   })
+}
+
+/** A quota names no agent, so an idle agent is reserved only if a quota needs all of some resource in the cluster. */
+function describeQuota(master: MesosMasterState): string[] {
+  const total = totalClusterResources(master)
+  const [role] =
+    Object.entries(master.registry.quotas).find(([, { guarantee }]) =>
+      (['cpus', 'mem_gb'] as const).some((kind) => (guarantee[kind] ?? 0) >= total[kind]),
+    ) ?? []
+  return role === undefined ? [] : [`Reserved for ${role}`, 'Reserved']
 }
 
 /** Returns the note of an agent that is in no open offer, from the longest version to the shortest. */

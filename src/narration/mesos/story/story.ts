@@ -14,7 +14,7 @@ import {
 import { mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 import { HEAL_NETWORK_REMEDY } from '../../explanation.ts'
 import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
-import type { Conclusion, LabStory } from '../../story/labStory.ts'
+import type { Conclusion, LabStory, SuggestedChange } from '../../story/labStory.ts'
 import { withLateChange } from '../../story/lateChange.ts'
 import { diagnoseStuckMesosTasks } from '../stuck.ts'
 import { concludeKilledMesosTasks, concludeLostMesosTasks, concludeStuckMesosTasks } from './failures.ts'
@@ -24,6 +24,7 @@ import {
   concludeOversizedMesosTask,
   concludeWaitingMesosTasks,
   findFrameworkFavoredByJoinOrder,
+  keepShareDiagram,
   listOversizedMesosTasks,
 } from './scheduling.ts'
 import {
@@ -96,6 +97,15 @@ function endsBeforeConsequence(run: FinishedMesosRun, tasks: readonly MesosTaskH
     return false
   const hasUnnoticedCrash = activeAgents(leadingMasterState(end)).some(([name]) => isNodeCrashed(end, name))
   return hasUnnoticedCrash || tasks.some((task) => task.execution === undefined && fitsOnSomeMesosAgent(end, task))
+}
+
+function suggestLaterEnd(run: FinishedMesosRun, tasks: readonly MesosTaskHistory[]): SuggestedChange<never> {
+  if (!keepShareDiagram(run).show)
+    return { question: 'What happens if the run goes on?', label: 'Continue', until_ms: CONTINUED_RUN_ms }
+  // After a longer run, all tasks would have finished, and no shares would be left to compare.
+  const rounds = tasks.filter(({ execution }) => execution === undefined).length + run.scenario.config.frameworks.length
+  const until_ms = (run.scenario.until_ms ?? 0) + rounds * run.scenario.config.allocation_interval_s * 1000
+  return { question: 'How do the frameworks share the larger cluster?', label: 'Continue', until_ms }
 }
 
 /** Tasks that the user submits after all faults and retries ask a new question. */
@@ -191,8 +201,7 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
 
   suggest(run) {
     const tasks = listMesosTaskHistories(run)
-    if (endsBeforeConsequence(run, tasks))
-      return { question: 'What happens if the run goes on?', label: 'Continue', until_ms: CONTINUED_RUN_ms }
+    if (endsBeforeConsequence(run, tasks)) return suggestLaterEnd(run, tasks)
     if (findFrameworkFavoredByJoinOrder(run, tasks) !== undefined)
       return {
         question: 'How is the cluster shared if all frameworks register before the first offer?',
@@ -221,6 +230,8 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
     if (run.original && run.original.scenario.config.allocator !== run.scenario.config.allocator) return undefined
     // After an action or a fault, the comparison would mix two causes, and would not answer the question.
     if (run.changes.length > 0 || tasks.some(({ attempt }) => attempt > 1)) return undefined
+    // The outcome of that run would be about data locality again.
+    if (tasks.some(isMesosTaskRemote)) return undefined
     const allocator = run.scenario.config.allocator === 'drf' ? 'priority' : 'drf'
     if (run.scenario.config.scheduler !== 'mesos' || !doFrameworksCompete(run, tasks)) return undefined
     return {
