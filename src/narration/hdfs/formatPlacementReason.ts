@@ -19,18 +19,26 @@ export function formatPlacementReason(reason: ReplicaPlacementReason): string {
     case 'requested':
       return 'requested rack'
     case 'fallback':
-      return 'no node fits the rack rule'
+      return 'no node left in the preferred rack'
   }
 }
 
 /** These reasons are true only after the other datanodes have been chosen. */
 const LATE_REASONS: readonly ReplicaPlacementReason['kind'][] = ['fallback', 'fewestReplicas']
 
-/** Lists datanodes with their reasons, in an order in which each reason is true. */
-export function formatPlacements(placements: readonly ChosenDatanodeWithReason[]): string {
+/**
+ * Lists datanodes with their reasons, in an order in which each reason is true. Under the default policy, it names the
+ * rack that had no datanode left.
+ */
+export function formatPlacements(placements: readonly ChosenDatanodeWithReason[], isDefaultPolicy = false): string {
   const isLate = ({ reason }: ChosenDatanodeWithReason) => LATE_REASONS.indexOf(reason.kind)
   const sorted = placements.toSorted((a, b) => isLate(a) - isLate(b))
-  const format = ({ datanode, reason }: ChosenDatanodeWithReason) => `${datanode} (${formatPlacementReason(reason)})`
+  const remote = placements.find(({ reason }) => reason.kind === 'otherRack')?.datanode
+  const shortage = `no node left in ${remote ? `${remote}’s` : 'another'} rack`
+  const format = ({ datanode, reason }: ChosenDatanodeWithReason) => {
+    const isShortage = isDefaultPolicy && reason.kind === 'fallback' && datanode !== placements[0]?.datanode
+    return `${datanode} (${isShortage ? shortage : formatPlacementReason(reason)})`
+  }
   const extra = sorted.filter(({ reason }) => reason.kind === 'fewestReplicas')
   // The pipeline does not keep the order in which several extra replicas were chosen, so they share one reason.
   if (extra.length < 2) return formatTruncatedList(sorted.map(format), 4)

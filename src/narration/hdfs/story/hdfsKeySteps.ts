@@ -95,7 +95,7 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
       'blockAllocated',
       'Placement',
       ({ block, placements }, step) =>
-        say`The namenode ${changedValueInSentence(`places ${block}`)} on ${formatPlacements(placements) || 'no datanode'}.${explainExclusions(run.recording.step(step)?.input as MapReduceMessage)}`,
+        say`The namenode ${changedValueInSentence(`places ${block}`)} on ${formatPlacements(placements, !run.scenario.config.second_replica_rack && !run.scenario.config.third_replica_rack) || 'no datanode'}.${explainExclusions(run.recording.step(step)?.input as MapReduceMessage)}`,
     ),
     atFact(
       'recordOrdered',

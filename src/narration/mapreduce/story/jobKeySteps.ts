@@ -196,7 +196,7 @@ function describeMilestone(
     }
     case 'mapsDoneAgain':
       return at(
-        say`${mark('Re-execution')} has produced the lost map output again, so the reducers can fetch the rest of their input.`,
+        say`${mark('Re-execution')} has produced the lost map output again, so the waiting reducers can fetch the rest of their input.`,
         'Re-executed',
       )
     case 'jobFailed':
@@ -250,6 +250,15 @@ function explainMapRerun({ attempts, earlier }: MapTask, index: number): Sentenc
   return say`runs again on ${worker}, because its ${isLost ? say`work on ${other} is lost` : say`attempt on ${other} failed`}`
 }
 
+/** While a map task runs again, an output file behind the closed barrier needs a reason. */
+function explainFinishedReducers({ recording }: FinishedJobRun, step: number): Sentence | undefined {
+  const reduces = mapReduceClusterOf(recording.frame(step)).master.job?.reduces ?? []
+  const finished = reduces.flatMap(({ state }, i) => (state === 'done' ? `${i}` : []))
+  if (finished.length === 0) return undefined
+  const [noun, verb] = finished.length > 1 ? ['Reducers', 'are'] : ['Reducer', 'is']
+  return say`${noun} ${formatTruncatedList(finished)} had already ${mark('fetched the earlier output')} and ${verb} done`
+}
+
 /** Follows the most instructive key from its map task to its reducer. Returns no steps if no reducer has finished. */
 function followKeyThroughJob(run: FinishedJobRun): StoryStep[] {
   const { keys, job, isSum, isWordCount } = summarizeJobRun(run)
@@ -285,12 +294,16 @@ function followKeyThroughJob(run: FinishedJobRun): StoryStep[] {
         : say`The combiner merges pairs with the same key, to save traffic. ${task} ${mark(`combines ${emitted} pairs into ${combined}`)}.`
   const rerun = explainMapRerun(map, source.attempt)
   const wordPair = say`${mark(`(${key}, 1)`)} ${['once', 'twice'][source.size - 1] ?? `${source.size} times`}`
+  const mapped = findTimer('mapped', mapAttempt)?.index
+  const sequel =
+    (rerun && mapped && explainFinishedReducers(run, mapped)) ||
+    say`It ${isWordCount ? say`emits ${wordPair}` : mark(`emits ${count(emitted, 'pair')}`)}`
   const steps: [number | null | undefined, string, Sentence][] = [
     [
-      findTimer('mapped', mapAttempt)?.index,
+      mapped,
       'Map',
       rerun
-        ? say`${task} ${rerun}. It ${isWordCount ? say`emits ${wordPair}` : mark(`emits ${count(emitted, 'pair')}`)}.`
+        ? say`${task} ${rerun}. ${sequel}.`
         : isWordCount
           ? say`Map emits one pair for every word of its split. ${task} emits ${wordPair}.`
           : say`${task} ${mark(`emits ${count(emitted, 'pair')}`)} for its split. The key of a pair, such as ${key}, decides which reducer gets the pair.`,

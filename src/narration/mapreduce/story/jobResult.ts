@@ -119,5 +119,8 @@ export function describeEffectOfJobSetting(run: FinishedJobRun): Sentence | unde
     : isLargerNoFaster
       ? 'The larger cluster is no faster here: more workers help only if the wait for a free slot holds up the job'
       : PARAMETER_EFFECTS[name]
-  return say`With ${now?.[name] ?? ''}${changed.length > 1 ? ' and your other settings' : ''}, ${changedValueInSentence(`the job gives the correct output ${formatJobDelay(run)}`)}. ${effect ?? ''}.`
+  // A few milliseconds of network delay would read as the effect of the workers.
+  const isTiny = delay_us !== 0 && Math.abs(delay_us) < (findJobEnd(run)?.time_us ?? 0) / 100
+  const delay = isTiny && (isOversized || isLargerNoFaster) ? 'in about the same time' : formatJobDelay(run)
+  return say`With ${now?.[name] ?? ''}${changed.length > 1 ? ' and your other settings' : ''}, ${changedValueInSentence(`the job gives the correct output ${delay}`)}. ${effect ?? ''}.`
 }

@@ -39,7 +39,7 @@ test('the barrier does not call a map task done whose worker has restarted', () 
 test('HDFS gives the reason for a fallback after the datanode whose rack had no other node', () => {
   const { step } = changeLesson('mapreduce-hdfs-write').keySteps[2]
   expect(headlinesOf(changeLesson('mapreduce-hdfs-write', { actions: crashAll(['w3'], step) }))).toContain(
-    'w4 (different rack) and w2 (no node fits the rack rule)',
+    'w4 (different rack) and w2 (no node left in w4’s rack)',
   )
 })
 

@@ -1,0 +1,101 @@
+import { expect, test } from 'vitest'
+import { buildMesosRunSchedule } from '../../../../src/labs/mesos/layout/runSchedule.ts'
+import { changeLesson, dropInLesson } from '../../../support/changedRuns.ts'
+import { BOXES, openChordStage } from '../../labs/chord/stage.ts'
+import { layOutMesosFrame } from '../../labs/mesos/support.ts'
+
+/** Performs each action at the end of the run, as a user who follows the suggestions does. */
+function actAtEnd(name, added, actions = []) {
+  for (const action of added)
+    actions = [...actions, { ...action, at_step: changeLesson(name, { actions }).run.recording.length }]
+  return changeLesson(name, { actions })
+}
+const measureOf = ({ measures }, name) => measures.find(({ label }) => label === name)
+const stabilize = (node) => ({ do: 'stabilize', node })
+
+test('a node that joined before its predecessor crashed is unreachable', () => {
+  const changed = actAtEnd('chord-join-50', [{ do: 'crash', node: 44 }])
+  expect(measureOf(changed, 'Node 50')).toMatchObject({
+    value: 'Unreachable',
+    note: { title: 'Node 50 is unreachable' },
+  })
+})
+
+test('a node that was never notified has not completed its join', () => {
+  const changed = dropInLesson('chord-join-50', ({ message }) => message.kind === 'notify' && message.node === 44)
+  expect(measureOf(changed, 'Node 50').value).toBe('No predecessor')
+})
+
+test('a suggestion does not name a path that a join has changed since', () => {
+  const changed = actAtEnd('chord-key-mapping', [{ do: 'join', node: 63, via: 8 }, stabilize(63), stabilize(58)])
+  expect(changed.suggestion.question).toBe('What is lost if node 63 crashes?')
+})
+
+test('a crash after a lost transfer is answered with the keys of the crashed node', () => {
+  const dropped = dropInLesson('chord-join-50', ({ message }) => message.kind === 'transfer')
+  const drop = dropped.run.scenario.actions.at(-1)
+  const changed = actAtEnd('chord-join-50', [{ do: 'crash', node: 58 }], [drop])
+  expect(changed.conclusion).toContain('Keys 53 and 55 are unavailable')
+  expect(measureOf(changed, 'Keys on live nodes').note.text).toContain('Another 2 keys were lost in a transfer')
+})
+
+test('a lookup of 0 hops says that its node is responsible for the key', () => {
+  const { conclusion } = actAtEnd('chord-join-50', [{ do: 'lookup', from: 4, key: 2 }])
+  expect(conclusion).toContain('node 4, where it started, is itself responsible for that key')
+})
+
+test('an iterative lookup draws one numbered request from its first node to each node of its path', () => {
+  const { config } = changeLesson('chord-lookup-37', { config: { mode: 'iterative' } }).run.scenario
+  const { recording, shapesAt } = openChordStage('chord-lookup-37', BOXES.desktop, {}, { config })
+  expect(shapesAt(recording.length).route.map(({ name, hop, reason }) => [name, hop, reason])).toEqual(
+    [8, 15, 20, 32, 35, 44].map((to, i) => [`${i} 4 ${to}`, i + 1, undefined]),
+  )
+})
+
+test('the table shows the value that last write wins discards', () => {
+  const changed = changeLesson('quorum-siblings', { config: { versions: 'timestamp' } })
+  expect(measureOf(changeLesson('quorum-siblings'), 'First value read').value).toContain('book')
+  expect(measureOf(changed, 'First value read').value).toBe('pen')
+})
+
+test('a master that crashes right after its election is shown as a former leader', () => {
+  const { step } = changeLesson('mesos-three-masters').run.recording.milestones.findLast(
+    ({ kind }) => kind === 'becomeLeader',
+  )
+  const { run } = changeLesson('mesos-three-masters', { actions: [{ do: 'failMaster', at_step: step }] })
+  const lastLabels = buildMesosRunSchedule(run, run.end, 520).rows.map(({ bars }) => bars.at(-1)?.labels[0])
+  expect(lastLabels.slice(0, 3)).toEqual(['Crashed', 'Became the leader, then crashed', 'Leader'])
+})
+
+test.each([
+  [32, ['Reserved for Hadoop', 'Reserved']],
+  [16, []],
+])('a quota of %d of 32 CPUs labels an idle agent with %j', (cpus, notes) => {
+  const actions = [{ do: 'setQuota', role: 'Hadoop', cpus, at_ms: 0 }]
+  const { recording } = changeLesson('mesos-two-frameworks', { edit: (old) => ({ ...old, actions }) }).run
+  expect(layOutMesosFrame(recording, recording.length).marks.rows.at(-1).notes).toEqual(notes)
+})
+
+test('after an added agent, Continue stops while the shares can still be compared', () => {
+  const added = actAtEnd('mesos-drf-contended', [{ do: 'addAgent', agent: { name: 'S2', cpus: 8, mem_gb: 16 } }])
+  const { until_ms } = added.suggestion
+  const { actions } = added.run.scenario
+  const continued = changeLesson('mesos-drf-contended', { actions, edit: (old) => ({ ...old, until_ms }) })
+  // A runs 5 tasks with 20 of 34 GB, and B runs 4 tasks with 12 of 17 CPUs.
+  expect(continued.conclusion).toMatch(/no further task fits now.* A 59%, B 71%/)
+  expect(continued.show).toEqual({ drf: true })
+})
+
+test('a repeated map task explains the reducer that has already finished', () => {
+  const { step } = changeLesson('mapreduce-word-count').keySteps.find(({ label }) => label === 'Barrier')
+  const { keySteps } = changeLesson('mapreduce-word-count', { actions: [{ do: 'crash', node: 'w1', at_step: step }] })
+  expect(keySteps.findLast(({ label }) => label === 'Map').headline).toContain(
+    'Reducer 1 had already fetched the earlier output and is done',
+  )
+})
+
+test('32 ms of a 10 s job are not the effect of fewer workers', () => {
+  expect(changeLesson('mapreduce-word-count', { config: { workers: 2 } }).conclusion).toContain(
+    'in about the same time',
+  )
+})
