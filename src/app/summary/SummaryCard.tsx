@@ -85,7 +85,12 @@ function CardOfRun({ opened, views, hasNotice, detail }: SummaryCardProps & { op
             <p className={styles.idea}>{idea}</p>
           </>
         ))}
-      {detail && <p className={styles.detail}>{detail}</p>}
+      {/* Screen readers get the detail as part of the sentence above the figure. */}
+      {detail && (
+        <p className={styles.detail} aria-hidden="true">
+          {detail}
+        </p>
+      )}
       {related && (
         <p className={styles.related}>
           See also:
