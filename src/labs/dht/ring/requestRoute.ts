@@ -17,12 +17,11 @@ export interface ForwardedRequestHop {
 export const listMessageEndpoints = (messages: readonly ForwardedRequestHop[]): DhtId[] =>
   messages.flatMap(({ from, to }) => [from, to] as DhtId[])
 
-/** The maximum number of hops drawn. The oldest hops are omitted. */
-const MAX_HOPS = 64
+export const MAX_DRAWN_REQUEST_HOPS = 64
 
 /**
  * Returns the hops that the current request has taken so far, oldest first. The hops are messages with the same label,
- * each caused by the previous one.
+ * each caused by the previous one. A long route omits its oldest hops.
  *
  * The route is still returned while the reply is in flight and in the step where it arrives. The result is empty if the
  * request was never forwarded, unless `includesSingleHop` is set.
@@ -43,7 +42,7 @@ export function findHopsOfCurrentRequest(
   const route: ForwardedRequestHop[] = []
   let step = inFlight !== undefined || isAnswer ? before : arrived
   const label = step && labelOf(step.input)
-  while (step && isMessage(step) && labelOf(step.input) === label && route.length < MAX_HOPS) {
+  while (step && isMessage(step) && labelOf(step.input) === label && route.length < MAX_DRAWN_REQUEST_HOPS) {
     const isRetry = frame.recording.step(step.causedBy ?? 0)?.kind === 'timer'
     route.unshift({ from: step.from as Address, to: step.node as Address, ...(isRetry && { isRetry }) })
     step = sendingStep(frame, step.causedBy)
