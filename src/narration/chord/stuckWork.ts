@@ -244,7 +244,7 @@ function findSmallestRemedy(
   return (
     repaired('Stabilize all nodes', []) ??
     recovery(world, repaired) ??
-    repaired('Rejoin the other nodes', rejoinActions(view))
+    repaired('Restart and rejoin', rejoinActions(view))
   )
 }
 

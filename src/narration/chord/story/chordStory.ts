@@ -92,23 +92,26 @@ function measureRing(run: FinishedChordRun): RunMeasure[] {
   // The joining node has its own row.
   const skipped = members.filter((id) => id !== join?.node && !ring.includes(id))
   const extent = skipped.length > 0 ? `Skips ${formatCount(skipped.length, 'node')}` : 'Closed'
-  const value = live.length === 0 ? 'None' : stranded.length > 0 ? 'Broken' : cycles.length > 1 ? 'Split' : extent
+  const gaps = cycles.length === 1 ? stranded.filter((id) => id !== join?.node) : stranded
+  const value = live.length === 0 ? 'None' : gaps.length > 0 ? 'Broken' : cycles.length > 1 ? 'Split' : extent
   // The corrected protocol fills an exhausted successor list with identifiers that belong to no node.
   const endOf = (id: DhtId) => (run.end.addresses.find((other) => other === states.get(id)?.successor) ?? id) as DhtId
-  const evidence = distinctItems(stranded.map(endOf))
+  const evidence = distinctItems(gaps.map(endOf))
   const note =
     evidence.length === 0
       ? undefined
       : {
           title: `The ring ends at ${sentenceToText(fewDhtNodesInSentence(evidence))}`,
-          text: `${capitalize(sentenceToText(fewDhtNodesInSentence(stranded)))} ${stranded.length === 1 ? 'has' : 'have'} no live successor.`,
+          text: `${capitalize(sentenceToText(fewDhtNodesInSentence(gaps)))} ${gaps.length === 1 ? 'has' : 'have'} no live successor.`,
         }
   return [
     { label: 'Ring', value, isBad: value !== 'Closed', evidence, note },
-    ...[join].filter(isNotUndefined).map(({ node }): RunMeasure => {
+    ...[join].filter(isNotUndefined).map(({ node, index }): RunMeasure => {
       const id = node as DhtId
       const hasJoined = ring.includes(id) || members.some((other) => other !== id && best.get(other) === id)
-      const wasMember = run.recording.steps.some((step) => step.node !== id && step.after?.successor === id)
+      const wasMember = run.recording.steps
+        .slice(index)
+        .some((step) => step.node !== id && step.after?.successor === id)
       const lacksPredecessor = members.length > 1 && states.get(id)?.predecessor === null
       const [present, absent] = [
         lacksPredecessor ? 'No predecessor' : 'Joined',

@@ -105,7 +105,9 @@ export function explainWrongChordPointers(
     const detail =
       joiner !== undefined ? ` and node ${joiner} cannot finish joining` : hasSeveralGaps ? ' in several places' : ''
     const unanswered = run.recording.messages.findLast(({ from, to, lost }) => lost && from === joiner && to === dead)
-    return { ...createBadFinding('ringBroken', `The ring is broken${detail}`, cause), lostMessage: unanswered?.id }
+    const isRingClosed = joiner !== undefined && stranded.length === 1 && cycles.length === 1
+    const outcome = isRingClosed ? `Node ${joiner} cannot finish joining` : `The ring is broken${detail}`
+    return { ...createBadFinding('ringBroken', outcome, cause), lostMessage: unanswered?.id }
   }
 
   const skipping = live.findIndex((id, i) => best.get(id) !== live[(i + 1) % live.length])
@@ -185,7 +187,7 @@ export function explainCorrectChordRing(run: FinishedChordRun, { live, states }:
   const state = states.get(id)
   if (live.length === 1)
     return createFinding('ringCorrect', `Node ${live[0]} forms a ring of its own`, say`it is the only live node`)
-  if (state !== undefined && verbOfDhtStep(change) === 'recover')
+  if (state !== undefined && last?.kind === 'recover')
     return createFinding(
       'ringRecovered',
       'The ring is closed again',

@@ -38,7 +38,7 @@ export function chooseDhtKeySteps(
   const since = stepOfFirstChange(run)
   const count = formatCountWithSeparators(recording.addressesAt(0).length, 'node')
   const keySteps: StoryStep[] = [createStartStep(say`The run starts with ${count}. ${ownership}.`)]
-  for (const step of listMembershipChanges(run).slice(-2)) keySteps.push(...describeMembershipChange(step))
+  for (const step of listMembershipChanges(run).slice(-2)) keySteps.push(...describeMembershipChange(run, step))
 
   const loss = recording.messages.find(({ lost, endStep }) => lost !== undefined && endStep >= since)
   if (loss !== undefined) {
@@ -95,17 +95,19 @@ const MEMBERSHIP_CHANGES: Readonly<Record<string, readonly [verb: string, headli
   join: ['joins', 'wants to join. It knows only one member, so it asks that member to find its place'],
   leave: ['leaves', 'leaves on purpose, so it can first send its keys to its successor'],
   crash: ['crashes', 'crashes without warning, so no other node knows that it is down'],
+  restart: ['restarts', 'restarts, so that it can join the ring again'],
   recover: ['recovers', 'recovers. It still has its keys and pointers, because a crash does not erase them'],
 }
 
-function describeMembershipChange(step: Step): StoryStep[] {
+function describeMembershipChange({ scenario }: FinishedDhtRun, step: Step): StoryStep[] {
   // Of many simultaneous crashes, only the last one has a sentence.
   if (includesKind(step.facts, 'crashedWithOthers')) {
     const says = step.notes[0]?.says
     const headline = say`${says ?? []}, so many pointers now lead to dead nodes.`
     return says ? [{ step: step.index, label: 'Nodes crash', headline }] : []
   }
-  const [verb, text] = MEMBERSHIP_CHANGES[verbOfDhtStep(step)] as readonly [string, string]
+  const isRestart = step.kind === 'recover' && scenario.actions[step.action ?? -1]?.do === 'join'
+  const [verb, text] = MEMBERSHIP_CHANGES[isRestart ? 'restart' : verbOfDhtStep(step)] as readonly [string, string]
   const id = step.node as DhtId
   return [{ step: step.index, label: `Node ${id} ${verb}`, headline: say`${subject(id)} ${text}.` }]
 }

@@ -10,6 +10,7 @@ const QUESTIONS: Readonly<Record<string, string>> = {
   heal: 'Do the nodes find each other again when the partition heals?',
   recover: 'Does a recovery make all pointers correct again?',
   repair: 'Does repair() bring the routing tables and keys up to date?',
+  fail: 'Does it help if the stranded nodes restart and join again?',
   join: 'Does the join succeed on a second attempt?',
   lookup: 'Does the lookup succeed on a second attempt?',
   get: 'Does the read succeed on a second attempt?',
