@@ -141,7 +141,7 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
 interface TicketRowProps {
   row: OfferTicketRow
   hasTitle: boolean
-  /** Whether the step is about this row alone. Its cells are then enlarged if they are too small. */
+  /** Whether the step is about this row alone. Its cells are then enlarged if they are too small or highlighted. */
   isOnlySubject: boolean
   /** The capacities of all rows, which determine the size of the cells. */
   capacities: readonly Resources[]
@@ -177,7 +177,7 @@ const TicketRow = memo(function TicketRow({ row, hasTitle, isOnlySubject, capaci
   const ownPitch = Math.max(shared.pitch, Math.min(24, (box.height - textHeight - 22) / shared.rows.length))
   const own = fitResourceCells([sumResources(cells.map(({ amount }) => amount))], cellsWidth, minPitch, ownPitch)
   const isTooSmall = shared.rows.some(({ unit }) => unit < MIN_CLEAR_CELL_WIDTH)
-  const scale = isOnlySubject && isTooSmall ? own : shared
+  const scale = isOnlySubject && (isTooSmall || isHighlighted) ? own : shared
   const cellsHeight =
     textHeight + heightOfResourceCells(scale) + 22 <= box.height ? heightOfResourceCells(scale) + 4 : 0
   const centeredTop = box.y + (box.height - textHeight - cellsHeight) / 2 + 5

@@ -129,6 +129,8 @@ export function buildOfferTicketRows(
 
 /** A quota names no agent, so an idle agent is reserved only if a quota needs all of some resource in the cluster. */
 function describeQuota(master: MesosMasterState): string[] {
+  // The other scheduler architectures ignore quotas.
+  if (master.scheduler !== undefined) return []
   const total = totalClusterResources(master)
   const [role] =
     Object.entries(master.registry.quotas).find(([, { guarantee }]) =>

@@ -75,7 +75,9 @@ export function chooseMesosKeySteps(run: FinishedMesosRun): StoryStep[] {
     2,
     0,
     ...(loss ? [] : describe(rival, 'Next offer')),
-    ...(shares ? [{ step: peak, label: 'Shares', headline: shares, ...keepShareDiagram(run) }] : []),
+    ...(shares
+      ? [{ step: peak, label: 'Shares', headline: shares, ...keepShareDiagram(run, recording.frame(peak)) }]
+      : []),
   )
   return [
     ...describeMesosRepair(run),
@@ -138,7 +140,7 @@ function describeAddedAgent(run: FinishedMesosRun): StoryStep[] {
   if (from === to) return []
   const total = formatResourcesInWords(totalClusterResources(masterAt(index)))
   const headline = say`With agent ${nodeInSentence(admission.fact.agent)}, the cluster has ${total}. A share is a fraction of the whole cluster, so ${nodeInSentence(after.framework)}’s dominant share ${changedValueInSentence(`falls from ${from} to ${to}`)}.`
-  return [{ step: index, label: 'Shares fall', headline, ...keepShareDiagram(run) }]
+  return [{ step: index, label: 'Shares fall', headline, ...keepShareDiagram(run, run.recording.frame(index)) }]
 }
 
 /** Explains the first offer that the allocation module gives to a framework with a higher dominant share. */

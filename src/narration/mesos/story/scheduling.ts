@@ -98,12 +98,7 @@ export function concludeWaitingMesosTasks(run: FinishedMesosRun, tasks: Tasks): 
   if (waiting.length === 0 && !tasks.some(({ state }) => state === 'failed')) return undefined
   const { end, scenario } = run
   const outcome = changedValueInSentence(summarizeMesosProgress(run))
-  // The diagram adds up all agents, so it would show space for a task that fits on none of them.
-  const free = sumResources(
-    activeAgents(leadingMasterState(end)).map(([, { total, allocated }]) => subtractResources(total, allocated)),
-  )
-  const isFragmented = waiting.some((task) => resourcesFit(task, free) && !fitsOnSomeMesosAgent(end, task))
-  const figure = isFragmented ? {} : keepShareDiagram(run)
+  const figure = keepShareDiagram(run)
   const conclude = (cause: Sentence) => ({ kind: 'tasksWait', says: say`${outcome}${cause}.`, ...figure })
   const failed = tasks.filter(({ state }) => state === 'failed')
   if (failed.length > 0)
@@ -138,13 +133,23 @@ export function concludeWaitingMesosTasks(run: FinishedMesosRun, tasks: Tasks): 
 }
 
 /** A DRF lesson with one agent has drawn the shares as bars. With more agents, the user wants to compare these bars. */
-export function keepShareDiagram({ changes, original, scenario }: FinishedMesosRun): Pick<Conclusion, 'show'> {
+export function keepShareDiagram(run: FinishedMesosRun, frame = run.end): Pick<Conclusion, 'show'> {
+  const { changes, original, scenario } = run
   const isComparable =
     original !== undefined &&
     listRemainingAgents(original.end).length === 1 &&
     scenario.config.frameworks.every(({ tasksPerOffer }) => tasksPerOffer === 1) &&
     changes.every(({ action }) => action.do === 'addAgent')
-  return isComparable ? { show: { drf: true } } : {}
+  return isComparable && !isFragmented(frame) ? { show: { drf: true } } : {}
+}
+
+/** Whether a waiting task fits into the sum of the free resources, which the diagram draws, but on no single agent. */
+function isFragmented(frame: FinishedMesosRun['end']): boolean {
+  const agents = activeAgents(leadingMasterState(frame))
+  const free = sumResources(agents.map(([, { total, allocated }]) => subtractResources(total, allocated)))
+  return mesosNodesWithRole(frame, 'framework')
+    .flatMap(([, { tasks }]) => Object.values(tasks))
+    .some((task) => task.state === 'waiting' && resourcesFit(task, free) && !fitsOnSomeMesosAgent(frame, task))
 }
 
 /** Names the frameworks that declined an offer before the last launch, which can leave the shares unequal. */
@@ -223,13 +228,16 @@ export function concludeMesosSchedule(run: FinishedMesosRun, all: Tasks): Conclu
   )
 }
 
-function explainAgentChange({ changes }: FinishedMesosRun, tasks: Tasks): Sentence | undefined {
+function explainAgentChange({ changes, end }: FinishedMesosRun, tasks: Tasks): Sentence | undefined {
   const { action, step } = changes.at(-1) ?? {}
   if (action?.do === 'removeAgent')
     return say`Removing agent ${nodeInSentence(action.agent as string)} lost no task, because no task was running there`
   if (action?.do !== 'addAgent') return undefined
   const name = step?.node as string
   const hosted = tasks.filter(({ agent }) => agent === name)
+  const others = listRemainingAgents(end).filter(([other]) => other !== name)
+  if (hosted.length > 0 && hosted.every((task) => others.every(([, { total }]) => !resourcesFit(task, total))))
+    return say`Agent ${nodeInSentence(name)} joined only after ${formatMesosSeconds(step?.time_us ?? 0)}, and ${nameMesosTasks(hosted)} had to run there, because the other agents are too small`
   return hosted.length > 0
     ? say`The master offered the new agent ${nodeInSentence(name)} after it had registered, so ${nameMesosTasks(hosted)} ran there`
     : say`The new agent ${nodeInSentence(name)} stayed idle, because the frameworks placed all tasks on other agents, and Mesos never moves a task`
