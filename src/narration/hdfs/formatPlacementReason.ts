@@ -43,5 +43,6 @@ export function formatPlacements(placements: readonly ChosenDatanodeWithReason[]
   // The pipeline does not keep the order in which several extra replicas were chosen, so they share one reason.
   if (extra.length < 2) return formatTruncatedList(sorted.map(format), 4)
   const first = withoutItems(sorted, extra).map(format)
-  return `${first.join(', ')} and ${extra.length} more, each in the rack with the fewest replicas so far`
+  const names = formatTruncatedList(extra.map(({ datanode }) => datanode))
+  return `${first.join(', ')}, then ${names} (each in the eligible rack with the fewest replicas)`
 }

@@ -174,8 +174,10 @@ function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }
   const { columns, fontSize } = table
   const { lacking, targetReplicas } = viewModel
   const live = countLiveReplicas(block)
-  const isUnknown = viewModel.areLocationsIncomplete && block.locations.length === 0
   const isClosed = block.bytes !== undefined
+  // The locations of an open file come from the datanodes' disks, and must not change inside a crashed namenode.
+  const isUnknown =
+    (viewModel.areLocationsIncomplete && block.locations.length === 0) || (!isClosed && !viewModel.up.has(NAMENODE))
   const countLook = !isClosed || live === targetReplicas ? 'subtitle' : live < targetReplicas ? 'failure' : 'surplus'
   const position = lacking.findIndex((lack) => lack.block === block.id)
   const copy = lacking[position]?.copy
@@ -210,6 +212,7 @@ function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }
       {cell('file', 'subtitle', block.file)}
       {cell('block', 'blockId', block.id)}
       {columns.has('locations') &&
+        !isUnknown &&
         block.locations.map((location, i) => (
           <LocationChip
             key={location.datanode}

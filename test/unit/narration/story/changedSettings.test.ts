@@ -227,7 +227,7 @@ test('HDFS names the rack with the fewest replicas after the choices that made i
 
 test('HDFS does not call a rack the emptiest while another rack has no replica', () => {
   expect(headlinesOf(changeLesson('mapreduce-hdfs-write', { config: { replication: 5 } }))).toContain(
-    'w4 (same rack as w3) and 2 more, each in the rack with the fewest replicas so far',
+    'w4 (same rack as w3), then w2 and w5 (each in the eligible rack with the fewest replicas)',
   )
 })
 
