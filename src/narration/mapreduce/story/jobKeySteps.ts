@@ -196,7 +196,7 @@ function describeMilestone(
     }
     case 'mapsDoneAgain':
       return at(
-        say`${mark('Re-execution')} has produced the lost map output again, so the waiting reducers can fetch the rest of their input.`,
+        say`${mark('Re-execution')} has produced the lost map output again, because an unfinished reducer must fetch from every map task.`,
         'Re-executed',
       )
     case 'jobFailed':

@@ -25,13 +25,17 @@ export const quorumStory: LabStory<FinishedQuorumRun> = {
 const isStale = ({ judgement }: UserOperation): boolean =>
   (judgement as QuorumOperationVerdict | undefined)?.get?.fresh === false
 
+const listReadValues = ({ end }: FinishedQuorumRun): string[] =>
+  end.operations
+    .filter((one) => !isPutRequest(one) && didOperationSucceed(one))
+    .sort((a, b) => (a.returned_us ?? 0) - (b.returned_us ?? 0))
+    .map(({ result }) => formatShortReplicaValue((result as QuorumGetResult).copy))
+
 function measure(run: FinishedQuorumRun): RunMeasure[] {
   const { operations } = run.end
   const reads = operations.filter((one) => !isPutRequest(one))
-  const values = reads
-    .filter(didOperationSucceed)
-    .sort((a, b) => (a.returned_us ?? 0) - (b.returned_us ?? 0))
-    .map(({ result }) => formatShortReplicaValue((result as QuorumGetResult).copy))
+  const values = listReadValues(run)
+  const hasSeveralValues = [run, run.original ?? run].every((one) => listReadValues(one).length > 1)
   const { replicas = [], outdated = [], newest } = inspectFinalReplicas(run) ?? {}
   const holders = newest ? replicas.filter((name) => !outdated.includes(name) && isNodeUp(run.end, name)) : []
   const countSuccesses = (label: string, all: readonly UserOperation[]): RunMeasure[] => {
@@ -48,7 +52,7 @@ function measure(run: FinishedQuorumRun): RunMeasure[] {
     },
     ...countSuccesses('Successful reads', reads),
     { label: 'Last value read', value: values.at(-1) ?? 'None' },
-    ...(values.length > 1 ? [{ label: 'First value read', value: values[0] as string }] : []),
+    ...(hasSeveralValues ? [{ label: 'First value read', value: values[0] as string }] : []),
   ]
 }
 

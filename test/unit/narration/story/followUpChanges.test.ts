@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { buildMesosRunSchedule } from '../../../../src/labs/mesos/layout/runSchedule.ts'
+import { toCheckedDhtLookup } from '../../../../src/protocols/dht/lookupResults.ts'
 import { changeLesson, dropInLesson } from '../../../support/changedRuns.ts'
 import { BOXES, openChordStage } from '../../labs/chord/stage.ts'
 import { layOutMesosFrame } from '../../labs/mesos/support.ts'
@@ -68,12 +69,40 @@ test('a master that crashes right after its election is shown as a former leader
 })
 
 test.each([
-  [32, ['Reserved for Hadoop', 'Reserved']],
-  [16, []],
-])('a quota of %d of 32 CPUs labels an idle agent with %j', (cpus, notes) => {
-  const actions = [{ do: 'setQuota', role: 'Hadoop', cpus, at_ms: 0 }]
-  const { recording } = changeLesson('mesos-two-frameworks', { edit: (old) => ({ ...old, actions }) }).run
+  [32, 'mesos', ['Reserved for Hadoop', 'Reserved']],
+  [16, 'mesos', []],
+  [32, 'global', []],
+])('a quota of %d of 32 CPUs under the scheduler %s labels an idle agent with %j', (cpus, scheduler, notes) => {
+  const edit = ({ config, ...rest }) => {
+    const frameworks = config.frameworks.map((one) => ({ ...one, role: one.name }))
+    return {
+      ...rest,
+      config: { ...config, scheduler, frameworks },
+      actions: [{ do: 'setQuota', role: 'Hadoop', cpus, at_ms: 0 }],
+    }
+  }
+  const { recording } = changeLesson('mesos-two-frameworks', { edit }).run
   expect(layOutMesosFrame(recording, recording.length).marks.rows.at(-1).notes).toEqual(notes)
+})
+
+test('a node that has left and begins to join again has not joined yet', () => {
+  const changed = actAtEnd('chord-join-50', [
+    { do: 'leave', node: 44 },
+    { do: 'join', node: 44, via: 8 },
+  ])
+  expect(measureOf(changed, 'Node 44').value).toBe('Not joined')
+})
+
+test('an iterative lookup that asks a node again after a timeout draws as many hops as it reports', () => {
+  const { config } = changeLesson('chord-successor-lists', { config: { mode: 'iterative' } }).run.scenario
+  const actions = [
+    { do: 'crash', node: 35 },
+    { do: 'lookup', from: 4, key: 40 },
+  ]
+  const { recording, shapesAt } = openChordStage('chord-successor-lists', BOXES.desktop, {}, { config, actions })
+  const [lookup] = recording.frame(recording.length).operations
+  expect(recording.messages.some(({ lost }) => lost)).toBe(true)
+  expect(shapesAt(recording.returnedStep(lookup.id)).route).toHaveLength(toCheckedDhtLookup(lookup).hops)
 })
 
 test('after an added agent, Continue stops while the shares can still be compared', () => {
@@ -98,4 +127,21 @@ test('32 ms of a 10 s job are not the effect of fewer workers', () => {
   expect(changeLesson('mapreduce-word-count', { config: { workers: 2 } }).conclusion).toContain(
     'in about the same time',
   )
+})
+
+test('a joining node whose successor leaves does not break the ring, and joins again after a restart', () => {
+  const leave = { do: 'leave', node: 58, at_step: 7 }
+  const left = changeLesson('chord-join-50', { actions: [leave] })
+  expect(left.conclusion).toMatch(/^Node 50 cannot finish joining/)
+  expect(measureOf(left, 'Ring').value).toBe('Closed')
+  const rejoined = actAtEnd('chord-join-50', left.suggestion.actions, [leave])
+  expect(rejoined.conclusion).toMatch(/^Node 50 has joined between nodes 44 and 4/)
+  expect(rejoined.keySteps.map(({ label }) => label)).toContain('Node 50 restarts')
+})
+
+test('a first read is not compared with an original run that has only one read', () => {
+  const edit = (old) => ({ ...old, actions: [...old.actions, old.actions.findLast((action) => action.do === 'get')] })
+  const changed = changeLesson('quorum-put-at-3-get-at-3', { edit })
+  expect(measureOf(changed, 'Successful reads').value).toBe('2 of 2')
+  expect(measureOf(changed, 'First value read')).toBeUndefined()
 })
