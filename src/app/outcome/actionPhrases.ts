@@ -84,9 +84,9 @@ export function describeRequest({ do: verb, ...fields }: ScenarioAction): string
   if (verb === 'submit' && framework) return `submitted tasks to ${framework}`
   if (verb === 'join' && node !== undefined) return `added node ${node}`
   if (verb === 'refuse') return fields.count === 0 ? `let ${node} accept writes` : `made ${node} refuse writes`
-  if (verb === 'antiEntropy') return `started anti-entropy between ${node} and ${fields.with}`
-  if (verb === 'replicate') return `asked ${node} to replicate to ${fields.to}`
-  if (verb === 'command') return `ran “${fields.name}” on ${node}`
+  if (verb === 'antiEntropy') return `started anti-entropy between ${node} and ${String(fields.with)}`
+  if (verb === 'replicate') return `asked ${node} to replicate to ${String(fields.to)}`
+  if (verb === 'command') return `ran “${String(fields.name)}” on ${node}`
   if (verb === 'request') return `requested page ${key}`
   if (verb === 'update' && key !== undefined) return `started an update of page ${key}`
   const noun = REQUEST_NOUNS[verb]
