@@ -3,7 +3,7 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { NodeAndKeyNames } from '../../protocols/dht/hashedNames.ts'
 
 /** The action's node, framework or message follows the phrase. */
-export const PAST_TENSE: Readonly<Record<string, string>> = {
+export const ACTION_VERBS_IN_PAST_TENSE: Readonly<Record<string, string>> = {
   crash: 'crashed',
   fail: 'crashed',
   recover: 'recovered',

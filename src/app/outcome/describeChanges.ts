@@ -14,7 +14,7 @@ import { findActionsAddedByUser } from '../../narration/story/finishedRun.ts'
 import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { builtInScenarioNameOf, type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { describeUserAction } from '../../ui/timeline/actionText.ts'
-import { describeRequest, PAST_TENSE } from './actionPhrases.ts'
+import { ACTION_VERBS_IN_PAST_TENSE, describeRequest } from './actionPhrases.ts'
 
 const MAX_NAMED_CHANGES = 3
 const MAX_NAMED_NODES = 3
@@ -53,7 +53,7 @@ export function describeChangesOfRun(opened: LoadedRun): string | undefined {
 
 function describeAction(action: ScenarioAction, { protocol, recording }: LoadedRun): string {
   const request = describeRequest(action)
-  const verb = PAST_TENSE[action.do]
+  const verb = ACTION_VERBS_IN_PAST_TENSE[action.do]
   if (request || !verb) return request ?? `chose “${describeUserAction(action, protocol, recording)}”`
   if (typeof action.framework === 'string') return `${verb} ${action.framework}`
   if (action.node === 'all') return `${verb} all nodes`

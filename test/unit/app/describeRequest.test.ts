@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { describeRequest, PAST_TENSE } from '../../../src/app/outcome/actionPhrases.ts'
+import { ACTION_VERBS_IN_PAST_TENSE, describeRequest } from '../../../src/app/outcome/actionPhrases.ts'
 
 test.each([
   [{ do: 'put', key: 'balance', value: '1000' }, 'started a write of balance = 1000'],
@@ -23,5 +23,7 @@ test('the What if strip has words for every action in the scenario format', () =
   })
   const fields = { node: 1, key: 2, file: 'a.txt', members: ['S1'] }
   expect(verbs).toContain('maintain')
-  expect([...verbs].filter((verb) => !PAST_TENSE[verb] && !describeRequest({ do: verb, ...fields }))).toEqual([])
+  expect(
+    [...verbs].filter((verb) => !ACTION_VERBS_IN_PAST_TENSE[verb] && !describeRequest({ do: verb, ...fields })),
+  ).toEqual([])
 })

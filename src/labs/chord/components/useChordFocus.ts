@@ -13,7 +13,7 @@ import type { ChordFrame, ChordRun } from '../typedRun.ts'
 
 /**
  * Chooses the nodes and changes to highlight. `stepFocus` describes the step and its headline. `focus` adds the nodes
- * that have a card. If the stage `isAtEnd`, `focus` holds the changes of the whole run.
+ * that have a card. At the end, `focus` holds the changes of the whole run, unless the user has just made a request.
  */
 export function useChordFocus(
   opened: ChordRun,

@@ -33,7 +33,7 @@ export function suggestNextDhtChange(
   const [request] = listFeaturedDhtRequest(run).map(toCheckedDhtLookup)
   // With another routing method, the lookup would take another path.
   const [routing] = listFeaturedDhtRequest(run).map(routingOfDhtRequest)
-  // So it might after a node has come or gone.
+  // A later join, departure or crash can also change the path.
   const [returned = 0] = listFeaturedDhtRequest(run).map(({ id }) => run.recording.returnedStep(id))
   const onPath =
     request &&
