@@ -4,6 +4,7 @@ import react from '@vitejs/plugin-react'
 import { defineConfig, type Plugin } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
 import { breakpointsPlugin } from './scripts/breakpointsPlugin.ts'
+import { createChunkGroups } from './scripts/chunkGroups.ts'
 import { lectureOutlinesPlugin } from './scripts/lectureOutlinesPlugin.ts'
 import { manual } from './scripts/manual/plugin.ts'
 import { omitModalMenusPlugin } from './scripts/omitModalMenusPlugin.ts'
@@ -13,12 +14,6 @@ import { scenarioTextsPlugin } from './scripts/scenarioTextsPlugin.ts'
 import { thumbnailsPlugin } from './scripts/thumbnailsPlugin.ts'
 
 const LICENSES_FILE = 'licenses.txt'
-
-/** The modules that may join the chunk `page`. The others belong to one lab or to a page that is loaded on demand. */
-const SHARED_SOURCE =
-  /src\/(?!(?:labs|protocols|narration|upgrade)\/(?!story\/)\w+\/|narration\/story\/(?:jobFaults|lateChange)|sandbox\/(?!lazy)|experiments|ui\/(?:chart|exercise|page\/use(?:Url|Page)State|code-editor\/InputFilesEditor)|labs\/ProblemFigureView|page-models|problems|cli|app\/(?!run-page\/LabRunPage))/
-/** Only exports and the user's own code need these packages, so a lesson must not load them. */
-const LARGE_PACKAGES = /pdf-lib|pako|acorn|quickjs|codemirror|lezer|style-mod|w3c-keyname|crelt|find-cluster-break/
 
 const contentSecurityPolicy = [
   "default-src 'none'",
@@ -136,35 +131,7 @@ export default defineConfig({
       // Without this option, the build compiles every icon of lucide-react, although the app uses only a few.
       experimental: { lazyBarrel: true },
       output: {
-        codeSplitting: {
-          // A page waits for all of its chunks and each chunk costs a request, so the number of chunks is kept small.
-          groups: [
-            { name: 'react', test: /node_modules[\\/](?:react|react-dom|scheduler)[\\/]/, priority: 4 },
-            { name: 'start', tags: ['$initial'], priority: 3 },
-            // The home page needs the styles of every lab for its thumbnails, but must not load the code of any lab.
-            { name: 'figures', test: /src\/labs\/.*\.module\.css/, priority: 3 },
-            // The home page shares these modules with the run page. This group keeps them out of the large `page`.
-            {
-              name: 'common',
-              test: /\/(?:SharedSvgDefs|exercisePages|useTimelineKeyboardShortcuts|readTextFile|studyProgress)\.|lucide-react/,
-              minShareCount: 2,
-              priority: 3,
-            },
-            { name: 'menus', test: /\/menuLibrary\.ts$/, priority: 3 },
-            // Code shared by several labs. Any shared module that this group omits would join the chunk of one lab, and
-            // the other labs would then load that lab too.
-            {
-              name: 'page',
-              test: (id) => (id.includes('node_modules') ? !LARGE_PACKAGES.test(id) : SHARED_SOURCE.test(id)),
-              minShareCount: 2,
-              priority: 2,
-            },
-            // Few lessons show a chart.
-            { name: 'charts', test: /src\/ui\/chart\//, priority: 2 },
-            // One chunk for each lab and its protocol, because they are always used together.
-            { name: (id) => id.match(/(\w+)\/(?:protocol|views)\.ts$/)?.[1] ?? null, priority: 1 },
-          ],
-        },
+        codeSplitting: { groups: createChunkGroups() },
       },
     },
   },

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { defineConfig, type Plugin, transformWithOxc } from 'vite'
+import { defineConfig, normalizePath, type Plugin, transformWithOxc } from 'vite'
+import { toModulePath } from './scripts/modulePath.ts'
 
 const INTERPRETER = '@jitl/quickjs-wasmfile-release-sync'
 
@@ -30,7 +31,9 @@ function copyInterpreter(): Plugin {
   return {
     name: 'interpreter',
     transform: (code, id) =>
-      id.endsWith('/interpreterFile.ts') ? code.replace(/[./]+node_modules\/[^'"]+/, fileName) : undefined,
+      toModulePath(id).endsWith('/interpreterFile.ts')
+        ? code.replace(/[./]+node_modules\/[^'"]+/, fileName)
+        : undefined,
     generateBundle() {
       const source = readFileSync(`node_modules/${INTERPRETER}/dist/${fileName}`)
       this.emitFile({ type: 'asset', fileName, source })
@@ -46,7 +49,11 @@ function copySparkPython(): Plugin {
     generateBundle() {
       for (const path of readdirSync(folder, { recursive: true, encoding: 'utf8' }))
         if (path.endsWith('.py'))
-          this.emitFile({ type: 'asset', fileName: `spark-python/${path}`, source: readFileSync(`${folder}/${path}`) })
+          this.emitFile({
+            type: 'asset',
+            fileName: `spark-python/${normalizePath(path)}`,
+            source: readFileSync(`${folder}/${path}`),
+          })
     },
   }
 }

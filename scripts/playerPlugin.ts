@@ -1,5 +1,6 @@
 import { build, type Plugin, type Rolldown } from 'vite'
 import { breakpointsPlugin } from './breakpointsPlugin.ts'
+import { toModulePath } from './modulePath.ts'
 import { scenarioTextsPlugin } from './scenarioTextsPlugin.ts'
 
 /** The self-contained player page. `createStandaloneHtml` inserts a run into it. */
@@ -16,7 +17,7 @@ const RUN_MODULES =
 const excludeOtherLazyModules: Plugin = {
   name: 'rest-stays-outside',
   resolveDynamicImport(name, importer) {
-    const isNeeded = [name, importer].some((item) => RUN_MODULES.test(String(item)))
+    const isNeeded = [name, importer].some((item) => RUN_MODULES.test(toModulePath(String(item))))
     return isNeeded ? undefined : { id: String(name), external: true }
   },
 }

@@ -1,0 +1,52 @@
+import type { Rolldown } from 'vite'
+import { toModulePath } from './modulePath.ts'
+
+/** The modules that may join the chunk `page`. The others belong to one lab or to a page that is loaded on demand. */
+const SHARED_SOURCE =
+  /src\/(?!(?:labs|protocols|narration|upgrade)\/(?!story\/)\w+\/|narration\/story\/(?:jobFaults|lateChange)|sandbox\/(?!lazy)|experiments|ui\/(?:chart|exercise|page\/use(?:Url|Page)State|code-editor\/InputFilesEditor)|labs\/ProblemFigureView|page-models|problems|cli|app\/(?!run-page\/LabRunPage))/
+/** Only exports and the user's own code need these packages, so a lesson must not load them. */
+const LARGE_PACKAGES = /pdf-lib|pako|acorn|quickjs|codemirror|lezer|style-mod|w3c-keyname|crelt|find-cluster-break/
+
+/** A group whose `name` and `test` receive the result of `toModulePath` instead of the module id. */
+interface ChunkGroup extends Omit<Rolldown.CodeSplittingGroup, 'name' | 'test'> {
+  readonly name: string | ((path: string) => string | null)
+  readonly test?: RegExp | ((path: string) => boolean)
+}
+
+// A page waits for all of its chunks and each chunk costs a request, so the number of chunks is kept small.
+const CHUNK_GROUPS: readonly ChunkGroup[] = [
+  { name: 'react', test: /node_modules\/(?:react|react-dom|scheduler)\//, priority: 4 },
+  { name: 'start', tags: ['$initial'], priority: 3 },
+  // The home page needs the styles of every lab for its thumbnails, but must not load the code of any lab.
+  { name: 'figures', test: /src\/labs\/.*\.module\.css/, priority: 3 },
+  // The home page shares these modules with the run page. This group keeps them out of the large `page`.
+  {
+    name: 'common',
+    test: /\/(?:SharedSvgDefs|exercisePages|useTimelineKeyboardShortcuts|readTextFile|studyProgress)\.|lucide-react/,
+    minShareCount: 2,
+    priority: 3,
+  },
+  { name: 'menus', test: /\/menuLibrary\.ts$/, priority: 3 },
+  // Code shared by several labs. Any shared module that this group omits would join the chunk of one lab, and
+  // the other labs would then load that lab too.
+  {
+    name: 'page',
+    test: (path) => (path.includes('node_modules') ? !LARGE_PACKAGES.test(path) : SHARED_SOURCE.test(path)),
+    minShareCount: 2,
+    priority: 2,
+  },
+  // Few lessons show a chart.
+  { name: 'charts', test: /src\/ui\/chart\//, priority: 2 },
+  // One chunk for each lab and its protocol, because they are always used together.
+  { name: (path) => path.match(/(\w+)\/(?:protocol|views)\.ts$/)?.[1] ?? null, priority: 1 },
+]
+
+/** Returns the rules that divide the site's modules into chunks. `root` is the folder of the clone. */
+export function createChunkGroups(root?: string): Rolldown.CodeSplittingGroup[] {
+  const pathOf = (id: string) => toModulePath(id, root)
+  return CHUNK_GROUPS.map(({ name, test, ...options }) => ({
+    ...options,
+    name: typeof name === 'string' ? name : (id: string) => name(pathOf(id)),
+    test: test && ((id: string) => (test instanceof RegExp ? test.test(pathOf(id)) : test(pathOf(id)))),
+  }))
+}
