@@ -12,6 +12,7 @@ export function lectureOutlinesPlugin(): Plugin {
     load(id) {
       if (id !== `\0${MODULE_ID}`) return undefined
       const outlines = readdirSync(FOLDER)
+        .filter((file) => file.endsWith('.json'))
         .sort()
         .map((file) => ({ id: file.replace('.json', ''), ...JSON.parse(readFileSync(`${FOLDER}/${file}`, 'utf8')) }))
       const isLarge = (key: string, value: unknown) =>

@@ -82,7 +82,9 @@ export const EXAMPLE_COPIES_URL = new URL('../../src/narration/custom/story/exam
 
 /** Returns the code of each file by its name, and of each variant with a bug by the name of its scenario. */
 export function readAllExampleSources(): Record<string, string> {
-  const files = readdirSync(new URL('protocols/', PUBLIC_FOLDER)).map((file) => [file, { file }] as const)
+  const files = readdirSync(new URL('protocols/', PUBLIC_FOLDER))
+    .filter((file) => !file.startsWith('.'))
+    .map((file) => [file, { file }] as const)
   const variants = Object.entries(EXAMPLE_SOURCES).filter(([, { bug }]) => bug)
   return Object.fromEntries([...files, ...variants].map(([name, example]) => [name, readExampleSource(example)]))
 }

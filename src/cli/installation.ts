@@ -17,7 +17,9 @@ export const resolvePublicFile = (name: string): string => resolve(fileURLToPath
 
 /** Returns the names of the built-in scenarios, in the form that `run` accepts. */
 export const listBuiltInScenarioNames = (): string[] =>
-  readdirSync(resolvePublicFile('scenarios')).map((file) => basename(file, '.json'))
+  readdirSync(resolvePublicFile('scenarios'))
+    .filter((file) => file.endsWith('.json'))
+    .map((file) => basename(file, '.json'))
 
 /**
  * Returns the folder in which the user typed the command. `npm run` changes the working directory, and stores the

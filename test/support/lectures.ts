@@ -10,7 +10,9 @@ const FOLDER = new URL('../../public/lectures/', import.meta.url)
 export const LECTURE_IDS = ['lecture-1', 'lecture-2']
 
 /** Every built-in lecture file: the two lectures and the chapters. */
-export const LECTURE_AND_CHAPTER_IDS = readdirSync(FOLDER).map((file) => file.replace('.json', ''))
+export const LECTURE_AND_CHAPTER_IDS = readdirSync(FOLDER)
+  .filter((file) => file.endsWith('.json'))
+  .map((file) => file.replace('.json', ''))
 
 export const CHAPTER_IDS = LECTURE_AND_CHAPTER_IDS.filter((id) => id.startsWith('chapter-'))
 
