@@ -129,7 +129,7 @@ export const CLI_SUBCOMMANDS: Readonly<Record<string, CliSubcommand | CliSubcomm
     operand: 'FILE',
     needsOperand: true,
     description: [
-      'runs a PySpark program with this computer’s python3, and can record it for the app;',
+      'runs a PySpark program with this computer’s Python 3, and can record it for the app;',
       'exits with status 1 if the program fails',
     ],
     runWithArguments: async (args) => (await import('./spark/sparkCommand.ts')).runSparkCommand(args),

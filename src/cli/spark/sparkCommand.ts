@@ -1,5 +1,5 @@
 import { readFileSync, statSync } from 'node:fs'
-import { basename, relative, resolve, sep } from 'node:path'
+import { basename, isAbsolute, relative, resolve, sep } from 'node:path'
 import * as v from 'valibot'
 import { formatErrorLines, type ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
@@ -28,7 +28,7 @@ import { runWithLocalPython } from './localPython.ts'
 const EXIT_PROGRAM_FAILED = 1
 const OPTIONS = ['scenario', 'executors']
 const HELP = `Usage: ${cliCommandPrefix} spark FILE [ARGUMENT ...] [--option value ...]
-Runs a PySpark program that uses RDDs with this computer's python3. Spark and Java are not needed.
+Runs a PySpark program that uses RDDs with this computer's Python 3. Spark and Java are not needed.
 FILE is a .py file, or a scenario (.json) with a Python program. The program can use all your files, like any script.
   --scenario FILE          save the run, to step through it in the app
   --executors 3            the number of executors, which is also the default number of partitions
@@ -78,8 +78,11 @@ function readInputFiles(paths: readonly string[]): Pick<SparkConfig, 'input'> {
   if (sumOverItems(existing, (path) => statSync(path).size) > SPARK_INPUT_LIMITS.bytes)
     throw new UserCodeError(`The input is larger than ${SPARK_INPUT_LIMITS.bytes / 1e6} MB. Use a sample of it.`)
   const files = existing.map((path) => {
-    const parts = relative(getUserWorkingDirectory(), path).split(sep)
-    return { name: parts.slice(parts[0] === '..' ? -2 : 0).join('/'), text: readFileSync(path, 'utf8') }
+    const relativePath = relative(getUserWorkingDirectory(), path)
+    const parts = relativePath.split(sep)
+    // On Windows, the path to a file on another drive stays absolute.
+    const isOutside = parts[0] === '..' || isAbsolute(relativePath)
+    return { name: parts.slice(isOutside ? -2 : 0).join('/'), text: readFileSync(path, 'utf8') }
   })
   return files.length === 0 ? {} : { input: { files } }
 }

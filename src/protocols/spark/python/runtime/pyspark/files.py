@@ -22,7 +22,9 @@ class Split(NamedTuple):
 
 
 def local_path(path: object) -> str:
-    return re.sub(r'^file:(//)?', '', os.fspath(path))
+    local = re.sub(r'^file:(//)?', '', os.fspath(path))
+    # On Windows, the URL file:///C:/data names the path C:/data.
+    return re.sub(r'^/(?=[A-Za-z]:)', '', local) if os.name == 'nt' else local
 
 
 def expand_braces(pattern: str) -> list[str]:
