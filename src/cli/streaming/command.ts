@@ -6,6 +6,7 @@ import { type StreamingResult, StreamingTaskError } from '../../protocols/mapred
 import { getUserWorkingDirectory } from '../installation.ts'
 import { writeJsonLine, writeStdout } from '../output.ts'
 import { checkAppIsBuilt, serveAppWithScenario } from '../page.ts'
+import { withForwardSlashes } from '../platform.ts'
 import { throwIfInputIsInvalid } from '../portable/inputError.ts'
 import { CliProgressReporter } from '../progress.ts'
 import { describeFilesThatHadoopRefuses, formatHadoopCommandParts } from './hadoopCommand.ts'
@@ -58,7 +59,7 @@ export async function runStreamingCommand(args: readonly string[]): Promise<numb
   await writeJsonLine({
     status: 'succeeded',
     output: job.output,
-    files: result.partFiles.map((name) => join(job.output, name)),
+    files: result.partFiles.map((name) => withForwardSlashes(join(job.output, name))),
     mapTasks,
     reduceTasks,
     counters,

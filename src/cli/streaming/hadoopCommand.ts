@@ -1,4 +1,4 @@
-import { basename, normalize, resolve, sep } from 'node:path'
+import { basename, resolve, sep } from 'node:path'
 import { distinctItems } from '../../engine/text/collections.ts'
 import {
   formatHadoopOption,
@@ -11,7 +11,8 @@ import type {
   StreamingJob,
 } from '../../protocols/mapreduce/streaming/streamingJob.ts'
 import { getUserWorkingDirectory } from '../installation.ts'
-import { findShippedFileByCommandPath } from './run/workspace.ts'
+import { withForwardSlashes } from '../platform.ts'
+import { findShippedFileByCommandPath, normalizeTaskPath } from './run/workspace.ts'
 
 /** This path is printed without further quoting, because the shell must expand `$HADOOP_HOME` and the `*`. */
 const DEFAULT_STREAMING_JAR = '"$HADOOP_HOME"/share/hadoop/tools/lib/hadoop-streaming-*.jar'
@@ -19,7 +20,7 @@ const DEFAULT_STREAMING_JAR = '"$HADOOP_HOME"/share/hadoop/tools/lib/hadoop-stre
 function withUnshippedFiles(shipped: readonly FileShippedToTasks[], paths: readonly string[]): FileShippedToTasks[] {
   const files = [...shipped]
   for (const path of paths) {
-    if (files.some((file) => normalize(file.path) === path)) continue
+    if (files.some((file) => normalizeTaskPath(file.path) === path)) continue
     const isNameTaken = files.some(({ name }) => name === basename(path))
     files.push({ path, name: isNameTaken ? path.replace(/[/\\]/g, '_') : basename(path) })
   }
@@ -57,7 +58,8 @@ export function describeFilesThatHadoopRefuses(job: StreamingJob, unshippedPaths
 function withTaskFileNames(command: StreamingCommand, files: readonly FileShippedToTasks[]): string {
   return command.text.replace(/[^\s;|&<=()'"]*[/\\][^\s;|&<=()'"]*/g, (word) => {
     const file = findShippedFileByCommandPath(files, word, getUserWorkingDirectory())
-    return file === undefined || normalize(word) === file.name ? word : `./${file.name}`
+    if (file === undefined) return word
+    return normalizeTaskPath(word) === file.name ? withForwardSlashes(word) : `./${file.name}`
   })
 }
 

@@ -11,6 +11,7 @@ import type {
   StreamingCommand,
   StreamingJob,
 } from '../../protocols/mapreduce/streaming/streamingJob.ts'
+import { isWindows, withForwardSlashes } from '../platform.ts'
 import { throwIfInputIsInvalid } from '../portable/inputError.ts'
 
 /** Builds a job from its flags, without reading any file. Throws an InputError that lists every mistake. */
@@ -76,7 +77,8 @@ function toLocalPath(path: string, { errors }: StreamingDiagnostics): string {
   const local = path.replace(/^file:(\/\/)?/, '')
   if (/^(hdfs:|[a-z][a-z0-9]+:\/\/)/i.test(local))
     errors.push({ path, text: 'Clusterscope reads and writes only local files. Use a path on this computer.' })
-  return local
+  // On Windows, the URL `file:///C:/data` names the path `C:/data`.
+  return isWindows() ? withForwardSlashes(local).replace(/^\/(?=[a-z]:)/i, '') : local
 }
 
 function parseShippedFiles(flags: StreamingFlagValues, diagnostics: StreamingDiagnostics): FileShippedToTasks[] {

@@ -14,6 +14,7 @@ import type {
   StreamingRunOptions,
 } from '../../protocols/mapreduce/streaming/streamingResult.ts'
 import { getUserWorkingDirectory } from '../installation.ts'
+import { withForwardSlashes } from '../platform.ts'
 import { InputError } from '../portable/inputError.ts'
 import { findInputEncodingWarnings, findScriptWarnings } from './run/fileWarnings.ts'
 import { listStreamingInputFiles, type StreamingInputFile } from './run/inputPaths.ts'
@@ -138,7 +139,7 @@ async function recordInputFiles(
       if (!recorder.reserve(chunk.length)) return []
       content += chunk.toString('latin1')
     }
-    recorded.push({ name: relative(folder, path), content })
+    recorded.push({ name: withForwardSlashes(relative(folder, path)), content })
   }
   return recorded
 }

@@ -2,10 +2,11 @@ import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:chil
 import { constants } from 'node:os'
 import type { Readable } from 'node:stream'
 import { setImmediate as nextTurn } from 'node:timers/promises'
+import { isWindows } from '../../platform.ts'
 import type { LineSplitter } from './lineSplitter.ts'
 
 export interface ChildProcessOptions {
-  /** The program's absolute path, and its arguments. */
+  /** The program and its arguments. */
   readonly argv: readonly string[]
   readonly folder: string
   readonly environment: NodeJS.ProcessEnv
@@ -35,8 +36,6 @@ const HADOOP_PIPE_BUFFER_BYTES = 128 * 1024
 const MAX_TIMEOUT_TICK_ms = 250
 /** After a program has failed, its background processes get this much time to close the output streams. */
 const FAILURE_GRACE_ms = 1000
-
-const isWindows = process.platform === 'win32'
 
 /**
  * A shell script that connects the program to real pipes, as Hadoop does. Node.js would use sockets, and the program
@@ -114,7 +113,7 @@ export async function runCommandProcess(request: ChildProcessOptions): Promise<P
 
 function startProcess({ argv, folder, environment }: ChildProcessOptions): ChildProcessWithoutNullStreams {
   const options = { cwd: folder, env: environment }
-  if (isWindows) return spawn(argv[0] as string, argv.slice(1), options)
+  if (isWindows()) return spawn(argv[0] as string, argv.slice(1), options)
   // `detached` starts a new process group, so that one signal reaches the program and all of its children.
   return spawn('/bin/sh', ['-c', PIPE_SCRIPT, 'sh', ...argv], {
     ...options,
@@ -126,7 +125,7 @@ function startProcess({ argv, folder, environment }: ChildProcessOptions): Child
 function killWithChildren({ pid, exitCode }: ChildProcessWithoutNullStreams): void {
   if (pid === undefined) return
   try {
-    if (!isWindows) process.kill(-pid, 'SIGKILL')
+    if (!isWindows()) process.kill(-pid, 'SIGKILL')
     else if (exitCode === null) spawnSync('taskkill', ['/pid', String(pid), '/t', '/f'])
   } catch {
     // Every process of the group has already exited.

@@ -1,15 +1,16 @@
 // Finds mistakes in a job's files before the job starts, because they can make it fail with a misleading message.
 
-import { basename, join, normalize, relative, resolve } from 'node:path'
+import { basename, join, relative, resolve } from 'node:path'
 import { distinctItems, namesOfItems, withoutItem } from '../../../engine/text/collections.ts'
 import { decodeTextFile } from '../../../engine/text/decode.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { isPythonScript, linesOfPythonCode } from '../../../protocols/mapreduce/streaming/python2.ts'
 import type { FileShippedToTasks, StreamingJob } from '../../../protocols/mapreduce/streaming/streamingJob.ts'
+import { withForwardSlashes } from '../../platform.ts'
 import { isRegularFile, readStartOfFile } from './findProgram.ts'
 import type { StreamingInputFile } from './inputPaths.ts'
 import { readBytesOfSplit } from './splitReader.ts'
-import { wordsOfCommand } from './workspace.ts'
+import { normalizeTaskPath, wordsOfCommand } from './workspace.ts'
 
 /** Returns one warning for each kind of input file that is not UTF-8 text. Reads only the start of each file. */
 export async function findInputEncodingWarnings(
@@ -22,7 +23,7 @@ export async function findInputEncodingWarnings(
       const problem = describeEncoding(start)
       if (problem === undefined) break
       const first = problems.get(problem)
-      if (first === undefined) problems.set(problem, { name: relative(folder, path), others: 0 })
+      if (first === undefined) problems.set(problem, { name: withForwardSlashes(relative(folder, path)), others: 0 })
       else first.others++
       break
     }
@@ -49,13 +50,13 @@ const SHELL = /^(ba|da|k|z)?sh$/
 /** Returns warnings about the scripts that are copied into each task's working directory. */
 export function findScriptWarnings(job: StreamingJob, files: readonly FileShippedToTasks[], folder: string): string[] {
   const commands = [job.mapper, job.combiner, job.reducer].map((command) =>
-    wordsOfCommand(command).map((word) => normalize(word)),
+    wordsOfCommand(command).map(normalizeTaskPath),
   )
   // A command can also name a script inside a folder that was passed to `-file` or `-files`.
   const scriptsInFolders = files.flatMap(({ path, name }) =>
     distinctItems(commands.flat())
-      .filter((word) => word.startsWith(join(name, '/')))
-      .map((word) => ({ path: join(path, relative(name, word)), name: word })),
+      .filter((word) => word.startsWith(`${name}/`))
+      .map((word) => ({ path: withForwardSlashes(join(path, relative(name, word))), name: word })),
   )
   return [...files, ...scriptsInFolders].flatMap(({ path, name }) => {
     if (!isRegularFile(resolve(folder, path))) return []

@@ -1,7 +1,7 @@
 import { accessSync, closeSync, constants, openSync, readSync, statSync } from 'node:fs'
 import { basename, delimiter, resolve } from 'node:path'
+import { isWindows } from '../../platform.ts'
 
-const EXECUTABLE_SUFFIXES = process.platform === 'win32' ? ['.exe', '.com', ''] : ['']
 /** Only this many bytes of a file are read. That covers a whole script, and avoids loading a large data file. */
 const MAX_SCRIPT_BYTES = 65_536
 
@@ -25,8 +25,9 @@ function isExecutableFile(path: string): boolean {
 /** Returns the absolute path of a program. Like Hadoop, it looks in the task's working directory before the PATH. */
 export function findTaskProgram(name: string, folder: string, searchPath = ''): string | undefined {
   const folders = name === basename(name) ? [folder, ...searchPath.split(delimiter)] : [folder]
+  const suffixes = isWindows() ? ['.exe', '.com', ''] : ['']
   return folders
-    .flatMap((candidate) => EXECUTABLE_SUFFIXES.map((suffix) => resolve(folder, candidate, name + suffix)))
+    .flatMap((candidate) => suffixes.map((suffix) => resolve(folder, candidate, name + suffix)))
     .find(isExecutableFile)
 }
 

@@ -1,5 +1,5 @@
 import { lstatSync, mkdirSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname, join, toNamespacedPath } from 'node:path'
 import { InputError } from '../../portable/inputError.ts'
 import { runAndWrapWriteErrors } from './byteBuffer.ts'
 
@@ -45,7 +45,9 @@ export class StreamingOutputFolder {
   discard(): void {
     rmSync(this.#path, { recursive: true, force: true, maxRetries: 3 })
     try {
-      for (let path = this.#path; path !== this.#firstCreated; path = dirname(path)) rmdirSync(dirname(path))
+      // On Windows, `mkdirSync` may return a path with the prefix `\\?\`, so both paths are compared in that form.
+      const last = toNamespacedPath(this.#firstCreated)
+      for (let path = this.#path; toNamespacedPath(path) !== last; path = dirname(path)) rmdirSync(dirname(path))
     } catch {
       // Another program has put files into the parent folder, so the folder must stay.
     }

@@ -5,16 +5,12 @@ import { describeChangesNeededForPython3 } from '../../../protocols/mapreduce/st
 import type { StreamingCommand, StreamingCommandRole } from '../../../protocols/mapreduce/streaming/streamingJob.ts'
 import { StreamingTaskError } from '../../../protocols/mapreduce/streaming/streamingResult.ts'
 import { createTaskEnvironment, type StreamingTask } from '../../../protocols/mapreduce/streaming/taskEnvironment.ts'
+import { isWindows, withForwardSlashes } from '../../platform.ts'
 import { type ChildProcessOptions, type ProcessOutcome, runCommandProcess } from './commandProcess.ts'
-import {
-  explainMissingProgram,
-  explainScriptFailure,
-  findTaskProgram,
-  isRegularFile,
-  readStartOfFile,
-} from './findProgram.ts'
+import { explainScriptFailure, isRegularFile, readStartOfFile } from './findProgram.ts'
 import type { StreamingJobContext } from './jobContext.ts'
 import { type LineHandler, LineSplitter, LineTooLongError } from './lineSplitter.ts'
+import { planTaskLaunch } from './taskLaunch.ts'
 import { wordsOfCommand } from './workspace.ts'
 
 const MAX_ERROR_LINES = 20
@@ -51,23 +47,19 @@ export async function runTaskCommand(
       return
     }
     await context.workspace.withTaskFolders(async (folder, temporary) => {
-      const environment: NodeJS.ProcessEnv = {
-        ...process.env,
-        ...createTaskEnvironment(context, task),
-        TMPDIR: temporary,
-      }
+      const environment = createProcessEnvironment(context, task, temporary)
       const searchPath = environment.PATH ?? process.env.PATH
-      const [name, ...args] = command.argv
-      const program = findTaskProgram(name, folder, searchPath)
-      if (program === undefined)
-        throw failure('could not start', explainMissingProgram(name, folder), explainPython2(command, folder))
+      const [, ...args] = command.argv
+      const launch = planTaskLaunch(command.argv, folder, searchPath)
+      if ('problem' in launch) throw failure('could not start', launch.problem, explainPython2(command, folder))
+      if (launch.warning !== undefined) context.report.warn(launch.warning, task.number, launch.warning)
       const errorOutput = new LineSplitter(createErrorLineHandler(context, task, errorLines))
-      const request = { argv: [program, ...args], folder, environment, input, output, errorOutput, signal }
+      const request = { argv: launch.argv, folder, environment, input, output, errorOutput, signal }
       const outcome = await runCommandProcess({ ...request, timeout_ms: job.taskTimeout_ms })
       const problem = describeOutcome(outcome, context)
       if (problem === undefined) return
       if (problem.hint !== undefined) throw failure(problem.event, problem.hint)
-      const cause = explainScriptFailure(program, folder, searchPath)
+      const cause = isWindows() ? undefined : explainScriptFailure(launch.argv[0], folder, searchPath)
       const hasStarted = cause === undefined && outcome.status !== STATUS_NOT_FOUND
       const python2 = explainPython2(command, folder, hasStarted ? errorLines.join('\n') : undefined)
       throw failure(problem.event, cause, python2, (cause ?? python2) ? undefined : explainCommand(args, errorLines))
@@ -80,9 +72,29 @@ export async function runTaskCommand(
   context.report.warn(`standard error of ${role}`, task.number, text.join('\n'))
 }
 
+function createProcessEnvironment(
+  context: StreamingJobContext,
+  task: StreamingTask,
+  temporary: string,
+): NodeJS.ProcessEnv {
+  if (!isWindows()) return { ...process.env, ...createTaskEnvironment(context, task), TMPDIR: temporary }
+  // Scripts take the input file's name from a URL such as `file:/C:/data/a.txt` by splitting it at slashes.
+  const split = task.split && { ...task.split, path: withForwardSlashes(task.split.path).replace(/^(?!\/)/, '/') }
+  return {
+    // Python would otherwise read and write pipes in a code page such as Windows-1252. Its CRLF line endings need no
+    // setting, because LineSplitter accepts them.
+    PYTHONUTF8: '1',
+    ...process.env,
+    ...createTaskEnvironment(context, { ...task, split }),
+    TMPDIR: temporary,
+    TEMP: temporary,
+    TMP: temporary,
+  }
+}
+
 function formatTask({ number, split }: StreamingTask, folder: string): string {
   if (split === undefined) return `reduce task ${number}`
-  const file = relative(folder, split.path)
+  const file = withForwardSlashes(relative(folder, split.path))
   const range = split.length === 0 ? 'empty' : `bytes ${split.offset} to ${split.offset + split.length - 1}`
   return `map task ${number} (${file.startsWith('..') ? split.path : file}, ${range})`
 }

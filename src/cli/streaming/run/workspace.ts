@@ -19,6 +19,7 @@ import type {
   StreamingCommand,
   StreamingJob,
 } from '../../../protocols/mapreduce/streaming/streamingJob.ts'
+import { isWindows, withForwardSlashes } from '../../platform.ts'
 import { InputError } from '../../portable/inputError.ts'
 import { runAndWrapWriteErrors } from './byteBuffer.ts'
 import { findTaskProgram, isRegularFile } from './findProgram.ts'
@@ -45,7 +46,7 @@ export class StreamingWorkspace {
 
   /** Copies the files, so that they can be made executable without changing the originals. */
   ship(files: readonly FileShippedToTasks[], folder: string): void {
-    this.#maxParentSteps = maxOverItems(files, ({ name }) => name.split(sep).lastIndexOf('..') + 1, 0)
+    this.#maxParentSteps = maxOverItems(files, ({ name }) => name.split('/').lastIndexOf('..') + 1, 0)
     for (const { path, name } of files) {
       if (this.#names.includes(name)) continue
       const source = resolve(folder, path)
@@ -73,7 +74,7 @@ export class StreamingWorkspace {
         const [copy, link] = [join(this.#workingDirectoryIn(this.#shipped), name), join(workingDirectory, name)]
         mkdirSync(dirname(link), { recursive: true })
         // Windows lets only administrators create symbolic links.
-        if (process.platform === 'win32') cpSync(copy, link, { recursive: true })
+        if (isWindows()) cpSync(copy, link, { recursive: true })
         else symlinkSync(copy, link)
       }
     })
@@ -110,6 +111,9 @@ function copyAsExecutable(source: string, copy: string): void {
   chmodSync(copy, 0o700)
 }
 
+/** Converts a path in a command to the form in which the job's files are named, such as `src/mapper.py`. */
+export const normalizeTaskPath = (path: string): string => withForwardSlashes(normalize(path))
+
 /** Returns the file from `-file` or `-files` that `word`, a path in a command, refers to. */
 export function findShippedFileByCommandPath(
   files: readonly FileShippedToTasks[],
@@ -118,7 +122,7 @@ export function findShippedFileByCommandPath(
 ): FileShippedToTasks | undefined {
   const locate = (path: string) => (existsSync(path) ? realpathSync(path) : path)
   return (
-    findByName(files, normalize(word)) ??
+    findByName(files, normalizeTaskPath(word)) ??
     files.find(({ path }) => locate(resolve(folder, path)) === locate(resolve(folder, word)))
   )
 }
@@ -145,11 +149,11 @@ export function findNeededButUnshippedFiles(job: StreamingJob, folder: string): 
   const searchPath = job.environment.PATH ?? process.env.PATH
   // An installed program such as `sort` must not be replaced by a local file that happens to have the same name.
   const isInstalled = (word: string) => word === basename(word) && findTaskProgram(word, sep, searchPath) !== undefined
-  const isShipped = (path: string) => job.files.some(({ name }) => path === name || path.startsWith(name + sep))
+  const isShipped = (path: string) => job.files.some(({ name }) => path === name || path.startsWith(`${name}/`))
   const paths = [job.mapper, ...(job.reducers > 0 ? [job.combiner, job.reducer] : [])]
     .flatMap(wordsOfCommand)
     .filter((word) => !isAbsolute(word) && isRegularFile(resolve(folder, word)) && !isInstalled(word))
-    .map((word) => normalize(word))
+    .map(normalizeTaskPath)
   return distinctItems(paths)
     .filter((path) => !isShipped(path))
     .map((path) => ({ path, name: path }))
