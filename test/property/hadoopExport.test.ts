@@ -1,12 +1,15 @@
 /** @module-tag slow */
+
 import fc from 'fast-check'
-import { beforeAll, expect, test } from 'vitest'
+import { beforeAll, beforeEach, expect, test } from 'vitest'
 import { loadMapReduceSandbox } from '../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { runPipe, simulatedOutput } from '../support/exportedJob.ts'
 import { inputCount } from '../support/inputCount.ts'
+import { requirePosix } from '../support/platform.ts'
 import { read } from '../support/scenarios.ts'
 
 beforeAll(() => loadMapReduceSandbox())
+beforeEach(requirePosix)
 
 const WORDS = ['a', 'rose', 'Zoo', '7', '007', '3.10', '-2.5', '[1]', '{}', '"q"', '$(x)', 'é', '漢', '😀', '\ufeff']
 const text = fc

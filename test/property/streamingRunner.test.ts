@@ -1,14 +1,18 @@
 /** @module-tag slow */
+
 import fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { runStreamingJob } from '../../src/cli/streaming/runStreamingJob.ts'
 import { inputSplitRanges } from '../../src/engine/input/inputSplits.ts'
 import { readRecordsOfSplit } from '../../src/engine/input/recordReader.ts'
 import { createKeyComparator } from '../../src/protocols/mapreduce/hadoop/keyComparator.ts'
 import { createPartitioner } from '../../src/protocols/mapreduce/hadoop/keyPartitioner.ts'
 import type { StreamingJob } from '../../src/protocols/mapreduce/streaming/streamingJob.ts'
+import { requirePosix } from '../support/platform.ts'
 import { splitKeyValueLine } from '../support/referenceKeyValueSplit.ts'
 import { commandOf, createJobFolder, readJobOutput, streamingJobWith } from '../support/streamingRunner.ts'
+
+beforeEach(requirePosix)
 
 const CAT = commandOf('cat')
 const PIECES = ['a', 'b', 'ab', '1', '10', '-', '.', '::', '\t', '\t', '\n', '\n', '\n', '\r', '\r\n', '\0', '\xff']

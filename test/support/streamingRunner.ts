@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { onTestFinished } from 'vitest'
@@ -6,7 +6,8 @@ import type { StreamingCommand, StreamingJob } from '../../src/protocols/mapredu
 
 /** Creates a folder with the given files, whose contents are byte strings. The folder is removed after the test. */
 export function createJobFolder(files: Record<string, string>): string {
-  const folder = mkdtempSync(join(tmpdir(), 'streaming-test-'))
+  // A child process reports the real path of its folder, and the temporary folder of macOS is behind a symbolic link.
+  const folder = realpathSync.native(mkdtempSync(join(tmpdir(), 'streaming-test-')))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   for (const [name, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true })

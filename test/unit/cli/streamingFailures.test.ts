@@ -1,12 +1,14 @@
 /** @module-tag slow */
+
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, inject, onTestFinished, test } from 'vitest'
+import { beforeEach, describe, expect, inject, onTestFinished, test } from 'vitest'
 import { runStreamingJob } from '../../../src/cli/streaming/runStreamingJob.ts'
 import type { StreamingJob } from '../../../src/protocols/mapreduce/streaming/streamingJob.ts'
 import { StreamingTaskError } from '../../../src/protocols/mapreduce/streaming/streamingResult.ts'
+import { requirePosix } from '../../support/platform.ts'
 import {
   commandOf,
   createJobFolder,
@@ -39,6 +41,8 @@ function isChildRunning(folder: string): boolean {
 }
 
 describe('a failing streaming job', { tags: ['slow'] }, () => {
+  beforeEach(requirePosix)
+
   test.each<[string, Record<string, string>, Partial<StreamingJob>]>([
     ['a reducer that fails', {}, { reducer: shellCommand('cat; seq 30 >&2; exit 3') }],
     ['a combiner that is killed', {}, { combiner: shellCommand('exec 2>&-; kill -INT $$') }],

@@ -1,13 +1,15 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
+import { withForwardSlashes } from '../../../src/cli/platform.ts'
 import { InputError } from '../../../src/cli/portable/inputError.ts'
 import { listStreamingInputFiles } from '../../../src/cli/streaming/run/inputPaths.ts'
 import { LineSplitter } from '../../../src/cli/streaming/run/lineSplitter.ts'
 import { runStreamingJob } from '../../../src/cli/streaming/runStreamingJob.ts'
 import type { StreamingJob } from '../../../src/protocols/mapreduce/streaming/streamingJob.ts'
 import type { StreamingRunOptions } from '../../../src/protocols/mapreduce/streaming/streamingResult.ts'
+import { requirePosix } from '../../support/platform.ts'
 import {
   commandOf,
   createJobFolder,
@@ -54,7 +56,9 @@ describe('input paths', () => {
       'z.bz2',
     ]
     const folder = createJobFolder(Object.fromEntries(names.map((name) => [name, ''])))
-    return listStreamingInputFiles(patterns, folder, isRecursive).map(({ path }) => path.slice(folder.length + 1))
+    return listStreamingInputFiles(patterns, folder, isRecursive).map(({ path }) =>
+      withForwardSlashes(relative(folder, path)),
+    )
   }
 
   test.each([
@@ -78,6 +82,8 @@ describe('input paths', () => {
 })
 
 describe('a streaming job', { tags: ['slow'] }, () => {
+  beforeEach(requirePosix)
+
   test('counts words with a combiner, and reports Hadoop’s counters', async () => {
     const { output, counters, warnings } = await run(
       { 'in/1': 'to be or not to be\n', 'in/2': 'to do' },

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, inject, test } from 'vitest'
+import { beforeEach, describe, expect, inject, test } from 'vitest'
 import { findStepNumbersOfKeySteps } from '../../../src/engine/record/keySteps.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { narratedMapReduceProtocol } from '../../../src/narration/mapreduce/protocol.ts'
@@ -15,6 +15,7 @@ import {
   formatCommandForDisplay,
   toUniqueHdfsFileNames,
 } from '../../../src/protocols/mapreduce/streaming/displayNames.ts'
+import { requirePosix } from '../../support/platform.ts'
 import { read } from '../../support/scenarios.ts'
 import { commandOf, createJobFolder, readJobOutput } from '../../support/streamingRunner.ts'
 import { untrueKeySteps } from '../../support/untrueKeySteps.ts'
@@ -96,6 +97,8 @@ const CASES: [string, Record<string, string>, string[]][] = [
 ]
 
 describe('a recorded job', () => {
+  beforeEach(requirePosix)
+
   test.for(CASES)('with %s replays the real part files, also after faults', SLOW, ([, files, args]) => {
     const { folder, stdout, readScenario } = runJob(files, args)
     const document = readScenario()
@@ -176,6 +179,8 @@ describe('a recorded job', () => {
 })
 
 describe('--scenario', () => {
+  beforeEach(requirePosix)
+
   test('stores no variables and no absolute paths', SLOW, () => {
     const folder = createJobFolder({ ...WORDS, 'map.awk': '{ print $1 }' })
     const paths = ['-input', join(folder, 'in'), '-output', join(folder, 'out')]
@@ -239,7 +244,8 @@ test('input files get distinct names that a scenario allows', () => {
   ])
 })
 
-test('the saved key steps name no worker, and all occur as milestones of the run', SLOW, () => {
+test('the saved key steps name no worker, and all occur as milestones of the run', SLOW, (context) => {
+  requirePosix(context)
   const document = runJob(WORDS, [...MAPPER, '-reducer', SUM, '-numReduceTasks', '2']).readScenario()
   expect(document.beats.filter(({ at }) => /w\d/.test(at))).toEqual([])
   expect(findStepNumbersOfKeySteps(record(read(document)), document.beats.slice(1), false)).not.toContain(undefined)

@@ -22,6 +22,7 @@ import { parsePythonJob } from '../../../../src/protocols/mapreduce/streaming/pa
 import { UnsavableJobError } from '../../../../src/protocols/mapreduce/streaming/recordedScenario.ts'
 import { installHadoopStandIn, withExportedFiles } from '../../../support/exportedJob.ts'
 import { startPythonForJob } from '../../../support/localPythonJob.ts'
+import { requirePosix } from '../../../support/platform.ts'
 import { requirePython } from '../../../support/python.ts'
 import { STREAMING_COURSE_JOBS } from '../../../support/streamingCourseJobs.ts'
 import { createJobFolder } from '../../../support/streamingRunner.ts'
@@ -129,7 +130,8 @@ os.environ["MARK"] = "set"
 describe('a Python job in the page', { tags: ['slow'] }, () => {
   beforeEach(requirePython)
 
-  test.each(JOBS)('records the same tasks as the exported command: %s', async (_, job, input) => {
+  test.for(JOBS)('records the same tasks as the exported command: %s', async ([, job, input], context) => {
+    requirePosix(context)
     const { texts, input: inputFiles } = createPythonJobFiles(job, toFiles(input))
     const exported = Object.entries(texts).map(([path, text]) => [path, encodeUtf8(text)])
     const folder = createJobFolder({ ...Object.fromEntries(exported), ...inputFiles })
@@ -148,7 +150,8 @@ describe('a Python job in the page', { tags: ['slow'] }, () => {
     expect(python).toMatchObject(job)
   })
 
-  test('hadoop.sh runs the user’s unchanged scripts', async () => {
+  test('hadoop.sh runs the user’s unchanged scripts', async (context) => {
+    requirePosix(context)
     const files = createPythonJobFiles(HELPER_JOB, toFiles(TEXT))
     expect(files.texts['scripts/mapper.py']).toBe(HELPER_JOB.mapper.text)
     const { stdout, stderr } = withExportedFiles(files, (folder) => {

@@ -1,11 +1,13 @@
-import { beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { COURSE_ASSIGNMENT_JOBS } from '../../../../src/protocols/mapreduce/user-functions/courseJobs.ts'
 import { EXAMPLE_JOBS, exampleJobFunctions } from '../../../../src/protocols/mapreduce/user-functions/exampleJobs.ts'
 import { loadMapReduceSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { installHadoopStandIn, runPipe, simulatedOutput, withExportedJob } from '../../../support/exportedJob.ts'
+import { requirePosix } from '../../../support/platform.ts'
 import { job, publicJob } from './support.ts'
 
 beforeAll(() => loadMapReduceSandbox())
+beforeEach(requirePosix)
 
 const files = [
   { name: 'a.txt', text: 'to be or  not to be\nÄpfel 2.5\nÄpfel 12\n' },

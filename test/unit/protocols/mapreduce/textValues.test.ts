@@ -9,6 +9,7 @@ import {
 import { loadMapReduceSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { computeEffectOfParsingTextValues } from '../../../../src/protocols/mapreduce/user-functions/textValues.ts'
 import { runPipe, simulatedOutput } from '../../../support/exportedJob.ts'
+import { requirePosix } from '../../../support/platform.ts'
 import { job, jobDocument } from './support.ts'
 
 beforeAll(() => loadMapReduceSandbox())
@@ -60,7 +61,8 @@ describe.each([
     for (const parseTextValues of [true, false]) expect(differenceOf(configWith({ parseTextValues }))).toBeUndefined()
   })
 
-  test('are converted with parseTextValues, also in the exported job', { tags: ['slow'] }, () => {
+  test('are converted with parseTextValues, also in the exported job', { tags: ['slow'] }, (context) => {
+    requirePosix(context)
     const scenario = job(configWith({ parseTextValues: true }))
     expect([simulatedOutput(scenario), runPipe(scenario).stdout]).toEqual([converted, converted])
   })
