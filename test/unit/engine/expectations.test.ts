@@ -1,7 +1,7 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
-import { publicScenario, publicScenarioNames, publicText, read, withPublicFiles } from '../../support/scenarios.ts'
+import { publicScenario, publicScenarioNames, publicText, read } from '../../support/scenarios.ts'
 
 function expectation(name, property, outcome, change = {}) {
   const scenario = read({ ...JSON.parse(publicText(name)), ...change, expect: [{ property, outcome }] })
@@ -46,7 +46,33 @@ test('a property that holds does not meet the expectation undecided', () => {
   })
 })
 
-test.each(publicScenarioNames)('the built-in scenario %s meets its own expectations', { tags: ['slow'] }, (name) => {
-  const scenario = withPublicFiles(publicScenario(name))
-  expect(simulate(getLoadedProtocol(scenario.lab), scenario).expect.filter(({ met }) => !met)).toEqual([])
+const QUICK_SCENARIOS = [
+  'chord-join-50',
+  'quorum-stale-read',
+  'raft-election',
+  'mesos-two-frameworks',
+  'mapreduce-hello-world',
+  'mapreduce-hdfs-write',
+]
+
+describe('the built-in scenarios', () => {
+  // A scenario without expectations could not fail here. Its golden file records the outcome of each property.
+  const cases = publicScenarioNames
+    .map((name) => ({ name, expectations: JSON.parse(publicText(name)).expect ?? [] }))
+    .filter(({ expectations }) => expectations.length > 0)
+  const isQuick = ({ name }) => QUICK_SCENARIOS.includes(name)
+
+  function expectOwnExpectations({ name, expectations }) {
+    const scenario = publicScenario(name)
+    const results = simulate(getLoadedProtocol(scenario.lab), scenario).expect
+    expect(results).not.toHaveLength(0)
+    expect(results).toMatchObject(expectations.map((expected) => ({ ...expected, met: true })))
+  }
+
+  test.each(cases.filter(isQuick))('$name meets its own expectations', expectOwnExpectations)
+  test.each(cases.filter((one) => !isQuick(one)))(
+    '$name meets its own expectations',
+    { tags: ['slow'] },
+    expectOwnExpectations,
+  )
 })
