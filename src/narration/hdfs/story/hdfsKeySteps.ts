@@ -67,7 +67,13 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
           say`${changedValueInSentence('No reply came in time')}, because ${timeout.cause}. So ${timeout.reaction}.`,
         )
       : [],
-    failure ? at(failure.lastStep, 'Request fails', describeFailedHdfsRequest(run, failure).says) : [],
+    failure
+      ? at(
+          failure.lastStep,
+          'Request fails',
+          describeFailedHdfsRequest(run, failure, run.recording.frame(failure.lastStep)).says,
+        )
+      : [],
     atFact(
       'datanodesMarkedDead',
       'Marked dead',

@@ -107,10 +107,10 @@ function explainFailure(run: FinishedHdfsRun, request: HdfsFileRequest): Sentenc
   return fault ? say`${describeMessageFault(fault)} and ${text}` : [text]
 }
 
-export function describeFailedHdfsRequest(run: FinishedHdfsRun, request: HdfsFileRequest): Conclusion {
+/** @param frame the moment that the sentence describes. A failed write's lease can expire long after the failure. */
+export function describeFailedHdfsRequest(run: FinishedHdfsRun, request: HdfsFileRequest, frame = run.end): Conclusion {
   const { command, operation, subject } = request
-  const write =
-    command.do === 'write' && operation && hdfsWriteResultOf(operation, mapReduceClusterOf(run.end).namenode)
+  const write = command.do === 'write' && operation && hdfsWriteResultOf(operation, mapReduceClusterOf(frame).namenode)
   const rest =
     write && write.outcome === 'recovered'
       ? `; when the lease expired, the namenode closed the file with ${formatFileSize(write.stored_bytes)}`
