@@ -11,6 +11,7 @@ import { omitModalMenusPlugin } from './scripts/omitModalMenusPlugin.ts'
 import { standalonePlayerPlugin } from './scripts/playerPlugin.ts'
 import { PYTHON_RUNTIME_FOLDER, pythonRuntimePlugin } from './scripts/python/plugin.ts'
 import { scenarioTextsPlugin } from './scripts/scenarioTextsPlugin.ts'
+import { sourcesHashPlugin } from './scripts/site-sources.mjs'
 import { thumbnailsPlugin } from './scripts/thumbnailsPlugin.ts'
 
 const LICENSES_FILE = 'licenses.txt'
@@ -118,6 +119,7 @@ export default defineConfig({
         ignoreURLParametersMatching: [/./],
       },
     }),
+    sourcesHashPlugin(),
   ],
   worker: { format: 'es' },
   // The command palette is loaded lazily. If the dev server discovered this dependency late, it would reload the page.

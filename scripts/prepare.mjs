@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { buildSiteIfChanged } from './build-site.mjs'
 import { root } from './install.mjs'
 
 const command = process.env.npm_command
@@ -10,10 +11,7 @@ const command = process.env.npm_command
 const isNeeded = command === 'pack' || command === 'publish' || !existsSync(join(root, 'lib'))
 
 if (command !== 'ci' && isNeeded) {
-  for (const config of ['vite.config.ts', 'vite.lib.config.ts']) {
-    const vite = join(root, 'node_modules/vite/bin/vite.js')
-    const args = [vite, 'build', '--logLevel', 'warn', '--config', config]
-    const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' })
-    if (status !== 0) process.exit(1)
-  }
+  if (!(await buildSiteIfChanged())) process.exit(1)
+  const args = [join(root, 'node_modules/vite/bin/vite.js'), 'build', '--logLevel=warn', '--config=vite.lib.config.ts']
+  if (spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' }).status !== 0) process.exit(1)
 }

@@ -5,8 +5,9 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
+import { createUncachedSiteHandler } from '../../scripts/serveBuiltSite.ts'
 import { builtWebAppFolder } from '../../src/cli/installation.ts'
-import { createStaticFileHandler } from '../../src/cli/page.ts'
+import { createStaticFileHandler } from '../../src/cli/server/staticFiles.ts'
 import { updates } from './locators/updates.ts'
 import { test as base, expect, open, waitUntilReady } from './support/fixtures.ts'
 import { lastStep, pressTo } from './support/stepping.ts'
@@ -28,15 +29,15 @@ function writeNextVersion(folder: string) {
   rewrite('scenarios/raft-request.json', (text) => JSON.stringify({ ...JSON.parse(text), title: 'NEXT' }))
 }
 
-const test = base.extend<{ site: { url: string; deploy(): void } }>({
+const test = base.extend<{ site: { url: string; deploy(createHandler?: typeof createStaticFileHandler): void } }>({
   site: async ({ playwright: _playwright }, provide) => {
     const folder = mkdtempSync(join(tmpdir(), 'clusterscope-next-'))
     writeNextVersion(folder)
     let answer = createStaticFileHandler(builtWebAppFolder)
     const server = createServer((request, response) => void answer(request, response))
     await once(server.listen(0, '127.0.0.1'), 'listening')
-    const deploy = () => {
-      answer = createStaticFileHandler(folder)
+    const deploy = (createHandler = createStaticFileHandler) => {
+      answer = createHandler(folder)
     }
     await provide({ url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, deploy })
     server.close()
@@ -75,4 +76,16 @@ test('a tab keeps working after another tab accepts an update, and can then relo
   await expect(nextVersionScript(page)).toBeAttached()
   await waitUntilReady(page)
   await expect(page).toHaveTitle(/NEXT/)
+})
+
+test('`npm run app` shows a new build, although the browser has cached an earlier one', async ({ page, site }) => {
+  await open(page, '#/raft/raft-request')
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null, undefined, { polling: 100 })
+
+  site.deploy(createUncachedSiteHandler)
+  await page.reload()
+  await expect(nextVersionScript(page)).toBeAttached()
+  await waitUntilReady(page)
+  await expect(page).toHaveTitle(/NEXT/)
+  await expect(updates.reload(page)).toHaveCount(0)
 })

@@ -7,7 +7,7 @@ import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from '@playwright/test'
 import { build } from 'vite'
-import { createStaticFileHandler } from '../../src/cli/page.ts'
+import { createStaticFileHandler } from '../../src/cli/server/staticFiles.ts'
 import { narrateStepAsText } from '../../src/narration/stepSentence.ts'
 import { requirePython } from '../support/python.ts'
 import { validationErrors } from '../support/scenarios.ts'
@@ -57,9 +57,11 @@ test.beforeAll(async () => {
   hash = await hashOf('chord-join-50')
   folder = mkdtempSync(join(tmpdir(), 'clusterscope-'))
   const vite = join(root, 'node_modules/vite/bin/vite.js')
-  execFileSync(process.execPath, [vite, 'build', '--config', 'vite.lib.config.ts', '--logLevel', 'warn'], {
-    cwd: root,
-  })
+  // `.ci/run` and `npm run verify` build the library once for all their tests.
+  if (process.env.IS_LIBRARY_BUILT !== '1')
+    execFileSync(process.execPath, [vite, 'build', '--config', 'vite.lib.config.ts', '--logLevel', 'warn'], {
+      cwd: root,
+    })
   const [packed] = JSON.parse(npm(['pack', '--json', '--pack-destination', folder], root))
   writeFileSync(join(folder, 'package.json'), '{ "private": true, "type": "module" }')
   type(`npm install ./${packed.filename}`, folder)
@@ -210,12 +212,13 @@ test('installed from a packed file, the README’s commands run a scenario and s
 })
 
 test('installed from a Git URL, the README’s commands run a scenario and serve the page', async ({ page }) => {
-  // npm installs the development dependencies and builds the site.
+  // npm installs the development dependencies and builds the library. The built site is copied, and found up to date.
   test.setTimeout(1_200_000)
   const [clone, project] = ['clone', 'project'].map((name) => join(folder, name))
-  const isSource = (path) => !/^(\.git|node_modules|dist|lib|test-results)$/.test(relative(root, path))
+  const isSource = (path) => !/^(\.git|node_modules|lib|test-results)$/.test(relative(root, path))
   cpSync(root, clone, { recursive: true, filter: isSource })
-  type('git init -q && git add -A && git -c user.name=Test -c user.email=test@example.org commit -qm Test', clone)
+  type('git init -q && git add -A && git add -f dist', clone)
+  type('git -c user.name=Test -c user.email=test@example.org commit -qm Test', clone)
   mkdirSync(project)
   writeFileSync(join(project, 'package.json'), '{ "private": true }')
   type(README_INSTALL.replace('/path/to/clusterscope', clone), project)

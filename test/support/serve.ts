@@ -2,7 +2,7 @@
 // subpath, as on a university's server, so any absolute URL fails.
 import { createServer } from 'node:http'
 import { builtWebAppFolder } from '../../src/cli/installation.ts'
-import { createStaticFileHandler } from '../../src/cli/page.ts'
+import { createStaticFileHandler } from '../../src/cli/server/staticFiles.ts'
 
 const [port = '4173', path = '/'] = process.argv.slice(2)
 const answer = createStaticFileHandler(builtWebAppFolder)

@@ -4,7 +4,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { builtWebAppFolder } from '../../../src/cli/installation.ts'
-import { createStaticFileHandler } from '../../../src/cli/page.ts'
+import { createStaticFileHandler } from '../../../src/cli/server/staticFiles.ts'
 import { installProbe } from './probe.ts'
 
 /** Serves the built site on a free local port, with the probe as the page's first script. */

@@ -5,7 +5,7 @@ import { type CommandLine, findPython } from '../../findPython.ts'
 import { isWindows } from '../../platform.ts'
 import { explainMissingProgram, findTaskProgram, readStartOfFile } from './findProgram.ts'
 
-export type TaskLaunch =
+export type StreamingTaskLaunch =
   | {
       readonly argv: CommandLine
       /** The reason why a script that runs on this computer would not start on a cluster. */
@@ -19,7 +19,7 @@ const WINDOWS_PROGRAM = /\.(exe|com)$/i
 const ANY_PYTHON = /^(\/usr(\/local)?\/bin\/)?python3?$/
 
 /** Returns the process that runs `command` in the working directory `folder`, or the reason why none can start. */
-export function planTaskLaunch(command: CommandLine, folder: string, searchPath?: string): TaskLaunch {
+export function planTaskLaunch(command: CommandLine, folder: string, searchPath?: string): StreamingTaskLaunch {
   const [name, ...args] = command
   if (isWindows() && ANY_PYTHON.test(name)) return planPythonLaunch(args, searchPath)
   const program = findTaskProgram(name, folder, searchPath)
@@ -28,12 +28,12 @@ export function planTaskLaunch(command: CommandLine, folder: string, searchPath?
   return planScriptLaunch([program, ...args], folder, searchPath)
 }
 
-function planPythonLaunch(args: readonly string[], searchPath?: string): TaskLaunch {
+function planPythonLaunch(args: readonly string[], searchPath?: string): StreamingTaskLaunch {
   const python = findPython(searchPath)
   return python === undefined ? { problem: MISSING_PYTHON } : { argv: [...python, ...args] }
 }
 
-function planScriptLaunch(command: CommandLine, folder: string, searchPath?: string): TaskLaunch {
+function planScriptLaunch(command: CommandLine, folder: string, searchPath?: string): StreamingTaskLaunch {
   const name = basename(command[0])
   const [firstLine = ''] = readStartOfFile(command[0]).toString().split('\n')
   const [interpreter, ...options] = parseInterpreterLine(firstLine) ?? (/\.py$/i.test(name) ? ['python3'] : [])

@@ -1,0 +1,74 @@
+import { once } from 'node:events'
+import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
+import { createUncachedSiteHandler } from '../../../scripts/serveBuiltSite.ts'
+import { isSiteUpToDate, sourcesHashPlugin } from '../../../scripts/site-sources.mjs'
+
+let project = ''
+
+function write(path, content) {
+  mkdirSync(dirname(join(project, path)), { recursive: true })
+  writeFileSync(join(project, path), content)
+}
+
+beforeEach(() => {
+  project = mkdtempSync(join(tmpdir(), 'clusterscope-'))
+  write('src/main.ts', 'one')
+  write('dist/sw.js', 'precache()')
+  return () => rmSync(project, { recursive: true })
+})
+
+describe('the built site', () => {
+  /** Calls the plugin's hooks in the order of a build. */
+  function build({ meanwhile = () => {}, error = undefined } = {}) {
+    const plugin = sourcesHashPlugin()
+    plugin.configResolved({ root: project })
+    meanwhile()
+    plugin.writeBundle({ dir: 'dist' })
+    plugin.closeBundle.handler(error)
+  }
+
+  test.each([
+    ['an edited source', () => write('src/main.ts', 'two'), false],
+    ['a new scenario', () => write('public/scenarios/new.json', '{}'), false],
+    ['a deleted source', () => rmSync(join(project, 'src/main.ts')), false],
+    ['a new modification time', () => utimesSync(join(project, 'src/main.ts'), 1, 1), true],
+    ['an edited test', () => write('test/one.test.ts', ''), true],
+  ])('after %s', (_, change, isUpToDate) => {
+    build()
+    change()
+    expect(isSiteUpToDate(project)).toBe(isUpToDate)
+  })
+
+  test('is outdated after a failed build, and after an edit during the build', () => {
+    build({ error: new Error('failed') })
+    expect(isSiteUpToDate(project)).toBe(false)
+    build({ meanwhile: () => write('src/main.ts', 'two') })
+    expect(isSiteUpToDate(project)).toBe(false)
+  })
+})
+
+test('the server compresses text for a browser that accepts it, and sends the latest content', async () => {
+  write('dist/index.html', 'old '.repeat(1000))
+  write('dist/picture.png', 'picture')
+  const handleRequest = createUncachedSiteHandler(join(project, 'dist'))
+  const server = createServer((request, response) => void handleRequest(request, response))
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => server.close().closeAllConnections())
+  const get = async (path, accepted = 'gzip, br') => {
+    const url = `http://127.0.0.1:${server.address().port}/${path}`
+    const response = await fetch(url, { headers: { 'Accept-Encoding': accepted } })
+    const { headers } = response
+    return [headers.get('Content-Encoding'), Number(headers.get('Content-Length')) < 100, await response.text()]
+  }
+
+  expect(await get('')).toEqual(['gzip', true, 'old '.repeat(1000)])
+  for (const accepted of ['identity', 'gzip;q=0'])
+    expect(await get('', accepted)).toEqual([null, false, 'old '.repeat(1000)])
+  expect(await get('picture.png')).toEqual([null, true, 'picture'])
+  write('dist/index.html', 'new')
+  expect(await get('')).toEqual(['gzip', true, 'new'])
+})
