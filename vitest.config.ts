@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { defineConfig, mergeConfig } from 'vitest/config'
 import { rewordPlugin } from './test/reword/plugin.ts'
 import { fastExportsPlugin } from './test/support/fastExportsPlugin.ts'
@@ -8,6 +9,13 @@ const setupFiles = ['test/support/vitest-setup.ts', ...(process.env.REWORD === '
 // Snapshots are ignored in this mode, so an update would delete them as obsolete.
 if (process.env.REWORD === '1' && process.argv.some((argument) => /^(-u|--update)/.test(argument))) {
   throw new Error('Do not update snapshots with REWORD=1.')
+}
+
+/** Returns the patterns of a project's test files. `scripts/run-tests.mjs` lists the files of its tier and slice. */
+function includeFiles(suffix: string): string[] {
+  const list = process.env.TEST_LIST_FILE
+  if (list === undefined) return [`test/**/*${suffix}`]
+  return (JSON.parse(readFileSync(list, 'utf8')) as string[]).filter((file) => file.endsWith(suffix))
 }
 
 export default mergeConfig(
@@ -32,11 +40,9 @@ export default mergeConfig(
             environment: 'node',
             // Loading the modules takes seconds, so the files share them. `resetSharedState.ts` runs before each file.
             isolate: false,
-            include: [
-              'test/{unit,property,golden,architecture,released}/**/*.test.ts',
-              // The manual quotes the product's real wording.
-              ...(process.env.REWORD === '1' ? [] : ['test/docs/**/*.test.ts']),
-            ],
+            include: includeFiles('.test.ts'),
+            // The manual quotes the product's real wording.
+            exclude: process.env.REWORD === '1' ? ['test/docs/**'] : [],
             globalSetup: ['test/support/vitest-build-cli.ts'],
             setupFiles: [...setupFiles, 'test/support/loadApp.ts', 'test/support/resetSharedState.ts'],
           },
@@ -46,7 +52,9 @@ export default mergeConfig(
           test: {
             name: 'dom',
             environment: 'happy-dom',
-            include: ['test/unit/**/*.test.tsx'],
+            // The files share React and the simulated DOM, but each loads the app's modules again.
+            isolate: false,
+            include: includeFiles('.test.tsx'),
             setupFiles: [...setupFiles, 'test/support/vitest-setup-dom.ts'],
           },
         },

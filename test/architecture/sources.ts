@@ -41,14 +41,15 @@ interface Node {
 const isNode = (value: unknown): value is Node =>
   typeof value === 'object' && value !== null && typeof (value as Node).type === 'string'
 
-/** Yields all syntax nodes, except for the children of the nodes for which `isOpaque` is true. */
-function* nodesIn(value: unknown, isOpaque?: (node: Node) => boolean): Generator<Node> {
+/** Returns all syntax nodes, except for the children of the nodes for which `isOpaque` is true. */
+function nodesIn(value: unknown, isOpaque?: (node: Node) => boolean, found: Node[] = []): Node[] {
   if (Array.isArray(value)) {
-    for (const one of value) yield* nodesIn(one, isOpaque)
+    for (const one of value) nodesIn(one, isOpaque, found)
   } else if (isNode(value)) {
-    yield value
-    if (!isOpaque?.(value)) yield* nodesIn(Object.values(value), isOpaque)
+    found.push(value)
+    if (!isOpaque?.(value)) nodesIn(Object.values(value), isOpaque, found)
   }
+  return found
 }
 
 const nameOf = (node: unknown) => (isNode(node) && node.type === 'Identifier' ? String(node.name) : undefined)
@@ -121,13 +122,13 @@ const hasWords = (node: Node) =>
 
 /** Returns the name of a field of an object literal if the field gives a protocol narration, or holds a sentence. */
 function narrationFieldIn(node: Node): string | undefined {
-  if (isFactReport(node) && [...nodesIn(node.arguments)].some(hasWords)) return 'fact'
+  if (isFactReport(node) && nodesIn(node.arguments).some(hasWords)) return 'fact'
   if (node.type !== 'ObjectExpression') return undefined
   // A call is skipped, because the schema of a challenge has a field `says` with a description.
   const isNarration = ({ key, value }: Node) =>
     /^(narration|says|sends|milestone)$/.test(nameOf(key) ?? '') &&
     (value as Node).type !== 'CallExpression' &&
-    [...nodesIn(value)].some(isText)
+    nodesIn(value).some(isText)
   return nameOf((node.properties as Node[]).find(isNarration)?.key)
 }
 
@@ -171,7 +172,7 @@ export function readSource(path: string, text: string): Source {
     castNames: [],
     onlyReExports: false,
     exportedNames: exportedNamesIn(body),
-    subscribesOnImport: [...nodesIn(body, isFunction)].some(isSubscription),
+    subscribesOnImport: nodesIn(body, isFunction).some(isSubscription),
   }
   for (const node of nodesIn(program)) {
     const specifier = specifierIn(node)

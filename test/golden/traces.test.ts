@@ -1,12 +1,11 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { Recorder } from '../../src/engine/record/recorder.ts'
 import { isRoutineStep, lastPseudocodeLineId } from '../../src/engine/record/step.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { stableNamesOfSteps } from '../../src/engine/run/stableNamesOfSteps.ts'
 import { getLoadedProtocol } from '../../src/narration/registry.ts'
 import { narrateStepAsText } from '../../src/narration/stepSentence.ts'
-import { publicScenario, shortScenarioNames } from '../support/scenarios.ts'
+import { finishedRecorder, publicScenario, shortScenarioNames } from '../support/scenarios.ts'
 
 // Each built-in scenario has two golden files, and each has its own update command, so that a rewording cannot hide
 // a change of behavior:
@@ -17,8 +16,7 @@ const isUpdating = process.env.UPDATE_GOLDEN === '1'
 function record(name: string) {
   const scenario = publicScenario(name)
   const protocol = getLoadedProtocol(scenario.lab)
-  const recorder = new Recorder(protocol, scenario)
-  recorder.advance(Number.POSITIVE_INFINITY)
+  const recorder = finishedRecorder(protocol, scenario)
   const { recording } = recorder
   // When many nodes crash at once, only the last crash is listed.
   const steps = recording.steps.filter((step) => step.kind !== 'crash' || !isRoutineStep(step))
@@ -66,21 +64,8 @@ async function expectGoldenFiles(name: string) {
   await expect(formatWording(run)).toMatchFileSnapshot(`./wording/${name}.txt`)
 }
 
-const QUICK_SCENARIOS = [
-  'chord-join-50',
-  'quorum-put-k14',
-  'mesos-two-frameworks',
-  'mapreduce-word-count',
-  'mapreduce-hdfs-write',
-]
-
 describe('golden traces of the built-in scenarios', () => {
-  test.each(QUICK_SCENARIOS)('%s', expectGoldenFiles)
-  test.each(shortScenarioNames.filter((name) => !QUICK_SCENARIOS.includes(name)))(
-    '%s',
-    { tags: ['slow'] },
-    expectGoldenFiles,
-  )
+  test.each(shortScenarioNames)('%s', expectGoldenFiles)
 
   test.each(['.', './wording'])('every file in %s belongs to a scenario', (folder) => {
     const files = readdirSync(new URL(folder, import.meta.url)).filter((file) => file.endsWith('.txt'))

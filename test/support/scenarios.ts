@@ -10,7 +10,7 @@ import { formatErrorLines } from '../../src/engine/scenario/createExpectedGotErr
 import { parseScenario, validateScenario } from '../../src/engine/scenario/parse.ts'
 import { type Scenario, withScenarioFiles } from '../../src/engine/scenario/scenario.ts'
 import { narratedChordProtocol } from '../../src/narration/chord/protocol.ts'
-import { scenarioFormats } from '../../src/narration/registry.ts'
+import { getLoadedProtocol, scenarioFormats } from '../../src/narration/registry.ts'
 import type { ChordState } from '../../src/protocols/chord/messages.ts'
 import { loadMapReduceSandbox } from '../../src/protocols/mapreduce/user-functions/sandbox.ts'
 
@@ -69,10 +69,20 @@ export function publicText(name: string): string {
   return readFileSync(publicFile(name), 'utf8')
 }
 
+// Many sweeps read and record every built-in scenario. The test files of a worker share the results, so no test may
+// modify a built-in scenario or its recording.
+const scenariosByName = new Map<string, Scenario>()
+const builtInRecorders = new Map<Scenario, Recorder | undefined>()
+
 export function publicScenario(name: string): Scenario {
-  const result = parseScenario(publicText(name), scenarioFormats)
-  if (!result.ok) throw new Error(`${name} is refused:\n${formatErrorLines(result.errors).join('\n')}`)
-  return withPublicFiles(result.scenario)
+  if (!scenariosByName.has(name)) {
+    const result = parseScenario(publicText(name), scenarioFormats)
+    if (!result.ok) throw new Error(`${name} is refused:\n${formatErrorLines(result.errors).join('\n')}`)
+    const scenario = withPublicFiles(result.scenario)
+    scenariosByName.set(name, scenario)
+    builtInRecorders.set(scenario, undefined)
+  }
+  return scenariosByName.get(name)
 }
 
 /** Adds the contents of the public files that a scenario refers to. */
@@ -90,11 +100,18 @@ export function validationErrors(document: unknown): string[] {
   return result.ok ? [] : formatErrorLines(result.errors)
 }
 
+/** Returns a recorder that has reached the end of the scenario. A built-in scenario is recorded only once. */
+export function finishedRecorder(protocol, scenario: Scenario) {
+  const isShared = builtInRecorders.has(scenario) && protocol === getLoadedProtocol(scenario.lab)
+  const recorder = (isShared && builtInRecorders.get(scenario)) || new Recorder(protocol, scenario)
+  recorder.advance(Number.POSITIVE_INFINITY)
+  if (isShared) builtInRecorders.set(scenario, recorder)
+  return recorder
+}
+
 /** Records a scenario to its end. */
 export function recorded<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: Scenario): Recording<S> {
-  const recorder = new Recorder(protocol, scenario)
-  recorder.advance(Number.POSITIVE_INFINITY)
-  return recorder.recording
+  return finishedRecorder(protocol, scenario).recording
 }
 
 export const recordedChord = (scenario: Scenario) => recorded(narratedChordProtocol, scenario)

@@ -2,6 +2,14 @@ import '@testing-library/jest-dom/vitest'
 import { cleanup, configure } from '@testing-library/react'
 import { afterEach, beforeEach, expect, vi } from 'vitest'
 
+// The test files of a worker share one window. Each file starts with new stores and the state of a new page.
+vi.resetModules()
+vi.unstubAllGlobals()
+vi.useRealTimers()
+localStorage.clear()
+sessionStorage.clear()
+history.replaceState(null, '', '/')
+
 // React reports problems such as duplicate keys or updates outside `act` with console.error, which fails the test.
 beforeEach(() => {
   vi.spyOn(console, 'error')

@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest'
 import { createTraceStepFormatter } from '../../../src/cli/traceStep.ts'
-import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { StepStream } from '../../../src/engine/record/stepStream.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
-import { chordScenario, publicScenario, read, shortScenarioNames } from '../../support/scenarios.ts'
+import { chordScenario, finishedRecorder, publicScenario, read, shortScenarioNames } from '../../support/scenarios.ts'
 import { testScenarios } from '../../support/testScenarios.ts'
 
 /** Returns the steps of a run as `trace` prints them, and the run's result. */
@@ -22,8 +21,7 @@ function traced(scenario, isFull = false) {
 function recorded(scenario) {
   const protocol = getLoadedProtocol(scenario.lab)
   const formatStep = createTraceStepFormatter(protocol, scenario, true)
-  const recorder = new Recorder(protocol, scenario)
-  recorder.advance(Number.POSITIVE_INFINITY)
+  const recorder = finishedRecorder(protocol, scenario)
   const { recording } = recorder
   const steps = recording.steps.map((step) =>
     JSON.stringify(

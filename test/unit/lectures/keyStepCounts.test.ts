@@ -4,7 +4,7 @@ import { LABS } from '../../../src/labs/registry.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { findWrittenHeadline } from '../../../src/narration/story/tellStory.ts'
 import { KEY_STEPS_MODE_THRESHOLD_STEPS } from '../../../src/store/player/keySteps.ts'
-import { publicScenario, recorded, withPublicFiles } from '../../support/scenarios.ts'
+import { publicScenario, recorded } from '../../support/scenarios.ts'
 
 function isLong(name: string): boolean {
   const scenario = publicScenario(name)
@@ -29,7 +29,7 @@ const endingEarly = longRuns.filter((name) => publicScenario(name).beats.at(-1).
 
 // Otherwise the lesson would close with the narration of its last event, such as an acknowledgment.
 test.each(endingEarly)('the last headline of %s is still true at the end of the run', (name) => {
-  const scenario = withPublicFiles(publicScenario(name))
+  const scenario = publicScenario(name)
   const protocol = getLoadedProtocol(scenario.lab)
   const recording = recorded(protocol, scenario)
   const last = { step: recording.length, definition: scenario.beats.at(-1) }

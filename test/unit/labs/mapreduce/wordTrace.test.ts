@@ -158,10 +158,9 @@ describe('the marked word in the figure', () => {
   })
 
   test('has lanes that meet in its row during the shuffle', () => {
-    const steps = range(wordCount.recording.length).map((step) =>
-      jobLayoutAt(wordCount, step, undefined, { markedKey: 'be' }),
-    )
-    const { shuffle, layout, viewModel } = steps.findLast(({ layout }) => layout.focus === 'shuffle')
+    const layoutAt = (step) => jobLayoutAt(wordCount, step, undefined, { markedKey: 'be' })
+    const step = range(wordCount.recording.length).findLast((step) => layoutAt(step).layout.focus === 'shuffle')
+    const { shuffle, layout, viewModel } = layoutAt(step)
     const { rows } = layOutReducerRows(viewModel.reduces[0].rows, findJobFigureBox(layout, 'reduce', 0), layout, 'be')
     const rowAt = (y) => rows.find((row) => row.y <= y && y <= row.y + row.height)?.row.word
     expect(shuffle.filter(({ hasMarkedKey }) => hasMarkedKey).map(({ curve }) => rowAt(curve.to.y))).toEqual([

@@ -1,4 +1,3 @@
-/** @module-tag slow */
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { explain } from '../../../../src/index.ts'

@@ -1,7 +1,5 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 
-// @vitest-environment happy-dom
-
 /** Returns the preferences as a freshly loaded page would see them. */
 async function load() {
   vi.resetModules()
