@@ -4,6 +4,7 @@ import { formatStudentAnswer, gradeProblemAnswers, parseStudentAnswer } from '..
 import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../../../src/problems/problem.ts'
 import { createProblemRandomGenerator } from '../../../src/problems/problemRandom.ts'
 import { PROBLEM_TYPES } from '../../../src/problems/problemTypes.ts'
+import { inputCount } from '../../support/inputCount.ts'
 import { recordProblem } from './keyStepChecks.ts'
 
 /** The result of a direct computation: the problem's `answer`, and the `expected` value of each part. */
@@ -19,7 +20,7 @@ export async function loadGenerator(typeId: string) {
 }
 
 /**
- * Defines the tests that every problem type needs: 5 seeds in the quick tier, and 1,000 seeds in the slow tier.
+ * Defines the tests that every problem type needs: 5 seeds in the quick tier, and many more with the tag `slow`.
  *
  * @param solve computes the solution from the problem's `given`. It must use nothing from `src`.
  * @param checkMore makes further assertions about each problem, for example that it is not trivial.
@@ -59,8 +60,8 @@ export function testProblemType<Given>(
     }
   }
   it(`${typeId} agrees with a direct computation for 5 seeds`, () => checkSeeds(5))
-  it(`${typeId} agrees with a direct computation for 1,000 seeds`, { tags: ['slow'], timeout: 900_000 }, () =>
-    checkSeeds(1000),
+  it(`${typeId} agrees with a direct computation for many seeds`, { tags: ['slow'], timeout: 900_000 }, () =>
+    checkSeeds(inputCount(1000)),
   )
 }
 

@@ -150,27 +150,30 @@ describe('a scenario file with its own key steps', () => {
   })
 })
 
-/** Changing a larger system takes too long to repeat for each node and message, so a sample is spread over them. */
-const MAX_TARGETS = 64
-const SAMPLE_SIZE = 3
-const sample = (items) =>
-  items.length <= MAX_TARGETS ? items : items.filter((_, i) => i % Math.ceil(items.length / SAMPLE_SIZE) === 0)
+/** Returns the first change that the page accepts. It refuses some, such as crashing a node that is already down. */
+function applyFirstAccepted(run, actions, offset: number) {
+  for (const i of actions.keys()) {
+    const action = actions[(i + offset) % actions.length]
+    const { ok, next } = applyUserActions(run, [action], 1)
+    if (ok) return [{ action, next }]
+  }
+  return []
+}
 
-/** Crashes each node and drops each message in flight, at every key step of the open run. */
+/**
+ * Crashes a node and drops a message at every key step of the open run. Only the step of a change decides which text is
+ * hidden, so the targets take turns. FUZZ_SEED chooses other targets.
+ */
 function expectNoTextAfterAnyChange(written) {
   const original = opened()
   const faults = []
   let changes = 0
-  for (const { step } of keyStepsOfRun(original)) {
+  for (const [index, { step }] of keyStepsOfRun(original).entries()) {
     const run = atStep(original, step)
-    const actions = [
-      ...sample(run.frame.addresses).map((node) => ({ do: 'crash', node })),
-      ...sample(run.frame.inFlight).map(({ id }) => ({ do: 'drop', message: id })),
-    ]
-    for (const action of actions) {
-      // The page refuses some changes too, such as crashing a node that is already down.
-      const { ok, next } = applyUserActions(run, [action], 1)
-      if (!ok) continue
+    const crashes = run.frame.addresses.map((node) => ({ do: 'crash', node }))
+    const drops = run.frame.inFlight.map(({ id }) => ({ do: 'drop', message: id }))
+    const offset = index + Number(process.env.FUZZ_SEED ?? 0)
+    for (const { action, next } of [crashes, drops].flatMap((actions) => applyFirstAccepted(run, actions, offset))) {
       changes++
       const recorder = next.tree.recorder(next.branch)
       recorder.advance(200_000)
@@ -184,7 +187,7 @@ function expectNoTextAfterAnyChange(written) {
   expect(changes).toBeGreaterThan(0)
 }
 
-describe('no written text follows any crash or dropped message', { tags: ['slow'] }, async () => {
+describe('no written text follows a crash or a dropped message at any key step', { tags: ['slow'] }, async () => {
   const coreLabs = COURSE_TOPICS.filter(({ isCore }) => isCore).map(({ lab }) => lab)
   const lessons = publicScenarioNames.filter((name) => {
     const { lab, beats } = JSON.parse(publicText(name))

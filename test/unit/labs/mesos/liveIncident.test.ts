@@ -1,4 +1,5 @@
 /** @module-tag slow */
+import { range } from 'd3-array'
 import { expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { describeLiveChange } from '../../../../src/page-models/live/describeLiveChange.ts'
@@ -108,9 +109,12 @@ test.each([
   ['rule=2&minimum=3&task=15', 'protects Hadoop'],
 ])('the settings %s have a hint only if they do not keep the goals met', async (url, expected) => {
   const sessions = await Promise.all([1, 2, 3].map((seed) => startLive('mesos-large', `${url}&seed=${seed}`)))
-  const snapshots = sessions.flatMap((session) => watchLive('mesos-large', session, 400))
-  expect(liveMesosLargeTaskTopic.findHint(snapshots[0].settings)).toEqual(expected && expect.stringContaining(expected))
-  expect(snapshots.every(({ goals }) => goals.every((status) => status === 'met'))).toBe(expected === undefined)
+  const hint = liveMesosLargeTaskTopic.findHint(sessions[0].snapshot().settings)
+  expect(hint).toEqual(expected && expect.stringContaining(expected))
+  // The first missed goal decides the result, so the rest of the run is not simulated.
+  const keepsGoalsMet = (session) =>
+    range(400).every(() => watchLive('mesos-large', session, 1)[0].goals.every((status) => status === 'met'))
+  expect(sessions.every(keepsGoalsMet)).toBe(expected === undefined)
 })
 
 test.each([
