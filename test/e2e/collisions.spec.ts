@@ -8,6 +8,7 @@ import { findCollisions } from './support/findCollisions.ts'
 import { enterPresenterMode, expect, open, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
 import { headlinePattern } from './support/headlinePattern.ts'
 import { labContents } from './support/labContents.ts'
+import { findLayoutShifts } from './support/layoutShifts.ts'
 import { expectScreen, pressToNextScreen } from './support/lectures.ts'
 import { withoutPainting } from './support/painting.ts'
 import { lastStep } from './support/stepping.ts'
@@ -15,7 +16,12 @@ import { lastStep } from './support/stepping.ts'
 const LAPTOP = { width: 1366, height: 768 }
 const PHONE = { width: 390, height: 844 }
 
-// Opens every key step, and fails on text that overlaps, is cut off or is too small, and on a message over a node.
+const LECTURE_HALL = { width: 1920, height: 1080 }
+/** The single steps that are checked for layout shifts, before the key steps. `LAYOUT=all` checks every step. */
+const SINGLE_STEPS = process.env.LAYOUT === 'all' ? Number.POSITIVE_INFINITY : 5
+
+// Opens every key step, and fails on text that overlaps, is cut off or is too small, on a message over a node, and on a
+// fixed element that moves while a lecturer steps.
 test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: 'reduce' } })
 
 /** Runs in the page. This is `waitUntilReady` in one round trip, which matters in thousands of steps. */
@@ -42,25 +48,51 @@ async function walkKeySteps(page: Page, mode: string): Promise<string[]> {
 }
 
 const scenarioOf = (route: string) => JSON.parse(publicText(route.split('/')[1]))
-const routes = labContents.flatMap(({ places }) => places).filter((route) => scenarioOf(route).beats)
+const routes = labContents.flatMap(({ places }) => places)
+
+async function leavePresenterMode(page: Page) {
+  await page.keyboard.press('Escape')
+  await expect(page.locator('[data-mode="presenter"]')).toHaveCount(0)
+}
+
+/** Opens a lesson. The app stays loaded, so the previous lesson shows until the window title changes. */
+async function openLesson(page: Page, route: string, mode: 'key-steps' | 'all-messages') {
+  await openAsUser(page, `#/${route}/0/x/${mode}`)
+  await expect.poll(() => page.title()).toContain(scenarioOf(route).title)
+  await lastStep(page)
+  await expect(page.locator('main [data-pace="keySteps"]')).toHaveCount(mode === 'key-steps' ? 1 : 0)
+}
+
+async function findCollisionsInKeySteps(page: Page, route: string): Promise<string[]> {
+  await page.setViewportSize(LAPTOP)
+  await openLesson(page, route, 'key-steps')
+  const onLaptop = await walkKeySteps(page, 'laptop')
+  await enterPresenterMode(page)
+  const presented = await walkKeySteps(page, 'presenter')
+  await leavePresenterMode(page)
+  await page.setViewportSize(PHONE)
+  return [...onLaptop, ...presented, ...(await walkKeySteps(page, 'phone'))]
+}
+
+async function findShiftsInLectureHall(page: Page, route: string): Promise<string[]> {
+  await page.setViewportSize(LECTURE_HALL)
+  await openLesson(page, route, 'all-messages')
+  await enterPresenterMode(page)
+  const found = await page.evaluate(findLayoutShifts, { steps: SINGLE_STEPS, smallest: 27 })
+  await leavePresenterMode(page)
+  return found
+}
 
 test.describe(() => {
   test.use({ keepsAppLoaded: true })
 
   for (const route of routes) {
-    test(`nothing collides in the key steps of ${route}`, async ({ page }) => {
-      await page.setViewportSize(LAPTOP)
-      await openAsUser(page, `#/${route}/0/x/key-steps`)
-      await expect.poll(() => page.title()).toContain(scenarioOf(route).title)
-      const found = await withoutPainting(page, async () => {
-        const onLaptop = await walkKeySteps(page, 'laptop')
-        await enterPresenterMode(page)
-        const presented = await walkKeySteps(page, 'presenter')
-        await page.keyboard.press('Escape')
-        await expect(page.locator('[data-mode="presenter"]')).toHaveCount(0)
-        await page.setViewportSize(PHONE)
-        return [...onLaptop, ...presented, ...(await walkKeySteps(page, 'phone'))]
-      })
+    test(`nothing collides or shifts in the key steps of ${route}`, async ({ page }) => {
+      if (!page.url().startsWith('http')) await openAsUser(page, '')
+      const found = await withoutPainting(page, async () => [
+        ...(await findShiftsInLectureHall(page, route)),
+        ...(scenarioOf(route).beats ? await findCollisionsInKeySteps(page, route) : []),
+      ])
       expect(found).toEqual([])
     })
   }
@@ -69,7 +101,7 @@ test.describe(() => {
 // A lecture is shown on a projector in class, and students go through it again on their phones.
 for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE })) {
   for (const id of LECTURE_IDS) {
-    test(`nothing collides in the screens of ${id} on a ${device}`, async ({ page }) => {
+    test(`on a ${device}, one key shows every screen of ${id}, and nothing collides`, async ({ page }) => {
       test.slow()
       const file = await publicLecture(id)
       await page.setViewportSize(viewport)
@@ -78,15 +110,21 @@ for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE }
       const found: string[] = []
       await withoutPainting(page, async () => {
         for (const [number, { section, stop, keyStep }] of listLectureScreens(file).entries()) {
-          const shown = file.sections[section].stops[stop]?.beats[keyStep]
+          const { title, stops } = file.sections[section]
+          const shown = stops[stop]?.beats[keyStep]
           // The previous screen stays until this one has loaded.
-          await expectScreen(page, shown ? headlinePattern(shown.claim) : file.sections[section].title)
+          await expectScreen(page, shown ? headlinePattern(shown.claim) : title)
+          if (device === 'laptop') {
+            await expect(lecture.topicLine(page)).toContainText(shown ? `${title} · ${stops[stop].title}` : file.title)
+            if (stops[stop]?.text && shown.question) await expect(page.getByText(shown.question)).toBeVisible()
+          }
           await expect(page.locator('main[inert], [aria-busy=true]')).toHaveCount(0)
           await waitUntilReady(page)
           found.push(...(await findCollisions(page, `screen ${number + 1}`)))
           await pressToNextScreen(page, shown)
         }
       })
+      await expect(lecture.endNote(page)).toBeVisible()
       expect(found).toEqual([])
     })
   }

@@ -1,23 +1,12 @@
 import type { Page } from '@playwright/test'
-import { listLectureScreens } from '../../src/engine/lecture/lecture.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../src/page-models/resultCalculators.ts'
 import { compressForUrl } from '../../src/store/url/urlCompression.ts'
-import { LECTURE_IDS, publicLecture } from '../support/lectures.ts'
 import { common } from './locators/common.ts'
 import { actions } from './locators/manualActions.ts'
 import { keySteps, lecture } from './locators/presenting.ts'
 import { expect, open, setHash, test } from './support/fixtures.ts'
-import { headlinePattern } from './support/headlinePattern.ts'
-import {
-  chooseLectureFile,
-  expectScreen,
-  OWN_LECTURE,
-  OWN_SCREENS,
-  openLectureFile,
-  pressToNextScreen,
-} from './support/lectures.ts'
+import { chooseLectureFile, expectScreen, OWN_LECTURE, OWN_SCREENS, openLectureFile } from './support/lectures.ts'
 import { modelOf, plainNarration } from './support/model.ts'
-import { withoutPainting } from './support/painting.ts'
 import { lastStep, pressTo } from './support/stepping.ts'
 
 test.use({ fresh: true, contextOptions: { reducedMotion: 'reduce' } })
@@ -34,27 +23,6 @@ async function presentOwnLecture(page: Page, screenCount = 1) {
   await lecture.start(page).click()
   await expectScreen(page, OWN_SCREENS[0])
   await pressThrough(page, 'ArrowRight', OWN_SCREENS.slice(1, screenCount))
-}
-
-for (const id of LECTURE_IDS) {
-  test(`one key shows every screen of ${id} with its topic line and headline`, async ({ page }) => {
-    test.slow()
-    const file = await publicLecture(id)
-    await open(page, `#/${id}`)
-    await lecture.start(page).click()
-    await withoutPainting(page, async () => {
-      for (const screen of listLectureScreens(file)) {
-        const section = file.sections[screen.section]
-        const stop = section.stops[screen.stop]
-        await expectScreen(page, stop ? headlinePattern(stop.beats[screen.keyStep].claim) : section.title)
-        await expect(lecture.topicLine(page)).toContainText(stop ? `${section.title} · ${stop.title}` : file.title)
-        const keyStep = stop?.beats[screen.keyStep]
-        if (stop?.text && keyStep.question) await expect(page.getByText(keyStep.question)).toBeVisible()
-        await pressToNextScreen(page, keyStep)
-      }
-    })
-    await expect(lecture.endNote(page)).toBeVisible()
-  })
 }
 
 test('a lecture file is presented to its end and back, and the Back button returns to its overview', async ({

@@ -158,7 +158,7 @@ for (const type of TYPES) {
       )
       const tests = descendantsNamed(condition, 'varequal')
       const response = elementAt(item, 'presentation').children[1]
-      for (const { attributes } of tests) expect(attributes.respident).toBe(response.attributes.ident)
+      expect(new Set(tests.map(({ attributes }) => attributes.respident))).toEqual(new Set([response.attributes.ident]))
 
       const accepted = tests.map(({ text }) => text)
       const fields = elementsAt(item, 'itemmetadata/qtimetadata/qtimetadatafield')
@@ -179,7 +179,9 @@ for (const type of TYPES) {
         expect(accepted).toEqual(expect.arrayContaining(lines))
         // The accepted lines differ only in their separators and brackets, so no other values get the score.
         const valuesOf = (line) => line.split(/->|[,; →[\](){}<>⟨⟩]/).filter(Boolean)
-        expect(accepted.map(valuesOf)).toEqual(accepted.map(() => valuesOf(lines[0])))
+        expect(new Set(accepted.map((line) => valuesOf(line).join(' ')))).toEqual(
+          new Set([valuesOf(lines[0]).join(' ')]),
+        )
       }
     }
   })
