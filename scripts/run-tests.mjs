@@ -1,119 +1,38 @@
-// Installs what is missing and runs one or both tiers of tests. The last line is `N passed, N failed`.
+// Installs what is missing and runs one tier of tests. The last line is `N passed, N failed`.
 //
-//   run-tests.mjs quick               npm test
-//   run-tests.mjs slow                npm run test:slow
-//   run-tests.mjs slow --after-quick  the same, counting the results of the quick tier too
-//   run-tests.mjs all                 npm run verify
-//   run-tests.mjs reword              npm run test:reword
+//   run-tests.mjs quick              npm test
+//   run-tests.mjs ci [--slice K/N]   .ci/run, after npm test; the summary counts both
+//   run-tests.mjs all [--slice K/N]  npm run verify
+//   run-tests.mjs reword             npm run test:reword
 //
 // This file loads before anything is installed, so it uses built-in modules only.
 
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ensureChromium } from './ensure-chromium.mjs'
 import { install, root } from './install.mjs'
 import { installOtherBrowsers } from './other-browsers.mjs'
 import { getPathWithRealPython, installPython } from './system-packages.mjs'
-import {
-  asOneCheck,
-  build,
-  checkTypes,
-  lint,
-  lintWholeProgram,
-  playwright,
-  print,
-  reportFolder,
-  vitest,
-} from './test-stages.mjs'
+import { formatSlice, parseSlice, readCommit, selectForCi, sliceOfCommit, takeSlice, WHOLE } from './test-slices.mjs'
+import { asOneCheck, build, checkTypes, lint, playwright, print, reportFolder, vitest } from './test-stages.mjs'
+import { formatSlowestFiles, formatSummary } from './test-summary.mjs'
 
 /**
+ * @typedef {import('./test-slices.mjs').Slice} Slice
  * @typedef {import('./test-stages.mjs').Counts} Counts
- * @typedef {[name: string, run: () => Promise<Counts>]} Stage
- * @typedef {Counts & { name: string, seconds: number }} StageResult
+ * @typedef {import('./test-summary.mjs').StageResult} StageResult
  */
 
-/** Installing the browsers mostly waits for the network and the disk, so it happens while these tests run. */
-async function runSlowUnitTestsAndInstallBrowsers() {
-  // Node.js 20 parses extra certificates whenever a test starts the command line, although no test uses the network.
-  const tests = vitest('slow', ['--tagsFilter=slow'], { NODE_EXTRA_CA_CERTS: '' })
-  try {
-    ensureChromium()
-    // Where the other browsers are not required, the tests of a missing one skip themselves.
-    if (process.env.REQUIRE_BROWSERS === '1' && !installOtherBrowsers())
-      print('Firefox or WebKit could not be installed.')
-  } finally {
-    await tests
-  }
-  return tests
-}
-
-/** Vitest would skip the tests of these files too, but only after the slow work of loading them. */
-function excludeSlowFiles() {
-  return readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf8' })
-    .filter((file) => /\.test\.tsx?$/.test(file))
-    .filter((file) => readFileSync(join(root, 'test', file), 'utf8').includes('@module-tag slow'))
-    .map((file) => `--exclude=test/${file.replaceAll('\\', '/')}`)
-}
-
-/** @type {Stage[]} */
-const QUICK_TESTS = [
-  ['unit, property and golden tests', () => vitest('quick', ['--tagsFilter=!slow', ...excludeSlowFiles()])],
-]
-
-/** @type {Stage[]} */
-const QUICK_CHECKS = [
-  ['format and lint', lint],
-  ['types', checkTypes],
-]
-
-/** @type {Stage[]} */
-const SLOW_CHECKS = [
-  ['build and size', build],
-  ['type-aware lint and unused code', lintWholeProgram],
-]
-
-/** @type {Stage[]} */
-const SLOW_TESTS = [
-  ['slow unit and property tests', runSlowUnitTestsAndInstallBrowsers],
-  ['Chromium', () => playwright('chromium', ['--project=e2e'])],
-  ['Firefox and WebKit', () => playwright('browsers', ['--project=browsers'])],
-]
-
-// The summary names failed tests, because the end of a long log is often all that a reader sees.
-const MAX_LISTED_FAILURES = 20
-
-const [tier = 'quick', option] = process.argv.slice(2)
-const isAfterQuick = option === '--after-quick'
-const resultsFile = join(reportFolder, 'stages.json')
-
-/** Most tools leave one core idle for a part of their time, so these two sequences run side by side. */
-const runQuickTier = async () => (await Promise.all([QUICK_CHECKS, QUICK_TESTS].map(runInOrder))).flat()
-const runSlowTier = async () => [...(await Promise.all(SLOW_CHECKS.map(runStage))), ...(await runInOrder(SLOW_TESTS))]
-
-/** @type {Record<string, () => Promise<StageResult[]>>} */
-const TIERS = {
-  quick: runQuickTier,
-  slow: runSlowTier,
-  all: async () => [...(await runQuickTier()), ...(await runSlowTier())],
-  reword: () => runInOrder([['unit tests with reworded text', () => vitest('reword', [], { REWORD: '1' })]]),
-}
+const quickResultsFile = join(reportFolder, 'quick.json')
 
 /**
  * A stage runs even if an earlier one failed, so that one run shows every failure.
- * @param {Stage[]} stages
- */
-async function runInOrder(stages) {
-  const done = []
-  for (const stage of stages) done.push(await runStage(stage))
-  return done
-}
-
-/**
- * @param {Stage} stage
+ * @param {string} name
+ * @param {() => Promise<Counts>} run
  * @returns {Promise<StageResult>}
  */
-async function runStage([name, run]) {
-  print(`\n── ${name}`)
+async function runStage(name, run) {
+  print(`Running ${name}…`)
   const startedAt = Date.now()
   const counts = await run().catch((error) => {
     print(String(error?.stack ?? error))
@@ -122,31 +41,91 @@ async function runStage([name, run]) {
   return { ...counts, name, seconds: Math.round((Date.now() - startedAt) / 1000) }
 }
 
-/** @param {StageResult} result */
-function formatResult({ name, passed, failed, skipped, failedTests = [], seconds }) {
-  const counts = `${String(passed).padStart(5)} passed ${String(failed).padStart(4)} failed`
-  const line = `${failed ? '✗' : '✓'} ${name.padEnd(34)} ${counts}${skipped ? ` ${skipped} skipped` : ''}  (${seconds} s)`
-  return [line, ...failedTests.slice(0, MAX_LISTED_FAILURES).map((test) => `    ${test}`)].join('\n')
+/**
+ * Vitest would skip the tests of a slow file too, but only after the work of loading it.
+ * @param {import('./test-slices.mjs').TestEntry} entry
+ */
+const hasQuickTests = ({ file }) => !readFileSync(join(root, 'test', file), 'utf8').includes('@module-tag slow')
+
+async function runQuickTier() {
+  const result = await runStage('the quick tests', () =>
+    vitest((files) => files.filter(hasQuickTests), ['--tagsFilter=!slow']),
+  )
+  writeFileSync(quickResultsFile, JSON.stringify(result))
+  return [result]
 }
 
-const runTier = TIERS[tier]
-if (runTier === undefined) throw new Error(`Unknown tier "${tier}". Use one of: ${Object.keys(TIERS).join(', ')}.`)
+function installBrowsers() {
+  if (!ensureChromium()) print('Chromium could not be installed.')
+  // Where the other browsers are not required, the tests of a missing one skip themselves.
+  if (process.env.REQUIRE_BROWSERS === '1' && !installOtherBrowsers())
+    print('Firefox or WebKit could not be installed.')
+}
 
-/** @type {StageResult[]} */
-const results = isAfterQuick ? JSON.parse(readFileSync(resultsFile, 'utf8')) : []
-if (!isAfterQuick) rmSync(reportFolder, { recursive: true, force: true })
+/**
+ * @param {import('./test-stages.mjs').TestSelector} select
+ * @param {{ vitestArgs: string[], checksSource: boolean }} options
+ */
+async function runBuildAndTests(select, { vitestArgs, checksSource }) {
+  const checkSource = async () => [await runStage('the linters', lint), await runStage('the type checker', checkTypes)]
+  // The build leaves one core idle for most of its time.
+  const checks = await Promise.all([runStage('the build', build), checksSource ? checkSource() : []])
+  const unitTests = runStage('the unit tests', () => vitest(select, vitestArgs))
+  // Installing the browsers mostly waits for the network and the disk, so it happens while the unit tests run.
+  installBrowsers()
+  return [...checks.flat(), await unitTests, await runStage('the browser tests', () => playwright(select))]
+}
+
+/** @param {Slice | undefined} chosen */
+async function runCiTier(chosen) {
+  const commit = readCommit()
+  const slice = chosen ?? sliceOfCommit(commit)
+  const origin = chosen || commit === undefined ? '' : ` follows from commit ${commit.slice(0, 8)}`
+  const notice = `Slice ${formatSlice(slice)}${origin}. To repeat it, run: .ci/run --slice ${formatSlice(slice)}`
+  print(notice)
+  const quick = existsSync(quickResultsFile)
+    ? JSON.parse(readFileSync(quickResultsFile, 'utf8'))
+    : { ...asOneCheck(false), name: 'the quick tests', seconds: 0 }
+  const options = { vitestArgs: ['--tagsFilter=slow'], checksSource: true }
+  const results = [quick, ...(await runBuildAndTests((entries) => selectForCi(entries, slice), options))]
+  print(`\n${formatSlowestFiles(results)}\n\n${notice}`)
+  return results
+}
+
+/** @param {Slice} slice */
+async function runAllTests(slice = WHOLE) {
+  const options = { vitestArgs: [], checksSource: slice.number === 1 }
+  const results = await runBuildAndTests((entries) => takeSlice(entries, slice), options)
+  print(`\n${formatSlowestFiles(results)}`)
+  if (slice.count > 1) print(`\nThis was only slice ${formatSlice(slice)}.`)
+  return results
+}
+
+/** @type {Record<string, (slice: Slice | undefined) => Promise<StageResult[]>>} */
+const TIERS = {
+  quick: runQuickTier,
+  ci: runCiTier,
+  all: runAllTests,
+  reword: async () => [await runStage('the reworded unit tests', () => vitest((files) => files, [], { REWORD: '1' }))],
+}
+
+const [tier = 'quick', ...options] = process.argv.slice(2)
+const runTier = TIERS[tier]
+const slice = parseSlice(options.join('=').replace(/^--slice=/, ''))
+if (runTier === undefined) throw new Error(`Unknown tier "${tier}". Use one of: ${Object.keys(TIERS).join(', ')}.`)
+if (options.length > 0 && (slice === undefined || !['ci', 'all'].includes(tier))) {
+  print(`Unknown option "${options.join(' ')}".`)
+  print('.ci/run and npm run verify accept a slice, such as --slice 3/10. To run one file, use: npm run unit -- FILE')
+  process.exit(2)
+}
+
+if (tier !== 'ci') rmSync(reportFolder, { recursive: true, force: true })
 mkdirSync(reportFolder, { recursive: true })
 
 if (process.env.REQUIRE_PYTHON === '1' && !installPython()) print('Python could not be installed.')
 process.env.PATH = getPathWithRealPython()
 
-if (install()) results.push(...(await runTier()))
-else results.push({ ...asOneCheck(false), name: 'install dependencies', seconds: 0 })
-writeFileSync(resultsFile, JSON.stringify(results))
-
-const passed = results.reduce((sum, result) => sum + result.passed, 0)
-const failed = results.reduce((sum, result) => sum + result.failed, 0)
-print(`\n${results.map(formatResult).join('\n')}\n`)
-print(`${passed} passed, ${failed} failed`)
+const results = install() ? await runTier(slice) : [{ ...asOneCheck(false), name: 'the installation', seconds: 0 }]
+print(`\n${formatSummary(results)}`)
 // process.exit() would lose output that is still buffered for a pipe.
-process.exitCode = failed > 0 ? 1 : 0
+process.exitCode = results.some(({ failed }) => failed > 0) ? 1 : 0

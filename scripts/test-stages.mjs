@@ -1,11 +1,12 @@
 // The stages of the test commands. This file loads before anything is installed, so it uses built-in modules only.
 import { spawn } from 'node:child_process'
-import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
-import { ensureChromium } from './ensure-chromium.mjs'
+import { buildSiteIfChanged } from './build-site.mjs'
 import { measureInitialLoad } from './initial-load.mjs'
 import { root } from './install.mjs'
+import { isSiteUpToDate } from './site-sources.mjs'
 
 const MAX_INITIAL_LOAD_KB = 160
 // Stops a stage that hangs. A busy machine may take several times as long as an idle one.
@@ -14,7 +15,11 @@ const STAGE_TIMEOUT_MS = 60 * 60 * 1000
 export const reportFolder = join(root, 'test-results')
 const dist = join(root, 'dist')
 
-/** @typedef {{ passed: number, failed: number, skipped?: number, failedTests?: string[] }} Counts */
+/**
+ * @typedef {{ file: string, duration_ms: number }} FileTime
+ * @typedef {{ passed: number, failed: number, skipped?: number, failedTests?: string[], fileTimes?: FileTime[] }} Counts
+ * @typedef {<Entry extends import('./test-slices.mjs').TestEntry>(entries: Entry[]) => Entry[]} TestSelector
+ */
 
 /** @param {string} line */
 export const print = (line) => process.stdout.write(`${line}\n`)
@@ -30,14 +35,15 @@ export const asOneCheck = (isPassed) => ({ passed: isPassed ? 1 : 0, failed: isP
  * @param {string} tool
  * @param {string[]} args
  * @param {Record<string, string>} env
+ * @param {'inherit' | 'ignore'} stdout
  * @returns {Promise<boolean>}
  */
-function runTool(tool, args, env = {}) {
+function runTool(tool, args, env = {}, stdout = 'inherit') {
   return new Promise((resolve) => {
     const child = spawn(process.execPath, [join(root, 'node_modules', tool), ...args], {
       cwd: root,
       env: { ...process.env, ...env },
-      stdio: ['ignore', 'inherit', 'inherit'],
+      stdio: ['ignore', stdout, 'inherit'],
       timeout: STAGE_TIMEOUT_MS,
     })
     child.on('error', () => resolve(false))
@@ -70,24 +76,24 @@ async function runAndCount(report, start, count) {
 }
 
 export async function lint() {
-  return asOneCheck(await runTool('@biomejs/biome/bin/biome', ['check', '.']))
-}
-
-/** These two linters analyze the whole program, which takes too long for the quick tier. */
-export async function lintWholeProgram() {
-  const isClean = await runTool('oxlint/bin/oxlint', ['--type-aware', '-D', 'typescript/no-floating-promises'])
-  const hasNoDeadExports = await runTool('knip/bin/knip.js', ['--no-progress'])
-  return asOneCheck(isClean && hasNoDeadExports)
+  const results = [
+    await runTool('@biomejs/biome/bin/biome', ['check', '.']),
+    await runTool('oxlint/bin/oxlint', ['--type-aware', '-D', 'typescript/no-floating-promises']),
+    await runTool('knip/bin/knip.js', ['--no-progress']),
+  ]
+  return asOneCheck(results.every(Boolean))
 }
 
 export async function checkTypes() {
   return asOneCheck(await runTool('typescript/bin/tsc', []))
 }
 
+/** Builds the library and the site for all later stages, and checks the size of the site. */
 export async function build() {
-  // Delete the old build, so that later stages cannot test it if this build fails.
-  rmSync(dist, { recursive: true, force: true })
-  if (!(await runTool('vite/bin/vite.js', ['build', '--logLevel', 'warn']))) return asOneCheck(false)
+  const library = ['build', '--logLevel', 'error', '--config', 'vite.lib.config.ts']
+  if (!(await runTool('vite/bin/vite.js', library))) return asOneCheck(false)
+  process.env.IS_LIBRARY_BUILT = '1'
+  if (!(await buildSiteIfChanged())) return asOneCheck(false)
   const files = measureInitialLoad(dist)
   const total_kB = files.reduce((sum, { bytes }) => sum + bytes, 0) / 1000
   for (const { file, bytes } of files) print(`${(bytes / 1000).toFixed(1).padStart(8)} kB gzip  ${file}`)
@@ -96,59 +102,85 @@ export async function build() {
 }
 
 /**
- * @param {string} name names the report file
+ * Runs the unit tests in the selected files.
+ * @param {TestSelector} select
  * @param {string[]} args
  * @param {Record<string, string>} env
  */
-export function vitest(name, args, env = {}) {
-  const report = join(reportFolder, `vitest-${name}.json`)
-  const reporters = ['--reporter=dot', '--reporter=json', `--outputFile.json=${report}`]
+export function vitest(select, args = [], env = {}) {
+  const files = readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => /\.test\.tsx?$/.test(file))
+    .map((file) => file.replaceAll('\\', '/'))
+    .sort()
+  const [list, report] = [join(reportFolder, 'vitest-files.json'), join(reportFolder, 'vitest.json')]
+  // The list is too long for a command line on Windows.
+  writeFileSync(list, JSON.stringify(select(files.map((file) => ({ file }))).map(({ file }) => `test/${file}`)))
+  // Node.js 20 parses extra certificates whenever a test starts a process, although no test uses the network.
+  const variables = { ...env, TEST_LIST_FILE: list, TEST_REPORT_FILE: report, NODE_EXTRA_CA_CERTS: '' }
   return runAndCount(
     report,
-    () => runTool('vitest/vitest.mjs', ['run', ...args, ...reporters], env),
-    // Tests of the other tier appear as skipped in the report, so skipped tests are not counted.
-    (/** @type {import('vitest/reporters').JsonTestResults} */ json) => ({
-      passed: json.numPassedTests,
-      failed: json.numFailedTests,
-      failedTests: json.testResults.flatMap(({ assertionResults }) =>
-        assertionResults.filter(({ status }) => status === 'failed').map(({ fullName }) => fullName),
-      ),
-    }),
+    () => runTool('vitest/vitest.mjs', ['run', ...args, '--reporter=./scripts/vitest-reporter.mjs'], variables),
+    (/** @type {Counts} */ counts) => counts,
   )
 }
 
 /**
- * @param {string} name names the report file and the folder for screenshots of failures
- * @param {string[]} args
+ * Runs the selected tests in Chromium, Firefox and WebKit.
+ * @param {TestSelector} select
  */
-export async function playwright(name, args) {
-  if (!existsSync(join(dist, 'index.html'))) {
-    print('There is no build to test.')
+export async function playwright(select) {
+  if (!isSiteUpToDate()) {
+    print('There is no build of the current sources to test.')
     return asOneCheck(false)
   }
-  if (!ensureChromium()) return asOneCheck(false)
-  const report = join(reportFolder, `playwright-${name}.json`)
+  const [list, report] = [join(reportFolder, 'playwright-tests.txt'), join(reportFolder, 'playwright.json')]
   const env = { PREVIEW_PORT: String(await findFreePort()), PLAYWRIGHT_JSON_OUTPUT_FILE: report }
-  return runAndCount(
-    report,
-    () => runTool('@playwright/test/cli.js', ['test', ...args, `--output=${join(reportFolder, name)}`], env),
-    (/** @type {import('@playwright/test/reporter').JSONReport} */ { stats, errors, suites }) => ({
+  const [tool, args] = ['@playwright/test/cli.js', ['test', '--project=browsers', '--project=e2e']]
+
+  const isListed = await runTool(tool, [...args, '--list', '--reporter=json'], env, 'ignore')
+  const { suites, errors } = /** @type {PlaywrightReport} */ (JSON.parse(readFileSync(report, 'utf8')))
+  if (!isListed) throw new Error(errors.map(({ message }) => message).join('\n'))
+  const selected = select(listBrowserTests(suites))
+  writeFileSync(list, selected.map(({ name }) => name).join('\n'))
+
+  const start = () => runTool(tool, [...args, `--test-list=${list}`, '--reporter=dot,json'], env)
+  return runAndCount(report, start, (/** @type {PlaywrightReport} */ { stats, errors, suites }) => {
+    const tests = listBrowserTests(suites)
+    const names = new Set(tests.map(({ name }) => name))
+    const failedTests = [
+      ...tests.filter(({ isPassed }) => !isPassed).map(({ name }) => name),
+      ...selected.filter(({ name }) => !names.has(name)).map(({ name }) => `not run: ${name}`),
+    ]
+    return {
       passed: stats.expected,
-      failed: stats.unexpected + stats.flaky + errors.length,
+      failed: failedTests.length + errors.length,
       skipped: stats.skipped,
-      failedTests: suites.flatMap(listFailedBrowserTests),
-    }),
-  )
+      failedTests,
+      fileTimes: tests.map(({ file, duration_ms }) => ({ file: `test/${file}`, duration_ms })),
+    }
+  })
 }
 
 /**
- * @param {import('@playwright/test/reporter').JSONReportSuite} suite
- * @returns {string[]}
+ * @typedef {import('@playwright/test/reporter').JSONReport} PlaywrightReport
+ * @param {PlaywrightReport['suites']} suites
+ * @param {string[]} path the file and the titles of the enclosing suites
+ * @returns {(FileTime & { name: string, line: number, isPassed: boolean })[]}
  */
-const listFailedBrowserTests = ({ specs, suites = [] }) => [
-  ...specs.filter(({ ok }) => !ok).map(({ file, line, title }) => `${file}:${line} ${title}`),
-  ...suites.flatMap(listFailedBrowserTests),
-]
+function listBrowserTests(suites, path = []) {
+  return suites.flatMap(({ title, specs, suites = [] }) => {
+    const titles = [...path, title.replaceAll('\\', '/')].filter(Boolean)
+    const own = specs.map(({ file, line, title, ok, tests }) => ({
+      file,
+      line,
+      name: [...titles, title].join(' › '),
+      isPassed: ok,
+      duration_ms: tests[0]?.results[0]?.duration ?? 0,
+    }))
+    // The report lists the tests of a suite before its inner suites, whatever their order in the file.
+    return [...own, ...listBrowserTests(suites, titles)].sort((a, b) => a.line - b.line)
+  })
+}
 
 /** @returns {Promise<number>} */
 function findFreePort() {

@@ -4,14 +4,18 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 3 * * *"
   workflow_dispatch:
 
 permissions:
   contents: read
 
 jobs:
-  test:
-    timeout-minutes: 60
+  # A pull request gets the checks of every commit and one slice of the other tests.
+  ci:
+    if: github.event_name == 'pull_request'
+    timeout-minutes: 40
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v7
@@ -20,14 +24,48 @@ jobs:
           node-version: 22
           cache: npm
       - run: .ci/run
+
+  quick:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, windows-latest, macos-latest]
+    timeout-minutes: 20
+    runs-on: ${{ matrix.os }}
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 22
+          cache: npm
+      - run: npm test
+
+  verify:
+    if: github.event_name != 'pull_request'
+    strategy:
+      fail-fast: false
+      matrix:
+        slice: [1, 2, 3, 4]
+    timeout-minutes: 60
+    runs-on: ubuntu-latest
+    env:
+      REQUIRE_BROWSERS: "1"
+      REQUIRE_PYTHON: "1"
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 22
+          cache: npm
+      - run: npm run verify -- --slice ${{ matrix.slice }}/${{ strategy.job-total }}
       - uses: actions/upload-pages-artifact@v5
-        if: github.event_name != 'pull_request' && github.ref == 'refs/heads/main'
+        if: matrix.slice == 1 && github.event_name != 'schedule' && github.ref == 'refs/heads/main'
         with:
           path: dist
 
   publish:
-    needs: test
-    if: github.event_name != 'pull_request' && github.ref == 'refs/heads/main'
+    needs: [quick, verify]
+    if: github.event_name != 'schedule' && github.ref == 'refs/heads/main'
     runs-on: ubuntu-latest
     permissions:
       pages: write

@@ -22,6 +22,8 @@ export default async function setup(project: TestProject): Promise<(() => void) 
   const make = async () => {
     cpSync('package.json', join(folder, 'package.json'))
     cpSync('public', join(folder, 'dist'), { recursive: true })
+    // `.ci/run` and `npm run verify` build the library once for all their tests.
+    if (process.env.IS_LIBRARY_BUILT === '1') return cpSync('lib', join(folder, 'lib'), { recursive: true })
     await build({
       configFile: 'vite.lib.config.ts',
       plugins: [rewordPlugin()],
