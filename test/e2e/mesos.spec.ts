@@ -101,6 +101,15 @@ test('M7 (CS162 slide 60): Hadoop is offered all resources, and MPI is offered t
   await goToEnd(page)
   await showInvariants(page)
   await expect(page.locator('[data-property="EveryTaskRuns"]')).toHaveAttribute('data-holds', 'true')
+
+  await test.step('presenter mode shows the figure with the offer ticket and the pseudocode', async () => {
+    await open(page, `#/mesos/${LECTURE}/26`)
+    await enterPresenterMode(page)
+    await expect(ui.ticket(page)).toBeVisible()
+    await page.keyboard.press('c')
+    await expect(ui.ticket(page)).toBeVisible()
+    await expect(page.locator('[data-line="allocate.send"]').filter({ visible: true })).toHaveCount(1)
+  })
 })
 
 test('frames are the same forward, back, and by scrubbing', async ({ page }) => {
@@ -425,15 +434,6 @@ test('hundreds of agents are drawn as squares, and clicking one shows its tasks'
     await form.getByRole('button').click()
     await expect(page.locator('[data-inspected="S137"]')).toContainText(/Hadoop.*H137/)
   })
-})
-
-test('presenter mode shows the figure with the offer ticket and the pseudocode', async ({ page }) => {
-  await open(page, `#/mesos/${LECTURE}/26`)
-  await enterPresenterMode(page)
-  await expect(ui.ticket(page)).toBeVisible()
-  await page.keyboard.press('c')
-  await expect(ui.ticket(page)).toBeVisible()
-  await expect(page.locator('[data-line="allocate.send"]').filter({ visible: true })).toHaveCount(1)
 })
 
 test.describe('on a phone', () => {

@@ -53,6 +53,16 @@ async function openScenarioFile(page: Page, scenario: { title: string }) {
   await waitUntilReady(page)
 }
 
+test('a crash in join(50) gets key steps and a conclusion, and one click leads back', async ({ page }) => {
+  const { lesson, step, changed } = await crashNode58DuringJoin(page)
+  await followKeySteps(page, changed, step + 1)
+
+  await outcome.backToLesson(page).click()
+  await expectStep(page, step)
+  await expect(plainNarration(page)).toHaveText(lesson.keySteps[1].claim)
+  await expect(outcome.whatIfStrip(page)).toHaveCount(0)
+})
+
 test('a long conclusion keeps its cause in the headline, and its second sentence moves to the card', async ({
   page,
 }) => {
@@ -72,16 +82,6 @@ test('a long conclusion keeps its cause in the headline, and its second sentence
   // A phone folds the card, so the headline has both sentences.
   await page.setViewportSize({ width: 390, height: 844 })
   await expect(page.getByTestId('narration')).toHaveText(conclusion)
-})
-
-test('a crash in join(50) gets key steps and a conclusion, and one click leads back', async ({ page }) => {
-  const { lesson, step, changed } = await crashNode58DuringJoin(page)
-  await followKeySteps(page, changed, step + 1)
-
-  await outcome.backToLesson(page).click()
-  await expectStep(page, step)
-  await expect(plainNarration(page)).toHaveText(lesson.keySteps[1].claim)
-  await expect(outcome.whatIfStrip(page)).toHaveCount(0)
 })
 
 test('an outcome about an earlier read shows that read, and one click shows the end', async ({ page }) => {
@@ -144,18 +144,17 @@ test('the outcome compares facts with the original run, marks their evidence, an
   })
   await page.keyboard.press('ArrowLeft')
   await expect(outcome.evidenceMarks(page)).toHaveCount(0)
-})
 
-test('the thing to try next keeps its question on screen and leads to another outcome', async ({ page }) => {
-  const { changed } = await crashNode58DuringJoin(page)
-  await pressTo(page, 'End', changed.lastStep)
-  const question = await common.summary(page).locator('div > h2 + p').textContent()
-  await outcome.suggestion(page).click()
-  await expect(outcome.whatIfStrip(page)).toContainText(question)
-  await pressTo(page, 'End', await lastStep(page))
-  await expect(outcome.comparedFacts(page).and(page.locator('[data-unchanged]'))).toHaveCount(3)
-  await expect(plainNarration(page)).not.toHaveText(changed.explanation.conclusion)
-  await expect(outcome.whatIfStrip(page)).toContainText(question)
+  await test.step('the thing to try next keeps its question on screen and leads to another outcome', async () => {
+    await pressTo(page, 'End', changed.lastStep)
+    const question = await common.summary(page).locator('div > h2 + p').textContent()
+    await outcome.suggestion(page).click()
+    await expect(outcome.whatIfStrip(page)).toContainText(question)
+    await pressTo(page, 'End', await lastStep(page))
+    await expect(outcome.comparedFacts(page).and(page.locator('[data-unchanged]'))).toHaveCount(3)
+    await expect(plainNarration(page)).not.toHaveText(changed.explanation.conclusion)
+    await expect(outcome.whatIfStrip(page)).toContainText(question)
+  })
 })
 
 test('a suggestion that opens another run keeps its question on screen and answers it', async ({ page }) => {

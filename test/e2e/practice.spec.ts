@@ -71,10 +71,18 @@ test('a set of five problems is scored, and the sixth problem starts a new set',
   await expect(page.locator('[data-set-position="1"] [data-status=unanswered]')).toHaveCount(5)
 })
 
-for (const { id, title } of PROBLEM_TYPES) {
+// One type for each lab that "Show me" opens. `partStepPath.test.ts` checks the links of all types.
+for (const id of [
+  FINGERS,
+  'quorum-stale-read',
+  'mesos-drf',
+  'hdfs-repair',
+  'spark-stages',
+  'clocks-timestamps',
+  'raft-election',
+]) {
   test(`${id}: "Show me" opens the key step of each part, and Back returns to the marks`, async ({ page }) => {
     const problem = await openProblem(page, id)
-    await expect.poll(() => page.title()).toContain(title)
     const last = problem.parts.length - 1
     await submit(page, problem, [last])
     await expect(page.locator('[data-correct=false]')).toHaveCount(1)
@@ -285,15 +293,18 @@ test.describe('on a phone', () => {
     await openAsUser(page, '')
     await common.topicsMenu(page).tap()
     await practice.topicsItem(page).tap()
-    for (const { id } of PROBLEM_TYPES) {
+    for (const { id, title } of PROBLEM_TYPES) {
       await practice.typeToggle(page).tap()
       await practice.typeLink(page, id).tap()
       await page.locator(`[data-problem^="${id}/"]`).waitFor()
+      await expect.poll(() => page.title()).toContain(title)
       await expect(practice.heading(page)).toBeInViewport()
       await expect(practice.parts(page).first(), id).toBeInViewport()
       expect(await widestRight(), id).toBeLessThanOrEqual(390)
       await submit(page, await shownProblem(page), [0])
       await expect(practice.result(page)).toBeInViewport()
+      await expect(page.locator('[data-correct=false]'), id).toHaveCount(1)
+      await expect(practice.showMe(practice.parts(page).first()), id).toBeVisible()
       expect(await widestRight(), id).toBeLessThanOrEqual(390)
     }
   })

@@ -16,19 +16,23 @@ async function openDialog(page: Page, format: QuizFormatName) {
   await problemExport.items[format](page).click()
 }
 
-for (const format of ['worksheet', 'answer-key', 'moodle', 'qti'] as const) {
-  test(`the ${format} download has the same bytes as an export in Node.js`, async ({ page }) => {
-    await openDialog(page, format === 'moodle' || format === 'qti' ? format : 'html')
+for (const [menuItem, formats] of [
+  ['html', ['worksheet', 'answer-key']],
+  ['moodle', ['moodle']],
+  ['qti', ['qti']],
+] as const) {
+  test(`each ${menuItem} download has the same bytes as an export in Node.js`, async ({ page }) => {
+    await openDialog(page, menuItem)
     await problemExport.allTypes(page).click()
     await problemExport.count(page).fill('3')
     await problemExport.firstSeed(page).fill('4821')
-    const { name, content } = await downloadExport(
-      page,
-      format === 'answer-key' ? problemExport.downloadKey : problemExport.download,
-    )
     const groups = await generateProblemVariants({ types: PROBLEM_TYPES, count: 3, firstSeed: 4821 })
-    expect(name.split('.').at(-1)).toBe(QUIZ_FORMATS[format].extension)
-    expect(content.equals(Buffer.from(QUIZ_FORMATS[format].write(groups)))).toBe(true)
+    for (const format of formats) {
+      const button = format === 'answer-key' ? problemExport.downloadKey : problemExport.download
+      const { name, content } = await downloadExport(page, button)
+      expect(name.split('.').at(-1)).toBe(QUIZ_FORMATS[format].extension)
+      expect(content.equals(Buffer.from(QUIZ_FORMATS[format].write(groups))), format).toBe(true)
+    }
   })
 }
 

@@ -32,6 +32,21 @@ async function enter(page: Page, code: string, outcome: 'current' | 'error' = 'c
   await expect(editor.status(page)).toHaveAttribute('data-editor-status', outcome)
 }
 
+test('the counterexample replays beside the editor, and a fix is checked again', async ({ page }) => {
+  await open(page, BLANK)
+  const inOrder = 'all[1].seen !== 21'
+  await enter(page, counting(2, 'state.seen = state.seen * 10 + message.n', inOrder))
+  const verdict = page.locator('[data-run-verdict]')
+  await expect(verdict).toHaveAttribute('data-run-verdict', 'holds')
+  await editor.check(page).click()
+  await editor.showCounterexample(page).click()
+  await expect(verdict).toHaveAttribute('data-run-verdict', 'violated')
+  await enter(page, counting(2, 'state.seen += message.n', inOrder))
+  await expect(page.locator('[data-outcome]')).toHaveAttribute('data-outcome', /holds|bounded/)
+  await enter(page, counting(2).replace('Mine', 'Renamed'))
+  await expect(page.locator('[data-pane=Checks]')).toContainText('Renamed')
+})
+
 test.describe(() => {
   // The history of a reused page may be full, so that its length no longer grows.
   test.use({ fresh: true })
@@ -51,26 +66,29 @@ test.describe(() => {
   })
 })
 
-for (const [kind, handler, line] of [
-  ['a syntax error', 'state.seen = = 1', '8'],
-  ['an exception in the middle of the run', 'if (message.n === 2) state.missing.field = 1', '8'],
-  // A limit is reported at the first line of the handler.
-  ['an endless loop', 'while (true) {}', '7'],
-] as const) {
-  test(`${kind} is shown at its line, and the last run stays`, async ({ page }) => {
-    await open(page, BLANK)
-    await enter(page, counting(3))
-    await enter(page, counting(6, handler), 'error')
-    await expect(editor.errorLine(page)).toHaveAttribute('data-error-line', line)
-    await expectSteps(page, 5)
-    // The error has not moved the cursor away from the end of the text.
-    await page.keyboard.type('//z')
-    await expect(editor.code(page)).toContainText('}//z')
-    await enter(page, counting(6))
-    await expectSteps(page, 8)
-    await expect(editor.errorLine(page)).toHaveCount(0)
-  })
-}
+test('each kind of error is shown at its line, and the last run stays', async ({ page }) => {
+  await open(page, BLANK)
+  for (const [kind, handler, line] of [
+    ['a syntax error', 'state.seen = = 1', '8'],
+    ['an exception in the middle of the run', 'if (message.n === 2) state.missing.field = 1', '8'],
+    // A limit is reported at the first line of the handler.
+    ['an endless loop', 'while (true) {}', '7'],
+  ] as const) {
+    await test.step(kind, async () => {
+      await enter(page, counting(3))
+      await expectSteps(page, 5)
+      await enter(page, counting(6, handler), 'error')
+      await expect(editor.errorLine(page)).toHaveAttribute('data-error-line', line)
+      await expectSteps(page, 5)
+      // The error has not moved the cursor away from the end of the text.
+      await page.keyboard.type('//z')
+      await expect(editor.code(page)).toContainText('}//z')
+      await enter(page, counting(6))
+      await expectSteps(page, 8)
+      await expect(editor.errorLine(page)).toHaveCount(0)
+    })
+  }
+})
 
 test('an error in a command that the user runs is shown at its line, and can be fixed', async ({ page }) => {
   await open(page, BLANK)
@@ -154,21 +172,6 @@ test('a lesson opens the editor on request, and its actions wait for their node 
   await setHash(page, BLOCKING)
   await expect(page).toHaveURL(/blocking\/\d/)
   await expect(editor.panel(page)).toHaveCount(0)
-})
-
-test('the counterexample replays beside the editor, and a fix is checked again', async ({ page }) => {
-  await open(page, BLANK)
-  const inOrder = 'all[1].seen !== 21'
-  await enter(page, counting(2, 'state.seen = state.seen * 10 + message.n', inOrder))
-  const verdict = page.locator('[data-run-verdict]')
-  await expect(verdict).toHaveAttribute('data-run-verdict', 'holds')
-  await editor.check(page).click()
-  await editor.showCounterexample(page).click()
-  await expect(verdict).toHaveAttribute('data-run-verdict', 'violated')
-  await enter(page, counting(2, 'state.seen += message.n', inOrder))
-  await expect(page.locator('[data-outcome]')).toHaveAttribute('data-outcome', /holds|bounded/)
-  await enter(page, counting(2).replace('Mine', 'Renamed'))
-  await expect(page.locator('[data-pane=Checks]')).toContainText('Renamed')
 })
 
 test('no verdict appears beside code that has an error', async ({ page }) => {

@@ -14,6 +14,22 @@ async function loadApp(page: Page) {
   return (source: string) => runPythonInPage(evaluate, source)
 }
 
+test.describe('with the service worker', () => {
+  test.use({ serviceWorkers: 'allow' })
+
+  test('Python is not precached, and works offline after its first use', async ({ page, context }) => {
+    const run = await loadApp(page)
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null, undefined, { polling: 100 })
+    await context.setOffline(true)
+    expect(await run('result = 1')).toMatch(pythonFailures.offline)
+    await context.setOffline(false)
+    expect(await run('result = 1')).toBe('1')
+    await context.setOffline(true)
+    const runAfterReload = await loadApp(page)
+    expect(await runAfterReload('result = 2')).toBe('2')
+  })
+})
+
 test('a failed Python run ends with a message, and the next run works', async ({ page }) => {
   await page.clock.install()
   const run = await loadApp(page)
@@ -31,22 +47,6 @@ test('a failed Python run ends with a message, and the next run works', async ({
   const deepRecursion = 'import sys\nsys.setrecursionlimit(10**6)\ndef f(x): return list(map(f, [x]))\nf(0)'
   expect(await run(deepRecursion)).toMatch(pythonFailures.recursion)
   expect(await run('result = "é😀".upper()')).toBe('É😀')
-})
-
-test.describe('with the service worker', () => {
-  test.use({ serviceWorkers: 'allow' })
-
-  test('Python is not precached, and works offline after its first use', async ({ page, context }) => {
-    const run = await loadApp(page)
-    await page.waitForFunction(() => navigator.serviceWorker.controller !== null, undefined, { polling: 100 })
-    await context.setOffline(true)
-    expect(await run('result = 1')).toMatch(pythonFailures.offline)
-    await context.setOffline(false)
-    expect(await run('result = 1')).toBe('1')
-    await context.setOffline(true)
-    const runAfterReload = await loadApp(page)
-    expect(await runAfterReload('result = 2')).toBe('2')
-  })
 })
 
 test('the license file lists Pyodide, and the player does not contain it', async ({ request }) => {

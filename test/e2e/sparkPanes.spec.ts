@@ -33,17 +33,6 @@ async function expectFinalResults(page: Page, results: string[]) {
   }).toPass({ timeout: 30_000 })
 }
 
-test('the panels show the line, the records and the cache of the acting executor', async ({ page }) => {
-  const model = await modelOf('spark-pagerank')
-  const step = model.findStep(({ after }) => Object.values(after?.cache ?? {}).some((records) => records.length > 0))
-  const [[block, [[key, [link]]]]] = Object.entries(model.recording.step(step).after.cache)
-  await open(page, `#/spark/spark-pagerank/${step}`)
-  await expect(sparkPanes.cachedPartitions(page)).toHaveText(`+ links[${block.at(-1)}]`)
-  await expect(sparkPanes.fetchedRecords(page)).toContainText(new RegExp(`${key}\\W+${link}`))
-  await showPanel(page, 'Code')
-  await expect(sparkPanes.currentLine(page)).toBeInViewport()
-})
-
 test('the comparison follows the cache switch, and disappears with another program', async ({ page }) => {
   await open(page, '#/spark/spark-pagerank')
   await showPanel(page, 'State', 'Load')
@@ -59,6 +48,17 @@ test('the comparison follows the cache switch, and disappears with another progr
   await showPanel(page, 'State', 'State')
   await expectFinalResults(page, ['[2,4,6]'])
   await expect(sparkPanes.comparison(page)).toBeHidden()
+})
+
+test('the panels show the line, the records and the cache of the acting executor', async ({ page }) => {
+  const model = await modelOf('spark-pagerank')
+  const step = model.findStep(({ after }) => Object.values(after?.cache ?? {}).some((records) => records.length > 0))
+  const [[block, [[key, [link]]]]] = Object.entries(model.recording.step(step).after.cache)
+  await open(page, `#/spark/spark-pagerank/${step}`)
+  await expect(sparkPanes.cachedPartitions(page)).toHaveText(`+ links[${block.at(-1)}]`)
+  await expect(sparkPanes.fetchedRecords(page)).toContainText(new RegExp(`${key}\\W+${link}`))
+  await showPanel(page, 'Code')
+  await expect(sparkPanes.currentLine(page)).toBeInViewport()
 })
 
 test('cache() can be removed from a lesson and put back', async ({ page }) => {

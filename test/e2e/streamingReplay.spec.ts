@@ -4,7 +4,6 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import type { Page } from '@playwright/test'
-import { requirePython } from '../support/python.ts'
 import { STREAMING_COURSE_JOBS } from '../support/streamingCourseJobs.ts'
 import { common } from './locators/common.ts'
 import { job, jobActions, recordedJob } from './locators/mapreduce.ts'
@@ -48,28 +47,27 @@ async function expectOutputFiles(page: Page, files: string[][]) {
   }
 }
 
-for (const courseJob of STREAMING_COURSE_JOBS) {
-  test(`${courseJob.name} equals a direct computation, and replays without its scripts`, async ({ page }) => {
-    if (courseJob.language === 'python') requirePython(test.info())
-    writeJobFiles(courseJob)
-    execFileSync(process.execPath, [...STREAMING, ...courseJob.args, '--scenario', 'job.json'], {
-      cwd: folder,
-      stdio: 'pipe',
-    })
-    const files = readPartFiles()
-    expect(files.flat().sort()).toEqual(courseJob.expected.toSorted())
-    const buffer = readFileSync(join(folder, 'job.json'))
-    rmSync(folder, { recursive: true })
-
-    await open(page, '#/mapreduce/mapreduce-word-count')
-    await page.locator('input[type="file"]').setInputFiles({ name: 'job.json', mimeType: 'application/json', buffer })
-    await recordedJob.commandsMenu(page).click()
-    await expect(recordedJob.commands(page)).toContainText(courseJob.mapperCommand)
-    await page.keyboard.press('Escape')
-    await changeSettings(page, () => expect(job.moreReducers(page)).toBeDisabled())
-    await expectOutputFiles(page, files)
+// `streamingScenario.test.ts` records and replays all course jobs without a browser.
+test('a recorded job equals a direct computation, and replays without its scripts', async ({ page }) => {
+  const courseJob = STREAMING_COURSE_JOBS.find(({ name }) => name === 'secondary sort in awk')
+  writeJobFiles(courseJob)
+  execFileSync(process.execPath, [...STREAMING, ...courseJob.args, '--scenario', 'job.json'], {
+    cwd: folder,
+    stdio: 'pipe',
   })
-}
+  const files = readPartFiles()
+  expect(files.flat().sort()).toEqual(courseJob.expected.toSorted())
+  const buffer = readFileSync(join(folder, 'job.json'))
+  rmSync(folder, { recursive: true })
+
+  await open(page, '#/mapreduce/mapreduce-word-count')
+  await page.locator('input[type="file"]').setInputFiles({ name: 'job.json', mimeType: 'application/json', buffer })
+  await recordedJob.commandsMenu(page).click()
+  await expect(recordedJob.commands(page)).toContainText(courseJob.mapperCommand)
+  await page.keyboard.press('Escape')
+  await changeSettings(page, () => expect(job.moreReducers(page)).toBeDisabled())
+  await expectOutputFiles(page, files)
+})
 
 test('--open serves a recorded job, which survives a crash and can follow a key', async ({ browser }) => {
   // The shared page may request only the test server, and the command starts a server of its own.

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, inject, test } from 'vitest'
+import { encodeUtf8 } from '../../../src/engine/input/utf8.ts'
 import { findStepNumbersOfKeySteps } from '../../../src/engine/record/keySteps.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { narratedMapReduceProtocol } from '../../../src/narration/mapreduce/protocol.ts'
@@ -16,7 +17,9 @@ import {
   toUniqueHdfsFileNames,
 } from '../../../src/protocols/mapreduce/streaming/displayNames.ts'
 import { requirePosix } from '../../support/platform.ts'
+import { requirePython } from '../../support/python.ts'
 import { read } from '../../support/scenarios.ts'
+import { STREAMING_COURSE_JOBS } from '../../support/streamingCourseJobs.ts'
 import { commandOf, createJobFolder, readJobOutput } from '../../support/streamingRunner.ts'
 import { untrueKeySteps } from '../../support/untrueKeySteps.ts'
 import { errorPaths, narrationOf, record, resultOf } from '../protocols/mapreduce/support.ts'
@@ -249,4 +252,21 @@ test('the saved key steps name no worker, and all occur as milestones of the run
   const document = runJob(WORDS, [...MAPPER, '-reducer', SUM, '-numReduceTasks', '2']).readScenario()
   expect(document.beats.filter(({ at }) => /w\d/.test(at))).toEqual([])
   expect(findStepNumbersOfKeySteps(record(read(document)), document.beats.slice(1), false)).not.toContain(undefined)
+})
+
+describe('course jobs', SLOW, () => {
+  for (const { name, language, input, scripts, args, expected, mapperCommand } of STREAMING_COURSE_JOBS)
+    test(`${name} equals a direct computation, and its scenario replays the part files`, (context) => {
+      requirePosix(context)
+      if (language === 'python') requirePython(context)
+      const inputFiles = Object.entries(input).map(([file, text]) => [`in/${file}`, encodeUtf8(text)])
+      const folder = createJobFolder({ ...Object.fromEntries(inputFiles), ...scripts })
+      const { status, stderr } = runCli(folder, ['streaming', ...args, '--scenario', 'job.json'])
+      expect(status, stderr).toBe(0)
+      const files = partFilesOf(folder)
+      expect(files.flatMap((file) => file.split('\n').slice(0, -1)).sort()).toEqual(expected.map(encodeUtf8).sort())
+      const scenarioText = readFileSync(join(folder, 'job.json'), 'utf8')
+      expect(scenarioText).toContain(mapperCommand)
+      expect(replayedFiles(JSON.parse(scenarioText))).toEqual(files)
+    })
 })
