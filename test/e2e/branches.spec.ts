@@ -15,14 +15,6 @@ async function afterMessageAction(action: object) {
   return model.withActions({ ...action, message: id, at_step: 10 })
 }
 
-test('dropping a message creates a branch', async ({ page }) => {
-  await open(page, '#/chord/chord-join-50/10')
-  await page.locator('[data-flying]').click()
-  await common.dropItem(page).click()
-  await expectNarration(page, await afterMessageAction({ do: 'drop' }), 11)
-  await expect(common.branchMenu(page, 2, 2)).toBeVisible()
-})
-
 test('dropping notify(50) leaves node 58 with predecessor 44, another stabilize repairs it, and the original branch is kept', async ({
   page,
 }) => {
@@ -31,6 +23,7 @@ test('dropping notify(50) leaves node 58 with predecessor 44, another stabilize 
   await page.locator('svg [data-message]').locator('rect').last().click()
   await common.dropItem(page).click()
   await expectNarration(page, await afterMessageAction({ do: 'drop' }), 11)
+  await expect(common.branchMenu(page, 2, 2)).toBeVisible()
   await page.keyboard.press('End')
   await setTableView(page)
   expect(await pointersOf(page, 58)).toEqual({ succ: 4, pred: 44 })

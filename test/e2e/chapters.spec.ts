@@ -18,6 +18,11 @@ import { withoutPainting } from './support/painting.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
+const VIEWPORTS = {
+  laptop: { width: 1366, height: 768 },
+  phone: { width: 390, height: 844 },
+}
+
 const stopsOf = async (id: string) => (await publicLecture(id)).sections.flatMap(({ stops }) => stops)
 const expectPosition = (page: Page, position: string) =>
   expect(study.footer(page)).toHaveAttribute('data-study-screen', position)
@@ -47,75 +52,7 @@ async function showSolution(page: Page) {
   await expectAboveFooter(page, task.tryAgain(panel))
 }
 
-for (const id of CHAPTER_IDS) {
-  test(`${id} can be presented, each task has its controls, and nothing collides`, async ({ page }) => {
-    test.slow()
-    const file = await publicLecture(id)
-    await page.setViewportSize({ width: 1366, height: 768 })
-    await open(page, `#/${id}`)
-    await lecture.start(page).click()
-    const problems: string[] = []
-    await withoutPainting(page, async () => {
-      for (const screen of listLectureScreens(file)) {
-        const stop = file.sections[screen.section].stops[screen.stop]
-        const keyStep = stop?.beats[screen.keyStep]
-        // The remaining stops look different in each run.
-        if (stop?.practice) break
-        await expectScreen(page, keyStep ? headlinePattern(keyStep.claim) : file.sections[screen.section].title)
-        await expect(page.locator('main[inert], [aria-busy=true]')).toHaveCount(0)
-        await waitUntilReady(page)
-        problems.push(...(await findCollisions(page, `${stop?.title}, screen ${screen.keyStep + 1}`)))
-        if (keyStep?.task && (stop.page || keyStep.show?.controls))
-          if (!(await study.pageControls(page).count())) problems.push(`${stop.title}: the task has no controls`)
-        await pressToNextScreen(page, keyStep)
-      }
-    })
-    expect(problems).toEqual([])
-  })
-}
-
-for (const [device, viewport] of Object.entries({
-  laptop: { width: 1366, height: 768 },
-  phone: { width: 390, height: 844 },
-})) {
-  for (const id of CHAPTER_IDS) {
-    test(`on a ${device}, ${id} can be studied by keyboard, each task is solved, and nothing collides`, async ({
-      page,
-    }) => {
-      test.slow()
-      await page.setViewportSize(viewport)
-      const collisions: string[] = []
-      const stops = await stopsOf(id)
-      await open(page, `#/${id}/study`)
-      await withoutPainting(page, async () => {
-        for (const [i, stop] of stops.entries()) {
-          for (const [j, keyStep] of stop.beats.entries()) {
-            await expectPosition(page, `${i + 1}.${j}`)
-            if (stop.practice) await expect(page.locator(`[data-problem^="${stop.practice}/"]`)).toBeVisible()
-            else await expectHeadline(page, keyStep.claim)
-            for (const item of keyStep.body?.list ?? [])
-              await expect(page.getByText(item.replaceAll('*', ''))).toBeVisible()
-            // A live system and a random problem look different in each run.
-            if (!stop.practice && !isLiveSystemPage(stop.page)) {
-              await waitUntilReady(page)
-              collisions.push(...(await findCollisions(page, `stop ${i + 1}, screen ${j + 1}`)))
-            }
-            if (stop.page === 'mesos/live') await expectAboveFooter(page, study.liveSettings(page))
-            if (keyStep.task) await showSolution(page)
-            if (keyStep.choices) await question.choices(page).getByRole('button').first().press('Enter')
-            else await study.next(study.footer(page)).press('Enter')
-          }
-        }
-      })
-      // The practice problem was skipped.
-      await expect(study.result(page, stops.length - 1, stops.length)).toBeVisible()
-      await expect(study.finishedTick(page)).toHaveCount(stops.length - 1)
-      expect(collisions).toEqual([])
-      await study.nextChapter(page).press('Enter')
-      await expect(page).not.toHaveURL(new RegExp(id))
-    })
-  }
-
+for (const [device, viewport] of Object.entries(VIEWPORTS)) {
   test(`on a ${device}, a wrong answer and a missed goal are explained, and a reload keeps the position`, async ({
     page,
   }) => {
@@ -159,6 +96,73 @@ for (const [device, viewport] of Object.entries({
     await study.mistakes(page).getByRole('button').click()
     await expectPosition(page, '5.0')
   })
+}
+
+for (const id of CHAPTER_IDS) {
+  test(`${id} can be presented, each task has its controls, and nothing collides`, async ({ page }) => {
+    test.slow()
+    const file = await publicLecture(id)
+    await page.setViewportSize({ width: 1366, height: 768 })
+    await open(page, `#/${id}`)
+    await lecture.start(page).click()
+    const problems: string[] = []
+    await withoutPainting(page, async () => {
+      for (const screen of listLectureScreens(file)) {
+        const stop = file.sections[screen.section].stops[screen.stop]
+        const keyStep = stop?.beats[screen.keyStep]
+        // The remaining stops look different in each run.
+        if (stop?.practice) break
+        await expectScreen(page, keyStep ? headlinePattern(keyStep.claim) : file.sections[screen.section].title)
+        await expect(page.locator('main[inert], [aria-busy=true]')).toHaveCount(0)
+        await waitUntilReady(page)
+        problems.push(...(await findCollisions(page, `${stop?.title}, screen ${screen.keyStep + 1}`)))
+        if (keyStep?.task && (stop.page || keyStep.show?.controls))
+          if (!(await study.pageControls(page).count())) problems.push(`${stop.title}: the task has no controls`)
+        await pressToNextScreen(page, keyStep)
+      }
+    })
+    expect(problems).toEqual([])
+  })
+}
+
+for (const [device, viewport] of Object.entries(VIEWPORTS)) {
+  for (const id of CHAPTER_IDS) {
+    test(`on a ${device}, ${id} can be studied by keyboard, each task is solved, and nothing collides`, async ({
+      page,
+    }) => {
+      test.slow()
+      await page.setViewportSize(viewport)
+      const collisions: string[] = []
+      const stops = await stopsOf(id)
+      await open(page, `#/${id}/study`)
+      await withoutPainting(page, async () => {
+        for (const [i, stop] of stops.entries()) {
+          for (const [j, keyStep] of stop.beats.entries()) {
+            await expectPosition(page, `${i + 1}.${j}`)
+            if (stop.practice) await expect(page.locator(`[data-problem^="${stop.practice}/"]`)).toBeVisible()
+            else await expectHeadline(page, keyStep.claim)
+            for (const item of keyStep.body?.list ?? [])
+              await expect(page.getByText(item.replaceAll('*', ''))).toBeVisible()
+            // A live system and a random problem look different in each run.
+            if (!stop.practice && !isLiveSystemPage(stop.page)) {
+              await waitUntilReady(page)
+              collisions.push(...(await findCollisions(page, `stop ${i + 1}, screen ${j + 1}`)))
+            }
+            if (stop.page === 'mesos/live') await expectAboveFooter(page, study.liveSettings(page))
+            if (keyStep.task) await showSolution(page)
+            if (keyStep.choices) await question.choices(page).getByRole('button').first().press('Enter')
+            else await study.next(study.footer(page)).press('Enter')
+          }
+        }
+      })
+      // The practice problem was skipped.
+      await expect(study.result(page, stops.length - 1, stops.length)).toBeVisible()
+      await expect(study.finishedTick(page)).toHaveCount(stops.length - 1)
+      expect(collisions).toEqual([])
+      await study.nextChapter(page).press('Enter')
+      await expect(page).not.toHaveURL(new RegExp(id))
+    })
+  }
 }
 
 test('after a chapter, a lesson that is loaded in the same tab opens at its first key step', async ({ page }) => {

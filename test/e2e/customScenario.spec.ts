@@ -9,15 +9,6 @@ import { expectStep, lastStep } from './support/stepping.ts'
 
 const NEW_TITLE = 'Two nodes'
 
-for (const name of publicScenarioNames.filter((name) => name.endsWith('-new'))) {
-  test(`the URL of the blank scenario ${name} opens it`, async ({ page }) => {
-    const lab = name.replace('-new', '')
-    await loadProtocol(lab)
-    await open(page, `#/${lab}/${name}`)
-    await expect(scenarios.picker(page, publicScenario(name).title)).toBeVisible()
-  })
-}
-
 test('a user builds a new ring on the page, renames it and reloads it', async ({ page }) => {
   await loadProtocol('chord')
   const { title } = publicScenario('chord-new')
@@ -69,4 +60,14 @@ test('one click replaces an open form with another, and Escape returns the focus
   await page.keyboard.press('Escape')
   await expect(page.getByRole('form')).toHaveCount(0)
   await expect(actions.join(page)).toBeFocused()
+})
+
+test('the URL of each blank scenario opens it', async ({ page }) => {
+  for (const name of publicScenarioNames.filter((name) => name.endsWith('-new'))) {
+    const lab = name.replace('-new', '')
+    await loadProtocol(lab)
+    await open(page, `#/${lab}/${name}`)
+    await expect(page.locator('main')).toHaveAttribute('data-lab', lab)
+    await expect(scenarios.picker(page, publicScenario(name).title), name).toBeVisible()
+  }
 })

@@ -69,18 +69,6 @@ async function toMessages(page: Page) {
   while ((await page.locator('[data-flying]').count()) === 0)
 }
 
-for (const { lab, first } of labContents) {
-  test(`${lab} opens and steps`, async ({ page }) => {
-    await page.goto(`./#/${lab}`)
-    await waitUntilReady(page)
-    await expect(page).toHaveURL(new RegExp(`#/${lab}/${first}/\\d+`))
-    await expect(page.locator('[data-figure] svg').first()).toBeVisible()
-    const opening = await narration(page).innerText()
-    await press(page, 'ArrowRight')
-    await expect(narration(page)).not.toHaveText(opening)
-  })
-}
-
 for (const [lab, { scenario, node }] of runs) {
   const hasFaults = !LABS_WITHOUT_FAULTS.includes(lab)
   const start = `#/${lab}/${scenario}/0`
@@ -225,5 +213,17 @@ for (const [lab, { scenario, node }] of runs) {
     await expectStep(page, 0)
     while ((await step(page)) < here) await press(page, '>')
     expect(await narration(page).textContent()).toBe(title)
+  })
+}
+
+for (const { lab, first } of labContents) {
+  test(`${lab} opens and steps`, async ({ page }) => {
+    await page.goto(`./#/${lab}`)
+    await waitUntilReady(page)
+    await expect(page).toHaveURL(new RegExp(`#/${lab}/${first}/\\d+`))
+    await expect(page.locator('[data-figure] svg').first()).toBeVisible()
+    const opening = await narration(page).innerText()
+    await press(page, 'ArrowRight')
+    await expect(narration(page)).not.toHaveText(opening)
   })
 }

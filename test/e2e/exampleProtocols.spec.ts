@@ -11,13 +11,11 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const SEARCH = { timeout: 30_000 }
 
-const INVARIANTS = {
-  'two-phase-commit': 'Agreement',
-  paxos: 'Agreement',
-  snapshot: 'MoneyConserved',
-  gossip: 'NoLostUpdate',
-  'primary-backup': 'UniqueTickets',
-}
+/**
+ * The first bug needs a crash, and the second bug needs no fault. `unit/protocols/custom/examples.test.ts` checks the
+ * other examples.
+ */
+const INVARIANTS = { 'two-phase-commit': 'Agreement', paxos: 'Agreement' }
 
 const violationNote = (page: Page) => page.locator('[data-figure] [data-violated-invariants]')
 

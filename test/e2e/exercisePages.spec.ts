@@ -20,12 +20,11 @@ test('an invalid entry keeps the last answer, and Back returns from the run to t
   await expect(page.locator('[data-stage] [data-node="60"]').first()).toBeVisible()
   await exercisePages.backToExercise(page).click()
   await expect(exercisePages.keys(page)).toHaveValue('38, 120')
-})
 
-test('a pasted numbered list has no entries for its numbering', async ({ page }) => {
-  await open(page, '#/chord/hashing-exercise')
-  await paste(exercisePages.keys(page), '1. 8\n2. 14\n3. 21\n')
-  await expect(page.locator('[data-hashed-key] th')).toHaveText(['8', '14', '21'])
+  await test.step('a pasted numbered list has no entries for its numbering', async () => {
+    await paste(exercisePages.keys(page), '1. 8\n2. 14\n3. 21\n')
+    await expect(page.locator('[data-hashed-key] th')).toHaveText(['8', '14', '21'])
+  })
 })
 
 test('the MapReduce exercise groups the words of the splits, and opens as a run', async ({ page }) => {
@@ -70,14 +69,15 @@ test('"Let me try first" keeps the values, marks an attempt, and survives a relo
   await expect(answers).toHaveText(['1', '1', '1', '1'])
 })
 
-for (const [path, partCount] of [
-  ['chord/hashing-exercise', 10],
-  ['quorum/exercise/question=availability&n=3&votes=2+1+1', 5],
-  ['mesos/exercise/gpus=4&frameworks=A,1,4,1,2;B,3,1,1,0', 4],
-] as const) {
-  test(`"Let me try first" on ${path} opens a form`, async ({ page }) => {
+test('"Let me try first" opens a form on the hashing, quorum and Mesos exercises', async ({ page }) => {
+  for (const [path, partCount] of [
+    ['chord/hashing-exercise', 10],
+    ['quorum/exercise/question=availability&n=3&votes=2+1+1', 5],
+    ['mesos/exercise/gpus=4&frameworks=A,1,4,1,2;B,3,1,1,0', 4],
+  ] as const) {
     await open(page, `#/${path}`)
+    await page.locator(`main[data-page^="${path.split('/')[0]}/"]`).waitFor()
     await exercisePages.tryFirst(page).click()
-    await expect(practice.parts(page)).toHaveCount(partCount)
-  })
-}
+    await expect(practice.parts(page), path).toHaveCount(partCount)
+  }
+})

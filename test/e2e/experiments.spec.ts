@@ -45,18 +45,6 @@ async function download(page: Page, button: Locator) {
   return { name: file.suggestedFilename(), text: await readFile(await file.path(), 'utf8') }
 }
 
-test('the picker opens the experiments of a lab, and Back returns to the run', async ({ page }) => {
-  const [first, churn] = await Promise.all(['chord/path-length', 'chord/churn'].map(loadExperiment))
-  await open(page, '#/chord/chord-join-50')
-  await ui.scenarioMenu(page).click()
-  await ui.menuItem(page).click()
-  await expect(page.getByRole('heading', { level: 1, name: first.title })).toBeVisible()
-  await page.getByRole('button', { name: churn.title }).click()
-  await expect(ui.field(page, 'stabilizeMin_s')).toHaveValue('15')
-  await page.goBack()
-  await expect(common.narration(page)).toBeVisible()
-})
-
 test('a small experiment runs in a worker and produces numbers, a chart and downloads', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' })
   await openExperiment(page, small)
@@ -87,6 +75,18 @@ test('a small experiment runs in a worker and produces numbers, a chart and down
     // The file uses the light theme, regardless of the page's theme.
     expect(text).toContain('fill="#fff"')
   })
+})
+
+test('the picker opens the experiments of a lab, and Back returns to the run', async ({ page }) => {
+  const [first, churn] = await Promise.all(['chord/path-length', 'chord/churn'].map(loadExperiment))
+  await open(page, '#/chord/chord-join-50')
+  await ui.scenarioMenu(page).click()
+  await ui.menuItem(page).click()
+  await expect(page.getByRole('heading', { level: 1, name: first.title })).toBeVisible()
+  await page.getByRole('button', { name: churn.title }).click()
+  await expect(ui.field(page, 'stabilizeMin_s')).toHaveValue('15')
+  await page.goBack()
+  await expect(common.narration(page)).toBeVisible()
 })
 
 test('presenter mode pages through the charts with the arrow keys, and can run another value', async ({ page }) => {

@@ -52,6 +52,30 @@ async function drop(page: Page, name: string, content: string) {
   await page.dispatchEvent('body', 'drop', { dataTransfer: transfer })
 }
 
+test('exporting and importing a run preserves its manual actions', async ({ page, browser, baseURL }) => {
+  await open(page, '#/chord/chord-join-50/10')
+  await showState(page)
+  await page.locator('[data-flying]').click()
+  await common.dropItem(page).click()
+  await expectStep(page, 11)
+  const download = page.waitForEvent('download')
+  await common.moreMenu(page).click()
+  await scenarios.exportItem(page).click()
+  const exported = await readFile(await (await download).path(), 'utf8')
+  const other = await browser.newPage({ baseURL, reducedMotion: 'reduce' })
+  await open(other, '#/chord/chord-lookup-37')
+  await choose(other, 'branch.json', exported)
+  await expect(other.locator('main')).toHaveAttribute('data-steps', '15')
+  for (let step = 0; step < 11; step++) await other.keyboard.press('ArrowRight')
+  await expectStep(other, 11)
+  expect(await common.narration(other).textContent()).toBe(await common.narration(page).textContent())
+  const again = other.waitForEvent('download')
+  await common.moreMenu(other).click()
+  await scenarios.exportItem(other).click()
+  expect(await readFile(await (await again).path(), 'utf8')).toBe(exported)
+  await other.close()
+})
+
 test('invalid files are rejected with an explanation, and the open run is kept', async ({ page }) => {
   await test.step('a file with five errors is rejected with one line per error, and the open run is kept', async () => {
     await open(page, '#/chord/chord-join-50/10')
@@ -87,30 +111,6 @@ test('invalid files are rejected with an explanation, and the open run is kept',
     await expect(common.errorNotices(page).filter({ hasText: line })).toBeVisible()
     await expectStep(page, 3)
   })
-})
-
-test('exporting and importing a run preserves its manual actions', async ({ page, browser, baseURL }) => {
-  await open(page, '#/chord/chord-join-50/10')
-  await showState(page)
-  await page.locator('[data-flying]').click()
-  await common.dropItem(page).click()
-  await expectStep(page, 11)
-  const download = page.waitForEvent('download')
-  await common.moreMenu(page).click()
-  await scenarios.exportItem(page).click()
-  const exported = await readFile(await (await download).path(), 'utf8')
-  const other = await browser.newPage({ baseURL, reducedMotion: 'reduce' })
-  await open(other, '#/chord/chord-lookup-37')
-  await choose(other, 'branch.json', exported)
-  await expect(other.locator('main')).toHaveAttribute('data-steps', '15')
-  for (let step = 0; step < 11; step++) await other.keyboard.press('ArrowRight')
-  await expectStep(other, 11)
-  expect(await common.narration(other).textContent()).toBe(await common.narration(page).textContent())
-  const again = other.waitForEvent('download')
-  await common.moreMenu(other).click()
-  await scenarios.exportItem(other).click()
-  expect(await readFile(await (await again).path(), 'utf8')).toBe(exported)
-  await other.close()
 })
 
 /** Returns the URL fragment of a run with a branch, which contains compressed parts. */

@@ -21,27 +21,6 @@ const openPanels = (page: Page) =>
     .locator('[data-toggle][aria-pressed="true"]')
     .evaluateAll((toggles) => toggles.map(({ dataset }) => dataset.toggle))
 
-test('the figure of each topic’s first run has 65% of the window, or 50% beside a panel', async ({ page }) => {
-  const measured = []
-  for (const { id } of COURSE_TOPICS) {
-    await openAsUser(page, '')
-    await home.topic(page, id).click()
-    await page.locator('main[data-recording=false], main [data-computed]').waitFor()
-    await waitUntilReady(page)
-    // Some topics begin with a page or an editor, which have no panels.
-    if ((await page.locator('main:not(:has([data-protocol-editor])) [data-figure]').count()) === 0) continue
-    measured.push(id)
-    const hasPanel = (await openPanels(page)).length > 0
-    expect.soft(await figureShare(page), id).toBeGreaterThanOrEqual(hasPanel ? 0.5 : 0.65)
-    // The quorum sliders have a panel of their own, in which the figure shares its column with the sliders.
-    if ((await common.panelToggles(page).count()) === 0) continue
-    await showPanel(page, 'Checks')
-    expect.soft(await figureShare(page), `${id} with a panel`).toBeGreaterThanOrEqual(0.5)
-    await common.closePanel(page).click()
-  }
-  expect(measured.length).toBeGreaterThan(COURSE_TOPICS.length / 2)
-})
-
 test('the panels start closed, share one place, and are remembered in other lessons', async ({ page }) => {
   await open(page, '#/chord/chord-join-50/11')
   await expect(common.sidebar(page)).toHaveCount(0)
@@ -64,6 +43,27 @@ test('the panels start closed, share one place, and are remembered in other less
   expect(await openPanels(page)).toEqual(['Messages'])
 })
 
+test('the figure of each topic’s first run has 65% of the window, or 50% beside a panel', async ({ page }) => {
+  const measured = []
+  for (const { id } of COURSE_TOPICS) {
+    await openAsUser(page, '')
+    await home.topic(page, id).click()
+    await page.locator('main[data-recording=false], main [data-computed]').waitFor()
+    await waitUntilReady(page)
+    // Some topics begin with a page or an editor, which have no panels.
+    if ((await page.locator('main:not(:has([data-protocol-editor])) [data-figure]').count()) === 0) continue
+    measured.push(id)
+    const hasPanel = (await openPanels(page)).length > 0
+    expect.soft(await figureShare(page), id).toBeGreaterThanOrEqual(hasPanel ? 0.5 : 0.65)
+    // The quorum sliders have a panel of their own, in which the figure shares its column with the sliders.
+    if ((await common.panelToggles(page).count()) === 0) continue
+    await showPanel(page, 'Checks')
+    expect.soft(await figureShare(page), `${id} with a panel`).toBeGreaterThanOrEqual(0.5)
+    await common.closePanel(page).click()
+  }
+  expect(measured.length).toBeGreaterThan(COURSE_TOPICS.length / 2)
+})
+
 test('the figure keeps its box from step to step', async ({ page }) => {
   await open(page, '#/chord/chord-join-50')
   const box = await figureBox(page)
@@ -81,17 +81,12 @@ test('a closed Invariants panel counts the violations on its toggle', async ({ p
   await expect(common.panelToggle(page, 'Checks')).toContainText(/\d/)
 })
 
-test('on a phone, the figure comes first, and Next stays in view below an open panel', async ({ page }) => {
+test('on a phone, the figure comes first, Next and the whole title stay in view, and the menu opens Topics and Settings', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await open(page, '#/chord/chord-join-50/6')
   expect((await figureBox(page)).y).toBeLessThan((await common.narration(page).boundingBox()).y)
-  await showPanel(page, 'State')
-  await expect(common.stepForward(page)).toBeInViewport({ ratio: 1 })
-})
-
-test('on a phone, the header shows the whole title, and its menu opens Topics and Settings', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 })
-  await open(page, '#/chord/chord-join-50/6')
   await expect(page.getByRole('banner').getByRole('button')).toHaveCount(2)
   const title = page.locator('[data-scenario-picker] > span')
   expect(await title.evaluate((text) => text.scrollHeight - text.clientHeight)).toBeLessThanOrEqual(1)
@@ -100,6 +95,9 @@ test('on a phone, the header shows the whole title, and its menu opens Topics an
   await expect(common.settingsMenu(page)).toBeInViewport({ ratio: 1 })
   await page.keyboard.press('Escape')
   await expect(common.moreMenu(page)).toBeFocused()
+
+  await showPanel(page, 'State')
+  await expect(common.stepForward(page)).toBeInViewport({ ratio: 1 })
 
   await common.moreMenu(page).click()
   await common.topicsItem(page).click()

@@ -37,7 +37,14 @@ async function runAndReadOutput(page: Page): Promise<string[][]> {
   )
 }
 
-test('a job that sums text gets a warning, whose button converts the text', async ({ page }) => {
+test('Java code gets a link, and a job that sums text gets a warning whose button converts the text', async ({
+  page,
+}) => {
+  await expect(job.mapField(page)).toBeVisible()
+  await expect(jobEditor.streamingLink(page)).toBeHidden()
+  await job.mapField(page).fill('import java.io.*;\npublic class Mapper {}')
+  await expect(jobEditor.streamingLink(page)).toHaveAttribute('href', 'manual/streaming.html')
+
   await jobEditor.code(page, 'map').fill("(file, line) => [line.split(' ')]")
   await jobEditor.code(page, 'reduce').fill('(key, values) => values.reduce((a, b) => a + b, 0)')
   await enterOneFile(page, 'a 3\na 4')
@@ -54,18 +61,6 @@ test('a job that sums text gets a warning, whose button converts the text', asyn
   await openFunctions(page)
   await expect(jobEditor.convertsTextValues(page)).toBeChecked()
   expect(await runAndReadOutput(page)).toEqual([['a', '7']])
-})
-
-test('the word count from the lecture, with emit, counts the words', async ({ page }) => {
-  await jobEditor
-    .code(page, 'map')
-    .fill('function map(docid, text) {\n  for (const w of text.split(" ")) emit(w, 1)\n}')
-  await jobEditor
-    .code(page, 'reduce')
-    .fill('function reduce(term, values) {\n  let sum = 0\n  for (const v of values) sum += v\n  emit(term, sum)\n}')
-  const counts = Object.fromEntries(await runAndReadOutput(page))
-  expect(counts).toMatchObject({ rose: '4', be: '4', name: '1' })
-  expect(Object.keys(counts)).toHaveLength(13)
 })
 
 test('with the starting code of compare, the rows of a transposed matrix are in numeric order', async ({ page }) => {
@@ -127,13 +122,6 @@ test('an error is marked in its job and function, with its record, and the run s
   await page.keyboard.press('Escape')
   await expect(common.moreActions(page).first()).toBeFocused()
   expect(page.url()).toBe(url)
-})
-
-test('Java code gets a link to the streaming command', async ({ page }) => {
-  await expect(job.mapField(page)).toBeVisible()
-  await expect(jobEditor.streamingLink(page)).toBeHidden()
-  await job.mapField(page).fill('import java.io.*;\npublic class Mapper {}')
-  await expect(jobEditor.streamingLink(page)).toHaveAttribute('href', 'manual/streaming.html')
 })
 
 test('typed work survives a removal, an example and a reload', async ({ page }) => {

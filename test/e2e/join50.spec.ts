@@ -36,6 +36,11 @@ test('C3 (CS162 slides 15 to 28): the arrow key steps through the pointers of ev
     expect(shown, `slide ${slide}`).toEqual(expected)
   }
   await expect(dht.property(page, 'Ideal')).toHaveAttribute('data-holds', 'true')
+
+  await test.step('the summary marks the keys that have moved', async () => {
+    await setTableView(page, false)
+    await expect(page.locator('[data-stage] [data-emphasis="plain"]')).toHaveText(['Key 46', 'Key 48'])
+  })
 })
 
 test('change highlighting, the run hash, a lookup with successors, and the keys of each node', async ({ page }) => {
@@ -155,12 +160,6 @@ test('in presenter mode, the ring stays in place and every card stays fully visi
     expect(boxes, `card of ${id}`).toHaveLength(1)
     expect(Number(boxes[0]?.split(',')[3]), `card of ${id}`).toBeLessThan(bottom)
   }
-})
-
-test('the summary of join(50) marks the keys that have moved', async ({ page }) => {
-  await open(page, '#/chord/chord-join-50')
-  await page.keyboard.press('End')
-  await expect(page.locator('[data-stage] [data-emphasis="plain"]')).toHaveText(['Key 46', 'Key 48'])
 })
 
 test('a card marks a pointer to a crashed node', async ({ page }) => {

@@ -65,6 +65,62 @@ function expectHeadlinesInPdf(file: string) {
   expect(pages.map(withoutSpaces)).toEqual(HEADLINES.map((text) => expect.stringContaining(withoutSpaces(text))))
 }
 
+test('the HTML file presents the lecture from disk, with keys, touch and hidden notes', async ({
+  page,
+  browser,
+}, testInfo) => {
+  test.slow()
+  await openLectureExportDialog(page)
+  const file = testInfo.outputPath('lecture.html')
+  writeFileSync(file, (await downloadExport(page, exporting.htmlFile)).content)
+
+  const context = await browser.newContext({ offline: true, hasTouch: true })
+  const problems: string[] = []
+  context.on('console', (message) => problems.push(message.text()))
+  context.on('weberror', (error) => problems.push(error.error().message))
+  context.on('request', (request) => /^(?:file|data):/.test(request.url()) || problems.push(request.url()))
+  const audience = await context.newPage()
+  await audience.goto(pathToFileURL(file).href)
+  await expect(audience).toHaveTitle(LECTURE.title)
+  const headline = audience.getByRole('heading', { level: 1 })
+  for (const [i, text] of HEADLINES.entries()) {
+    await expect(headline).toHaveText(text)
+    await expect(audience.locator('#picture > svg')).toHaveCount(i === 0 || i === 3 ? 0 : 1)
+    await audience.keyboard.press('ArrowRight')
+  }
+  await audience.keyboard.press('ArrowLeft')
+  await expect(audience).toHaveURL(/#4$/)
+  await audience.reload()
+  await expect(headline).toHaveText(HEADLINES[3])
+
+  const touch = await context.newCDPSession(audience)
+  await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: 100, y: 300 }] })
+  await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x: 300, y: 300 }] })
+  await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
+  await expect(headline).toHaveText(HEADLINES[2])
+  await expect(audience.locator('#picture')).toContainText('stabilize')
+  await exportedLecture.previous(audience).click()
+  await expect(headline).toHaveText(HEADLINES[1])
+
+  const popup = audience.waitForEvent('popup')
+  await audience.keyboard.press('s')
+  const speaker = await popup
+  await expect(speaker.getByText(NOTES)).toBeVisible()
+  await expect(audience.getByText(NOTES)).toHaveCount(0)
+  await speaker.keyboard.press('k')
+  await expect(audience.locator('#blank')).toBeInViewport({ ratio: 1 })
+  await expect(speaker.locator('#blank')).toBeHidden()
+  await speaker.keyboard.press('k')
+  await speaker.keyboard.press('ArrowRight')
+  await expect(headline).toHaveText(HEADLINES[2])
+  await expect(headline.locator('mark')).toHaveText('joined')
+  await expect(audience.locator('#blank')).toBeHidden()
+  await audience.keyboard.press('p')
+  await audience.waitForFunction(() => document.fullscreenElement !== null)
+  expect(problems).toEqual([])
+  await context.close()
+})
+
 test('the PowerPoint file has one slide for each screen, and opens in LibreOffice', async ({ page }, testInfo) => {
   test.slow()
   await openLectureExportDialog(page)
@@ -122,62 +178,6 @@ test('the PDF slides have one page for each screen, and the handout has notes on
   expect(forStudents).toMatch(/^Test /m)
   await exporting.notesInHandout(page).check()
   expect(await readHandout()).toContain(NOTES)
-})
-
-test('the HTML file presents the lecture from disk, with keys, touch and hidden notes', async ({
-  page,
-  browser,
-}, testInfo) => {
-  test.slow()
-  await openLectureExportDialog(page)
-  const file = testInfo.outputPath('lecture.html')
-  writeFileSync(file, (await downloadExport(page, exporting.htmlFile)).content)
-
-  const context = await browser.newContext({ offline: true, hasTouch: true })
-  const problems: string[] = []
-  context.on('console', (message) => problems.push(message.text()))
-  context.on('weberror', (error) => problems.push(error.error().message))
-  context.on('request', (request) => /^(?:file|data):/.test(request.url()) || problems.push(request.url()))
-  const audience = await context.newPage()
-  await audience.goto(pathToFileURL(file).href)
-  await expect(audience).toHaveTitle(LECTURE.title)
-  const headline = audience.getByRole('heading', { level: 1 })
-  for (const [i, text] of HEADLINES.entries()) {
-    await expect(headline).toHaveText(text)
-    await expect(audience.locator('#picture > svg')).toHaveCount(i === 0 || i === 3 ? 0 : 1)
-    await audience.keyboard.press('ArrowRight')
-  }
-  await audience.keyboard.press('ArrowLeft')
-  await expect(audience).toHaveURL(/#4$/)
-  await audience.reload()
-  await expect(headline).toHaveText(HEADLINES[3])
-
-  const touch = await context.newCDPSession(audience)
-  await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: 100, y: 300 }] })
-  await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x: 300, y: 300 }] })
-  await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
-  await expect(headline).toHaveText(HEADLINES[2])
-  await expect(audience.locator('#picture')).toContainText('stabilize')
-  await exportedLecture.previous(audience).click()
-  await expect(headline).toHaveText(HEADLINES[1])
-
-  const popup = audience.waitForEvent('popup')
-  await audience.keyboard.press('s')
-  const speaker = await popup
-  await expect(speaker.getByText(NOTES)).toBeVisible()
-  await expect(audience.getByText(NOTES)).toHaveCount(0)
-  await speaker.keyboard.press('k')
-  await expect(audience.locator('#blank')).toBeInViewport({ ratio: 1 })
-  await expect(speaker.locator('#blank')).toBeHidden()
-  await speaker.keyboard.press('k')
-  await speaker.keyboard.press('ArrowRight')
-  await expect(headline).toHaveText(HEADLINES[2])
-  await expect(headline.locator('mark')).toHaveText('joined')
-  await expect(audience.locator('#blank')).toBeHidden()
-  await audience.keyboard.press('p')
-  await audience.waitForFunction(() => document.fullscreenElement !== null)
-  expect(problems).toEqual([])
-  await context.close()
 })
 
 test('an export that waits for a scenario can be canceled, and the dialog still works', async ({ page }) => {

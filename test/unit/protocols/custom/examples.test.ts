@@ -44,6 +44,13 @@ test('the manual states bounds for every example', () => {
   expect(statedBounds.map(({ name }) => name)).toEqual(['custom-new', ...EXERCISES.map(({ name }) => name)])
 })
 
+/** `e2e/exampleProtocols.spec.ts` follows the lessons on two-phase commit and Paxos to their bugs in a browser. */
+const LESSONS_WITH_BUGS = EXERCISES.filter(({ name }) => /snapshot|gossip|primary-backup/.test(name))
+
+test.each(LESSONS_WITH_BUGS)('the lesson $name suggests its broken variant', ({ name }) => {
+  expect(JSON.parse(publicText(name)).lesson.suggestion.path).toBe(`/custom/${name}-broken`)
+})
+
 describe('the command line', { tags: ['slow'], timeout: 120_000 }, () => {
   test.each(statedBounds)('finds that $name holds with $options', ({ name, options }) => {
     const { outcome, states, warnings } = cli('check', publicText(name), options.split(' '))
@@ -60,6 +67,12 @@ describe('the command line', { tags: ['slow'], timeout: 120_000 }, () => {
     expect(report).toMatchObject({ status: 1, outcome: 'violated', property })
     expect(stableNamesOfSteps(recorded(getLoadedProtocol('custom'), read(counterexample)))).toMatchSnapshot()
     expect(cli('run', JSON.stringify(counterexample)).properties[property]).toBe('violated')
+  })
+
+  test.each(LESSONS_WITH_BUGS)('finds and replays a counterexample in the broken variant of $name', (lesson) => {
+    const { counterexample, ...report } = cli('check', publicText(`${lesson.name}-broken`))
+    expect(report).toMatchObject({ outcome: 'violated', property: lesson.property })
+    expect(cli('run', JSON.stringify(counterexample)).properties[lesson.property]).toBe('violated')
   })
 
   test('finds that a duplicate message breaks the starter protocol', () => {

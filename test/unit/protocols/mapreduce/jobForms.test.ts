@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { findFirstFailureOfUserJobs } from '../../../../src/protocols/mapreduce/user-functions/findFirstFailureOfUserJobs.ts'
-import { failureOf, job, resultOf } from './support.ts'
+import { publicText } from '../../../support/scenarios.ts'
+import { failureOf, job, outputPairs, resultOf } from './support.ts'
 
 const EMIT_WORDS = "(file, line) => { for (const word of line.split(' ')) emit(word, 1) }"
 const COUNT = '(key, values) => values.length'
@@ -26,6 +27,16 @@ describe('emit', () => {
     "var out; function emit(k) { out.push([k, 1]) }; (f, line) => { out = []; line.split(' ').map(emit); return out }",
   ])('%s counts words', (map) => {
     expect(filesOf('b a\na c\n', { map })).toEqual(['a=2 b=1 c=1'])
+  })
+
+  test('the word count from the lecture counts the words of the lesson', () => {
+    const map = 'function map(docid, text) {\n  for (const w of text.split(" ")) emit(w, 1)\n}'
+    const reduce =
+      'function reduce(term, values) {\n  let sum = 0\n  for (const v of values) sum += v\n  emit(term, sum)\n}'
+    const { input } = JSON.parse(publicText('mapreduce-word-count')).config
+    const counts = Object.fromEntries(outputPairs(resultOf(job({ input, job: { map, reduce }, reducers: 3 }))))
+    expect(counts).toMatchObject({ rose: 4, be: 4, name: 1 })
+    expect(Object.keys(counts)).toHaveLength(13)
   })
 
   test('a map function may emit nothing for a line', () => {
