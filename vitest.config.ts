@@ -52,8 +52,8 @@ export default mergeConfig(
           test: {
             name: 'dom',
             environment: 'happy-dom',
-            // The files share React and the simulated DOM, but each loads the app's modules again.
-            isolate: false,
+            // Each file gets a new window and new modules, without the cost of a new process.
+            pool: 'vmForks',
             include: includeFiles('.test.tsx'),
             setupFiles: [...setupFiles, 'test/support/vitest-setup-dom.ts'],
           },

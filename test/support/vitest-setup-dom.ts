@@ -1,14 +1,7 @@
 import '@testing-library/jest-dom/vitest'
+import { MessageChannel } from 'node:worker_threads'
 import { cleanup, configure } from '@testing-library/react'
 import { afterEach, beforeEach, expect, vi } from 'vitest'
-
-// The test files of a worker share one window. Each file starts with new stores and the state of a new page.
-vi.resetModules()
-vi.unstubAllGlobals()
-vi.useRealTimers()
-localStorage.clear()
-sessionStorage.clear()
-history.replaceState(null, '', '/')
 
 // React reports problems such as duplicate keys or updates outside `act` with console.error, which fails the test.
 beforeEach(() => {
@@ -25,3 +18,6 @@ afterEach(cleanup)
 
 // The simulated DOM would send requests to localhost:3000, where an unrelated server may be running.
 globalThis.fetch = () => Promise.reject(new TypeError('Unit tests have no network.'))
+
+// A long run is recorded in time slices, which need a channel that delivers its messages.
+globalThis.MessageChannel = MessageChannel
