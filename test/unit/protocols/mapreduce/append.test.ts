@@ -4,6 +4,7 @@ import type { World } from '../../../../src/engine/kernel/world.ts'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import { consistsOfWholeRecords } from '../../../../src/protocols/hdfs/checks/appendedRecords.ts'
 import { discardReplicas } from '../../../../src/protocols/hdfs/datanode/datanode.ts'
+import { onReplicaReceived } from '../../../../src/protocols/hdfs/namenode/reReplication.ts'
 import type { NamenodeState } from '../../../../src/protocols/hdfs/state.ts'
 import { mapReduceProperties } from '../../../../src/protocols/mapreduce/properties.ts'
 import type { MapReduceContext } from '../../../../src/protocols/mapreduce/settings.ts'
@@ -162,6 +163,19 @@ describe('the 60 s lease of a primary (GFS, SOSP 2003, section 3.1)', () => {
     for (const name of files.log[0].replicas) {
       expect(workerAt(recording, recording.length, name).blocks.blk_1?.data).toHaveLength(56)
     }
+  })
+
+  test('the namenode counts a new replica only if it has the current generation stamp', () => {
+    const recording = record(appends([append(8), { do: 'crash', node: 'd3' }, append(8)]))
+    const isCounted = (age: number) => {
+      const state = structuredClone(recording.frame(recording.length).state('namenode')) as NamenodeState
+      const report = { kind: 'received', block: 'blk_1', stamp: state.files.log[0].stamp - age } as const
+      const spare = Object.keys(state.datanodes).find((name) => !state.files.log[0].replicas.includes(name))
+      state.files.log[0].replicas.pop()
+      onReplicaReceived(state, report, spare, { replication: 3 }, { send() {}, setTimer() {} })
+      return state.files.log[0].replicas.includes(spare)
+    }
+    expect([isCounted(0), isCounted(1)]).toEqual([true, false])
   })
 
   test('a command to delete an older replica does not delete a newer replica', () => {

@@ -110,6 +110,21 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     expect(Object.keys(workerAt(recording, back, 'w1').blocks)).toEqual(['blk_1'])
   })
 
+  test('a worker that returns after it was marked dead gets a full timeout, and is not marked dead again', () => {
+    const config = { heartbeat_s: 1, timeout_s: 3, costs: { task_start_s: 8 } }
+    const at_ms = timeOfLine(job(config), 'map.map') + 500
+    const scenario = job(config, [
+      { do: 'crash', node: 'w1', at_ms },
+      { do: 'recover', node: 'w1', at_ms: at_ms + 6000 },
+    ])
+    const facts = record(scenario).steps.flatMap((step) => step.facts)
+    const changes = facts.filter(({ kind }) => ['workerTimedOut', 'workerRegistered'].includes(kind))
+    expect(changes.map(({ kind, worker }) => [kind, worker])).toEqual([
+      ['workerTimedOut', 'w1'],
+      ['workerRegistered', 'w1'],
+    ])
+  })
+
   test('if no worker is left, the job fails with a reason and the run ends', () => {
     const crashes = ['w1', 'w2', 'w3'].map((node) => ({ do: 'crash', node, at_ms: 200 }))
     const { status, why, properties } = resultOf(job({}, crashes))
