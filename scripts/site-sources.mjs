@@ -58,8 +58,8 @@ export function sourcesHashPlugin() {
     enforce: 'post',
     configResolved(config) {
       project = config.root
-      // A file that is edited during the build must cause another build.
-      hash = hashSiteSources(project)
+      // A file that is edited during the build must cause another build. So must a build with other options.
+      hash = config.isProduction && config.base === './' ? hashSiteSources(project) : ''
     },
     writeBundle({ dir = 'dist' }) {
       output = resolve(project, dir)

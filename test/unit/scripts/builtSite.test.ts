@@ -23,9 +23,9 @@ beforeEach(() => {
 
 describe('the built site', () => {
   /** Calls the plugin's hooks in the order of a build. */
-  function build({ meanwhile = () => {}, error = undefined } = {}) {
+  function build({ meanwhile = () => {}, error = undefined, isProduction = true } = {}) {
     const plugin = sourcesHashPlugin()
-    plugin.configResolved({ root: project })
+    plugin.configResolved({ root: project, base: './', isProduction })
     meanwhile()
     plugin.writeBundle({ dir: 'dist' })
     plugin.closeBundle.handler(error)
@@ -43,7 +43,9 @@ describe('the built site', () => {
     expect(isSiteUpToDate(project)).toBe(isUpToDate)
   })
 
-  test('is outdated after a failed build, and after an edit during the build', () => {
+  test('is outdated after a development build, a failed build, and an edit during the build', () => {
+    build({ isProduction: false })
+    expect(isSiteUpToDate(project)).toBe(false)
     build({ error: new Error('failed') })
     expect(isSiteUpToDate(project)).toBe(false)
     build({ meanwhile: () => write('src/main.ts', 'two') })
@@ -70,5 +72,7 @@ test('the server compresses text for a browser that accepts it, and sends the la
     expect(await get('', accepted)).toEqual([null, false, 'old '.repeat(1000)])
   expect(await get('picture.png')).toEqual([null, true, 'picture'])
   write('dist/index.html', 'new')
+  write('dist/new.js', 'added')
   expect(await get('')).toEqual(['gzip', true, 'new'])
+  expect(await get('new.js')).toEqual(['gzip', true, 'added'])
 })
