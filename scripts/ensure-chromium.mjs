@@ -65,7 +65,7 @@ function run(command, args) {
 /** Installs Chromium for the tests if it is missing. */
 export function ensureChromium() {
   const found = findChromium()
-  // A full browser doubles the time of the slow tier, so CI adds the headless shell where it can.
+  // A full browser doubles the time of the browser tests, so CI adds the headless shell where it can.
   const wantsShell = process.env.CI && !process.env.CHROMIUM_PATH && isDebianRoot() && !found?.endsWith('-shell')
   if (found && !wantsShell) return true
   process.stdout.write('Installing Chromium\n')

@@ -5,8 +5,8 @@ import { root } from './install.mjs'
 /** `.ci/run` runs one of this many slices. With fewer slices, it would take more than 20 minutes on two cores. */
 const CI_SLICE_COUNT = 10
 
-/** `.ci/run` runs these files whole: the released files and links, the stories, and the installed command. */
-const ALWAYS_RUN = /^(released\/|unit\/narration\/story\/|e2e\/package\.spec\.ts$)/
+/** `.ci/run` runs these files whole: the architecture, the released files and links, the stories and the installed command. */
+const ALWAYS_RUN = /^(architecture\/|released\/|unit\/narration\/story\/|e2e\/package\.spec\.ts$)/
 
 /**
  * One of `count` disjoint parts of the tests. `number` starts at 1.
@@ -15,7 +15,7 @@ const ALWAYS_RUN = /^(released\/|unit\/narration\/story\/|e2e\/package\.spec\.ts
 
 /**
  * A file of unit tests, or one browser test. `file` is relative to the folder `test`.
- * @typedef {{ file: string }} TestEntry
+ * @typedef {{ file: string, name?: string }} TestEntry
  */
 
 /** @type {Slice} */
@@ -58,14 +58,16 @@ export const takeSlice = (entries, { number, count }) => entries.filter((_, inde
 
 /**
  * Returns the entries that `.ci/run` always runs, and a slice of the others. A browser test file covers one feature,
- * and its first test is the journey through that feature.
+ * and its first test is the journey through that feature. Firefox precedes WebKit in every file, so the first WebKit
+ * test is added.
  * @template {TestEntry} Entry
  * @param {Entry[]} entries in the order of their files, and of the tests in each file
  * @param {Slice} slice
  */
 export function selectForCi(entries, slice) {
+  const firstInWebKit = entries.findIndex(({ name }) => name?.includes(' › WebKit › '))
   const isAlwaysRun = (/** @type {Entry} */ { file }, /** @type {number} */ index) =>
-    ALWAYS_RUN.test(file) || (file.endsWith('.spec.ts') && entries[index - 1]?.file !== file)
+    ALWAYS_RUN.test(file) || index === firstInWebKit || (file.endsWith('.spec.ts') && entries[index - 1]?.file !== file)
   const others = entries.filter((entry, index) => !isAlwaysRun(entry, index))
   return [...entries.filter(isAlwaysRun), ...takeSlice(others, slice)]
 }

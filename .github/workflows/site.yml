@@ -51,6 +51,7 @@ jobs:
     env:
       REQUIRE_BROWSERS: "1"
       REQUIRE_PYTHON: "1"
+      REBUILD_SITE: "1"
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7

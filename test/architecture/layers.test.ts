@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { posix } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import {

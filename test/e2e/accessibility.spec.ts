@@ -36,7 +36,7 @@ const runs = samplesByLab(
   (first) => [`${first}/5`],
 )
 
-/** The quick tier already checks this route in normal mode, so the sweep checks it only in presenter mode. */
+/** Another test already checks this route in normal mode, so the sweep checks it only in presenter mode. */
 const QUICK_ROUTE = 'chord-join-50/8'
 
 test('the home page has no accessibility violation', async ({ page }) => {

@@ -4,6 +4,22 @@ import { practice } from './locators/practice.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { paste } from './support/paste.ts'
 
+test('the MapReduce exercise groups the words of the splits, and opens as a run', async ({ page }) => {
+  await open(page, '')
+  await page.locator('[data-exercise="mapreduce/exercise"]').click()
+  const grouped = page.locator('[data-field="grouped"] span')
+  await exercisePages.splits(page).fill('car Car river\ncar')
+  await expect(grouped).toHaveText(['car → [1, 2]', 'river → [1]'])
+  const followed = page.locator('[data-field="output"] [data-followed="true"]')
+  await expect(followed).toHaveText('(car, 3)')
+  await grouped.last().click()
+  await expect(followed).toHaveText('(river, 1)')
+  await exercisePages.combinerOff(page).click()
+  await expect(grouped).toHaveText(['car → [1, 1, 1]', 'river → [1]'])
+  await exercisePages.stepThrough(page).click()
+  await expect(page.locator('[data-stage]')).toContainText('river')
+})
+
 test('an invalid entry keeps the last answer, and Back returns from the run to the inputs', async ({ page }) => {
   await open(page, '')
   await page.locator('[data-exercise="chord/hashing-exercise"]').click()
@@ -25,22 +41,6 @@ test('an invalid entry keeps the last answer, and Back returns from the run to t
     await paste(exercisePages.keys(page), '1. 8\n2. 14\n3. 21\n')
     await expect(page.locator('[data-hashed-key] th')).toHaveText(['8', '14', '21'])
   })
-})
-
-test('the MapReduce exercise groups the words of the splits, and opens as a run', async ({ page }) => {
-  await open(page, '')
-  await page.locator('[data-exercise="mapreduce/exercise"]').click()
-  const grouped = page.locator('[data-field="grouped"] span')
-  await exercisePages.splits(page).fill('car Car river\ncar')
-  await expect(grouped).toHaveText(['car → [1, 2]', 'river → [1]'])
-  const followed = page.locator('[data-field="output"] [data-followed="true"]')
-  await expect(followed).toHaveText('(car, 3)')
-  await grouped.last().click()
-  await expect(followed).toHaveText('(river, 1)')
-  await exercisePages.combinerOff(page).click()
-  await expect(grouped).toHaveText(['car → [1, 1, 1]', 'river → [1]'])
-  await exercisePages.stepThrough(page).click()
-  await expect(page.locator('[data-stage]')).toContainText('river')
 })
 
 test('"Let me try first" keeps the values, marks an attempt, and survives a reload', async ({ page }) => {

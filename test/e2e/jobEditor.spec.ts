@@ -37,6 +37,23 @@ async function runAndReadOutput(page: Page): Promise<string[][]> {
   )
 }
 
+test('a repeated job computes two rounds of PageRank', async ({ page }) => {
+  await enterOneFile(page, 'p\t[0.25,["q","r"]]\nq\t[0.25,["r"]]\nr\t[0.25,["p","s"]]\ns\t[0.25,["p","q","r"]]\n')
+  await jobEditor
+    .code(page, 'map')
+    .fill(
+      '(file, line) => { const [page, rest] = line.split("\\t"); const [rank, links] = JSON.parse(rest); return [[page, links], ...links.map((to) => [to, rank / links.length])] }',
+    )
+  await jobEditor
+    .code(page, 'reduce')
+    .fill(
+      '(page, got) => [0.15 / 4 + 0.85 * got.filter((x) => typeof x === "number").reduce((a, b) => a + b, 0), got.find(Array.isArray)]',
+    )
+  await jobEditor.moreRounds(page).click()
+  const ranks = (await runAndReadOutput(page)).map(([key, value]) => [key, JSON.parse(value)[0].toFixed(6)])
+  expect(Object.fromEntries(ranks)).toEqual({ p: '0.259740', q: '0.169427', r: '0.351823', s: '0.219010' })
+})
+
 test('Java code gets a link, and a job that sums text gets a warning whose button converts the text', async ({
   page,
 }) => {
@@ -80,23 +97,6 @@ test('with the starting code of compare, the rows of a transposed matrix are in 
   await jobEditor.fewerReducers(page).click({ clickCount: 2 })
   const transposed = Array.from({ length: 12 }, (_, i) => [String(i), `${matrix[0][i]} ${matrix[1][i]}`])
   expect(await runAndReadOutput(page)).toEqual(transposed)
-})
-
-test('a repeated job computes two rounds of PageRank', async ({ page }) => {
-  await enterOneFile(page, 'p\t[0.25,["q","r"]]\nq\t[0.25,["r"]]\nr\t[0.25,["p","s"]]\ns\t[0.25,["p","q","r"]]\n')
-  await jobEditor
-    .code(page, 'map')
-    .fill(
-      '(file, line) => { const [page, rest] = line.split("\\t"); const [rank, links] = JSON.parse(rest); return [[page, links], ...links.map((to) => [to, rank / links.length])] }',
-    )
-  await jobEditor
-    .code(page, 'reduce')
-    .fill(
-      '(page, got) => [0.15 / 4 + 0.85 * got.filter((x) => typeof x === "number").reduce((a, b) => a + b, 0), got.find(Array.isArray)]',
-    )
-  await jobEditor.moreRounds(page).click()
-  const ranks = (await runAndReadOutput(page)).map(([key, value]) => [key, JSON.parse(value)[0].toFixed(6)])
-  expect(Object.fromEntries(ranks)).toEqual({ p: '0.259740', q: '0.169427', r: '0.351823', s: '0.219010' })
 })
 
 test('an error is marked in its job and function, with its record, and the run stays', async ({ page }) => {

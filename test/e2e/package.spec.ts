@@ -212,12 +212,14 @@ test('installed from a packed file, the README’s commands run a scenario and s
 })
 
 test('installed from a Git URL, the README’s commands run a scenario and serve the page', async ({ page }) => {
-  // npm installs the development dependencies and builds the library. The built site is copied, and found up to date.
+  // npm installs the development dependencies and builds the package. To save time, the clone gets the built site.
+  // The GitHub workflow sets REBUILD_SITE, because a user's clone has none.
   test.setTimeout(1_200_000)
   const [clone, project] = ['clone', 'project'].map((name) => join(folder, name))
   const isSource = (path) => !/^(\.git|node_modules|lib|test-results)$/.test(relative(root, path))
   cpSync(root, clone, { recursive: true, filter: isSource })
-  type('git init -q && git add -A && git add -f dist', clone)
+  type('git init -q && git add -A', clone)
+  if (!process.env.REBUILD_SITE) type('git add -f dist', clone)
   type('git -c user.name=Test -c user.email=test@example.org commit -qm Test', clone)
   mkdirSync(project)
   writeFileSync(join(project, 'package.json'), '{ "private": true }')

@@ -89,7 +89,7 @@ describe('every question has exactly one correct answer', { timeout: 0 }, () => 
     ['pointer', 'chord-join-50'],
     ['stale', 'quorum-stale-read'],
     ['offered', 'mesos-two-frameworks'],
-  ])('in a built-in run with a question of kind %s', (kind, name) => {
+  ])('in a built-in run with a question of kind %s', { tags: ['slow'] }, (kind, name) => {
     checkQuestions(kind, fc.constant(publicScenario(name)), 1)
   })
 
@@ -120,7 +120,7 @@ test.each([
   ['mesos-two-frameworks', 26, 'offered', 1, /MPI/],
   ['mesos-two-frameworks', 16, 'agent', 0, /2 CPUs, 4 GB/],
   ['mapreduce-word-count', 116, 'reducer', 2, /\b2\b/],
-])('the quiz of %s asks before step %i a question of kind %s', (name, step, kind, right, facts) => {
+])('the quiz of %s asks before step %i a question of kind %s', { tags: ['slow'] }, (name, step, kind, right, facts) => {
   const { trace, series } = quizOf(publicScenario(name))
   const question = series().find((item) => item.step === step) as QuizQuestion
   const reason = explainCorrectAnswer(question, trace)

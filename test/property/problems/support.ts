@@ -20,7 +20,7 @@ export async function loadGenerator(typeId: string) {
 }
 
 /**
- * Defines the tests that every problem type needs: 5 seeds in the quick tier, and many more with the tag `slow`.
+ * Defines the tests that every problem type needs: 2 seeds in the quick tier, and many more with the tag `slow`.
  *
  * @param solve computes the solution from the problem's `given`. It must use nothing from `src`.
  * @param checkMore makes further assertions about each problem, for example that it is not trivial.
@@ -59,7 +59,7 @@ export function testProblemType<Given>(
       expect(typed.error ?? typed.problem.answer, `${name}, entered as an exercise`).toEqual(solution.answer)
     }
   }
-  it(`${typeId} agrees with a direct computation for 5 seeds`, () => checkSeeds(5))
+  it(`${typeId} agrees with a direct computation for 2 seeds`, () => checkSeeds(2))
   it(`${typeId} agrees with a direct computation for many seeds`, { tags: ['slow'], timeout: 900_000 }, () =>
     checkSeeds(inputCount(1000)),
   )

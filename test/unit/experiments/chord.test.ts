@@ -222,7 +222,7 @@ describe('edge cases with nothing to measure', () => {
 })
 
 describe('every experiment', () => {
-  /** The quick tier tests the Chord experiments, and the full tier tests those of every lab. */
+  /** Only the Chord experiments are quick tests. */
   const tagsOf = (name: string) => (name.startsWith('chord/') ? [] : ['slow'])
   /**
    * Use small sizes, because neither names nor seeding depend on the size. Each lab's own tests check the full-size

@@ -149,7 +149,7 @@ describe('a sweep', () => {
     expect(validateEveryRunOfSweep(coinExperiment, sweep, COIN_VALUES)).toEqual([])
   })
 
-  test.each(experimentNames)('%s: every sweep is valid with the default values', async (name) => {
+  test.each(experimentNames)('%s: every sweep is valid with the default values', { tags: ['slow'] }, async (name) => {
     const experiment = (await loadExperiment(name)) as Experiment
     const checked = validateCliParameters(experiment, {})
     if (!('values' in checked)) throw new Error('The standard values do not fit')

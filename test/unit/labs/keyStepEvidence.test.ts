@@ -47,7 +47,7 @@ test('in figure 7 of the Raft paper, nextIndex is drawn only while a log is bein
   expect(indicesAt(5)).toEqual({ f: 4 })
 })
 
-test('the timeouts of the hops add up to the 13 timeouts of the lookup', () => {
+test('the timeouts of the hops add up to the 13 timeouts of the lookup', { tags: ['slow'] }, () => {
   const { frame } = openKeyStep('chord-half-fails', 4)
   expect(findFinishedLookupDistances(frame, 2 ** 20).timeouts.slice(1, 9)).toEqual([1, 2, 4, 0, 0, 0, 3, 3])
 })
@@ -81,7 +81,7 @@ function layOutSpark(name, index, options) {
   }
 }
 
-test('a phone shows the RDD that the sentence quotes, unless the user has opened another', () => {
+test('a phone shows the RDD that the sentence quotes, unless the user has opened another', { tags: ['slow'] }, () => {
   expect(layOutSpark('spark-pagerank', 6, { width: 374 }).names).toContain('links')
   expect(layOutSpark('spark-pagerank', 6, { width: 374, focusRdd: 20 }).names).not.toContain('links')
 })
@@ -128,7 +128,7 @@ test('a message between two threads is drawn when it arrives', () => {
   expect(buildThreadsViewModel(openKeyStep('threads-master', 3).frame).mail).toEqual({ from: 'S2', to: 'M', value: 9 })
 })
 
-test('the stack shows the word that the sentence quotes', () => {
+test('the stack shows the word that the sentence quotes', { tags: ['slow'] }, () => {
   const { frame, config, claim } = openKeyStep('stack-replica-dies', 2)
   expect(buildCombinedSystemsViewModel(frame, config, undefined, claim).request.word).toBe('rose')
 })

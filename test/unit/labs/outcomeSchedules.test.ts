@@ -43,15 +43,19 @@ test('waiting tasks, or a crash after the last task, keep the cluster in view', 
   expect(showsSchedule(crash('mesos-two-frameworks', 'S1', 20_000))).toBe(false)
 })
 
-test.each(['mesos-drf-contended', 'mesos-drf-priority'])('%s can go on until the master notices a crash', (name) => {
-  const actions = [{ do: 'crash', node: 'A', at_ms: 500 }]
-  const { suggestion, conclusion } = changeLesson(name, { actions })
-  expect(conclusion).toContain('The run ends before the master notices')
-  const longer = changeLesson(name, { actions, edit: (old) => ({ ...old, until_ms: suggestion.until_ms }) })
-  expect(longer.conclusion).toMatch(/B started [34].*offered to A stayed locked.*60 s/)
-  expect(longer.run.original.scenario.until_ms).toBe(suggestion.until_ms)
-  expect(longer.suggestion?.until_ms).toBeUndefined()
-})
+test.each(['mesos-drf-contended', 'mesos-drf-priority'])(
+  '%s can go on until the master notices a crash',
+  { tags: ['slow'] },
+  (name) => {
+    const actions = [{ do: 'crash', node: 'A', at_ms: 500 }]
+    const { suggestion, conclusion } = changeLesson(name, { actions })
+    expect(conclusion).toContain('The run ends before the master notices')
+    const longer = changeLesson(name, { actions, edit: (old) => ({ ...old, until_ms: suggestion.until_ms }) })
+    expect(longer.conclusion).toMatch(/B started [34].*offered to A stayed locked.*60 s/)
+    expect(longer.run.original.scenario.until_ms).toBe(suggestion.until_ms)
+    expect(longer.suggestion?.until_ms).toBeUndefined()
+  },
+)
 
 test('the schedule of a job with a crashed worker ends at the time in the table', () => {
   const changed = crash('mapreduce-word-count', 'w1', 2000)

@@ -45,22 +45,26 @@ test.each([
   [12, ['2 live replicas', '2 live replicas'], 0],
   [33, ['No live replica: lost', '2 live replicas'], 0],
   [36, ['No live replica: lost', '2 live replicas'], 0],
-])('in the chapter, a timeout of %i s ends with %j and wastes %i copies', async (timeout_s, counts, wasted) => {
-  const stops = (await publicLecture('chapter-hdfs')).sections.flatMap((section) => section.stops)
-  const { scenario } = stops.find(({ title }) => title === 'Choose the timeout')
-  const { recording } = recordJob({ ...scenario, config: { ...scenario.config, timeout_s } })
-  const { blocks } = buildRepairHistory(recording.frame(recording.length), recording, timeout_s)
-  expect(blocks.map((block) => block.counts.at(-1).labels[0])).toEqual(counts)
-  const bars = blocks.flatMap(({ repairs }) => repairs)
-  expect(bars.filter(({ labels }) => labels[0] === 'Wasted copy')).toHaveLength(wasted)
-  expect(blocks[1].counts.filter(({ labels }) => labels.includes('3 live'))).toHaveLength(wasted)
-  const failures = blocks.map((block) => block.failures.map(({ datanode, isRestart }) => `${datanode} ${isRestart}`))
-  expect(failures).toEqual([['w1 false', 'w4 false'], ['w5 true']])
-  // The first wait spans the timeout, to within a second, and the bars of a lane never overlap.
-  const { repairs } = blocks[0]
-  expect(Math.abs(repairs[0].to_s - repairs[0].from_s - timeout_s)).toBeLessThanOrEqual(1)
-  expect(repairs.filter((bar, i) => i > 0 && bar.from_s < repairs[i - 1].to_s)).toEqual([])
-})
+])(
+  'in the chapter, a timeout of %i s ends with %j and wastes %i copies',
+  { tags: ['slow'] },
+  async (timeout_s, counts, wasted) => {
+    const stops = (await publicLecture('chapter-hdfs')).sections.flatMap((section) => section.stops)
+    const { scenario } = stops.find(({ title }) => title === 'Choose the timeout')
+    const { recording } = recordJob({ ...scenario, config: { ...scenario.config, timeout_s } })
+    const { blocks } = buildRepairHistory(recording.frame(recording.length), recording, timeout_s)
+    expect(blocks.map((block) => block.counts.at(-1).labels[0])).toEqual(counts)
+    const bars = blocks.flatMap(({ repairs }) => repairs)
+    expect(bars.filter(({ labels }) => labels[0] === 'Wasted copy')).toHaveLength(wasted)
+    expect(blocks[1].counts.filter(({ labels }) => labels.includes('3 live'))).toHaveLength(wasted)
+    const failures = blocks.map((block) => block.failures.map(({ datanode, isRestart }) => `${datanode} ${isRestart}`))
+    expect(failures).toEqual([['w1 false', 'w4 false'], ['w5 true']])
+    // The first wait spans the timeout, to within a second, and the bars of a lane never overlap.
+    const { repairs } = blocks[0]
+    expect(Math.abs(repairs[0].to_s - repairs[0].from_s - timeout_s)).toBeLessThanOrEqual(1)
+    expect(repairs.filter((bar, i) => i > 0 && bar.from_s < repairs[i - 1].to_s)).toEqual([])
+  },
+)
 
 test('the goals of the timeout task agree with its chart for every value of the slider', {
   tags: ['slow'],

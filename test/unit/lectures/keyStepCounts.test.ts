@@ -28,7 +28,7 @@ test.each(longRuns)('the long run %s has 6 to 10 key steps, each with a short la
 const endingEarly = longRuns.filter((name) => publicScenario(name).beats.at(-1).at !== 'end')
 
 // Otherwise the lesson would close with the narration of its last event, such as an acknowledgment.
-test.each(endingEarly)('the last headline of %s is still true at the end of the run', (name) => {
+test.each(endingEarly)('the last headline of %s is still true at the end of the run', { tags: ['slow'] }, (name) => {
   const scenario = publicScenario(name)
   const protocol = getLoadedProtocol(scenario.lab)
   const recording = recorded(protocol, scenario)

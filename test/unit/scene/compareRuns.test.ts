@@ -30,21 +30,25 @@ test.each([
   ['mapreduce-pairs', 'mapreduce-pairs-combined'],
   ['tiers-fan-out', 'tiers-hedged'],
   ['threads-counter', 'threads-counter-lock'],
-])('%s has no differences from itself, and comparing it with %s skips no stop of either run', (first, second) => {
-  const [a, again, b] = [run(first), run(first), run(second)]
-  expect(alignRunPair([a, again]).divergences).toEqual([])
-  expect(atEnd(a, again)).toMatchObject({ nodes: [], checks: [] })
-  const { alignment, divergences } = alignRunPair([a, b])
-  expect(divergences).not.toEqual([])
-  mapValuesOfBothRuns([a, b], ({ recording }, side) => {
-    let cursor = 0
-    for (let position = 1; position <= alignment.length; position++) {
-      if (!alignment.isWaitingAt(side, position)) cursor = recording.stopAfter(cursor)
-      expect(alignment.cursorAt(side, position)).toBe(cursor)
-    }
-    expect(recording.stopAfter(cursor)).toBe(cursor)
-  })
-})
+])(
+  '%s has no differences from itself, and comparing it with %s skips no stop of either run',
+  { tags: ['slow'] },
+  (first, second) => {
+    const [a, again, b] = [run(first), run(first), run(second)]
+    expect(alignRunPair([a, again]).divergences).toEqual([])
+    expect(atEnd(a, again)).toMatchObject({ nodes: [], checks: [] })
+    const { alignment, divergences } = alignRunPair([a, b])
+    expect(divergences).not.toEqual([])
+    mapValuesOfBothRuns([a, b], ({ recording }, side) => {
+      let cursor = 0
+      for (let position = 1; position <= alignment.length; position++) {
+        if (!alignment.isWaitingAt(side, position)) cursor = recording.stopAfter(cursor)
+        expect(alignment.cursorAt(side, position)).toBe(cursor)
+      }
+      expect(recording.stopAfter(cursor)).toBe(cursor)
+    })
+  },
+)
 
 test('an unnoticed crash makes the runs differ in one step and one value', () => {
   const a = run('chord-join-50')

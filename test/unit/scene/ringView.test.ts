@@ -213,7 +213,9 @@ describe('the dial', () => {
   })
 })
 
-test('a successor arrow of any length points at its target, even where the figure flattens it', () => {
+test('a successor arrow of any length points at its target, even where the figure flattens it', {
+  tags: ['slow'],
+}, () => {
   const bounds = viewportBounds({ width: 900, height: 552 })
   const layout = { centre: { x: 450, y: 276 }, radius: 242, size: 64, zoom: 1, bounds }
   const misses = []

@@ -73,21 +73,25 @@ test.each([
   'mapreduce-hdfs-write',
   'tiers-hedged',
   'threads-buffer',
-])('%s: causes precede their effects, their text is well formed, and tracing them changes no state', (name) => {
-  const { recording, why } = causalContextOf(name)
-  const steps = recording.steps.filter((step) => !isRoutineStep(step)).slice(0, 25)
-  const states = () => JSON.stringify(steps.map(({ before, after, input }) => [before, after, input]))
-  const before = states()
-  const links = steps.flatMap(({ index }) => why(index).slice(1))
-  expect(links).not.toEqual([])
-  expect(links.filter(({ step, parentStep = 0 }) => step >= parentStep)).toEqual([])
-  expect(
-    links
-      .map(({ relation, counterfactual = [] }) => relation + sentenceToText(counterfactual))
-      .filter((text) => /undefined|NaN|null|\[object /.test(text)),
-  ).toEqual([])
-  expect(states()).toBe(before)
-})
+])(
+  '%s: causes precede their effects, their text is well formed, and tracing them changes no state',
+  { tags: ['slow'] },
+  (name) => {
+    const { recording, why } = causalContextOf(name)
+    const steps = recording.steps.filter((step) => !isRoutineStep(step)).slice(0, 25)
+    const states = () => JSON.stringify(steps.map(({ before, after, input }) => [before, after, input]))
+    const before = states()
+    const links = steps.flatMap(({ index }) => why(index).slice(1))
+    expect(links).not.toEqual([])
+    expect(links.filter(({ step, parentStep = 0 }) => step >= parentStep)).toEqual([])
+    expect(
+      links
+        .map(({ relation, counterfactual = [] }) => relation + sentenceToText(counterfactual))
+        .filter((text) => /undefined|NaN|null|\[object /.test(text)),
+    ).toEqual([])
+    expect(states()).toBe(before)
+  },
+)
 
 test('the glossary matches the longest term, including plurals, and never matches inside a word', () => {
   const pieces = splitAtGlossaryTerms('Successor lists go back', { successor: '', 'successor list': '', ack: '' })

@@ -122,7 +122,7 @@ describe('a scenario file with its own key steps', () => {
     changeSeed()
     await recorded()
     expect(stepsWithWrittenText(opened())).toEqual([])
-    expect(opened().scenario.beats).toEqual(publicScenario('chord-join-50').beats)
+    expect(opened().scenario.beats).toEqual(read(JSON.parse(publicText('chord-join-50'))).beats)
   })
 
   test('keeps the text before an action at the end, and shows none after it', async () => {

@@ -175,7 +175,7 @@ describe('an edited built-in scenario', () => {
   test.each([
     ['quorum-overlap', { r: 1 }, { r: 2 }],
     ['mapreduce-hdfs-write', { replication: 2 }, { replication: 3 }],
-  ])('%s has no written headlines until the edit is reverted', async (name, changed, original) => {
+  ])('%s has no written headlines until the edit is reverted', { tags: ['slow'] }, async (name, changed, original) => {
     await openBuiltIn(name)
     editScenario('config', (old) => configured(old, changed))
     await recorded()

@@ -62,6 +62,7 @@ describe('the moves between key steps', () => {
 
   test.each(['chord-join-50', 'quorum-sloppy', 'raft-election', 'threads-counter'])(
     'between any two steps of %s, at most six moves go forward, and no message leaves twice',
+    { tags: ['slow'] },
     (name) => {
       const { recording } = runOf(name)
       const length = Math.min(30, recording.length)

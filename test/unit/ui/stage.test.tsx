@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { fireEvent, render, screen } from '@testing-library/react'
 import { describe, expect, test, vi } from 'vitest'
 import { createConfigInputPropsFactory } from '../../../src/store/session/editConfig.ts'

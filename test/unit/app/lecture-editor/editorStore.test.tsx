@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { listLectureDrafts } from '../../../../src/app/lecture/editor/draftList.ts'
 import { readStoredDraft } from '../../../../src/app/lecture/editor/draftStorage.ts'

@@ -6,7 +6,7 @@ import { runExperiment } from '../../../support/experiments.ts'
 const quorum = experimentNames.filter((name) => name.startsWith('quorum/'))
 
 describe('the quorum experiments', () => {
-  test.each(quorum)('%s describes every value in its summary', async (name) => {
+  test.each(quorum)('%s describes every value in its summary', { tags: ['slow'] }, async (name) => {
     const experiment = await loadExperiment(name)
     const { summary } = await runExperiment(name, { trials: 100 })
     expect(Object.keys(summary).filter((figure) => experiment?.figures?.[figure] === undefined)).toEqual([])

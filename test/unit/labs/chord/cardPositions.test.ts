@@ -21,7 +21,7 @@ describe.each(names)('%s', (name) => {
     expect(new Set(shownAsJoining)).toEqual(new Set(joiners))
   })
 
-  test('a node’s card does not move while the node is involved in consecutive events', () => {
+  test('a node’s card does not move while the node is involved in consecutive events', { tags: ['slow'] }, () => {
     const moved = []
     let stays = 0
     for (let cursor = recording.stopAfter(0); recording.stopAfter(cursor) > cursor; ) {

@@ -191,6 +191,7 @@ describe('D4 (CS162 slides 11 and 12): measurements from a central directory to 
 
   test.each(LOOKUP_METHOD_TOUR_STEPS)(
     'the narration for the design $design with the fault $trouble',
+    { tags: ['slow'] },
     async ({ design, trouble }) => {
       const [measured, base] = [await now(design, 16, trouble), await now(design, 16)]
       const isDirectoryDown = design === 'directory' && trouble === 'crashed'

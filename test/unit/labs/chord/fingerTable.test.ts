@@ -41,7 +41,9 @@ describe('the finger table on the stage', () => {
     expect(tableAt(run, endStep, 6)).toMatchObject({ owner: 42, highlight: { first: 3, tone: 'used' } })
   })
 
-  test('at a crash, belongs to the node whose finger led the last lookup to the crashed node', () => {
+  test('at a crash, belongs to the node whose finger led the last lookup to the crashed node', {
+    tags: ['slow'],
+  }, () => {
     const { recording, shapesAt } = openChordStage('chord-4096-nodes')
     const crash = recording.steps.find(({ kind }) => kind === 'crash')
     const wrong = shapesAt(crash.index).fingers.filter(({ tone }) => tone === 'wrong')

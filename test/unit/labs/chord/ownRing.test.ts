@@ -86,6 +86,7 @@ test('a form never suggests a contact node that is still joining', () => {
 describe('a crash at the end of the tour', () => {
   test.each([4, 8, 15, 20, 32, 35, 44, 50, 58])(
     'of node %i is repaired by one remedy while the node stays down',
+    { tags: ['slow'] },
     async (node) => {
       await openAtEnd('chord-join-50')
       expect(suggestRerunWithSuccessorLists(opened())).toBeUndefined()

@@ -264,7 +264,7 @@ test('a fallback arrow bypasses the crashed node 20, until stabilization has rep
   expect(arrowsAt(recording.length)).toEqual([])
 })
 
-test('a round of maintenance labels only the messages that the sentence mentions', () => {
+test('a round of maintenance labels only the messages that the sentence mentions', { tags: ['slow'] }, () => {
   const actions = [{ do: 'maintain', rounds: 1, at_step: 0 }]
   const { recording, shapesAt } = openChordStage('chord-join-50', BOXES.desktop, {}, { actions })
   const crowded = recording.steps.map(({ index }) => shapesAt(index).messages).filter(({ length }) => length > 5)

@@ -25,13 +25,13 @@ test.each([
   ['word, line', 'values', 'needs the values A and C'],
   ['word, file', 'values.reduce((sum, n) => sum + n, 0)', 'still adds'],
   ['word, file', 'values[0]', 'as one list'],
-])('an index that emits (%s) and reduces to %s is told why it is wrong', (pair, result, reason) => {
+])('an index that emits (%s) and reduces to %s is told why it is wrong', { tags: ['slow'] }, (pair, result, reason) => {
   const map = `(file, line) => { for (const word of line.split(' ')) emit(${pair}) }`
   const { verdicts } = attempt('Your own job', { job: { map, reduce: `(key, values) => { emit(key, ${result}) }` } })
   expect(verdicts.find(({ met }) => !met).reason).toContain(reason)
 })
 
-test('the skew task is solved exactly if no reducer gets more than 4 pairs', () => {
+test('the skew task is solved exactly if no reducer gets more than 4 pairs', { tags: ['slow'] }, () => {
   for (const reducers of [2, 3, 4, 5])
     for (const partitioner of ['firstLetter', 'hash'])
       for (const combiner of [false, true]) {
@@ -73,13 +73,17 @@ test('a job that runs again after a crash of the master has both runs on one tim
   expect(again.from_s).toBeGreaterThan(rows[0].bars[0].to_s)
 })
 
-test.each(['w1', 'w2', 'w3', 'w4', 'w5', 'w6'])('no result waits for %s if it crashes after the shuffle', (node) => {
-  const at_step = milestoneStep(attempt('A crash during reduce', {}).run, 'shuffleDone()')
-  const { run, verdicts } = attempt('A crash during reduce', {}, { do: 'crash', node, at_step })
-  expect(chartOf(run).rows.flatMap(({ bars }) => bars.flatMap(({ labels }) => labels))).not.toContain('Timeout')
-  expect(verdicts[0].met).toBe(node < 'w4')
-  if (node >= 'w4') expect(verdicts[0].reason).toContain(node === 'w4' ? 'already fetched' : 'No unfinished task')
-})
+test.each(['w1', 'w2', 'w3', 'w4', 'w5', 'w6'])(
+  'no result waits for %s if it crashes after the shuffle',
+  { tags: ['slow'] },
+  (node) => {
+    const at_step = milestoneStep(attempt('A crash during reduce', {}).run, 'shuffleDone()')
+    const { run, verdicts } = attempt('A crash during reduce', {}, { do: 'crash', node, at_step })
+    expect(chartOf(run).rows.flatMap(({ bars }) => bars.flatMap(({ labels }) => labels))).not.toContain('Timeout')
+    expect(verdicts[0].met).toBe(node < 'w4')
+    if (node >= 'w4') expect(verdicts[0].reason).toContain(node === 'w4' ? 'already fetched' : 'No unfinished task')
+  },
+)
 
 test('the time axis keeps its length when the straggler crashes', () => {
   const { run } = attempt('A useful crash', {}, { do: 'crash', node: 'w4', at_ms: 26800 })
@@ -87,13 +91,17 @@ test('the time axis keeps its length when the straggler crashes', () => {
   expect([crash - 1, crash + 2, undefined].map((cursor) => chartOf(run, cursor).axisStep_s)).toEqual([36, 36, 36])
 })
 
-test.each(['w1', 'w2', 'w3'])('a run that a crash of %s makes slower does not look shorter', (node) => {
-  const [before, after] = [[], [{ do: 'crash', node, at_ms: 26800 }]].map((actions) =>
-    chartOf(attempt('A useful crash', {}, ...actions).run),
-  )
-  expect(after.now_s).toBeLessThan(after.axisStep_s)
-  expect(after.now_s / after.axisStep_s).toBeGreaterThanOrEqual(before.now_s / before.axisStep_s)
-})
+test.each(['w1', 'w2', 'w3'])(
+  'a run that a crash of %s makes slower does not look shorter',
+  { tags: ['slow'] },
+  (node) => {
+    const [before, after] = [[], [{ do: 'crash', node, at_ms: 26800 }]].map((actions) =>
+      chartOf(attempt('A useful crash', {}, ...actions).run),
+    )
+    expect(after.now_s).toBeLessThan(after.axisStep_s)
+    expect(after.now_s / after.axisStep_s).toBeGreaterThanOrEqual(before.now_s / before.axisStep_s)
+  },
+)
 
 test('the only line to a reducer that starts again comes from the map task that ran again', () => {
   const { rows, links } = chartOf(recordJob(stops.find(({ title }) => title === 'A task that runs twice').scenario))

@@ -53,7 +53,7 @@ test.each([
   expect(calculateBlockLossRisk({ days: 1000, replicas, repair })).toBeCloseTo(risk, 3)
 })
 
-test('the calculated risk agrees with the share of simulated runs that lose a block', () => {
+test('the calculated risk agrees with the share of simulated runs that lose a block', { tags: ['slow'] }, () => {
   const settings = { days: 365, replicas: 2, repair: 'daily' } as const
   const losses = range(200).filter((run) => simulateDiskFailures({ ...settings, run }).lost > 0)
   // Three standard deviations of the share are 0.1.

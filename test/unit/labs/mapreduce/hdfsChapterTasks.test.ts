@@ -94,11 +94,15 @@ test('a restarted namenode orders no copy of a replica whose block report is onl
   expect(recording.steps.filter(({ input }) => input?.kind === 'copy')).toEqual([])
 })
 
-test.each([true, undefined])('with forgets_locations %s, a run ends with all locations known', (forgets_locations) => {
-  const config = { ...restartScenario.config, forgets_locations }
-  const { blocks } = play([], { ...restartScenario, config, actions: [write, ...crashAndRecover] })
-  expect(blocks.map(({ locations }) => locations.length)).toEqual([3, 3, 3])
-})
+test.each([true, undefined])(
+  'with forgets_locations %s, a run ends with all locations known',
+  { tags: ['slow'] },
+  (forgets_locations) => {
+    const config = { ...restartScenario.config, forgets_locations }
+    const { blocks } = play([], { ...restartScenario, config, actions: [write, ...crashAndRecover] })
+    expect(blocks.map(({ locations }) => locations.length)).toEqual([3, 3, 3])
+  },
+)
 
 test.each(['garbage', 'coming', 'lost'])('a replica with the status %s does not keep a block intact', (status) => {
   expect(hasUsableReplica({ datanodes: [{ isUp: true, blocks: [{ id: 'blk_1', status }] }] }, 'blk_1')).toBe(false)
@@ -186,17 +190,21 @@ test('the first task stores the file exactly if a block fits on a disk, and alwa
   }
 })
 
-test.each([0, 20_000])('in the repair task, a pause of %i ms between the crashes decides the result', (pause_ms) => {
-  const { scenario, goals } = taskOf('Replacing a replica')
-  const { nodes } = scenario.allowed[0]
-  for (const last of nodes) {
-    const order = [...nodes.filter((node) => node !== last), last]
-    const crashes = order.map((node) => ({ do: 'crash', node, at_ms: 21_000 + (node === last ? pause_ms : 0) }))
-    const { met, blocks } = play(goals, { ...scenario, actions: [...scenario.actions, ...crashes] })
-    expect(met, last).toEqual([pause_ms > 0, true, true, true])
-    expect(countLiveReplicas(blocks[0]) > 0, last).toBe(pause_ms > 0)
-  }
-})
+test.each([0, 20_000])(
+  'in the repair task, a pause of %i ms between the crashes decides the result',
+  { tags: ['slow'] },
+  (pause_ms) => {
+    const { scenario, goals } = taskOf('Replacing a replica')
+    const { nodes } = scenario.allowed[0]
+    for (const last of nodes) {
+      const order = [...nodes.filter((node) => node !== last), last]
+      const crashes = order.map((node) => ({ do: 'crash', node, at_ms: 21_000 + (node === last ? pause_ms : 0) }))
+      const { met, blocks } = play(goals, { ...scenario, actions: [...scenario.actions, ...crashes] })
+      expect(met, last).toEqual([pause_ms > 0, true, true, true])
+      expect(countLiveReplicas(blocks[0]) > 0, last).toBe(pause_ms > 0)
+    }
+  },
+)
 
 test('a block that is still in transfer is drawn as wide as its stored replicas', () => {
   const { recording, config } = recordJob(restartScenario)

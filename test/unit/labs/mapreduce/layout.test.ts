@@ -135,7 +135,7 @@ describe('the row of nodes', () => {
 
   for (const size of SIZES) {
     for (const count of [1, 6, 10, 40, 200]) {
-      test(`${count} workers in ${size.width} pixels are on the stage and do not overlap`, () => {
+      test(`${count} workers in ${size.width} pixels are on the stage and do not overlap`, { tags: ['slow'] }, () => {
         const layout = layOutJobFigure(size, 1, { maps: 4, reducers: 3 }, 'map')
         const chips = layOutNodeChips(layout, services, names(count))
         expect(chips.map(({ address }) => address)).toEqual([...services, ...names(count)])

@@ -157,7 +157,7 @@ describe('the marked word in the figure', () => {
     ])
   })
 
-  test('has lanes that meet in its row during the shuffle', () => {
+  test('has lanes that meet in its row during the shuffle', { tags: ['slow'] }, () => {
     const layoutAt = (step) => jobLayoutAt(wordCount, step, undefined, { markedKey: 'be' })
     const step = range(wordCount.recording.length).findLast((step) => layoutAt(step).layout.focus === 'shuffle')
     const { shuffle, layout, viewModel } = layoutAt(step)

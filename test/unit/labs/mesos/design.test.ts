@@ -319,7 +319,7 @@ test('the map shows the result of each rule for the selected cell', () => {
   expect(verdictsAt('hadoop=1x2')).toEqual(['Hadoop', 'Hadoop', 'Neither'])
 })
 
-test.each([4, 5, 9, 10])('Pregel waits for one whole task of %i s', async (length_s) => {
+test.each([4, 5, 9, 10])('Pregel waits for one whole task of %i s', { tags: ['slow'] }, async (length_s) => {
   expect(await computeMesosDesignPageResults(`figure=task-length&length=${length_s}`)).toMatchObject({
     wait_s: length_s,
   })

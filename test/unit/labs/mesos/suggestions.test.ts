@@ -29,7 +29,7 @@ test.each([
   ['mesos-jobs-and-tasks', 'crash', 8],
   ['mesos-three-masters', 'failMaster', 4],
   ['mesos-gpus', 'submit', 8],
-])('%s opens a branch with %s, in which all %i tasks finish', async (name, verb, count) => {
+])('%s opens a branch with %s, in which all %i tasks finish', { tags: ['slow'] }, async (name, verb, count) => {
   const { tasks } = await trySuggestion(name)
   expect(opened().tree.branch(opened().branch).origin.action.do).toBe(verb)
   expect(tasks.map(({ state }) => state)).toEqual(Array(count).fill('finished'))

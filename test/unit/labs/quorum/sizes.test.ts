@@ -59,6 +59,7 @@ describe('changing N', () => {
 
   test.each(publicScenarioNames.filter((name) => name.startsWith('quorum-')))(
     '%s is valid for every N, W and R',
+    { tags: ['slow'] },
     (name) => {
       for (let n = 1; n <= 7; n++) {
         const moved = withReplicaCount(publicScenario(name), n)

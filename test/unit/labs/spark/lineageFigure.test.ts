@@ -291,7 +291,7 @@ test('a stage counts a task as done as soon as the task’s note says that it ra
 test.each([
   ['spark-pagerank', true],
   ['spark-pagerank-no-cache', false],
-])('in %s, a task takes the links from the cache: %s', (name, isCached) => {
+])('in %s, a task takes the links from the cache: %s', { tags: ['slow'] }, (name, isCached) => {
   const { recording } = recordScenario(publicScenario(name))
   const models = recording.steps.slice(0, 120).map(({ index }) => buildLineageModel(recording.frame(index)))
   const { id } = models.at(-1).driver.rdds.find((rdd) => rdd.name === 'links')

@@ -165,7 +165,7 @@ test('reducing the number of machines also reduces N and W', () => {
   })
 })
 
-test('with N = 1, the quorum layer considers a running machine alive', () => {
+test('with N = 1, the quorum layer considers a running machine alive', { tags: ['slow'] }, () => {
   const unreplicated = { ...withSubprotocolConfig(scenario, 'quorum', { n: 1, w: 1, r: 1 }), actions: [] }
   expect(
     layerConsidersMachineAlive(recorded(narratedCombinedSystemsProtocol, unreplicated).frame(0), 'quorum', 'w3'),

@@ -62,7 +62,7 @@ test.each([
   ['stabilize.adopt', 'never adopts a closer successor'],
   ['stabilize.notify', 'never notifies the successor'],
   ['notify.transfer', 'transfers no keys'],
-])('the disabled line %s is named as the cause', (line, cause) => {
+])('the disabled line %s is named as the cause', { tags: ['slow'] }, (line, cause) => {
   const { conclusion } = changeLesson('chord-join-50', { edit: (old) => ({ ...old, without: [line] }) })
   expect(conclusion).toContain(cause)
 })

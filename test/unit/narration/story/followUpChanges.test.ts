@@ -105,7 +105,7 @@ test('an iterative lookup that asks a node again after a timeout draws as many h
   expect(shapesAt(recording.returnedStep(lookup.id)).route).toHaveLength(toCheckedDhtLookup(lookup).hops)
 })
 
-test('after an added agent, Continue stops while the shares can still be compared', () => {
+test('after an added agent, Continue stops while the shares can still be compared', { tags: ['slow'] }, () => {
   const added = actAtEnd('mesos-drf-contended', [{ do: 'addAgent', agent: { name: 'S2', cpus: 8, mem_gb: 16 } }])
   const { until_ms } = added.suggestion
   const { actions } = added.run.scenario
@@ -115,7 +115,7 @@ test('after an added agent, Continue stops while the shares can still be compare
   expect(continued.show).toEqual({ drf: true })
 })
 
-test('a repeated map task explains the reducer that has already finished', () => {
+test('a repeated map task explains the reducer that has already finished', { tags: ['slow'] }, () => {
   const { step } = changeLesson('mapreduce-word-count').keySteps.find(({ label }) => label === 'Barrier')
   const { keySteps } = changeLesson('mapreduce-word-count', { actions: [{ do: 'crash', node: 'w1', at_step: step }] })
   expect(keySteps.findLast(({ label }) => label === 'Map').headline).toContain(
@@ -129,7 +129,9 @@ test('32 ms of a 10 s job are not the effect of fewer workers', () => {
   )
 })
 
-test('a joining node whose successor leaves does not break the ring, and joins again after a restart', () => {
+test('a joining node whose successor leaves does not break the ring, and joins again after a restart', {
+  tags: ['slow'],
+}, () => {
   const leave = { do: 'leave', node: 58, at_step: 7 }
   const left = changeLesson('chord-join-50', { actions: [leave] })
   expect(left.conclusion).toMatch(/^Node 50 cannot finish joining/)

@@ -22,7 +22,7 @@ describe('the conclusion of an HDFS run', () => {
     ['write', { config: { replication: 2 } }, /2 replicas in more than one rack/],
     ['append', {}, /w4 was down.*“rec 4” is duplicated/],
     ['append', crash('w2', 36), /append to log.txt succeeded.*lease of w2/],
-  ])('of %s with %j gives the outcome and the cause', (name, change, expected) => {
+  ])('of %s with %j gives the outcome and the cause', { tags: ['slow'] }, (name, change, expected) => {
     const changed = changeLesson(`mapreduce-hdfs-${name}`, change)
     expect(changed.conclusion).toMatch(expected)
     expect(findFlawsOfExplanation(changed)).toEqual([])
@@ -35,7 +35,7 @@ describe('the conclusion of an HDFS run', () => {
     expect(changeLesson('mapreduce-hdfs-read', { actions }).conclusion).toMatch(/delayed message made no request time/)
   })
 
-  test.each([...LESSONS, 'mapreduce-challenge-lost-block'])('of %s has no flaw', (name) => {
+  test.each([...LESSONS, 'mapreduce-challenge-lost-block'])('of %s has no flaw', { tags: ['slow'] }, (name) => {
     expect(findFlawsOfExplanation(changeLesson(name))).toEqual([])
   })
 

@@ -133,7 +133,7 @@ describe('the key steps and measures of a changed Mesos run', () => {
     expect(addAgentAtEnd({ name: 'S2', cpus: 1, mem_gb: 1 }).show).toBeUndefined()
   })
 
-  it('say when a share includes an open offer, and do not mark more started tasks as bad', () => {
+  it('say when a share includes an open offer, and do not mark more started tasks as bad', { tags: ['slow'] }, () => {
     const at_step = changeLesson('mesos-drf-contended').keySteps[2].step
     const agent = { name: 'S2', cpus: 8, mem_gb: 16 }
     const changed = changeLesson('mesos-drf-contended', { actions: [{ do: 'addAgent', agent, at_step }] })
@@ -147,7 +147,7 @@ describe('the key steps and measures of a changed Mesos run', () => {
     ['accept', 15],
     ['offer', 15],
     ['runTask', 30],
-  ])('tell that a dropped %s is repeated after %i s', (kind, seconds) => {
+  ])('tell that a dropped %s is repeated after %i s', { tags: ['slow'] }, (kind, seconds) => {
     expect(headlineOf(dropFirst(kind), 'Repeated')).toContain(`only after ${seconds} s`)
   })
 
@@ -175,14 +175,14 @@ describe('a crash that the master has not noticed', () => {
   })
 })
 
-it('gives data locality as the reason for a launch on a preferred agent', () => {
+it('gives data locality as the reason for a launch on a preferred agent', { tags: ['slow'] }, () => {
   const { keySteps } = actAfterLaunches('mesos-blue-file', 2, { do: 'crash', node: 'S2' })
   expect(keySteps.findLast(({ label }) => label === 'Launch').headline).toMatch(/H1 on S3.*data locality/)
   const withoutPreferences = changeLesson('mesos-drf', { config: { allocator: 'priority' } })
   expect(withoutPreferences.keySteps.find(({ label }) => label === 'Launch').headline).not.toContain('locality')
 })
 
-it('an agent that crashes during a failover gets the registration timeout in the story', () => {
+it('an agent that crashes during a failover gets the registration timeout in the story', { tags: ['slow'] }, () => {
   const at_step = changeLesson('mesos-three-masters').run.recording.steps.find(({ kind }) => kind === 'crash').index
   const { keySteps, conclusion } = changeLesson('mesos-three-masters', {
     actions: [{ do: 'crash', node: 'S1', at_step }],

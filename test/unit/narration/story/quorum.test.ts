@@ -48,13 +48,17 @@ test.each([
     append({ do: 'wipe', node: 'N2' }),
     /acknowledged write of value 1 is lost, because N1 and N2 lost their disks and N3 refused/,
   ],
-])('the conclusion of quorum-%s with %j gives the outcome and its cause', (name, change, expected) => {
-  const changed = changeLesson(`quorum-${name}`, change)
-  expect(changed.conclusion).toMatch(expected)
-  expect(findFlawsOfExplanation(changed)).toEqual([])
-})
+])(
+  'the conclusion of quorum-%s with %j gives the outcome and its cause',
+  { tags: ['slow'] },
+  (name, change, expected) => {
+    const changed = changeLesson(`quorum-${name}`, change)
+    expect(changed.conclusion).toMatch(expected)
+    expect(findFlawsOfExplanation(changed)).toEqual([])
+  },
+)
 
-test.each(LESSONS)('%s has a flawless explanation', (name) => {
+test.each(LESSONS)('%s has a flawless explanation', { tags: ['slow'] }, (name) => {
   expect(findFlawsOfExplanation(changeLesson(name))).toEqual([])
 })
 

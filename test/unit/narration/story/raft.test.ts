@@ -12,7 +12,7 @@ import {
 const LESSONS = readdirSync('public/scenarios').flatMap((file) => /^(raft-.*)\.json$/.exec(file)?.[1] ?? [])
 const crash = (node, at_step) => ({ do: 'crash', node, at_step })
 
-test.each(LESSONS)('%s has a well-formed explanation', (name) => {
+test.each(LESSONS)('%s has a well-formed explanation', { tags: ['slow'] }, (name) => {
   expect(findFlawsOfExplanation(changeLesson(name))).toEqual([])
 })
 

@@ -37,7 +37,7 @@ test.each([
   ],
   ['quorum-put-k14', crash('N4', 0), crash('N1'), /can reach only N3, so its next read/],
   ['chord-lookup-54', crash(42, 1), recover(42), /^The ring is closed again.*gets no answer/],
-])('the outcome of %s answers the second change (%#)', (name, first, second, expected) => {
+])('the outcome of %s answers the second change (%#)', { tags: ['slow'] }, (name, first, second, expected) => {
   const changed = changeTwice(name, first, second)
   expect(changed.conclusion).toMatch(expected)
   expect(findFlawsOfExplanation(changed)).toEqual([])
@@ -53,7 +53,7 @@ test('the crash of the last replica puts the lost key before the intact ring', (
   expect(changeTwice('chord-replicas-15', crash(20), crash(32)).conclusion).toMatch(/^Key 14 is unavailable/)
 })
 
-test('a recovery that makes the output readable again is not called too late', () => {
+test('a recovery that makes the output readable again is not called too late', { tags: ['slow'] }, () => {
   const end = changeLesson('mapreduce-word-count').run.recording.length
   const actions = [crash('w1', end), crash('w2', end + 1)]
   const conclude = (more) => changeLesson('mapreduce-word-count', { actions: [...actions, ...more], continues: false })

@@ -84,7 +84,7 @@ describe.each([
       [],
       'config.names',
     ],
-  ])('rejects %s', (_, config, actions, path) => {
+  ])('rejects %s', { tags: ['slow'] }, (_, config, actions, path) => {
     expect(validationErrorPaths(document(config, actions))).toEqual([path])
     expect(validationErrors(document(config, actions))).toMatchSnapshot()
   })

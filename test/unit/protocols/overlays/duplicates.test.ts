@@ -36,15 +36,19 @@ function record(config, actions, network) {
 }
 
 describe.each(OVERLAY_NAMES)('%s', (overlay) => {
-  test.each(Object.keys(SCRIPTS))('%s handles the same messages with and without duplication', (name) => {
-    const run = (duplication) => record(configOf(overlay), SCRIPTS[name], { duplication })
-    const { outcome } = run(0)
-    const [some, all] = [run(0.3), run(1)]
-    expect(some.outcome).toEqual(outcome)
-    expect(all.outcome).toEqual(outcome)
-    expect(all.discarded.length).toBeGreaterThan(0)
-    expect(all.discarded.length).toBeLessThanOrEqual(outcome.handled)
-  })
+  test.each(Object.keys(SCRIPTS))(
+    '%s handles the same messages with and without duplication',
+    { tags: ['slow'] },
+    (name) => {
+      const run = (duplication) => record(configOf(overlay), SCRIPTS[name], { duplication })
+      const { outcome } = run(0)
+      const [some, all] = [run(0.3), run(1)]
+      expect(some.outcome).toEqual(outcome)
+      expect(all.outcome).toEqual(outcome)
+      expect(all.discarded.length).toBeGreaterThan(0)
+      expect(all.discarded.length).toBeLessThanOrEqual(outcome.handled)
+    },
+  )
 
   test.each([0.3, 1])('reordered messages are handled exactly once at duplication %d', (duplication) => {
     const config = configOf(overlay)

@@ -32,6 +32,7 @@ describe('CAN (Ratnasamy et al. 2001)', () => {
     [4, 256],
   ])(
     'section 2.1: with equal zones in %i dimensions, a node has 2d neighbors and a lookup takes (d/4)·N^(1/d) hops',
+    { tags: ['slow'] },
     (dimensions, count) => {
       const everyZone = Array.from({ length: count }, (_, i) => lookup(0, (i * 256) / count))
       const { nodes, operations } = overlayResult(
