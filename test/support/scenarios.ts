@@ -72,7 +72,7 @@ export function publicText(name: string): string {
 // Many sweeps read and record every built-in scenario. The test files of a worker share the results, so no test may
 // modify a built-in scenario or its recording.
 const scenariosByName = new Map<string, Scenario>()
-const builtInRecorders = new Map<Scenario, Recorder | undefined>()
+const builtInRecorders = new Map<Scenario, Recorder<unknown, unknown, unknown, unknown> | undefined>()
 
 export function publicScenario(name: string): Scenario {
   if (!scenariosByName.has(name)) {

@@ -112,10 +112,8 @@ sys.stdout.reconfigure(newline="\\r\\n")\r
 for line in sys.stdin: print(line.strip().upper(), os.environ["map_input_file"].split("/")[-1], sep="\\t")\r\n`,
       'reducer.py': 'import sys\nfor line in sorted(set(sys.stdin)): print(line, end="")\n',
     })
-    const job = parseJob(
-      ...['-input', 'in', '-output', 'out', '-files', 'mapper.py,reducer.py', '-Dmapreduce.job.maps=1'],
-      ...['-mapper', 'mapper.py', '-reducer', 'python3 reducer.py'],
-    )
+    const options = ['-input', 'in', '-output', 'out', '-files', 'mapper.py,reducer.py', '-Dmapreduce.job.maps=1']
+    const job = parseJob(...options, '-mapper', 'mapper.py', '-reducer', 'python3 reducer.py')
     const { warnings } = await runStreamingJob(job, { folder })
     expect(readJobOutput(folder)['part-00000']).toBe(encodeUtf8('É\ta.txt\nŁÓDŹ\ta.txt\n'))
     expect(warnings).toEqual([expect.stringContaining('mapper.py')])

@@ -23,7 +23,7 @@ beforeEach(() => {
 
 describe('the built site', () => {
   /** Calls the plugin's hooks in the order of a build. */
-  function build({ meanwhile = () => {}, error = undefined, isProduction = true } = {}) {
+  function build({ meanwhile = () => {}, error, isProduction = true } = {}) {
     const plugin = sourcesHashPlugin()
     plugin.configResolved({ root: project, base: './', isProduction })
     meanwhile()

@@ -36,7 +36,7 @@ function withSmallStack({ parts, ...config }) {
 }
 
 /** Runs a lesson without its author's key steps, so that the lab's story writes all of them. */
-function runLesson(name, { loss = 0, seed = undefined } = {}) {
+function runLesson(name, { loss = 0, seed } = {}) {
   const { beats: _beats, lesson: _lesson, ...document } = toScenarioDocument(publicScenario(name))
   return runDocument({
     ...document,
@@ -74,7 +74,7 @@ const FAULTS = {
 }
 
 /** Continues a run with one kind of fault, at the given nodes or else at all nodes. */
-function continueWithFault(run, step, kind, nodes = undefined) {
+function continueWithFault(run, step, kind, nodes) {
   const frame = run.recording.frame(step)
   const all = FAULT_TARGETS[run.document.lab] ?? frame.addresses
   const targets = nodes?.filter((node) => all.includes(node)) ?? all
@@ -82,7 +82,7 @@ function continueWithFault(run, step, kind, nodes = undefined) {
 }
 
 /** Gives a lesson its first fault, so that the story has causes to explain. */
-function runWithFirstFault(name, kind, node = undefined) {
+function runWithFirstFault(name, kind, node) {
   if (kind === 'loss') return { run: runLesson(name, { loss: 0.3 }), faultStep: 0 }
   const lesson = runLesson(name)
   const { recording } = lesson
@@ -112,7 +112,7 @@ function expectSameEarlierHeadlines(run, continuations) {
 }
 
 /** Applies one kind of fault after a step, at the given nodes or else at all nodes. */
-const describeContinuation = (run, step, kind, nodes = undefined) => ({
+const describeContinuation = (run, step, kind, nodes) => ({
   ...continueWithFault(run, step, kind, nodes),
   sharedSteps: step,
   name: `${kind} (${nodes ?? 'all nodes'}) after step ${step}`,
