@@ -50,37 +50,35 @@ async function walkKeySteps(page: Page, mode: string): Promise<string[]> {
 const scenarioOf = (route: string) => JSON.parse(publicText(route.split('/')[1]))
 const routes = labContents.flatMap(({ places }) => places)
 
-async function leavePresenterMode(page: Page) {
-  await page.keyboard.press('Escape')
-  await expect(page.locator('[data-mode="presenter"]')).toHaveCount(0)
-}
+const presenterMode = (page: Page) => page.locator('[data-mode="presenter"]')
 
 /** Opens a lesson. The app stays loaded, so the previous lesson shows until the window title changes. */
 async function openLesson(page: Page, route: string, mode: 'key-steps' | 'all-messages') {
   await openAsUser(page, `#/${route}/0/x/${mode}`)
   await expect.poll(() => page.title()).toContain(scenarioOf(route).title)
   await lastStep(page)
-  await expect(page.locator('main [data-pace="keySteps"]')).toHaveCount(mode === 'key-steps' ? 1 : 0)
+  const otherMode = mode === 'key-steps' ? '[data-pace]:not([data-pace="keySteps"])' : '[data-pace="keySteps"]'
+  await expect(page.locator(otherMode)).toHaveCount(0)
 }
 
+/** Opens the lesson during a presentation, as a lecture does. A challenge then keeps its goal panel closed. */
+async function findShiftsInLectureHall(page: Page, route: string): Promise<string[]> {
+  await openLesson(page, route, 'all-messages')
+  return page.evaluate(findLayoutShifts, { steps: SINGLE_STEPS, smallest: 27 })
+}
+
+/** Starts and ends in presenter mode. */
 async function findCollisionsInKeySteps(page: Page, route: string): Promise<string[]> {
+  await page.keyboard.press('Escape')
+  await expect(presenterMode(page)).toHaveCount(0)
   await page.setViewportSize(LAPTOP)
   await openLesson(page, route, 'key-steps')
   const onLaptop = await walkKeySteps(page, 'laptop')
-  await enterPresenterMode(page)
-  const presented = await walkKeySteps(page, 'presenter')
-  await leavePresenterMode(page)
   await page.setViewportSize(PHONE)
-  return [...onLaptop, ...presented, ...(await walkKeySteps(page, 'phone'))]
-}
-
-async function findShiftsInLectureHall(page: Page, route: string): Promise<string[]> {
-  await page.setViewportSize(LECTURE_HALL)
-  await openLesson(page, route, 'all-messages')
+  const onPhone = await walkKeySteps(page, 'phone')
+  await page.setViewportSize(LAPTOP)
   await enterPresenterMode(page)
-  const found = await page.evaluate(findLayoutShifts, { steps: SINGLE_STEPS, smallest: 27 })
-  await leavePresenterMode(page)
-  return found
+  return [...onLaptop, ...onPhone, ...(await walkKeySteps(page, 'presenter'))]
 }
 
 test.describe(() => {
@@ -88,7 +86,11 @@ test.describe(() => {
 
   for (const route of routes) {
     test(`nothing collides or shifts in the key steps of ${route}`, async ({ page }) => {
-      if (!page.url().startsWith('http')) await openAsUser(page, '')
+      await page.setViewportSize(LECTURE_HALL)
+      if ((await presenterMode(page).count()) === 0) {
+        await openLesson(page, routes[0], 'all-messages')
+        await enterPresenterMode(page)
+      }
       const found = await withoutPainting(page, async () => [
         ...(await findShiftsInLectureHall(page, route)),
         ...(scenarioOf(route).beats ? await findCollisionsInKeySteps(page, route) : []),

@@ -48,7 +48,9 @@ test.describe('a run embedded in another page', () => {
   test.use({ fresh: true })
 
   for (const sandbox of ['', 'sandbox="allow-scripts"']) {
-    test(`steps by button, key and postMessage, and reports its start and end ${sandbox}`, async ({ page }) => {
+    test(`steps by button, key and postMessage, and reports its start and end ${sandbox || 'without a sandbox'}`, async ({
+      page,
+    }) => {
       const code = await copyEmbedCode(page, LAST_STEP - 3)
       await openHostPage(page, code.replace('<iframe', `<iframe ${sandbox}`))
       const frame = page.frameLocator('iframe')
