@@ -46,9 +46,11 @@ export default defineConfig({
     },
   },
   projects: [
-    // Each worker runs Chromium and one other browser at the same time. These long tests start first.
+    // These tests take minutes and run one after another. If they started last, one core would be idle.
+    { name: 'package', testMatch: 'e2e/package.spec.ts' },
+    // Each worker runs Chromium and one other browser at the same time.
     { name: 'browsers', testDir: 'test/browsers', workers: 2, use: { screenshot: 'off' } },
-    { name: 'e2e', testMatch: ['e2e/**/*.spec.ts', 'released/**/*.spec.ts'] },
+    { name: 'e2e', testMatch: ['e2e/**/*.spec.ts', 'released/**/*.spec.ts'], testIgnore: 'e2e/package.spec.ts' },
     { name: 'shots', testDir: 'test/shots' },
   ],
   webServer: {

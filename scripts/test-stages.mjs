@@ -135,7 +135,7 @@ export async function playwright(select) {
   }
   const [list, report] = [join(reportFolder, 'playwright-tests.txt'), join(reportFolder, 'playwright.json')]
   const env = { PREVIEW_PORT: String(await findFreePort()), PLAYWRIGHT_JSON_OUTPUT_FILE: report }
-  const [tool, args] = ['@playwright/test/cli.js', ['test', '--project=browsers', '--project=e2e']]
+  const [tool, args] = ['@playwright/test/cli.js', ['test', '--project=package', '--project=browsers', '--project=e2e']]
 
   const isListed = await runTool(tool, [...args, '--list', '--reporter=json'], env, 'ignore')
   const { suites, errors } = /** @type {PlaywrightReport} */ (JSON.parse(readFileSync(report, 'utf8')))
