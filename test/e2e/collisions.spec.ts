@@ -8,7 +8,7 @@ import { findCollisions } from './support/findCollisions.ts'
 import { enterPresenterMode, expect, open, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
 import { headlinePattern } from './support/headlinePattern.ts'
 import { labContents } from './support/labContents.ts'
-import { findLayoutShifts } from './support/layoutShifts.ts'
+import { findLayoutShifts, KNOWN_SHIFTS } from './support/layoutShifts.ts'
 import { expectScreen, pressToNextScreen } from './support/lectures.ts'
 import { withoutPainting } from './support/painting.ts'
 import { lastStep } from './support/stepping.ts'
@@ -19,11 +19,6 @@ const PHONE = { width: 390, height: 844 }
 const LECTURE_HALL = { width: 1920, height: 1080 }
 /** The single steps that are checked for layout shifts, before the key steps. `LAYOUT=all` checks every step. */
 const SINGLE_STEPS = process.env.LAYOUT === 'all' ? Number.POSITIVE_INFINITY : 5
-
-/** A known defect in All messages mode. The test fails when the defect is gone, so that this entry is removed. */
-const KNOWN_PROBLEMS = {
-  'chord/chord-broken-no-ring-corrected': [expect.stringMatching(/^step 2 moves the name of card 12 by/)],
-}
 
 // Opens every key step, and fails on text that overlaps, is cut off or is too small, on a message over a node, and on a
 // fixed element that moves while a lecturer steps.
@@ -99,7 +94,7 @@ test.describe(() => {
         ...(await findShiftsInLectureHall(page, route)),
         ...(scenarioOf(route).beats ? await findCollisionsInKeySteps(page, route) : []),
       ])
-      expect(found).toEqual(KNOWN_PROBLEMS[route] ?? [])
+      expect(found).toEqual((KNOWN_SHIFTS[route] ?? []).map((shift) => expect.stringContaining(shift)))
     })
   }
 })

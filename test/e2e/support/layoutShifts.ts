@@ -1,3 +1,6 @@
+/** Known defects in All messages mode. The sweep fails when a defect is gone, so that its entry is removed. */
+export const KNOWN_SHIFTS = { 'chord/chord-broken-no-ring-corrected': ['step 2 moves the name of card 12 by'] }
+
 /**
  * Steps through the run on screen by keyboard: `steps` single steps, then key steps. Returns a message for each fixed
  * element that moved, and for each text smaller than `smallest` pixels. The function is sent to the page as source
