@@ -10,7 +10,7 @@ import { stopPlayback } from './player/player.ts'
  */
 export type DraggableItem = { readonly message: MessageId } | { readonly node: Address } | { readonly grip: string }
 
-/** The start position and the current position of a drag, in figure pixels. */
+/** The start position and the current position of a drag, in figure units. */
 export interface DragGesture {
   readonly from: Point
   readonly to: Point

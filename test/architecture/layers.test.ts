@@ -1,6 +1,5 @@
 /** @module-tag slow */
 import { readFileSync } from 'node:fs'
-import { posix } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import {
   findImportCycles,
@@ -22,12 +21,10 @@ import {
   sceneImportsNoDomLibrary,
   usesNodeOnlyInTheCommandLine,
 } from './rules.ts'
-import { isFile, listSourceFiles, readAllSources, readSource } from './sources.ts'
+import { isFile, readAllSources, readSource } from './sources.ts'
 
 const sources = readAllSources()
 const imports = sources.flatMap((source) => source.imports)
-
-const MAX_FILES_PER_FOLDER = 30
 
 const rules: [title: string, rule: Rule][] = [
   ...layers.map((layer): [string, Rule] => [
@@ -104,12 +101,6 @@ describe('the files in src', () => {
 
   test('no file subscribes to a store when it is imported', () => {
     expect(sources.filter(({ subscribesOnImport }) => subscribesOnImport).map(({ path }) => path)).toEqual([])
-  })
-
-  test(`no folder has more than ${MAX_FILES_PER_FOLDER} files`, () => {
-    const counts = new Map<string, number>()
-    for (const folder of listSourceFiles().map(posix.dirname)) counts.set(folder, (counts.get(folder) ?? 0) + 1)
-    expect([...counts].filter(([, count]) => count > MAX_FILES_PER_FOLDER)).toEqual([])
   })
 
   test('no exported name is declared in two files', () => {

@@ -43,6 +43,15 @@ interface PropertyExpectation {
   readonly outcome: 'holds' | 'violated' | 'undecided'
 }
 
+/** The things that a key step is about. The figure emphasizes them, and never reads the headline. */
+export interface KeyStepSubjects {
+  /** The most important node comes first. */
+  readonly nodes?: readonly (string | number)[]
+  readonly keys?: readonly string[]
+  /** Other parts of the lab's figure, such as `map 0` or `barrier`. */
+  readonly parts?: readonly string[]
+}
+
 /** A key step: a moment at which a lecture stops, with a one-sentence claim. */
 export interface ScenarioKeyStep {
   /** Where the lecture stops: `start`, `end`, the id of a milestone, or the name of an event such as `notify 50>58`. */
@@ -53,6 +62,7 @@ export interface ScenarioKeyStep {
   readonly claim: string
   /** The conditions under which the claim is true. If the run does not meet them, the claim is not shown. */
   readonly check: readonly RunResultCheck[]
+  readonly subjects?: KeyStepSubjects
   /** A question that the lecturer can ask at this key step. */
   readonly question?: string
   /** Speaker notes, which the audience does not see. */

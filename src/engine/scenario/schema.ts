@@ -225,6 +225,8 @@ export const runResultCheckListSchema = (meaning: string, minimum = 1) =>
     ),
   )
 
+const subjectList = <Item extends v.GenericSchema>(item: Item) => limitedListSchema(item, 100, 'subjects')
+
 export const keyStepSchema = strictObjectSchema({
   at: withDescription(
     'The step at which the lecture stops. Write "start", "end", a message such as "notify 50>58" (the notify message from node 50 arrives at node 58), or the mark_id that the command "clusterscope trace" prints for the step.',
@@ -237,6 +239,14 @@ export const keyStepSchema = strictObjectSchema({
   ),
   check: runResultCheckListSchema(
     'Conditions that the run must meet for the headline to be true. If a condition is not met, the headline is not shown.',
+  ),
+  subjects: optionalField(
+    'The things that the figure emphasizes. If omitted, they are guessed from the English headline.',
+    strictObjectSchema({
+      nodes: optionalField('Nodes, the most important first.', subjectList(v.union([v.number(), textSchema(200)]))),
+      keys: optionalField('Keys, such as a word of a word count.', subjectList(textSchema(200))),
+      parts: optionalField('Other parts of the figure, such as "map 0" or "barrier".', subjectList(textSchema(200))),
+    }),
   ),
   question: optionalField('A question that the lecturer can ask the class at this key step.', textSchema(200)),
   notes: optionalField('Speaker notes, which the audience does not see.', textSchema(SCENARIO_LIMITS.text)),

@@ -1,41 +1,23 @@
 import type { RaftConfig } from '../../protocols/raft/config.ts'
 import type { RaftNodeState } from '../../protocols/raft/state.ts'
-import { SvgGroupWithHiddenText, ThumbnailMessages } from '../../ui/stage/ThumbnailParts.tsx'
+import { createStillSceneInput } from '../../scene/sceneInput.ts'
+import { SceneThumbnail } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail } from '../lab.ts'
-import { RaftLogs } from './components/RaftLogs.tsx'
-import { RaftMajorities } from './components/RaftMajorities.tsx'
-import { RaftNodes } from './components/RaftNodes.tsx'
-import { layOutRaftMessages } from './layout/messageLayout.ts'
-import { getVisibleLogIndices, layOutRaftStage } from './layout/raftLayout.ts'
-import { listRaftMajorities } from './model/majorities.ts'
-import { buildRaftViewModel } from './model/raftViewModel.ts'
+import { RaftFigure } from './components/RaftFigure.tsx'
+import { buildRaftScene } from './scene.ts'
 
-const HEIGHT = 290
+const HEIGHT = 316
+const TOGGLES = { logs: true, timers: true, majority: true, messages: true }
 
 export default {
   lab: 'raft',
   Drawing({ frame, config, width, height }) {
-    const model = buildRaftViewModel(frame, config)
-    const zoom = height / HEIGHT
-
-    const layout = layOutRaftStage(config, { entries: model.longestLogLength, term: 1 }, width / zoom - 12, HEIGHT)
-    const indices = getVisibleLogIndices(layout, model.longestLogLength)
-    const shared = {
-      model,
-      layout,
-      indices,
-      majorities: listRaftMajorities(model),
-      toggles: { logs: true, timers: true },
-    }
+    const box = { width: (width * HEIGHT) / height, height: HEIGHT }
+    const scene = buildRaftScene(createStillSceneInput(frame, config, box, TOGGLES))
     return (
-      <g transform={`scale(${zoom})`}>
-        <SvgGroupWithHiddenText>
-          <RaftMajorities {...shared} />
-          <RaftLogs {...shared} />
-          <RaftNodes {...shared} />
-        </SvgGroupWithHiddenText>
-        <ThumbnailMessages messages={layOutRaftMessages(model, layout, shared.toggles)} />
-      </g>
+      <SceneThumbnail {...{ width, box, scene }}>
+        <RaftFigure scene={scene} />
+      </SceneThumbnail>
     )
   },
 } satisfies LabThumbnail<RaftNodeState, RaftConfig>

@@ -13,6 +13,8 @@ export interface KeyStepWithStepNumber {
   readonly definition: ScenarioKeyStep
   /** True if the lab's story chose the key step, and no author wrote it. */
   readonly isDerived?: boolean
+  /** True for the last derived key step, which is about the whole run. */
+  readonly isConclusion?: boolean
   /** The headline of a derived key step. `definition.claim` has the same text, which is not markup. */
   readonly headline?: Sentence
   /** The key that a derived key step is about. */

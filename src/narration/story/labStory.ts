@@ -96,7 +96,7 @@ export interface ReportedFact<F, State = unknown> {
 }
 
 /** A key step that a lab has chosen for a run. */
-export interface StoryStep extends Pick<ScenarioKeyStep, 'show' | 'in_flight'> {
+export interface StoryStep extends Pick<ScenarioKeyStep, 'show' | 'in_flight' | 'subjects'> {
   readonly step: number
   /** One to three words for the footer, such as "Node 58 crashes". */
   readonly label: string
@@ -106,7 +106,7 @@ export interface StoryStep extends Pick<ScenarioKeyStep, 'show' | 'in_flight'> {
   readonly followedKey?: string
 }
 
-export interface Conclusion extends Pick<StoryStep, 'show' | 'followedKey'> {
+export interface Conclusion extends Pick<StoryStep, 'show' | 'subjects' | 'followedKey'> {
   /** Names the kind of ending, such as `ringBroken`. Tests compare it with the run's result. */
   readonly kind: string
   /**

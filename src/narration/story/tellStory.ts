@@ -51,6 +51,7 @@ export function tellStoryOfRun(
       label: OUTCOME_LABEL,
       headline: conclusion.says,
       followedKey: conclusion.followedKey,
+      ...(conclusion.subjects && { subjects: conclusion.subjects }),
       ...(conclusion.show && { show: conclusion.show }),
     })
   const last = recording.step(recording.length)
@@ -62,8 +63,9 @@ export function tellStoryOfRun(
       step,
       headline,
       followedKey,
-      definition: { at: '', claim: sentenceToText(headline), check: [], ...rest },
+      definition: { at: '', claim: sentenceToText(headline), check: [], subjects: {}, ...rest },
       isDerived: true,
+      isConclusion: headline === conclusion?.says,
     }))
   return [...written.filter(({ step }) => step < changedAtStep), ...derived].sort((a, b) => a.step - b.step)
 }

@@ -5,7 +5,7 @@ import type { ViewState } from '../view.ts'
 import { keyStepsOfRun } from './keySteps.ts'
 import type { SteppingMode } from './stops.ts'
 
-interface PlayerPosition {
+export interface PlayerPosition {
   readonly steppingMode: SteppingMode
   readonly targetKeyStep: number | undefined
 }

@@ -12,6 +12,7 @@ import { createPortal } from 'react-dom'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import { findById } from '../../engine/text/collections.ts'
+import { type FigureSpace, SCREEN_SPACE, toFigurePoint, toSvgTransform } from '../../scene/graphics/figureSpace.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
 import type { MessageDrawingModel } from '../../scene/graphics/messagePlacement.ts'
 import type { MessageTravelPath } from '../../scene/graphics/travelPath.ts'
@@ -19,6 +20,7 @@ import { isEmbedded } from '../../store/embedded.ts'
 import { useView } from '../../store/view.ts'
 import { getElementRectInViewport } from '../dom/cssZoom.ts'
 import { getPointerPosition } from '../dom/pointerPosition.ts'
+import { FigureSpaceContext } from '../marks/FigureHtmlBox.tsx'
 import { ContextMenu, type MenuItem } from '../menus/ContextMenu.tsx'
 import { useHandleRequestToOpenMenu } from '../menus/useHandleRequestToOpenMenu.ts'
 import { VERTICAL_ARROW_DIRECTIONS } from '../verticalArrowKeys.ts'
@@ -70,7 +72,8 @@ export function StageFigure({
   menuOf,
   staticShapes,
   messages = [],
-  zoom = stage.zoom,
+  space = SCREEN_SPACE,
+  zoom = space === SCREEN_SPACE ? stage.zoom : 1,
   tableView,
   emptyText,
   actions,
@@ -98,6 +101,8 @@ export function StageFigure({
   /** The SVG content that does not move during a step. */
   staticShapes: ReactNode
   messages: readonly MessageDrawingModel<MessageTravelPath>[] | undefined
+  /** The coordinates of the shapes, the messages and all points that are passed to the lab. */
+  space?: FigureSpace
   /** The scale of the messages. Defaults to the stage's zoom. */
   zoom?: number
   /** The table that replaces the figure while the table view is on. */
@@ -144,7 +149,7 @@ export function StageFigure({
   const nodesAt = ({ target, clientX, clientY }: PointerInfo): NestedNodes => {
     if (nodeUnder === undefined || box.current === null) return listNodesAround(target as Element, ids)
     if (isOnMessage(target)) return []
-    const node = nodeUnder(getPointerPosition({ currentTarget: box.current, clientX, clientY }))
+    const node = nodeUnder(toFigurePoint(space, getPointerPosition({ currentTarget: box.current, clientX, clientY })))
     return node === undefined ? [] : [node]
   }
   const nodeAt = (event: PointerInfo) => nodesAt(event).at(-1)
@@ -162,97 +167,103 @@ export function StageFigure({
     setMenu({ nodes: [node], at: getMenuPosition(box.current, 'node', node), instruction })
     return true
   })
+  const transform = toSvgTransform(space)
   return (
-    <div className={styles.stage} data-moment={moment && (moment.isShown ? 'earlier' : 'end')}>
-      {moment && (
-        <p className={styles.moment}>
-          <span>Shown: {moment.isShown ? moment.subject : 'the end of the run'}</span>
-          <button type="button" onClick={moment.toggle}>
-            Show {moment.isShown ? 'the end' : moment.subject}
-          </button>
-        </p>
-      )}
-      <div
-        ref={box}
-        className={`${styles.figure} ${clicked ? styles.clicked : ''} ${figureClass}`}
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: the drawing is one tab stop; up and down choose a node in it
-        tabIndex={0}
-        role="group"
-        aria-label={`${label}. Use the up and down arrow keys to select a node, and Enter to open its menu.`}
-        onKeyDown={(event) => handleSelectionKey(event, ids, chosen ?? selected, select, openSelectedNode)}
-        onClick={(event: MouseEvent) => {
-          const node = nodeAt(event)
-          // A click on the selected node opens its menu. A click on the background clears the selection.
-          if (node === undefined) {
-            if (!isOnMessage(event.target)) select(undefined)
-          } else if (node === chosen || opensMenuOnFirstClick) openNodes(nodesAt(event), pointOf(event))
-          else select(node)
-        }}
-        onContextMenu={(event: MouseEvent) => {
-          const nodes = nodesAt(event)
-          if (nodes.length === 0) return
-          event.preventDefault()
-          openNodes(nodes, pointOf(event))
-        }}
-        onPointerDownCapture={() => setClicked(true)}
-        onBlur={() => setClicked(false)}
-        onPointerLeave={() => onHover?.(undefined)}
-        {...press}
-        onPointerMove={(event: PointerEvent) => {
-          press.onPointerMove()
-          // Ignore hovering during a drag, when the figure moves under the pointer.
-          if (event.buttons === 0) onHover?.(nodeAt(event))
-        }}
-      >
-        {size && !toggles.table && (
-          <>
-            {background}
-            <svg width={size.width} height={size.height} aria-hidden="true">
-              {staticShapes}
-            </svg>
-            <svg data-moving className={styles.moving} width={size.width} height={size.height} aria-hidden="true">
-              <AnimatedMessages messages={messages} zoom={zoom} onOpen={openMessage} />
-            </svg>
-          </>
+    <FigureSpaceContext value={space}>
+      {' '}
+      <div className={styles.stage} data-moment={moment && (moment.isShown ? 'earlier' : 'end')}>
+        {moment && (
+          <p className={styles.moment}>
+            <span>Shown: {moment.isShown ? moment.subject : 'the end of the run'}</span>
+            <button type="button" onClick={moment.toggle}>
+              Show {moment.isShown ? 'the end' : moment.subject}
+            </button>
+          </p>
         )}
-        {toggles.table && tableView}
-        {emptyText !== undefined && <p className={styles.empty}>{emptyText}</p>}
+        <div
+          ref={box}
+          className={`${styles.figure} ${clicked ? styles.clicked : ''} ${figureClass}`}
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: the drawing is one tab stop; up and down choose a node in it
+          tabIndex={0}
+          role="group"
+          aria-label={`${label}. Use the up and down arrow keys to select a node, and Enter to open its menu.`}
+          onKeyDown={(event) => handleSelectionKey(event, ids, chosen ?? selected, select, openSelectedNode)}
+          onClick={(event: MouseEvent) => {
+            const node = nodeAt(event)
+            // A click on the selected node opens its menu. A click on the background clears the selection.
+            if (node === undefined) {
+              if (!isOnMessage(event.target)) select(undefined)
+            } else if (node === chosen || opensMenuOnFirstClick) openNodes(nodesAt(event), pointOf(event))
+            else select(node)
+          }}
+          onContextMenu={(event: MouseEvent) => {
+            const nodes = nodesAt(event)
+            if (nodes.length === 0) return
+            event.preventDefault()
+            openNodes(nodes, pointOf(event))
+          }}
+          onPointerDownCapture={() => setClicked(true)}
+          onBlur={() => setClicked(false)}
+          onPointerLeave={() => onHover?.(undefined)}
+          {...press}
+          onPointerMove={(event: PointerEvent) => {
+            press.onPointerMove()
+            // Ignore hovering during a drag, when the figure moves under the pointer.
+            if (event.buttons === 0) onHover?.(nodeAt(event))
+          }}
+        >
+          {size && !toggles.table && (
+            <>
+              {background}
+              <svg width={size.width} height={size.height} aria-hidden="true">
+                <g transform={transform}>{staticShapes}</g>
+              </svg>
+              <svg data-moving className={styles.moving} width={size.width} height={size.height} aria-hidden="true">
+                <g transform={transform}>
+                  <AnimatedMessages messages={messages} zoom={zoom} onOpen={openMessage} />
+                </g>
+              </svg>
+            </>
+          )}
+          {toggles.table && tableView}
+          {emptyText !== undefined && <p className={styles.empty}>{emptyText}</p>}
+        </div>
+        {size && !toggles.table && overlay}
+        {/* In presenter mode, the table view fills the stage, so hide the lab's cards, which would cover it. */}
+        {!(presenting && toggles.table) && children}
+        {!isEmbedded && (
+          <FigureDragController
+            box={box}
+            messages={toggles.table ? [] : messages}
+            zoom={zoom}
+            getDragBehavior={layer ? undefined : getDragBehavior}
+            nodeAt={nodeAt}
+            onDragStart={closeMenu}
+          />
+        )}
+        {target &&
+          createPortal(
+            <HoldStillDuringAnimation>
+              <FigureViewOptionsContext value={<ViewOptions toggles={stage.toggleOptions} />}>
+                {actions}
+              </FigureViewOptionsContext>
+            </HoldStillDuringAnimation>,
+            target,
+          )}
+        {menu && 'nodes' in menu && (
+          <ContextMenu
+            at={menu.at}
+            title={menuTitle(menu.nodes[0] as Address)}
+            instruction={menu.instruction}
+            items={itemsOf(menu.nodes)}
+            onClose={closeMenu}
+          />
+        )}
+        {menu && 'message' in menu && (
+          <MessageMenu {...menu} followableWords={findById(messages, menu.message)?.words} onClose={closeMenu} />
+        )}
       </div>
-      {size && !toggles.table && overlay}
-      {/* In presenter mode, the table view fills the stage, so hide the lab's cards, which would cover it. */}
-      {!(presenting && toggles.table) && children}
-      {!isEmbedded && (
-        <FigureDragController
-          box={box}
-          messages={toggles.table ? [] : messages}
-          zoom={zoom}
-          getDragBehavior={layer ? undefined : getDragBehavior}
-          nodeAt={nodeAt}
-          onDragStart={closeMenu}
-        />
-      )}
-      {target &&
-        createPortal(
-          <HoldStillDuringAnimation>
-            <FigureViewOptionsContext value={<ViewOptions toggles={stage.toggleOptions} />}>
-              {actions}
-            </FigureViewOptionsContext>
-          </HoldStillDuringAnimation>,
-          target,
-        )}
-      {menu && 'nodes' in menu && (
-        <ContextMenu
-          at={menu.at}
-          title={menuTitle(menu.nodes[0] as Address)}
-          instruction={menu.instruction}
-          items={itemsOf(menu.nodes)}
-          onClose={closeMenu}
-        />
-      )}
-      {menu && 'message' in menu && (
-        <MessageMenu {...menu} followableWords={findById(messages, menu.message)?.words} onClose={closeMenu} />
-      )}
-    </div>
+    </FigureSpaceContext>
   )
 }
 

@@ -1,10 +1,11 @@
 import { type RefObject, useMemo, useRef } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
+import type { FigureArea } from '../../scene/graphics/figureSpace.ts'
 import { useChosenNode, useIsPresenting, useView } from '../../store/view.ts'
 import { type ElementSize, useElementSize } from '../hooks/useElementSize.ts'
 import { useSelectedNode } from '../hooks/useSelectedNode.ts'
 import { type FigureToggle, TABLE_VIEW_TOGGLE } from './ViewMenu.tsx'
-import { useFigureZoom } from './zoom/figureZoom.ts'
+import { useFigureArea } from './zoom/figureZoom.ts'
 
 /** Everything that a lab needs to know about the stage (the area that holds the figure) to lay out its figure. */
 export interface StageState<ToggleName extends string = never> {
@@ -12,6 +13,7 @@ export interface StageState<ToggleName extends string = never> {
   readonly box: RefObject<HTMLDivElement | null>
   /** The size of the container, or undefined before the first layout. */
   readonly size: ElementSize | undefined
+  readonly area: FigureArea
   /** The factor by which the figure is enlarged: 1 normally, and more in presenter mode. */
   readonly zoom: number
   readonly presenting: boolean
@@ -35,10 +37,13 @@ export function useStage<ToggleName extends string>(
     () => Object.fromEntries([...toggleOptions, TABLE_VIEW_TOGGLE].map(({ name, on }) => [name, switches[name] ?? on])),
     [toggleOptions, switches],
   ) as StageState<ToggleName>['toggles']
+  const size = useElementSize(box)
+  const area = useFigureArea(size)
   return {
     box,
-    size: useElementSize(box),
-    zoom: useFigureZoom(),
+    size,
+    area,
+    zoom: area.textScale,
     presenting: useIsPresenting(),
     chosen: useChosenNode(),
     selected: useSelectedNode(),

@@ -1,6 +1,7 @@
-import { useEffect, useEffectEvent, useState } from 'react'
+import { use, useEffect, useEffectEvent, useState } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
+import { toSvgTransform } from '../../../scene/graphics/figureSpace.ts'
 import type { MessageDrawingModel } from '../../../scene/graphics/messagePlacement.ts'
 import type { MessageTravelPath } from '../../../scene/graphics/travelPath.ts'
 import { getVisibleRun } from '../../../store/activeLayer.ts'
@@ -12,6 +13,7 @@ import { useView } from '../../../store/view.ts'
 import { listenToWindow } from '../../dom/listenToWindow.ts'
 import type { HtmlElementRef } from '../../hooks/useElementSize.ts'
 import { useStableValue } from '../../hooks/useStableValue.ts'
+import { FigureSpaceContext } from '../../marks/FigureHtmlBox.tsx'
 import type { DragBehavior, DragBehaviorFactory, DropPreview } from './dragBehavior.ts'
 import styles from './FigureDragController.module.css'
 import { MoveWithoutDraggingToolbar } from './MoveWithoutDraggingToolbar.tsx'
@@ -90,6 +92,7 @@ function commitDrop(preview: DropPreview | undefined): void {
 function ActiveDrag({ behavior, box }: { behavior: DragBehavior; box: HtmlElementRef }) {
   const pull = useDragStore((drag) => drag.gesture)
   const opened = useLoadedRun()
+  const space = use(FigureSpaceContext)
   const say = useView((view) => view.overrideNarration)
   const [target, setTarget] = useState(behavior.start)
   const preview = behavior.preview(pull ? behavior.targetAt(pull) : target, pull?.to)
@@ -104,7 +107,7 @@ function ActiveDrag({ behavior, box }: { behavior: DragBehavior; box: HtmlElemen
   return (
     <>
       <svg className={styles.ghost} aria-hidden="true" data-held data-refused={refusal && true}>
-        {preview.ghost}
+        <g transform={toSvgTransform(space)}>{preview.ghost}</g>
       </svg>
       {pull === undefined && (
         <MoveWithoutDraggingToolbar

@@ -1,10 +1,12 @@
-import { useEffect, useEffectEvent } from 'react'
+import { use, useEffect, useEffectEvent } from 'react'
+import { toFigurePoint } from '../../../scene/graphics/figureSpace.ts'
 import { distance, type Point } from '../../../scene/graphics/geometry.ts'
 import { cancelDrag, type DragGesture, type DraggableItem, startDrag, useDragStore } from '../../../store/dragStore.ts'
 import { getPointerPosition } from '../../dom/pointerPosition.ts'
 import type { HtmlElementRef } from '../../hooks/useElementSize.ts'
+import { FigureSpaceContext } from '../../marks/FigureHtmlBox.tsx'
 
-/** The distance in pixels that the pointer must move before a press becomes a drag. */
+/** The distance in figure units that the pointer must move before a press becomes a drag. */
 const DRAG_THRESHOLD = 8
 
 interface Press {
@@ -27,6 +29,8 @@ export function useFigureDrag(
 ): void {
   const find = useEffectEvent(findItem)
   const drop = useEffectEvent(onDrop)
+  const space = use(FigureSpaceContext)
+  const toFigure = useEffectEvent((point: Point) => toFigurePoint(space, point))
   useEffect(() => {
     const figure = box.current
     if (figure === null) return
@@ -37,7 +41,7 @@ export function useFigureDrag(
     const on = <K extends keyof HTMLElementEventMap>(type: K, listener: (event: HTMLElementEventMap[K]) => void) =>
       figure.addEventListener(type, listener, options)
     const pointOf = ({ clientX, clientY }: PointerEvent) =>
-      getPointerPosition({ currentTarget: figure, clientX, clientY })
+      toFigure(getPointerPosition({ currentTarget: figure, clientX, clientY }))
     const cancel = () => {
       press = undefined
       cancelDrag()

@@ -1,11 +1,13 @@
 import { greatest } from 'd3-array'
-import { useCallback } from 'react'
+import { use, useCallback } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { NetworkPartition } from '../../../engine/network/partition.ts'
 import { areSeparatedByPartition, groupMembershipsOfNodes } from '../../../engine/network/partition.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { SCREEN_SPACE } from '../../../scene/graphics/figureSpace.ts'
 import { clamp, type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
 import { getCssZoom, getElementRectInViewport } from '../../dom/cssZoom.ts'
+import { FigureSpaceContext } from '../../marks/FigureHtmlBox.tsx'
 import styles from '../StageFigure.module.css'
 import type { StageState } from '../useStage.ts'
 import { createTextAvoider, findNodeShape, useFigureMeasurement } from './measureFigure.ts'
@@ -30,7 +32,8 @@ function Outlines({
   frame: { addresses: ids },
   partition,
 }: PartitionOutlinesProps & { partition: NetworkPartition }) {
-  const zoom = Math.max(1, stage.zoom)
+  const space = use(FigureSpaceContext)
+  const zoom = Math.max(1, space === SCREEN_SPACE ? stage.zoom : space.zoom)
   const measure = useCallback((drawn: Element) => layOutOutlines(drawn, partition, ids, zoom), [partition, ids, zoom])
   const { outlines = [], labels = [] } = useFigureMeasurement(stage.box, measure) ?? {}
   return (

@@ -1,0 +1,17 @@
+import { use, useMemo } from 'react'
+import type { Permissions } from '../../scene/sceneInput.ts'
+import { ComparedRunLetterContext } from '../../store/compareSide.ts'
+import { isEmbedded } from '../../store/embedded.ts'
+import { useIsStudying } from '../../store/presentedStop.ts'
+import { useIsPresenting } from '../../store/view.ts'
+import { NodeMenusInStackLayerContext } from '../stage/stackLayerContext.ts'
+
+/** Translates the page's modes into the things that the user may do. A lab learns nothing else about the modes. */
+export function usePermissions(): Permissions {
+  const isCompared = use(ComparedRunLetterContext) !== undefined
+  const isLayer = use(NodeMenusInStackLayerContext) !== undefined
+  const canEdit = !isEmbedded && !isCompared && !isLayer
+  const canInspect = !useIsPresenting()
+  const canExplore = !useIsStudying()
+  return useMemo(() => ({ canEdit, canInspect, canExplore }), [canEdit, canInspect, canExplore])
+}

@@ -1,0 +1,28 @@
+import { useMemo } from 'react'
+import type { SceneInput } from '../../scene/sceneInput.ts'
+import { useSteppingMode, useTargetKeyStep } from '../../store/player/player.ts'
+import { describeRunForScene } from '../../store/player/sceneOfRun.ts'
+import { useLectureTask } from '../../store/presentedStop.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { usePermissions } from '../page/usePermissions.ts'
+import type { StageState } from './useStage.ts'
+
+/**
+ * Collects the input of a lab's scene function. The result changes only if one of its parts does.
+ *
+ * @param frame the frame to draw, if it is not the run's current frame.
+ */
+export function useSceneInput<State, Config, Toggle extends string>(
+  opened: LoadedRun<State, Config>,
+  { area, chosen, selected, toggles }: StageState<Toggle>,
+  frame = opened.frame,
+): SceneInput<State, Config, Toggle> {
+  const steppingMode = useSteppingMode()
+  const targetKeyStep = useTargetKeyStep()
+  const task = useLectureTask()
+  const permissions = usePermissions()
+  return useMemo(() => {
+    const run = describeRunForScene(opened, { steppingMode, targetKeyStep }, task)
+    return { ...run, ...area, ...permissions, frame, chosen, selected, toggles }
+  }, [opened, steppingMode, targetKeyStep, task, area, permissions, frame, chosen, selected, toggles])
+}
