@@ -2,13 +2,13 @@ import { ArrowRight } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
-import { useAreControlsRequested } from '../../store/presentedStop.ts'
 import { openExerciseAsRun, type UnvalidatedExerciseScenario } from '../../store/url/openExerciseAsRun.ts'
 import { Button } from '../controls/Button.tsx'
 import { NarrationOrLectureHeadline } from '../narration/Narration.tsx'
 import type { NodeChipStyleGetter } from '../narration/NodeChip.tsx'
 import { getPlainNodeChipStyle } from '../narration/NodeChip.tsx'
 import { LabPageFrame } from '../page/LabPageFrame.tsx'
+import { useScreenToggles } from '../page/useScreenToggles.ts'
 import { flushUrlState } from '../page/useUrlState.ts'
 import styles from './ExercisePage.module.css'
 
@@ -46,7 +46,7 @@ export function ExercisePage(props: ExercisePageProps) {
     figure,
     children,
   } = props
-  const needsControls = useAreControlsRequested()
+  const needsControls = useScreenToggles().controls
   return (
     <LabPageFrame
       title="Your own exercise"

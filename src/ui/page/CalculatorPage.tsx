@@ -1,6 +1,5 @@
 import { type ReactNode, useState } from 'react'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
-import { useAreControlsRequested } from '../../store/presentedStop.ts'
 import { useIsPresenting } from '../../store/view.ts'
 import { LabeledCheckbox } from '../controls/LabeledCheckbox.tsx'
 import { type ElementSize, useMeasuredSize } from '../hooks/useElementSize.ts'
@@ -8,6 +7,7 @@ import { InvariantStatusIcon } from '../invariants/InvariantStatusIcon.tsx'
 import { NarrationOrLectureHeadline } from '../narration/Narration.tsx'
 import styles from './CalculatorPage.module.css'
 import { LabPageFooter, LabPageFrame } from './LabPageFrame.tsx'
+import { useScreenToggles } from './useScreenToggles.ts'
 
 /**
  * The layout of a page that shows computed results: a sentence above a figure or its table view, a sidebar, and a
@@ -43,7 +43,7 @@ export function CalculatorPage({
   const [asTable, setAsTable] = useState(false)
   const [showsDetails, setShowsDetails] = useState(false)
   const isPresenting = useIsPresenting()
-  const needsControls = useAreControlsRequested()
+  const needsControls = useScreenToggles().controls
   return (
     <LabPageFrame
       title={title}
