@@ -22,6 +22,8 @@ export interface FigureTextProps extends Point, Omit<ComponentProps<'text'>, 'x'
 const LINE_HEIGHT = 1.3
 /** The distance from the middle of a line to its baseline, as a share of the font size. */
 const BASELINE = 0.35
+/** Code appears as it was typed. */
+const CODE_STYLE = { fontVariantLigatures: 'none', whiteSpace: 'pre' } as const
 
 /** The text of a figure. `y` is the vertical center of its first line. */
 export function FigureText(props: FigureTextProps) {
@@ -45,6 +47,7 @@ export function FigureText(props: FigureTextProps) {
           fontSize={size}
           fontWeight={weight}
           fontFamily={font && `var(--font-${font})`}
+          style={font === 'code' ? CODE_STYLE : undefined}
           textAnchor={anchor}
           strokeLinejoin={halo ? 'round' : undefined}
           {...halo}
@@ -54,4 +57,9 @@ export function FigureText(props: FigureTextProps) {
         </text>
       ),
   )
+}
+
+/** The smallest text of a figure, for cards and tables. It is bold unless it is gray. */
+export function SmallFigureText({ tone = 'plain', ...text }: FigureTextProps) {
+  return <FigureText size={13} weight={tone === 'plain' || tone === 'muted' ? 400 : 650} tone={tone} {...text} />
 }
