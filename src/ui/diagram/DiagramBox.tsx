@@ -1,8 +1,24 @@
-import type { ReactNode } from 'react'
-import { type PixelRect, type Point, rectCenter } from '../../scene/graphics/geometry.ts'
-import styles from './diagram.module.css'
+import { type PixelRect, rectCenter } from '../../scene/graphics/geometry.ts'
+import { paintShape, TONES } from '../../scene/graphics/tones.ts'
+import { FigureText } from '../marks/FigureText.tsx'
+import type { DiagramBoxStyle } from './timeChartRows.ts'
 
-export type DiagramBoxStyle = 'plain' | 'strong' | 'group' | 'planned' | 'failed' | 'current' | 'data' | 'changed'
+const SHAPES: Readonly<Record<DiagramBoxStyle, object>> = {
+  plain: paintShape('plain', 2.5),
+  strong: paintShape('strong', 3.5),
+  group: { ...paintShape('faint', 2.5), fill: TONES.background.tint },
+  planned: { ...paintShape('muted', 2.5), strokeDasharray: '9 8' },
+  failed: paintShape('failed', 2.5),
+  current: { ...paintShape('message', 2.5), fill: TONES.message.line },
+  data: paintShape('key', 2.5),
+  changed: paintShape('changed', 3.5),
+}
+
+const LABEL_COLORS: Partial<Record<DiagramBoxStyle, string>> = {
+  planned: TONES.muted.ink,
+  current: 'var(--on-msg)',
+  data: TONES.key.ink,
+}
 
 interface DiagramBoxProps {
   readonly box: PixelRect
@@ -13,27 +29,12 @@ interface DiagramBoxProps {
   readonly fontSize?: number
 }
 
-export function DiagramBox({ box, look = 'plain', radius = 16, label, fontSize = 30 }: DiagramBoxProps) {
+export function DiagramBox({ box, look = 'plain', radius = 16, label = '', fontSize = 30 }: DiagramBoxProps) {
+  const fill = LABEL_COLORS[look] ?? TONES.strong.ink
   return (
-    <g className={styles.box} data-look={look}>
-      <rect {...box} rx={radius} />
-      {label !== undefined && (
-        <text {...rectCenter(box)} dy="0.35em" textAnchor="middle" fontSize={fontSize}>
-          {label}
-        </text>
-      )}
+    <g data-look={look}>
+      <rect {...box} rx={radius} {...SHAPES[look]} />
+      <FigureText {...rectCenter(box)} anchor="middle" size={fontSize} fill={fill} text={label} />
     </g>
   )
-}
-
-interface DiagramTextProps extends Point {
-  readonly anchor?: 'start' | 'middle' | 'end'
-  readonly size?: number
-  readonly tone?: 'label' | 'strong' | 'faint' | 'current'
-  readonly children: ReactNode
-}
-
-/** A line of text that is vertically centered on `y`. */
-export function DiagramText({ anchor = 'start', size = 30, tone = 'label', ...rest }: DiagramTextProps) {
-  return <text className={styles.text} data-tone={tone} dy="0.35em" textAnchor={anchor} fontSize={size} {...rest} />
 }

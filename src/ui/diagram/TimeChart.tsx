@@ -1,48 +1,22 @@
 import { sum } from 'd3-array'
 import type { CSSProperties } from 'react'
-import { maxOverItems } from '../../engine/text/collections.ts'
 import { columnOfRect, rowOfRect } from '../../scene/graphics/evenDivision.ts'
+import { isNarrowBox } from '../../scene/graphics/figureSpace.ts'
 import { firstTextThatFits } from '../../scene/graphics/firstTextThatFits.ts'
 import type { ElementSize } from '../hooks/useElementSize.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../stage/fitFigureIntoStage.ts'
-import { DiagramBox, type DiagramBoxStyle, DiagramText } from './DiagramBox.tsx'
+import { FigureText } from '../marks/FigureText.tsx'
+import { DiagramBox } from './DiagramBox.tsx'
 import styles from './diagram.module.css'
-import { type TimeChartBar, TimeChartBars } from './TimeChartBars.tsx'
+import { TimeChartBars } from './TimeChartBars.tsx'
 import { createTimeAxis } from './timeAxis.ts'
-
-/** A point on the bars of a row's slot. `level` runs from 0 at their top to 1 at their bottom. */
-interface TimeChartPoint {
-  readonly row: number
-  readonly slot: number
-  readonly time_s: number
-  readonly level: number
-}
-
-/** Data that waits until `sent_s` and then moves to another bar. Without `sent_s`, the link is an order. */
-export interface TimeChartLink {
-  readonly from: TimeChartPoint
-  readonly to: TimeChartPoint
-  readonly sent_s?: number
-  readonly colors?: TimeChartRow['colors']
-}
-
-export interface TimeChartRow {
-  /** The node that a click on the row selects. */
-  readonly node?: string
-  readonly titles: readonly string[]
-  readonly subtitles?: readonly string[]
-  readonly look?: DiagramBoxStyle
-  /** Overrides the color variables of the looks in this row. */
-  readonly colors?: TimeChartBar['colors']
-  readonly bars: readonly TimeChartBar[]
-  /** Reserves space for this many slots, so that the bars do not move when a slot is added. */
-  readonly minSlots?: number
-  /** The height of the row in relation to the other rows. */
-  readonly weight?: number
-  /** The files on the node's disk at the current time, in two lines. A low row draws only the first line. */
-  readonly files?: readonly (readonly Pick<TimeChartBar, 'look' | 'labels' | 'colors'>[])[]
-  readonly heartbeats_s?: readonly number[]
-}
+import {
+  countTimeChartSlots,
+  sumTimeChartWeights,
+  TIME_CHART_FILES_PER_LINE,
+  type TimeChartLink,
+  type TimeChartPoint,
+  type TimeChartRow,
+} from './timeChartRows.ts'
 
 interface TimeChartProps {
   readonly name: string
@@ -62,12 +36,6 @@ interface TimeChartProps {
 }
 
 const MAX_ROW_HEIGHT = 100
-export const TIME_CHART_FILES_PER_LINE = 3
-
-export const countTimeChartSlots = ({ bars, minSlots = 1 }: Pick<TimeChartRow, 'bars' | 'minSlots'>): number =>
-  maxOverItems(bars, (bar) => (bar.slot ?? 0) + (bar.span ?? 1), minSlots)
-
-export const sumTimeChartWeights = (rows: readonly TimeChartRow[]): number => sum(rows, ({ weight = 1 }) => weight)
 
 /** Draws rows of bars on a time axis. Unlike the timeline, it draws time to scale by default. */
 export function TimeChart({
@@ -82,7 +50,7 @@ export function TimeChart({
   marker,
   legend,
 }: TimeChartProps) {
-  const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
+  const isNarrow = isNarrowBox(size)
   const hasDisks = rows.some(({ files }) => files)
   const [margin, fontSize] = isNarrow ? [12, 13] : [32, Math.max(15, size.width / 90)]
   const [nameWidth, diskWidth] = hasDisks
@@ -138,9 +106,14 @@ export function TimeChart({
         <g className={styles.marker}>
           {/* The line skips the first row, where it would cross the master's labels. */}
           <path d={`M${xAt(marker.time_s)} 32V${area.y}m0 ${rowAt(0).height}V${height + 60}`} />
-          <DiagramText x={xAt(marker.time_s) - 8} y={40} anchor="end" size={fontSize} tone="strong">
-            {marker.label}
-          </DiagramText>
+          <FigureText
+            x={xAt(marker.time_s) - 8}
+            y={40}
+            anchor="end"
+            size={fontSize}
+            tone="strong"
+            text={marker.label}
+          />
         </g>
       )}
       <path className={styles.now} d={`M${xAt(now_s)} ${marker && marker.time_s > now_s ? 50 : 32}V${height + 60}`} />
@@ -153,12 +126,23 @@ export function TimeChart({
         return (
           <g key={i} data-node={node} style={colors as CSSProperties}>
             <DiagramBox box={{ ...row, width: nameWidth }} radius={8} look={look} />
-            <DiagramText x={nameX} y={middle - offset} anchor="middle" size={fontSize} tone="strong">
-              {firstTextThatFits(titles, nameWidth - 4, fontSize) ?? titles.at(-1)}
-            </DiagramText>
-            <DiagramText x={nameX} y={middle + offset} anchor="middle" size={smallFontSize} tone="faint">
-              {subtitle}
-            </DiagramText>
+            <FigureText
+              x={nameX}
+              y={middle - offset}
+              anchor="middle"
+              size={fontSize}
+              tone="strong"
+              text={firstTextThatFits(titles, nameWidth - 4, fontSize) ?? titles.at(-1) ?? ''}
+            />
+            <FigureText
+              x={nameX}
+              y={middle + offset}
+              anchor="middle"
+              size={smallFontSize}
+              tone="muted"
+              weight={500}
+              text={subtitle || ''}
+            />
             {files.slice(0, row.height > 40 ? 2 : 1).map((line, lineIndex, lines) =>
               line.map(({ look, labels, colors }, k) => {
                 const disk = rowOfRect({ ...row, x: diskX, width: diskWidth }, lines.length, 4, lineIndex)
@@ -178,21 +162,11 @@ export function TimeChart({
           </g>
         )
       })}
-      {hasDisks && (
-        <DiagramText x={diskX} y={40} size={fontSize} tone="faint">
-          Local disk
-        </DiagramText>
-      )}
+      {hasDisks && <FigureText x={diskX} y={40} size={fontSize} tone="muted" weight={500} text="Local disk" />}
       {rows.some((row) => row.heartbeats_s?.length) && (
-        <DiagramText x={margin} y={18} size={fontSize} tone="current">
-          ● Heartbeat
-        </DiagramText>
+        <FigureText x={margin} y={18} size={fontSize} tone="message" weight={700} text="● Heartbeat" />
       )}
-      {legend && (
-        <DiagramText x={margin} y={height + 78} size={fontSize}>
-          {legend}
-        </DiagramText>
-      )}
+      {legend && <FigureText x={margin} y={height + 78} size={fontSize} text={legend} />}
       {axis.shortened && (
         <path
           className={styles.axisBreak}
@@ -200,19 +174,25 @@ export function TimeChart({
         />
       )}
       {axis.labels.map(({ time_s, text }) => (
-        <DiagramText key={time_s} x={xAt(time_s)} y={height + 78} anchor="middle" size={fontSize} tone="faint">
-          {text}
-        </DiagramText>
+        <FigureText
+          key={time_s}
+          x={xAt(time_s)}
+          y={height + 78}
+          anchor="middle"
+          size={fontSize}
+          tone="muted"
+          weight={500}
+          text={text}
+        />
       ))}
-      <DiagramText
+      <FigureText
         x={xAt(now_s)}
         y={18}
         anchor={now_s > 0.7 * axis_s ? 'end' : 'middle'}
         size={1.2 * fontSize}
         tone="strong"
-      >
-        {nowLabel}: {now_s.toFixed(1)} s
-      </DiagramText>
+        text={`${nowLabel}: ${now_s.toFixed(1)} s`}
+      />
     </g>
   )
 }

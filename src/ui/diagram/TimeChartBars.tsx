@@ -2,24 +2,9 @@ import type { CSSProperties } from 'react'
 import { maxOverItems } from '../../engine/text/collections.ts'
 import { firstTextThatFits } from '../../scene/graphics/firstTextThatFits.ts'
 import type { PixelRect } from '../../scene/graphics/geometry.ts'
-import { DiagramBox, type DiagramBoxStyle, DiagramText } from './DiagramBox.tsx'
-
-export interface TimeChartBar {
-  readonly from_s: number
-  readonly to_s: number
-  readonly look: DiagramBoxStyle
-  /** The chart draws the first label that fits. */
-  readonly labels: readonly string[]
-  /** Bars that overlap in time need different slots. */
-  readonly slot?: number
-  /** The number of slots that the bar covers, from `slot` downward. */
-  readonly span?: number
-  /** Whether the bar marks a short event, whose label follows it. */
-  readonly isMark?: boolean
-  /** Whether a first label that is too long for the bar may use the free space before it. */
-  readonly canLabelPrecede?: boolean
-  readonly colors?: Readonly<Record<`--${string}`, string>> | undefined
-}
+import { FigureText } from '../marks/FigureText.tsx'
+import { DiagramBox } from './DiagramBox.tsx'
+import type { TimeChartBar } from './timeChartRows.ts'
 
 interface TimeChartBarsProps {
   readonly bars: readonly TimeChartBar[]
@@ -58,14 +43,15 @@ export function TimeChartBars({ bars, now_s, fontSize, right, xAt, laneAt }: Tim
       <g key={k} style={colors as CSSProperties}>
         <DiagramBox box={box} radius={4} look={look} label={label} fontSize={size} />
         {!label && (
-          <DiagramText
+          <FigureText
             x={before ? box.x - LABEL_GAP : xAt(to_s) + LABEL_GAP}
             y={y + box.height / 2}
             anchor={before ? 'end' : 'start'}
             size={size}
-          >
-            {before || after}
-          </DiagramText>
+            outline={8}
+            stroke="var(--page)"
+            text={before || after || ''}
+          />
         )}
       </g>
     )

@@ -2,7 +2,7 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep } from '../../engine/record/step.ts'
 import { createRecordingScanner } from './recordingScanner.ts'
-import type { TimeChartBar } from './TimeChartBars.tsx'
+import type { TimeChartBar } from './timeChartRows.ts'
 
 export type TimeChartStatus = Pick<TimeChartBar, 'look' | 'labels'>
 type Change = TimeChartStatus & { index: number; time_us: number }

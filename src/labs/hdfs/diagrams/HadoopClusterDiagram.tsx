@@ -4,7 +4,8 @@ import { columnOfRect } from '../../../scene/graphics/evenDivision.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { rectCenter } from '../../../scene/graphics/geometry.ts'
-import { DiagramBox, DiagramText } from '../../../ui/diagram/DiagramBox.tsx'
+import { DiagramBox } from '../../../ui/diagram/DiagramBox.tsx'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import type { DiagramPoint } from '../../mapreduce/diagrams/diagramParts.tsx'
 import { DiagramArrow } from '../../mapreduce/diagrams/diagramParts.tsx'
 import { DIAGRAM_WIDTH, ScaledDiagram } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
@@ -40,9 +41,7 @@ export function HadoopClusterDiagram({ frame, hdfs, area }: HadoopClusterDiagram
             {[NAMENODE_MACHINE, JOB_MACHINE].map(({ x, title, daemon }) => (
               <g key={title}>
                 <DiagramBox box={{ x, y: 0, ...COORDINATOR_SIZE }} look="group" />
-                <DiagramText x={x + COORDINATOR_SIZE.width / 2} y={28} anchor="middle">
-                  {title}
-                </DiagramText>
+                <FigureText x={x + COORDINATOR_SIZE.width / 2} y={28} anchor="middle" size={30} text={title} />
                 <DiagramBox
                   box={{ x: x + 14, y: 54, width: COORDINATOR_SIZE.width - 28, height: 58 }}
                   look="strong"
@@ -94,14 +93,14 @@ function MachineBox({
     <g data-machine={name}>
       <DiagramBox box={box} look={isUp ? 'group' : 'failed'} />
       <DiagramBox box={{ ...inner, ...TASKTRACKER }} look="strong" radius={10} />
-      <DiagramText
+      <FigureText
         x={center}
         y={TASKTRACKER.y + (tasks.length > 0 ? 28 : TASKTRACKER.height / 2)}
         anchor="middle"
         tone="strong"
-      >
-        tasktracker
-      </DiagramText>
+        size={30}
+        text="tasktracker"
+      />
       {tasks.length > 0 && (
         <DiagramBox
           box={{ x: inner.x + 14, y: TASKTRACKER.y + 54, width: inner.width - 28, height: 44 }}
@@ -113,17 +112,19 @@ function MachineBox({
       )}
       <DiagramBox box={{ ...inner, ...DATANODE }} look="strong" radius={10} label="datanode" />
       <DiagramBox box={disk} radius={10} />
-      <DiagramText x={center} y={diskY + 26} anchor="middle" size={27}>
-        Linux file system
-      </DiagramText>
+      <FigureText x={center} y={diskY + 26} anchor="middle" size={27} text="Linux file system" />
       <DiagramBlockTiles
         box={{ x: disk.x + 12, y: diskY + 54, width: disk.width - 24, height: disk.height - 64 }}
         blocks={blocks}
         highlighted={inputBlocks}
       />
-      <DiagramText x={center} y={box.y + box.height - 28} anchor="middle">
-        Worker {truncateLabel(name, 8)}
-      </DiagramText>
+      <FigureText
+        x={center}
+        y={box.y + box.height - 28}
+        anchor="middle"
+        size={30}
+        text={`Worker ${truncateLabel(name, 8)}`}
+      />
     </g>
   )
 }

@@ -1,7 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
 import { TimeChart } from '../../../ui/diagram/TimeChart.tsx'
-import type { TimeChartBar } from '../../../ui/diagram/TimeChartBars.tsx'
+import type { TimeChartBar } from '../../../ui/diagram/timeChartRows.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
 

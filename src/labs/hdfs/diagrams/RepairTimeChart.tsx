@@ -1,7 +1,7 @@
 import { sort, ticks } from 'd3-array'
 import { findById } from '../../../engine/text/collections.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
-import type { TimeChartBar } from '../../../ui/diagram/TimeChartBars.tsx'
+import type { TimeChartBar } from '../../../ui/diagram/timeChartRows.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { CenteredText } from '../../mapreduce/components/shapes.tsx'

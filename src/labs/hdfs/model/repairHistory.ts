@@ -9,7 +9,7 @@ import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { createStatusBarScanner, type TimeChartStatus } from '../../../ui/diagram/statusBars.ts'
-import type { TimeChartBar } from '../../../ui/diagram/TimeChartBars.tsx'
+import type { TimeChartBar } from '../../../ui/diagram/timeChartRows.ts'
 import { findPermanentlyFailedNodes } from './datanodeNotes.ts'
 
 /** The history of one block: its number of live replicas, the failures of its datanodes, and the namenode's response. */

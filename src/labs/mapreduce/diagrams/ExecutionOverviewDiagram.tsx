@@ -3,7 +3,8 @@ import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { nthEqualPartOfRange } from '../../../scene/graphics/evenDivision.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
-import { DiagramBox, DiagramText } from '../../../ui/diagram/DiagramBox.tsx'
+import { DiagramBox } from '../../../ui/diagram/DiagramBox.tsx'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import type { TaskPlacementAndRetryStatus } from '../model/attempts.ts'
 import { buildJobViewModel } from '../model/jobViewModel.ts'
 import type { DiagramPoint, JobDiagramProps } from './diagramParts.tsx'
@@ -44,9 +45,15 @@ export function ExecutionOverviewDiagram({ opened: { frame, scenario }, area }: 
     !hasHappened ? 'planned' : step === latest ? 'current' : 'done'
   const label = (step: JobExecutionStep, x: number, y: number, text: string = step) =>
     numberOf(step) <= numberOf(latest) && (
-      <DiagramText x={x} y={y} anchor="middle" size={32} tone={step === latest ? 'current' : 'strong'}>
-        ({numberOf(step)}) {text}
-      </DiagramText>
+      <FigureText
+        x={x}
+        y={y}
+        anchor="middle"
+        size={32}
+        tone={step === latest ? 'message' : 'strong'}
+        weight={step === latest ? 700 : 600}
+        text={`(${numberOf(step)}) ${text}`}
+      />
     )
   const hasReducers = reduces.some(({ worker }) => worker !== undefined)
   return (
@@ -128,9 +135,14 @@ export function ExecutionOverviewDiagram({ opened: { frame, scenario }, area }: 
             {label('remote read', 1106, TOP - 24)}
             {label('write', 1538, labelY('reduce'))}
             {typedObjectKeys(COLUMNS).map((column) => (
-              <DiagramText key={column} x={centerOf(column)} y={height - 16} anchor="middle" size={28}>
-                {COLUMNS[column].title}
-              </DiagramText>
+              <FigureText
+                key={column}
+                x={centerOf(column)}
+                y={height - 16}
+                anchor="middle"
+                size={28}
+                text={COLUMNS[column].title}
+              />
             ))}
           </>
         )

@@ -1,6 +1,6 @@
 import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
 import { formatSvgPoint, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
-import styles from '../../../ui/diagram/diagram.module.css'
+import { TONES } from '../../../scene/graphics/tones.ts'
 import { svgFillForReducer } from '../components/shapes.tsx'
 import type { MapReduceRun } from '../typedRun.ts'
 
@@ -18,6 +18,8 @@ export const positionInCenteredRow = (center: number, index: number, count: numb
  * number from 1 to 5 selects a category color. */
 export type DiagramArrowTone = 'planned' | 'done' | 'current' | number
 
+const ARROW_TONES = { planned: 'muted', done: 'plain', current: 'message' } as const
+
 export type DiagramPoint = readonly [x: number, y: number]
 
 interface DiagramArrowProps {
@@ -34,9 +36,10 @@ export function DiagramArrow({ points, tone, width = tone === 'planned' ? 2.5 : 
   const head = 10 + 2 * width
   const neck = { x: tip.x - head * Math.cos(angle), y: tip.y - head * Math.sin(angle) }
   const path = `M${[...corners.slice(0, -1), neck].map(formatSvgPoint).join('L')}`
+  const color = typeof tone === 'number' ? `var(--cat-${tone})` : TONES[ARROW_TONES[tone]].line
   return (
-    <g className={styles.arrow} data-tone={tone}>
-      <path className={styles.line} d={path} strokeWidth={width} />
+    <g fill={color} data-tone={tone} {...(tone === 'planned' && { opacity: 0.6, strokeDasharray: '6 7' })}>
+      <path d={path} fill="none" stroke={color} strokeWidth={width} strokeLinejoin="round" />
       <path
         d={`M0 0l${-head} ${-0.55 * head}v${1.1 * head}z`}
         transform={`translate(${tip.x} ${tip.y}) rotate(${(angle * 180) / Math.PI})`}

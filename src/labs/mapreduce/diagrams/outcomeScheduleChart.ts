@@ -1,8 +1,7 @@
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { FinishedJobRun } from '../../../narration/mapreduce/story/jobSummary.ts'
 import { findJobEnd, formatJobSeconds } from '../../../narration/story/jobFaults.ts'
-import { countTimeChartSlots } from '../../../ui/diagram/TimeChart.tsx'
-import type { TimeChartBar } from '../../../ui/diagram/TimeChartBars.tsx'
+import { countTimeChartSlots, type TimeChartBar } from '../../../ui/diagram/timeChartRows.ts'
 import { listWorkerEvents } from '../model/taskSchedule.ts'
 import { buildTaskScheduleChart } from './taskScheduleChart.ts'
 

@@ -2,8 +2,12 @@ import { groups, max } from 'd3-array'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { MAPREDUCE_MASTER, nameOfOutputFile } from '../../../protocols/mapreduce/state.ts'
-import { TIME_CHART_FILES_PER_LINE, type TimeChartLink, type TimeChartRow } from '../../../ui/diagram/TimeChart.tsx'
-import type { TimeChartBar } from '../../../ui/diagram/TimeChartBars.tsx'
+import {
+  TIME_CHART_FILES_PER_LINE,
+  type TimeChartBar,
+  type TimeChartLink,
+  type TimeChartRow,
+} from '../../../ui/diagram/timeChartRows.ts'
 import { diagramColorsOfReducer } from '../components/shapes.tsx'
 import { findJobOnMaster } from '../model/displayedJob.ts'
 import { listWorkerNames } from '../model/jobViewModel.ts'

@@ -5,7 +5,7 @@ import type { FrameworkState, MesosNodeState } from '../../../protocols/mesos/st
 import { frameworkStateOf, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 import { createStatusBarScanner, type TimeChartStatus } from '../../../ui/diagram/statusBars.ts'
 import { TimeChart } from '../../../ui/diagram/TimeChart.tsx'
-import type { TimeChartBar } from '../../../ui/diagram/TimeChartBars.tsx'
+import type { TimeChartBar } from '../../../ui/diagram/timeChartRows.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { buildAgentTimeRows, getTimeChartColors } from '../layout/agentTimeRows.ts'

@@ -13,8 +13,12 @@ import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
 import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 import { createStatusBarScanner, type TimeChartStatus } from '../../../ui/diagram/statusBars.ts'
-import { countTimeChartSlots, sumTimeChartWeights, type TimeChartRow } from '../../../ui/diagram/TimeChart.tsx'
-import type { TimeChartBar } from '../../../ui/diagram/TimeChartBars.tsx'
+import {
+  countTimeChartSlots,
+  sumTimeChartWeights,
+  type TimeChartBar,
+  type TimeChartRow,
+} from '../../../ui/diagram/timeChartRows.ts'
 import { getAllFrameworkStyles } from '../model/frameworkStyle.ts'
 import type { MesosFrame } from '../typedRun.ts'
 import { buildAgentTimeRows, CRASHED_STATUS, getTimeChartColors } from './agentTimeRows.ts'

@@ -1,4 +1,4 @@
-import type { TimeChartBar } from '../../../ui/diagram/TimeChartBars.tsx'
+import type { TimeChartBar } from '../../../ui/diagram/timeChartRows.ts'
 
 /**
  * Puts each bar into the first adjacent slots that are free when the bar begins.

@@ -5,8 +5,9 @@ import {
 } from '../../../../page-models/mapreduce/blocks/storedFile.ts'
 import { nthEqualPartOfRange } from '../../../../scene/graphics/evenDivision.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
-import { DiagramBox, DiagramText } from '../../../../ui/diagram/DiagramBox.tsx'
+import { DiagramBox } from '../../../../ui/diagram/DiagramBox.tsx'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import { DatanodeRacks, MAX_DRAWN_BLOCKS_PER_FILE, PartlyFilledBlock, StoredReplicaTiles } from './storedFileParts.tsx'
 
 const FILE_ROW = { y: 96, height: 100 } as const
@@ -24,9 +25,7 @@ export function StoredFileFigure({ file, written_mb, size: { width, height } }: 
   const isNarrow = width < 1000
   return (
     <>
-      <DiagramText x={0} y={20} size={34} tone="strong">
-        The file
-      </DiagramText>
+      <FigureText x={0} y={20} size={34} tone="strong" text="The file" />
       {file.blocks.map(({ size_mb }, index) => {
         const { from, size } = nthEqualPartOfRange(0, width, MAX_DRAWN_BLOCKS_PER_FILE, 16, index)
         const boxOf = (start_mb: number, length_mb: number): PixelRect => ({
@@ -40,10 +39,12 @@ export function StoredFileFigure({ file, written_mb, size: { width, height } }: 
         const padding_mb = size_mb - Math.max(0, original_mb) - records.length * APPENDED_RECORD_MB
         return (
           <g key={index} data-block={index + 1}>
-            <DiagramText x={from} y={FILE_ROW.y - 26} size={isNarrow ? 30 : 32}>
-              {isNarrow ? '' : 'Block '}
-              {index + 1}: {size_mb} MB
-            </DiagramText>
+            <FigureText
+              x={from}
+              y={FILE_ROW.y - 26}
+              size={isNarrow ? 30 : 32}
+              text={`${isNarrow ? '' : 'Block '}${index + 1}: ${size_mb} MB`}
+            />
             <PartlyFilledBlock box={boxOf(0, HDFS_BLOCK_MB)} filledFraction={original_mb / HDFS_BLOCK_MB} />
             {records.map((at) => (
               <DiagramBox
@@ -58,17 +59,21 @@ export function StoredFileFigure({ file, written_mb, size: { width, height } }: 
             {padding_mb > 0 && (
               <>
                 <DiagramBox box={boxOf(size_mb - padding_mb, padding_mb)} radius={4} look="group" />
-                <DiagramText x={from + size} y={FILE_ROW.y + FILE_ROW.height + 26} anchor="end" tone="faint">
-                  padding ↑
-                </DiagramText>
+                <FigureText
+                  x={from + size}
+                  y={FILE_ROW.y + FILE_ROW.height + 26}
+                  anchor="end"
+                  tone="muted"
+                  weight={500}
+                  size={30}
+                  text="padding ↑"
+                />
               </>
             )}
           </g>
         )
       })}
-      <DiagramText x={0} y={RACKS_Y - 36} size={34} tone="strong">
-        The replicas on the datanodes
-      </DiagramText>
+      <FigureText x={0} y={RACKS_Y - 36} size={34} tone="strong" text="The replicas on the datanodes" />
       <DatanodeRacks
         datanodes={file.datanodes}
         area={{ x: 0, y: RACKS_Y, width, height: height - RACKS_Y }}

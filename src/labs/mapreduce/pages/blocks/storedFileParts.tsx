@@ -4,7 +4,8 @@ import type { DatanodeInRack } from '../../../../page-models/hdfs/write-exercise
 import { columnOfRect, rowOfRect } from '../../../../scene/graphics/evenDivision.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import { rectCenter, rectCenteredAt } from '../../../../scene/graphics/geometry.ts'
-import { DiagramBox, DiagramText } from '../../../../ui/diagram/DiagramBox.tsx'
+import { DiagramBox } from '../../../../ui/diagram/DiagramBox.tsx'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 
 /**
  * The drawing of the file and of each datanode reserves space for this many blocks, so that nothing moves when a block
@@ -44,17 +45,26 @@ export function DatanodeRacks({ datanodes, area, isNarrow, renderDisk }: Datanod
     return (
       <g key={rack}>
         <DiagramBox box={frame} look="group" />
-        <DiagramText x={rectCenter(frame).x} y={frame.y + frame.height - 28} anchor="middle" tone="faint">
-          Rack {r + 1}
-        </DiagramText>
+        <FigureText
+          x={rectCenter(frame).x}
+          y={frame.y + frame.height - 28}
+          anchor="middle"
+          tone="muted"
+          weight={500}
+          size={30}
+          text={`Rack ${r + 1}`}
+        />
         {members.map(({ name }, i) => {
           const box = rowOfRect(inside, members.length, 14, i)
           return (
             <g key={name}>
               <DiagramBox box={box} />
-              <DiagramText x={box.x + (isNarrow ? 8 : 18)} y={rectCenter(box).y}>
-                {isNarrow ? name : `Datanode ${name}`}
-              </DiagramText>
+              <FigureText
+                x={box.x + (isNarrow ? 8 : 18)}
+                y={rectCenter(box).y}
+                size={30}
+                text={isNarrow ? name : `Datanode ${name}`}
+              />
               {renderDisk(name, { ...box, x: box.x + nameWidth, width: box.width - nameWidth - 10 })}
             </g>
           )

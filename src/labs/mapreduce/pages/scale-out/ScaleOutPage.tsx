@@ -10,8 +10,9 @@ import {
 } from '../../../../page-models/mapreduce/scale-out/jobTimes.ts'
 import { nthEqualPartOfRange } from '../../../../scene/graphics/evenDivision.ts'
 import { DiscreteValueSlider } from '../../../../ui/controls/DiscreteValueSlider.tsx'
-import { DiagramBox, DiagramText } from '../../../../ui/diagram/DiagramBox.tsx'
+import { DiagramBox } from '../../../../ui/diagram/DiagramBox.tsx'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import { CalculatorPage, CalculatorSection } from '../../../../ui/page/CalculatorPage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
@@ -82,22 +83,29 @@ function JobTimeBars({
   const minuteWidth = (width - barX - TIME_LABEL_WIDTH) / maxOverItems(times, ({ minutes }) => minutes)
   return (
     <>
-      <DiagramText x={0} y={20}>
-        {isNarrow ? 'Machines' : 'Cluster'}
-      </DiagramText>
-      <DiagramText x={barX} y={20}>
-        {isNarrow
-          ? 'Job time'
-          : `One box is a minute: ${formatCount(tasks, 'parallel task')}, then a final task (blue)`}
-      </DiagramText>
+      <FigureText x={0} y={20} size={30} text={isNarrow ? 'Machines' : 'Cluster'} />
+      <FigureText
+        x={barX}
+        y={20}
+        size={30}
+        text={
+          isNarrow
+            ? 'Job time'
+            : `One box is a minute: ${formatCount(tasks, 'parallel task')}, then a final task (blue)`
+        }
+      />
       {times.map(({ workers, minutes }, row) => {
         const { center } = nthEqualPartOfRange(60, height, times.length, 0, row)
         const iconsTop = center - 22 * Math.ceil(workers / MACHINES_PER_ROW)
         return (
           <g key={workers} data-workers={workers}>
-            <DiagramText x={0} y={center} size={34} tone="strong">
-              {isNarrow ? workers : formatCount(workers, 'machine')}
-            </DiagramText>
+            <FigureText
+              x={0}
+              y={center}
+              size={34}
+              tone="strong"
+              text={isNarrow ? workers : formatCount(workers, 'machine')}
+            />
             {range(workers).map((i) => (
               <DiagramBox
                 key={i}
@@ -121,9 +129,13 @@ function JobTimeBars({
                 />
               </g>
             ))}
-            <DiagramText x={barX + minutes * minuteWidth + 18} y={center} size={38} tone="strong">
-              {minutes} min
-            </DiagramText>
+            <FigureText
+              x={barX + minutes * minuteWidth + 18}
+              y={center}
+              size={38}
+              tone="strong"
+              text={`${minutes} min`}
+            />
           </g>
         )
       })}
