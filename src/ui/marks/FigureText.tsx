@@ -1,4 +1,4 @@
-import type { ComponentProps } from 'react'
+import { type ComponentProps, createContext, use } from 'react'
 import { firstTextThatFits } from '../../scene/graphics/firstTextThatFits.ts'
 import { type FigureFont, truncateTextToWidth, wrapText } from '../../scene/graphics/fitText.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
@@ -17,7 +17,12 @@ export interface FigureTextProps extends Point, Omit<ComponentProps<'text'>, 'x'
   anchor?: 'start' | 'middle' | 'end'
   /** The width of an outline in the background color, which keeps the text readable on top of lines. */
   outline?: number
+  /** Whether the text up to the first colon is bold. */
+  hasBoldPrefix?: boolean
 }
+
+/** A thumbnail leaves out all text, which would be too small to read. */
+export const IsFigureTextVisibleContext = createContext(true)
 
 const LINE_HEIGHT = 1.3
 /** The distance from the middle of a line to its baseline, as a share of the font size. */
@@ -28,7 +33,8 @@ const CODE_STYLE = { fontVariantLigatures: 'none', whiteSpace: 'pre' } as const
 /** The text of a figure. `y` is the vertical center of its first line. */
 export function FigureText(props: FigureTextProps) {
   const { x, y, text, width = Infinity, maxLines, size = 14, weight, font, tone = 'plain', ...others } = props
-  const { anchor, outline, ...attributes } = others
+  const { anchor, outline, hasBoldPrefix, ...attributes } = others
+  if (!use(IsFigureTextVisibleContext)) return null
   const lines =
     typeof text === 'object'
       ? [firstTextThatFits(text, width, size, font) ?? '']
@@ -53,7 +59,7 @@ export function FigureText(props: FigureTextProps) {
           {...halo}
           {...attributes}
         >
-          {line}
+          {hasBoldPrefix && line.includes(':') ? withBoldPrefix(line) : line}
         </text>
       ),
   )
@@ -62,4 +68,14 @@ export function FigureText(props: FigureTextProps) {
 /** The smallest text of a figure, for cards and tables. It is bold unless it is gray. */
 export function SmallFigureText({ tone = 'plain', ...text }: FigureTextProps) {
   return <FigureText size={13} weight={tone === 'plain' || tone === 'muted' ? 400 : 650} tone={tone} {...text} />
+}
+
+function withBoldPrefix(line: string) {
+  const length = line.indexOf(':') + 1
+  return [
+    <tspan key="prefix" fontWeight={650}>
+      {line.slice(0, length)}
+    </tspan>,
+    line.slice(length),
+  ]
 }
