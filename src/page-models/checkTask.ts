@@ -10,6 +10,7 @@ import { recordingStepLimit } from '../engine/record/recordingStepLimit.ts'
 import { valueAtResultPath } from '../engine/run/resultSnapshot.ts'
 import { formatErrorLines } from '../engine/scenario/createExpectedGotError.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
+import { fieldsOf } from '../engine/text/fields.ts'
 import { getLoadedProtocol, scenarioFormats } from '../narration/registry.ts'
 import { prerecordedJobOf } from '../protocols/mapreduce/recorded/schema.ts'
 import type { PageResultsCalculator } from './resultCalculators.ts'
@@ -35,7 +36,7 @@ export function checkTaskInRun(task: LectureTask, scenario: Scenario, step: numb
 
 /** Stricter than the lab's `isJobEditable`: the job editor also edits Python, but the task panel edits only JavaScript. */
 function hasEditableFunctions({ lab, config, goal }: Scenario): boolean {
-  const fields: { input?: unknown; job?: unknown } = Object(config)
+  const fields: { input?: unknown; job?: unknown } = fieldsOf(config)
   return lab === 'mapreduce' && goal === undefined && fields.input !== undefined && !prerecordedJobOf(fields)
 }
 

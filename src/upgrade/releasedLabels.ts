@@ -1,8 +1,10 @@
 // The milestone labels of the first release. Its files name key steps by these labels, so they must never change.
 // A label is a function of the milestone's arguments, or a template whose `{placeholders}` are filled with them in
 // order.
+
 import type { Address } from '../engine/kernel/role.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
+import { fieldsOf } from '../engine/text/fields.ts'
 import { formatCount, formatWithSeparators } from '../engine/text/plural.ts'
 
 const CHORD = {
@@ -211,7 +213,7 @@ const LABELS_BY_LAB: Readonly<Record<string, LabelsByKind>> = {
 
 /** Returns the first release's label for each kind of milestone, or undefined if that release did not have the lab. */
 export function getFirstReleaseMilestoneLabels({ lab, config }: Scenario): LabelsByKind | undefined {
-  return lab === 'quorum' && Object(config).scheme === 'leader' ? QUORUM_WITH_LEADER : LABELS_BY_LAB[lab]
+  return lab === 'quorum' && fieldsOf(config).scheme === 'leader' ? QUORUM_WITH_LEADER : LABELS_BY_LAB[lab]
 }
 
 /** Fills a label from `getFirstReleaseMilestoneLabels` with a milestone's arguments. */

@@ -1,5 +1,6 @@
 /** @module-tag slow */
 import { readFileSync } from 'node:fs'
+import { posix } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import {
   findImportCycles,
@@ -256,4 +257,16 @@ describe('the rules themselves', () => {
     expect(readSource('src/ui/index.ts', `export * from './a.ts'\nexport { b } from './b.ts'`).onlyReExports).toBe(true)
     expect(readSource('src/ui/index.ts', `export * from './a.ts'\nexport const c = 1`).onlyReExports).toBe(false)
   })
+})
+
+test('the modules of the PySpark runtime have no import cycles, not even for type annotations', () => {
+  const modules = listSourceFiles().filter((path) => /\/pyspark\/\w+\.py$/.test(path))
+  const edges = modules.flatMap((path) =>
+    Array.from(readFileSync(path, 'utf8').matchAll(/^ *from \.(\w+) import/gm), ([, to]) => ({
+      from: posix.basename(path, '.py'),
+      to,
+    })),
+  )
+  expect(edges.length).toBeGreaterThan(20)
+  expect(findImportCycles(edges)).toEqual([])
 })

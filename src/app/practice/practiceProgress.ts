@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 import { withoutItem } from '../../engine/text/collections.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
 import { keepValidItems, mergeProgressItems } from '../progress/progressItems.ts'
 
 export const PROBLEMS_PER_SET = 5
@@ -69,7 +70,7 @@ export const NO_PRACTICE_PROGRESS: PracticeProgress = { types: [], answers: [] }
 
 /** Reads stored progress. A damaged item is dropped, and the other items are kept. */
 export function parsePracticeProgress(stored: unknown): PracticeProgress {
-  const { types, answers, exams } = Object(stored) as Record<string, unknown>
+  const { types, answers, exams } = fieldsOf(stored)
   return {
     types: keepValidItems(typeProgressSchema, types),
     answers: keepValidItems(answerSchema, answers),

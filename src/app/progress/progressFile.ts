@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 import { errorsFromSchemaIssues, formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
 import { parseJsonDocument } from '../../engine/scenario/jsonDocument.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { requestPersistentStorage } from '../../store/drafts/browserStorage.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showInfoNotice } from '../../store/notices.ts'
@@ -49,7 +50,7 @@ export function importProgress(text: string): readonly string[] {
   if (!json.ok && (text.includes('clusterscope-progress') || /^\s*\{/.test(text))) return formatErrorLines([json.error])
   if (!json.ok || !looksLikeProgressFile(text))
     return ['This is not a progress file. Choose a file that “Export progress” saved.']
-  if (Object(json.document).schema !== SCHEMA_VERSION)
+  if (fieldsOf(json.document).schema !== SCHEMA_VERSION)
     return [`The file is from another version of Clusterscope. This version reads "${SCHEMA_VERSION}".`]
   const parsed = v.safeParse(allProgressSchema, json.document, { abortEarly: true })
   if (!parsed.success) {

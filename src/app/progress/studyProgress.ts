@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 import { distinctItems } from '../../engine/text/collections.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
 import { keepValidItems, mergeProgressItems } from './progressItems.ts'
 import { createProgressStore } from './progressStore.ts'
 
@@ -37,7 +38,7 @@ export type StudyProgress = v.InferOutput<typeof studyProgressSchema>
 export const NO_STUDY_PROGRESS: StudyProgress = { lectures: [], lessons: [] }
 
 export const studyProgressStore = createProgressStore('progress', (stored): StudyProgress => {
-  const { lectures, lessons } = Object(stored) as Record<string, unknown>
+  const { lectures, lessons } = fieldsOf(stored)
   return { lectures: keepValidItems(lectureProgressSchema, lectures), lessons: keepValidItems(v.string(), lessons) }
 })
 

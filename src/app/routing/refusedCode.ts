@@ -2,6 +2,7 @@ import * as v from 'valibot'
 import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
 import { findLabById } from '../../labs/registry.ts'
 import { scenarioFormats } from '../../narration/registry.ts'
 import { isEmbedded } from '../../store/embedded.ts'
@@ -17,7 +18,7 @@ import { openScenario } from './openScenario.ts'
  * @param document a scenario that is invalid, or whose code threw an error before its run could open.
  */
 export async function createEditorOpenerForInvalidCode(document: unknown): Promise<(() => Promise<void>) | undefined> {
-  const lab = findLabById(Object(document).lab)
+  const lab = findLabById(String(fieldsOf(document).lab))
   const checked = validateScenario(document, scenarioFormats)
   if (lab === undefined || isEmbedded) return undefined
   const errors = checked.ok ? [] : checked.errors
@@ -25,7 +26,7 @@ export async function createEditorOpenerForInvalidCode(document: unknown): Promi
   const schema = scenarioFormats[lab.id]?.schema
   if (!schema || !refusedCode || errors.some(({ path }) => path !== refusedCode.path)) return undefined
   // A copy of a built-in scenario file may have a `lesson` field. Ignore that field, as `validateScenario` does.
-  const { lesson: _lesson, ...fields } = Object(document)
+  const { lesson: _lesson, ...fields } = fieldsOf(document)
   const parsed = v.safeParse(schema, fields)
   const standIn = parsed.success ? await refusedCode.prepare(parsed.output as Scenario) : undefined
   if (standIn === undefined) return undefined

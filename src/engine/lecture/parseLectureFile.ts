@@ -9,6 +9,7 @@ import {
 } from '../scenario/createExpectedGotError.ts'
 import { parseJsonDocument, validateNestingDepth } from '../scenario/jsonDocument.ts'
 import { isObject } from '../scenario/schemaHelpers.ts'
+import { fieldsOf } from '../text/fields.ts'
 import { LECTURE_SCHEMA_VERSION } from './lecture.ts'
 import { LECTURE_LIMITS, type LectureFile, lectureSchema } from './lectureSchema.ts'
 
@@ -54,7 +55,7 @@ function findLongList(sections: readonly unknown[]): ValidationError | undefined
   }
   let stopCount = 0
   for (const [i, section] of sections.entries()) {
-    const stops = listOf(Object(section).stops)
+    const stops = listOf(fieldsOf(section).stops)
     stopCount += stops.length
     if (stopCount > limits.stops) {
       return createExpectedGotError(
@@ -64,7 +65,7 @@ function findLongList(sections: readonly unknown[]): ValidationError | undefined
       )
     }
     for (const [j, stop] of stops.entries()) {
-      const { length } = listOf(Object(stop).beats)
+      const { length } = listOf(fieldsOf(stop).beats)
       if (length > limits.keySteps) {
         return createExpectedGotError(
           ['sections', i, 'stops', j, 'beats'],

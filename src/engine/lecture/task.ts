@@ -4,6 +4,7 @@ import { doAllResultChecksPass, type RunResultSnapshot, valueAtResultPath } from
 import type { ValidationFailure } from '../scenario/createExpectedGotError.ts'
 import { validateScenario } from '../scenario/parse.ts'
 import { type Scenario, toScenarioDocument, withScenarioFiles } from '../scenario/scenario.ts'
+import { fieldsOf } from '../text/fields.ts'
 import type { LectureTask, TaskGoal, TaskSolution } from './lectureKeyStep.ts'
 
 export interface TaskGoalVerdict {
@@ -56,7 +57,7 @@ function withValueAtPath(container: unknown, [part, ...rest]: readonly string[],
 
 /** Returns `config` with new values. Each key is a field or a path to a field, such as `frameworks.Hadoop.wait_s`. */
 export const withTaskSettings = (config: object, values: Readonly<Record<string, unknown>> = {}): object =>
-  Object.entries(values).reduce((old, [path, value]) => Object(withValueAtPath(old, path.split('.'), value)), config)
+  Object.entries(values).reduce((old, [path, value]) => fieldsOf(withValueAtPath(old, path.split('.'), value)), config)
 
 /** Returns the scenario with the changes of a sample solution. `step` is the step at which the task starts. */
 export function applyTaskSolution(
@@ -70,7 +71,7 @@ export function applyTaskSolution(
   const checked = validateScenario(
     {
       ...document,
-      config: withTaskSettings(Object(document.config), config),
+      config: withTaskSettings(fieldsOf(document.config), config),
       actions: [...scenario.actions, ...added],
     },
     formats,

@@ -3,6 +3,7 @@ import type { Address } from '../kernel/role.ts'
 import type { Recording } from '../record/recording.ts'
 import { type MessageRecord, type Step, stateChangesOf } from '../record/step.ts'
 import { createMap, distinctItems } from '../text/collections.ts'
+import { fieldsOf } from '../text/fields.ts'
 
 /**
  * A local, send or receive event, as in Lamport's model of a distributed system. A simulation step that receives a
@@ -122,7 +123,7 @@ export function buildEventHistory(recording: RecordedRun, lastStep: number = rec
   return { nodes, events, eventsByNode, messages: [...messages.values()], nodesWithIdleStart }
 }
 
-const runsOnStart = ({ kind, input }: Step) => kind === 'command' && Object(input).handler === 'onStart'
+const runsOnStart = ({ kind, input }: Step) => kind === 'command' && fieldsOf(input).handler === 'onStart'
 
 const ALPHABET = 'abcdefghijklmnopqrstuvwxyz'
 

@@ -9,6 +9,7 @@ import type { StepEvent } from '../kernel/observer.ts'
 import type { World } from '../kernel/world.ts'
 import type { RunResultCheck, ScenarioKeyStep } from '../scenario/scenario.ts'
 import { isObjectOrArray } from '../text/collections.ts'
+import { fieldsOf } from '../text/fields.ts'
 import { type Protocol, propertySuiteOf } from './protocol.ts'
 
 /**
@@ -83,7 +84,7 @@ export function valueAtResultPath(value: unknown, [part, ...rest]: readonly stri
 /** Finds an item by its `id` or `name`. If the items have neither, `part` is a zero-based index. */
 function itemOf(list: readonly unknown[], part: string): unknown {
   const nameOf = (item: unknown) => {
-    const { id, name } = Object(item) as { id?: unknown; name?: unknown }
+    const { id, name } = fieldsOf(item)
     return id ?? name
   }
   return nameOf(list[0]) === undefined ? list[Number(part)] : list.find((item) => String(nameOf(item)) === part)

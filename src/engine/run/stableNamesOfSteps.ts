@@ -2,6 +2,7 @@ import type { MessageId } from '../kernel/instruction.ts'
 import type { StepEvent } from '../kernel/observer.ts'
 import type { Address } from '../kernel/role.ts'
 import { addToCount, findById } from '../text/collections.ts'
+import { fieldsOf } from '../text/fields.ts'
 
 /**
  * The steps and messages of a run, from which event names are derived. Both a recording and `runAndTraceEvents` provide
@@ -94,6 +95,6 @@ function baseMessageName({ from, to, message }: TracedMessage): string {
 
 /** Returns the `kind` of a message or timer, or the `do` of a command. */
 export function kindOfHandlerInput(input: unknown): string {
-  const { kind, do: verb } = Object(input) as { kind?: unknown; do?: unknown }
+  const { kind, do: verb } = fieldsOf(input)
   return typeof kind === 'string' ? kind : typeof verb === 'string' ? verb : ''
 }

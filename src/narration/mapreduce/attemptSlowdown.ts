@@ -1,5 +1,7 @@
 import { findOperationById } from '../../engine/kernel/world.ts'
 import type { Frame } from '../../engine/record/frame.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
+import type { MapReduceTimer } from '../../protocols/mapreduce/messages.ts'
 import type { MapReduceState, MapReduceTaskId, TrackedTaskAttempt } from '../../protocols/mapreduce/state.ts'
 
 /** Returns the slowdown of an attempt on a slow worker. Work that started before the worker slowed down is unaffected. */
@@ -17,8 +19,8 @@ export function slowdownOfAttempt(
     ({ node, timer, setStep }) =>
       node === worker &&
       setStep <= cursor &&
-      Object(timer).kind === 'worked' &&
-      Object(timer).attempt === `${task}.${attempt}`,
+      fieldsOf<MapReduceTimer>(timer).kind === 'worked' &&
+      fieldsOf<MapReduceTimer>(timer).attempt === `${task}.${attempt}`,
   )
   const start = work && recording.step(work.setStep)
   // The jobs of a chain use the same attempt IDs.

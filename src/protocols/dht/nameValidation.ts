@@ -1,5 +1,6 @@
 import { formatValueForError, type ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
 import { detectNameResemblingId } from './identifierLookalikes.ts'
 import type { DhtId } from './identifiers.ts'
 import { hashNameToId, isValidNodeOrKeyName, MAX_NODE_OR_KEY_NAMES_PER_LIST } from './nameHashing.ts'
@@ -54,7 +55,7 @@ function validateSavedNames([first]: readonly ConfigOrActionWithHashedNames[], b
   const nodes = new Set([first.part.nodes].flat())
   const lost =
     first.nodes.find((name) => !nodes.has(hashNameToId(name, bits))) ??
-    first.keys.find((name) => !(hashNameToId(name, bits) in Object(first.part.keys)))
+    first.keys.find((name) => !(hashNameToId(name, bits) in fieldsOf(first.part.keys)))
   if (lost === undefined) return []
   return [
     {

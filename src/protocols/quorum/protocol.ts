@@ -8,6 +8,7 @@ import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
 import { createQuorumClientRole } from './client/clientRole.ts'
 import type { QuorumAction, QuorumConfig } from './config.ts'
 import { quorumFieldLabels } from './fieldLabels.ts'
@@ -202,7 +203,7 @@ function createQuorumInvariantMonitors(world: World<QuorumNodeState>): Invariant
         if (world.state(node)?.role !== 'replica') return false
         // If the step handled a message about one key, only that key's stored value can have changed. Otherwise, check
         // all keys.
-        const { key } = Object(input) as { key?: string }
+        const { key } = fieldsOf<{ key?: string }>(input)
         return key === undefined ? [...latestByKey.keys()].some(lacksReplicas) : lacksReplicas(key)
       },
     },

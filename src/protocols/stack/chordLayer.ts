@@ -1,5 +1,6 @@
 import { areEqualAsJson } from '../../engine/record/difference.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
 import type { ChordState } from '../chord/messages.ts'
 import { successorListOf } from '../chord/state.ts'
 import type { DhtId } from '../dht/identifiers.ts'
@@ -23,7 +24,8 @@ export function createChordLayerRole(
   return wrapRoleAsLayer<ChordState>(lab, (n, { input, request, runOriginal }, ctx) => {
     if (request?.do === 'introduce') return sendReplicaList(n, request.key, replicaCount, ctx)
     const before = ringNeighborsOf(n)
-    const lookupKey: DhtId | undefined = request?.do === 'lookup' ? request.key : Object(input).query?.key
+    const lookupKey: DhtId | undefined =
+      request?.do === 'lookup' ? request.key : fieldsOf<{ query: { key: DhtId } }>(input).query?.key
     runOriginal({
       ...ctx,
       reply(operation, answer) {

@@ -1,6 +1,7 @@
 import { decodeUtf8 } from '../../engine/input/utf8.ts'
 import type { Address, TimerId } from '../../engine/kernel/role.ts'
 import { secondsToMicroseconds } from '../../engine/kernel/time.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
 import { namenodeRole } from '../hdfs/namenode/namenode.ts'
 import type { MapReduceConfig } from '../mapreduce/config.ts'
 import { parsePairs } from '../mapreduce/data/pairs.ts'
@@ -59,7 +60,7 @@ function clientWithTimeout(settings: MapReduceSettings, timeout_s: number): Unty
     mapReduceClientRole(settings),
     (c, { input, runOriginal }, ctx) => {
       const wasIdle = c.phase === 'idle'
-      const hasTimedOut = Object(input).kind === 'patience'
+      const hasTimedOut = fieldsOf(input).kind === 'patience'
       if (hasTimedOut) ctx.note?.({ kind: 'jobWaitTimedOut', after_s: timeout_s })
       else runOriginal(ctx)
       if (wasIdle && c.phase !== 'idle')

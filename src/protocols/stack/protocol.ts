@@ -9,6 +9,7 @@ import type { RunningWorld, UserOperation, World } from '../../engine/kernel/wor
 import type { FieldLabels, LabProtocol } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { createRecord } from '../../engine/text/collections.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
 import { findKeyOwner } from '../dht/identifiers.ts'
 import type { DhtLookupResult, DhtOperation } from '../dht/lookupResults.ts'
 import { MAPREDUCE_CLIENT } from '../mapreduce/state.ts'
@@ -96,7 +97,7 @@ export const combinedSystemsProtocol: LabProtocol<unknown, SubprotocolEnvelope, 
     evaluateResult: checkOperation,
     modelCheckSpec: () => ({
       allows: (action) => action.do !== 'crash',
-      classifyTimer: (timer) => (['mapped', 'worked'].includes(Object(timer).kind) ? 'work' : 'periodic'),
+      classifyTimer: (timer) => (['mapped', 'worked'].includes(String(fieldsOf(timer).kind)) ? 'work' : 'periodic'),
       rules: [
         'The model checker does not try timeouts or additional crashes here. To check those cases, open each layer in its own lab.',
       ],

@@ -91,7 +91,7 @@ export function createKeyValueStoreClientRole(
   return wrapRoleAsLayer<KeyValueStoreClientState>(
     createQuorumClientRole(quorum),
     (c, { kind, input, request, runOriginal }, ctx) => {
-      const received: { do?: string; key: string } = Object(input)
+      const received = (input ?? {}) as { do?: string; key: string }
       if (request?.do === 'placed') return onReplicasFound(c, request.key, request.nodes, ctx)
       if (request?.do === 'results') {
         ctx.note?.({ kind: 'countsQueued', reduce: request.reduce, count: request.pairs.length })

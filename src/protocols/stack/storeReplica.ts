@@ -1,4 +1,5 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
 import { type DhtId, inHalfOpenInterval } from '../dht/identifiers.ts'
 import type { QuorumReplicaState } from '../quorum/messages.ts'
 import { createQuorumReplicaRole } from '../quorum/replica.ts'
@@ -50,7 +51,7 @@ export function createKeyValueStoreReplicaRole(
         n.neighbours = Object.freeze({ predecessor: request.predecessor, successors: request.successors })
         return ctx.note?.({ kind: 'ringNeighborsLearned' })
       }
-      if (kind !== 'recover' && Object(input).do !== 'round') return runOriginal(ctx)
+      if (kind !== 'recover' && fieldsOf(input).do !== 'round') return runOriginal(ctx)
       const { predecessor: after, successors } = n.neighbours
       // With N = 1 (one replica per word), the successor needs none of this node's entries. This node still sends it an
       // empty list, because the successor replies with any entries that it stored while this node was down.

@@ -1,4 +1,5 @@
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
 import { MAX_EXCEPTION_MESSAGE_LENGTH } from '../limits.ts'
 import { createPythonDownloadError, downloadPython } from './downloadPython.ts'
 import { PythonSandbox } from './PythonSandbox.ts'
@@ -73,7 +74,7 @@ function prepareSpareInterpreter(files: PythonFiles): void {
 }
 
 function readResult(sandbox: PythonSandbox, reply: unknown): string {
-  const { result, exception, failure }: Record<string, unknown> = Object(reply)
+  const { result, exception, failure }: Record<string, unknown> = fieldsOf(reply)
   if (typeof exception === 'string') throw new UserCodeError(exception.slice(0, MAX_EXCEPTION_MESSAGE_LENGTH))
   if (typeof result === 'string' && result.length <= PYTHON_OUTPUT_LIMIT_MB * 2 ** 20) return result
   const message = Object.entries(FAILURE_MESSAGES).find(([kind]) => kind === failure)?.[1]

@@ -1,5 +1,6 @@
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { isEmptyRecord } from '../../engine/text/collections.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
 import type { BranchDefinition, CounterexampleReplaySettings } from '../session/branchTree.ts'
 
 /**
@@ -28,7 +29,7 @@ export function parseBranchDefinitionsInLink(found: unknown): readonly BranchDef
     return `The link has ${found.length} branches (alternative runs), but the limit is ${MAX_BRANCHES}.`
   const origins: BranchDefinition[] = []
   for (const [i, entry] of found.entries()) {
-    const { parent, action, later = [], way, scriptLength, ...rest } = Object(entry) as Record<string, unknown>
+    const { parent, action, later = [], way, scriptLength, ...rest } = fieldsOf(entry)
     if (!isIntegerUpTo(parent, i)) return `The link is damaged: branch ${i + 1} does not start from an earlier branch.`
     if (!hasStep(action)) return `The link is damaged: it does not say at which step branch ${i + 1} starts.`
     if (!Array.isArray(later) || later.length > MAX_BRANCHES || !later.every(hasStep)) {
@@ -52,11 +53,11 @@ export function parseBranchDefinitionsInLink(found: unknown): readonly BranchDef
 }
 
 function hasStep(action: unknown): action is ScenarioAction {
-  return isIntegerUpTo(Object(action).at_step, MAX_FORK_STEP)
+  return isIntegerUpTo(fieldsOf(action).at_step, MAX_FORK_STEP)
 }
 
 function isCounterexample(way: unknown): way is CounterexampleReplaySettings {
-  const { begun, choices = [], until_ms = 0, ...rest } = Object(way) as Record<string, unknown>
+  const { begun, choices = [], until_ms = 0, ...rest } = fieldsOf(way)
   const areChoices = Array.isArray(choices) && choices.every((choice) => isIntegerUpTo(choice, MAX_FORK_STEP))
   return (
     isIntegerUpTo(begun, MAX_FORK_STEP) &&

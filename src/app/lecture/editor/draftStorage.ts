@@ -1,5 +1,6 @@
 import { lectureToJsonValue } from '../../../engine/lecture/lecture.ts'
 import { findById, idsOfItems } from '../../../engine/text/collections.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import { type StorageRefusalNotice, writeToStorage } from '../../../store/drafts/browserStorage.ts'
 import { lectureDraftListStore, lectureDraftStore, listLectureDrafts } from './draftList.ts'
 import { draftToLecture, type LectureDraft, listOriginalHeadlines } from './model/lectureDraft.ts'
@@ -38,7 +39,7 @@ export function readStoredDraft(
 ): { fileText: string; originalClaims: string[]; longTexts: Record<string, unknown> } | undefined {
   const { file = null, originalClaims, longTexts } = lectureDraftStore.read(id) ?? {}
   if (!Array.isArray(originalClaims)) return undefined
-  return { fileText: JSON.stringify(file), originalClaims: originalClaims.map(String), longTexts: Object(longTexts) }
+  return { fileText: JSON.stringify(file), originalClaims: originalClaims.map(String), longTexts: fieldsOf(longTexts) }
 }
 
 export function deleteStoredDraft(id: string): void {

@@ -1,6 +1,8 @@
 import type { Step } from '../../../engine/record/step.ts'
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import { capitalize } from '../../../engine/text/plural.ts'
+import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { claimOf } from '../../causes/causeSentences.ts'
 import { say } from '../../sentence.ts'
@@ -30,7 +32,7 @@ export function describeAbsorbedHdfsFault(run: FinishedHdfsRun): HdfsFinding | u
   const experiment = run.experiments.findLast(({ change, matters }) => change.isByUser && change.step && !matters)
   if (experiment === undefined) return undefined
   const { kind, node, messageId } = experiment.change.step as Step
-  const isHeartbeat = Object(run.recording.message(messageId ?? -1)?.message).kind === 'heartbeat'
+  const isHeartbeat = fieldsOf<MapReduceMessage>(run.recording.message(messageId ?? -1)?.message).kind === 'heartbeat'
   const reason =
     kind === 'crash'
       ? explainHarmlessCrash(run, experiment, String(node))

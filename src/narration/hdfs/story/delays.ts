@@ -1,8 +1,10 @@
 // Explains why a request or a repair took longer than it does without a change.
+
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems, idsOfItems } from '../../../engine/text/collections.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
+import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import { claimOf } from '../../causes/causeSentences.ts'
@@ -89,7 +91,7 @@ export function describeSlowHdfsRequest(run: FinishedHdfsRun, request: HdfsFileR
   const isLostReply = fault.lost === 'dropped' && fault.to === step?.node && fault.from !== fault.to
   const reason = describeMessageFault(fault)
   const retry = run.recording.message(step?.sent[0] ?? -1)
-  const hasRetryFailed = retry?.lost && Object(retry.message).kind === 'read'
+  const hasRetryFailed = retry?.lost && (retry.message as MapReduceMessage).kind === 'read'
   return {
     ...finding,
     says: say`${changedValueInSentence(`${request.subject} succeeded after ${time}`)}, ${cause ? 'because' : 'although'} ${reason}${timeout ? say`: ${timeout.reaction}` : ''}${hasRetryFailed ? ', which did not reply either' : ''}.`,
@@ -111,7 +113,10 @@ function describeRolesInRepair(
   const blocks = listBlocksByLiveReplicas(run.recording.frame(change.step.index))
   const held = idsOfItems(blocks.filter(({ replicas }) => replicas.includes(node))).sort()
   const missed = distinctItems<string>(
-    hit.flatMap(({ to, message }) => (to === node && Object(message).kind === 'replica' ? Object(message).block : [])),
+    hit.flatMap((sent) => {
+      const message = sent.message as MapReduceMessage
+      return sent.to === node && message.kind === 'replica' ? message.block : []
+    }),
   )
   const roles = [
     ...(held.length > 0
@@ -129,7 +134,7 @@ export function describeDisturbedHdfsMaintenance(run: FinishedHdfsRun): HdfsFind
     const { id = '' } = cause.differences[0]?.now ?? {}
     const hit = run.recording.messages.filter(
       (sent) =>
-        ['copy', 'replica', 'received'].includes(Object(sent.message).kind) &&
+        ['copy', 'replica', 'received'].includes((sent.message as MapReduceMessage).kind) &&
         doesChangeHitMessage(run, cause.change, sent),
     )
     const lostCopy = hit[0] && say`${describeMessageFault(hit[0])} during a ${id === 'repair' ? 'copy' : 'move'}`

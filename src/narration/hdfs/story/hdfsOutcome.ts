@@ -1,3 +1,4 @@
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import { formatCount, formatOrdinal } from '../../../engine/text/plural.ts'
 import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
@@ -9,6 +10,7 @@ import {
   type HdfsFileRequest,
   listDuplicateRecordHolders,
   listHdfsFileRequests,
+  resultOfHdfsRequest,
 } from './requestOutcomes.ts'
 import {
   findEndedBlockOutage,
@@ -26,17 +28,22 @@ const withValue = (id: string, start: string, value: string, otherwise?: string)
 
 /** Numbers the scenario's requests, if several have the same subject. */
 function nameRequest(request: HdfsFileRequest, all: readonly HdfsFileRequest[]): string {
-  const isScripted = ({ command }: HdfsFileRequest) => Object(command).at_step === undefined
+  const isScripted = ({ command }: HdfsFileRequest) => fieldsOf(command).at_step === undefined
   const alike = all.filter((other) => other.subject === request.subject && isScripted(other))
   const ordinal = alike.length > 1 ? ` ${formatOrdinal(alike.indexOf(request) + 1)}` : ''
   return request.subject.replace('The', isScripted(request) ? `the${ordinal}` : 'your')
 }
 
 function describeResult(run: FinishedHdfsRun, request: HdfsFileRequest): OutcomePart {
-  const { id, command, operation, hasSucceeded } = request
+  const { id, command, hasSucceeded } = request
   const otherwise = `HDFS gets one ${command.do} request fewer`
   if (hasSucceeded && command.do === 'read')
-    return withValue(id, `${request.subject} returns`, formatFileSize(Object(operation?.result).bytes), otherwise)
+    return withValue(
+      id,
+      `${request.subject} returns`,
+      formatFileSize(resultOfHdfsRequest(request).bytes ?? 0),
+      otherwise,
+    )
   const stored = findHdfsWriteResult(request, run.end)?.stored_bytes
   const result = hasSucceeded ? 'succeeds' : stored ? `fails after storing ${formatFileSize(stored)}` : 'fails'
   return { id, says: `${request.subject} ${result}`, otherwise }

@@ -4,9 +4,11 @@ import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { ascendingBy, distinctItems, filterByKind, findById, indexItemsBy } from '../../../engine/text/collections.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { type HdfsWriteResult, hdfsWriteResultOf } from '../../../protocols/hdfs/checks/writeOutcomes.ts'
 import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
+import type { HdfsTimer } from '../../../protocols/hdfs/messages.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceFact } from '../../../protocols/mapreduce/facts.ts'
 import {
@@ -64,11 +66,14 @@ export function listHdfsFileRequests({ recording, scenario }: FinishedHdfsRun): 
         firstStep: invokedStep,
         lastStep: Math.min(returnedStep, recording.length),
         operation,
-        hasSucceeded: operation?.result !== undefined && Object(operation.result).why === undefined,
+        hasSucceeded: operation?.result !== undefined && fieldsOf(operation.result).why === undefined,
       }
     })
     .sort(ascendingBy('firstStep'))
 }
+
+export const resultOfHdfsRequest = ({ operation }: HdfsFileRequest) =>
+  fieldsOf<{ why: string; bytes: number; offset: number; being_written: true }>(operation?.result)
 
 export const durationOfHdfsRequest = ({ operation }: HdfsFileRequest): string =>
   formatHdfsSeconds((operation?.returned_us ?? 0) - (operation?.invoked_us ?? 0))
@@ -81,7 +86,7 @@ export const findHdfsWriteResult = (
 
 /** Whether a message or timer belongs to a request. Leases and pipeline timers do not name their request. */
 function belongsToRequest(input: unknown, { command, operation }: HdfsFileRequest): boolean {
-  const { kind, writer, reader, user } = Object(input)
+  const { kind, writer, reader, user } = fieldsOf<MapReduceMessage | HdfsTimer>(input)
   if (kind === 'noRelay') return command.do === 'write'
   if (kind === 'askLease' || kind === 'lease') return command.do === 'append'
   return (writer ?? reader ?? user) === `${command.do} ${operation?.id}`
@@ -107,7 +112,7 @@ function explainFailure(run: FinishedHdfsRun, request: HdfsFileRequest): Failure
   const { command, node, operation, lastStep } = request
   const frame = run.recording.frame(lastStep)
   const why = ((frame.last?.facts ?? []) as MapReduceFact[]).find((fact) => fact.kind === 'operationFailed')?.why
-  const text: string | undefined = Object(operation?.result).why
+  const text = resultOfHdfsRequest(request).why
   const name = nodeAsSentenceObject(node)
   if (operation === undefined) return { says: say`${name} was down and could not start it`, failedNodes: [node] }
   if (!isNodeUp(frame, node) || text === `${node} crashed`) {
@@ -118,7 +123,7 @@ function explainFailure(run: FinishedHdfsRun, request: HdfsFileRequest): Failure
   if (why?.kind === 'noSuchFile' || why?.kind === 'fileExists' || why?.kind === 'fileLeased') return { says: [text] }
   const fault = listHdfsRequestTimeouts(run, request).at(-1)?.fault
   const isNamenodeFault = fault !== undefined && [fault.from, fault.to].includes(NAMENODE)
-  const needed = mapReduceClusterOf(frame).namenode.files[command.file]?.at(Object(why).index ?? -1)
+  const needed = mapReduceClusterOf(frame).namenode.files[command.file]?.at(fieldsOf<typeof why>(why).index ?? -1)
   const block = findById(listBlocksByLiveReplicas(frame), needed?.id)
   if (isNamenodeFault && why?.kind !== 'noDatanode' && why?.kind !== 'leaseExpired' && why?.kind !== 'blockUnavailable')
     return { says: say`${describeMessageFault(fault)}, and only the namenode can place and locate blocks`, fault }
@@ -159,8 +164,9 @@ function describeReaction({ recording }: FinishedHdfsRun, timeout: Step, fault: 
     appended: say`told ${receiver} to retry`,
   }
   // The reader runs on a datanode's machine, but it is not that datanode.
-  const subject = Object(message).kind === 'read' ? 'the reader' : nodeAsSentenceObject(timeout.node as Address)
-  return say`${subject} timed out and ${reactions[Object(message).kind] ?? say`asked ${receiver} again`}`
+  const subject =
+    (message as MapReduceMessage).kind === 'read' ? 'the reader' : nodeAsSentenceObject(timeout.node as Address)
+  return say`${subject} timed out and ${reactions[(message as MapReduceMessage).kind] ?? say`asked ${receiver} again`}`
 }
 
 export interface HdfsRequestTimeout {
@@ -200,11 +206,13 @@ export const listDuplicateRecordHolders = (
   })
 
 export function describeSuccessfulHdfsRequest(run: FinishedHdfsRun, request: HdfsFileRequest): Conclusion {
-  const { command, operation, subject, node } = request
-  const { bytes, offset, being_written } = Object(operation?.result)
+  const { command, subject, node } = request
+  const { bytes = 0, offset = 0, being_written } = resultOfHdfsRequest(request)
   const { block_bytes } = run.scenario.config
   const listSenders = (kind: string) => {
-    const replies = listMessagesOfRequest(run, request).filter(({ message }) => Object(message).kind === kind)
+    const replies = listMessagesOfRequest(run, request).filter(
+      ({ message }) => (message as MapReduceMessage).kind === kind,
+    )
     return distinctItems(replies.map(({ from }) => String(from)))
   }
   const explain = (): Sentence => {

@@ -1,10 +1,12 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
 import { distinctItems, filterByKind, findById, namesOfItems } from '../../../engine/text/collections.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { hasRepairableFileOrBlock } from '../../../protocols/hdfs/namenode/onDemandMaintenance.ts'
 import { formatBalancerOutcome, formatDiskUsage } from '../../../protocols/hdfs/text/reasonTexts.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
+import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
@@ -74,7 +76,10 @@ export function findEndedBlockOutage({
 
 /** Returns the copies that re-replication has sent. The balancer's moves are not among them. */
 export const listRepairCopies = ({ recording }: FinishedHdfsRun): MessageRecord[] =>
-  recording.messages.filter(({ message }) => Object(message).kind === 'replica' && !Object(message).moves)
+  recording.messages.filter(
+    ({ message }) =>
+      fieldsOf<MapReduceMessage>(message).kind === 'replica' && !fieldsOf<MapReduceMessage>(message).moves,
+  )
 
 /** Returns the time at which the namenode recorded the last re-replicated block. */
 export const findEndOfHdfsRepair = (run: FinishedHdfsRun): number | undefined =>
@@ -140,10 +145,11 @@ export function describeHdfsReplication(run: FinishedHdfsRun): HdfsFinding {
   const outcome = `Every block has ${formatCount(replication, 'replica')}`
   // A copy explains nothing if its datanode has since crashed, or if it has since been deleted.
   const copies = listRepairCopies(run).filter(
-    ({ message, lost, to }) => !lost && findById(blocks, Object(message).block)?.live.includes(String(to)),
+    ({ message, lost, to }) =>
+      !lost && findById(blocks, fieldsOf<MapReduceMessage>(message).block)?.live.includes(String(to)),
   )
   if (copies.length > 0) {
-    const ids = distinctItems<string>(copies.map(({ message }) => Object(message).block))
+    const ids = distinctItems(copies.flatMap(({ message }) => fieldsOf<MapReduceMessage>(message).block ?? []))
     // A list of blocks before a list of datanodes would read as pairs.
     const isAmbiguous = ids.length > 1 && copies.some(({ to }) => to !== copies[0]?.to)
     const copied = isAmbiguous ? formatCount(ids.length, 'block') : formatTruncatedList(ids.sort())

@@ -2,8 +2,10 @@ import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { MapReduceFact } from '../../../protocols/mapreduce/facts.ts'
+import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { formatJobFailure, rootCauseOfFailure } from '../../../protocols/mapreduce/text/failures.ts'
 import { listAffectedSteps } from '../../causes/experimentEvidence.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
@@ -103,7 +105,7 @@ function explainLostWork(
   const name = nodeInSentence(worker)
   // The operation of a map attempt keeps the result `done` even if the output is lost later.
   const finished = lost.filter(
-    ({ operation }) => Object(findOperationById(run.end.operations, operation)?.result).state === 'done',
+    ({ operation }) => fieldsOf(findOperationById(run.end.operations, operation)?.result).state === 'done',
   )
   const running = lost.filter(({ task }) => !finished.some((other) => other.task === task))
   const moved = describeReruns(running, 'moved to')
@@ -113,7 +115,7 @@ function explainLostWork(
   const tasks = formatMapReduceTasks(distinctItems(running.map(({ task }) => task.id)))
   const assignments = run.recording.messages.filter(
     ({ to, message, sentStep }) =>
-      to === worker && sentStep < restart.index && Object(message).kind.startsWith('assign'),
+      to === worker && sentStep < restart.index && (message as MapReduceMessage).kind.startsWith('assign'),
   )
   const isUnsent = assignments.slice(-running.length).every(({ lost }) => lost === 'receiverDown')
   return say`Worker ${name} ${isUnsent ? `was down when the master sent it ${tasks}` : `lost its work on ${tasks}`}; it restarted before the timeout and registered, so the master assigned ${running.length > 1 ? 'the tasks' : 'the task'} again`

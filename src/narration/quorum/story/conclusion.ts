@@ -2,6 +2,7 @@
 
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
 import { findById } from '../../../engine/text/collections.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import { capitalize } from '../../../engine/text/plural.ts'
 import type { QuorumGetResult } from '../../../protocols/quorum/messages.ts'
 import { includesAllVersions } from '../../../protocols/quorum/versions.ts'
@@ -177,7 +178,7 @@ function describeGuarantee(
     return ackAfter === 0
       ? say`With F = 0, the leader acknowledges a write before any follower has it, so a failover can lose it.`
       : undefined
-  const hasOwnRules = scenario.instead || end.operations.some(({ description }) => 'level' in Object(description))
+  const hasOwnRules = scenario.instead || end.operations.some(({ description }) => 'level' in fieldsOf(description))
   if (scheme === 'everyone' || hasOwnRules) return undefined
   if (kind === 'newThenOld')
     return /none|async/.test(read) ? say`The earlier read did not wait until a write quorum had its value.` : undefined

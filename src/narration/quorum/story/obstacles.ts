@@ -5,6 +5,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems, isNotUndefined } from '../../../engine/text/collections.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import type { QuorumMessage, QuorumNodeState, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import {
@@ -51,7 +52,11 @@ export function findLastReplicaRepair(
   const update = updates.at(-1)
   const hasFailedRound = recording.messages.some(
     ({ message, lost, from, to, endStep }) =>
-      lost && update && 'round' in Object(message) && endStep < update.index && [from, to].includes(update.node ?? ''),
+      lost &&
+      update &&
+      'round' in fieldsOf<QuorumMessage>(message) &&
+      endStep < update.index &&
+      [from, to].includes(update.node ?? ''),
   )
   const names: Record<string, string> = {
     repair: nameWritesOfRead(scenario.config),
@@ -126,7 +131,7 @@ export function findObstacleToVersion(
   const obstacle = carriers.map((record) => findObstacleToMessage(run, record, step)).findLast(Boolean)
   if (obstacle?.after === ' was down') return { ...obstacle, after: ' was down during the write' }
   if (obstacle) return obstacle
-  const confirmation = carriers.find(({ message }) => Object(message).kind === 'handedOff')
+  const confirmation = carriers.find(({ message }) => fieldsOf<QuorumMessage>(message).kind === 'handedOff')
   if (confirmation) return { node, after: ` deleted its hint after the handoff to ${confirmation.from}` }
   if (carriers.length > 0) return { node, after: ' did not apply the write' }
   if (version.term === undefined) return { before: 'the write was not sent to ', node }

@@ -5,8 +5,10 @@ import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { ascendingBy, isNotUndefined, withoutItem, withoutItems } from '../../../engine/text/collections.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { isPutRequest, versionWrittenByPut } from '../../../protocols/quorum/invariants/checkOperation.ts'
+import type { QuorumMessage } from '../../../protocols/quorum/messages.ts'
 import { type QuorumPutRequest, valueStoredOnReplica } from '../../../protocols/quorum/messages.ts'
 import { hasVersionOrNewer, mergeNewestVersions } from '../../../protocols/quorum/versions.ts'
 import { countVotes, totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
@@ -78,7 +80,7 @@ function findLostGuarantee(run: FinishedQuorumRun): QuorumRisk | undefined {
     return { do: 'partition', groups: [side, withoutItems(run.end.addresses, side)] }
   }
   if (scheme === 'leader') {
-    const response = run.recording.messages.findLast(({ message }) => Object(message).kind === 'reply')
+    const response = run.recording.messages.findLast(({ message }) => fieldsOf<QuorumMessage>(message).kind === 'reply')
     const cause = 'with F = 0, the leader acknowledges it before any follower has it'
     const leader = String(response?.from ?? replicas[0])
     const actions = [

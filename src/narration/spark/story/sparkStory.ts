@@ -2,9 +2,11 @@ import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import type { RecordedMilestone } from '../../../engine/record/recording.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems, filterByKind } from '../../../engine/text/collections.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { sumOfField, sumOverItems } from '../../../protocols/collections.ts'
 import { withoutCacheCalls } from '../../../protocols/spark/config.ts'
+import type { SparkMessage } from '../../../protocols/spark/messages.ts'
 import { partitionAndShuffleFileStatusesOf } from '../../../protocols/spark/partitionStatus.ts'
 import { sparkResultOf } from '../../../protocols/spark/result.ts'
 import { rddBlockId, sparkDriverOf } from '../../../protocols/spark/state.ts'
@@ -105,7 +107,7 @@ function describeMilestone(run: FinishedSparkRun, { kind, args, step, label }: R
 function describeRepeatedMessage({ changes, recording }: FinishedSparkRun): StoryStep[] {
   const drop = changes.findLast(({ step }) => step.kind === 'drop')?.step
   const recovery = Object.entries(SPARK_RECOVERIES).find(([kinds]) =>
-    kinds.split('|').includes(Object(drop?.input).kind),
+    kinds.split('|').includes(fieldsOf<SparkMessage>(drop?.input).kind ?? ''),
   )
   if (!drop || !recovery) return []
   const repeated = recording.messages.find(

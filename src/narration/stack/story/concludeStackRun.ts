@@ -1,9 +1,11 @@
 import { distinctItems, includesKind, withoutItems } from '../../../engine/text/collections.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatJobFailure } from '../../../protocols/mapreduce/text/failures.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
+import type { QuorumGetResult, QuorumRequest } from '../../../protocols/quorum/messages.ts'
 import type { CombinedSystemsConfig } from '../../../protocols/stack/config.ts'
-import { formatRequestBetweenLayers } from '../../../protocols/stack/layerRequests.ts'
+import { formatRequestBetweenLayers, type RequestBetweenLayers } from '../../../protocols/stack/layerRequests.ts'
 import {
   getMapReduceClusterInStack,
   getStoreClientState,
@@ -76,8 +78,13 @@ function formatCrashes(crashes: Finding['named']): string {
 function explainStall(run: FinishedStackRun, ...parts: string[]): [cause: string, named: Finding['named']] {
   for (const experiment of listCauses(run)) {
     const { step } = experiment.change
-    const { isHandover, body } = Object(step?.kind === 'drop' && step.input)
-    if (isHandover && UNREPEATED_REQUESTS.includes(body.do) && parts.some((id) => altersOutcomePart(experiment, id)))
+    const input = fieldsOf(step?.kind === 'drop' && step.input)
+    const body = input.body as RequestBetweenLayers
+    if (
+      input.isHandover &&
+      UNREPEATED_REQUESTS.includes(body.do) &&
+      parts.some((id) => altersOutcomePart(experiment, id))
+    )
       return [
         `, because the message “${formatRequestBetweenLayers(body)}” was lost, and one layer never repeats such a request to another`,
         [experiment],
@@ -167,8 +174,8 @@ function describeRead(run: FinishedStackRun): Finding | undefined {
     changes.length > 0 ? experiments.filter(({ change }) => change.action === action) : listSettingExperiments(run)
   if (read === undefined)
     return bad('readFailed', `${subject} fails`, `, because it cannot reach R = ${r} replicas`, named)
-  const replicas = formatTruncatedList(Object(read.description).replicas)
-  const { copy } = Object(read.result)
+  const replicas = formatTruncatedList((read.description as QuorumRequest).replicas)
+  const { copy } = fieldsOf<QuorumGetResult>(read.result)
   return good(
     'readAnswered',
     `${subject} returns ${copy?.value ?? 'no count'}`,
@@ -207,7 +214,7 @@ function describeLostGuarantee(run: FinishedStackRun): Finding | undefined {
 function describeSurplusReplicas({ changes, recording }: FinishedStackRun): Finding | undefined {
   const { action, step } = changes.at(-1) ?? {}
   return action?.do === 'recover' &&
-    recording.steps.slice(step?.index).some(({ input }) => Object(input).kind === 'discard')
+    recording.steps.slice(step?.index).some(({ input }) => fieldsOf(input).kind === 'discard')
     ? good('surplusRemoved', 'HDFS deleted the block replicas that it no longer needed', '')
     : undefined
 }
@@ -229,7 +236,7 @@ export function describeOutcomeOfStack(run: FinishedStackRun): OutcomePart[] {
     createJobOutcome('counts', 'the store has', formatCount(words.length, 'count')),
     ...reads.map((key) => {
       const read = findLastRead(run, key)
-      const result = read ? `returns ${Object(read.result).copy?.value ?? 'no count'}` : 'fails'
+      const result = read ? `returns ${fieldsOf<QuorumGetResult>(read.result).copy?.value ?? 'no count'}` : 'fails'
       return { id: `read ${key}`, says: `the read of “${key}” ${result}`, otherwise: `“${key}” is not read` }
     }),
     createJobOutcome(
@@ -256,9 +263,9 @@ function findLastRead({ end, recording, scenario }: FinishedStackRun, key: strin
   return end.operations.find(
     ({ description, result, invoked_us }) =>
       invoked_us >= start_us &&
-      Object(description).do === 'get' &&
-      Object(description).key === key &&
-      Object(result).status === 'ok',
+      fieldsOf<QuorumRequest>(description).do === 'get' &&
+      fieldsOf<QuorumRequest>(description).key === key &&
+      fieldsOf(result).status === 'ok',
   )
 }
 

@@ -3,6 +3,7 @@ import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
 import { indexItemsBy } from '../../../engine/text/collections.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { WebTiersConfig } from '../../../protocols/tiers/config.ts'
 import type { WebTiersFact } from '../../../protocols/tiers/facts.ts'
@@ -72,7 +73,7 @@ export function explainWebTiersMessageFault({ lost, earlierPlans, from, to, mess
 }
 
 const messagesOf = ({ recording }: FinishedWebTiersRun, { operation }: OperationRecord) =>
-  recording.messages.filter(({ message }) => Object(message).op === operation.id) as Message[]
+  recording.messages.filter(({ message }) => fieldsOf<WebTiersMessage>(message).op === operation.id) as Message[]
 
 /** Returns a sentence if hedging is on, but the request was answered before the hedge timer fired. */
 export function explainUnusedHedging(run: FinishedWebTiersRun, request: OperationRecord): Sentence | undefined {
@@ -207,7 +208,9 @@ function explainLatency(
   const first = ofShard[0] as Message
   const isMiss = (asked: Address) => ofKind(messages, 'find').some(({ from }) => from === asked)
   const describeProblem = ({ to: asked }: Message): Sentence => {
-    const own = messages.filter(({ to, from, message }) => [to, from, Object(message).asker].includes(asked))
+    const own = messages.filter(({ to, from, message }) =>
+      [to, from, fieldsOf<WebTiersMessage>(message).asker].includes(asked),
+    )
     // The fault of a reply that would have come after the page anyway is not the cause.
     const fault = own.find(
       ({ lost, earlierPlans, dueAt_us }) =>

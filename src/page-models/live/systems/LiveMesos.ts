@@ -2,6 +2,7 @@ import { range, sum } from 'd3-array'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { ScenarioRun } from '../../../engine/run/run.ts'
 import { createArray, filterRecord } from '../../../engine/text/collections.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import type { MesosCommand, MesosMessage, MesosTimer } from '../../../protocols/mesos/messages.ts'
 import { mesosProtocol } from '../../../protocols/mesos/protocol.ts'
@@ -237,7 +238,7 @@ export class LiveMesos extends LiveSystem<LiveMesosSetting, LiveMesosFigureState
     this.#running.delete(id)
     const framework = this.#openOffers.get(id)
     this.#openOffers.delete(id)
-    const { outcome } = Object(result) as { outcome?: string }
+    const { outcome } = fieldsOf<{ outcome?: string }>(result)
     if (framework !== undefined && outcome !== 'rescinded')
       this.#offers = [...this.#offers, { framework, isAccepted: outcome === 'accepted' }].slice(-MAX_RECENT_OFFERS)
   }

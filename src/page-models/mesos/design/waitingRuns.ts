@@ -1,4 +1,5 @@
 import { Recorder } from '../../../engine/record/recorder.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import {
   createMesosExperimentScenario,
   type MesosActionInput,
@@ -31,7 +32,7 @@ function recordWait(config: MesosConfigInput, actions: readonly MesosActionInput
     isWaitShort: wait_s <= MESOS_WAITING_GOALS.wait_s,
     isUtilizationHigh: utilizationPercent >= MESOS_WAITING_GOALS.utilizationPercent,
     hasPregelTimedOut: getMesosOperationsAbout(frame, 'offer').some(
-      (offer) => isPregel(offer) && Object(offer.result).outcome === 'rescinded',
+      (offer) => isPregel(offer) && fieldsOf(offer.result).outcome === 'rescinded',
     ),
   }
   return { recording, frame, results }

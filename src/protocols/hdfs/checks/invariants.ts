@@ -10,6 +10,7 @@ import { createOperationSummarizer, upsertInInvocationOrder } from '../../../eng
 import { operationIdKnownToNodes, type UserOperation, type World } from '../../../engine/kernel/world.ts'
 import { findChangedRecordKeys } from '../../../engine/record/sharedTable.ts'
 import { createRecord, distinctItems } from '../../../engine/text/collections.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import { cacheByIdentity, getOrCompute } from '../../collections.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import type { MapReduceMessage, MapReduceOperation } from '../../mapreduce/messages.ts'
@@ -185,7 +186,7 @@ function isWhatWasWritten(
   })
   return written.some((all) => {
     const expected = sliceFileData(all, offset, offset + length)
-    const isPartial = Object(read.result).being_written === true
+    const isPartial = fieldsOf(read.result).being_written === true
     if (!hasFileContents(expected) || !hasFileContents(text)) {
       // A large file has no contents, so only the number of bytes can be checked.
       if (hasFileContents(all)) return false

@@ -1,3 +1,4 @@
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import type { SandboxInterpreter } from '../../../sandbox/interpreter.ts'
 import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
 import {
@@ -213,7 +214,7 @@ const INTERPRETER_LIMITS: ReadonlyMap<string, SandboxLimit> = new Map([
 ])
 
 function failureOf(name: JobFunctionName, thrown: unknown): UserFunctionFailure {
-  const fields = Object(thrown) as { message?: unknown; stack?: unknown }
+  const fields = fieldsOf(thrown)
   const message = textOf(fields.message ?? thrown).slice(0, MAX_EXCEPTION_MESSAGE_LENGTH)
   const line = lineIn(textOf(fields.stack), name)
   const limit = INTERPRETER_LIMITS.get(message)

@@ -2,6 +2,7 @@ import { LECTURE_SCREEN_LIMITS } from '../../../../engine/lecture/keyStepSchema.
 import type { LectureDocument } from '../../../../engine/lecture/lecture.ts'
 import { LECTURE_LIMITS } from '../../../../engine/lecture/lectureSchema.ts'
 import { SCENARIO_LIMITS } from '../../../../engine/scenario/schema.ts'
+import { fieldsOf } from '../../../../engine/text/fields.ts'
 import { formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { MAX_HEADLINE_LENGTH } from './headlineMarkup.ts'
 
@@ -50,7 +51,7 @@ function mapTexts(lecture: LectureDocument, change: (text: string, field: TextFi
   function mapNested(value: unknown, limits: NestedLimits, label: string): unknown {
     if (Array.isArray(value)) return value.map((item, i) => mapNested(item, limits, `${label} ${i + 1}`))
     if (typeof limits === 'number') return change(String(value), { key: label, maxLength: limits, label })
-    const fields = Object.entries(Object(value)).map(([name, field]) => [
+    const fields = Object.entries(fieldsOf(value)).map(([name, field]) => [
       name,
       field && limits[name] ? mapNested(field, limits[name], `${label}, ${name}`) : field,
     ])

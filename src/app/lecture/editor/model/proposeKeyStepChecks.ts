@@ -6,6 +6,7 @@ import {
 import type { RunResultCheck } from '../../../../engine/scenario/scenario.ts'
 import { toCanonicalJson } from '../../../../engine/text/canonical.ts'
 import { isObjectOrArray } from '../../../../engine/text/collections.ts'
+import { fieldsOf } from '../../../../engine/text/fields.ts'
 
 const MAX_PROPOSED_CHECKS = 4
 const MAX_FALLBACK_CHECKS = 2
@@ -41,7 +42,7 @@ export function proposeKeyStepChecks(
   previous: RunResultSnapshot | undefined,
 ): RunResultCheck[] {
   const { event, ...state } = result
-  const { node, from } = Object(event) as { node?: unknown; from?: unknown }
+  const { node, from } = fieldsOf(event)
   const firstPassing = (checks: Iterable<RunResultCheck>, max: number) => {
     const found: RunResultCheck[] = []
     for (const check of checks) {
@@ -73,7 +74,7 @@ function* listChangedValues(value: unknown, before: unknown, path: readonly stri
     return
   }
   if (!isObjectOrArray(value)) return
-  if (Array.isArray(value)) yield* listChangedValues(value.length, Object(before).length, [...path, 'length'])
+  if (Array.isArray(value)) yield* listChangedValues(value.length, fieldsOf(before).length, [...path, 'length'])
   const fieldsBefore = new Map(listFields(before))
   for (const [name, field] of listFields(value)) {
     const repeatsPath = String(field) === path.at(-1) && (name === 'id' || name === 'name')
@@ -83,8 +84,8 @@ function* listChangedValues(value: unknown, before: unknown, path: readonly stri
 
 /** Returns the entries of an object or array. As in a check's path, an array item is keyed by its id, name or index. */
 function listFields(value: unknown): [string, unknown][] {
-  if (!Array.isArray(value)) return Object.entries(Object(value))
-  return value.slice(0, MAX_LIST_ITEMS).map((item, i) => [String(Object(item).id ?? Object(item).name ?? i), item])
+  if (!Array.isArray(value)) return Object.entries(fieldsOf(value))
+  return value.slice(0, MAX_LIST_ITEMS).map((item, i) => [String(fieldsOf(item).id ?? fieldsOf(item).name ?? i), item])
 }
 
 /**

@@ -1,13 +1,9 @@
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import Any
 
 from .files import TextFiles
 from .recorder import Recorder
-
-if TYPE_CHECKING:
-    from .context import SparkContext
-    from .execution import Task
 
 
 class Application:
@@ -19,8 +15,9 @@ class Application:
         self.recorder = recorder
         self.parallelism = parallelism
         self.files = TextFiles(scenario_files, recorder.warn)
-        self.context: SparkContext | None = None
-        self.task: Task | None = None
+        # The active SparkContext and the running Task. Their modules import this module.
+        self.context: Any = None
+        self.task: Any = None
         self.shuffle_count = 0
 
     @classmethod

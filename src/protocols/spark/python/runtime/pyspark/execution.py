@@ -7,23 +7,32 @@ import io
 import itertools
 import traceback
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, Callable, Iterable, Iterator, NamedTuple, Union
+from typing import Any, Callable, Iterable, Iterator, NamedTuple, Protocol, Union
 
 from .application import Application
 from .closures import ClosureCopier, copy_records
 
-if TYPE_CHECKING:
-    from .rdd import RDD
-
 # Gets the index of a partition and one iterator for each input, and returns the partition's records.
 PartitionFunction = Callable[..., Iterable[Any]]
+
+
+class Dataset(Protocol):
+    """The parts of an RDD that a task uses."""
+
+    is_cached: bool
+    _id: int
+    _operation: str
+    _line: int
+    _cache: dict[int, list[Any]]
+
+    def getNumPartitions(self) -> int: ...
 
 
 @dataclass(eq=False)
 class Plan:
     """Says how to compute an RDD. `function` has its own copy of the driver's variables."""
 
-    rdd: RDD
+    rdd: Dataset
     function: PartitionFunction
     inputs: list[Input]
 
@@ -44,7 +53,7 @@ class Shuffle:
     id: int
     # The map side: gets the index of a partition and its records, and returns one bucket for each new partition.
     divide: PartitionFunction
-    child: RDD = field(init=False)
+    child: Dataset = field(init=False)
     files: list[list[list[Any]]] | None = None
 
 
@@ -85,7 +94,7 @@ class Task:
         return iter(copy_records(record for file in source.files for record in file[partition]))
 
     @contextlib.contextmanager
-    def blame(self, rdd: RDD) -> Iterator[None]:
+    def blame(self, rdd: Dataset) -> Iterator[None]:
         """Notes on an error which operation raised it. The program can still catch the error by its type."""
         try:
             yield
@@ -110,7 +119,7 @@ class Task:
                         pass
 
 
-def run_task(plan: Plan, partition: int, function: PartitionFunction, owner: RDD | None = None) -> list[Any]:
+def run_task(plan: Plan, partition: int, function: PartitionFunction, owner: Dataset | None = None) -> list[Any]:
     application = Application.current
     task = application.task = Task()
     try:

@@ -14,7 +14,8 @@ from .refusals import LabError
 from .resultiterable import ResultIterable
 
 if TYPE_CHECKING:
-    from .rdd import RDD
+    # Python 3.10 does not have this type.
+    from typing import Self
 
 Pairs = Iterable[Any]
 
@@ -83,7 +84,7 @@ class PairTransformations:
         before: Callable[[Pairs], Pairs],
         after: Callable[[Pairs], Iterable[Any]],
         keeps_keys: bool = True,
-    ) -> RDD:
+    ) -> Self:
         """Applies `before`, moves each pair to the partition of its key, and applies `after`."""
         if self.partitioner == partitioner and keeps_keys:
             return self._pipe(operation, lambda _, records: after(before(records)), True)
@@ -102,13 +103,13 @@ class PairTransformations:
             count = self.context._configured_parallelism or self.getNumPartitions()
         return Partitioner(self.context._check_partitions(count), function)
 
-    def partitionBy(self, numPartitions: int | None, partitionFunc: Function = portable_hash) -> RDD:
+    def partitionBy(self, numPartitions: int | None, partitionFunc: Function = portable_hash) -> Self:
         partitioner = self._partitioner(numPartitions, partitionFunc)
         return self if self.partitioner == partitioner else self._by_key('partitionBy', partitioner, iter, iter)
 
     def _combine(
         self, operation: str, partitioner: Partitioner, create: Function, add: Function, merge: Function
-    ) -> RDD:
+    ) -> Self:
         return self._by_key(
             operation,
             partitioner,
@@ -123,13 +124,13 @@ class PairTransformations:
         mergeCombiners: Function,
         numPartitions: int | None = None,
         partitionFunc: Function = portable_hash,
-    ) -> RDD:
+    ) -> Self:
         partitioner = self._partitioner(numPartitions, partitionFunc)
         return self._combine('combineByKey', partitioner, createCombiner, mergeValue, mergeCombiners)
 
     def reduceByKey(
         self, func: Function, numPartitions: int | None = None, partitionFunc: Function = portable_hash
-    ) -> RDD:
+    ) -> Self:
         return self._combine('reduceByKey', self._partitioner(numPartitions, partitionFunc), identity, func, func)
 
     def aggregateByKey(
@@ -139,7 +140,7 @@ class PairTransformations:
         combFunc: Function,
         numPartitions: int | None = None,
         partitionFunc: Function = portable_hash,
-    ) -> RDD:
+    ) -> Self:
         create = lambda value: seqFunc(copy.deepcopy(zeroValue), value)
         return self._combine(
             'aggregateByKey', self._partitioner(numPartitions, partitionFunc), create, seqFunc, combFunc
@@ -147,18 +148,18 @@ class PairTransformations:
 
     def foldByKey(
         self, zeroValue: Any, func: Function, numPartitions: int | None = None, partitionFunc: Function = portable_hash
-    ) -> RDD:
+    ) -> Self:
         create = lambda value: func(copy.deepcopy(zeroValue), value)
         return self._combine('foldByKey', self._partitioner(numPartitions, partitionFunc), create, func, func)
 
-    def groupByKey(self, numPartitions: int | None = None, partitionFunc: Function = portable_hash) -> RDD:
+    def groupByKey(self, numPartitions: int | None = None, partitionFunc: Function = portable_hash) -> Self:
         return self._by_key('groupByKey', self._partitioner(numPartitions, partitionFunc), group, merge_groups)
 
-    def groupBy(self, f: Function, numPartitions: int | None = None, partitionFunc: Function = portable_hash) -> RDD:
+    def groupBy(self, f: Function, numPartitions: int | None = None, partitionFunc: Function = portable_hash) -> Self:
         keyed = self._pipe('keyBy', lambda _, records: ((f(record), record) for record in records), isInternal=True)
         return keyed._by_key('groupBy', self._partitioner(numPartitions, partitionFunc), group, merge_groups)
 
-    def distinct(self, numPartitions: int | None = None) -> RDD:
+    def distinct(self, numPartitions: int | None = None) -> Self:
         return self._by_key(
             'distinct',
             self._partitioner(numPartitions),
@@ -167,7 +168,7 @@ class PairTransformations:
             keeps_keys=False,
         )
 
-    def _cogroup(self, operation: str, other: RDD, count: int | None, emit: Function, is_keyed: bool = True) -> RDD:
+    def _cogroup(self, operation: str, other: Self, count: int | None, emit: Function, is_keyed: bool = True) -> Self:
         """PySpark marks each value with its side, 1 or 2, and groups the union. So one stage reads both inputs."""
 
         def mark(_index: int, *sides: Iterator[Any]) -> Pairs:
@@ -192,43 +193,43 @@ class PairTransformations:
         union = create('union', partitions, mark, inputs, shared, isInternal=True)
         return union._by_key(operation, partitioner, group, after, is_keyed)
 
-    def cogroup(self, other: RDD, numPartitions: int | None = None) -> RDD:
+    def cogroup(self, other: Self, numPartitions: int | None = None) -> Self:
         return self._cogroup('cogroup', other, numPartitions, lambda key, left, right: [(key, (left, right))])
 
-    def join(self, other: RDD, numPartitions: int | None = None) -> RDD:
+    def join(self, other: Self, numPartitions: int | None = None) -> Self:
         return self._cogroup('join', other, numPartitions, join_values(False, False))
 
-    def leftOuterJoin(self, other: RDD, numPartitions: int | None = None) -> RDD:
+    def leftOuterJoin(self, other: Self, numPartitions: int | None = None) -> Self:
         return self._cogroup('leftOuterJoin', other, numPartitions, join_values(True, False))
 
-    def rightOuterJoin(self, other: RDD, numPartitions: int | None = None) -> RDD:
+    def rightOuterJoin(self, other: Self, numPartitions: int | None = None) -> Self:
         return self._cogroup('rightOuterJoin', other, numPartitions, join_values(False, True))
 
-    def fullOuterJoin(self, other: RDD, numPartitions: int | None = None) -> RDD:
+    def fullOuterJoin(self, other: Self, numPartitions: int | None = None) -> Self:
         return self._cogroup('fullOuterJoin', other, numPartitions, join_values(True, True))
 
-    def subtractByKey(self, other: RDD, numPartitions: int | None = None) -> RDD:
+    def subtractByKey(self, other: Self, numPartitions: int | None = None) -> Self:
         unmatched = lambda key, left, right: [(key, value) for value in left if not right]
         return self._cogroup('subtractByKey', other, numPartitions, unmatched)
 
-    def subtract(self, other: RDD, numPartitions: int | None = None) -> RDD:
+    def subtract(self, other: Self, numPartitions: int | None = None) -> Self:
         unmatched = lambda record, left, right: [record for _ in left if not right]
         return self._cogroup('subtract', other, numPartitions, unmatched, is_keyed=False)
 
-    def intersection(self, other: RDD) -> RDD:
+    def intersection(self, other: Self) -> Self:
         matched = lambda record, left, right: [record] if left and right else []
         return self._cogroup('intersection', other, None, matched, is_keyed=False)
 
-    def sortByKey(self, ascending: bool = True, numPartitions: int | None = None, keyfunc: Function = identity) -> RDD:
+    def sortByKey(self, ascending: bool = True, numPartitions: int | None = None, keyfunc: Function = identity) -> Self:
         return self._sort('sortByKey', ascending, numPartitions, keyfunc)
 
-    def sortBy(self, keyfunc: Function, ascending: bool = True, numPartitions: int | None = None) -> RDD:
+    def sortBy(self, keyfunc: Function, ascending: bool = True, numPartitions: int | None = None) -> Self:
         keyed = self._pipe(
             'keyBy', lambda _, records: ((keyfunc(record), record) for record in records), isInternal=True
         )
         return keyed._sort('sortBy', ascending, numPartitions, identity)
 
-    def _sort(self, operation: str, ascending: bool, count: int | None, order_of: Function) -> RDD:
+    def _sort(self, operation: str, ascending: bool, count: int | None, order_of: Function) -> Self:
         """Runs two jobs at once, to count and to sample the keys. The sample gives each partition its key range."""
         count = self._partitioner(count).partitions
         keeps_keys = operation == 'sortByKey'

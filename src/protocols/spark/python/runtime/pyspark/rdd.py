@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import itertools
-from typing import TYPE_CHECKING, Any, Callable, Iterable, Iterator
+from typing import Any, Callable, Iterable, Iterator
 
 from .actions import Actions, Function, count_records
 from .application import Application
@@ -13,9 +13,6 @@ from .execution import Input, Narrow, PartitionFunction, Plan, Shuffle
 from .hashing import portable_hash
 from .pairs import PairTransformations, Partitioner
 from .refusals import DriverObject, LabError
-
-if TYPE_CHECKING:
-    from .context import SparkContext
 
 __all__ = ['RDD', 'portable_hash']
 
@@ -35,7 +32,7 @@ def describe_dependency(source: Narrow | Shuffle) -> dict[str, Any]:
 class RDD(Actions, PairTransformations, DriverObject):
     def __init__(
         self,
-        context: SparkContext,
+        context: DriverObject,
         operation: str,
         partitions: int,
         function: PartitionFunction,
