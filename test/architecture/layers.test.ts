@@ -22,7 +22,7 @@ import {
   sceneImportsNoDomLibrary,
   usesNodeOnlyInTheCommandLine,
 } from './rules.ts'
-import { isFile, readAllSources, readSource } from './sources.ts'
+import { isFile, listSourceFiles, readAllSources, readSource } from './sources.ts'
 
 const sources = readAllSources()
 const imports = sources.flatMap((source) => source.imports)

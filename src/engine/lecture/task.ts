@@ -52,7 +52,7 @@ function withValueAtPath(container: unknown, [part, ...rest]: readonly string[],
   const changed = withValueAtPath(old, rest, value)
   // A path that names no item of a list turns the list into an object, so that validation reports the path.
   const index = Array.isArray(container) && typeof old === 'object' ? container.indexOf(old) : -1
-  return index < 0 ? { ...Object(container), [part]: changed } : (container as unknown[]).with(index, changed)
+  return index < 0 ? { ...fieldsOf(container), [part]: changed } : (container as unknown[]).with(index, changed)
 }
 
 /** Returns `config` with new values. Each key is a field or a path to a field, such as `frameworks.Hadoop.wait_s`. */

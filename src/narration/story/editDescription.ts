@@ -1,4 +1,5 @@
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { haveSameJsonText } from '../../engine/text/canonical.ts'
 import { capitalize } from '../../engine/text/plural.ts'
 import { findPseudocodeLine } from '../stepSentence.ts'
 import type { AnyProtocol } from './labStory.ts'
@@ -134,6 +135,14 @@ export function producesSameRun(scenario: Scenario, original: Scenario): boolean
   )
 }
 
+type KeySteps = Scenario['beats']
+
+const withoutSubjects = (keySteps: KeySteps) => keySteps?.map((keyStep) => ({ ...keyStep, subjects: undefined }))
+
+/** A copy from an earlier release has no subjects, and still counts as the same. */
+export const areSameKeySteps = (copy: KeySteps, original: KeySteps): boolean =>
+  copy === original || haveSameJsonText(copy, original) || haveSameJsonText(copy, withoutSubjects(original))
+
 /**
  * Returns the first step at which a scenario's key steps may be false, or `Infinity`. An edited built-in scenario is
  * compared with its original, because a scenario from a link lacks the field `changed_at_step`.
@@ -142,7 +151,7 @@ export function findFirstOutdatedStep(scenario: Scenario, builtIn: Scenario | un
   // An earlier release may have worded the same key steps differently.
   const listEvents = ({ beats = [] }: Scenario) => beats.map(({ at }) => at).join()
   if (builtIn && listEvents(scenario) === listEvents(builtIn) && producesSameRun(scenario, builtIn)) return Infinity
-  const hasSameKeySteps = builtIn !== undefined && JSON.stringify(scenario.beats) === JSON.stringify(builtIn.beats)
+  const hasSameKeySteps = builtIn !== undefined && areSameKeySteps(scenario.beats, builtIn.beats)
   return hasSameKeySteps && !producesSameRun(scenario, builtIn) ? 0 : (scenario.changed_at_step ?? Infinity)
 }
 

@@ -1,8 +1,8 @@
 import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
 import { MAX_SCENARIO_CHARACTERS } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { haveSameJsonText } from '../../engine/text/canonical.ts'
 import { readScenario } from '../../loading/readScenario.ts'
+import { areSameKeySteps } from '../../narration/story/editDescription.ts'
 import { readResponseText } from './readResponseText.ts'
 import { prepareScenarioInBrowser, type ScenarioLoadResult } from './scenarioFiles.ts'
 
@@ -23,7 +23,7 @@ export const getCachedBuiltInScenario = <Config>(name: string | undefined) =>
 
 /** Whether an edited scenario still has the same key steps as the built-in scenario that it is based on. */
 export const hasSameKeyStepsAsBuiltIn = ({ beats, basedOn }: Pick<Scenario, 'beats' | 'basedOn'>): boolean =>
-  haveSameJsonText(beats, getCachedBuiltInScenario(basedOn)?.beats)
+  areSameKeySteps(beats, getCachedBuiltInScenario(basedOn)?.beats)
 
 async function load(url: URL): Promise<ScenarioLoadResult> {
   let text: string | undefined

@@ -1,14 +1,8 @@
-import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
-import { haveSameJsonText } from '../../engine/text/canonical.ts'
-import { findFirstOutdatedStep } from '../../narration/story/editDescription.ts'
+import { areSameKeySteps, findFirstOutdatedStep } from '../../narration/story/editDescription.ts'
 import { getCachedBuiltInScenario } from '../loading/builtInScenarios.ts'
 import type { SessionSnapshot } from './openRun.ts'
 
 export const NO_CHANGED_STEP = Infinity
-
-type KeySteps = readonly ScenarioKeyStep[] | undefined
-
-export const areSameKeySteps = (a: KeySteps, b: KeySteps): boolean => a === b || haveSameJsonText(a, b)
 
 /**
  * Key steps are written for one particular run. Returns the first step at which the current run differs from that run,

@@ -15,6 +15,7 @@ import { findById, maxOverItems, withoutItem, withoutItems } from '../../engine/
 import type { AnyProtocol } from '../../narration/registry.ts'
 import { scenarioFormats } from '../../narration/registry.ts'
 import {
+  areSameKeySteps,
   producesSameRun,
   serializeRunParameters,
   withTitleDescribingEdits,
@@ -22,7 +23,7 @@ import {
 import { getCachedBuiltInScenario } from '../loading/builtInScenarios.ts'
 import { validateChallengeActions } from './allowedMoves.ts'
 import { actionsForNewBranch, BranchTree } from './branchTree.ts'
-import { areSameKeySteps, firstStepChangedByUser } from './firstStepChangedByUser.ts'
+import { firstStepChangedByUser } from './firstStepChangedByUser.ts'
 import { type LoadedRun, lastStepCausedByAction, type SessionSnapshot } from './openRun.ts'
 
 /**

@@ -21,6 +21,7 @@ import { testCausesOfMainRun } from '../../../store/session/testCauses.ts'
 import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView } from '../../../store/view.ts'
 import { flushUrlState } from '../../../ui/page/useUrlState.ts'
 import { TABLE_VIEW_TOGGLE } from '../../../ui/stage/ViewMenu.tsx'
+import { findSubjectsOfHeadline } from '../../../upgrade/subjectsOfHeadline.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
 import { loadLabsWithContents } from '../../shell/labLoaders.ts'
 import { parseLectureFileText } from '../loadLecture.ts'
@@ -72,7 +73,10 @@ async function validateStop(stop: LectureStopWithOptionalId): Promise<LectureSto
 function captureKeyStep(run: LoadedRun, step: number, shown?: KeyStepWithStepNumber): ScenarioKeyStep | undefined {
   if (shown && findWrittenHeadline(run.protocol, run.recording, shown)) return shown.definition
   const created = createKeyStepOfRun({ ...run, scenario: scenarioOfCurrentBranch(run) }, step)
-  return created && shown?.headline ? { ...created, claim: narrationToHeadline(shown.headline) } : created
+  if (created === undefined || shown?.headline === undefined) return created
+  const claim = narrationToHeadline(shown.headline)
+  const named = findSubjectsOfHeadline(run.scenario.lab, claim)
+  return { ...created, claim, ...(named && { subjects: { ...named, ...shown.definition.subjects } }) }
 }
 
 function captureKeySteps(run: LoadedRun, steps: StepsToAdd): ScenarioKeyStep[] {

@@ -22,6 +22,8 @@ interface KeyStepAnalysis {
 
 /** The facts about a stop's run or page that the editor's form needs. */
 export interface LectureStopAnalysis {
+  /** The lab of the stop's run. A page has none. */
+  readonly lab?: string
   /** The analysis of each key step, keyed by its `at` field. A key step that the run never reaches has no entry. */
   readonly keySteps: ReadonlyMap<string, KeyStepAnalysis>
   readonly toggles: readonly FigureToggle[]
@@ -73,5 +75,5 @@ export async function analyzeLectureStop(stop: LectureStop, signal: AbortSignal)
     propertySuiteOf(protocol, scenario).properties.map(({ name, label }) => [name, label]),
   )
   const finalResult = computeRunResultAtStep(run, recording.length)
-  return { keySteps, toggles, invariantLabels, finalResult, challengeGoals: scenario.goal?.parts }
+  return { lab: scenario.lab, keySteps, toggles, invariantLabels, finalResult, challengeGoals: scenario.goal?.parts }
 }

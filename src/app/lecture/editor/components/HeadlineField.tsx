@@ -1,23 +1,25 @@
 import { Highlighter } from 'lucide-react'
-import { useId, useRef } from 'react'
+import { useId, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { HEADLINE_HIGHLIGHT_MARKUP_REGEX } from '../../../../narration/story/keyStepClaims.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { TextTooLongWarning } from '../../../../ui/controls/TextTooLongWarning.tsx'
 import { editKeyStep } from '../editorStore.ts'
-import { MAX_HEADLINE_LENGTH, toggleHeadlineHighlight } from '../model/headlineMarkup.ts'
+import { MAX_HEADLINE_LENGTH, rewordKeyStep, toggleHeadlineHighlight } from '../model/headlineMarkup.ts'
 import type { DraftKeyStep } from '../model/lectureDraft.ts'
 import styles from './EditorForm.module.css'
 
 /**
  * The field for a key step's headline. A text area cannot highlight words, so a copy of the text behind it does that.
  */
-export function HeadlineField({ keyStep }: { keyStep: DraftKeyStep }) {
+export function HeadlineField({ keyStep, lab = '' }: { keyStep: DraftKeyStep; lab: string | undefined }) {
   const id = useId()
   const input = useRef<HTMLTextAreaElement>(null)
   const { claim, originalClaim } = keyStep
+  // Half-typed names must not accumulate, so each edit starts from the key step as it was opened.
+  const [opened] = useState(keyStep)
   const setHeadline = (text: string, typedField?: string) =>
-    text !== claim && editKeyStep(keyStep.id, { claim: text }, typedField)
+    text !== claim && editKeyStep(keyStep.id, rewordKeyStep(lab, opened, text), typedField)
   const toggleHighlight = () => {
     const { selectionStart = 0, selectionEnd = 0 } = input.current ?? {}
     const { text, start, end } = toggleHeadlineHighlight(claim, selectionStart, selectionEnd)

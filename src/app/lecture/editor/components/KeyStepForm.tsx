@@ -54,7 +54,7 @@ export function KeyStepForm({ section, stop, keyStep, analysis, error }: Props) 
           onType={(title, field) => editStop({ title }, field)}
         />
         {!stop.practice && <KeyStepKindControl section={section} keyStep={keyStep} hasFigure={hasFigure} />}
-        <HeadlineField keyStep={keyStep} />
+        <HeadlineField keyStep={keyStep} lab={analysis?.lab} />
         {choices && <QuestionChoiceFields id={id} choices={choices} />}
         {task && <TaskFields keyStep={keyStep} task={task} analysis={analysis} />}
         {stop.practice && <PracticeProblemFields stop={stop} keyStep={keyStep} />}

@@ -1,5 +1,7 @@
 import { type Sentence, sentenceToText } from '../../../../engine/record/stepNote.ts'
+import type { ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
 import { HEADLINE_HIGHLIGHT_MARKUP_REGEX, LETTER_OR_DIGIT_REGEX } from '../../../../narration/story/keyStepClaims.ts'
+import { findSubjectsOfHeadline } from '../../../../upgrade/subjectsOfHeadline.ts'
 
 /** The limit of the lecture format for a headline and for a question. */
 export const MAX_HEADLINE_LENGTH = 200
@@ -38,4 +40,14 @@ export function toggleHeadlineHighlight(headline: string, selectionStart: number
   if (isEmpty || isWordAt(start)) while (isWordAt(start - 1)) start--
   if (isEmpty || isWordAt(end - 1)) while (isWordAt(end)) end++
   return replace(start, end, headline.slice(start, end).replace(/\S(?:.*\S)?/s, '*$&*'))
+}
+
+/**
+ * Returns a new headline together with its subjects. Nodes, keys or parts that it names replace the earlier ones of the
+ * same kind. The others stay, so a translated headline keeps its figure.
+ */
+export function rewordKeyStep(lab: string, { claim, subjects }: ScenarioKeyStep, newClaim: string) {
+  const named = findSubjectsOfHeadline(lab, newClaim)
+  if (named === undefined || newClaim === claim) return { claim: newClaim, subjects }
+  return { claim: newClaim, subjects: { ...(subjects ?? findSubjectsOfHeadline(lab, claim)), ...named } }
 }

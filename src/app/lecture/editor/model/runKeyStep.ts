@@ -7,6 +7,7 @@ import type { RunResultCheck, Scenario, ScenarioKeyStep } from '../../../../engi
 import { isNotUndefined } from '../../../../engine/text/collections.ts'
 import type { AnyProtocol } from '../../../../narration/registry.ts'
 import { narrationBeforeFirstStep, narrationForFrame } from '../../../../scene/caption.ts'
+import { findSubjectsOfHeadline } from '../../../../upgrade/subjectsOfHeadline.ts'
 import { narrationToHeadline } from './headlineMarkup.ts'
 import { proposeKeyStepChecks } from './proposeKeyStepChecks.ts'
 
@@ -37,6 +38,7 @@ export function createKeyStepOfRun(run: RecordedScenarioRun, step: number): Scen
   const milestone = addNumbersToRepeatedMilestones(recording.milestones).find((found) => found.step === step)
   const names = ['start', milestone?.id, stableNameOfStep(recording, step), 'end'].filter(isNotUndefined)
   const check = proposeChecksAtStep(run, step)
-  const candidates = names.map((at) => ({ at, claim, check }))
+  const subjects = findSubjectsOfHeadline(scenario.lab, claim)
+  const candidates = names.map((at) => ({ at, claim, check, ...(subjects && { subjects }) }))
   return candidates[findStepNumbersOfKeySteps(recording, candidates, true).indexOf(step)]
 }
