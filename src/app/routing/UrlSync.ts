@@ -1,13 +1,34 @@
 import type { Lab } from '../../labs/lab.ts'
+import { useNotices } from '../../store/notices.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { getRunOfMainSession, mainSession } from '../../store/session/session.ts'
-import { isRunPageOpen, mainView } from '../../store/view.ts'
+import { isRunPageOpen, mainView, type PageRoute } from '../../store/view.ts'
 import { combineCleanups, listenToWindow } from '../../ui/dom/listenToWindow.ts'
-import { clearNoticesOnNavigation } from './clearNotices.ts'
+import { formatPagePath } from './pagePath.ts'
 import { type LectureUrlHandlers, UrlPathOpener } from './UrlPathOpener.ts'
 import { HOME_PATH, UrlWriter } from './UrlWriter.ts'
+
+/** Dismisses the notices about a step, run or page when the user leaves it. Returns a function that stops this. */
+function clearNoticesOnNavigation(): () => void {
+  const { clearPageNotices, clearStepNotices } = useNotices.getState()
+  return combineCleanups(
+    mainSession.subscribe(({ opened }, before) => {
+      if (opened?.scenario !== before.opened?.scenario) clearPageNotices()
+      if (opened?.tree !== before.opened?.tree || opened?.cursor !== before.opened?.cursor) clearStepNotices()
+    }),
+    mainView.subscribe(({ page }, before) => {
+      if (getPageKey(page) !== getPageKey(before.page)) clearPageNotices()
+    }),
+  )
+}
+
+/** Identifies a page, ignoring its URL state. Returns undefined while a run is shown. */
+function getPageKey(page: PageRoute | undefined): string | undefined {
+  if (page === undefined || page.kind === 'home') return page?.kind
+  return page.kind === 'lab' ? `${page.lab}/${page.id}` : formatPagePath(page)
+}
 
 /**
  * Keeps the URL and the session in sync, in both directions. Moving within a run replaces the current history entry.

@@ -4,7 +4,6 @@ import { distinctItems, withoutItem } from '../../engine/text/collections.ts'
 import { messageInSentence, say } from '../../narration/sentence.ts'
 import { findPseudocodeLine } from '../../narration/stepSentence.ts'
 import { formatFieldName } from '../../scene/fieldNames.ts'
-import { parsePseudocodeCondition } from './parseCondition.ts'
 import {
   createQuizChoiceForNode,
   describeStepTrigger,
@@ -13,6 +12,24 @@ import {
   type QuizContext,
   type QuizQuestionGenerator,
 } from './question.ts'
+
+/** The condition that a line of pseudocode tests or waits for. */
+interface PseudocodeCondition {
+  readonly keyword: 'if' | 'wait'
+  readonly text: string
+}
+
+const IF = /^(?:else )?if /
+
+/**
+ * Parses the condition of a pseudocode line. Only lines that begin with the keywords `if`, `else if` or `wait` have a
+ * condition. `test/unit/scene/condition.test.ts` fails if a line loses its keyword.
+ */
+export function parsePseudocodeCondition(line: string): PseudocodeCondition | undefined {
+  const keyword = IF.test(line) ? 'if' : line.startsWith('wait') ? 'wait' : undefined
+  const [text = ''] = line.replace(IF, '').split(/:(?: |$)/)
+  return keyword && { keyword, text }
+}
 
 /** Wrong choices are taken from the events within this many steps before and after the question. */
 const NEARBY_STEPS = 12

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { describeUnsolvedAttempt, hasLastingProgress } from '../../../src/app/lecture/activity/taskProgress.ts'
+import { describeUnsolvedAttempt, hasLastingProgress } from '../../../src/app/lecture/activity/LectureTaskPanel.tsx'
 
 test.each([
   [true, true, true],

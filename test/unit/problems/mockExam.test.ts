@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findStudyLinkOfProblemType } from '../../../src/app/practice/exam/findStudyLink.ts'
+import { findStudyLinkOfProblemType } from '../../../src/app/practice/exam/StudyLink.tsx'
 import { QUIZ_FORMATS } from '../../../src/problems/export/quizFormats.ts'
 import { generateProblemVariants } from '../../../src/problems/export/variants.ts'
 import { withoutProblemHints } from '../../../src/problems/hints.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parsePseudocodeCondition } from '../../../src/features/predict/parseCondition.ts'
+import { parsePseudocodeCondition } from '../../../src/features/predict/questionGenerators.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
 import { publicScenario, publicScenarioNames } from '../../support/scenarios.ts'

@@ -21,7 +21,18 @@ import { returnToLectureScreen } from '../lectureStore.ts'
 import { recordSolvedTask } from '../study/recordStudy.ts'
 import { TaskSettingControl } from './TaskSettingControl.tsx'
 import { describeTaskAttempt, showResultOfAttempt, showTaskSolution } from './taskAttempt.ts'
-import { describeUnsolvedAttempt, hasLastingProgress } from './taskProgress.ts'
+
+/** Whether a goal is met, and the student can meet the others one after another without losing it. */
+export const hasLastingProgress = ({ goals = [] }: LectureTask, verdicts: readonly TaskGoalVerdict[]): boolean =>
+  goals.every(({ ever }) => ever) && verdicts.some(({ met }) => met)
+
+/** Sums up a finished attempt that has not solved the task, unless a goal shows its own reason. */
+export function describeUnsolvedAttempt(task: LectureTask, verdicts: readonly TaskGoalVerdict[]): string | undefined {
+  if (verdicts.some(({ met, reason }) => !met && reason)) return undefined
+  return hasLastingProgress(task, verdicts)
+    ? 'You have met a goal. Continue with the next one.'
+    : 'This attempt does not meet every goal yet.'
+}
 
 interface TaskProps {
   readonly stop: LectureStop

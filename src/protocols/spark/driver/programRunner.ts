@@ -1,4 +1,5 @@
 import { millisecondsToMicroseconds } from '../../../engine/kernel/time.ts'
+import { ascendingBy } from '../../../engine/text/collections.ts'
 import type { SparkHandlerContext } from '../messages.ts'
 import { choosePartitionsForNextJob } from '../program/actions.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
@@ -6,10 +7,32 @@ import { getLineageAndNextAction, memoizeSparkComputation, memoKeyOfSparkRecords
 import type { Rdd, RddAction } from '../program/types.ts'
 import { SPARK_SIMULATION_WORK_COSTS, subtractFromSparkWorkBudget } from '../program/workBudget.ts'
 import { type SparkSettings, workBudgetForSparkHandler } from '../settings.ts'
-import { addSparkWarnings, type SparkDriverState, type SparkStage, type SparkTask } from '../state.ts'
+import { addSparkWarnings, rddBlockId, type SparkDriverState, type SparkStage, type SparkTask } from '../state.ts'
 import { findRunnableStages, runningSparkTasks, submitStages } from './dagScheduler.ts'
 import { countStagesLeftToRun, createJobStages, stagesOfSparkJob } from './stages.ts'
-import { findNextUnpersistCall, unpersistRdd } from './unpersist.ts'
+
+/** Returns the program's first call of `unpersist()` that the driver has not run yet. */
+const findNextUnpersistCall = ({ rdds, unpersistCounts }: SparkDriverState) =>
+  rdds
+    .flatMap((rdd) => (rdd.unpersistCalls ?? []).slice(unpersistCounts?.[rdd.id]).map((call) => ({ ...call, rdd })))
+    .sort(ascendingBy('rddCount'))[0]
+
+/** Forgets the cached partitions of an RDD, and tells their executors to drop them. It does not wait for a reply. */
+function unpersistRdd(state: SparkDriverState, rdd: Rdd, line: number, ctx: SparkHandlerContext): void {
+  const count = (state.unpersistCounts?.[rdd.id] ?? 0) + 1
+  state.unpersistCounts = { ...state.unpersistCounts, [rdd.id]: count }
+  const holders: string[] = []
+  for (let partition = 0; partition < rdd.partitions; partition++) {
+    const id = rddBlockId(rdd.id, partition)
+    const holder = state.cacheLocations[id]
+    if (holder !== undefined) holders.push(holder)
+    if (holder !== undefined || state.blockHistory[id] === 'lost') state.blockHistory[id] = 'unpersisted'
+    delete state.cacheLocations[id]
+  }
+  for (const executor of new Set(holders))
+    ctx.send(executor, { kind: 'removeRdd', application: state.application, rdd: rdd.id, count })
+  ctx.note?.({ kind: 'rddUnpersisted', rdd, line, cachedPartitions: holders.length })
+}
 
 /** The time between two steps of the program. It only keeps the steps apart on the timeline. */
 const PROGRAM_STEP_us = millisecondsToMicroseconds(100)

@@ -1,9 +1,16 @@
+import { encodeUtf8 } from '../../../engine/input/utf8.ts'
+import { isObjectOrArray } from '../../../engine/text/collections.ts'
 import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
-import { PARTITION_FILE_OVERHEAD_BYTES } from '../../hadoopSizes.ts'
+import { sumOverItems } from '../../collections.ts'
+import {
+  bytesIncludingHadoopLengthPrefix,
+  hadoopLengthPrefixBytes,
+  PARTITION_FILE_OVERHEAD_BYTES,
+} from '../../hadoopSizes.ts'
 import { parentPartitionsOf } from '../program/dependencies.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
 import { memoizeSparkComputation, memoKeyOfSparkRecords } from '../program/resultCache.ts'
-import type { Rdd, SparkProgram, SparkRecords } from '../program/types.ts'
+import type { Rdd, SparkProgram, SparkRecord, SparkRecords } from '../program/types.ts'
 import { SPARK_SIMULATION_WORK_COSTS, subtractFromSparkWorkBudget } from '../program/workBudget.ts'
 import {
   type RunningSparkTask,
@@ -14,7 +21,27 @@ import {
   shuffleFileId,
   type TaskReport,
 } from '../state.ts'
-import { sparkRecordsSizeInBytes } from './recordBytes.ts'
+
+function sizeOfValue(value: SparkRecord): number {
+  if (typeof value === 'number') return Number.isInteger(value) ? 4 : 8
+  if (typeof value === 'string') return bytesIncludingHadoopLengthPrefix(encodeUtf8(value).length)
+  if (!isObjectOrArray(value)) return 1
+  const items: SparkRecords = Array.isArray(value) ? value : Object.entries(value).flat()
+  return hadoopLengthPrefixBytes(items.length) + sumOverItems(items, sizeOfValue)
+}
+
+/**
+ * Returns the bytes that records would take in a file. A pair is stored as its key and its value, each with a length
+ * field.
+ */
+export function sparkRecordsSizeInBytes(records: SparkRecords): number {
+  let bytes = 0
+  for (const record of records) {
+    const fields: SparkRecords = Array.isArray(record) && record.length === 2 ? record : [record]
+    for (const field of fields) bytes += bytesIncludingHadoopLengthPrefix(sizeOfValue(field))
+  }
+  return bytes
+}
 
 const MAX_SAMPLE_RECORDS = 20
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { findLeastSimilarProblem } from '../../../../src/app/practice/leastSimilarProblem.ts'
+import { findLeastSimilarProblem } from '../../../../src/app/practice/NewProblemButton.tsx'
 import {
   findFinalTry,
   findMockExamProgress,
