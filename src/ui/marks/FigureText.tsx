@@ -3,6 +3,7 @@ import { firstTextThatFits } from '../../scene/graphics/firstTextThatFits.ts'
 import { type FigureFont, truncateTextToWidth, wrapText } from '../../scene/graphics/fitText.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
 import { TONES, type Tone } from '../../scene/graphics/tones.ts'
+import styles from './FigureText.module.css'
 
 export interface FigureTextProps extends Point, Omit<ComponentProps<'text'>, 'x' | 'y' | 'width' | 'children'> {
   /** A single text is truncated to `width`. Of several versions, the first that fits is drawn, or else none. */
@@ -27,8 +28,6 @@ export const IsFigureTextVisibleContext = createContext(true)
 const LINE_HEIGHT = 1.3
 /** The distance from the middle of a line to its baseline, as a share of the font size. */
 const BASELINE = 0.35
-/** Code appears as it was typed. */
-const CODE_STYLE = { fontVariantLigatures: 'none', whiteSpace: 'pre' } as const
 
 /** The text of a figure. `y` is the vertical center of its first line. */
 export function FigureText(props: FigureTextProps) {
@@ -53,7 +52,7 @@ export function FigureText(props: FigureTextProps) {
           fontSize={size}
           fontWeight={weight}
           fontFamily={font && `var(--font-${font})`}
-          style={font === 'code' ? CODE_STYLE : undefined}
+          className={font === 'code' ? `${styles.code} ${className ?? ''}` : className}
           textAnchor={anchor}
           strokeLinejoin={halo ? 'round' : undefined}
           {...halo}
