@@ -32,7 +32,7 @@ const BASELINE = 0.35
 /** The text of a figure. `y` is the vertical center of its first line. */
 export function FigureText(props: FigureTextProps) {
   const { x, y, text, width = Infinity, maxLines, size = 14, weight, font, tone = 'plain', ...others } = props
-  const { anchor, outline, hasBoldPrefix, ...attributes } = others
+  const { anchor, outline, hasBoldPrefix, className, ...attributes } = others
   if (!use(IsFigureTextVisibleContext)) return null
   const lines =
     typeof text === 'object'
