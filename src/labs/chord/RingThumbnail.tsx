@@ -1,46 +1,37 @@
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
-import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
-import { SvgGroupWithHiddenText, ThumbnailMessages } from '../../ui/stage/ThumbnailParts.tsx'
-import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { createStillSceneInput } from '../../scene/sceneInput.ts'
+import { SceneThumbnail } from '../../ui/stage/ThumbnailParts.tsx'
+import type { LabThumbnail } from '../lab.ts'
 import { RingFigure } from './components/ring/RingFigure.tsx'
-import { layOutChordRing } from './layout/ringShapes.ts'
+import { layOutRingNodes } from './layout/nodeShapes.ts'
+import type { ChordStageToggleValues } from './model/ringToggles.ts'
+import { buildChordScene } from './scene.ts'
 
-/**
- * The display options that are always off in a thumbnail. The other options (keys and key ranges) are on only if the
- * ring is small enough for the thumbnail to draw every node.
- */
-const TOGGLES = { pointers: false, route: false } as const
-const ZOOM = 0.55
-/** For a larger ring, the thumbnail shows an evenly spaced sample of the nodes. */
+/** The box is too low for cards or a panel. */
+const HEIGHT = 240
+/** For a larger ring, the thumbnail shows an evenly spaced sample of the nodes, without keys and key ranges. */
 const MAX_NODES = 64
 
-/** A small drawing of the ring without text. */
-function RingThumbnail({ frame, config, width, height }: LabThumbnailProps<ChordState, ChordConfig>) {
-  const layout = {
-    centre: { x: width / 2 + 6, y: height / 2 + 4 },
-    radius: Math.min(width, height) / 2 - 26,
-    size: 2 ** config.bits,
-    zoom: ZOOM,
-  }
-  const stride = Math.ceil(frame.addresses.length / MAX_NODES)
-  const isComplete = stride === 1
-  const all = layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, {
-    ...TOGGLES,
-    keys: isComplete,
-    ownership: isComplete,
-  })
-  const shapes = isComplete
-    ? all
-    : { ...all, nodes: all.nodes.filter(({ active }, i) => active || i % stride === 0), names: [] }
-  return (
-    <>
-      <SvgGroupWithHiddenText>
-        <RingFigure marks={shapes} />
-      </SvgGroupWithHiddenText>
-      <ThumbnailMessages messages={shapes.messages} />
-    </>
-  )
-}
-
-export default { lab: 'chord', Drawing: RingThumbnail } satisfies LabThumbnail<ChordState, ChordConfig>
+export default {
+  lab: 'chord',
+  Drawing({ frame, config, width, height }) {
+    const stride = Math.ceil(frame.addresses.length / MAX_NODES)
+    const box = { width: (width * HEIGHT) / height, height: HEIGHT }
+    const toggles = { neighbors: true, messages: true, keys: stride === 1, ownership: stride === 1 }
+    // Machine letters and replicas would be too small to see.
+    const plain = { ...config, virtualNodes: 1, replicas: 1 }
+    const { space, shapes, focus } = buildChordScene(
+      createStillSceneInput(frame, plain, box, toggles as ChordStageToggleValues),
+    )
+    const visible = shapes.viewport.visible.filter((index) => index % stride === 0)
+    const viewport = { ...shapes.viewport, visible, usesCanvas: false }
+    const nodes = layOutRingNodes(viewport, undefined, new Set(focus.nodes as DhtId[]), new Set(), [], undefined)
+    return (
+      <SceneThumbnail {...{ width, box }} scene={{ space, messages: shapes.messages }}>
+        <RingFigure marks={{ ...shapes, viewport, nodes, captions: [] }} />
+      </SceneThumbnail>
+    )
+  },
+} satisfies LabThumbnail<ChordState, ChordConfig>

@@ -1,15 +1,19 @@
 import { createArray, maxOverItems } from '../../engine/text/collections.ts'
 import { type DhtId, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
+import type { BezierCurve } from '../../scene/graphics/geometry.ts'
+import { interpolatePoints, rectCenteredAt } from '../../scene/graphics/geometry.ts'
+import type { RingCircle } from '../../scene/graphics/ringGeometry.ts'
+import { ringArcSvgPath } from '../../scene/graphics/ringGeometry.ts'
 import type { FigureColorName, FigurePoint, FigureShape, ProblemFigure } from '../figure.ts'
 import { drawFigureText } from '../figure.ts'
 import { drawFigureArrow, drawFigureArrowhead, formatSvgPathPoint, movePointToward } from '../figureArrow.ts'
 import { clockwiseIdDistance, type PracticeRing } from './ring.ts'
-import { type FigureCurve, pointAroundRing, type RingCircle } from './ringGeometry.ts'
 import {
   drawRingLabels,
   estimateRingLabelWidth,
   listPositionsBesideRing,
   listPositionsOnArrow,
+  pointAroundRing,
   type RingFigureLabel,
 } from './ringLabels.ts'
 import { spreadIdsToAvoidOverlap } from './spreadIdsToAvoidOverlap.ts'
@@ -57,7 +61,7 @@ const MIN_RADIUS = 162
 const BAND_WIDTH = 13
 const KEY_HEIGHT = 24
 const MAX_TICKS = 64
-const LEGEND_AREA = { x: 85, y: 11, width: 170, height: 22 }
+const LEGEND_AREA = { x: 0, width: 170, height: 22 }
 
 /** Draws a ring with ID 0 at the top and IDs increasing clockwise. Practice problems and exercises share it. */
 export function drawIdentifierRing(content: RingFigureContent): ProblemFigure {
@@ -71,7 +75,8 @@ export function drawIdentifierRing(content: RingFigureContent): ProblemFigure {
     [keys.map(({ id }) => id), (keyWidth * MIN_RADIUS) / (MIN_RADIUS + keyOffset) + 6],
     [ring.nodes, 2 * nodeRadius + 6],
   ])
-  const circle = { radius, center: radius + keyOffset + keyWidth / 2 + 15 }
+  const half = radius + keyOffset + keyWidth / 2 + 15
+  const circle = { radius, centre: { x: half, y: half } }
   const at = (id: DhtId, offset = 0) => pointAroundRing(circle, angleOf(id), offset)
   const tick = (id: DhtId, offset: number) => `M${formatSvgPathPoint(at(id, 9))}L${formatSvgPathPoint(at(id, offset))}`
   const ticks = createArray(size > MAX_TICKS ? 1 : size, (id) => tick(id, id % 8 === 0 ? 18 : 13))
@@ -91,24 +96,24 @@ export function drawIdentifierRing(content: RingFigureContent): ProblemFigure {
     ),
     { text: '0', tone: 'muted', positions: ring.nodes.includes(0) ? [] : [at(0, 32)] },
   ]
-  const keyBoxes = keys.map((key) => ({ ...key, ...at(key.id, keyOffset), width: keyWidth, height: KEY_HEIGHT }))
+  const keyBoxes = keys.map((key) => ({ ...key, box: rectCenteredAt(at(key.id, keyOffset), keyWidth, KEY_HEIGHT) }))
   const obstacles = [
-    ...nodes.map(({ id }) => ({ ...at(id), width: 2 * nodeRadius, height: 2 * nodeRadius })),
-    ...keyBoxes,
-    ...legend.map((_, i) => ({ ...LEGEND_AREA, y: LEGEND_AREA.y + 20 * i })),
+    ...nodes.map(({ id }) => rectCenteredAt(at(id), 2 * nodeRadius)),
+    ...keyBoxes.map(({ box }) => box),
+    ...legend.map((_, i) => ({ ...LEGEND_AREA, y: 20 * i })),
   ]
   const shapes: FigureShape[] = [
-    { kind: 'circle', x: circle.center, y: circle.center, radius, stroke: 'track', strokeWidth: BAND_WIDTH },
+    { kind: 'circle', ...circle.centre, radius, stroke: 'track', strokeWidth: BAND_WIDTH },
     ...ranges.map((range): FigureShape => {
       const [start, end] = anglesOf(range)
-      const d = arcPath(circle, start, end > start ? end : start + 2 * Math.PI)
+      const d = ringArcSvgPath(circle, start, end > start ? end - start : 2 * Math.PI)
       return { kind: 'path', d, stroke: range.tone, strokeWidth: BAND_WIDTH }
     }),
     { kind: 'path', d: ticks.join(''), stroke: 'muted', strokeWidth: 0.75 },
-    ...keyBoxes.flatMap(({ id, tone, x, y, width, height }): FigureShape[] => [
+    ...keyBoxes.flatMap(({ id, tone, box }): FigureShape[] => [
       { kind: 'path', d: tick(id, keyOffset), stroke: tone, strokeWidth: 1.5 },
-      { kind: 'box', x: x - width / 2, y: y - height / 2, width, height, fill: 'paper', stroke: tone },
-      drawFigureText(x, y, id, { tone, isBold: true }),
+      { kind: 'box', ...box, fill: 'paper', stroke: tone },
+      drawFigureText(at(id, keyOffset).x, at(id, keyOffset).y, id, { tone, isBold: true }),
     ]),
     ...searches.flatMap((search) => drawSearch(circle, ...anglesOf(search), nodeRadius)),
     ...arrows.flatMap(({ curve: { from, control, to }, tone }) =>
@@ -128,7 +133,7 @@ export function drawIdentifierRing(content: RingFigureContent): ProblemFigure {
     }),
     ...legend.map(({ text, tone }, i) => drawFigureText(2, 12 + 20 * i, text, { tone, size: 15, anchor: 'start' })),
   ]
-  return { width: 2 * circle.center, height: 2 * circle.center, description, shapes }
+  return { width: 2 * half, height: 2 * half, description, shapes }
 }
 
 /** Keeps all IDs to scale, unless two shapes of one kind would overlap. Each kind has its IDs and its width. */
@@ -143,23 +148,17 @@ function spreadIfCrowded(size: number, kinds: readonly (readonly [ids: readonly 
   return spreadIdsToAvoidOverlap(new Map([[0, 0], ...widths]), size, MIN_RADIUS)
 }
 
-/** Returns a clockwise arc on the ring. It has two halves, because one SVG arc cannot be a full circle. */
-function arcPath(circle: RingCircle, start: number, end: number): string {
-  const points = [start, (start + end) / 2, end].map((angle) => formatSvgPathPoint(pointAroundRing(circle, angle)))
-  return `M${points.join(`A${circle.radius} ${circle.radius} 0 0 1 `)}`
-}
-
 /** Returns a curve that bends toward the center. A wrong arrow bends more, so that it cannot hide a correct arrow. */
 function curveBetween(
-  { center, radius }: RingCircle,
+  { centre, radius }: RingCircle,
   from: FigurePoint,
   to: FigurePoint,
   isWrong: boolean,
   inset: number,
-): FigureCurve {
-  const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }
-  const nearness = Math.hypot(middle.x - center, middle.y - center) / radius
-  const control = movePointToward(middle, { x: center, y: center }, (isWrong ? 100 : 55) * nearness)
+): BezierCurve {
+  const middle = interpolatePoints(from, to, 0.5)
+  const nearness = Math.hypot(middle.x - centre.x, middle.y - centre.y) / radius
+  const control = movePointToward(middle, centre, (isWrong ? 100 : 55) * nearness)
   return { from: movePointToward(from, control, inset), control, to: movePointToward(to, control, inset) }
 }
 
@@ -170,7 +169,7 @@ function drawSearch(circle: RingCircle, start: number, end: number, nodeRadius: 
   const dot: FigureShape = { kind: 'circle', ...from, radius: 5, fill: 'paper', stroke: 'ink', strokeWidth: 2 }
   if (beforeNode(16) < start) return [dot]
   return [
-    { kind: 'path', d: arcPath(circle, start, beforeNode(10)), stroke: 'ink', strokeWidth: 2 },
+    { kind: 'path', d: ringArcSvgPath(circle, start, beforeNode(10) - start), stroke: 'ink', strokeWidth: 2 },
     drawFigureArrowhead(pointAroundRing(circle, beforeNode(2)), pointAroundRing(circle, beforeNode(10)), 'ink'),
     dot,
   ]

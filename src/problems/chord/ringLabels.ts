@@ -1,14 +1,18 @@
 import { sumOverItems } from '../../protocols/collections.ts'
+import type { BezierCurve, PixelRect } from '../../scene/graphics/geometry.ts'
+import { distance, pointOnCurve, rectCenteredAt } from '../../scene/graphics/geometry.ts'
+import { LabelPlacer } from '../../scene/graphics/labelPlacer.ts'
+import type { RingCircle } from '../../scene/graphics/ringGeometry.ts'
+import { ringPointAtAngle } from '../../scene/graphics/ringGeometry.ts'
 import type { FigureColorName, FigurePoint, FigureShape } from '../figure.ts'
 import { drawFigureText } from '../figure.ts'
-import { movePointToward } from '../figureArrow.ts'
-import {
-  type CenteredFigureRectangle,
-  doFigureRectanglesOverlap,
-  type FigureCurve,
-  pointAroundRing,
-  type RingCircle,
-} from './ringGeometry.ts'
+import { movePointToward, roundFigureCoordinate } from '../figureArrow.ts'
+
+/** Returns the point that lies `offset` outside the ring, rounded like all coordinates of a problem's figure. */
+export function pointAroundRing(circle: RingCircle, angle: number, offset = 0): FigurePoint {
+  const { x, y } = ringPointAtAngle(circle, angle, offset)
+  return { x: roundFigureCoordinate(x), y: roundFigureCoordinate(y) }
+}
 
 export interface RingFigureLabel {
   readonly text: string
@@ -48,32 +52,26 @@ export function listPositionsBesideRing(
 }
 
 /** Returns positions on an arrow. The label of a short arrow would hide it, so that label moves toward the center. */
-export function listPositionsOnArrow({ center }: RingCircle, { from, control, to }: FigureCurve): FigurePoint[] {
-  const isShort = Math.hypot(to.x - from.x, to.y - from.y) < 130
-  return [0.5, 0.35, 0.65, 0.22, 0.78].map((t) => {
-    const along = (axis: 'x' | 'y') => (1 - t) ** 2 * from[axis] + 2 * t * (1 - t) * control[axis] + t ** 2 * to[axis]
-    return movePointToward({ x: along('x'), y: along('y') }, { x: center, y: center }, isShort ? 36 : 0)
-  })
+export function listPositionsOnArrow({ centre }: RingCircle, curve: BezierCurve): FigurePoint[] {
+  const shift = distance(curve.from, curve.to) < 130 ? 36 : 0
+  return [0.5, 0.35, 0.65, 0.22, 0.78].map((t) => movePointToward(pointOnCurve(curve, t), centre, shift))
 }
 
 /** Draws each label at its first free position. A label that fits nowhere is omitted. */
 export function drawRingLabels(
-  { center }: RingCircle,
+  { centre }: RingCircle,
   labels: readonly RingFigureLabel[],
-  obstacles: readonly CenteredFigureRectangle[],
+  obstacles: readonly PixelRect[],
 ): FigureShape[] {
-  const occupied = [...obstacles]
-  const isFree = (area: CenteredFigureRectangle) =>
-    Math.abs(area.x - center) <= center - area.width / 2 &&
-    !occupied.some((other) => doFigureRectanglesOverlap(area, other))
+  const placer = new LabelPlacer(obstacles)
   return labels.flatMap(({ text, tone, positions }): FigureShape[] => {
-    const width = estimateRingLabelWidth(text)
-    const area = positions.map((position) => ({ ...position, width, height: LABEL_HEIGHT })).find(isFree)
-    if (area === undefined) return []
-    occupied.push(area)
-    return [
-      { kind: 'box', ...area, x: area.x - width / 2, y: area.y - LABEL_HEIGHT / 2, fill: 'paper' },
-      drawFigureText(area.x, area.y, text, { tone }),
-    ]
+    const candidates = positions.map((at) => ({
+      ...rectCenteredAt(at, estimateRingLabelWidth(text), LABEL_HEIGHT),
+      at,
+    }))
+    const placed = placer.place(candidates, ({ x, width }) => x >= 0 && x + width <= 2 * centre.x)
+    if (placed === undefined) return []
+    const { at, ...box } = placed
+    return [{ kind: 'box', ...box, fill: 'paper' }, drawFigureText(at.x, at.y, text, { tone })]
   })
 }

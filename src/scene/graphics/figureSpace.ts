@@ -75,3 +75,9 @@ export const toFigurePoint = ({ origin, zoom }: FigureSpace, { x, y }: Point): P
   x: (x - origin.x) / zoom,
   y: (y - origin.y) / zoom,
 })
+
+/** Converts a position in figure units to screen pixels in the box. */
+export const toScreenPoint = ({ origin, zoom }: FigureSpace, { x, y }: Point): Point => ({
+  x: origin.x + x * zoom,
+  y: origin.y + y * zoom,
+})

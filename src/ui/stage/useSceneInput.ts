@@ -16,7 +16,7 @@ export function useSceneInput<State, Config, Toggle extends string>(
   opened: LoadedRun<State, Config>,
   { area, chosen, selected, toggles }: StageState<Toggle>,
   frame = opened.frame,
-): SceneInput<State, Config, Toggle> {
+): SceneInput<State, Config, Toggle | 'table'> {
   const steppingMode = useSteppingMode()
   const targetKeyStep = useTargetKeyStep()
   const task = useLectureTask()

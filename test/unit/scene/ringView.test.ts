@@ -1,12 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type RingLayout, ringIdAtPoint, ringPointAtId } from '../../../src/labs/dht/ring/ringGeometry.ts'
-import {
-  ringLabelPosition,
-  ringLabelsOverlap,
-  selectNodesToLabelOnRing,
-} from '../../../src/labs/dht/ring/ringLabels.ts'
+import { layOutRingNodeLabel, selectNodesToLabelOnRing } from '../../../src/labs/dht/ring/ringLabels.ts'
 import { successorPointerPoints } from '../../../src/labs/dht/ring/ringPointers.ts'
+import { getRingMarkSizes } from '../../../src/labs/dht/ring/ringSizes.ts'
 import { layOutRingTicks } from '../../../src/labs/dht/ring/ringTicks.ts'
 import {
   adjustCameraToResizedRing,
@@ -19,10 +15,12 @@ import {
 } from '../../../src/labs/dht/ring/ringViewport.ts'
 import { isPointInBounds, viewportBounds } from '../../../src/scene/graphics/camera.ts'
 import { DEFAULT_CAMERA } from '../../../src/scene/graphics/defaultCamera.ts'
-import { distance } from '../../../src/scene/graphics/geometry.ts'
+import { distance, rectsOverlap } from '../../../src/scene/graphics/geometry.ts'
+import type { RingLayout } from '../../../src/scene/graphics/ringGeometry.ts'
+import { ringIdAtPoint, ringPointAtId } from '../../../src/scene/graphics/ringGeometry.ts'
 
 const size = 2 ** 20
-const layout: RingLayout = { centre: { x: 400, y: 300 }, radius: 240, size, zoom: 1 }
+const layout = { centre: { x: 400, y: 300 }, radius: 240, size, sizes: getRingMarkSizes({ zoom: 1 }) }
 const stage = { width: 800, height: 600 }
 
 const ids = fc
@@ -48,7 +46,7 @@ describe('a zoomed ring', () => {
         const [home, at] = [ringPointAtId(layout, id), ringPointAtId(zoomed, id)]
         expect(at.x).toBeCloseTo(home.x * seen.k + seen.x, 4)
         expect(at.y).toBeCloseTo(home.y * seen.k + seen.y, 4)
-        expect(zoomed.zoom).toBe(layout.zoom)
+        expect(zoomed.sizes).toBe(layout.sizes)
         expect(zoomed.unzoomedRadius).toBe(layout.radius)
       }),
     )
@@ -164,12 +162,12 @@ describe('node labels', () => {
         const zoomed = zoomRingLayout(layout, { k, x: 0, y: 0 })
         const showsLabel = selectNodesToLabelOnRing(zoomed, sorted)
         expect(showsLabel(0)).toBe(true)
-        const labels = sorted.flatMap((id, i) => (showsLabel(i) ? [{ id, at: ringLabelPosition(zoomed, id, 8) }] : []))
+        const labels = sorted.flatMap((id, i) => (showsLabel(i) ? [layOutRingNodeLabel(zoomed, id, 8)] : []))
         for (const [i, label] of labels.entries()) {
           const next = labels[(i + 1) % labels.length] as (typeof labels)[number]
           if (next === label) continue
           pairs++
-          expect(ringLabelsOverlap(label, next, 1)).toBe(false)
+          expect(rectsOverlap(label, next)).toBe(false)
         }
       }),
     )
@@ -217,7 +215,7 @@ test('a successor arrow of any length points at its target, even where the figur
   tags: ['slow'],
 }, () => {
   const bounds = viewportBounds({ width: 900, height: 552 })
-  const layout = { centre: { x: 450, y: 276 }, radius: 242, size: 64, zoom: 1, bounds }
+  const layout = { centre: { x: 450, y: 276 }, radius: 242, size: 64, bounds }
   const misses = []
   for (let from = 0; from < 64; from++) {
     for (let span = 3; span < 62; span++) {
@@ -235,7 +233,6 @@ describe('the pointer of a node that is its own successor', () => {
     centre: { x: 400, y: 200 },
     radius: 140,
     size: 64,
-    zoom: 1,
     bounds: viewportBounds({ width: 800, height: 384 }),
   }
   const pointsOf = (id: number) => successorPointerPoints(low, id, id, 18, 18)

@@ -2,19 +2,19 @@ import type { RunMeasure } from '../../../narration/story/labStory.ts'
 import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import { FactNumber } from '../../../ui/stage/FactNumber.tsx'
 import { layOutOutcomeNotes } from '../layout/outcomeNotes.ts'
-import type { ChordRingShapes } from '../layout/ringShapes.ts'
 import type { RingAsideLayout } from '../layout/stageLayout.ts'
+import type { ChordScene } from '../scene.ts'
 import styles from './ChordStage.module.css'
 
 interface ChordOutcomeNotesProps {
   facts: readonly RunMeasure[]
-  shapes: ChordRingShapes
+  scene: ChordScene
   aside: RingAsideLayout
 }
 
 /** Explains the evidence on a broken ring. The numbers are those of the outcome's table. */
-export function ChordOutcomeNotes({ facts, shapes, aside }: ChordOutcomeNotesProps) {
-  const notes = layOutOutcomeNotes(facts, shapes, aside)
+export function ChordOutcomeNotes({ facts, scene, aside }: ChordOutcomeNotesProps) {
+  const notes = layOutOutcomeNotes(facts, scene, aside)
   return (
     <>
       <ul className={styles.notes} data-outcome-notes>

@@ -1,5 +1,6 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
+import type { VisibleLookupPaths } from '../model/lookupComparison.ts'
 import {
   type ChordLookupProgress,
   formatLookupProgress,
@@ -10,7 +11,7 @@ import { countNodesWithStatus } from '../model/ringSnapshot.ts'
 import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 import styles from './LookupPathComparisonPanel.module.css'
 import { MeanHopsPlot } from './MeanHopsPlot.tsx'
-import { useVisibleLookupPaths, type VisibleLookupPaths } from './useVisibleLookupPaths.ts'
+import { useVisibleLookupPaths } from './useVisibleLookupPaths.ts'
 
 /** The number of nodes shown at the start and at the end of a long path. */
 const HEAD_NODES = 5

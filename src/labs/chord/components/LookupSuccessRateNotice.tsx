@@ -2,6 +2,7 @@ import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import type { ChordLookupStatistics } from '../../../protocols/chord/checks/lookupStatistics.ts'
 import { type ChordSettings, chordSettingsOf } from '../../../protocols/chord/settings.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
+import { usePermissions } from '../../../ui/page/usePermissions.ts'
 import { getLookupStatistics } from '../model/lookupStatistics.ts'
 import { formatRingCount, formatRingMembers } from '../model/ringCycles.ts'
 import { countNodesWithStatus } from '../model/ringSnapshot.ts'
@@ -20,6 +21,7 @@ interface LookupSuccessRateNoticeProps {
 
 /** Shows how many nodes are down and what percentage of lookups still reach the correct node (CS162 slide 30). */
 export function LookupSuccessRateNotice({ frame, scenario, broken = false }: LookupSuccessRateNoticeProps) {
+  const { canInspect } = usePermissions()
   const down = countNodesWithStatus(frame, 'crashed')
   if (down === 0) return null
   const reach = getLookupStatistics(frame, scenario)
@@ -36,15 +38,17 @@ export function LookupSuccessRateNotice({ frame, scenario, broken = false }: Loo
             <span className={styles.members}>{formatRingMembers(frame)}</span>
           </>
         ) : (
-          <span className={styles.experiment}>
-            {'; '}
-            <a
-              href={experimentUrl(scenario, members, down)}
-              title="Open an experiment that measures lookups in many rings with crashed nodes, using finger tables and timeouts"
-            >
-              run the experiment
-            </a>
-          </span>
+          canInspect && (
+            <span>
+              {'; '}
+              <a
+                href={experimentUrl(scenario, members, down)}
+                title="Open an experiment that measures lookups in many rings with crashed nodes, using finger tables and timeouts"
+              >
+                run the experiment
+              </a>
+            </span>
+          )
         )}
       </span>
       <span title={`${describeHowLookupsWereSampled(reach)} (${describeChordRoutingSettings(settings)})`}>

@@ -1,7 +1,5 @@
 import { useSetViewToggle, useView } from '../../../store/view.ts'
-
-/** Selects which of two compared lookups are drawn. The default is both. */
-export type VisibleLookupPaths = 'first' | 'second' | 'both'
+import type { VisibleLookupPaths } from '../model/lookupComparison.ts'
 
 const TOGGLES = ['first path', 'second path'] as const
 

@@ -35,12 +35,14 @@ export function withFirstLiveSuccessorArrows(shapes: ChordRingShapes, frame: Cho
 export function withFallbackArrows(shapes: ChordRingShapes, frame: ChordFrame): ChordRingShapes {
   // The arrows would cover the hops of a request.
   if (areRingNodesDrawnAsDots(frame.addresses.length) || shapes.route.length > 0) return shapes
-  const { layout } = shapes.scene
-  const radiusOf = createRingNodeRadiusGetter(shapes.nodes, layout.zoom)
+  const { layout } = shapes.viewport
+  const radiusOf = createRingNodeRadiusGetter(shapes.nodes)
   const fallbacks = listFallbacks(frame).filter(([from, to]) => from !== to)
   const arrows = fallbacks.map(([from, to]): FingerArrow => {
     const curve = curveAcrossRing(layout, from, to, radiusOf(from), radiusOf(to))
-    return { from, to, curve, range: undefined, label: 'fallback', tone: 'selected' }
+    // Two nodes that fall back on each other share one line, which needs only one label.
+    const isReverse = from > to && fallbacks.some(([a, b]) => a === to && b === from)
+    return { from, to, curve, range: undefined, label: isReverse ? '' : 'fallback', tone: 'selected' }
   })
   const ends = new Set(fallbacks.flat())
   const nodes = shapes.nodes.map((node) => ({ ...node, active: node.active || ends.has(node.id) }))
@@ -60,8 +62,8 @@ export function describeFirstLiveSuccessors(frame: ChordFrame): string {
 }
 
 /** Returns a function that lays out an additional successor pointer between two nodes of the ring. */
-export function createSuccessorArrowBuilder({ nodes, scene: { layout } }: ChordRingShapes) {
-  const radiusOf = createRingNodeRadiusGetter(nodes, layout.zoom)
+export function createSuccessorArrowBuilder({ nodes, viewport: { layout } }: ChordRingShapes) {
+  const radiusOf = createRingNodeRadiusGetter(nodes)
   return (name: string, tone: RingPointerArrow['tone'], from: DhtId, to: DhtId): RingPointerArrow => {
     const points = successorPointerPoints(layout, from, to, radiusOf(from), radiusOf(to))
     return { name, kind: 'successor', tone, from, to, points, path: smoothPathThrough(points) }

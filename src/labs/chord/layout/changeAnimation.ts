@@ -1,5 +1,5 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
+import type { RingLayout } from '../../../scene/graphics/ringGeometry.ts'
 import type { ChordFrame } from '../typedRun.ts'
 
 /** The keys that the last step transferred from one node to another. */

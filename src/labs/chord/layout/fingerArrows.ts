@@ -2,7 +2,7 @@ import { isNodeCrashed, isNodeUp } from '../../../engine/kernel/world.ts'
 import { distinctItems, withoutItem } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type BezierCurve, distance } from '../../../scene/graphics/geometry.ts'
-import { clockwiseAngle, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
+import { clockwiseAngle, ringPointAtId } from '../../../scene/graphics/ringGeometry.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import { curveAcrossRing } from '../../dht/ring/ringPointers.ts'
 import {
@@ -28,6 +28,9 @@ export interface FingerArrow {
   readonly range: FingerIndexRange | undefined
   /** The finger numbers, such as "fingers 0 to 4". Empty for an old arrow. */
   readonly label: string
+  /** The label of several fingers without its noun, such as "0 to 4". */
+  readonly numbers?: string | undefined
+  readonly isFirstSuccessor?: boolean
   readonly curve: BezierCurve
   /** Whether the current search has rejected the finger, because it points past the key. */
   readonly isPastKey?: boolean
@@ -39,7 +42,7 @@ export interface FingerArrow {
   readonly tone: 'plain' | 'new' | 'old' | 'faint' | 'test' | 'selected' | 'wrong'
 }
 
-/** On a ring with many nodes, a finger arrow shorter than this is not drawn. In pixels before zoom. */
+/** On a ring with many nodes, a finger arrow shorter than this is not drawn. */
 const MIN_FINGER_LENGTH = 26
 /** How far the long fingers on each side of an arriving hop bend, to leave space for it and for the next message. */
 const BEND_AROUND_HOP = { before: 0.1, after: 0.38 } as const
@@ -69,13 +72,15 @@ export function layOutFingerArrows(
     if (previous === undefined) return BEND_AROUND_CAPTION
     return BEND_AROUND_HOP[angle >= clockwiseAngle(layout, id, previous) ? 'after' : 'before']
   }
-  const minLength = areRingNodesDrawnAsDots(snapshot.ids.length) ? MIN_FINGER_LENGTH * layout.zoom : 0
+  const minLength = areRingNodesDrawnAsDots(snapshot.ids.length) ? MIN_FINGER_LENGTH : 0
   const arrowTo = (to: DhtId, tone: FingerArrow['tone'], range?: FingerIndexRange): FingerArrow[] => {
     const curve = clip(curveAcrossRing(layout, id, to, radiusOf(id), radiusOf(to), bendOf(to)))
     if (curve === undefined || distance(ringPointAtId(layout, id), ringPointAtId(layout, to)) <= minLength) return []
-    const noun = range?.first === range?.last ? 'finger' : 'fingers'
-    const label = range ? `${noun} ${formatFingerNumberRange(range, getFirstFingerNumber(frame))}` : ''
-    return [{ from: id, to, range, label, curve, tone }]
+    if (!range) return [{ from: id, to, range, label: '', curve, tone }]
+    const numbers = formatFingerNumberRange(range, getFirstFingerNumber(frame))
+    const labels =
+      range.first === range.last ? { label: `finger ${numbers}` } : { label: `fingers ${numbers}`, numbers }
+    return [{ from: id, to, range, ...labels, curve, tone }]
   }
   const rows = buildFingerRows(id, state, focus, Math.log2(layout.size))
   const toneOf = (to: DhtId) => (frame.last?.kind === 'crash' && frame.last.node === to ? 'wrong' : 'plain')
@@ -92,7 +97,12 @@ export function layOutStaleFingerArrows(ring: RingWithPositionedNodes, id: DhtId
   const { stale } = buildFingerTableModel(ring.frame, ring.focus, id, Math.log2(ring.layout.size))
   return layOutFingerArrows(ring, id)
     .filter(({ range }) => range && stale.has(range.first))
-    .map((arrow) => ({ ...arrow, tone: 'wrong', label: `${arrow.label} (stale)` }))
+    .map((arrow) => ({
+      ...arrow,
+      tone: 'wrong',
+      label: `${arrow.label} (stale)`,
+      numbers: arrow.numbers && `${arrow.numbers} (stale)`,
+    }))
 }
 
 /** Lays out one numbered arrow to each entry of a node's successor list, and an old arrow to each removed entry. */
@@ -111,6 +121,7 @@ export function layOutSuccessorListArrows(
       to,
       range: undefined,
       label: number === 0 ? '' : `successor ${number}`,
+      isFirstSuccessor: number === 1,
       curve: curveAcrossRing(layout, id, to, radiusOf(id), radiusOf(to)),
       tone: number === 0 ? 'old' : isNodeCrashed(frame, to) ? 'wrong' : liveTone,
     }

@@ -1,6 +1,6 @@
 import { sumOfField } from '../../../protocols/collections.ts'
+import type { Size } from '../../../scene/graphics/figureSpace.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { type FingerIndexRange, type FingerRow, isFingerChanged } from '../model/fingerRows.ts'
 import type { FingerCheckResult } from '../model/fingerSearch.ts'
 import { type FingerTableModel, fingerRangesOverlap } from '../model/fingerTable.ts'
@@ -55,7 +55,7 @@ export const getPreferredFingerRowsHeight = (table: FingerTableModel): number =>
  */
 export function layOutFingerTable(
   table: FingerTableModel,
-  { width, height }: ElementSize,
+  { width, height }: Size,
   hasIntervals = true,
 ): FingerTableLayout {
   const bits = table.rows.length

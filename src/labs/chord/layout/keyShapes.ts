@@ -3,14 +3,8 @@ import { keysTransferredByMessage } from '../../../protocols/chord/state.ts'
 import { type DhtId, inHalfOpenInterval } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { distance, type Point } from '../../../scene/graphics/geometry.ts'
-import {
-  clockwiseAngle,
-  keyRangeBandSvgPath,
-  type RingLayout,
-  ringAngleAtId,
-  ringPointAtAngle,
-  ringPointAtId,
-} from '../../dht/ring/ringGeometry.ts'
+import { clockwiseAngle, ringAngleAtId, ringPointAtAngle, ringPointAtId } from '../../../scene/graphics/ringGeometry.ts'
+import { keyRangeBandSvgPath } from '../../dht/ring/ringSizes.ts'
 import { getChordQueryFromMessage } from '../model/getChordQueryFromMessage.ts'
 import { findOpeningRequest } from '../model/lookupDistances.ts'
 import { getKeyRangeStart, listStoredRingKeys } from '../model/ringSnapshot.ts'
@@ -116,7 +110,7 @@ export function layOutRingKeys(
   const circles = nodes.filter(({ hasLabelInside }) => hasLabelInside)
   return Array.from(tones, ([key, tone]) => {
     const onRing = ringPointAtId(layout, key)
-    const clearance = 6 * layout.zoom
+    const clearance = 6
     const node = circles.find(({ at, radius }) => distance(at, onRing) < radius + clearance)
     if (!node) return { key, tone, at: onRing }
     const depth = node.radius + clearance - distance(node.at, onRing)
@@ -127,8 +121,5 @@ export function layOutRingKeys(
   })
 }
 
-/** Returns half the width of a key's diamond in pixels. The diamonds are smaller on a ring with many keys. */
-export const keyDiamondRadius = (keyCount: number, { zoom }: RingLayout): number => (keyCount > 80 ? 3 : 6) * zoom
-
-export const createDiamondSvgPath = ({ x, y }: Point, radius: number): string =>
-  `M${x} ${y - radius}l${radius} ${radius}l${-radius} ${radius}l${-radius} ${-radius}z`
+/** Returns half the width of a key's diamond. The diamonds are smaller on a ring with many keys. */
+export const keyDiamondRadius = (keyCount: number): number => (keyCount > 80 ? 3 : 6)

@@ -3,20 +3,21 @@ import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordRoutingMethod } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { curveToSvgPath, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
-import { clockwiseAngle, type RingLayout, ringAngleAtId, ringPointAtAngle } from '../../dht/ring/ringGeometry.ts'
+import type { RingLayout } from '../../../scene/graphics/ringGeometry.ts'
+import { clockwiseAngle, ringAngleAtId, ringPointAtAngle } from '../../../scene/graphics/ringGeometry.ts'
 import {
   curveAcrossRing,
   distanceFromRingToFigureEdge,
   ringMessageCurve,
   smoothPathThrough,
 } from '../../dht/ring/ringPointers.ts'
-import type { VisibleLookupPaths } from '../components/useVisibleLookupPaths.ts'
+import type { VisibleLookupPaths } from '../model/lookupComparison.ts'
 import { getLookupLineStyle, type SameKeyLookupPair } from '../model/lookupComparison.ts'
 import { samplePointsOnCurve } from './captionPlacement.ts'
 
 const SAMPLES = 24
 
-/** Half the height of a hop's number label, including its outline, in pixels before zoom. */
+/** Half the height of a hop's number label, including its outline. */
 const HOP_NUMBER_HALF_HEIGHT = 11
 
 /**
@@ -24,17 +25,14 @@ const HOP_NUMBER_HALF_HEIGHT = 11
  * is the outermost point, where the hop's number appears.
  */
 function layOutHopArcOutsideRing(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number) {
-  const { radius, zoom } = layout
+  const { radius } = layout
   const span = clockwiseAngle(layout, from, to)
   const start = ringAngleAtId(layout, from)
   const cut = (r: number) => Math.min((0.75 * r) / radius, span / 4) / span
-  const [first, last] = [cut(rFrom + 1), 1 - cut(rTo + 5 * zoom)]
-  const tallest = Math.max(rFrom, rTo) + (20 + 12 * Math.min(1, span / (Math.PI / 3))) * zoom
+  const [first, last] = [cut(rFrom + 1), 1 - cut(rTo + 5)]
+  const tallest = Math.max(rFrom, rTo) + (20 + 12 * Math.min(1, span / (Math.PI / 3)))
   // Limit the height so that the hop's number stays inside the figure.
-  const height = Math.min(
-    tallest,
-    distanceFromRingToFigureEdge(layout, start + span / 2) - HOP_NUMBER_HALF_HEIGHT * zoom,
-  )
+  const height = Math.min(tallest, distanceFromRingToFigureEdge(layout, start + span / 2) - HOP_NUMBER_HALF_HEIGHT)
   const at = (t: number) => {
     const lift = Math.sin(Math.PI * t) ** 0.7
     const foot = 0.7 * (rFrom * (1 - t) + rTo * t)

@@ -24,18 +24,18 @@ import {
   messageLabelWidth,
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
-import { messagesByImportance } from '../../../scene/visibleMessages.ts'
-import type { ForwardedRequestHop } from '../../dht/ring/requestRoute.ts'
 import {
   clockwiseAngle,
-  KEY_RANGE_BAND_WIDTH,
   ringAngleAtId,
   ringIdAtPoint,
   ringPointAtAngle,
   ringPointAtId,
-} from '../../dht/ring/ringGeometry.ts'
+} from '../../../scene/graphics/ringGeometry.ts'
+import { messagesByImportance } from '../../../scene/visibleMessages.ts'
+import type { ForwardedRequestHop } from '../../dht/ring/requestRoute.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import { hopCurveAcrossRing, RING_MESSAGE_CURVATURES, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
+import { KEY_RANGE_BAND_WIDTH } from '../../dht/ring/ringSizes.ts'
 import { getChordQueryFromMessage } from '../model/getChordQueryFromMessage.ts'
 import { type RingWithPositionedNodes, squareAroundRingNode } from './nodeShapes.ts'
 
@@ -43,10 +43,11 @@ import { type RingWithPositionedNodes, squareAroundRingNode } from './nodeShapes
 export interface ChordMessageShape extends MessageDrawingModel {
   readonly from: DhtId
   readonly to: DhtId
+  readonly kind: ChordMessage['kind']
   /** The number of this hop, if the message is a user's request that the step has just sent on. */
   readonly hop?: number | undefined
   /** The finger that the hop follows, such as "finger 3". */
-  readonly finger?: string | undefined
+  readonly reason?: string | undefined
 }
 
 /** A hop that a lookup or join has already taken. */
@@ -64,9 +65,9 @@ export interface CompletedHopArrow {
   readonly label?: string
 }
 
-/** The shortest hop between two dots that gets an arrow, in pixels before zoom. */
+/** The shortest hop between two dots that gets an arrow. */
 const MIN_ARROW_LENGTH = 64
-/** The distances of a scallop's ends and of its control points from the ring, in pixels before zoom. */
+/** The distances of a scallop's ends and of its control points from the ring. */
 const SCALLOP_DEPTH = { ends: 9, min: 24, max: 38 } as const
 const MIN_GAP_FOR_HOP = 24
 
@@ -76,10 +77,10 @@ export function layOutCompletedHopArrows(
   hops: readonly ForwardedRequestHop[],
   isNumbered: boolean,
 ): CompletedHopArrow[] {
-  const { radius, zoom } = layout
+  const { radius } = layout
   const isToSuccessor = ({ from, to }: ForwardedRequestHop) => frame.state(from)?.successor === to
   const isWalk = hops.filter(isToSuccessor).length > hops.length / 2
-  const maxLength = isWalk ? radius : MIN_ARROW_LENGTH * zoom
+  const maxLength = isWalk ? radius : MIN_ARROW_LENGTH
   // The pointers are worth naming once the route has followed both kinds.
   // An iterative lookup follows the pointers of other nodes than its sender.
   const isMixed = hops.some(isToSuccessor) && !isWalk && hops[0]?.from !== hops[1]?.from
@@ -96,13 +97,13 @@ export function layOutCompletedHopArrows(
     const [from, to] = [hop.from as DhtId, hop.to as DhtId]
     const [start, span] = [ringAngleAtId(layout, from), clockwiseAngle(layout, from, to)]
     const isScallop = areRingNodesDrawnAsDots(snapshot.ids.length) && span * radius < maxLength
-    const inside = (t: number, depth: number) => ringPointAtAngle(layout, start + t * span, -depth * zoom)
+    const inside = (t: number, depth: number) => ringPointAtAngle(layout, start + t * span, -depth)
     const { ends, min, max } = SCALLOP_DEPTH
-    const depth = Math.min(max, min + (span * radius) / (4 * zoom), radius / (4 * zoom))
+    const depth = Math.min(max, min + (span * radius) / 4, radius / 4)
     const across = hopCurveAcrossRing(layout, from, to, radiusOf(from), radiusOf(to))
     // Between nodes that nearly touch, the usual curve is shorter than its arrowhead.
-    const isCramped = !isScallop && span > 0 && span * radius - radiusOf(from) - radiusOf(to) < MIN_GAP_FOR_HOP * zoom
-    const edge = Math.max(radiusOf(from), radiusOf(to)) / zoom
+    const isCramped = !isScallop && span > 0 && span * radius - radiusOf(from) - radiusOf(to) < MIN_GAP_FOR_HOP
+    const edge = Math.max(radiusOf(from), radiusOf(to))
     const curve = clip(
       isScallop
         ? { from: inside(0, ends), control: inside(0.1, depth), control2: inside(0.9, depth), to: inside(1, ends) }
@@ -136,39 +137,38 @@ export function layOutCompletedHopArrows(
  */
 const MAX_CAPSULE_WIDTH = { betweenCircles: 1.1, betweenDots: 1.5 } as const
 
-/** On a ring with at least this radius, in pixels, the name of a request is never truncated. */
-const MIN_RADIUS_FOR_NAMES = 100
+/** On a ring with at least this radius, the name of a request is never truncated. */
+const MIN_RADIUS_FOR_NAMES = 113
 
-/** The size of a message's arrowhead, in pixels before zoom. */
+/** The size of a message's arrowhead. */
 const ARROWHEAD_SIZE = 10
 
 /** Removes the positions where a label would hide its own arrowhead, unless no other position exists. */
 function withVisibleArrowhead(
   positions: readonly MessagePositionOnPath[],
   label: string,
-  zoom: number,
 ): readonly MessagePositionOnPath[] {
   const { height, margin } = MESSAGE_LABEL_DIMENSIONS
   const visible = positions.filter(({ curve, rest }) => {
     const capsule = rectCenteredAt(
       pointOnCurve(curve, rest),
-      (messageLabelWidth(label) + 2 * margin) * zoom,
-      (height + 2 * margin) * zoom,
+      messageLabelWidth(label) + 2 * margin,
+      height + 2 * margin,
     )
-    return !rectsOverlap(capsule, rectCenteredAt(curve.to, ARROWHEAD_SIZE * zoom))
+    return !rectsOverlap(capsule, rectCenteredAt(curve.to, ARROWHEAD_SIZE))
   })
   return visible.length > 0 ? visible : positions
 }
 
 /** The penalty for covering an arrow. It is tiny, so it only decides between positions that cover nothing else. */
 const ARROW_WEIGHT = 0.0001
-/** The space that a label leaves around a node if it can, in pixels before zoom. Avoiding an arrow matters more. */
+/** The space that a label leaves around a node if it can. Avoiding an arrow matters more. */
 const NODE_CLEARANCE = { width: 16, weight: ARROW_WEIGHT / 200 } as const
 
 /** The squares that a label leaves free if it can: around its arrowhead, and around the keys beside its path. */
 const PATH_CLEARANCE = { size: 52, weight: ARROW_WEIGHT / 4 } as const
 
-/** The square that keeps the tip of a shaded sector visible. Enlarged labels need this space, so they ignore it. */
+/** The square that keeps the tip of a shaded sector visible. */
 const TIP_CLEARANCE = { size: 28, weight: 4 * ARROW_WEIGHT } as const
 
 /** With more messages in flight, those that the sentence does not mention are dots. */
@@ -180,9 +180,9 @@ export function layOutChordMessages(
   arrows: readonly (readonly Point[])[],
   sector: 'none' | 'narrow' | 'wide',
 ): ChordMessageShape[] {
-  const { zoom, centre } = layout
+  const { centre } = layout
   const maxWidth = MAX_CAPSULE_WIDTH[nodes.some((node) => node.hasLabelInside) ? 'betweenCircles' : 'betweenDots']
-  const labelWidth = (maxWidth * (layout.unzoomedRadius ?? layout.radius)) / zoom - MESSAGE_LABEL_DIMENSIONS.padding
+  const labelWidth = maxWidth * (layout.unzoomedRadius ?? layout.radius) - MESSAGE_LABEL_DIMENSIONS.padding
   const maxLabelLength = Math.max(4, countMonospaceCharsThatFit(labelWidth, MESSAGE_LABEL_DIMENSIONS.fontSize))
   const arrowObstacles = arrows.flat().map((point) => ({ ...rectCenteredAt(point, 2), weight: ARROW_WEIGHT }))
   const messages = messagesByImportance(frame)
@@ -190,7 +190,7 @@ export function layOutChordMessages(
     const [from, to, message] = [record.from as DhtId, record.to as DhtId, record.message as ChordMessage]
     const curveAt = (depth: number) => {
       // The cross at the end of a lost message must not touch the crashed node.
-      const gap = look.lostAtReceiver ? 12 * zoom : 0
+      const gap = look.lostAtReceiver ? 12 : 0
       const curve = ringMessageCurve(layout, from, to, radiusOf(from), radiusOf(to) + gap, depth)
       return clip(curve) ?? curve
     }
@@ -200,13 +200,13 @@ export function layOutChordMessages(
     const isLongHop = message.kind === 'query' && !area && distance(hopCurve.from, hopCurve.to) > layout.radius
     // A deep curve would double back along the hop that brought the request.
     const isForwarded = message.kind === 'query' && message.query.operation && message.query.path.length > 1
-    const curvatures = RING_MESSAGE_CURVATURES.slice(0, isForwarded && layout.radius > 200 * zoom ? 2 : undefined)
+    const curvatures = RING_MESSAGE_CURVATURES.slice(0, isForwarded && layout.radius > 200 ? 2 : undefined)
     const fullLabel = formatChordMessageLabel(message)
     const label = fullLabel.length <= maxLabelLength ? fullLabel : formatShortChordMessageLabel(message)
     const keepsName = message.kind === 'query' && layout.radius >= MIN_RADIUS_FOR_NAMES
     const besidePath = ringPointAtId(layout, ringIdAtPoint(layout, pointOnCurve(curveAt(0), 0.5)))
     const clearances = [curveAt(RING_MESSAGE_CURVATURES[2]).to, besidePath].map((at) => ({
-      ...rectCenteredAt(at, PATH_CLEARANCE.size * zoom),
+      ...rectCenteredAt(at, PATH_CLEARANCE.size),
       weight: PATH_CLEARANCE.weight,
     }))
     return {
@@ -224,41 +224,39 @@ export function layOutChordMessages(
         const positions = [...candidatePositionsAlongPaths(isDot ? curves.slice(0, 1) : curves)]
         // A very wide label is allowed to hide its arrowhead. It fits in so few positions that keeping the arrowhead
         // visible could force the label onto a node.
-        return isDot || label.length > maxLabelLength ? positions : withVisibleArrowhead(positions, label, zoom)
+        return isDot || label.length > maxLabelLength ? positions : withVisibleArrowhead(positions, label)
       },
     }
   })
   // Labels should stay inside the ring. A label's box includes an empty margin that may overlap the ring, so the
   // allowed radius is larger by that margin.
-  const innerRadius = layout.radius - (KEY_RANGE_BAND_WIDTH / 2 - MESSAGE_LABEL_DIMENSIONS.margin) * zoom
+  const innerRadius = layout.radius - (KEY_RANGE_BAND_WIDTH / 2 - MESSAGE_LABEL_DIMENSIONS.margin)
   const isInsideRing = ({ x, y, width, height }: PixelRect) =>
     Math.hypot(Math.max(centre.x - x, x + width - centre.x), Math.max(centre.y - y, y + height - centre.y)) <
     innerRadius
   return placeMessages(routes, {
-    zoom,
     obstacles: [
       ...nodes.map(squareAroundRingNode),
-      ...(sector === 'wide' && zoom <= 1
-        ? [{ ...rectCenteredAt(centre, TIP_CLEARANCE.size * zoom), weight: TIP_CLEARANCE.weight }]
-        : []),
+      ...(sector === 'wide' ? [{ ...rectCenteredAt(centre, TIP_CLEARANCE.size), weight: TIP_CLEARANCE.weight }] : []),
       ...nodes
         .filter(({ hasLabelInside }) => hasLabelInside)
         .map(({ at, radius }) => ({
-          ...rectCenteredAt(at, 2 * (radius + NODE_CLEARANCE.width * zoom)),
+          ...rectCenteredAt(at, 2 * (radius + NODE_CLEARANCE.width)),
           weight: NODE_CLEARANCE.weight,
         })),
       // The node that runs the step has a second circle.
       ...nodes
         .filter(({ id }) => id === frame.last?.node)
-        .map(({ at, radius }) => ({ ...rectCenteredAt(at, 2 * radius + 12 * zoom), weight: ARROW_WEIGHT })),
+        .map(({ at, radius }) => ({ ...rectCenteredAt(at, 2 * radius + 12), weight: ARROW_WEIGHT })),
     ],
     area,
     // A zoomed ring is only partly visible, so labels need not stay inside it.
     isPreferred: (box) => area !== undefined || isInsideRing(box),
   }).map((message) => {
     const { from, to, message: content } = frame.recording.message(message.id) as MessageRecord
-    const query = (content as ChordMessage).kind === 'query' ? getChordQueryFromMessage(content) : undefined
+    const { kind } = content as ChordMessage
+    const query = kind === 'query' ? getChordQueryFromMessage(content) : undefined
     const hop = message.tone === 'told' && query?.operation ? query.path.length + (query.skipped ?? 0) : undefined
-    return { ...message, from: from as DhtId, to: to as DhtId, hop }
+    return { ...message, kind, from: from as DhtId, to: to as DhtId, hop }
   })
 }

@@ -9,8 +9,9 @@ import {
   type Point,
   rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
-import { type RingLayout, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
-import { type RingNodeLabel, ringLabelPosition, ringLabelsOverlap } from '../../dht/ring/ringLabels.ts'
+import { LabelPlacer } from '../../../scene/graphics/labelPlacer.ts'
+import { ringPointAtId } from '../../../scene/graphics/ringGeometry.ts'
+import { layOutRingNodeLabel, type RingNodeLabel } from '../../dht/ring/ringLabels.ts'
 import { areRingNodesDrawnAsDots, idFitsInsideNode, ringNodeRadius } from '../../dht/ring/ringNodes.ts'
 import { findRingNodeIndex, type RingNodeStatus } from '../model/ringSnapshot.ts'
 import type { ChordFrame } from '../typedRun.ts'
@@ -22,11 +23,8 @@ export interface RingNodeShape {
   readonly at: Point
   readonly radius: number
   readonly status: RingNodeStatus
-  /**
-   * The position of the label beside a node that is too small to contain it. Undefined if the label is inside or
-   * hidden.
-   */
-  readonly labelAt: Point | undefined
+  /** The label beside a highlighted node that is too small to contain its identifier. */
+  readonly label: RingNodeLabel | undefined
   /** Whether the identifier fits inside the node's circle. */
   readonly hasLabelInside: boolean
   /** Whether the node takes part in the current event. */
@@ -66,23 +64,22 @@ export function layOutRingNodes(
   const rank = (id: DhtId) => (id === selected || id === hovered ? 0 : inFocus.has(id) ? 1 : 2)
   const special = [selected, hovered, ...inFocus, ...onRoute, ...fingers].filter(isNotUndefined)
   const drawn = new Set(usesCanvas ? special : [...visible.map((i) => snapshot.ids[i] as DhtId), ...special])
-  const labels: RingNodeLabel[] = []
+  const placer = new LabelPlacer()
   const shapes = sort(drawn, rank).flatMap((id): RingNodeShape[] => {
     const index = findRingNodeIndex(snapshot, id)
     if (index === undefined) return []
     const active = inFocus.has(id)
     const isEnlarged = active || id === selected
     const plain = ringNodeRadius(layout, snapshot.ids, index)
-    const enlarged = enlargedRadius(plain, dense, layout.zoom)
+    const enlarged = enlargedRadius(plain, dense)
     const radius = isEnlarged ? enlarged : plain
-    // Labels grow with a zoom above 1. They do not shrink with a zoom below 1, because they would become unreadable.
-    const zoom = Math.max(1, layout.zoom)
-    const hasLabelInside = idFitsInsideNode({ ...layout, zoom: layout.zoom / zoom }, plain / zoom, count)
+    const hasLabelInside = idFitsInsideNode(layout, plain, count)
     const needsLabel = isEnlarged || id === hovered || (usesCanvas && onRoute.has(id))
-    const labelAt = !hasLabelInside && needsLabel ? placeLabel(layout, id, enlarged, labels) : undefined
+    // The label has the same place when the node grows.
+    const label = !hasLabelInside && needsLabel ? placer.place([layOutRingNodeLabel(layout, id, enlarged)]) : undefined
     const at = ringPointAtId(layout, id)
     const status = snapshot.statuses[index] as RingNodeStatus
-    return [{ id, at, radius, status, labelAt, hasLabelInside, active, selected: id === selected }]
+    return [{ id, at, radius, status, label, hasLabelInside, active, selected: id === selected }]
   })
   // Dots may overlap, so draw the active and selected nodes on top.
   const above = ({ active, selected }: RingNodeShape) => Number(dense && (active || selected))
@@ -93,23 +90,12 @@ export function layOutRingNodes(
  * Returns the enlarged radius of a node that is selected or takes part in the current step. A normal node grows
  * slightly. A node that is drawn as a small dot grows by half and has a minimum size, so that it is easy to find.
  */
-function enlargedRadius(radius: number, dense: boolean, zoom: number): number {
-  return !dense || radius > 9 * zoom ? radius * (21 / 18) : clamp(radius * 1.5, 6 * zoom, 9 * zoom)
-}
-
-/**
- * Places a label beside a node, or returns undefined if another label is in the way. `radius` is the node's size when
- * highlighted, so that the label does not move when the node grows.
- */
-function placeLabel(layout: RingLayout, id: DhtId, radius: number, taken: RingNodeLabel[]): Point | undefined {
-  const label = { id, at: ringLabelPosition(layout, id, radius) }
-  if (taken.some((other) => ringLabelsOverlap(label, other, layout.zoom))) return undefined
-  taken.push(label)
-  return label.at
+function enlargedRadius(radius: number, dense: boolean): number {
+  return !dense || radius > 9 ? radius * (21 / 18) : clamp(radius * 1.5, 6, 9)
 }
 
 /** A node that is about to join, drawn at its future position on the ring. */
-export type JoiningNodeShape = Pick<RingNodeShape, 'id' | 'at' | 'radius'> & { readonly nameAt: Point }
+export type JoiningNodeShape = Pick<RingNodeShape, 'id' | 'at' | 'radius' | 'label'>
 
 /** Lays out a node that is about to join. It gets the size that it will have after joining. */
 export function layOutJoiningNode({ snapshot, layout }: RingViewport, id: DhtId): JoiningNodeShape {
@@ -117,7 +103,7 @@ export function layOutJoiningNode({ snapshot, layout }: RingViewport, id: DhtId)
   const radius = ringNodeRadius(layout, ids, ids.indexOf(id))
   const at = ringPointAtId(layout, id)
   const fitsInside = idFitsInsideNode(layout, radius, ids.length)
-  return { id, at, radius, nameAt: fitsInside ? at : ringLabelPosition(layout, id, radius) }
+  return { id, at, radius, label: fitsInside ? undefined : layOutRingNodeLabel(layout, id, radius) }
 }
 
 /**
@@ -128,21 +114,17 @@ export function layOutRingNodeLabels(
   { snapshot, layout, labeled }: RingViewport,
   nodes: readonly RingNodeShape[],
 ): RingNodeLabel[] {
-  const labels = nodes.flatMap(({ id, labelAt }) => (labelAt === undefined ? [] : [{ id, at: labelAt }]))
+  const placer = new LabelPlacer(nodes.flatMap(({ label }) => label ?? []))
   const dense = areRingNodesDrawnAsDots(snapshot.ids.length)
   return labeled.flatMap((index) => {
     const id = snapshot.ids[index] as DhtId
-    const radius = enlargedRadius(ringNodeRadius(layout, snapshot.ids, index), dense, layout.zoom)
-    const mark = { id, at: ringLabelPosition(layout, id, radius) }
-    return labels.some((label) => ringLabelsOverlap(label, mark, layout.zoom)) ? [] : [mark]
+    const radius = enlargedRadius(ringNodeRadius(layout, snapshot.ids, index), dense)
+    return placer.place([layOutRingNodeLabel(layout, id, radius)]) ?? []
   })
 }
 
-/**
- * Returns a function from a node's identifier to its radius. A node that is not drawn has the default radius times
- * `zoom`.
- */
-export function createRingNodeRadiusGetter(nodes: readonly RingNodeShape[], zoom = 1): (id: DhtId) => number {
+/** Returns a function from a node's identifier to its radius. A node that is not drawn has the default radius. */
+export function createRingNodeRadiusGetter(nodes: readonly RingNodeShape[]): (id: DhtId) => number {
   const radii = new Map(nodes.map(({ id, radius }) => [id, radius]))
-  return (id) => radii.get(id) ?? 18 * zoom
+  return (id) => radii.get(id) ?? 18
 }

@@ -1,7 +1,9 @@
 import { greatest, least, sort } from 'd3-array'
 import type { RunMeasure } from '../../../narration/story/labStory.ts'
+import { toFigurePoint, toScreenPoint } from '../../../scene/graphics/figureSpace.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { spreadPositionsApart } from '../../../ui/chart/labels.ts'
+import type { ChordScene } from '../scene.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
 import type { RingAsideLayout } from './stageLayout.ts'
 
@@ -9,24 +11,26 @@ export interface OutcomeNoteLayout {
   readonly fact: RunMeasure
   /** The fact's number in the outcome's table. */
   readonly number: number
-  /** The middle of the note's first line, in the figure's coordinates. */
+  /** The middle of the note's first line, in the scene's `textSpace`. */
   readonly y: number
   /** The line from the note to its evidence. Undefined if no clear line reaches all of the evidence. */
   readonly leader: readonly Point[] | undefined
 }
 
-/** In pixels before scaling. `bottom` leaves space for the last note's text and the notice below it. */
+/** `bottom` leaves space for the last note's text and the notice below it. */
 const NOTE_SPACING = { min: 88, top: 12, bottom: 120 } as const
 const LEADER = { gap: 6, bend: 28 } as const
 
 /** Puts each note at the height of its evidence, on the left of the ring. */
 export function layOutOutcomeNotes(
   facts: readonly RunMeasure[],
-  shapes: ChordRingShapes,
-  { x, y: top, width, height, scale }: RingAsideLayout,
+  { shapes, space, textSpace }: ChordScene,
+  { x, y: top, width, height }: RingAsideLayout,
 ): OutcomeNoteLayout[] {
   const marked = facts.filter(({ evidence = [] }) => evidence.length > 0)
-  const targets = marked.map((fact) => findLeaderTarget(fact, shapes))
+  const targets = marked
+    .map((fact) => findLeaderTarget(fact, shapes))
+    .map((at) => at && toFigurePoint(textSpace, toScreenPoint(space, at)))
   // If only some notes had leaders, the figure would mix two ways to refer to evidence.
   const hasLeaders = targets.every((target) => target !== undefined)
   const notes = sort(
@@ -34,9 +38,9 @@ export function layOutOutcomeNotes(
     ({ target }) => target?.y,
   )
   const positions = spreadPositionsApart(
-    notes.map(({ target }) => Math.max(top + NOTE_SPACING.top * scale, target?.y ?? height / 4)),
-    NOTE_SPACING.min * scale,
-    top + height - NOTE_SPACING.bottom * scale,
+    notes.map(({ target }) => Math.max(top + NOTE_SPACING.top, target?.y ?? height / 4)),
+    NOTE_SPACING.min,
+    top + height - NOTE_SPACING.bottom,
   )
   return notes.map(({ fact, number, target }, i) => {
     const start = { x: x + width, y: positions[i] as number }
@@ -44,7 +48,7 @@ export function layOutOutcomeNotes(
       fact,
       number,
       y: start.y,
-      leader: target && [start, { x: start.x + LEADER.bend * scale, y: target.y }, target],
+      leader: target && [start, { x: start.x + LEADER.bend, y: target.y }, target],
     }
   })
 }
@@ -52,7 +56,7 @@ export function layOutOutcomeNotes(
 /** Returns the point on the left of a fact's only node, or of its lowest key. A leader never crosses the ring. */
 function findLeaderTarget(
   { evidence = [], note }: RunMeasure,
-  { scene, nodes, keys, captions = [] }: ChordRingShapes,
+  { viewport, nodes, keys, captions = [] }: ChordRingShapes,
 ): Point | undefined {
   const key =
     note?.isAboutKeys &&
@@ -61,7 +65,7 @@ function findLeaderTarget(
       ({ at }) => at.y,
     )
   const mark = key ? { at: key.at, radius: LEADER.gap } : nodes.find(({ id }) => id === evidence[0])
-  if (!mark || evidence.length > 1 || scene.box || mark.at.x > scene.layout.centre.x) return undefined
+  if (!mark || evidence.length > 1 || viewport.box || mark.at.x > viewport.layout.centre.x) return undefined
   const { y } = mark.at
   const edge = mark.at.x - mark.radius
   if (nodes.some(({ at, radius }) => at.x < edge && Math.abs(at.y - y) < radius)) return undefined

@@ -3,7 +3,7 @@ import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
 import { distance, type Point } from '../../../scene/graphics/geometry.ts'
-import { clockwiseAngle, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
+import { clockwiseAngle, ringPointAtId } from '../../../scene/graphics/ringGeometry.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import { predecessorArrowCurve, smoothPathThrough, successorPointerPoints } from '../../dht/ring/ringPointers.ts'
 import { CHORD_POINTER_NAMES, type ChordPointerName } from '../model/pointerChanges.ts'
@@ -34,7 +34,7 @@ export interface RingPointerArrow {
 
 /**
  * On a ring with many nodes, an unchanged pointer shorter than this is not drawn, because only its arrowhead would
- * show. In pixels before zoom.
+ * show.
  */
 const MIN_POINTER_LENGTH = 12
 
@@ -56,7 +56,7 @@ export function layOutPointerArrows(
     const isSuccessor = kind === 'successor'
     if (typeof to !== 'number' || (to === from && !isSuccessor)) return
     const length = distance(ringPointAtId(layout, from), ringPointAtId(layout, to))
-    if (dense && tone !== 'new' && to !== from && length < MIN_POINTER_LENGTH * layout.zoom) return
+    if (dense && tone !== 'new' && to !== from && length < MIN_POINTER_LENGTH) return
     const isNested =
       isSuccessor &&
       tone !== 'old' &&

@@ -4,7 +4,8 @@ import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, inHalfOpenInterval } from '../../../protocols/dht/identifiers.ts'
 import { type DisplayedStepDetails, findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import { type RingLayout, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
+import type { RingLayout } from '../../../scene/graphics/ringGeometry.ts'
+import { ringPointAtId } from '../../../scene/graphics/ringGeometry.ts'
 import { getOldAndNewStoredKeys } from '../../dht/storedKeyChange.ts'
 
 /** A stored key, drawn beside the node that stores it. */
@@ -26,9 +27,9 @@ export interface StoredKeyShape {
  */
 const MAX_SHAPES = 48
 const MAX_PER_NODE = 4
-/** The distance between two keys of a node, in pixels before zoom. */
+/** The distance between two keys of a node. */
 const SPACING = 17
-/** The distance from the ring to a node's first key, in pixels before zoom. */
+/** The distance from the ring to a node's first key. */
 const RING_OFFSET = 37
 /**
  * A node counts as being on the left or right side of the ring if its vertical distance from the center is below this
@@ -73,9 +74,9 @@ export function layOutKeysBesideNodes(
  * center. At the sides they are stacked vertically, so that their labels do not overlap.
  */
 function keyPosition(layout: RingLayout, id: DhtId, i: number, count: number): Point {
-  const { centre, radius, zoom } = layout
+  const { centre, radius } = layout
   const isAtSide = Math.abs(ringPointAtId(layout, id).y - centre.y) < SIDE_ZONE * radius
-  if (!isAtSide) return ringPointAtId(layout, id, (RING_OFFSET + SPACING * i) * zoom)
-  const { x, y } = ringPointAtId(layout, id, RING_OFFSET * zoom)
-  return { x, y: y + (i - (count - 1) / 2) * SPACING * zoom }
+  if (!isAtSide) return ringPointAtId(layout, id, RING_OFFSET + SPACING * i)
+  const { x, y } = ringPointAtId(layout, id, RING_OFFSET)
+  return { x, y: y + (i - (count - 1) / 2) * SPACING }
 }

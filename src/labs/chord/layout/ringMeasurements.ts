@@ -1,30 +1,32 @@
 import { min } from 'd3-array'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { type RingLayout, ringAngleAtId } from '../../dht/ring/ringGeometry.ts'
+import type { RingLayout } from '../../../scene/graphics/ringGeometry.ts'
+import { ringAngleAtId } from '../../../scene/graphics/ringGeometry.ts'
+import type { Tone } from '../../../scene/graphics/tones.ts'
 import { distanceFromRingToFigureEdge } from '../../dht/ring/ringPointers.ts'
 import type { FingerRow } from '../model/fingerRows.ts'
 import type { FingerHighlight, FingerTableModel } from '../model/fingerTable.ts'
 import { getDistanceOpacity, type LookupDistances } from '../model/lookupDistances.ts'
-import type { CaptionRequest } from './captionPlacement.ts'
 
 /** A clockwise arc outside the ring that measures a distance between two identifiers. */
-interface MeasuringArc {
+export interface MeasuringArc {
   readonly from: DhtId
   readonly to: DhtId
-  /** The distance from the ring, in pixels. */
+  /** The distance from the ring. */
   readonly offset: number
-  readonly tone: CaptionRequest['tone']
+  readonly tone: Tone
   readonly opacity: number
-  readonly text: string
+  /** The distance that the arc's caption names. */
+  readonly distance?: number
   /** The identifier at which the arc started one hop earlier. The arc shrinks from there. */
   readonly previousFrom?: DhtId | undefined
 }
 
 /** A dot outside the ring that marks an identifier. */
-interface IdentifierMarker {
+export interface IdentifierMarker {
   readonly id: DhtId
   readonly offset: number
-  readonly tone: CaptionRequest['tone']
+  readonly tone: Tone
   readonly text: string
   /** A smaller line above the text. */
   readonly heading?: string
@@ -38,12 +40,12 @@ export interface RingMeasurements {
   readonly markers: readonly IdentifierMarker[]
 }
 
-/** The distances of the arcs from the ring, in pixels before zoom. Only the latest three hops get an arc. */
+/** The distances of the arcs from the ring. Only the latest three hops get an arc. */
 const ARC_OFFSETS = [29, 36.5, 44] as const
 
 /** A large ring has a wider margin, so its arcs keep more distance from the nodes and from each other. */
-const getArcOffset = (index: number, { radius, zoom }: RingLayout): number =>
-  ((ARC_OFFSETS[index] as number) + (radius > 200 * zoom ? 4 + 4 * index : 0)) * zoom
+const getArcOffset = (index: number, { radius }: RingLayout): number =>
+  (ARC_OFFSETS[index] as number) + (radius > 200 ? 4 + 4 * index : 0)
 
 /** Lays out one arc from each of the latest nodes of a lookup to its key. The shortest arc is the outermost. */
 export function layOutDistanceArcs({ key, nodes }: LookupDistances, layout: RingLayout): RingMeasurements {
@@ -56,7 +58,7 @@ export function layOutDistanceArcs({ key, nodes }: LookupDistances, layout: Ring
       offset: getArcOffset(i, layout),
       tone: 'key',
       opacity: getDistanceOpacity(hopsAgo),
-      text: `distance ${distance}`,
+      distance,
       previousFrom: hopsAgo === 0 ? shown[i - 1]?.id : undefined,
     }
   })
@@ -75,22 +77,22 @@ export function layOutHalvingArcs({ owner, rows, search, highlight }: FingerTabl
   // A finger is also skipped if its jump falls short but its node lies past the key. These arcs cannot explain that.
   if (2 ** longer.i <= distance) return undefined
   const ends: readonly Pick<IdentifierMarker, 'id' | 'tone' | 'text'>[] = [
-    { id: chosen.start, tone: 'test', text: `jump ${2 ** chosen.i}` },
+    { id: chosen.start, tone: 'message', text: `jump ${2 ** chosen.i}` },
     { id: search.key, tone: 'key', text: `distance ${distance}` },
     { id: longer.start, tone: 'changed', text: `jump ${2 ** longer.i}: too far` },
   ]
   // The shortest arc is the outermost, so that no arc runs through a label.
   const markers = ends.map((end, i) => ({ ...end, offset: getArcOffset(2 - i, layout), isPinned: true }))
-  const arcs = markers.map(({ id, offset, tone }) => ({ from: owner, to: id, offset, tone, opacity: 1, text: '' }))
+  const arcs = markers.map(({ id, offset, tone }) => ({ from: owner, to: id, offset, tone, opacity: 1 }))
   return { arcs, markers }
 }
 
-export const FINGER_HIGHLIGHT_TONES = { changed: 'changed', used: 'test', selected: 'selected' } as const
+const FINGER_HIGHLIGHT_TONES = { changed: 'changed', used: 'message', selected: 'strong' } as const
 
-/** The starts of shorter jumps would merge into one dot. In pixels before zoom. */
+/** The starts of shorter jumps would merge into one dot. */
 const MIN_JUMP_LENGTH = 8
 
-/** The largest distance between two nested arcs, and the space that a label needs outside them, before zoom. */
+/** The largest distance between two nested arcs, and the space that a label needs outside them. */
 const RULER = { maxStep: 11, minStep: 5, label: 22 } as const
 
 /**
@@ -102,15 +104,15 @@ export function layOutFingerStarts(
   highlight: FingerHighlight | undefined,
   layout: RingLayout,
 ): RingMeasurements {
-  const { zoom, radius, size } = layout
+  const { radius, size } = layout
   const innermost = getArcOffset(0, layout)
-  const isLong = ({ i }: FingerRow) => (2 * Math.PI * (radius + innermost) * 2 ** i) / size >= MIN_JUMP_LENGTH * zoom
+  const isLong = ({ i }: FingerRow) => (2 * Math.PI * (radius + innermost) * 2 ** i) / size >= MIN_JUMP_LENGTH
   const levelOf = (i: number) => rows.length - 1 - i
   const spaceAt = (id: number) =>
-    distanceFromRingToFigureEdge(layout, ringAngleAtId(layout, id)) - innermost - RULER.label * zoom
+    distanceFromRingToFigureEdge(layout, ringAngleAtId(layout, id)) - innermost - RULER.label
   const nested = rows.slice(0, -1).filter(isLong)
   const fit = min(nested, ({ i }) => Math.min(...[0, 0.5, 1].map((t) => spaceAt(owner + t * 2 ** i))) / levelOf(i)) ?? 0
-  const step = fit < RULER.minStep * zoom ? 0 : Math.min(fit, RULER.maxStep * zoom)
+  const step = fit < RULER.minStep ? 0 : Math.min(fit, RULER.maxStep)
   const known = rows.filter(({ i, after }) => after !== undefined || i <= (highlight?.last ?? -1))
   const shown = (known.length > 0 ? known : rows).filter((row) => isLong(row) || row.i === highlight?.last)
   const tone = highlight ? FINGER_HIGHLIGHT_TONES[highlight.tone] : 'changed'
@@ -126,7 +128,6 @@ export function layOutFingerStarts(
     offset,
     tone,
     opacity: isPinned && step > 0 ? 1 : 0.35,
-    text: '',
   }))
   return { arcs, markers }
 }

@@ -12,14 +12,14 @@ import {
   rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
 import { getMessageRectBetweenSteps } from '../../../scene/graphics/messagePlacement.ts'
+import { clockwiseAngle, ringPointAtId } from '../../../scene/graphics/ringGeometry.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import { findHopsOfCurrentRequest, listMessageEndpoints } from '../../dht/ring/requestRoute.ts'
-import { clockwiseAngle, type RingLayout, ringPointAtId } from '../../dht/ring/ringGeometry.ts'
 import type { RingNodeLabel } from '../../dht/ring/ringLabels.ts'
+import type { SizedRingLayout } from '../../dht/ring/ringSizes.ts'
 import { findNearestRingNode } from '../../dht/ring/ringViewport.ts'
-import type { VisibleLookupPaths } from '../components/useVisibleLookupPaths.ts'
 import { listIterativeRequests } from '../model/iterativeRequests.ts'
-import type { SameKeyLookupPair } from '../model/lookupComparison.ts'
+import type { SameKeyLookupPair, VisibleLookupPaths } from '../model/lookupComparison.ts'
 import { buildRingSnapshot, findNextJoiningNode } from '../model/ringSnapshot.ts'
 import type { ChordToggleValues } from '../model/ringToggles.ts'
 import type { ShadedInterval } from '../model/stepInterval.ts'
@@ -64,7 +64,7 @@ export interface ChordRingShapes {
   /**
    * The visible part of the ring. If a canvas draws the ring, the lists below hold only the shapes of the current step.
    */
-  readonly scene: RingViewport
+  readonly viewport: RingViewport
   readonly route: readonly CompletedHopArrow[]
   readonly nodes: readonly RingNodeShape[]
   readonly names: readonly RingNodeLabel[]
@@ -92,17 +92,17 @@ const MAX_HIGHLIGHTED_HOPS = 8
 
 /**
  * Lays out all shapes on the ring at one frame.
- * @param scene the visible part of the ring, if it is zoomed in.
+ * @param viewport the visible part of the ring, if it is zoomed in.
  * @param hovered the node under the pointer.
  * @param interval the interval to shade. The keys inside it are highlighted.
  */
 export function layOutChordRing(
   frame: ChordFrame,
   focus: DisplayedStepDetails,
-  baseLayout: RingLayout,
+  baseLayout: SizedRingLayout,
   selected: DhtId | undefined,
   toggles: ChordToggleValues,
-  scene: RingViewport = computeRingViewport(buildRingSnapshot(frame, focus), baseLayout),
+  viewport: RingViewport = computeRingViewport(buildRingSnapshot(frame, focus), baseLayout),
   hovered?: DhtId,
   interval?: ShadedInterval,
 ): ChordRingShapes {
@@ -127,9 +127,9 @@ export function layOutChordRing(
   const inFocus = new Set([...(focus.nodes as readonly DhtId[]), ...highlighted])
   const table = fingerOwner === undefined ? [] : (frame.state(fingerOwner)?.fingers ?? [])
   const onRoute = new Set(listMessageEndpoints([...route, ...visibleMessages(frame).map(({ record }) => record)]))
-  const nodes = layOutRingNodes(scene, selected, inFocus, onRoute, table, hovered)
-  const clip = (curve: BezierCurve) => (scene.box === undefined ? curve : clipCurve(curve, scene.box))
-  const ring = { ...scene, frame, focus, nodes, radiusOf: createRingNodeRadiusGetter(nodes), clip }
+  const nodes = layOutRingNodes(viewport, selected, inFocus, onRoute, table, hovered)
+  const clip = (curve: BezierCurve) => (viewport.box === undefined ? curve : clipCurve(curve, viewport.box))
+  const ring = { ...viewport, frame, focus, nodes, radiusOf: createRingNodeRadiusGetter(nodes), clip }
   const previous = route.findLast(({ to }) => to === fingerOwner)?.from as DhtId | undefined
   const asker = toggles.staleFingers ? (frame.operations.at(-1)?.node as DhtId | undefined) : undefined
   const stale = asker === undefined ? [] : layOutStaleFingerArrows(ring, asker)
@@ -151,13 +151,13 @@ export function layOutChordRing(
   )
   // Only a wide sector has space for a message's label between its edges.
   const edges =
-    interval && clockwiseAngle(scene.layout, interval.from, interval.to) > Math.PI / 3
+    interval && clockwiseAngle(viewport.layout, interval.from, interval.to) > Math.PI / 3
       ? [interval.from, interval.to]
       : []
   const messages = layOutChordMessages(
     ring,
     [
-      ...edges.map((id) => samplePointsOnSegment(scene.layout.centre, ringPointAtId(scene.layout, id))),
+      ...edges.map((id) => samplePointsOnSegment(viewport.layout.centre, ringPointAtId(viewport.layout, id))),
       ...[...otherFingers, ...hops].map(({ curve }) => samplePointsOnCurve(curve)),
       // Predecessor arrows share the inside of the ring with messages. They are hidden while a request is routed.
       ...pointers
@@ -167,11 +167,11 @@ export function layOutChordRing(
     edges.length > 0 ? 'wide' : interval ? 'narrow' : 'none',
   )
   return {
-    scene,
+    viewport,
     nodes,
-    names: layOutRingNodeLabels(scene, nodes),
-    newcomer: newcomer === undefined ? undefined : layOutJoiningNode(scene, newcomer),
-    arcs: toggles.ownership && !scene.usesCanvas ? layOutKeyRangeArcs(scene, selected) : [],
+    names: layOutRingNodeLabels(viewport, nodes),
+    newcomer: newcomer === undefined ? undefined : layOutJoiningNode(viewport, newcomer),
+    arcs: toggles.ownership && !viewport.usesCanvas ? layOutKeyRangeArcs(viewport, selected) : [],
     keys: toggles.keys ? layOutRingKeys(ring, interval) : [],
     keyTransfer: toggles.keys ? findKeyTransfer(frame) : undefined,
     route: hops,
@@ -192,27 +192,27 @@ export function withComparedLookupPaths(
   mode: ChordConfig['mode'],
   shown: VisibleLookupPaths,
 ): ChordRingShapes {
-  const { layout } = shapes.scene
-  const radiusOf = createRingNodeRadiusGetter(shapes.nodes, layout.zoom)
+  const { layout } = shapes.viewport
+  const radiusOf = createRingNodeRadiusGetter(shapes.nodes)
   const messages = shapes.messages.map((message) => ({ ...message, hop: undefined }))
-  const labels = messages.map((message) => getMessageRectBetweenSteps(message, layout.zoom))
+  const labels = messages.map((message) => getMessageRectBetweenSteps(message, 1))
   const paths = layOutLookupPaths(comparison, layout, radiusOf, mode, shown).map((path) => ({
     ...path,
     isNumberCovered:
-      !isRectClearOfObstacles(rectCenteredAt(path.numberAt, 14 * layout.zoom), labels) ||
-      shapes.nodes.some(({ at, radius }) => distance(at, path.numberAt) < radius + 7 * layout.zoom),
+      !isRectClearOfObstacles(rectCenteredAt(path.numberAt, 14), labels) ||
+      shapes.nodes.some(({ at, radius }) => distance(at, path.numberAt) < radius + 7),
   }))
   return { ...shapes, pointers: [], messages, paths }
 }
 
-/** A click selects a node if it is at most this many pixels from the node's center. */
+/** A click selects a node if it is at most this many units from the node's center. */
 const HIT_RADIUS = 14
 
 /**
  * Returns the node at a point of a ring that is drawn on a canvas. An active or selected node has priority over the
  * nearest node.
  */
-export function findRingNodeAtPoint({ nodes, scene }: ChordRingShapes, at: Point): DhtId | undefined {
+export function findRingNodeAtPoint({ nodes, viewport }: ChordRingShapes, at: Point): DhtId | undefined {
   const hit = nodes.findLast((node) => (node.active || node.selected) && distance(at, node.at) <= node.radius)
-  return hit?.id ?? findNearestRingNode(scene.layout, scene.snapshot.ids, at, HIT_RADIUS)
+  return hit?.id ?? findNearestRingNode(viewport.layout, viewport.snapshot.ids, at, HIT_RADIUS)
 }

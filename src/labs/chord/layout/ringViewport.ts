@@ -1,7 +1,7 @@
 import { type Camera, type PixelBounds, viewportBounds } from '../../../scene/graphics/camera.ts'
 import { DEFAULT_CAMERA } from '../../../scene/graphics/defaultCamera.ts'
-import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
+import type { Size } from '../../../scene/graphics/figureSpace.ts'
+import type { RingLayout } from '../../../scene/graphics/ringGeometry.ts'
 import { selectNodesToLabelOnRing } from '../../dht/ring/ringLabels.ts'
 import {
   idFitsInsideNode,
@@ -9,6 +9,7 @@ import {
   meanNodeSpacing,
   ringNodeRadius,
 } from '../../dht/ring/ringNodes.ts'
+import type { SizedRingLayout } from '../../dht/ring/ringSizes.ts'
 import { nodeIndicesOnArcs, type RingArc, visibleRingArcs, zoomRingLayout } from '../../dht/ring/ringViewport.ts'
 import type { RingSnapshot } from '../model/ringSnapshot.ts'
 
@@ -22,7 +23,7 @@ import type { RingSnapshot } from '../model/ringSnapshot.ts'
 export const MAX_NODES_AND_KEYS_IN_SVG = 500
 
 /**
- * Shapes up to this many pixels outside the stage are still drawn, because their labels and arrowheads may extend into
+ * Shapes up to this many units outside the stage are still drawn, because their labels and arrowheads may extend into
  * the visible area.
  */
 const MARGIN = 40
@@ -31,7 +32,7 @@ const MARGIN = 40
 export interface RingViewport {
   readonly snapshot: RingSnapshot
   /** The ring's layout after the user's zoom and pan. */
-  readonly layout: RingLayout
+  readonly layout: SizedRingLayout
   /**
    * The area in which message labels can be placed without covering other parts of the stage. Undefined means anywhere.
    */
@@ -51,9 +52,9 @@ export interface RingViewport {
 /** Computes the visible part of the ring on a stage of this `size`. Without a size, the whole ring is visible. */
 export function computeRingViewport(
   snapshot: RingSnapshot,
-  layout: RingLayout,
+  layout: SizedRingLayout,
   camera: Camera = DEFAULT_CAMERA,
-  size?: ElementSize,
+  size?: Size,
   usesCanvas = false,
 ): RingViewport {
   const { ids } = snapshot
@@ -65,19 +66,19 @@ export function computeRingViewport(
   return { snapshot, layout: zoomed, area: box && capsuleArea(layout), box, pieces, visible, labeled, usesCanvas }
 }
 
-function findLabeledNodes(layout: RingLayout, ids: readonly number[], visible: readonly number[]): number[] {
-  if (meanNodeSpacing(layout, ids.length) < MIN_NODE_SPACING_FOR_LABELS * layout.zoom) return []
+function findLabeledNodes(layout: SizedRingLayout, ids: readonly number[], visible: readonly number[]): number[] {
+  if (meanNodeSpacing(layout, ids.length) < MIN_NODE_SPACING_FOR_LABELS) return []
   const hasLabelSpace = selectNodesToLabelOnRing(layout, ids)
   const fitsInside = (i: number) => idFitsInsideNode(layout, ringNodeRadius(layout, ids, i), ids.length)
   return visible.filter((i) => hasLabelSpace(i) && !fitsInside(i))
 }
 
 /**
- * Message labels may extend this far beyond the unzoomed ring, because the stage is empty there. In pixels before zoom.
+ * Message labels may extend this far beyond the unzoomed ring, because the stage is empty there.
  */
 const FREE_MARGIN = 40
 
-function capsuleArea({ centre, radius, zoom }: RingLayout): PixelBounds {
-  const reach = radius + FREE_MARGIN * zoom
+function capsuleArea({ centre, radius }: RingLayout): PixelBounds {
+  const reach = radius + FREE_MARGIN
   return { left: centre.x - reach, top: 20, right: centre.x + reach, bottom: centre.y + reach }
 }

@@ -1,23 +1,26 @@
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { PixelBounds } from '../../../scene/graphics/camera.ts'
 import { viewportBounds } from '../../../scene/graphics/camera.ts'
+import type { FigureSpace, Size } from '../../../scene/graphics/figureSpace.ts'
+import { createFigureSpace, isNarrowBox } from '../../../scene/graphics/figureSpace.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
-import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
-import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
+import type { SizedRingLayout } from '../../dht/ring/ringSizes.ts'
+import { getRingMarkSizes } from '../../dht/ring/ringSizes.ts'
 import { spreadCloseRingNodes } from '../../dht/ring/spreadCloseRingNodes.ts'
 
-/** The area for the node cards, the finger table, the successor lists or the compared lookups, in pixels. */
+/** The area for the node cards, the finger table, the successor lists or the compared lookups. */
 export interface RingAsideLayout extends PixelRect {
-  /** The scale factor of the text. */
-  readonly scale: number
   readonly isBelowRing: boolean
   /** A `short` card has no row for keys. A `compact` card also abbreviates its labels. */
   readonly cardSize: 'full' | 'short' | 'compact'
 }
 
 export interface ChordStageLayout {
-  readonly ring: RingLayout
+  readonly space: FigureSpace
+  readonly ring: SizedRingLayout & { readonly bounds: PixelBounds }
+  /** The space of the aside and the summary. It differs from `space` if the ring is reduced, because text is not. */
+  readonly textSpace: FigureSpace
   /** Undefined if the stage shows only the ring. */
   readonly aside: RingAsideLayout | undefined
   /** The width of the summary card, if it fits on the right of the ring. */
@@ -36,14 +39,12 @@ export interface ChordStageContent {
   readonly isAtEnd?: boolean
 }
 
-// All lengths below are in pixels at a text scale of 1.
-
 /** A larger box enlarges the text, up to `MAX_ENLARGEMENT`. */
 const NORMAL_BOX = { width: 1366, height: 552 } as const
 const MAX_ENLARGEMENT = 1.3
 /** The text scale is limited so that the box is at least this large after scaling. */
 const MIN_SCALED_BOX = { width: 600, height: 340 } as const
-const MARGIN = { wide: 32, narrow: 12, phoneText: 18 } as const
+const MARGIN = { wide: 32, narrow: 12, narrowText: 18 } as const
 const CARD_WIDTH = { full: 212, short: 212, compact: 132 } as const
 /** The smallest boxes in which three cards of each size fit beside a ring. */
 const MIN_BOX_FOR_CARDS = { width: 760, full: 490, short: 350, compact: 250 } as const
@@ -51,7 +52,7 @@ const PANEL_WIDTH = { min: 280, max: 488, share: 0.42 } as const
 /** With long identifiers, the finger table below the ring wraps onto three lines. */
 const HEIGHT_BELOW_RING = { oneLine: 88, wrapped: 140, maxBitsInOneLine: 10 } as const
 /** The space around the ring: for pointers only, for arcs, for node labels, and for replicas or machine letters. */
-const OUTSIDE_RING = { pointers: 34, arcs: 46, labels: 54, stacks: 62, beside: 76, besideOnPhone: 64 } as const
+const OUTSIDE_RING = { pointers: 34, arcs: 46, labels: 54, stacks: 62, beside: 76, besideIfNarrow: 64 } as const
 /** In a lower area, the ring is too small to have arcs, so it takes their space. */
 const MIN_HEIGHT_FOR_ARCS = 258
 /** In a tall box, the arcs get this share of the height, so that they stay clear of the sentence. */
@@ -65,30 +66,32 @@ const SMALL_RING = { area: 400, zoom: 0.88 } as const
 const SUMMARY_WIDTH = { min: 264, max: 340 } as const
 
 /** Returns the largest ring that fits in a box together with its cards or its panel. */
-export function layOutChordStage(box: ElementSize, textScale: number, content: ChordStageContent): ChordStageLayout {
+export function layOutChordStage(box: Size, textScale: number, content: ChordStageContent): ChordStageLayout {
   const { bits, virtualNodes, replicas } = content.config
-  const timesAsLarge = ({ width, height }: ElementSize) => Math.min(box.width / width, box.height / height)
+  const timesAsLarge = ({ width, height }: Size) => Math.min(box.width / width, box.height / height)
   const wanted = clamp(timesAsLarge(NORMAL_BOX), textScale, MAX_ENLARGEMENT)
-  const scale = clamp(wanted, 1, timesAsLarge(MIN_SCALED_BOX))
-  const aside = layOutAside(box, scale, content)
+  const textSpace = createFigureSpace(box, clamp(wanted, 1, timesAsLarge(MIN_SCALED_BOX)))
+  const aside = layOutAside(textSpace, content)
 
-  const bounds = { ...viewportBounds(box) }
-  if (aside?.isBelowRing) bounds.bottom = aside.y
-  else if (aside && content.aside === 'panel') Object.assign(bounds, { left: MARGIN.narrow, right: aside.x })
-  else if (aside) bounds.left = aside.x + aside.width
+  const free = { ...viewportBounds(textSpace) }
+  if (aside?.isBelowRing) free.bottom = aside.y
+  else if (aside && content.aside === 'panel') Object.assign(free, { left: MARGIN.narrow, right: aside.x })
+  else if (aside) free.left = aside.x + aside.width
+  const isSmall = textSpace.zoom === 1 && Math.min(free.right - free.left, free.bottom) < SMALL_RING.area
+  const space = isSmall ? createFigureSpace(box, SMALL_RING.zoom) : textSpace
+  const reduction = isSmall ? SMALL_RING.zoom : 1
+  const bounds = { top: 0, left: free.left / reduction, right: free.right / reduction, bottom: free.bottom / reduction }
   const [width, height] = [bounds.right - bounds.left, bounds.bottom]
 
-  const zoom = scale === 1 && Math.min(width, height) < SMALL_RING.area ? SMALL_RING.zoom : scale
   const lettered = virtualNodes > 1
   const hasLabels = content.hasDots || content.aside === 'panel'
-  const marks = content.hasDots ? 'labels' : hasLabels && height >= MIN_HEIGHT_FOR_ARCS ? 'arcs' : 'pointers'
+  const marks = content.hasDots ? 'labels' : hasLabels && free.bottom >= MIN_HEIGHT_FOR_ARCS ? 'arcs' : 'pointers'
   const forArcs = marks === 'arcs' ? ARC_MARGIN_SHARE * height : 0
-  const needed = Math.max(forArcs, OUTSIDE_RING[lettered || replicas > 1 ? 'stacks' : marks] * zoom)
+  const needed = Math.max(forArcs, OUTSIDE_RING[lettered || replicas > 1 ? 'stacks' : marks])
   const above = content.hasDots || lettered ? needed : Math.min(needed, MAX_MARGIN_SHARE * height)
   // With replication, a node has its keys beside it, and each key has a diamond before its label.
   const label = (replicas > 1 ? 54 : lettered ? 48 : 20) + estimateTextWidth(String(2 ** bits), 15)
-  const isNarrow = box.width < STAGE_PHONE_BREAKPOINT_px * scale
-  const beside = Math.max(OUTSIDE_RING[isNarrow ? 'besideOnPhone' : 'beside'], label) * zoom
+  const beside = Math.max(OUTSIDE_RING[isNarrowBox(textSpace) ? 'besideIfNarrow' : 'beside'], label)
   const radius = clamp(height / 2 - above, 44, width / 2 - beside)
   // The arrows that the cards describe often fill the space next to the cards, so the ring leaves more space there.
   const shift = clamp(width / 2 - radius - beside, 0, beside / 2)
@@ -100,39 +103,45 @@ export function layOutChordStage(box: ElementSize, textScale: number, content: C
   const x = hasCardsOnLeft ? Math.min(bounds.left + width / 2 + shift, nextToCards) + inset : bounds.left + width / 2
   if (hasCardsOnLeft) bounds.left += inset
   const spread = lettered ? undefined : spreadCloseRingNodes(content.nodes ?? [], 2 ** bits)
-  const ring = { centre: { x, y: height / 2 }, radius, size: 2 ** bits, zoom, bounds, lettered, spread }
+  const ring = {
+    centre: { x, y: height / 2 },
+    radius,
+    size: 2 ** bits,
+    sizes: getRingMarkSizes(space),
+    bounds,
+    lettered,
+    spread,
+  }
 
   const spare = bounds.right - MARGIN.wide - (x + radius + beside)
   const hasSummary = aside?.cardSize === 'full' && !hasLabels && Math.round(spare) >= SUMMARY_WIDTH.min
   const summaryWidth = hasSummary ? Math.min(spare, SUMMARY_WIDTH.max) : undefined
   if (summaryWidth && content.isAtEnd) bounds.right -= MARGIN.wide + summaryWidth
-  return { ring, aside: aside && hasCardsOnLeft ? { ...aside, x: aside.x + inset } : aside, summaryWidth }
+  const shifted = aside && hasCardsOnLeft ? { ...aside, x: aside.x + inset * reduction } : aside
+  return { space, ring, textSpace, aside: shifted, summaryWidth }
 }
 
 function layOutAside(
-  box: ElementSize,
-  scale: number,
+  { width, height }: Size,
   { aside, config, isAtEnd }: ChordStageContent,
 ): RingAsideLayout | undefined {
-  const [width, height] = [box.width / scale, box.height / scale]
-  const isPhone = width < STAGE_PHONE_BREAKPOINT_px
   if (aside === 'none' || (aside === 'cards' && height < MIN_BOX_FOR_CARDS.compact)) return undefined
   const margin = width < MIN_BOX_FOR_CARDS.width ? MARGIN.narrow : MARGIN.wide
   const wraps = aside === 'panel' && config.bits > HEIGHT_BELOW_RING.maxBitsInOneLine
   // At the end, the summary takes height, and the ring matters more than a table that no step uses anymore.
   const minHeight = MIN_NARROW_BOX.height[wraps ? 'wrapped' : isAtEnd && aside === 'panel' ? 'panelAtEnd' : aside]
-  if (isPhone && height >= minHeight) {
+  if (isNarrowBox({ width }) && height >= minHeight) {
     const below = HEIGHT_BELOW_RING[wraps ? 'wrapped' : 'oneLine']
-    const x = aside === 'cards' ? MARGIN.phoneText : margin
+    const x = aside === 'cards' ? MARGIN.narrowText : margin
     const rect = { x, y: height - below, width: width - 2 * x, height: below }
-    return { ...rect, scale, isBelowRing: true, cardSize: 'compact' }
+    return { ...rect, isBelowRing: true, cardSize: 'compact' }
   }
   if (width < MIN_NARROW_BOX.width) return undefined
   const isCompact = width < MIN_BOX_FOR_CARDS.width || height < MIN_BOX_FOR_CARDS.short
   const cardSize = isCompact ? 'compact' : height < MIN_BOX_FOR_CARDS.full ? 'short' : 'full'
   const panelWidth = clamp(PANEL_WIDTH.share * width, PANEL_WIDTH.min, PANEL_WIDTH.max)
-  const asideWidth = scale * (aside === 'panel' ? panelWidth : CARD_WIDTH[cardSize])
-  const x = aside === 'panel' ? box.width - margin - asideWidth : margin
-  const y = scale * (cardSize === 'full' ? 32 : 6)
-  return { x, y, width: asideWidth, height: box.height - y - 6, scale, isBelowRing: false, cardSize }
+  const asideWidth = aside === 'panel' ? panelWidth : CARD_WIDTH[cardSize]
+  const x = aside === 'panel' ? width - margin - asideWidth : margin
+  const y = cardSize === 'full' ? 32 : 6
+  return { x, y, width: asideWidth, height: height - y - 6, isBelowRing: false, cardSize }
 }

@@ -1,6 +1,7 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { idsOfItems } from '../../../engine/text/collections.ts'
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import { type ChordMessage, formatChordMessageLabel } from '../../../protocols/chord/messages.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
@@ -8,11 +9,10 @@ import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { distance } from '../../../scene/graphics/geometry.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import { RING_MESSAGE_CURVATURES, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
-import type { FingerTableWithHighlight } from '../components/finger-table/useFingerTable.ts'
-import type { VisibleLookupPaths } from '../components/useVisibleLookupPaths.ts'
 import { getFirstFingerNumber } from '../model/fingerRows.ts'
+import type { FingerTableWithHighlight } from '../model/fingerTable.ts'
 import { fingerRangesOverlap } from '../model/fingerTable.ts'
-import type { SameKeyLookupPair } from '../model/lookupComparison.ts'
+import type { SameKeyLookupPair, VisibleLookupPaths } from '../model/lookupComparison.ts'
 import { findLookupDistances, findOpeningRequest } from '../model/lookupDistances.ts'
 import type { RecentPointerChanges } from '../model/pointerChanges.ts'
 import type { ChordStageToggleValues } from '../model/ringToggles.ts'
@@ -22,7 +22,7 @@ import {
   getKeyRangeInterval,
   type ShadedInterval,
 } from '../model/stepInterval.ts'
-import type { ChordFrame, ChordScenario } from '../typedRun.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import { createSuccessorArrowBuilder, withFallbackArrows, withFirstLiveSuccessorArrows } from './bestSuccessors.ts'
 import type { FingerArrow } from './fingerArrows.ts'
 import type { RingKeyShape } from './keyShapes.ts'
@@ -30,20 +30,17 @@ import type { CompletedHopArrow } from './messageShapes.ts'
 import { createRingNodeRadiusGetter } from './nodeShapes.ts'
 import type { RingPointerArrow } from './pointerArrows.ts'
 import { layOutKeysBesideNodes } from './replicaShapes.ts'
-import { createChangedPointersCaption, layOutRingCaptions } from './ringCaptions.ts'
-import {
-  FINGER_HIGHLIGHT_TONES,
-  layOutDistanceArcs,
-  layOutFingerStarts,
-  layOutHalvingArcs,
-} from './ringMeasurements.ts'
+import { layOutRingCaptions } from './ringCaptions.ts'
+import { layOutDistanceArcs, layOutFingerStarts, layOutHalvingArcs } from './ringMeasurements.ts'
 import { type ChordRingShapes, layOutChordRing, withComparedLookupPaths } from './ringShapes.ts'
 import type { RingViewport } from './ringViewport.ts'
 
 /** The inputs that determine which shapes the Chord stage draws. */
 export interface ChordStageInputs {
   readonly frame: ChordFrame
-  readonly scenario: ChordScenario
+  readonly config: ChordConfig
+  /** Whether the user has changed the pseudocode. */
+  readonly isMutated?: boolean | undefined
   readonly focus: DisplayedStepDetails
   readonly toggles: ChordStageToggleValues
   readonly selected: DhtId | undefined
@@ -57,32 +54,32 @@ export interface ChordStageInputs {
   /** At the end of a run, its changes. `focus` then holds these changes instead of the changes of one step. */
   readonly runChanges: RecentPointerChanges | undefined
   /** The finger table beside the ring, if there is one. */
-  readonly fingers: Pick<FingerTableWithHighlight, 'table' | 'highlight'> | undefined
+  readonly fingers: FingerTableWithHighlight | undefined
   /** Whether the sentence is a key step's headline, which does not describe every message that the step sends. */
   readonly hasHeadline: boolean
   /** Whether the sentence is the conclusion of the run. */
   readonly isOutcome?: boolean
+  /** Whether the ring fills a small box, in which larger keys beside it would be cut off. */
+  readonly isTight?: boolean
   /** The node that the user has clicked. */
   readonly clicked: DhtId | undefined
 }
 
-/** Around a smaller ring, there is no space for arcs. In pixels. */
-const MIN_RADIUS_FOR_MEASUREMENTS = 100
-/** A smaller ring fills the width of a phone, so larger keys beside it would be cut off. In pixels. */
-const MIN_RADIUS_FOR_LARGE_KEYS = 170
+/** Around a smaller ring, there is no space for arcs. */
+const MIN_RADIUS_FOR_MEASUREMENTS = 113
 /** These messages change nothing that the ring shows, so one toggle hides them. */
-const BOOKKEEPING_LABEL = /^(ack|release)\b/
+const BOOKKEEPING_KINDS: readonly ChordMessage['kind'][] = ['ack', 'release']
 const LIT_FINGER_TONES: readonly FingerArrow['tone'][] = ['new', 'test', 'selected']
 
 /** Chooses the marks that explain the current step, lays them out and labels them. */
-export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInputs): ChordRingShapes {
-  const { frame, scenario, focus, toggles, broken, runChanges, fingers, clicked } = inputs
+export function buildChordStageShapes(viewport: RingViewport, inputs: ChordStageInputs): ChordRingShapes {
+  const { frame, config, focus, toggles, broken, runChanges, fingers, clicked } = inputs
   // While the first lookup searches a finger table, it has nothing to be compared with, so it is drawn like any lookup.
   // So is a repeated lookup, because the table takes the place of the panel that tells the two paths apart.
   const [, second] = inputs.comparison?.lookups ?? []
   const comparison = (second ? fingers && second.repeatNote : fingers?.table.search) ? undefined : inputs.comparison
-  const { layout } = scene
-  const { mode, replicas } = scenario.config
+  const { layout } = viewport
+  const { mode, replicas } = config
   const isPointingAtRow = fingers?.highlight?.tone === 'selected'
   const distances = findLookupDistances(frame, layout.size)
   const interval = toggles.interval ? chooseShadedInterval(inputs) : undefined
@@ -96,16 +93,16 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
     route: toggles.route && comparison === undefined && !(inputs.hasHeadline && runChanges),
     pointers: toggles.pointers || broken,
     fingers: fingers !== undefined && (isAboutFingers || clicked !== undefined),
-    lists: toggles.lists === true && !(interval ?? distances) && !areRingNodesDrawnAsDots(scene.snapshot.ids.length),
+    lists: toggles.lists === true && !(interval ?? distances) && !areRingNodesDrawnAsDots(viewport.snapshot.ids.length),
   }
-  let shapes = layOutChordRing(frame, focus, layout, inputs.selected, shown, scene, inputs.hovered, interval)
+  let shapes = layOutChordRing(frame, focus, layout, inputs.selected, shown, viewport, inputs.hovered, interval)
 
   // A headline about a new finger or successor says nothing about the next request, which would cover the new arrow.
   const hidesNextRequest = inputs.hasHeadline && shapes.fingers.some(({ tone }) => tone === 'new')
   const messages = shapes.messages.filter(
-    ({ sentNow, isFeatured, label }) =>
+    ({ sentNow, isFeatured, kind }) =>
       toggles.messages &&
-      !(toggles.acks === false && BOOKKEEPING_LABEL.test(label)) &&
+      !(toggles.acks === false && BOOKKEEPING_KINDS.includes(kind)) &&
       (isFeatured || !(sentNow && hidesNextRequest)),
   )
   const isLookup = (distances !== undefined && !isAtStart) || shapes.route.length > 0
@@ -150,10 +147,10 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
       fingers?.highlight?.tone === 'used' &&
       fingers.table.owner === message.from &&
       fingers.table.rows[fingers.highlight.first]?.after === message.to
-        ? { ...message, finger: `finger ${fingers.highlight.last + getFirstFingerNumber(frame)}` }
+        ? { ...message, reason: `finger ${fingers.highlight.last + getFirstFingerNumber(frame)}` }
         : message,
     ),
-    replicaScale: toggles.stores && layout.radius >= MIN_RADIUS_FOR_LARGE_KEYS ? 1.25 : 1,
+    replicaScale: toggles.stores && !inputs.isTight ? 1.25 : 1,
     replicas:
       toggles.keys && (replicas > 1 || toggles.stores)
         ? layOutKeysBesideNodes(frame, focus, layout, idsOfItems(shapes.nodes), toggles.stores)
@@ -171,10 +168,9 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
   if (comparison) shapes = withComparedLookupPaths(shapes, comparison, mode, inputs.shownPaths)
   else if (broken) shapes = withFirstLiveSuccessorArrows(shapes, frame)
   else if (inputs.showsFallbacks) shapes = withFallbackArrows(shapes, frame)
-  const isMutated = scenario.without !== undefined || scenario.instead !== undefined
   if (toggles.outdated)
     shapes = { ...shapes, pointers: shapes.pointers.map((arrow) => ({ ...arrow, tone: 'background' })) }
-  if (toggles.outdated || (isMutated && !comparison && frame.next === undefined))
+  if (toggles.outdated || (inputs.isMutated && !comparison && frame.next === undefined))
     shapes = withWrongSuccessorArrows(shapes, frame)
   if (!toggles.neighbors) shapes = { ...shapes, pointers: shapes.pointers.filter(({ tone }) => tone !== 'old') }
 
@@ -190,8 +186,7 @@ export function buildChordStageShapes(scene: RingViewport, inputs: ChordStageInp
       shapes = { ...shapes, measurements: layOutFingerStarts(fingers.table, fingers.highlight, layout) }
     }
   }
-  const note = runChanges && createChangedPointersCaption(runChanges, layout)
-  return { ...shapes, captions: layOutRingCaptions(shapes, note) }
+  return { ...shapes, captions: layOutRingCaptions(shapes, runChanges) }
 }
 
 /**
@@ -209,7 +204,7 @@ function chooseShadedInterval({
   if (fingers?.highlight?.tone === 'selected') {
     const { table, highlight } = fingers
     const [from, to] = [table.rows[highlight.first]?.start, table.rows[highlight.last]?.end] as [DhtId, DhtId]
-    return { from, to, notation: `[${from}, ${to})`, heading: 'finger interval', tone: 'selected' }
+    return { from, to, notation: `[${from}, ${to})`, includedEnd: 'from', heading: 'finger interval', tone: 'strong' }
   }
   const unavailable = isOutcome && !fingers && findUnavailableKeyRange(frame)
   // A node that the user has crashed from its menu is still selected.
@@ -237,30 +232,33 @@ function highlightFingers(
     if (highlight.tone === 'changed') return [finger]
     // The message that follows a finger is the finger's arrow, so a second arrow would only hide it.
     const isFollowed = messages.some(({ from, to }) => from === finger.from && to === finger.to)
-    return highlight.tone === 'used' && isFollowed ? [] : [{ ...finger, tone: FINGER_HIGHLIGHT_TONES[highlight.tone] }]
+    return highlight.tone === 'used' && isFollowed
+      ? []
+      : [{ ...finger, tone: highlight.tone === 'used' ? 'test' : 'selected' }]
   })
 }
 
 /** Keeps the path of the message that the step has received, unless other arrows fill the inside of the ring. */
 function layOutArrivedMessage(
-  { scene: { layout, box }, nodes, messages, pointers }: ChordRingShapes,
+  { viewport: { layout, box }, nodes, messages, pointers }: ChordRingShapes,
   { lastStep }: DisplayedStepDetails,
 ): CompletedHopArrow[] {
   const isInsideFree =
     messages.length === 0 && !pointers.some(({ kind, tone }) => kind === 'predecessor' && tone === 'new')
   if (lastStep?.kind !== 'message' || !isInsideFree || box) return []
   const [from, to] = [lastStep.from as DhtId, lastStep.node as DhtId]
-  const label = formatChordMessageLabel(lastStep.input as ChordMessage)
-  if (BOOKKEEPING_LABEL.test(label)) return []
-  const radiusOf = createRingNodeRadiusGetter(nodes, layout.zoom)
+  const message = lastStep.input as ChordMessage
+  if (BOOKKEEPING_KINDS.includes(message.kind)) return []
+  const label = formatChordMessageLabel(message)
+  const radiusOf = createRingNodeRadiusGetter(nodes)
   const curve = ringMessageCurve(layout, from, to, radiusOf(from), radiusOf(to), RING_MESSAGE_CURVATURES[0])
   return [{ name: `arrived ${from} ${to}`, curve, hop: undefined, isScallop: false, isCramped: false, label }]
 }
 
-function isSpaceAroundRingFree({ scene, nodes, pointers, paths = [], replicas = [] }: ChordRingShapes): boolean {
+function isSpaceAroundRingFree({ viewport, nodes, pointers, paths = [], replicas = [] }: ChordRingShapes): boolean {
   return (
-    scene.layout.radius >= MIN_RADIUS_FOR_MEASUREMENTS &&
-    !areRingNodesDrawnAsDots(scene.snapshot.ids.length) &&
+    viewport.layout.radius >= MIN_RADIUS_FOR_MEASUREMENTS &&
+    !areRingNodesDrawnAsDots(viewport.snapshot.ids.length) &&
     nodes.every(({ hasLabelInside }) => hasLabelInside) &&
     replicas.length === 0 &&
     // A changed pointer needs the color that a ruler would take for its jumps.

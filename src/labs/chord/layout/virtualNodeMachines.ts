@@ -7,13 +7,10 @@ import { countOwnedKeys } from '../../../protocols/chord/virtualNodes.ts'
 import { type DhtId, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import type { CategoryStyle } from '../../../scene/graphics/categoryStyle.ts'
 import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
-import {
-  RING_MACHINE_LABEL_SPACING,
-  type RingLayout,
-  ringAngleAtId,
-  ringPointAtAngle,
-  ringPointAtId,
-} from '../../dht/ring/ringGeometry.ts'
+import type { RingLayout } from '../../../scene/graphics/ringGeometry.ts'
+import { ringAngleAtId, ringPointAtAngle, ringPointAtId } from '../../../scene/graphics/ringGeometry.ts'
+import { RING_MACHINE_LABEL_SPACING } from '../../dht/ring/ringSizes.ts'
+import { spreadAroundCircle } from '../../dht/ring/spreadCloseRingNodes.ts'
 
 /** A physical machine in a ring with virtual nodes. */
 export interface PhysicalMachineOnRing {
@@ -50,51 +47,29 @@ export function listPhysicalMachinesOnRing(
     })
 }
 
-/** The minimum distance between two machine letters, in pixels before zoom. */
+/** The minimum distance between two machine letters. */
 const LETTER_SPACING = 16
 /**
- * A short line connects each node to its letter. It starts and ends this far outside the ring, in pixels before zoom.
+ * A short line connects each node to its letter. It starts and ends this far outside the ring.
  */
 const LEADER_LINE = { from: 6, to: 18 } as const
-/** The number of passes in which overlapping letters push each other apart. */
-const SPREAD_ITERATIONS = 60
-
-/**
- * Takes angles in ascending order, and pushes them apart until neighbors are about `spacing` radians apart, or as far
- * as the circle allows.
- */
-export function spreadAnglesApart(wanted: readonly number[], spacing: number): number[] {
-  const angles = [...wanted]
-  const minAngle = Math.min(spacing, (2 * Math.PI) / angles.length)
-  for (let round = 0; round < SPREAD_ITERATIONS; round++) {
-    angles.forEach((angle, i) => {
-      const next = (i + 1) % angles.length
-      const turn = next === 0 ? 2 * Math.PI : 0
-      const overlap = minAngle - ((angles[next] as number) + turn - angle)
-      if (next === i || overlap <= 0) return
-      angles[i] = angle - overlap / 2
-      angles[next] = (angles[next] as number) + overlap / 2
-    })
-  }
-  return angles
-}
 
 /** Places the machine letters around the ring, and spreads out the letters of nodes that are close together. */
 export function layOutMachineLabels(ids: readonly DhtId[], machines: ReadonlyMap<DhtId, number>, layout: RingLayout) {
-  const { radius, zoom } = layout
   const lettered = ids.filter((id) => machines.has(id))
-  const angles = spreadAnglesApart(
+  const angles = spreadAroundCircle(
     lettered.map((id) => ringAngleAtId(layout, id)),
-    (LETTER_SPACING * zoom) / (radius + RING_MACHINE_LABEL_SPACING.outside * zoom),
+    LETTER_SPACING / (layout.radius + RING_MACHINE_LABEL_SPACING.outside),
+    2 * Math.PI,
   )
   return lettered.map((id, i) => {
     const angle = angles[i] as number
     // The line from the node to its letter.
     const leaderLine = [
-      ringPointAtId(layout, id, LEADER_LINE.from * zoom),
-      ringPointAtAngle(layout, angle, LEADER_LINE.to * zoom),
+      ringPointAtId(layout, id, LEADER_LINE.from),
+      ringPointAtAngle(layout, angle, LEADER_LINE.to),
     ] as const
-    const at = ringPointAtAngle(layout, angle, RING_MACHINE_LABEL_SPACING.outside * zoom)
+    const at = ringPointAtAngle(layout, angle, RING_MACHINE_LABEL_SPACING.outside)
     return { id, machine: machines.get(id) as number, at, leaderLine }
   })
 }

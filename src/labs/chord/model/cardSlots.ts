@@ -5,7 +5,7 @@ import { countIdsBelow, type DhtId } from '../../../protocols/dht/identifiers.ts
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
 import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { ChordFrame } from '../typedRun.ts'
-import { getStepDetailsWithHeadline, type KeyStepHeadlines } from './headlineNodes.ts'
+import { getStepDetailsWithHeadline, type WrittenKeySteps } from './headlineNodes.ts'
 import { findNextJoiningNode } from './ringSnapshot.ts'
 
 const SLOTS = [0, 1, 2] as const
@@ -30,7 +30,7 @@ export function assignNodeCardSlots(
   chosen: DhtId | undefined,
   focus = getDisplayedStepDetails(frame),
   isInRow = false,
-  headlines?: KeyStepHeadlines,
+  headlines?: WrittenKeySteps,
 ): NodeCardSlots {
   const recording = frame.recording as Recording<ChordState>
   const number = Math.floor(recording.timelinePositionOf(frame.cursor))

@@ -35,6 +35,12 @@ export interface FingerTableModel {
   readonly highlight: FingerHighlight | undefined
 }
 
+/** The table and the ring highlight the same fingers: those that the user points at, or else those of the step. */
+export interface FingerTableWithHighlight {
+  readonly table: FingerTableModel
+  readonly highlight: FingerHighlight | undefined
+}
+
 export function buildFingerTableModel(
   frame: ChordFrame,
   focus: DisplayedStepDetails,

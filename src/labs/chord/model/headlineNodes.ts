@@ -2,21 +2,18 @@ import type { StateFieldChange } from '../../../engine/record/step.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import type { SceneKeyStep } from '../../../scene/sceneInput.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import { CHORD_POINTER_NAMES, type ChordPointerName } from './pointerChanges.ts'
 
-/** The headline of each key step and the checks that prove it, by step number. */
-export type KeyStepHeadlines = ReadonlyMap<number, { readonly claim: string; readonly paths: readonly string[] }>
+/** The key steps that an author has written, by step number. */
+export type WrittenKeySteps = ReadonlyMap<number, Pick<SceneKeyStep, 'subjects' | 'checkedPaths'>>
 
-/** Matches a chip such as "[25]", or a number after its noun, such as "node 60". */
-const NAMED_NODE = /\[(\d+)\]|\bnode (\d+)/gi
 const CHECKED_POINTER = /^nodes\.(\d+)\.(successor|predecessor)/
 
-/** Returns the nodes that the headline of the frame's step names, in the order of the sentence. */
-export const listHeadlineNodes = (frame: ChordFrame, headlines?: KeyStepHeadlines): DhtId[] =>
-  [...(headlines?.get(frame.cursor)?.claim ?? '').matchAll(NAMED_NODE)]
-    .map(([, chip, plain]) => Number(chip ?? plain))
-    .filter((id) => frame.status(id) !== undefined)
+/** Returns the nodes that the frame's key step is about, the most important first. */
+export const listHeadlineNodes = (frame: ChordFrame, headlines?: WrittenKeySteps): DhtId[] =>
+  (headlines?.get(frame.cursor)?.subjects.nodes ?? []).map(Number).filter((id) => frame.status(id) !== undefined)
 
 /**
  * Adds the nodes that a key step's headline names to the nodes of the step, so that the figure does not dim them.
@@ -24,14 +21,14 @@ export const listHeadlineNodes = (frame: ChordFrame, headlines?: KeyStepHeadline
  * If the step changes one pointer but the headline's checks are about other pointers, the result describes how those
  * pointers have changed since the previous key step.
  */
-export function getStepDetailsWithHeadline(frame: ChordFrame, headlines?: KeyStepHeadlines): DisplayedStepDetails {
+export function getStepDetailsWithHeadline(frame: ChordFrame, headlines?: WrittenKeySteps): DisplayedStepDetails {
   const step = getDisplayedStepDetails(frame)
   // An outcome about an earlier loss has nothing to do with the node that happened to run last.
   const loss = frame.recording.message(frame.featuredMessages?.[0] ?? -1)
   if (loss?.lost && loss.endStep < frame.cursor)
     return { ...step, nodes: distinctItems([loss.from, loss.to, ...step.changes.map(({ node }) => node)]) }
   const named = listHeadlineNodes(frame, headlines)
-  const checked = (headlines?.get(frame.cursor)?.paths ?? []).flatMap((path) => {
+  const checked = (headlines?.get(frame.cursor)?.checkedPaths ?? []).flatMap((path) => {
     const [, node, field] = CHECKED_POINTER.exec(path) ?? []
     return field ? { node: Number(node), field: field as ChordPointerName } : []
   })

@@ -38,6 +38,9 @@ export function getLookupLineStyle({ lookups }: SameKeyLookupPair, lookup: Chord
   return lookup === lookups[1] ? 'finger' : 'successor'
 }
 
+/** Selects which of two compared lookups are drawn. */
+export type VisibleLookupPaths = 'first' | 'second' | 'both'
+
 /** Two lookups of the same key from the same node, shown side by side. The current step belongs to one of them. */
 export interface SameKeyLookupPair {
   readonly key: DhtId

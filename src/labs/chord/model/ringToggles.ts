@@ -1,5 +1,4 @@
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import type { StageState } from '../../../ui/stage/useStage.ts'
 import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
 
 /** Says which toggles of the View menu are on. Each toggle shows an optional part of the ring figure. */
@@ -20,8 +19,9 @@ export interface ChordToggleValues {
 }
 
 /** The toggles of the lab's own stage, which draws more kinds of marks than a thumbnail or a comparison page. */
-export type ChordStageToggleValues = ChordStageState['toggles']
-export type ChordStageState = StageState<ReturnType<typeof listChordToggles>[number]['name']>
+export type ChordStageToggleValues = Readonly<
+  Record<ReturnType<typeof listChordToggles>[number]['name'] | 'table', boolean>
+>
 
 const toggle = <Name extends string>(name: Name, label: string, on: boolean): FigureToggle<Name> => ({
   name,

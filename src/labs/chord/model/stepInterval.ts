@@ -8,12 +8,13 @@ import type { ChordFrame } from '../typedRun.ts'
 export interface ShadedInterval {
   readonly from: DhtId
   readonly to: DhtId
-  /** The interval in mathematical notation, such as "(44, 58]". The brackets say which ends are included. */
+  /** The interval in mathematical notation, such as "(44, 58]". */
   readonly notation: string
+  readonly includedEnd: 'from' | 'to' | 'none'
   /** The words that introduce the notation, such as "key 37 is in". */
   readonly heading: string
-  /** A `wrong` interval holds unavailable keys. It colors only the ring, and has no sector and no caption. */
-  readonly tone: 'test' | 'key' | 'selected' | 'wrong'
+  /** A `failed` interval holds unavailable keys. It colors only the ring, and has no sector and no caption. */
+  readonly tone: 'message' | 'key' | 'strong' | 'failed'
   /** True if the step tested an identifier that lies outside the interval. */
   readonly isMissed?: boolean
   /** True if an earlier step has already shown the interval, so that its sector does not open again. */
@@ -22,7 +23,8 @@ export interface ShadedInterval {
 
 function describeTest(subject: string, isInside: boolean, from: DhtId, to: DhtId, bracket: ')' | ']'): ShadedInterval {
   const heading = `${subject} is ${isInside ? 'in' : 'not in'}`
-  return { from, to, notation: `(${from}, ${to}${bracket}`, heading, tone: 'test', isMissed: !isInside }
+  const includedEnd = bracket === ']' ? 'to' : 'none'
+  return { from, to, notation: `(${from}, ${to}${bracket}`, includedEnd, heading, tone: 'message', isMissed: !isInside }
 }
 
 /** Returns a node's key range, or undefined if the node has no predecessor. */
@@ -32,6 +34,7 @@ export function getKeyRangeInterval(node: DhtId, predecessor: DhtId | null | und
     from: predecessor,
     to: node,
     notation: `(${predecessor}, ${node}]`,
+    includedEnd: 'to',
     heading: `node ${node} owns`,
     tone: 'key',
   }
@@ -43,7 +46,7 @@ export function findUnavailableKeyRange(frame: ChordFrame): ShadedInterval | und
   const range = holders
     .map((id) => getKeyRangeInterval(id, frame.state(id)?.predecessor))
     .find((one) => one && keys.every((key) => inHalfOpenInterval(key, one.from, one.to)))
-  return range && { ...range, tone: 'wrong' }
+  return range && { ...range, tone: 'failed' }
 }
 
 /** Returns the interval that decided a step, or undefined if the step tested none. */

@@ -1,45 +1,31 @@
+import type { Size } from '../../../scene/graphics/figureSpace.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import type { Point } from '../../../scene/graphics/geometry.ts'
-import {
-  clockwiseAngle,
-  RING_MACHINE_LABEL_SPACING,
-  type RingLayout,
-  ringPointAtId,
-  unitVectorTowardRingId,
-} from './ringGeometry.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { clockwiseAngle, ringPointAtId, unitVectorTowardRingId } from '../../../scene/graphics/ringGeometry.ts'
+import type { SizedRingLayout } from './ringSizes.ts'
+import { RING_MACHINE_LABEL_SPACING } from './ringSizes.ts'
 
-/** The sizes of a node's identifier label, in pixels before zoom. `gap` is the space between label and node. */
-const LABEL = { fontSize: 15, height: 17, gap: 6 } as const
+/** The space between a label and its node, and between two labels. */
+const LABEL_GAP = 6
 
-/** Returns the width of an identifier label in pixels. */
-function ringLabelWidth(id: number, zoom: number): number {
-  return estimateTextWidth(String(id), LABEL.fontSize * zoom)
-}
+const measureLabel = ({ sizes }: SizedRingLayout, id: number): Size => ({
+  width: estimateTextWidth(String(id), sizes.nodeLabel),
+  height: sizes.nodeLabel + 2,
+})
 
-/**
- * Returns the label position for a node of radius `r`: outside the ring, and far enough that the label does not touch
- * the node.
- */
-export function ringLabelPosition(layout: RingLayout, id: number, r: number): Point {
-  const { zoom, lettered } = layout
-  const { x, y } = unitVectorTowardRingId(layout, id)
-  if (lettered) r = RING_MACHINE_LABEL_SPACING.space * zoom
-  const reach = (Math.abs(x) * ringLabelWidth(id, zoom)) / 2 + (Math.abs(y) * LABEL.height * zoom) / 2
-  return ringPointAtId(layout, id, Math.max(30 * zoom, r + LABEL.gap * zoom + reach))
-}
-
-/** A node's identifier, written beside the node and centered on `at`. */
-export interface RingNodeLabel {
+/** A node's identifier, written beside the node. The rectangle includes the gap to other labels. */
+export interface RingNodeLabel extends PixelRect {
   readonly id: number
-  readonly at: Point
 }
 
-/** Whether two identifier labels would overlap. */
-export function ringLabelsOverlap(a: RingNodeLabel, b: RingNodeLabel, zoom: number): boolean {
-  return (
-    Math.abs(a.at.x - b.at.x) < (ringLabelWidth(a.id, zoom) + ringLabelWidth(b.id, zoom)) / 2 + LABEL.gap * zoom &&
-    Math.abs(a.at.y - b.at.y) < LABEL.height * zoom
-  )
+/** Lays out the label of a node of radius `r`: outside the ring, and far enough that it does not touch the node. */
+export function layOutRingNodeLabel(layout: SizedRingLayout, id: number, r: number): RingNodeLabel {
+  const { x, y } = unitVectorTowardRingId(layout, id)
+  const { width, height } = measureLabel(layout, id)
+  const reach = (Math.abs(x) * width + Math.abs(y) * height) / 2
+  const offset = (layout.lettered ? RING_MACHINE_LABEL_SPACING.space : r) + LABEL_GAP + reach
+  return { id, ...rectCenteredAt(ringPointAtId(layout, id, Math.max(30, offset)), width + LABEL_GAP, height) }
 }
 
 /**
@@ -50,8 +36,11 @@ export function ringLabelsOverlap(a: RingNodeLabel, b: RingNodeLabel, zoom: numb
  *
  * @returns a function that tells whether the node at an index of `sorted` gets a label.
  */
-export function selectNodesToLabelOnRing(layout: RingLayout, sorted: readonly number[]): (index: number) => boolean {
-  const { radius, zoom } = layout
+export function selectNodesToLabelOnRing(
+  layout: SizedRingLayout,
+  sorted: readonly number[],
+): (index: number) => boolean {
+  const { radius } = layout
   const kept = new Uint8Array(sorted.length)
   let last: number | undefined
   for (const [i, id] of sorted.entries()) {
@@ -63,7 +52,7 @@ export function selectNodesToLabelOnRing(layout: RingLayout, sorted: readonly nu
   // Drop the last label if it overlaps the first label at the top of the ring.
   const [first] = sorted
   if (first !== undefined && last !== undefined && last !== first) {
-    if (clockwiseAngle(layout, last, first) * radius < ringLabelWidth(last, zoom) + LABEL.gap * zoom)
+    if (clockwiseAngle(layout, last, first) * radius < measureLabel(layout, last).width + LABEL_GAP)
       kept[sorted.lastIndexOf(last)] = 0
   }
   return (index) => kept[index] === 1
@@ -72,10 +61,8 @@ export function selectNodesToLabelOnRing(layout: RingLayout, sorted: readonly nu
 /**
  * Returns the arc length that a label needs: its width at the top and bottom of the ring, and its height at the sides.
  */
-function labelArcLength(layout: RingLayout, id: number): number {
-  const { zoom } = layout
+function labelArcLength(layout: SizedRingLayout, id: number): number {
   const { x, y } = unitVectorTowardRingId(layout, id)
-  const wide = (ringLabelWidth(id, zoom) + LABEL.gap * zoom) / Math.max(Math.abs(y), 1e-6)
-  const high = ((LABEL.height + 2) * zoom) / Math.max(Math.abs(x), 1e-6)
-  return Math.min(wide, high)
+  const { width, height } = measureLabel(layout, id)
+  return Math.min((width + LABEL_GAP) / Math.abs(y), (height + 2) / Math.abs(x))
 }

@@ -10,16 +10,16 @@ import {
   pointOnCurve,
   roundToTenth,
 } from '../../../scene/graphics/geometry.ts'
+import type { RingLayout } from '../../../scene/graphics/ringGeometry.ts'
 import {
   clockwiseAngle,
   pointAroundOrigin,
-  type RingLayout,
   ringAngleAtId,
   ringPointAtAngle,
   ringPointAtId,
-} from './ringGeometry.ts'
+} from '../../../scene/graphics/ringGeometry.ts'
 
-/** The distance that a pointer keeps from the edges of the figure, in pixels. */
+/** The distance that a pointer keeps from the edges of the figure. */
 const LINE_MARGIN = { side: 11, topOrBottom: 8 } as const
 
 const smoothLine = line<Point>(
@@ -49,7 +49,7 @@ export function successorPointerPoints(
   return SAMPLE_POSITIONS.map((t) => ringPointAtAngle(layout, start + sweep * t, offsetAt(t)))
 }
 
-/** On a ring with a smaller radius, in pixels before zoom, the successor arrows are lower in proportion. */
+/** On a ring with a smaller radius, the successor arrows are lower in proportion. */
 const RADIUS_FOR_FULL_HEIGHT = 220
 
 /** A successor arrow is drawn as a smooth line through these positions along its arc, from 0 (start) to 1 (end). */
@@ -77,7 +77,7 @@ function successorArrowGeometry(
   const flatness = clamp(Math.max(span / (Math.PI / 8) - 3.6, 2.5 - space / rTo), 0, 1)
   const slant = Math.PI * Math.min(isNested ? 0.5 : 0.35, 0.46 - (0.18 - 0.11 * flatness) * reach)
   const leave = onCircle(layout, rFrom + 1, Math.PI * 0.2)
-  const meet = onCircle(layout, rTo + 6 * layout.zoom, slant)
+  const meet = onCircle(layout, rTo + 6, slant)
   const leaveAngle = Math.min(leave.angle, span / 3)
   const start = ringAngleAtId(layout, from) + leaveAngle
   const sweep = span - leaveAngle - Math.min(meet.angle, span / 3)
@@ -90,7 +90,7 @@ function successorArrowGeometry(
       const space = Math.max(0, distanceFromRingToFigureEdge(layout, start + sweep * t) - endsAt(t))
       return shape < 0.5 ? min : Math.min(min, endsAt(t) + space / shape)
     },
-    Math.max(rFrom, rTo) + (6 + 30 * reach) * Math.min(layout.zoom, layout.radius / RADIUS_FOR_FULL_HEIGHT),
+    Math.max(rFrom, rTo) + (6 + 30 * reach) * Math.min(1, layout.radius / RADIUS_FOR_FULL_HEIGHT),
   )
   // The steep ends of the arc did not limit its height, so they may still reach the edge.
   const offsetAt = (t: number) =>
@@ -99,7 +99,7 @@ function successorArrowGeometry(
 }
 
 /**
- * The offsets of a self-loop's Bézier control points from its node, in pixels before zoom. `outside` is measured away
+ * The offsets of a self-loop's Bézier control points from its node. `outside` is measured away
  * from the ring's center, and `beside` along the ring.
  */
 const LOOP = { outside: 46, beside: 34 } as const
@@ -107,15 +107,14 @@ const LOOP = { outside: 46, beside: 34 } as const
 /** Returns a node's pointer to itself: a small clockwise loop outside the ring, next to the node's label. */
 function selfLoop(layout: RingLayout, id: number, r: number): BezierCurve {
   const angle = ringAngleAtId(layout, id)
-  const { zoom } = layout
   const leave = onCircle(layout, r + 1, Math.PI * 0.2)
-  const meet = onCircle(layout, r + 3 * zoom, Math.PI * 0.2)
-  const height = r + LOOP.outside * zoom
+  const meet = onCircle(layout, r + 3, Math.PI * 0.2)
+  const height = r + LOOP.outside
   // Limit the height of the control points so that the loop stays inside the figure. A cubic Bézier curve rises only
   // 3/4 of the way to its control points, so they may be 4/3 as high as the free space.
   const max = (4 * distanceFromRingToFigureEdge(layout, angle) - leave.offset) / 3
   const control = clamp(height, r, max)
-  const beside = (LOOP.beside * zoom) / layout.radius
+  const beside = LOOP.beside / layout.radius
   return {
     from: ringPointAtAngle(layout, angle - leave.angle, leave.offset),
     control: ringPointAtAngle(layout, angle - beside, control),
@@ -143,7 +142,7 @@ function arcShape(t: number): number {
 }
 
 /**
- * Returns the radial and angular offset of a point that is `r` pixels from a node, at the angle `slant` from the
+ * Returns the radial and angular offset of a point that is `r` from a node, at the angle `slant` from the
  * outward direction.
  */
 function onCircle(layout: RingLayout, r: number, slant: number): { offset: number; angle: number } {
@@ -158,7 +157,7 @@ export function predecessorArrowCurve(
   rFrom: number,
   rTo: number,
 ): BezierCurve {
-  return curveBetween(layout, from, to, rFrom + 2, rTo + 6 * layout.zoom, 0.22)
+  return curveBetween(layout, from, to, rFrom + 2, rTo + 6, 0.22)
 }
 
 /**
@@ -182,7 +181,7 @@ export function curveAcrossRing(
   return {
     from: pointBeforeEndOfLine(control, from, rFrom + 2),
     control,
-    to: pointBeforeEndOfLine(control, to, rTo + 6 * layout.zoom),
+    to: pointBeforeEndOfLine(control, to, rTo + 6),
   }
 }
 
@@ -216,14 +215,14 @@ export function ringMessageCurve(
   rTo: number,
   depth: number = RING_MESSAGE_CURVATURES[1],
 ): BezierCurve {
-  if (from !== to) return curveBetween(layout, from, to, rFrom + 2, rTo + 6 * layout.zoom, depth)
+  if (from !== to) return curveBetween(layout, from, to, rFrom + 2, rTo + 6, depth)
   const angle = ringAngleAtId(layout, from)
   const { radius, unzoomedRadius = radius } = layout
   const half = (0.06 * unzoomedRadius) / radius
   return {
     from: ringPointAtAngle(layout, angle - half, -rFrom),
     control: ringPointAtAngle(layout, angle, -unzoomedRadius * (depth + 0.18)),
-    to: ringPointAtAngle(layout, angle + half, -rTo - 4 * layout.zoom),
+    to: ringPointAtAngle(layout, angle + half, -rTo - 4),
   }
 }
 

@@ -1,6 +1,8 @@
 import { range } from 'd3-array'
 import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
-import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringPointAtId } from './ringGeometry.ts'
+import type { RingLayout } from '../../../scene/graphics/ringGeometry.ts'
+import { ringPointAtId } from '../../../scene/graphics/ringGeometry.ts'
+import { KEY_RANGE_BAND_WIDTH } from './ringSizes.ts'
 import type { RingArc } from './ringViewport.ts'
 
 const MAX_TICKS = 64
@@ -27,7 +29,7 @@ export function layOutRingTicks(
   pieces: readonly RingArc[] = [{ from: 0, to: layout.size }],
 ): { path: string; labeledIds: number[] } {
   const { count, step, labelled } = ticksOf(layout)
-  const half = (KEY_RANGE_BAND_WIDTH / 2) * layout.zoom
+  const half = KEY_RANGE_BAND_WIDTH / 2
   const ticks = pieces
     .flatMap(({ from, to }) =>
       range(Math.ceil(from / step), Math.min(Math.ceil(to / step), Math.ceil(from / step) + count)),

@@ -3,13 +3,15 @@ import { compareNumbers } from '../../../engine/text/collections.ts'
 import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { type Camera, isPointInBounds, type PixelBounds } from '../../../scene/graphics/camera.ts'
 import { distance, type Point } from '../../../scene/graphics/geometry.ts'
-import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringIdAtPoint, ringPointAtId } from './ringGeometry.ts'
+import type { RingLayout } from '../../../scene/graphics/ringGeometry.ts'
+import { ringIdAtPoint, ringPointAtId } from '../../../scene/graphics/ringGeometry.ts'
+import { KEY_RANGE_BAND_WIDTH } from './ringSizes.ts'
 
 /**
  * Applies the user's zoom and pan (the camera) to a ring layout. The circle grows, but nodes and labels keep their
  * size.
  */
-export function zoomRingLayout(layout: RingLayout, { k, x, y }: Camera): RingLayout {
+export function zoomRingLayout<Layout extends RingLayout>(layout: Layout, { k, x, y }: Camera): Layout {
   if (k === 1 && x === 0 && y === 0) return layout
   const { centre, radius } = layout
   const moved = { x: centre.x * k + x, y: centre.y * k + y }
@@ -59,7 +61,7 @@ export function keepRingVisible(camera: Camera, { centre, radius }: RingLayout):
   return { k, x: x + out.x * by, y: y + out.y * by }
 }
 
-/** The space for a node and its identifier label at maximum zoom, in pixels. */
+/** The space for a node and its identifier label at maximum zoom. */
 const NODE_SPACING_AT_MAX_ZOOM = 96
 const MIN_ZOOM_LIMIT = 8
 
@@ -119,7 +121,7 @@ export function nodeIndicesOnArcs(arcs: readonly RingArc[], sorted: readonly num
 
 const { center: nearestIndex } = bisector((id: number) => id)
 
-/** Returns the node nearest to a point, if the node is within `reach` pixels. */
+/** Returns the node nearest to a point, if the node is within `reach`. */
 export function findNearestRingNode(
   layout: RingLayout,
   sorted: readonly number[],
@@ -127,7 +129,7 @@ export function findNearestRingNode(
   reach: number,
 ): number | undefined {
   const away = Math.abs(distance(at, layout.centre) - layout.radius)
-  if (sorted.length === 0 || away > Math.max(reach, (KEY_RANGE_BAND_WIDTH / 2) * layout.zoom)) return undefined
+  if (sorted.length === 0 || away > Math.max(reach, KEY_RANGE_BAND_WIDTH / 2)) return undefined
   const id = ringIdAtPoint(layout, at)
   const near = [sorted[nearestIndex(sorted, id)], sorted[0], sorted.at(-1)] as number[]
   const gap = (other: number) => {

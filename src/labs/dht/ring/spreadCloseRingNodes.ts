@@ -1,10 +1,4 @@
-/** Converts between an identifier and its drawn position, which is also measured in identifiers. */
-export interface RingSpread {
-  positionOf(id: number): number
-  idAt(position: number): number
-  /** Set if the scale is far from uniform: an identifier in the middle of the compressed part of the ring. */
-  readonly compressedId: number | undefined
-}
+import type { RingSpread } from '../../../scene/graphics/ringGeometry.ts'
 
 /** As a share of the ring: closer neighbors would leave no space for an arrow between them. */
 const MIN_NODE_GAP = 1 / 22
@@ -19,6 +13,20 @@ const MAX_SPREAD_NODES = 16
 const MAX_UNLABELED_SHIFT = 1 / 12
 const RELAXATION_ROUNDS = 200
 
+const gapAfter = (positions: readonly number[], i: number, circumference: number) =>
+  (positions[i + 1] ?? (positions[0] as number) + circumference) - (positions[i] as number)
+
+/** Pushes ascending positions apart until neighbors are about `minGap` apart, or as far as the circle allows. */
+export function spreadAroundCircle(wanted: readonly number[], minGap: number, circumference: number) {
+  const gap = Math.min(minGap, circumference / wanted.length)
+  let positions = wanted
+  for (let round = 0; round < RELAXATION_ROUNDS; round++) {
+    const pushes = positions.map((_, i, all) => Math.max(0, gap - gapAfter(all, i, circumference)) / 2)
+    positions = positions.map((position, i) => position - (pushes[i] as number) + (pushes.at(i - 1) as number))
+  }
+  return positions
+}
+
 /**
  * Stretches the ring between nodes with nearly equal identifiers, so that their circles and arrows stay readable.
  * Nodes that all lie in one corner of the ring also get the space that the rest of the ring does not use.
@@ -26,20 +34,13 @@ const RELAXATION_ROUNDS = 200
  */
 export function spreadCloseRingNodes(nodes: readonly number[], size: number): RingSpread | undefined {
   const ids = nodes.toSorted((a, b) => a - b)
-  const gapAfter = (positions: readonly number[], i: number) =>
-    (positions[i + 1] ?? (positions[0] as number) + size) - (positions[i] as number)
   if (ids.length > MAX_SPREAD_NODES) return undefined
-  const gaps = ids.map((_, i) => gapAfter(ids, i))
+  const gaps = ids.map((_, i) => gapAfter(ids, i, size))
   const widest = Math.max(...gaps)
   const isCluster = size - widest <= CLUSTER.maxSpan * size
   const minGap = size * (isCluster ? Math.min(CLUSTER.maxGap, CLUSTER.drawnSpan / (ids.length - 1)) : MIN_NODE_GAP)
   if (gaps.every((gap) => gap >= minGap)) return undefined
-  let positions = ids
-  for (let round = 0; round < RELAXATION_ROUNDS; round++) {
-    const previous = positions
-    const pushes = previous.map((_, i) => Math.max(0, minGap - gapAfter(previous, i)) / 2)
-    positions = previous.map((position, i) => position - (pushes[i] as number) + (pushes.at(i - 1) as number))
-  }
+  const positions = spreadAroundCircle(ids, minGap, size)
   const aroundZero = (values: readonly number[]) =>
     [-2, -1, 0, 1, 2].flatMap((turn) => values.map((v) => v + turn * size))
   const [from, to] = [aroundZero(ids), aroundZero(positions)]

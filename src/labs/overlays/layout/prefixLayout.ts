@@ -7,9 +7,9 @@ import {
   rectCenter,
   rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
+import type { RingLayout } from '../../../scene/graphics/ringGeometry.ts'
+import { ringPointAtId } from '../../../scene/graphics/ringGeometry.ts'
 import { listMessageEndpoints } from '../../dht/ring/requestRoute.ts'
-import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
-import { ringPointAtId } from '../../dht/ring/ringGeometry.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import { trimCurveAtNodeEdges } from './curves.ts'
 import type { DhtFigureLayout, OverlayNodeShape } from './overlayLayout.ts'
@@ -39,7 +39,7 @@ export function layOutPrefixRoutingRing(
   const size = 2 ** rules.bits
   const isLong = rules.bits > 16
   const radius = Math.max(30, Math.min(bounds.width - (isLong ? 36 : 0), bounds.height) / 2 - inset)
-  const ring = { centre: rectCenter(bounds), radius, size, zoom: 1 }
+  const ring = { centre: rectCenter(bounds), radius, size }
   const height = radius >= 135 && allIds.length <= 20 && size <= 1024 ? 30 : 22
   const gap =
     ((createOverlayNodeShape(allIds.at(-1) as DhtId, ring.centre, height).width + 4) / (2 * Math.PI * radius)) * size

@@ -296,9 +296,9 @@ describe('the URL state', () => {
 test('with nodes 31 and 32 adjacent in the ring of slide 10, the labels of the moved keys do not overlap', () => {
   const nodes = [4, 8, 15, 20, 31, 32, 35, 58]
   const moved = [21, 22, 23, 24, 26, 27, 30]
-  const layout = layOutHashRing({ width: 640, height: 600 })
+  const { layout } = layOutHashRing({ width: 640, height: 600 })
   const beads = layOutHashRingKeys(moved, nodes)
-  const depths = placeHashRingKeyLabels(beads, layout, () => true)
+  const depths = placeHashRingKeyLabels(beads, layout)
   const positions = beads.flatMap(({ key, angle }) => {
     const depth = depths.get(key)
     if (depth === undefined) return []

@@ -81,8 +81,7 @@ describe('the layout of a finger table', () => {
   ]
   const spaceOn = (stage, bits: number) => {
     const config = { bits, virtualNodes: 1, replicas: 1 }
-    const { width, height, scale } = layOutChordStage(stage, 1, { config, hasDots: false, aside: 'panel' }).aside
-    return { width: width / scale, height: height / scale }
+    return layOutChordStage(stage, 1, { config, hasDots: false, aside: 'panel' }).aside
   }
 
   test('keeps its rows in place when a search begins, and shows the positions instead of the intervals', () => {

@@ -6,6 +6,7 @@ import {
   formatFingerStartFormula,
   groupFingersByTarget,
 } from '../../../../src/labs/chord/model/fingerRows.ts'
+import { getRingMarkSizes } from '../../../../src/labs/dht/ring/ringSizes.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
@@ -17,7 +18,7 @@ function opened(name: string) {
   const scenario = publicScenario(name)
   const recording = recordedChord(scenario)
   const { bits } = scenario.config as ChordConfig
-  const layout = { centre: { x: 400, y: 300 }, radius: 220, size: 2 ** bits, zoom: 1 }
+  const layout = { centre: { x: 400, y: 300 }, radius: 220, size: 2 ** bits, sizes: getRingMarkSizes({ zoom: 1 }) }
   const rowsOf = (frame: Frame<ChordState>, id: number) =>
     buildFingerRows(id, frame.state(id) as ChordState, getDisplayedStepDetails(frame), bits)
   const marksOf = (frame: Frame<ChordState>, id: number | undefined) =>

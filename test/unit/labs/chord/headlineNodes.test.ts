@@ -1,20 +1,26 @@
 import { expect, test } from 'vitest'
 import { getStepDetailsWithHeadline } from '../../../../src/labs/chord/model/headlineNodes.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
+import { findSubjectsOfHeadline } from '../../../../src/upgrade/subjectsOfHeadline.ts'
 import { publicScenario, recordedChord } from '../../../support/scenarios.ts'
+
+const toKeyStep = (claim: string, checkedPaths: string[]) => ({
+  subjects: findSubjectsOfHeadline('chord', claim),
+  checkedPaths,
+})
 
 test('the nodes that a headline names follow the nodes of the step, but keys and unknown nodes do not', () => {
   const frame = recordedChord(publicScenario('chord-join-50')).frame(1)
   const step = getDisplayedStepDetails(frame)
   const claim = 'Node [32] asks *node 8* and node 15 for key 20, but not node 9.'
   expect(step.nodes).toEqual([50, 15])
-  expect(getStepDetailsWithHeadline(frame, new Map([[1, { claim, paths: [] }]])).nodes).toEqual([50, 15, 32, 8])
+  expect(getStepDetailsWithHeadline(frame, new Map([[1, toKeyStep(claim, [])]])).nodes).toEqual([50, 15, 32, 8])
 })
 
 test('a headline about another pointer highlights the change of that pointer since the previous key step', () => {
   const frame = recordedChord(publicScenario('chord-broken-two-rings')).frame(36)
   const changesFor = (claim: string, path: string) => {
-    const headlines = new Map([19, 36].map((step) => [step, { claim, paths: [path] }]))
+    const headlines = new Map([19, 36].map((step) => [step, toKeyStep(claim, [path])]))
     return getStepDetailsWithHeadline(frame, headlines).changes
   }
   expect(changesFor('Node [60]', 'nodes.60.successors')).toEqual([

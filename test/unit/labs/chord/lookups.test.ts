@@ -9,15 +9,16 @@ import {
   getFingersTriedForNextHop,
 } from '../../../../src/labs/chord/model/fingerSearch.ts'
 import { findSameKeyLookupPair, formatLookupProgress } from '../../../../src/labs/chord/model/lookupComparison.ts'
-import { ringPointAtId } from '../../../../src/labs/dht/ring/ringGeometry.ts'
+import { getRingMarkSizes } from '../../../../src/labs/dht/ring/ringSizes.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { distance } from '../../../../src/scene/graphics/geometry.ts'
+import { ringPointAtId } from '../../../../src/scene/graphics/ringGeometry.ts'
 import { chordScenario, type Document, publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const C4 = { bits: 7, nodes: [20, 32, 45, 80, 96, 112], routing: 'finger' }
-const layout = { centre: { x: 400, y: 300 }, radius: 220, size: 128, zoom: 1 }
+const layout = { centre: { x: 400, y: 300 }, radius: 220, size: 128, sizes: getRingMarkSizes({ zoom: 1 }) }
 
 function opened(scenario: Scenario) {
   const recording: Recording<ChordState> = recordedChord(scenario)

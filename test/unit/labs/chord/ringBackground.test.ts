@@ -9,10 +9,11 @@ import {
   isSameRingSnapshot,
   listStoredRingKeys,
 } from '../../../../src/labs/chord/model/ringSnapshot.ts'
-import { ringPointAtId } from '../../../../src/labs/dht/ring/ringGeometry.ts'
+import { getRingMarkSizes } from '../../../../src/labs/dht/ring/ringSizes.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { distance } from '../../../../src/scene/graphics/geometry.ts'
+import { ringPointAtId } from '../../../../src/scene/graphics/ringGeometry.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
 const TOGGLES = { keys: true, ownership: true, pointers: false, route: true, fingers: true, table: false }
@@ -23,7 +24,7 @@ function recordingOf(name: string) {
   const recorder = new Recorder(getLoadedProtocol('chord'), scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   const size = 2 ** (scenario.config as { bits: number }).bits
-  const layout = { centre: { x: 600, y: 290 }, radius: 230, size, zoom: 1 }
+  const layout = { centre: { x: 600, y: 290 }, radius: 230, size, sizes: getRingMarkSizes({ zoom: 1 }) }
   const backgroundAt = (step: number) => {
     const frame = recorder.recording.frame(step)
     return buildRingSnapshot(frame, getDisplayedStepDetails(frame))
@@ -76,7 +77,7 @@ describe('a ring of 4,096 nodes', () => {
     const marks = marksAt(2, { k, x: 500 - at.x * k, y: 280 - at.y * k }, selected)
     expect(marks.names.length).toBeGreaterThan(2)
     expect(marks.names.map(({ id }) => id)).not.toContain(selected)
-    expect(marks.nodes.find(({ id }) => id === selected)?.labelAt).toBeDefined()
+    expect(marks.nodes.find(({ id }) => id === selected)?.label).toBeDefined()
     for (const { curve } of marks.messages) {
       for (const { x, y } of [curve.from, curve.to]) expect(x >= -41 && x <= 1041 && y >= -41 && y <= 601).toBe(true)
     }

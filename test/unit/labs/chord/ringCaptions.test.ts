@@ -69,9 +69,10 @@ describe('C3: the figure of join(50)', () => {
   })
 
   test.each(['desktop', 'phone'])('keeps the two arrowheads at node 58 apart on a %s', (box) => {
-    const { pointers } = openChordStage('chord-join-50', BOXES[box]).shapesAt(7)
+    const { space, shapesAt } = openChordStage('chord-join-50', BOXES[box])
+    const { pointers } = shapesAt(7)
     const [a, b] = pointers.filter(({ to }) => to === 58).map(({ points }) => points.at(-1))
-    expect(distance(a, b)).toBeGreaterThan(16)
+    expect(distance(a, b) * space.zoom).toBeGreaterThan(16)
   })
 
   test('draws no casing around a message in a narrow sector', () => {
@@ -200,18 +201,18 @@ test('the show key "acks" hides the acknowledgment, but not the forwarded reques
 
 describe.each(Object.entries(BOXES))('in the %s box', (_, box) => {
   test('the label of a short hop leaves its arrowhead visible', () => {
-    const { ring, shapesAt } = openChordStage('chord-lookup-54', box)
+    const { shapesAt } = openChordStage('chord-lookup-54', box)
     const [message] = shapesAt(3).messages
     expect(message.to).toBe(56)
-    const arrowhead = rectCenteredAt(message.curve.to, 10 * ring.zoom)
-    expect(isRectClearOfObstacles(arrowhead, [getMessageRectBetweenSteps(message, ring.zoom)])).toBe(true)
+    const arrowhead = rectCenteredAt(message.curve.to, 10)
+    expect(isRectClearOfObstacles(arrowhead, [getMessageRectBetweenSteps(message, 1)])).toBe(true)
   })
 
   test('C1: the key of a lookup has its number beside it', () => {
-    const { ring, shapesAt } = openChordStage('chord-lookup-37', box)
+    const { shapesAt } = openChordStage('chord-lookup-37', box)
     const { captions, keys } = shapesAt(1)
     const { rect } = captions.find(({ text }) => text.endsWith('37'))
-    expect(distance(rectCenter(rect), keys.find(({ key }) => key === 37).at)).toBeLessThan(60 * ring.zoom)
+    expect(distance(rectCenter(rect), keys.find(({ key }) => key === 37).at)).toBeLessThan(60)
   })
 
   test('the tested interval of join(50) has a caption', () => {

@@ -3,11 +3,12 @@
 import { describe, expect, test } from 'vitest'
 import { samplePointsOnCurve } from '../../../../src/labs/chord/layout/captionPlacement.ts'
 import { squareAroundRingNode } from '../../../../src/labs/chord/layout/nodeShapes.ts'
-import { KEY_RANGE_BAND_WIDTH } from '../../../../src/labs/dht/ring/ringGeometry.ts'
+import { KEY_RANGE_BAND_WIDTH } from '../../../../src/labs/dht/ring/ringSizes.ts'
 import { formatChordMessageLabel, formatShortChordMessageLabel } from '../../../../src/protocols/chord/messages.ts'
 import { isPointInBounds, viewportBounds } from '../../../../src/scene/graphics/camera.ts'
 import {
   distance,
+  overlapArea,
   type PixelRect,
   pointOnCurve,
   rectContains,
@@ -24,7 +25,7 @@ const cornersOf = ({ x, y, width, height }: PixelRect) =>
 
 describe.each(Object.entries(BOXES))('in the %s box', (boxName, box) => {
   test.each(names)('no text of %s covers another mark, leaves the ring’s area or is under 13 px', (name) => {
-    const { ring, recording, shapesAt } = openChordStage(name, box)
+    const { ring, space, recording, shapesAt } = openChordStage(name, box)
     const problems: string[] = []
     for (let step = 0; step <= recording.length; step++) {
       const { captions, messages, nodes, pointers, fingers } = shapesAt(step)
@@ -33,7 +34,7 @@ describe.each(Object.entries(BOXES))('in the %s box', (boxName, box) => {
         .filter(({ small }) => !small)
         .map((message) => ({
           text: message.label,
-          rect: messageRect(message, ring.zoom, 0, pointOnCurve(message.curve, message.rest)),
+          rect: messageRect(message, 1, 0, pointOnCurve(message.curve, message.rest)),
         }))
       const texts = [...capsules, ...captions]
       for (const [i, { text, rect }] of texts.entries()) {
@@ -47,7 +48,7 @@ describe.each(Object.entries(BOXES))('in the %s box', (boxName, box) => {
           report(`${text} over the ring`)
       const arrows = [...messages, ...fingers].flatMap(({ curve }) => samplePointsOnCurve(curve))
       for (const { text, rect, size, isOnLine } of captions) {
-        if (size < 13) report(`${text} is too small`)
+        if (size * space.zoom < 13 - 1e-9) report(`${text} is too small`)
         if (!isOnLine && arrows.some((point) => rectContains(rect, point))) report(`an arrow crosses ${text}`)
       }
       for (const { name, points } of pointers)
@@ -59,10 +60,13 @@ describe.each(Object.entries(BOXES))('in the %s box', (boxName, box) => {
   test.each(['chord-join-50', 'chord-lookup-54'])(
     'the cards or the panel of %s lie outside the ring’s area',
     (name) => {
-      const { ring, aside } = openChordStage(name, box)
+      const { ring, space, aside, textSpace } = openChordStage(name, box)
       const { left, top, right, bottom } = ring.bounds
-      expect(rectsOverlap(aside, { x: left, y: top, width: right - left, height: bottom - top })).toBe(false)
-      expect(cornersOf(aside).every((corner) => isPointInBounds(viewportBounds(box), corner))).toBe(true)
+      const area = { x: left, y: top, width: right - left, height: bottom - top }
+      const factor = space.zoom / textSpace.zoom
+      const inTextSpace = Object.fromEntries(Object.entries(area).map(([name, length]) => [name, factor * length]))
+      expect(overlapArea(aside, inTextSpace)).toBeCloseTo(0)
+      expect(cornersOf(aside).every((corner) => isPointInBounds(viewportBounds(textSpace), corner))).toBe(true)
     },
   )
 
@@ -75,5 +79,6 @@ describe.each(Object.entries(BOXES))('in the %s box', (boxName, box) => {
 })
 
 test('in presenter mode, the ring fills most of the height', () => {
-  expect(2 * openChordStage('chord-join-50', BOXES.presenter).ring.radius).toBeGreaterThan(0.8 * BOXES.presenter.height)
+  const { ring, space } = openChordStage('chord-join-50', BOXES.presenter)
+  expect(2 * ring.radius * space.zoom).toBeGreaterThan(0.8 * BOXES.presenter.height)
 })

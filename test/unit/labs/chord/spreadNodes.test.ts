@@ -1,14 +1,15 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { clockwiseAngle, ringIdAtPoint, ringPointAtId } from '../../../../src/labs/dht/ring/ringGeometry.ts'
 import { ringNodeRadius } from '../../../../src/labs/dht/ring/ringNodes.ts'
+import { getRingMarkSizes } from '../../../../src/labs/dht/ring/ringSizes.ts'
 import { spreadCloseRingNodes } from '../../../../src/labs/dht/ring/spreadCloseRingNodes.ts'
+import { clockwiseAngle, ringIdAtPoint, ringPointAtId } from '../../../../src/scene/graphics/ringGeometry.ts'
 
 const layoutOf = (ids, size) => ({
   centre: { x: 0, y: 0 },
   radius: 240,
   size,
-  zoom: 1,
+  sizes: getRingMarkSizes({ zoom: 1 }),
   spread: spreadCloseRingNodes(ids, size),
 })
 

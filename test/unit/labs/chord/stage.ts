@@ -43,7 +43,7 @@ export function openChordStage(name: string, box = BOXES.desktop, overrides = {}
     const table = owner === undefined ? undefined : buildFingerTableModel(frame, focus, owner, config.bits)
     return buildChordStageShapes(computeRingViewport(buildRingSnapshot(frame, focus), layout.ring), {
       frame,
-      scenario,
+      config,
       focus,
       toggles: toggles as ChordStageToggleValues,
       selected: toggles.lists ? chooseNodeWhoseSuccessorsToShow(frame, undefined) : owner,

@@ -14,17 +14,18 @@ import {
 } from '../../../../src/labs/chord/layout/virtualNodeMachines.ts'
 import { formatOwnedKeyRange } from '../../../../src/labs/chord/model/nodeText.ts'
 import { findPartsOfNewSuccessorList } from '../../../../src/labs/chord/model/successorListSource.ts'
-import { ringLabelPosition } from '../../../../src/labs/dht/ring/ringLabels.ts'
+import { layOutRingNodeLabel } from '../../../../src/labs/dht/ring/ringLabels.ts'
 import { ringNodeRadius } from '../../../../src/labs/dht/ring/ringNodes.ts'
+import { getRingMarkSizes } from '../../../../src/labs/dht/ring/ringSizes.ts'
 import { formatMachineLabel } from '../../../../src/page-models/chord/machineLabel.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { mapVirtualNodesToMachines } from '../../../../src/protocols/chord/virtualNodes.ts'
 import { pickRandomNodesToCrash } from '../../../../src/protocols/dht/liveNodes.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
-import { distance } from '../../../../src/scene/graphics/geometry.ts'
+import { distance, rectCenter } from '../../../../src/scene/graphics/geometry.ts'
 import { chordScenario, LECTURE_NODES, publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
-const layout = { centre: { x: 400, y: 300 }, radius: 220, size: 64, zoom: 1 }
+const layout = { centre: { x: 400, y: 300 }, radius: 220, size: 64, sizes: getRingMarkSizes({ zoom: 1 }) }
 const stores = (recording: Recording<ChordState>, step: number) => {
   const frame = recording.frame(step)
   return layOutKeysBesideNodes(frame, getDisplayedStepDetails(frame), layout, [...LECTURE_NODES, 50]).map(
@@ -137,7 +138,9 @@ describe('machines of a ring with virtual nodes', () => {
     const gaps = positions.flatMap((at, i) => positions.slice(i + 1).map((other) => distance(at, other)))
     expect(Math.min(...gaps)).toBeGreaterThan(12)
     // Identifiers are outside all the letters, and the node circles are inside.
-    const apart = ids.map((id) => Math.min(...positions.map((at) => distance(at, ringLabelPosition(ring, id, 6)))))
+    const apart = ids.map((id) =>
+      Math.min(...positions.map((at) => distance(at, rectCenter(layOutRingNodeLabel(ring, id, 6))))),
+    )
     expect(Math.min(...apart)).toBeGreaterThan(16)
     expect(Math.max(...ids.map((_, i) => ringNodeRadius(ring, ids, i)))).toBeLessThan(12)
   })

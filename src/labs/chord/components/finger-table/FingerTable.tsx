@@ -2,7 +2,7 @@ import type { CSSProperties, KeyboardEvent, ReactNode } from 'react'
 import { isNodeUp } from '../../../../engine/kernel/world.ts'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
 import type { DisplayedFingerRow, FingerTableColumnName, FingerTableLayout } from '../../layout/fingerTableLayout.ts'
-import { FINGER_HIGHLIGHT_TONES } from '../../layout/ringMeasurements.ts'
+import type { FingerIndexRange } from '../../model/fingerRows.ts'
 import {
   formatFingerNumberRange,
   formatFingerStartFormula,
@@ -10,22 +10,23 @@ import {
   isFingerChanged,
 } from '../../model/fingerRows.ts'
 import { describeFingerPosition } from '../../model/fingerSearch.ts'
+import type { FingerTableWithHighlight } from '../../model/fingerTable.ts'
 import { fingerRangesOverlap } from '../../model/fingerTable.ts'
 import type { ChordFrame } from '../../typedRun.ts'
-import tones from '../ring/RingAnnotations.module.css'
 import styles from './FingerTable.module.css'
-import type { FingerTableWithHighlight } from './useFingerTable.ts'
 
 /** A row that is shorter than this many pixels shows a node as a plain number, because a node chip would not fit. */
 const MIN_CHIP_ROW_HEIGHT = 28
 
 /** The whole finger table of a node, first finger on top, as on CS162 slide 29. */
 export function FingerTable({
-  view: { table, highlight, select },
+  view: { table, highlight },
+  select,
   layout: { shape, lines, columns, hasSums, rowHeight },
   frame,
 }: {
   view: FingerTableWithHighlight
+  select(range: FingerIndexRange | undefined): void
   layout: FingerTableLayout
   frame: ChordFrame
 }) {
@@ -77,7 +78,7 @@ export function FingerTable({
   }
   return (
     <table
-      className={`${styles.table} ${styles[shape]} ${highlight ? tones[FINGER_HIGHLIGHT_TONES[highlight.tone]] : ''}`}
+      className={`${styles.table} ${styles[shape]} ${highlight ? styles[highlight.tone] : ''}`}
       style={{ '--row-height': rowHeight } as CSSProperties}
       aria-label={`Finger table of node ${owner}. Use the up and down arrow keys to highlight a finger on the ring.`}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: the table is one tab stop, in which the arrow keys select a row
@@ -95,9 +96,7 @@ export function FingerTable({
               key={name}
               scope="col"
               className={styles[name]}
-              style={
-                shape === 'rows' && i < columns.length - 1 ? { width: `calc(${width}px * var(--scale))` } : undefined
-              }
+              style={shape === 'rows' && i < columns.length - 1 ? { width } : undefined}
             >
               {headings[name]}
             </th>

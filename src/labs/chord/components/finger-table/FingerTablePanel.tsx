@@ -3,22 +3,24 @@ import { formatCount } from '../../../../engine/text/plural.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { jumpToStep } from '../../../../store/player/player.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
+import { usePermissions } from '../../../../ui/page/usePermissions.ts'
 import {
   FINGER_TABLE_HEADING_HEIGHT,
   getPreferredFingerRowsHeight,
   layOutFingerTable,
 } from '../../layout/fingerTableLayout.ts'
 import type { RingAsideLayout } from '../../layout/stageLayout.ts'
+import type { FingerIndexRange } from '../../model/fingerRows.ts'
+import type { FingerTableWithHighlight } from '../../model/fingerTable.ts'
 import { findStepWhenFingerTableIsFull } from '../../model/fingerTable.ts'
 import { getDistanceOpacity, type LookupDistances } from '../../model/lookupDistances.ts'
 import type { ChordFrame } from '../../typedRun.ts'
 import { FingerTable } from './FingerTable.tsx'
 import styles from './FingerTablePanel.module.css'
-import type { FingerTableWithHighlight } from './useFingerTable.ts'
 
-/** The height of the area below the table, in pixels before scaling. It shrinks before the rows get shorter. */
+/** The height of the area below the table. It shrinks before the rows get shorter. */
 const FOOTER_HEIGHT = { min: 48, max: 156 } as const
-/** The heights of the distance chart's title and of one bar, in pixels before scaling. */
+/** The heights of the distance chart's title and of one bar. */
 const DISTANCE_CHART = { title: 44, row: 28 } as const
 /** With this much height to spare for the title and for each bar, the chart spreads out fully. */
 const CHART_SPREAD = { title: 15, row: 6 } as const
@@ -32,10 +34,7 @@ interface FingerTablePanelProps {
   frame: ChordFrame
   panel: RingAsideLayout
   notice: ReactNode
-  /** Whether to offer a button that skips to the step at which the table is full. */
-  canSkip: boolean
-  /** False if a chapter's headlines explain the table. */
-  canExplain: boolean
+  onPoint(range: FingerIndexRange | undefined): void
   hasIntervals: boolean
   distances: LookupDistances | undefined
   /** A finished lookup, whose distances replace the table if all of them fit. */
@@ -53,13 +52,16 @@ export function FingerTablePanel({
   notice,
   distances,
   finished,
-  canSkip,
-  canExplain,
+  onPoint,
   hasIntervals,
 }: FingerTablePanelProps) {
   const { owner, stale } = view.table
-  const completion = canSkip && frame.revealsFuture ? findStepWhenFingerTableIsFull(frame, view.table) : undefined
-  const [width, height] = [panel.width / panel.scale, panel.height / panel.scale]
+  const { canEdit, canInspect, canExplore } = usePermissions()
+  const completion =
+    canEdit && canInspect && canExplore && frame.revealsFuture
+      ? findStepWhenFingerTableIsFull(frame, view.table)
+      : undefined
+  const { width, height } = panel
   if (finished) {
     const rowCount = Math.ceil(finished.nodes.length / (panel.isBelowRing ? 2 : 1))
     const reserved = panel.isBelowRing ? DISTANCE_CHART.row : DISTANCE_CHART.title + FOOTER_HEIGHT.min
@@ -85,14 +87,14 @@ export function FingerTablePanel({
         Finger table of node {owner}
         {stale.size > 0 && ' (* stale)'}
       </h2>
-      <FingerTable view={view} layout={layout} frame={frame} />
+      <FingerTable view={view} select={onPoint} layout={layout} frame={frame} />
       {notice ? (
         <div className={styles.footer}>{notice}</div>
       ) : distances && maxBars >= 2 ? (
         <DistanceChart distances={distances} maxBars={maxBars} />
       ) : (
         <>
-          {canExplain && isExplained && !distances && (
+          {canExplore && isExplained && !distances && (
             <p className={styles.footer}>
               {stale.size > 0
                 ? `* Stale: a closer node has joined. Node ${owner} corrects this when it runs fix_fingers().`

@@ -6,28 +6,28 @@ import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import { mapVirtualNodesToMachines } from '../../../../protocols/chord/virtualNodes.ts'
 import { getCategoryStyleForIndex, getSvgFillForCategory } from '../../../../scene/graphics/categoryStyle.ts'
 import { formatSvgPoint } from '../../../../scene/graphics/geometry.ts'
-import { keyRangeBandSvgPath } from '../../../dht/ring/ringGeometry.ts'
-import { TextAtPoint } from '../../../dht/svgAtPoint.tsx'
+import { paintLine } from '../../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
+import { keyRangeBandSvgPath } from '../../../dht/ring/ringSizes.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
 import { layOutMachineLabels } from '../../layout/virtualNodeMachines.ts'
 import type { ChordScenario } from '../../typedRun.ts'
-import styles from './MachineKeyRangeArcs.module.css'
 
 /** On a ring with more nodes than this, the machine letters are not drawn. */
 const MAX_LETTERED_NODES = 64
 
 interface MachineKeyRangeArcsProps {
   world: World<ChordState>
-  scene: RingViewport
+  viewport: RingViewport
   scenario: ChordScenario
 }
 
 /** Fills each virtual node's key range with the color and pattern of its machine, and adds the machine's letter. */
-export function MachineKeyRangeArcs({ world, scene: { layout, snapshot }, scenario }: MachineKeyRangeArcsProps) {
+export function MachineKeyRangeArcs({ world, viewport: { layout, snapshot }, scenario }: MachineKeyRangeArcsProps) {
   const machines = useMemo(() => mapVirtualNodesToMachines(scenario), [scenario])
   if (machines.size === 0) return null
   const { ids } = snapshot
-  const { centre, zoom } = layout
+  const { centre } = layout
   const letters = ids.length <= MAX_LETTERED_NODES ? layOutMachineLabels(ids, machines, layout) : []
   return (
     <g pointerEvents="none">
@@ -40,7 +40,7 @@ export function MachineKeyRangeArcs({ world, scene: { layout, snapshot }, scenar
           return (
             <path
               key={id}
-              className={styles.machineArc}
+              {...paintLine('inverse')}
               fill={getSvgFillForCategory(getCategoryStyleForIndex(machine))}
               d={keyRangeBandSvgPath(layout, predecessor, id)}
               data-machine-arc={`${formatMachineLabel(machine)} ${id}`}
@@ -49,18 +49,18 @@ export function MachineKeyRangeArcs({ world, scene: { layout, snapshot }, scenar
         })}
       </g>
       {letters.map(({ id, leaderLine: [from, to] }) => (
-        <path key={id} className={styles.lead} d={`M${formatSvgPoint(from)}L${formatSvgPoint(to)}`} />
+        <path key={id} {...paintLine('faint', 1.2)} d={`M${formatSvgPoint(from)}L${formatSvgPoint(to)}`} />
       ))}
       {letters.map(({ id, machine, at }) => (
-        <TextAtPoint
+        <FigureText
           key={id}
-          className={styles.letter}
+          {...at}
+          text={formatMachineLabel(machine)}
           fill={`var(--cat-${getCategoryStyleForIndex(machine)}-ink)`}
-          at={at}
-          fontSize={15 * zoom}
-        >
-          {formatMachineLabel(machine)}
-        </TextAtPoint>
+          size={15}
+          weight={650}
+          anchor="middle"
+        />
       ))}
     </g>
   )

@@ -1,5 +1,5 @@
 import { memo, useLayoutEffect, useRef } from 'react'
-import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import type { FigureSpace, Size } from '../../../../scene/graphics/figureSpace.ts'
 import { prepareCanvasContext, readThemeColors, useCanvasRepaintKey } from '../../../../ui/stage/canvasTheme.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
 import type { RingCanvasToggles } from './paintRing.ts'
@@ -9,12 +9,14 @@ import { paintRingOnCanvas, RING_CANVAS_CSS_COLORS } from './paintRing.ts'
  * Draws the static parts of a large ring. It repaints when the ring, the zoom or the theme changes, not at every step.
  */
 export const RingCanvas = memo(function RingCanvas({
-  scene,
+  viewport,
+  space: { zoom },
   size: { width, height },
   toggles: { keys, ownership, pointers },
 }: {
-  scene: RingViewport
-  size: ElementSize
+  viewport: RingViewport
+  space: FigureSpace
+  size: Size
   toggles: RingCanvasToggles
 }) {
   const canvas = useRef<HTMLCanvasElement>(null)
@@ -22,8 +24,9 @@ export const RingCanvas = memo(function RingCanvas({
   // biome-ignore lint/correctness/useExhaustiveDependencies: repaint when the theme or the pixel ratio changes
   useLayoutEffect(() => {
     const context = prepareCanvasContext(canvas.current, width, height)
+    context?.scale(zoom, zoom)
     if (context)
-      paintRingOnCanvas(context, scene, { keys, ownership, pointers }, readThemeColors(RING_CANVAS_CSS_COLORS))
-  }, [scene, width, height, keys, ownership, pointers, look])
-  return <canvas ref={canvas} style={{ width, height }} data-nodes={scene.snapshot.ids.length} />
+      paintRingOnCanvas(context, viewport, { keys, ownership, pointers }, readThemeColors(RING_CANVAS_CSS_COLORS))
+  }, [viewport, zoom, width, height, keys, ownership, pointers, look])
+  return <canvas ref={canvas} style={{ width, height }} data-nodes={viewport.snapshot.ids.length} />
 })

@@ -5,28 +5,36 @@ import {
   curveSection,
   curveToSvgPath,
   ORIGIN_POINT,
-  type Point,
+  rectCenter,
 } from '../../../../scene/graphics/geometry.ts'
-import { EnlargedArrowHeads, getArrowHeadUrl } from '../../../../ui/stage/SharedSvgDefs.tsx'
-import { KEY_RANGE_BAND_WIDTH, type RingLayout } from '../../../dht/ring/ringGeometry.ts'
+import { createDiamondSvgPath } from '../../../../scene/graphics/ringGeometry.ts'
+import type { Tone } from '../../../../scene/graphics/tones.ts'
+import { paintLine, paintShape, TONES } from '../../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
+import { getArrowHeadUrl } from '../../../../ui/stage/SharedSvgDefs.tsx'
+import type { SizedRingLayout } from '../../../dht/ring/ringSizes.ts'
+import { KEY_RANGE_BAND_WIDTH } from '../../../dht/ring/ringSizes.ts'
 import { layOutRingTicks } from '../../../dht/ring/ringTicks.ts'
-import { CircleAtPoint, TextAtPoint } from '../../../dht/svgAtPoint.tsx'
-import { createDiamondSvgPath, type KeyRangeArc, keyDiamondRadius, type RingKeyShape } from '../../layout/keyShapes.ts'
-import type { JoiningNodeShape, RingNodeShape } from '../../layout/nodeShapes.ts'
+import { CircleAtPoint } from '../../../dht/svgAtPoint.tsx'
+import type { FingerArrow } from '../../layout/fingerArrows.ts'
+import { keyDiamondRadius } from '../../layout/keyShapes.ts'
+import type { RingNodeShape } from '../../layout/nodeShapes.ts'
+import type { RingPointerArrow } from '../../layout/pointerArrows.ts'
 import { hasFingerRuler } from '../../layout/ringMeasurements.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
 import type { FingerIndexRange } from '../../model/fingerRows.ts'
+import { isShallowEqualList } from '../../model/ringSnapshot.ts'
 import {
   ComparedLookupPaths,
-  HopArrow,
   RingCaptions,
   RingMeasurementArcs,
   RingReplicas,
+  RingRoute,
   RingSector,
 } from './RingAnnotations.tsx'
 import styles from './RingFigure.module.css'
-import { AnimatedKeyTransfer, AnimatedRingPath } from './ringAnimations.tsx'
+import { AnimatedKeyTransfer, AnimatedRingPath, KEY_PAINT } from './ringAnimations.tsx'
 
 interface RingFigureProps {
   marks: ChordRingShapes
@@ -51,272 +59,289 @@ export const RingFigure = memo(function RingFigure({
   beneath,
   onPointAtFingers,
 }: RingFigureProps) {
-  const { scene, nodes, names, newcomer, pointers, fingers, keyTransfer, interval, measurements } = marks
-  const { layout } = scene
-  const { zoom } = layout
+  const { viewport, nodes, names, newcomer, pointers, fingers, keyTransfer, interval, measurements } = marks
+  const { layout } = viewport
+  const { sizes } = layout
   // A step that changes no state has no phase for changes, so its sector opens while the message leaves.
   const sectorPhase = pointers.some(({ tone }) => tone === 'new') ? 'changing' : 'settingOut'
   // A large node would hide a key beside it, and a key would hide a node that is only a dot. The target of a lookup
   // matters more than such a node.
   const hasLargeNodes = nodes.every(({ hasLabelInside }) => hasLabelInside)
   const drawKeys = (isOnTop: boolean) => (
-    <Keys keys={marks.keys.filter(({ tone }) => isOnTop === (hasLargeNodes || tone === 'target'))} layout={layout} />
+    <Keys keys={marks.keys.filter(({ tone }) => isOnTop === (hasLargeNodes || tone === 'target'))} />
   )
   return (
-    <>
-      <EnlargedArrowHeads zoom={zoom} />
-      <Dial scene={scene} />
-      <Arcs arcs={marks.arcs} layout={layout} />
+    <g className={styles.ring}>
+      <Dial viewport={viewport} />
+      <g transform={`translate(${layout.centre.x} ${layout.centre.y})`} strokeOpacity={0.55}>
+        {marks.arcs.map(({ owner, tone, path }) => (
+          <path key={`${owner} ${tone === 'moving'}`} {...ARC_PAINTS[tone]} d={path} />
+        ))}
+      </g>
       {interval && <RingSector interval={interval} layout={layout} phase={sectorPhase} />}
       {beneath}
       {measurements && <RingMeasurementArcs measurements={measurements} layout={layout} />}
-      <Fingers fingers={fingers} zoom={zoom} isJump={hasFingerRuler(measurements)} onPoint={onPointAtFingers} />
-      <Pointers pointers={pointers} zoom={zoom} />
-      <Route route={marks.route} zoom={zoom} />
-      <ComparedLookupPaths paths={marks.paths ?? []} zoom={zoom} />
+      {fingers.map((finger) => (
+        <Finger
+          key={`${finger.from} ${finger.to} ${finger.label}`}
+          finger={finger}
+          isJump={hasFingerRuler(measurements)}
+          onPoint={onPointAtFingers}
+        />
+      ))}
+      {pointers.map((pointer) => (
+        <Pointer key={pointer.name} {...pointer} />
+      ))}
+      <RingRoute route={marks.route} />
+      <ComparedLookupPaths paths={marks.paths ?? []} textSize={sizes.smallText} />
       {drawKeys(false)}
-      <RingReplicas replicas={marks.replicas ?? []} zoom={zoom * (marks.replicaScale ?? 1)} />
+      <RingReplicas {...marks} />
       {keyTransfer && <AnimatedKeyTransfer handover={keyTransfer} layout={layout} />}
-      <Names names={names} zoom={zoom} />
-      {newcomer && <Newcomer mark={newcomer} zoom={zoom} />}
+      {names.map((label) => (
+        <Identifier key={label.id} id={label.id} label={label} sizes={sizes} />
+      ))}
+      {newcomer && (
+        // It has no `data-node` attribute, because it cannot be selected yet.
+        <g data-newcomer={newcomer.id}>
+          <title>{`Node ${newcomer.id} has not joined the ring yet`}</title>
+          <CircleAtPoint
+            {...paintLine('joining', 1.75)}
+            fill={TONES.inverse.tint}
+            strokeDasharray="5 4"
+            at={newcomer.at}
+            r={newcomer.radius}
+          />
+          <Identifier {...newcomer} sizes={sizes} tone="joining" />
+        </g>
+      )}
       <g>
         {nodes.map((node) => (
-          <Node key={node.id} node={node} isChosen={node.id === chosen} isRunning={node.id === running} zoom={zoom} />
+          <Node key={node.id} node={node} isChosen={node.id === chosen} isRunning={node.id === running} sizes={sizes} />
         ))}
       </g>
       {drawKeys(true)}
-      <RingCaptions captions={marks.captions ?? []} zoom={zoom} />
-    </>
+      <RingCaptions captions={marks.captions ?? []} headingSize={sizes.text} />
+    </g>
   )
 })
 
-/** The props of a component that draws one list of the ring's shapes. */
-type ShapeListProps<List extends keyof ChordRingShapes> = Pick<ChordRingShapes, List> & { zoom: number }
-
-const Dial = memo(function Dial({ scene: { layout, pieces, usesCanvas } }: { scene: RingViewport }) {
-  const { centre, radius, zoom } = layout
+const Dial = memo(function Dial({ viewport: { layout, pieces, usesCanvas } }: { viewport: RingViewport }) {
   return (
     <g>
       {!usesCanvas && (
-        <CircleAtPoint className={styles.track} at={centre} r={radius} strokeWidth={KEY_RANGE_BAND_WIDTH * zoom} />
+        <CircleAtPoint
+          className={styles.track}
+          strokeWidth={KEY_RANGE_BAND_WIDTH}
+          at={layout.centre}
+          r={layout.radius}
+        />
       )}
-      <path className={styles.ticks} d={layOutRingTicks(layout, pieces).path} strokeWidth={1.25 * zoom} />
+      <path {...paintLine('inverse', 1.25)} d={layOutRingTicks(layout, pieces).path} />
     </g>
   )
 })
 
-const ARC_TONE = { a: styles.arcA, b: styles.arcB, selected: styles.arcSelected, moving: styles.arcMoving } as const
-
-const Arcs = memo(function Arcs({ arcs, layout }: { arcs: readonly KeyRangeArc[]; layout: RingLayout }) {
-  return (
-    <g transform={`translate(${layout.centre.x} ${layout.centre.y})`}>
-      {arcs.map((arc) => (
-        <path key={`${arc.owner} ${arc.tone === 'moving'}`} className={ARC_TONE[arc.tone]} d={arc.path} />
-      ))}
-    </g>
-  )
-})
-
-/** The size of a key's diamond, relative to a key that the step is not about. */
-const KEY_SCALE = { faint: 1, plain: 1.35, inFlight: 1.1, unavailable: 1.1, target: 1.9 } as const
-
-const Keys = memo(function Keys({ keys, layout }: { keys: readonly RingKeyShape[]; layout: RingLayout }) {
-  const radius = keyDiamondRadius(keys.length, layout)
-  return (
-    <g className={styles.keys}>
-      {keys.map(({ key, at, tone }) =>
-        tone === 'identifier' ? (
-          <CircleAtPoint key={key} className={styles.bare} at={at} r={0.8 * radius} data-bare={key}>
-            <title>{`Identifier ${key} is the target of the lookup. No key is stored there.`}</title>
-          </CircleAtPoint>
-        ) : (
-          <path key={key} data-key={key} data-emphasis={tone} d={createDiamondSvgPath(at, radius * KEY_SCALE[tone])}>
-            <title>{`Key ${key}`}</title>
-          </path>
-        ),
-      )}
-    </g>
-  )
-})
-
-/** The stroke width of a pointer or a finger, in pixels before zoom. */
-const ARROW_WIDTH = {
-  plain: 1.75,
-  new: 2.5,
-  wrong: 2.5,
-  test: 2.5,
-  selected: 2.5,
-  old: 1.5,
-  background: 1.5,
-  faint: 1.25,
+const ARC_PAINTS = {
+  a: { fill: 'var(--band-a)' },
+  b: { fill: 'var(--band-b)' },
+  selected: paintShape('key', 1.2),
+  moving: { ...paintShape('key', 1.2), fill: 'url(#hatch-moving)' },
 }
 
-const ARROWHEADS = {
-  plain: 'finger',
-  new: 'changed',
-  wrong: 'wrong',
-  test: 'message',
-  selected: 'successor',
-  old: 'old',
-  background: 'route',
-  faint: 'pale',
+/** `size` is relative to a key that the step is not about. */
+const KEY_STYLES = {
+  faint: { size: 1, paint: { fill: 'color-mix(in oklab, var(--key) 45%, var(--line))' } },
+  plain: { size: 1.35, paint: KEY_PAINT },
+  target: { size: 1.9, paint: KEY_PAINT },
+  inFlight: { size: 1.1, paint: { ...paintLine('key', 1.4), fill: TONES.inverse.tint } },
+  unavailable: { size: 1.1, paint: { ...paintLine('failed', 1.4), fill: TONES.inverse.tint } },
+}
+
+function Keys({ keys }: Pick<ChordRingShapes, 'keys'>) {
+  const radius = keyDiamondRadius(keys.length)
+  return keys.map(({ key, at, tone }) =>
+    tone === 'identifier' ? (
+      <CircleAtPoint key={key} {...paintShape('strong', 2)} at={at} r={0.8 * radius} data-bare={key}>
+        <title>{`Identifier ${key} is the target of the lookup. No key is stored there.`}</title>
+      </CircleAtPoint>
+    ) : (
+      <path
+        key={key}
+        {...KEY_STYLES[tone].paint}
+        d={createDiamondSvgPath(at, radius * KEY_STYLES[tone].size)}
+        data-key={key}
+        data-emphasis={tone}
+      >
+        <title>{`Key ${key}`}</title>
+      </path>
+    ),
+  )
+}
+
+/** The line and the arrowhead of a pointer or a finger. */
+const ARROW_STYLES = {
+  plain: { line: paintLine('muted', 1.75), head: 'finger' },
+  new: { line: paintLine('changed', 2.5), head: 'changed' },
+  wrong: { line: paintLine('failed', 2.5), head: 'wrong' },
+  test: { line: paintLine('message', 2.5), head: 'message' },
+  selected: { line: paintLine('strong', 2.5), head: 'successor' },
+  old: { line: { ...paintLine('muted', 1.5), strokeDasharray: '2 4', opacity: 0.6 }, head: 'old' },
+  background: { line: paintLine('muted', 1.5), head: 'route' },
+  faint: {
+    line: { ...paintLine('muted', 1.25), stroke: 'color-mix(in oklab, var(--ink-3) 30%, var(--line-2))' },
+    head: 'pale',
+  },
 } as const
 
-const Pointers = memo(function Pointers({ pointers, zoom }: ShapeListProps<'pointers'>) {
-  return pointers.map(({ name, kind, tone, from, to, path, swing }) => {
-    const head = tone === 'plain' ? kind : tone === 'new' && kind === 'predecessor' ? 'new' : ARROWHEADS[tone]
-    return (
-      <g key={name}>
-        {tone === 'new' && <AnimatedRingPath className={styles.glow} d={path} draw={swing} strokeWidth={10 * zoom} />}
+function Pointer({ kind, tone, from, to, path, swing }: RingPointerArrow) {
+  const { line, head } = ARROW_STYLES[tone]
+  const isPredecessor = kind === 'predecessor'
+  return (
+    <g strokeLinejoin="round">
+      {tone === 'new' && (
         <AnimatedRingPath
-          className={`${styles.arrow} ${styles[kind]}`}
           d={path}
           draw={swing}
-          strokeWidth={ARROW_WIDTH[tone] * zoom}
-          markerEnd={getArrowHeadUrl(head, zoom)}
-          data-pointer={`${kind} ${from} ${to}`}
-          data-tone={tone}
+          fill="none"
+          stroke={TONES.changed.tint}
+          strokeWidth={10}
+          strokeLinecap="round"
         />
-      </g>
-    )
-  })
-})
-
-function Fingers({
-  fingers,
-  zoom,
-  isJump,
-  onPoint,
-}: ShapeListProps<'fingers'> & { isJump: boolean; onPoint: RingFigureProps['onPointAtFingers'] }) {
-  return fingers.map(({ from, to, label, range, curve, tone }) => {
-    const d = curveToSvgPath(curve)
-    const grow = tone === 'new' ? (t: number) => curveToSvgPath(curveSection(curve, 0, t)) : undefined
-    return (
-      <g key={`${to} ${label}`}>
-        <AnimatedRingPath
-          className={styles.arrow}
-          d={d}
-          draw={grow}
-          strokeWidth={ARROW_WIDTH[tone] * zoom}
-          markerEnd={getArrowHeadUrl(isJump && tone === 'new' ? 'jump' : ARROWHEADS[tone], zoom)}
-          data-finger={`${from} ${to}`}
-          data-tone={tone}
-        />
-        <path
-          className={styles.lineTarget}
-          d={d}
-          strokeWidth={14 * zoom}
-          onPointerEnter={() => onPoint?.(range)}
-          onPointerLeave={({ pointerType }) => pointerType !== 'touch' && onPoint?.(undefined)}
-        />
-      </g>
-    )
-  })
-}
-
-/** Past hops are lighter than the message in flight. The hops of a join or a finger lookup have no number. */
-const Route = memo(function Route({ route, zoom }: ShapeListProps<'route'>) {
-  return route.map(({ name, curve, hop, isScallop, label }, i) => (
-    <g key={name} opacity={hop === undefined && !label ? 0.4 : 0.68} data-hop={name}>
-      <HopArrow
-        curve={curve}
-        width={(hop === undefined || isScallop ? 1.75 : 3.5) * zoom}
-        hasHead={!(isScallop && route[i + 1]?.isScallop)}
+      )}
+      <AnimatedRingPath
+        d={path}
+        draw={swing}
+        strokeDasharray={isPredecessor ? '5 4' : undefined}
+        {...(tone === 'plain' && !isPredecessor ? paintLine('strong', 1.75) : line)}
+        markerEnd={getArrowHeadUrl(tone === 'plain' ? kind : tone === 'new' && isPredecessor ? 'new' : head, 1)}
+        data-pointer={`${kind} ${from} ${to}`}
+        data-tone={tone}
       />
     </g>
-  ))
-})
-
-/** Labels the nodes whose circles are too small to hold an identifier. A highlighted node draws its own label. */
-const Names = memo(function Names({ names, zoom }: ShapeListProps<'names'>) {
-  return (
-    <g fontSize={15 * zoom}>
-      {names.map(({ id, at }) => (
-        <TextAtPoint key={id} className={`${styles.nodeLabel} ${styles.beside}`} at={at}>
-          {id}
-        </TextAtPoint>
-      ))}
-    </g>
-  )
-})
-
-/** Returns the font size of an identifier inside its node's circle. */
-function labelFontSize(radius: number, zoom: number): number {
-  return Math.max(radius * 0.81, 13 * Math.max(1, zoom))
-}
-
-/** A node that is about to join. It has no `data-node` attribute, because it cannot be selected yet. */
-function Newcomer({ mark: { id, at, radius, nameAt }, zoom }: { mark: JoiningNodeShape; zoom: number }) {
-  const size = nameAt === at ? labelFontSize(radius, zoom) : 15 * zoom
-  return (
-    <g className={styles.newcomer} data-newcomer={id}>
-      <title>{`Node ${id} has not joined the ring yet`}</title>
-      <CircleAtPoint at={at} r={radius} strokeWidth={1.75 * zoom} />
-      <TextAtPoint className={styles.nodeLabel} at={nameAt} fontSize={size}>
-        {id}
-      </TextAtPoint>
-    </g>
   )
 }
 
-const isSamePoint = (a?: Point, b?: Point) => a?.x === b?.x && a?.y === b?.y
+interface FingerProps {
+  finger: FingerArrow
+  isJump: boolean
+  onPoint: RingFigureProps['onPointAtFingers']
+}
 
-const isSameNodeShape = (a: RingNodeShape, b: RingNodeShape) =>
-  isSamePoint(a.at, b.at) &&
-  isSamePoint(a.labelAt, b.labelAt) &&
-  (['radius', 'hasLabelInside', 'status', 'active', 'selected'] as const).every((field) => a[field] === b[field])
+function Finger({ finger: { from, to, range, curve, tone }, isJump, onPoint }: FingerProps) {
+  const { line, head } = ARROW_STYLES[tone]
+  const d = curveToSvgPath(curve)
+  return (
+    <g>
+      <AnimatedRingPath
+        {...line}
+        d={d}
+        draw={tone === 'new' ? (t) => curveToSvgPath(curveSection(curve, 0, t)) : undefined}
+        markerEnd={getArrowHeadUrl(isJump && tone === 'new' ? 'jump' : head, 1)}
+        data-finger={`${from} ${to}`}
+        data-tone={tone}
+      />
+      <path
+        d={d}
+        fill="none"
+        stroke="transparent"
+        strokeWidth={14}
+        onPointerEnter={() => onPoint?.(range)}
+        onPointerLeave={({ pointerType }) => pointerType !== 'touch' && onPoint?.(undefined)}
+      />
+    </g>
+  )
+}
+
+interface IdentifierProps extends Pick<RingNodeShape, 'id' | 'label'>, Partial<Pick<RingNodeShape, 'at' | 'radius'>> {
+  sizes: SizedRingLayout['sizes']
+  tone?: Tone
+  weight?: number
+}
+
+/** A node's identifier: beside the node if it has a `label`, and otherwise inside its circle. */
+function Identifier({
+  id,
+  label,
+  at = ORIGIN_POINT,
+  radius = 0,
+  sizes,
+  weight = 600,
+  tone = 'plain',
+}: IdentifierProps) {
+  const place = label
+    ? { ...rectCenter(label), size: sizes.nodeLabel, outline: 4 }
+    : { ...at, size: Math.max(0.81 * radius, sizes.smallText) }
+  return <FigureText {...place} text={id} tone={tone} weight={weight} anchor="middle" letterSpacing="-0.02em" />
+}
+
+const EMPHASIS_STYLES = {
+  active: { line: 'strong', text: 'strong', weight: 650 },
+  idle: { line: 'faint', text: 'muted', weight: 500 },
+  dot: { line: 'muted', text: 'plain', weight: 600 },
+} as const
+
+const STATUS_STYLES = {
+  member: undefined,
+  joining: { tone: 'joining', disc: { ...paintShape('joining'), strokeDasharray: '5 3.5' } },
+  down: { tone: 'failed', disc: paintShape('failed') },
+  left: { tone: 'muted', disc: { stroke: TONES.faint.line, strokeDasharray: '2 4' } },
+} as const
 
 interface NodeProps {
   node: RingNodeShape
   isChosen: boolean
   isRunning: boolean
-  zoom: number
+  sizes: SizedRingLayout['sizes']
 }
 
+/** Each step lays out all nodes again, but changes only a few. */
+const listNodeProps = ({ node: { at, label, ...node }, ...props }: NodeProps) => [
+  at.x,
+  at.y,
+  label?.x,
+  label?.y,
+  ...Object.values({ ...node, ...props }),
+]
+
 const Node = memo(
-  function Node({ node, isChosen, isRunning, zoom }: NodeProps) {
-    const { id, at, radius, labelAt, hasLabelInside, status } = node
+  function Node({ node, isChosen, isRunning, sizes }: NodeProps) {
+    const { id, at, radius, label, hasLabelInside, status } = node
     const isActive = node.active || node.selected
-    const badge = hasLabelInside ? { x: 0.78 * radius, y: -0.78 * radius } : ORIGIN_POINT
+    const { line, text, weight } = EMPHASIS_STYLES[isActive ? 'active' : hasLabelInside ? 'idle' : 'dot']
+    const badge = hasLabelInside ? { x: at.x + 0.78 * radius, y: at.y - 0.78 * radius } : at
     const badgeRadius = hasLabelInside ? 0.45 * radius : radius
     return (
-      <g
-        className={`${styles.node} ${styles[status]} ${isActive ? styles.active : hasLabelInside ? styles.idle : ''}`}
-        transform={`translate(${at.x} ${at.y})`}
-        data-node={id}
-        data-standing={status}
-      >
-        <circle className={styles.target} r={Math.max(radius + 4, 13)} />
+      <g className={styles.node} data-node={id} data-standing={status}>
+        <CircleAtPoint fill="transparent" at={at} r={Math.max(radius + 4, sizes.smallText)} />
         {(isChosen || isRunning) && (
-          <circle
-            className={isChosen ? styles.halo : styles.running}
-            r={radius + 4.5 * zoom}
-            strokeWidth={(isChosen ? 2.5 : 1.25) * zoom}
+          <CircleAtPoint
+            className={isChosen ? styles.halo : undefined}
+            {...paintShape('strong', 1.25)}
+            {...(isChosen && status === 'down' && { stroke: TONES.failed.line, strokeOpacity: 0.35 })}
+            at={at}
+            r={radius + 4.5}
           />
         )}
-        <circle
+        <CircleAtPoint
           className={styles.disc}
+          fill={TONES.plain.tint}
+          stroke={TONES[line].line}
+          {...STATUS_STYLES[status]?.disc}
+          strokeWidth={isActive || status !== 'member' ? 2.25 : 1.25}
+          at={at}
           r={radius}
-          strokeWidth={(isActive || status !== 'member' ? 2.25 : 1.25) * zoom}
         />
         {status === 'down' && (
-          <g className={styles.crashBadge} strokeWidth={1.6 * zoom} data-crash-mark>
+          <g {...paintLine('inverse', 1.6)} fill={TONES.failed.line} strokeLinecap="round" data-crash-mark>
             <CircleAtPoint at={badge} r={badgeRadius} />
             <path d={createCrossMarkSvgPath(badge, 0.36 * badgeRadius)} />
           </g>
         )}
-        {(hasLabelInside || labelAt) && (
-          <TextAtPoint
-            className={`${styles.nodeLabel} ${labelAt ? styles.beside : ''}`}
-            at={labelAt ? { x: labelAt.x - at.x, y: labelAt.y - at.y } : ORIGIN_POINT}
-            fontSize={labelAt ? 15 * zoom : labelFontSize(radius, zoom)}
-          >
-            {id}
-          </TextAtPoint>
+        {(hasLabelInside || label) && (
+          <Identifier {...node} sizes={sizes} tone={STATUS_STYLES[status]?.tone ?? text} weight={weight} />
         )}
       </g>
     )
   },
-  (a, b) =>
-    a.zoom === b.zoom && a.isChosen === b.isChosen && a.isRunning === b.isRunning && isSameNodeShape(a.node, b.node),
+  (a, b) => isShallowEqualList(listNodeProps(a), listNodeProps(b)),
 )

@@ -1,16 +1,16 @@
 import { nodeInSentence, say } from '../../../../narration/sentence.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { distance } from '../../../../scene/graphics/geometry.ts'
+import { ringIdAtPoint, ringPointAtId } from '../../../../scene/graphics/ringGeometry.ts'
 import { startDrag } from '../../../../store/dragStore.ts'
 import type { MenuItem } from '../../../../ui/menus/ContextMenu.tsx'
 import { DragPreviewLabel, DropTargetOutline } from '../../../../ui/stage/drag/DragGhost.tsx'
 import type { DragBehavior } from '../../../../ui/stage/drag/dragBehavior.ts'
-import { ringIdAtPoint, ringPointAtId } from '../../../dht/ring/ringGeometry.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
 import { createActionsToChangeNodeId, findKeysReassignedByNodeMove, narrateNodeMove } from '../../model/nodeMove.ts'
 import { findRingNodeIndex } from '../../model/ringSnapshot.ts'
 
-/** A node that is dragged further than this from the ring snaps back. In pixels before zoom. */
+/** A node that is dragged further than this from the ring snaps back. */
 const SNAP_BACK_DISTANCE = 90
 /** An arrow key moves a node by one identifier, or by this many pixels if one identifier is too small to see. */
 const MIN_STEP_px = 4
@@ -24,22 +24,20 @@ const MAX_MARKED_KEYS = 200
  * new owner. Returns undefined if the node is not a member of the ring.
  */
 export function createRingNodeDragBehavior(
-  { scene: { snapshot, layout }, keys }: ChordRingShapes,
+  { viewport: { snapshot, layout }, keys }: ChordRingShapes,
   id: DhtId,
 ): DragBehavior<DhtId> | undefined {
   if (snapshot.statuses[findRingNodeIndex(snapshot, id) ?? -1] !== 'member') return undefined
-  const { size, zoom, radius, centre } = layout
+  const { size, radius, centre } = layout
   const step = Math.max(1, Math.floor((MIN_STEP_px * size) / (2 * Math.PI * radius)))
   return {
     title: `Move node ${id} along the ring`,
     start: id,
     targetAt: ({ to }) =>
-      Math.abs(distance(to, centre) - radius) > SNAP_BACK_DISTANCE * zoom
-        ? id
-        : Math.round(ringIdAtPoint(layout, to)) % size,
+      Math.abs(distance(to, centre) - radius) > SNAP_BACK_DISTANCE ? id : Math.round(ringIdAtPoint(layout, to)) % size,
     adjacentTarget: (newId, direction) => (newId + direction * step + size) % size,
     preview(newId) {
-      const tag = <DragPreviewLabel at={ringPointAtId(layout, newId)} text={String(newId)} height={38} zoom={zoom} />
+      const tag = <DragPreviewLabel at={ringPointAtId(layout, newId)} text={String(newId)} height={38} zoom={1} />
       if (findRingNodeIndex(snapshot, newId) !== undefined) {
         const says =
           newId === id
@@ -57,8 +55,8 @@ export function createRingNodeDragBehavior(
               <DropTargetOutline
                 key={key}
                 at={keys.find((shape) => shape.key === key)?.at ?? ringPointAtId(layout, key)}
-                width={24 * zoom}
-                zoom={zoom}
+                width={24}
+                zoom={1}
               />
             ))}
             {tag}
@@ -73,8 +71,8 @@ export function createRingNodeDragBehavior(
  * Returns the "Move along the ring" menu item, which starts dragging the node. The list is empty if the node cannot be
  * moved.
  */
-export function getMoveNodeMenuItems(shapes: ChordRingShapes | undefined, id: DhtId): MenuItem[] {
-  if (shapes === undefined || createRingNodeDragBehavior(shapes, id) === undefined) return []
+export function getMoveNodeMenuItems(shapes: ChordRingShapes, id: DhtId): MenuItem[] {
+  if (createRingNodeDragBehavior(shapes, id) === undefined) return []
   return [
     {
       label: 'Move along the ring',

@@ -1,14 +1,15 @@
 import { isPointInBounds } from '../../../../scene/graphics/camera.ts'
+import type { RingLayout } from '../../../../scene/graphics/ringGeometry.ts'
 import {
   clockwiseAngle,
-  KEY_RANGE_BAND_WIDTH,
-  type RingLayout,
+  createDiamondSvgPath,
   ringAngleAtId,
   ringPointAtId,
-} from '../../../dht/ring/ringGeometry.ts'
+} from '../../../../scene/graphics/ringGeometry.ts'
 import { meanNodeSpacing, ringNodeRadius } from '../../../dht/ring/ringNodes.ts'
 import { smoothPathThrough, successorPointerPoints } from '../../../dht/ring/ringPointers.ts'
-import { createDiamondSvgPath, keyDiamondRadius } from '../../layout/keyShapes.ts'
+import { KEY_RANGE_BAND_WIDTH } from '../../../dht/ring/ringSizes.ts'
+import { keyDiamondRadius } from '../../layout/keyShapes.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
 import { getKeyRangeStart, listStoredRingKeys, type RingNodeStatus } from '../../model/ringSnapshot.ts'
 import type { ChordToggleValues } from '../../model/ringToggles.ts'
@@ -38,27 +39,27 @@ interface RingPainter extends RingViewport {
 }
 
 /**
- * Nodes are drawn as dots if their mean spacing is at least this many pixels. Closer nodes are drawn as thin strokes
+ * Nodes are drawn as dots if their mean spacing is at least this many units. Closer nodes are drawn as thin strokes
  * across the ring, which show where the nodes cluster.
  */
 const MIN_DOT_SPACING = 5
 /**
- * Key ranges are drawn as arcs in two alternating grays. If the mean arc is narrower than this many pixels, the grays
+ * Key ranges are drawn as arcs in two alternating grays. If the mean arc is narrower than this many units, the grays
  * would only flicker, so no arcs are drawn.
  */
 const MIN_ARC_WIDTH = 4
-/** A pointer shorter than this many pixels is not drawn, because it would blend into the ring. */
+/** A pointer shorter than this many units is not drawn, because it would blend into the ring. */
 const MIN_POINTER_LENGTH = 6
 
 /** Paints the static parts of a very large ring. The SVG shapes on top of the canvas use the same viewport. */
 export function paintRingOnCanvas(
   context: CanvasRenderingContext2D,
-  scene: RingViewport,
+  viewport: RingViewport,
   toggles: RingCanvasToggles,
   colors: RingColors,
 ): void {
-  const painter = { ...scene, context, colors }
-  const spacing = meanNodeSpacing(scene.layout, scene.snapshot.ids.length)
+  const painter = { ...viewport, context, colors }
+  const spacing = meanNodeSpacing(viewport.layout, viewport.snapshot.ids.length)
   paintTrack(painter)
   if (toggles.ownership && spacing >= MIN_ARC_WIDTH) paintArcs(painter)
   if (toggles.pointers) paintPointers(painter)
@@ -67,10 +68,10 @@ export function paintRingOnCanvas(
   if (spacing >= MIN_DOT_SPACING) paintNodeDots(painter)
 }
 
-function paintTrack({ context, colors, layout: { centre, radius, zoom } }: RingPainter) {
+function paintTrack({ context, colors, layout: { centre, radius } }: RingPainter) {
   context.beginPath()
   context.arc(centre.x, centre.y, radius, 0, 2 * Math.PI)
-  context.lineWidth = KEY_RANGE_BAND_WIDTH * zoom
+  context.lineWidth = KEY_RANGE_BAND_WIDTH
   context.strokeStyle = colors['--band-a']
   context.stroke()
 }
@@ -93,7 +94,7 @@ function paintArcs({ context, colors, snapshot, layout, visible }: RingPainter) 
     path.moveTo(x, y)
     path.arc(layout.centre.x, layout.centre.y, layout.radius, start, end <= start ? end + 2 * Math.PI : end)
   })
-  context.lineWidth = KEY_RANGE_BAND_WIDTH * layout.zoom
+  context.lineWidth = KEY_RANGE_BAND_WIDTH
   context.strokeStyle = colors['--band-a']
   context.stroke(paths[0])
   context.strokeStyle = colors['--band-b']
@@ -102,7 +103,7 @@ function paintArcs({ context, colors, snapshot, layout, visible }: RingPainter) 
 
 function paintKeys({ context, colors, snapshot, layout, box }: RingPainter) {
   const all = listStoredRingKeys(snapshot)
-  const half = keyDiamondRadius(all.length, layout)
+  const half = keyDiamondRadius(all.length)
   const path = new Path2D()
   for (const key of all) {
     const { x, y } = ringPointAtId(layout, key)
@@ -119,7 +120,7 @@ function paintKeys({ context, colors, snapshot, layout, box }: RingPainter) {
 function paintPointers({ context, colors, snapshot, layout, visible }: RingPainter) {
   const { ids, successors } = snapshot
   context.strokeStyle = colors['--line-2']
-  context.lineWidth = 1.5 * layout.zoom
+  context.lineWidth = 1.5
   for (const index of visible) {
     const [from, to] = [ids[index] as number, successors[index]]
     if (to == null || getKeyRangeStart(snapshot, index) === undefined) continue
@@ -140,7 +141,7 @@ const NODE_COLORS = {
 const PAINT_ORDER: readonly RingNodeStatus[] = ['member', 'left', 'joining', 'down']
 
 /**
- * Where a node's stroke starts and ends, in pixels outward from the middle of the ring's band. Crashed nodes are drawn
+ * Where a node's stroke starts and ends, outward from the middle of the ring's band. Crashed nodes are drawn
  * outside the band, so that they do not hide the live nodes.
  */
 const STROKE_SPANS: Readonly<Record<RingNodeStatus, readonly [from: number, to: number]>> = {
@@ -162,8 +163,8 @@ function paintNodeStrokes({ context, colors, snapshot, layout, visible }: RingPa
     const [from, to] = STROKE_SPANS[status]
     for (const index of indices) {
       const id = snapshot.ids[index] as number
-      const near = ringPointAtId(layout, id, from * layout.zoom)
-      const far = ringPointAtId(layout, id, to * layout.zoom)
+      const near = ringPointAtId(layout, id, from)
+      const far = ringPointAtId(layout, id, to)
       path.moveTo(near.x, near.y)
       path.lineTo(far.x, far.y)
     }
@@ -196,7 +197,7 @@ function paintNodeDots({ context, colors, snapshot, layout, visible }: RingPaint
     context.fillStyle = colors[NODE_COLORS[status].fill]
     context.strokeStyle = colors[NODE_COLORS[status].stroke]
     context.setLineDash(status === 'joining' ? [5, 3.5] : status === 'left' ? [2, 4] : [])
-    context.lineWidth = 1.75 * layout.zoom
+    context.lineWidth = 1.75
     context.fill(discs)
     context.stroke(discs)
     context.setLineDash([])

@@ -1,12 +1,12 @@
 import { type SVGProps, useRef } from 'react'
 import { clamp, easeInOut } from '../../../../scene/graphics/geometry.ts'
+import type { RingLayout } from '../../../../scene/graphics/ringGeometry.ts'
+import { createDiamondSvgPath, ringPointAtId } from '../../../../scene/graphics/ringGeometry.ts'
+import { paintLine, TONES } from '../../../../scene/graphics/tones.ts'
 import type { StepAnimationPhase } from '../../../../store/player/stepAnimation.ts'
 import { useStepAnimation } from '../../../../ui/hooks/useStepAnimation.ts'
 import { useStateChangeAnimation } from '../../../../ui/stage/useStateChangeAnimation.ts'
-import { type RingLayout, ringPointAtId } from '../../../dht/ring/ringGeometry.ts'
 import { interpolateOnRing, type RingKeyTransfer } from '../../layout/changeAnimation.ts'
-import { createDiamondSvgPath } from '../../layout/keyShapes.ts'
-import styles from './RingFigure.module.css'
 
 interface AnimatedRingPathProps extends SVGProps<SVGPathElement> {
   /** Returns the path at time `t` (0 to 1) of the animation. Without it, the path does not move. */
@@ -27,6 +27,8 @@ export function AnimatedRingPath({ draw, phase = 'changing', ...path }: Animated
   return <path ref={element} {...path} />
 }
 
+export const KEY_PAINT = { ...paintLine('inverse', 1.4), fill: TONES.key.line }
+
 /** The last key starts to move about this much later than the first key, as a fraction of the animation's duration. */
 const STAGGER = 0.4
 
@@ -38,17 +40,12 @@ interface AnimatedKeyTransferProps {
 /** Slides the transferred keys along the ring, one after another, from the receiving node to their own positions. */
 export function AnimatedKeyTransfer({ handover: { to, keys }, layout }: AnimatedKeyTransferProps) {
   const element = useRef<SVGPathElement>(null)
-  const half = 9 * layout.zoom
   useStateChangeAnimation((t) => {
     const diamonds = keys.map((key, i) => {
       const progress = clamp((t - (STAGGER * i) / keys.length) / (1 - STAGGER), 0, 1)
-      return createDiamondSvgPath(ringPointAtId(layout, interpolateOnRing(layout, to, Number(key), progress)), half)
+      return createDiamondSvgPath(ringPointAtId(layout, interpolateOnRing(layout, to, Number(key), progress)), 9)
     })
     element.current?.setAttribute('d', t < 1 ? diamonds.join('') : '')
   })
-  return (
-    <g className={styles.keys}>
-      <path ref={element} data-sliding={keys.join(' ')} />
-    </g>
-  )
+  return <path ref={element} {...KEY_PAINT} data-sliding={keys.join(' ')} />
 }

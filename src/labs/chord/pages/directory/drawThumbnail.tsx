@@ -5,8 +5,8 @@ import {
 } from '../../../../page-models/chord/directory/directoryState.ts'
 import { compareHashingSchemes } from '../../../../page-models/chord/directory/keyPlacement.ts'
 import { ORIGIN_POINT, rectCenteredAt } from '../../../../scene/graphics/geometry.ts'
+import { createDiamondSvgPath, ringPointAtId } from '../../../../scene/graphics/ringGeometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { ringPointAtId } from '../../../dht/ring/ringGeometry.ts'
 
 const COLUMNS = 6
 
@@ -19,7 +19,6 @@ export function drawDirectoryPageThumbnail(rest: string, { width, height }: Elem
     centre: { x: 0.7 * width, y: height / 2 },
     radius: height / 2 - 12,
     size: DIRECTORY_PAGE_ID_SPACE_SIZE,
-    zoom: 1,
   }
   return (
     <>
@@ -44,13 +43,12 @@ export function drawDirectoryPageThumbnail(rest: string, { width, height }: Elem
 }
 
 function Key({ x, y, size, moved }: { x: number; y: number; size: number; moved: boolean }) {
-  const half = size * 0.28
   return (
     <g transform={`translate(${x} ${y})`}>
       {moved && (
         <rect {...rectCenteredAt(ORIGIN_POINT, size - 2)} rx={2} fill="var(--chg-tint)" stroke="var(--chg-line)" />
       )}
-      <path d={`M0 ${-half}l${half} ${half}l${-half} ${half}l${-half} ${-half}z`} fill="var(--key)" />
+      <path d={createDiamondSvgPath(ORIGIN_POINT, 0.28 * size)} fill="var(--key)" />
     </g>
   )
 }

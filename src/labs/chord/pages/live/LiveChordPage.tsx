@@ -11,12 +11,12 @@ import {
   type Point,
 } from '../../../../scene/graphics/geometry.ts'
 import { type ElementSize, useMeasuredSize } from '../../../../ui/hooks/useElementSize.ts'
+import { spreadAroundCircle } from '../../../dht/ring/spreadCloseRingNodes.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { LiveLegend } from '../../../live/LiveControls.tsx'
 import { LiveNodeButton } from '../../../live/LiveNodes.tsx'
 import { type LiveFigureProps, LivePage } from '../../../live/LivePage.tsx'
 import { LiveTrips } from '../../../live/LiveTrips.tsx'
-import { spreadAnglesApart } from '../../layout/virtualNodeMachines.ts'
 import styles from './LiveChordPage.module.css'
 
 type Props = LiveFigureProps<LiveChordFigureState>
@@ -62,7 +62,7 @@ function layOutRing({ width, height }: ElementSize, ids: readonly string[]) {
   const nodeSize = Math.min(clamp(radius / 14, 13, 22), (4 * radius) / ids.length)
   const wanted = ids.map((id) => (2 * Math.PI * Number(id)) / 2 ** LIVE_CHORD_BITS)
   const angles = new Map(
-    spreadAnglesApart(wanted, (1.5 * nodeSize) / radius).map((angle, i) => [Number(ids[i]), angle]),
+    spreadAroundCircle(wanted, (1.5 * nodeSize) / radius, 2 * Math.PI).map((angle, i) => [Number(ids[i]), angle]),
   )
   const at = (angle: number, outside = 0): Point => ({
     x: Math.round(center.x + (radius + outside) * Math.sin(angle)),

@@ -1,10 +1,9 @@
 import { useMemo } from 'react'
 import { getDisplayedStepDetails } from '../../../../scene/frameFocus.ts'
-import { clamp } from '../../../../scene/graphics/geometry.ts'
-import { type ElementSize, useMeasuredSize } from '../../../../ui/hooks/useElementSize.ts'
+import { toSvgTransform } from '../../../../scene/graphics/figureSpace.ts'
+import { useMeasuredSize } from '../../../../ui/hooks/useElementSize.ts'
 import { AnimatedMessages } from '../../../../ui/stage/AnimatedMessages.tsx'
-import type { RingLayout } from '../../../dht/ring/ringGeometry.ts'
-import { centerOfFigure } from '../../../dht/ring/ringGeometry.ts'
+import { fitRingIntoBox } from '../../../dht/ring/ringSizes.ts'
 import { RingFigure } from '../../components/ring/RingFigure.tsx'
 import { withFirstLiveSuccessorArrows } from '../../layout/bestSuccessors.ts'
 import { layOutChordRing } from '../../layout/ringShapes.ts'
@@ -17,10 +16,8 @@ import styles from './ChordVariantRing.module.css'
  */
 const TOGGLES = { keys: true, ownership: true, pointers: true, route: true } as const
 
-/** The figure size, in pixels, at which the zoom is 1. */
-const NORMAL_SIZE = 400
 /** Smaller shapes would be unreadable, and larger shapes would leave no space for the ring. */
-const ZOOM = { min: 0.87, max: 1.3 } as const
+const DESIGN = { extent: 400, minZoom: 0.87, maxZoom: 1.3, margin: 50 }
 
 interface VariantRingProps {
   frame: ChordFrame
@@ -34,14 +31,15 @@ interface VariantRingProps {
 /** The ring of one variant after a step, with the messages in flight. */
 export function ChordVariantRing({ frame, bits, label, faint }: VariantRingProps) {
   const [box, size] = useMeasuredSize()
-  const shapes = useMemo(() => {
+  const scene = useMemo(() => {
     if (size === undefined) return undefined
-    const all = layOutChordRing(frame, getDisplayedStepDetails(frame), layoutFor(size, 2 ** bits), undefined, TOGGLES)
-    return withFirstLiveSuccessorArrows(all, frame)
+    const { space, layout } = fitRingIntoBox(size, 2 ** bits, DESIGN)
+    const all = layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, TOGGLES)
+    return { space, shapes: withFirstLiveSuccessorArrows(all, frame) }
   }, [frame, size, bits])
   return (
     <div ref={box} className={styles.box}>
-      {shapes && (
+      {scene && (
         <svg
           className={`${styles.drawing} ${faint ? styles.faint : ''}`}
           width="100%"
@@ -49,8 +47,10 @@ export function ChordVariantRing({ frame, bits, label, faint }: VariantRingProps
           role="img"
           aria-label={label}
         >
-          <RingFigure marks={shapes} />
-          <AnimatedMessages messages={shapes.messages} zoom={shapes.scene.layout.zoom} onOpen={noop} />
+          <g transform={toSvgTransform(scene.space)}>
+            <RingFigure marks={scene.shapes} />
+            <AnimatedMessages messages={scene.shapes.messages} zoom={1} onOpen={noop} />
+          </g>
         </svg>
       )}
     </div>
@@ -59,11 +59,3 @@ export function ChordVariantRing({ frame, bits, label, faint }: VariantRingProps
 
 /** The click handler for messages. It is never called, because this figure ignores pointer events. */
 function noop(): void {}
-
-function layoutFor(figure: ElementSize, size: number): RingLayout {
-  const extent = Math.min(figure.width, figure.height)
-  const zoom = clamp(extent / NORMAL_SIZE, ZOOM.min, ZOOM.max)
-  // Leave space for the pointers outside the ring.
-  const radius = Math.max(40, extent / 2 - 50 * zoom)
-  return { centre: centerOfFigure(figure), radius, size, zoom }
-}

@@ -3,7 +3,8 @@ import { isNodeUp } from '../../../../engine/kernel/world.ts'
 import { getLeafSetRange, type PastryNodeState } from '../../../../protocols/overlays/pastry/routing.ts'
 import { formatIdDigits, getRadixOfIdDigits } from '../../../../protocols/overlays/prefix/digits.ts'
 import { distance, formatSvgPoint } from '../../../../scene/graphics/geometry.ts'
-import { keyRangeBandSvgPath, ringPointAtId } from '../../../dht/ring/ringGeometry.ts'
+import { ringPointAtId } from '../../../../scene/graphics/ringGeometry.ts'
+import { keyRangeBandSvgPath } from '../../../dht/ring/ringSizes.ts'
 import type { DhtFigurePartProps } from '../../layout/overlayLayout.ts'
 import type { PrefixRoutingRingLayout } from '../../layout/prefixLayout.ts'
 import { DhtFigureText } from '../DhtFigureText.tsx'
@@ -43,7 +44,7 @@ export function PrefixRoutingRing({
         {leafRange && (
           <path
             className={styles.leafArc}
-            d={keyRangeBandSvgPath({ ...ring, zoom: 0.3 }, spread(leafRange[0]), spread(leafRange[1]))}
+            d={keyRangeBandSvgPath(ring, spread(leafRange[0]), spread(leafRange[1]), 3.6)}
           />
         )}
       </g>

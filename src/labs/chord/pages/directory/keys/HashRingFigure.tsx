@@ -11,13 +11,15 @@ import {
   type HashingSchemeComparison,
 } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
-import { clamp, distance } from '../../../../../scene/graphics/geometry.ts'
+import type { Size } from '../../../../../scene/graphics/figureSpace.ts'
+import { toFigurePoint, toSvgTransform } from '../../../../../scene/graphics/figureSpace.ts'
+import { distance } from '../../../../../scene/graphics/geometry.ts'
+import { pointAroundOrigin, ringIdAtPoint } from '../../../../../scene/graphics/ringGeometry.ts'
 import { getPointerPosition } from '../../../../../ui/dom/pointerPosition.ts'
-import { type ElementSize, useMeasuredSize } from '../../../../../ui/hooks/useElementSize.ts'
+import { useMeasuredSize } from '../../../../../ui/hooks/useElementSize.ts'
+import { FigureText } from '../../../../../ui/marks/FigureText.tsx'
 import { ContextMenu } from '../../../../../ui/menus/ContextMenu.tsx'
-import type { RingLayout } from '../../../../dht/ring/ringGeometry.ts'
-import { pointAroundOrigin, ringIdAtPoint } from '../../../../dht/ring/ringGeometry.ts'
-import { TextAtPoint } from '../../../../dht/svgAtPoint.tsx'
+import type { SizedRingLayout } from '../../../../dht/ring/ringSizes.ts'
 import { RingFigure } from '../../../components/ring/RingFigure.tsx'
 import { toSvgCssTranslate } from './cssTranslate.ts'
 import { HashedKeyIcon } from './HashedKeyIcon.tsx'
@@ -64,7 +66,7 @@ export function HashRingFigure({
   const { keys, after, hashing } = placement
   const [busiest, load] = (showsLoad && greatest(countKeysByOwner(keys, after), ([, count]) => count)) || []
   const owner = selected === undefined ? busiest : findKeyOwner(selected, after)
-  const layout = useMemo(() => size && layOutHashRing(size), [size])
+  const { space, layout } = useMemo(() => size && layOutHashRing(size), [size]) ?? {}
   const shapes = useMemo(
     () => layout && buildHashRingShapes(placement, layout, owner, next),
     [placement, layout, owner, next],
@@ -74,24 +76,27 @@ export function HashRingFigure({
     [keys, after, isAlone],
   )
   const labelDepths = useMemo(() => {
+    const labeled = ringKeys.filter(({ key }) => isAlone || key === selected || hashing.moved.has(key))
     // The selected key's label is placed before the others.
-    const sorted = sort(ringKeys, ({ key }) => key !== selected)
     return (
       layout &&
-      placeHashRingKeyLabels(sorted, layout, ({ key }) => isAlone || key === selected || hashing.moved.has(key))
+      placeHashRingKeyLabels(
+        sort(labeled, ({ key }) => key !== selected),
+        layout,
+      )
     )
   }, [ringKeys, layout, selected, hashing, isAlone])
   const range = owner === undefined ? '' : formatKeyRangeOwnedByNode(owner, after)
   const click = (event: MouseEvent<HTMLDivElement>) => {
     const target = event.target as Element
-    if (target.closest('[data-key]') || layout === undefined) return
+    if (target.closest('[data-key]') || !layout || !space) return
     const node = target.closest<SVGElement>('[data-node]')?.dataset.node
     if (node !== undefined) {
       if (!after.includes(Number(node))) return
       return setMenu({ id: Number(node), x: event.clientX, y: event.clientY })
     }
-    const at = getPointerPosition(event)
-    if (Math.abs(distance(at, layout.centre) - layout.radius) > 22 * layout.zoom) return
+    const at = toFigurePoint(space, getPointerPosition(event))
+    if (Math.abs(distance(at, layout.centre) - layout.radius) > 22) return
     onChange?.({ do: 'add', id: Math.round(ringIdAtPoint(layout, at)) % DIRECTORY_PAGE_ID_SPACE_SIZE })
   }
   return (
@@ -103,35 +108,37 @@ export function HashRingFigure({
       aria-label={`Ring of ${after.length} nodes with ${keys.length} keys.${range && ` Node ${owner} is responsible for keys ${range}.`}`}
       onClick={onChange && click}
     >
-      {layout && shapes && size && (
+      {space && layout && shapes && size && (
         <svg {...size} aria-hidden="true">
-          {/* The labels of the ticks could be mistaken for those of the keys. */}
-          <RingFigure marks={isAlone ? { ...shapes, captions: [] } : shapes} />
-          <g transform={`translate(${layout.centre.x} ${layout.centre.y})`}>
-            {ringKeys.map(({ key, angle }) => (
-              <RingKey
-                key={key}
-                id={key}
-                angle={angle}
-                layout={layout}
-                svgSize={size}
-                moved={hashing.moved.has(key)}
-                numberDepth={labelDepths?.get(key)}
-                selected={key === selected}
-                inMotion={inMotion}
-              />
-            ))}
-            {owner !== undefined && (
-              <CenterText
-                space={radiusOfEmptyRingCenter(layout)}
-                full={
-                  showsLoad
-                    ? [`Busiest: node ${owner}`, `with ${load} keys`]
-                    : [`Key ${selected} → node ${owner}`, `Node ${owner} owns ${range}`]
-                }
-                short={showsLoad ? [`Node ${owner}:`, `${load} keys`] : [`Key ${selected} →`, `node ${owner}`]}
-              />
-            )}
+          <g transform={toSvgTransform(space)}>
+            {/* The labels of the ticks could be mistaken for those of the keys. */}
+            <RingFigure marks={isAlone ? { ...shapes, captions: [] } : shapes} />
+            <g transform={`translate(${layout.centre.x} ${layout.centre.y})`}>
+              {ringKeys.map(({ key, angle }) => (
+                <RingKey
+                  key={key}
+                  id={key}
+                  angle={angle}
+                  layout={layout}
+                  svgSize={size}
+                  moved={hashing.moved.has(key)}
+                  numberDepth={labelDepths?.get(key)}
+                  selected={key === selected}
+                  inMotion={inMotion}
+                />
+              ))}
+              {owner !== undefined && (
+                <CenterText
+                  layout={layout}
+                  full={
+                    showsLoad
+                      ? [`Busiest: node ${owner}`, `with ${load} keys`]
+                      : [`Key ${selected} → node ${owner}`, `Node ${owner} owns ${range}`]
+                  }
+                  short={showsLoad ? [`Node ${owner}:`, `${load} keys`] : [`Key ${selected} →`, `node ${owner}`]}
+                />
+              )}
+            </g>
           </g>
         </svg>
       )}
@@ -156,38 +163,39 @@ export function HashRingFigure({
 
 /** The text in the ring's center needs an empty circle. Its radius, in font sizes, for the full and the short text. */
 const TEXT_RADIUS = { full: 6.2, short: 2.9 } as const
-const MIN_FONT_SIZE = 13
 
 interface CenterTextProps {
-  space: number
+  layout: SizedRingLayout
   full: readonly string[]
   short: readonly string[]
 }
 
-/**
- * Shows two lines within `space` pixels of the ring's center. A small ring gets a shorter text.
- */
-function CenterText({ space, full, short }: CenterTextProps) {
-  const isFull = space >= TEXT_RADIUS.full * MIN_FONT_SIZE
-  const fontSize = space / TEXT_RADIUS[isFull ? 'full' : 'short']
-  if (fontSize < MIN_FONT_SIZE) return null
+/** Shows two lines in the ring's center. A small ring gets a shorter text. */
+function CenterText({ layout, full, short }: CenterTextProps) {
+  const { smallText, mediumText } = layout.sizes
+  const space = radiusOfEmptyRingCenter(layout)
+  const isFull = space >= TEXT_RADIUS.full * smallText
+  const size = Math.min(mediumText, space / TEXT_RADIUS[isFull ? 'full' : 'short'])
+  if (size < smallText) return null
   return (isFull ? full : short).map((line, i) => (
-    <text
+    <FigureText
       key={line}
-      className={styles.center}
-      dy={i === 0 ? '-0.35em' : '1.05em'}
-      style={{ fontSize: `min(var(--fs-body), ${fontSize}px)` }}
-    >
-      {line}
-    </text>
+      className={styles.text}
+      x={0}
+      y={(1.4 * i - 0.7) * size}
+      text={line}
+      size={size}
+      weight={500}
+      anchor="middle"
+    />
   ))
 }
 
 interface RingKeyProps {
   id: DhtId
   angle: number
-  layout: RingLayout
-  svgSize: ElementSize
+  layout: SizedRingLayout
+  svgSize: Size
   moved: boolean
   /** The distance from the key to its label, toward the center. Undefined if the key has no label. */
   numberDepth: number | undefined
@@ -200,10 +208,9 @@ interface RingKeyProps {
  * upright.
  */
 function RingKey({ id, angle, layout, svgSize, moved, numberDepth, selected, inMotion }: RingKeyProps) {
-  const { zoom } = layout
   const radius = keyDistanceFromRingCenter(layout)
   const sliding = inMotion ? styles.sliding : ''
-  const half = Math.min(6.4 * clamp(zoom, 1, 1.2), arcLengthPerKeyAtRadius(radius) * 0.42)
+  const half = Math.min(layout.sizes.smallText / 2, arcLengthPerKeyAtRadius(radius) * 0.42)
   return (
     <g
       className={sliding}
@@ -212,13 +219,16 @@ function RingKey({ id, angle, layout, svgSize, moved, numberDepth, selected, inM
       <g className={sliding} style={{ transform: `rotate(${-angle}deg)` }}>
         <HashedKeyIcon id={id} half={half} moved={moved} selected={selected} />
         {numberDepth !== undefined && (
-          <TextAtPoint
-            className={`${styles.number} ${moved ? styles.moved : ''}`}
-            at={pointAroundOrigin((angle * Math.PI) / 180, -numberDepth)}
-            fontSize={Math.max(13, 13 * zoom)}
-          >
-            {id}
-          </TextAtPoint>
+          <FigureText
+            className={styles.text}
+            {...pointAroundOrigin((angle * Math.PI) / 180, -numberDepth)}
+            text={id}
+            tone={moved ? 'changed' : 'strong'}
+            size={layout.sizes.smallText}
+            weight={650}
+            anchor="middle"
+            letterSpacing="-0.03em"
+          />
         )}
       </g>
     </g>

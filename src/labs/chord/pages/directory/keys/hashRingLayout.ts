@@ -5,20 +5,18 @@ import {
 } from '../../../../../page-models/chord/directory/directoryState.ts'
 import type { HashingSchemeComparison } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
-import { clamp, type Point } from '../../../../../scene/graphics/geometry.ts'
-import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
-import {
-  centerOfFigure,
-  keyRangeBandSvgPath,
-  pointAroundOrigin,
-  type RingLayout,
-  ringPointAtId,
-} from '../../../../dht/ring/ringGeometry.ts'
+import type { Size } from '../../../../../scene/graphics/figureSpace.ts'
+import { rectCenteredAt } from '../../../../../scene/graphics/geometry.ts'
+import { LabelPlacer } from '../../../../../scene/graphics/labelPlacer.ts'
+import type { RingLayout } from '../../../../../scene/graphics/ringGeometry.ts'
+import { pointAroundOrigin, ringPointAtId } from '../../../../../scene/graphics/ringGeometry.ts'
 import { idFitsInsideNode, ringNodeRadius } from '../../../../dht/ring/ringNodes.ts'
+import type { SizedRingLayout } from '../../../../dht/ring/ringSizes.ts'
+import { fitRingIntoBox, keyRangeBandSvgPath } from '../../../../dht/ring/ringSizes.ts'
 import { placeRingCaptions } from '../../../layout/captionPlacement.ts'
 import type { KeyRangeArc } from '../../../layout/keyShapes.ts'
 import { layOutJoiningNode, layOutRingNodeLabels, type RingNodeShape } from '../../../layout/nodeShapes.ts'
-import { createTickCaptions, listNodeObstacles } from '../../../layout/ringCaptions.ts'
+import { labelRingTicks, listNodeObstacles } from '../../../layout/ringCaptions.ts'
 import type { ChordRingShapes } from '../../../layout/ringShapes.ts'
 import { computeRingViewport } from '../../../layout/ringViewport.ts'
 
@@ -32,26 +30,13 @@ interface HashRingKey {
   readonly angle: number
 }
 
-/** The distance from the ring to the keys, in pixels before zoom. */
+/** The distance from the ring to the keys. */
 const KEY_DEPTH = 35
-/** The distance from a key to its label, in pixels before zoom. */
-const LABEL_DEPTH = 23
 
-export function layOutHashRing(size: ElementSize): RingLayout {
-  const extent = Math.min(size.width, size.height)
-  const zoom = clamp(extent / 520, 0.72, 1.45)
-  return {
-    centre: centerOfFigure(size),
-    radius: extent / 2 - 34 * zoom,
-    size: DIRECTORY_PAGE_ID_SPACE_SIZE,
-    zoom,
-  }
-}
+export const layOutHashRing = (box: Size) =>
+  fitRingIntoBox(box, DIRECTORY_PAGE_ID_SPACE_SIZE, { extent: 520, minZoom: 0.72, maxZoom: 1.45, margin: 34 })
 
-/** Returns the distance of the keys from the ring's center. */
-export function keyDistanceFromRingCenter({ radius, zoom }: RingLayout): number {
-  return radius - KEY_DEPTH * zoom
-}
+export const keyDistanceFromRingCenter = ({ radius }: RingLayout): number => radius - KEY_DEPTH
 
 /**
  * The angle between adjacent keys in a node's row. If it equaled the angle of one identifier, a key could move to
@@ -59,7 +44,7 @@ export function keyDistanceFromRingCenter({ radius, zoom }: RingLayout): number 
  */
 const KEY_SPACING_deg = (360 / DIRECTORY_PAGE_ID_SPACE_SIZE) * 0.9
 
-/** Returns the arc length that is available for one key at a given distance from the ring's center, in pixels. */
+/** Returns the arc length that is available for one key at a given distance from the ring's center. */
 export function arcLengthPerKeyAtRadius(radius: number): number {
   return (radius * KEY_SPACING_deg * Math.PI) / 180
 }
@@ -80,46 +65,26 @@ export function layOutHashRingKeys(keys: readonly DhtId[], nodes: readonly DhtId
 export const layOutKeysAtIdentifiers = (keys: readonly DhtId[]): HashRingKey[] =>
   keys.map((key) => ({ key, angle: key * (360 / DIRECTORY_PAGE_ID_SPACE_SIZE) }))
 
-/** The size of a key label and the distance between two rows of labels, in pixels before zoom. */
-const LABEL_SIZE = { width: 17, height: 13, row: 15 } as const
-
-/** Returns the distance from a key to its label in the given row. */
-function labelDepth(zoom: number, row: number): number {
-  return LABEL_DEPTH * Math.max(0.95, zoom) + row * LABEL_SIZE.row * Math.max(1, zoom)
-}
+/** The width of a key's label, and its distance from the key in the first and second row, in font sizes. */
+const KEY_LABEL = { width: 1.31, depths: [1.68, 2.84] } as const
 
 /** Returns the radius around the ring's center that no key label reaches. */
-export function radiusOfEmptyRingCenter(layout: RingLayout): number {
-  return (
-    keyDistanceFromRingCenter(layout) - labelDepth(layout.zoom, 1) - (LABEL_SIZE.width / 2) * Math.max(1, layout.zoom)
-  )
-}
+export const radiusOfEmptyRingCenter = (layout: SizedRingLayout): number =>
+  keyDistanceFromRingCenter(layout) - (KEY_LABEL.depths[1] + KEY_LABEL.width / 2) * layout.sizes.smallText
 
-/**
- * Returns the distance in pixels from each key to its label. A label goes next to its key, or one row further in if
- * that spot is taken. If both are taken, the key gets no label.
- */
+/** Returns the distance from each key to its label. If both rows beside a key are taken, the key gets no label. */
 export function placeHashRingKeyLabels(
   ringKeys: readonly HashRingKey[],
-  layout: RingLayout,
-  hasLabel: (ringKey: HashRingKey) => boolean,
-): ReadonlyMap<DhtId, number> {
-  const { zoom } = layout
-  const [width, height] = [LABEL_SIZE.width * Math.max(1, zoom), LABEL_SIZE.height * Math.max(1, zoom)]
-  const taken: Point[] = []
-  const depths = new Map<DhtId, number>()
-  for (const ringKey of ringKeys.filter(hasLabel)) {
-    for (const row of [0, 1]) {
-      const depth = labelDepth(zoom, row)
-      const at = pointAroundOrigin((ringKey.angle * Math.PI) / 180, keyDistanceFromRingCenter(layout) - depth)
-      const isFree = taken.every((o) => Math.abs(o.x - at.x) >= width || Math.abs(o.y - at.y) >= height)
-      if (!isFree) continue
-      taken.push(at)
-      depths.set(ringKey.key, depth)
-      break
-    }
-  }
-  return depths
+  layout: SizedRingLayout,
+): ReadonlyMap<DhtId, number | undefined> {
+  const { smallText } = layout.sizes
+  const placer = new LabelPlacer()
+  const listCandidates = (angle: number) =>
+    KEY_LABEL.depths.map((row) => {
+      const at = pointAroundOrigin((angle * Math.PI) / 180, keyDistanceFromRingCenter(layout) - row * smallText)
+      return { ...rectCenteredAt(at, KEY_LABEL.width * smallText, smallText), depth: row * smallText }
+    })
+  return new Map(ringKeys.map(({ key, angle }) => [key, placer.place(listCandidates(angle))?.depth]))
 }
 
 /** Returns the clockwise distance from a key to its owner, in identifiers. */
@@ -132,7 +97,7 @@ function clockwiseDistance(key: DhtId, owner: DhtId): number {
  */
 export function buildHashRingShapes(
   { after, before, change }: HashingSchemeComparison,
-  layout: RingLayout,
+  layout: SizedRingLayout,
   owner: DhtId | undefined,
   next?: RingMembershipChange,
 ): ChordRingShapes {
@@ -146,7 +111,7 @@ export function buildHashRingShapes(
       at: ringPointAtId(layout, id),
       radius,
       status: isChanged ? (change.do === 'add' ? 'joining' : 'left') : 'member',
-      labelAt: undefined,
+      label: undefined,
       hasLabelInside: idFitsInsideNode(layout, radius, drawn.length),
       active: false,
       selected: id === owner,
@@ -162,10 +127,22 @@ export function buildHashRingShapes(
   const noPointers = drawn.map(() => null)
   const stores = drawn.map(() => ({}))
   const snapshot = { ids: drawn, statuses, successors: noPointers, predecessors: noPointers, stores }
-  const scene = computeRingViewport(snapshot, layout)
-  const names = layOutRingNodeLabels(scene, nodes)
-  const newcomer = next?.do === 'add' ? layOutJoiningNode(scene, next.id) : undefined
-  const obstacles = { rects: listNodeObstacles({ nodes, names, newcomer }, layout.zoom), lines: [] }
-  const captions = placeRingCaptions(layout, createTickCaptions(scene, 1), obstacles)
-  return { scene, nodes, captions, names, newcomer, arcs, keys: [], pointers: [], route: [], fingers: [], messages: [] }
+  const viewport = computeRingViewport(snapshot, layout)
+  const names = layOutRingNodeLabels(viewport, nodes)
+  const newcomer = next?.do === 'add' ? layOutJoiningNode(viewport, next.id) : undefined
+  const obstacles = { rects: listNodeObstacles({ nodes, names, newcomer }), lines: [] }
+  const captions = placeRingCaptions(layout, labelRingTicks(viewport, 1), obstacles)
+  return {
+    viewport,
+    nodes,
+    captions,
+    names,
+    newcomer,
+    arcs,
+    keys: [],
+    pointers: [],
+    route: [],
+    fingers: [],
+    messages: [],
+  }
 }

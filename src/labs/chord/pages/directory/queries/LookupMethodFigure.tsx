@@ -1,6 +1,13 @@
 import { useMemo } from 'react'
 import type { LookupMeasurement } from '../../../../../page-models/chord/directory/measureLookupSystem.ts'
-import { type BezierCurve, curveToSvgPath, distance, type Point } from '../../../../../scene/graphics/geometry.ts'
+import {
+  type BezierCurve,
+  createCrossMarkSvgPath,
+  curveToSvgPath,
+  distance,
+  type Point,
+} from '../../../../../scene/graphics/geometry.ts'
+import { createDiamondSvgPath } from '../../../../../scene/graphics/ringGeometry.ts'
 import { useMeasuredSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { CircleAtPoint } from '../../../../dht/svgAtPoint.tsx'
 import { CENTRAL_DIRECTORY_BOX_SIZE, layOutLookupMethodFigure } from './designLayout.ts'
@@ -94,9 +101,9 @@ const ICON_LABELS = { from: 'a circle', key: 'a diamond' } as const
 const ICON_CENTER: Point = { x: 9, y: 9 }
 
 function Diamond({ at }: { at: Point }) {
-  return <path className={styles.key} d={`M${at.x} ${at.y - 8}l8 8l-8 8l-8 -8z`} />
+  return <path className={styles.key} d={createDiamondSvgPath(at, 8)} />
 }
 
 function Cross({ at }: { at: Point }) {
-  return <path className={styles.cross} d={`M${at.x - 8} ${at.y - 8}l16 16m0 -16l-16 16`} />
+  return <path className={styles.cross} d={createCrossMarkSvgPath(at, 8)} />
 }

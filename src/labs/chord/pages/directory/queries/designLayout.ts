@@ -12,8 +12,15 @@ import {
   interpolatePoints,
   type Point,
 } from '../../../../../scene/graphics/geometry.ts'
+import type { RingLayout } from '../../../../../scene/graphics/ringGeometry.ts'
+import {
+  centerOfFigure,
+  clockwiseAngle,
+  ringAngleAtId,
+  ringArcSvgPath,
+  ringPointAtId,
+} from '../../../../../scene/graphics/ringGeometry.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
-import { centerOfFigure, clockwiseAngle, type RingLayout, ringPointAtId } from '../../../../dht/ring/ringGeometry.ts'
 import { ringMessageCurve } from '../../../../dht/ring/ringPointers.ts'
 
 /** With more nodes than this, each bar shows the mean load of several nodes. */
@@ -35,7 +42,6 @@ export function layOutLookupMethodFigure(measured: LookupMeasurement, size: Elem
     centre: centerOfFigure(size),
     radius: Math.max(20, extent / 2 - fullBarLength * 0.75 - 8),
     size: 2 ** LOOKUP_SYSTEM_ID_BITS,
-    zoom: 1,
   }
   const positionOf = (address: Address): Point =>
     address === CENTRAL_DIRECTORY_ADDRESS ? layout.centre : ringPointAtId(layout, address as DhtId)
@@ -53,7 +59,9 @@ export function layOutLookupMethodFigure(measured: LookupMeasurement, size: Elem
     nodes: nodes.length > MAX_DRAWN_NODES ? [] : nodes.map(({ id }) => positionOf(id)),
     /** The hops of the example query. Empty if there are too many, in which case `pathArc` is drawn instead. */
     hops: isLong ? [] : hopCurves(example, layout),
-    pathArc: isLong ? arcInsideRing(layout, first, last) : undefined,
+    pathArc: isLong
+      ? ringArcSvgPath(layout, ringAngleAtId(layout, first), clockwiseAngle(layout, first, last), -9)
+      : undefined,
     from: positionOf(first),
     /** The position where the query finds its key, or undefined if it fails. */
     to: example.length > 1 ? positionOf(last) : undefined,
@@ -101,11 +109,4 @@ function directoryHop(from: Address, to: Address, layout: RingLayout): BezierCur
   return from === CENTRAL_DIRECTORY_ADDRESS
     ? { from: inside, control, to: outside }
     : { from: outside, control, to: inside }
-}
-
-/** Returns a clockwise arc along the inside of the ring. */
-function arcInsideRing(layout: RingLayout, from: DhtId, to: DhtId): string {
-  const r = layout.radius - 9
-  const large = clockwiseAngle(layout, from, to) > Math.PI ? 1 : 0
-  return `M${formatSvgPoint(ringPointAtId(layout, from, -9))}A${r} ${r} 0 ${large} 1 ${formatSvgPoint(ringPointAtId(layout, to, -9))}`
 }

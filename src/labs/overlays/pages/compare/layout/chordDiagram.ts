@@ -6,7 +6,8 @@ import {
   interpolatePoints,
   pointBeforeEndOfLine,
 } from '../../../../../scene/graphics/geometry.ts'
-import { type RingLayout, ringPointAtId } from '../../../../dht/ring/ringGeometry.ts'
+import type { RingLayout } from '../../../../../scene/graphics/ringGeometry.ts'
+import { ringPointAtId } from '../../../../../scene/graphics/ringGeometry.ts'
 import { svgDiamondPath, trimCurveAtNodeEdges } from '../../../layout/curves.ts'
 import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
 import { getReachedOrContactedDhtNodes, labelDhtNodes, svgCirclePath } from './nodeShapes.ts'
@@ -24,7 +25,7 @@ export const layOutChordDiagram: DhtDiagramLayoutFunction = (run, step, { width,
   const size = 2 ** workload.bits
   const centre = { x: width / 2, y: height / 2 }
   const margin = isNamed ? LABEL_OFFSET + 7 : 8
-  const ring: RingLayout = { centre, radius: Math.min(width / 2 - margin, height / 2 - margin - 4), size, zoom: 1 }
+  const ring: RingLayout = { centre, radius: Math.min(width / 2 - margin, height / 2 - margin - 4), size }
   const on = (id: DhtId) => ringPointAtId(ring, id)
   const named = isNamed ? sortIdsAscending(testbed.tables.keys()) : []
   const positions = spread(named, (LABEL_GAP * size) / (2 * Math.PI * (ring.radius + LABEL_OFFSET)))
