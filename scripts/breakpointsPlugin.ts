@@ -1,7 +1,7 @@
 import type { Plugin } from 'vite'
 import { BREAKPOINTS } from '../src/ui/breakpoints.ts'
 
-/** Replaces each `(--name)` in a media query with that breakpoint's query. */
+/** Replaces each `(--name)` in a media query or container query with that breakpoint's query. */
 function expandBreakpoints(query: string): string {
   return query.replace(/\(--([\w-]+)\)/g, (_, name: string) => {
     if (!Object.hasOwn(BREAKPOINTS, name)) throw new Error(`There is no breakpoint named --${name}.`)
@@ -21,7 +21,7 @@ export function breakpointsPlugin(): Plugin {
               postcssPlugin: 'breakpoints',
               // Runs last, so that it also sees the rules that `composes` copies from other files.
               OnceExit(root) {
-                root.walkAtRules('media', (rule) => {
+                root.walkAtRules(/^(?:media|container)$/, (rule) => {
                   rule.params = expandBreakpoints(rule.params)
                 })
               },

@@ -170,6 +170,8 @@ export interface LabViews<State = unknown, Config = unknown>
     readonly toggles?: Readonly<Record<string, boolean>>
     /** Controls for the parameters that the user would otherwise set in the side panel. */
     readonly Sliders?: ComponentType
+    /** Replaces `Parameters`, if they would repeat the sliders. */
+    readonly Parameters?: ComponentType
   }
   /** The one or two parameters that the lesson invites users to change. They appear first in the Settings menu. */
   readonly QuickSettings?: ComponentType

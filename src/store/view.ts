@@ -4,6 +4,7 @@ import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address } from '../engine/kernel/role.ts'
 import type { LectureDocument, LectureScreen } from '../engine/lecture/lecture.ts'
 import type { Sentence } from '../engine/record/stepNote.ts'
+import { isEmbedded } from './embedded.ts'
 import type { StackLayerView } from './layerLens.ts'
 import type { PaneId } from './paneId.ts'
 import { type ReadOnlyStore, useStoreSelector } from './runStore.ts'
@@ -149,6 +150,10 @@ export const useView = <Selected>(select: (view: ViewState) => Selected) => useS
 
 /** Whether presenter mode is on. */
 export const useIsPresenting = (): boolean => useView((view) => view.presenting)
+
+/** Whether the page has a place for a lab's code editor. */
+export const canShowCodeEditor = ({ presenting, page }: ViewState): boolean =>
+  !presenting && !isEmbedded && page === undefined
 
 export const useFollowedWord = () => useView((view) => view.followedWord)
 

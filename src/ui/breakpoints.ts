@@ -1,6 +1,7 @@
 /**
  * The window sizes at which a layout may change. A style sheet writes `@media (--phone)`, and the build replaces the
- * name with its query. Scripts pass the query to `useMediaQuery`. A figure uses neither: it measures its own box.
+ * name with its query. Scripts pass the query to `useMediaQuery`. A lab's page applies the widths to its own box, as in
+ * `@container page (--phone)`. A figure measures its own box.
  */
 export const BREAKPOINTS = {
   phone: '(max-width: 599px)',

@@ -82,11 +82,11 @@ function SideSettings({ side: { opened, views }, onChoose }: Pick<Props, 'side' 
     () => redirectEditsToOtherRun({ opened, onEdited: (next) => onChoose(formatLinkToRunStart(next)) }),
     [opened, onChoose],
   )
-  const Sliders = views.compareView?.Sliders
+  const { Sliders, Parameters = views.Parameters } = views.compareView ?? {}
   return (
     <>
       {Sliders && <Sliders />}
-      <views.Parameters />
+      <Parameters />
     </>
   )
 }

@@ -19,6 +19,7 @@ import { InvariantPortalTargetsContext } from '../../ui/invariants/InvariantSumm
 import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
 import { StepNarration } from '../../ui/narration/StepNarration.tsx'
 import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
+import { usePageBoxMeasurement } from '../../ui/page/pageBox.ts'
 import { FeatureSlot, RunPageFeaturesContext } from '../../ui/slots.tsx'
 import { HoldStillDuringAnimation } from '../../ui/stage/HoldStillDuringAnimation.tsx'
 import { RunPageActionsContext } from '../../ui/stage/runPageActions.ts'
@@ -97,6 +98,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   const figure = useRef<HTMLDivElement>(null)
   usePrintScaling(figure)
   const run = useInertWhileNavigating()
+  usePageBoxMeasurement(run, presenting)
   const panel = useCurrentPanel(({ id }) => RUN_PAGE_FEATURES.find((feature) => id && feature.panel?.id === id)?.panel)
   const isLayer = WholeRunScope !== Fragment
   // Skip this warning when only one layer of the run is shown, because the key steps of the other layers would seem to
@@ -185,7 +187,9 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
             <SharedSvgDefs />
             {editor && <editor.Panel />}
             {Intro ? (
-              <Intro topicLine={topicLine} />
+              <div className={styles.intro}>
+                <Intro topicLine={topicLine} />
+              </div>
             ) : (
               <section className={styles.stage} aria-label="Figure" data-stage>
                 <RunPageActionsContext value={actions}>

@@ -1,4 +1,4 @@
-import { type ComponentType, useEffect, useMemo, useState } from 'react'
+import { type ComponentType, useEffect, useMemo, useRef, useState } from 'react'
 import type { LectureKeyStep } from '../../engine/lecture/lectureKeyStep.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { doAllResultChecksPass } from '../../engine/run/resultSnapshot.ts'
@@ -8,10 +8,12 @@ import type { LabPageProps, LabWithContents } from '../../labs/lab.ts'
 import { findCourseTopic } from '../../labs/topics.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
-import { useAreControlsRequested, useCurrentLectureStopStore, useIsStudying } from '../../store/presentedStop.ts'
+import { useCurrentLectureStopStore, useIsStudying } from '../../store/presentedStop.ts'
 import { type PageRoute, useIsPresenting } from '../../store/view.ts'
 import { LectureHeadlineContext } from '../../ui/narration/lectureClaimContext.ts'
 import { LabPageTopicContext } from '../../ui/page/LabPageFrame.tsx'
+import { usePageBoxMeasurement } from '../../ui/page/pageBox.ts'
+import { useScreenToggles } from '../../ui/page/useScreenToggles.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { WhatIfStrip } from '../outcome/WhatIfStrip.tsx'
 import { TopicLine } from '../presenter/TopicLine.tsx'
@@ -39,14 +41,19 @@ export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPage
       isCurrent = false
     }
   }, [entry])
-  const claim = useKeyStepHeadline(page)
+  const isStudying = useIsStudying()
+  // In a chapter, the headline of a live system sets the task, so it stays while the student works on it.
+  const claim = useKeyStepHeadline(page, isStudying && entry?.isLive === true)
   const isKeyStep = useCurrentLectureStopStore((stop) => stop.page !== undefined)
-  const needsControls = useAreControlsRequested(entry?.isLive)
-  const hidesControls = useIsStudying() && !needsControls
+  const needsControls = useScreenToggles().controls ?? entry?.isLive
+  const hidesControls = isStudying && !needsControls
   const presenting = useIsPresenting()
+  const main = useRef<HTMLElement>(null)
+  usePageBoxMeasurement(main, presenting)
   const topic = findCourseTopic(lab.id, page.id)?.title ?? lab.title
   return (
     <main
+      ref={main}
       className={styles.page}
       tabIndex={-1}
       data-page={`${page.lab}/${page.id}`}
@@ -82,7 +89,7 @@ const invitesChanges = (keyStep: LectureKeyStep | undefined) =>
  * Returns the headline of the lecture's current key step. Returns undefined if the user has changed the page's
  * settings uninvited, or if the key step's checks fail. The checks can take seconds, so the headline is shown while they run.
  */
-function useKeyStepHeadline({ lab, id, rest }: LabPageRoute): Sentence | undefined {
+function useKeyStepHeadline({ lab, id, rest }: LabPageRoute, isPermanent: boolean): Sentence | undefined {
   const current = useCurrentLectureStopStore(({ page }) => page?.keySteps[page.currentIndex])
   const keyStep = current?.at === rest || invitesChanges(current) ? current : undefined
   const [refuted, setRefuted] = useState<ScenarioKeyStep>()
@@ -100,8 +107,6 @@ function useKeyStepHeadline({ lab, id, rest }: LabPageRoute): Sentence | undefin
       isCurrent = false
     }
   }, [lab, id, keyStep])
-  return useMemo(
-    () => (keyStep === undefined || keyStep === refuted ? undefined : parseKeyStepHeadline(keyStep.claim, [])),
-    [keyStep, refuted],
-  )
+  const shown = isPermanent ? current : keyStep === refuted ? undefined : keyStep
+  return useMemo(() => shown && parseKeyStepHeadline(shown.claim, []), [shown])
 }

@@ -23,7 +23,7 @@ import { getRingNodeStatus } from './model/ringSnapshot.ts'
 import { listChordToggles } from './model/ringToggles.ts'
 import { ChordCodePane } from './panes/ChordCodePane.tsx'
 import { ChordInspector } from './panes/ChordInspector.tsx'
-import { ChordParameterControls } from './settings/ChordParameterControls.tsx'
+import { ChordBitsControl, ChordParameterControls } from './settings/ChordParameterControls.tsx'
 import { RingNodesAndBitsForm } from './settings/RingNodesAndBitsForm.tsx'
 import { suggestRerunWithSuccessorLists } from './successorListRemedy.ts'
 import type { ChordFrame } from './typedRun.ts'
@@ -36,6 +36,7 @@ export const chordViews = defineLabViews<ChordState, ChordConfig>({
   listToggles: ({ config }) => listChordToggles(config),
   Parameters: ChordParameterControls,
   QuickSettings: RingNodesAndBitsForm,
+  compareView: { Sliders: ChordBitsControl },
   lessons: chordLessons,
   remedy: suggestRerunWithSuccessorLists,
   loadQuestions: () => import('./questions.ts'),

@@ -2,10 +2,8 @@ import { type ReactNode, useMemo } from 'react'
 import type { World } from '../../engine/kernel/world.ts'
 import { type DhtId, inHalfOpenInterval } from '../../protocols/dht/identifiers.ts'
 import type { DhtOperation } from '../../protocols/dht/lookupResults.ts'
-import { BREAKPOINTS } from '../../ui/breakpoints.ts'
 import { ActionForm } from '../../ui/controls/ActionForm.tsx'
 import { type ActionFormField, type ActionFormValues, integerField } from '../../ui/controls/actionFields.ts'
-import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
 import { crashRandomNodes } from './crashRandomNodes.ts'
 import {
@@ -81,15 +79,6 @@ export function DhtActionForms({ bits, world, live, selected, keys, routingChoic
     const action = { do: 'join', node: parseIdentifierOrName(node), via: parseIdentifierOrName(via) }
     return performActionWithHashedNames(action, bits, node)
   }
-  // A phone has space for only two buttons beside the More menu.
-  const isPhone = useMediaQuery(BREAKPOINTS.phone)
-  const crashForm = (
-    <ActionForm
-      label="Crash a node"
-      fields={[liveNodeField('node', 'Node', first)]}
-      onSubmit={({ node }) => performActionWithHashedNames({ do: 'crash', node: parseIdentifierOrName(node) }, bits)}
-    />
-  )
   return (
     <>
       <ActionForm
@@ -106,9 +95,13 @@ export function DhtActionForms({ bits, world, live, selected, keys, routingChoic
         fields={[idField('node', 'New node', freeId), liveNodeField('via', 'Join through node', first)]}
         onSubmit={join}
       />
-      {!isPhone && crashForm}
+
+      <ActionForm
+        label="Crash a node"
+        fields={[liveNodeField('node', 'Node', first)]}
+        onSubmit={({ node }) => performActionWithHashedNames({ do: 'crash', node: parseIdentifierOrName(node) }, bits)}
+      />
       <MoreActionsMenu>
-        {isPhone && crashForm}
         <ActionForm
           label="Read a key"
           fields={[keyField(keys.stored), startField(first)]}

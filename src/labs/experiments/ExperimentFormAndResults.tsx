@@ -2,10 +2,8 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Experiment, ParameterValues } from '../../experiments/experiment.ts'
 import { defaultParameterValues, validateParameters } from '../../experiments/parameterValues.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, useNotices } from '../../store/notices.ts'
-import { useIsPresenting } from '../../store/view.ts'
-import { BREAKPOINTS } from '../../ui/breakpoints.ts'
-import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { LabPageFrame } from '../../ui/page/LabPageFrame.tsx'
+import { usePageBox } from '../../ui/page/pageBox.ts'
 import type { LabPageProps } from '../lab.ts'
 import { ExperimentParameterForm } from './components/ExperimentParameterForm.tsx'
 import { ExperimentProgressBar } from './components/ExperimentProgressBar.tsx'
@@ -52,21 +50,20 @@ export function ExperimentFormAndResults({
   useEffect(() => {
     if (isUnchanged) autoStart(experiment)
   }, [experiment, isUnchanged])
-  const narrow = useMediaQuery(BREAKPOINTS.narrow)
-  const isPresenting = useIsPresenting()
+  const isFixed = usePageBox((box) => box.isFixed)
   const result = useRef<HTMLDivElement>(null)
   const run = (sweep?: number) => {
     const checked = validateParameters(experiment, drafts)
     if (!('values' in checked)) return
     start(experiment, checked.values, sweep)
-    // On a narrow screen, the result is below the form and out of view.
-    if (narrow) result.current?.scrollIntoView({ block: 'start' })
+    // In a narrow box, the result is below the form and out of view.
+    if (usePageBox.getState().width < 900) result.current?.scrollIntoView({ block: 'start' })
   }
   return (
     <LabPageFrame
       title={experiment.title}
       narration={<p>{experiment.summary}</p>}
-      tools={isPresenting && <ExperimentProgressBar />}
+      tools={isFixed && <ExperimentProgressBar />}
       settings={
         <>
           <nav aria-label="Experiments" data-aside>
@@ -97,7 +94,7 @@ export function ExperimentFormAndResults({
       }
     >
       <div ref={result} className={styles.result} data-experiment={experimentSlug(experiment)}>
-        {!isPresenting && <ExperimentProgressBar />}
+        {!isFixed && <ExperimentProgressBar />}
         <Results experiment={experiment} />
       </div>
     </LabPageFrame>

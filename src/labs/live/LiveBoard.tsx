@@ -1,13 +1,11 @@
 import type { CSSProperties, ReactNode } from 'react'
-import { BREAKPOINTS } from '../../ui/breakpoints.ts'
 import { useMeasuredSize } from '../../ui/hooks/useElementSize.ts'
-import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
+import { usePageBox } from '../../ui/page/pageBox.ts'
 import styles from './LivePage.module.css'
 import { LIVE_UPDATE_INTERVAL_ms } from './useLiveSystem.ts'
 
 /** A narrower board has no space for the figure between the controls and the gauges. */
 const MIN_COLUMNS_WIDTH = 720
-const STACKED_MEDIA_QUERY = `${BREAKPOINTS.phone}, ${BREAKPOINTS.narrow} and ${BREAKPOINTS['not-short']}`
 
 /**
  * Measures its box and passes the size to the style sheets. With container queries, the browser would compute every
@@ -15,7 +13,8 @@ const STACKED_MEDIA_QUERY = `${BREAKPOINTS.phone}, ${BREAKPOINTS.narrow} and ${B
  */
 export function LiveBoard({ children }: { children: ReactNode }) {
   const [box, { width, height } = { width: 0, height: 0 }] = useMeasuredSize()
-  const isStacked = useMediaQuery(STACKED_MEDIA_QUERY) || (width > 0 && width < MIN_COLUMNS_WIDTH)
+  const isUpright = usePageBox((page) => page.width < Math.min(900, page.height))
+  const isStacked = isUpright || (width > 0 && width < MIN_COLUMNS_WIDTH)
   const variables = {
     '--board-width': `${width}px`,
     // The measured height may be rounded up, which would cause a scroll bar.

@@ -5,17 +5,17 @@ import type { LiveSnapshot } from '../../page-models/live/LiveSession.ts'
 import type { LiveIncident } from '../../page-models/live/LiveSystem.ts'
 import { LIVE_CHART_POINTS, type LiveTopic, withLiveSetting } from '../../page-models/live/liveTopic.ts'
 import { createLiveUrlCodec } from '../../page-models/live/liveUrlState.ts'
-import { useCurrentLectureStopStore, useIsStudying } from '../../store/presentedStop.ts'
 import { openExerciseAsRun } from '../../store/url/openExerciseAsRun.ts'
-import { BREAKPOINTS } from '../../ui/breakpoints.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { LabeledSelect } from '../../ui/controls/LabeledSelect.tsx'
 import { PlayButton } from '../../ui/controls/PlayButton.tsx'
-import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
+import { usePrefersReducedMotion } from '../../ui/hooks/usePrefersReducedMotion.ts'
 import { LectureHeadlineContext } from '../../ui/narration/lectureClaimContext.ts'
 import { Narration } from '../../ui/narration/Narration.tsx'
 import { LabPageFooter, LabPageFrame } from '../../ui/page/LabPageFrame.tsx'
+import { usePageBox } from '../../ui/page/pageBox.ts'
 import { usePageState } from '../../ui/page/usePageState.ts'
+import { usePermissions } from '../../ui/page/usePermissions.ts'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { flushUrlState } from '../../ui/page/useUrlState.ts'
 import type { LabPageProps } from '../lab.ts'
@@ -54,7 +54,7 @@ const SPEED_FACTORS = [1, 2, 4]
 const HINT_FOR_GOOD_SETTINGS =
   'These settings are good. Keep all nodes up, and wait for the gauges to confirm the goals.'
 
-/** On a phone, a hint is far from its button. */
+/** In a narrow box, a hint is far from its button. */
 function scrollNoticeIntoView(title: HTMLElement | null): void {
   title?.parentElement?.scrollIntoView({ block: 'nearest' })
 }
@@ -81,14 +81,11 @@ export function LivePage<State>({
   const [wantsHint, setWantsHint] = useState(false)
   const hasGoals = !topic.isSandbox?.(state)
   // A sandbox changes only after an action of the user, and only its figure shows the result.
-  const isStill = useMediaQuery('(prefers-reduced-motion: reduce)') && hasGoals
-  // In a small window, the sentence needs the whole width.
-  const isSmall = useMediaQuery(BREAKPOINTS.medium)
-  const isStudying = useIsStudying()
-  // In a chapter, the headline sets the task, so it stays while the student works on it.
-  const task = useCurrentLectureStopStore(({ page }) =>
-    isStudying ? page?.keySteps[page.currentIndex]?.claim : undefined,
-  )
+  const isStill = usePrefersReducedMotion() && hasGoals
+  // In a small box, the sentence needs the whole width.
+  const isSmall = usePageBox(({ width }) => width < 1200)
+  const { canExplore } = usePermissions()
+  const isTask = hasGoals && !canExplore
   const shown = (isStill ? afterAction : latest) as LiveSnapshot<State> | undefined
   const keys = useMemo(
     () => ({ play: () => setPlayback((old) => ({ ...old, isPlaying: !old.isPlaying })) }),
@@ -134,7 +131,7 @@ export function LivePage<State>({
   const obstacle = topic.findHint?.(latest?.settings ?? state)
   const isSolved = hasGoals && latest?.goals.every((goal) => goal === 'met')
   const result = hasGoals ? isSolved && conclusion : shown && concludeSandbox?.(shown.figure)
-  const success = (isStudying || explanation) && result && parseKeyStepHeadline(result, [])
+  const success = (!canExplore || explanation) && result && parseKeyStepHeadline(result, [])
   const sentence = latest?.sentence ?? [topic.introduction]
   // The time before the student's first change is not an attempt.
   const failedTest = sentence[0] !== topic.introduction && latest?.failedTests.find(Boolean)
@@ -149,10 +146,10 @@ export function LivePage<State>({
         text: wantsHint ? (obstacle ?? HINT_FOR_GOOD_SETTINGS) : miss,
       }
   const lectureHeadline = useContext(LectureHeadlineContext)
-  const headline = failure || success || lectureHeadline || (task ? parseKeyStepHeadline(task, []) : sentence)
+  const headline = failure || success || lectureHeadline || sentence
   const speeds = [topic.speed / 5, ...SPEED_FACTORS.map((factor) => factor * topic.speed)]
   const nodeAction = (label: string, to: 'down' | 'slow') =>
-    !(isStudying && (hasOwnFailures || needsNoFailures)) && (
+    (canExplore || !(hasOwnFailures || needsNoFailures)) && (
       <Button disabled={!latest?.nodes.some(({ condition }) => condition === 'up')} onClick={() => changeNode(to)}>
         {label}
       </Button>
@@ -167,7 +164,7 @@ export function LivePage<State>({
   )
   const actions = (
     <>
-      {isStudying && updateButton}
+      {!canExplore && updateButton}
       {topic.findHint && (
         <Button disabled={isSolved} onClick={() => setWantsHint(true)}>
           Hint
@@ -185,10 +182,10 @@ export function LivePage<State>({
       title={title}
       className={styles.page}
       narration={<Narration sentence={headline} />}
-      actions={(!isSmall || isStudying) && actions}
+      actions={(!isSmall || !canExplore) && actions}
       footer={
-        // Self-study mode has its own footer. Space still pauses the system.
-        !isStudying && (
+        // Without the footer, Space still pauses the system.
+        canExplore && (
           <LabPageFooter className={styles.footer} aria-label="Playback">
             <PlayButton playing={isPlaying} onClick={keys.play} />
             <LabeledSelect
@@ -204,12 +201,12 @@ export function LivePage<State>({
       }
     >
       <LiveBoard>
-        <div className={styles.controls} data-is-task={isStudying && hasGoals}>
+        <div className={styles.controls} data-is-task={isTask}>
           <LiveSliders topic={topic} settings={state} onChange={changeSetting} />
           <div className={styles.legend}>{shown && <Legend snapshot={shown} />}</div>
           {hasGoals && <LiveGoals topic={topic} snapshot={latest} speed={pace} />}
         </div>
-        {((task && hasGoals) || notice) && (
+        {(isTask || notice) && (
           <p className={styles.change} aria-live="polite" data-live-change={notice ? notice.kind : ''}>
             {notice ? (
               <>

@@ -12,7 +12,7 @@ import { quorumLessons } from './lessons.ts'
 import { QuorumCodePane } from './panes/QuorumCodePane.tsx'
 import { QuorumInspector } from './panes/QuorumInspector.tsx'
 import { QuorumInvariantsPane } from './panes/QuorumInvariantsPane.tsx'
-import { QuorumParameterControls } from './panes/QuorumParameterControls.tsx'
+import { QuorumParameterControls, QuorumParametersWithoutSizes } from './panes/QuorumParameterControls.tsx'
 import { QuorumSizesPane } from './panes/QuorumSizesPane.tsx'
 import { QuorumSliderScreen } from './sliders/QuorumSliderScreen.tsx'
 import { isWorstCaseQuorumRun } from './sliders/sliderRun.ts'
@@ -29,7 +29,7 @@ export const quorumViews = defineLabViews<QuorumNodeState, QuorumConfig>({
   Parameters: QuorumParameterControls,
   intro: { isFor: isWorstCaseQuorumRun, Screen: QuorumSliderScreen },
   lessons: quorumLessons,
-  compareView: { Sliders: QuorumSizesPane },
+  compareView: { Sliders: QuorumSizesPane, Parameters: QuorumParametersWithoutSizes },
   loadQuestions: () => import('./questions.ts'),
   panes: [
     createSidebarPane('Sizes', QuorumSizesPane),

@@ -1,4 +1,8 @@
+import { isEmbedded } from '../embedded.ts'
 import type { WorkerTaskMessage } from './serveWorkerTask.ts'
+
+/** An embedded page may be a single exported HTML file, which has no separate script for a worker. */
+export const canStartWorkers = !isEmbedded
 
 /** The function that a worker passes to `serveWorkerTask`. The page imports only its type. */
 export type WebWorkerTask = (request: never, reportProgress: (progress: unknown) => void) => unknown

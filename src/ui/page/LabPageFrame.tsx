@@ -29,7 +29,8 @@ interface LabPageFrameProps extends ComponentProps<'div'> {
 
 /**
  * The frame of every lab page that is not a run. It has the margins, the topic line and the sentence of a run.
- * Presenter mode hides every element that has the attribute `data-aside`.
+ * Presenter mode hides every element that has the attribute `data-aside`. If the page has less height than usual, the
+ * frame sets `--min-figure-height`.
  */
 export function LabPageFrame(props: LabPageFrameProps) {
   const { title, subtitle, narration, actions, settings, children, tools, sidebar, footer, className, ...rest } = props

@@ -2,22 +2,22 @@ import { lastPseudocodeLineId } from '../../../engine/record/step.ts'
 import { findPseudocodeLine } from '../../../narration/stepSentence.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useLoadedRun } from '../../../store/session/session.ts'
-import { useIsPresenting } from '../../../store/view.ts'
+import { usePermissions } from '../../../ui/page/usePermissions.ts'
 import { CodePane } from '../../../ui/panes/CodePane.tsx'
 import type { WaitingCaller } from '../../../ui/panes/PseudocodeListing.tsx'
 
-/** In presenter mode, the code pane shows these three procedures together, as CS162 slide 14 does. */
+/** If the user cannot open other procedures, the pane shows these three procedures together, as CS162 slide 14 does. */
 const STABILIZATION_PROCEDURES = ['stabilize', 'pred', 'notify']
 
 /** The pseudocode. Before the first step, it shows the procedure that the run begins with. */
 export function ChordCodePane() {
   const opened = useLoadedRun()
-  const presenting = useIsPresenting()
+  const { canInspect } = usePermissions()
   return (
     <CodePane
       idleProcedure={opened?.cursor === 0 ? firstProcedure(opened) : undefined}
-      procedureGroup={presenting ? STABILIZATION_PROCEDURES : undefined}
-      caller={opened && !presenting ? findWaitingCaller(opened) : undefined}
+      procedureGroup={canInspect ? undefined : STABILIZATION_PROCEDURES}
+      caller={opened && canInspect ? findWaitingCaller(opened) : undefined}
     />
   )
 }

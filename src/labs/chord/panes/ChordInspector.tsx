@@ -1,9 +1,9 @@
 import { formatKeysForMessageLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
-import { PHONE_MEDIA_QUERY, useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
+import { usePageBox } from '../../../ui/page/pageBox.ts'
 import pane from '../../../ui/panes/NodeInspector.module.css'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { HashedNameList } from '../../dht/HashedNameList.tsx'
@@ -34,8 +34,8 @@ export function ChordInspector() {
 /** The state of one node, before and after the event. */
 function NodePane({ frame, scenario }: ChordRun) {
   const { config } = scenario
-  // On a phone, the stage has no space for the lookup statistics, so the inspector shows them.
-  const onPhone = useMediaQuery(PHONE_MEDIA_QUERY)
+  // In a small box, the stage has no space for the lookup statistics, so the inspector shows them.
+  const hasStatistics = usePageBox(({ width, height }) => width < 600 || (height < 550 && width < 1200))
   const id = useSelectedNode() as DhtId | undefined
   const state = id === undefined ? undefined : frame.state(id)
   if (id === undefined || state === undefined) {
@@ -50,7 +50,7 @@ function NodePane({ frame, scenario }: ChordRun) {
       title={`Node ${id}`}
       actions={getChordInspectorActions(id, frame)}
       below={
-        onPhone && (
+        hasStatistics && (
           <>
             <LookupSuccessRateNotice frame={frame} scenario={scenario} />
             {findVisibleSameKeyLookupPair(frame, config) && <MeanHopsPlot frame={frame} scenario={scenario} />}

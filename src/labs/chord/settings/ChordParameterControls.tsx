@@ -1,5 +1,3 @@
-import { use } from 'react'
-import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
 import { DelayAndSeedFields } from '../../dht/DelayAndSeedFields.tsx'
 import { useChordScenario } from '../typedRun.ts'
 import { ChordProtocolFields } from './ChordProtocolFields.tsx'
@@ -8,15 +6,17 @@ import { IdentifierBitsStepper } from './IdentifierBitsStepper.tsx'
 /** The settings of a Chord scenario. Each change runs the scenario again. */
 export function ChordParameterControls() {
   const scenario = useChordScenario()
-  // The number of identifier bits, m, is normally set at the top of the sidebar. The page that compares two runs lacks
-  // that control, so show the control here.
-  const isCompared = use(ComparedRunLetterContext) !== undefined
   if (scenario === undefined) return null
   return (
     <>
-      {isCompared && <IdentifierBitsStepper scenario={scenario} />}
       <ChordProtocolFields config={scenario.config} />
       <DelayAndSeedFields latency={scenario.network.latency_ms} />
     </>
   )
+}
+
+/** For a page without `RingNodesAndBitsForm`, which normally sets the number of identifier bits. */
+export function ChordBitsControl() {
+  const scenario = useChordScenario()
+  return scenario && <IdentifierBitsStepper scenario={scenario} />
 }

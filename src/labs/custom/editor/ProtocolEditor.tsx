@@ -1,10 +1,9 @@
 import { useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import { useLoadedRun } from '../../../store/session/session.ts'
-import { BREAKPOINTS } from '../../../ui/breakpoints.ts'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { userManualUrl } from '../../../ui/manualUrl.ts'
+import { usePageBox } from '../../../ui/page/pageBox.ts'
 import { ProtocolExamplesMenu, ProtocolFileMenu, RestoreProtocolDraftBanner } from './draftAndFileControls.tsx'
 import { useProtocolEditorState } from './editorState.ts'
 import { editProtocolText, hasRunStoppedEarly, syncEditorWithRun, watchDraftChangesInOtherTabs } from './editorStore.ts'
@@ -38,7 +37,7 @@ export function ProtocolEditor() {
   // Mark the running code only if the editor shows exactly the run's code. After an edit, the line numbers may differ.
   const frame = text === source ? opened?.frame : undefined
   const running = useMemo(() => frame && findHandlerHighlightForLastStep(frame), [frame])
-  const coversFigure = useMediaQuery(BREAKPOINTS.phone)
+  const coversFigure = usePageBox(({ width }) => width < 600)
   if (opened === undefined || shownExample === undefined) return null
   return (
     <>

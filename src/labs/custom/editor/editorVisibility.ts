@@ -4,7 +4,7 @@ import { createPersistOptions } from '../../../store/drafts/persistOptions.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import { builtInScenarioNameOf, type SessionSnapshot } from '../../../store/session/openRun.ts'
 import { getRunOfMainSession, useSession } from '../../../store/session/session.ts'
-import { useView } from '../../../store/view.ts'
+import { canShowCodeEditor, useView } from '../../../store/view.ts'
 import { customProtocolLabContents } from '../contents.ts'
 import type { CustomProtocolScenario } from '../typedRun.ts'
 import { useProtocolEditorState } from './editorState.ts'
@@ -68,5 +68,5 @@ export function useHasEditThatHasNotRun(): boolean {
  */
 export function useEditorShowsCodeNotYetRun(): boolean {
   const [hasUnrunEdit, isOpen] = [useHasEditThatHasNotRun(), useIsProtocolEditorOpen()]
-  return useView(({ presenting, page }) => !presenting && page === undefined) && isOpen && hasUnrunEdit
+  return useView(canShowCodeEditor) && isOpen && hasUnrunEdit
 }

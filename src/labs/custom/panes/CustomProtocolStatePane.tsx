@@ -1,8 +1,7 @@
 import type { CustomFact } from '../../../protocols/custom/facts.ts'
 import { useIsNodeSelected } from '../../../store/view.ts'
-import { BREAKPOINTS } from '../../../ui/breakpoints.ts'
-import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
+import { usePageBox } from '../../../ui/page/pageBox.ts'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { buildCustomProtocolNodeMenu } from '../components/nodeMenu.ts'
 import { formatNodeCardTimers } from '../model/nodeCards.ts'
@@ -15,9 +14,9 @@ export function CustomProtocolStatePane() {
   const model = useCustomProtocolViewModel()
   const selected = useSelectedNode()
   const isChosen = useIsNodeSelected()
-  // On a wide screen, the fields would repeat the node's card and take space from the code, so they appear only after
+  // In a wide box, the fields would repeat the node's card and take space from the code, so they appear only after
   // the user selects a node.
-  const showsFields = useMediaQuery(BREAKPOINTS.narrow) || isChosen
+  const showsFields = usePageBox(({ width }) => width < 900) || isChosen
   if (model === undefined) return null
   const card = model.cards.find(({ node }) => node === selected)
   if (card === undefined) return <EmptyInspector hint="Select a node to see its state." />

@@ -4,15 +4,13 @@ import { formatExperimentCommand } from '../../../experiments/commandLine.ts'
 import { formatExperimentCsv, formatSweepCsv } from '../../../experiments/csv.ts'
 import type { Experiment } from '../../../experiments/experiment.ts'
 import { showErrorNotice, showInfoNotice } from '../../../store/notices.ts'
-import { useIsPresenting } from '../../../store/view.ts'
-import { BREAKPOINTS } from '../../../ui/breakpoints.ts'
 import { ChartPanel } from '../../../ui/chart/ChartPanel.tsx'
 import type { ChartModel } from '../../../ui/chart/chartModel.ts'
 import { formatChartCitations } from '../../../ui/chart/chartModel.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { downloadFile } from '../../../ui/dom/download.ts'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
+import { usePageBox } from '../../../ui/page/pageBox.ts'
 import { createPageNavigationHandlers } from '../../../ui/page/timelineMoves.ts'
 import { useTimelineKeyboardShortcuts } from '../../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { buildExperimentCharts } from '../model/charts.ts'
@@ -24,7 +22,7 @@ import type { ExperimentResultsProps } from './ExperimentRunList.tsx'
 import { ExperimentRunList } from './ExperimentRunList.tsx'
 
 const CHART_HEIGHT_px = 380
-/** A taller chart for a large screen, such as a projector that must be readable from the back row. */
+/** A taller chart for a large box. */
 const TALL_CHART_HEIGHT_px = 560
 /** The height of the caption under a chart that names the sources of its dashed curves. */
 const SOURCES_px = 32
@@ -32,16 +30,16 @@ const SOURCES_px = 32
 /** Shows the result of a run or sweep: its charts, its metrics, a CSV download and the command that reproduces it. */
 export function ExperimentResultView(props: ExperimentResultsProps) {
   const { experiment, shown, compared } = props
-  const tall = useMediaQuery(BREAKPOINTS.wide)
-  const presenting = useIsPresenting()
+  const tall = usePageBox(({ width }) => width >= 1680)
+  const isFixed = usePageBox((box) => box.isFixed)
   const charts = useMemo(() => buildExperimentCharts(experiment, shown, compared), [experiment, shown, compared])
-  // Presenter mode shows one chart at a time.
+  // A page that cannot scroll shows one chart at a time.
   const [page, setPage] = useState(0)
   const at = Math.min(page, charts.length - 1)
-  const visibleCharts = presenting ? charts.slice(at, at + 1) : charts
+  const visibleCharts = isFixed ? charts.slice(at, at + 1) : charts
   const chartsBox = useRef<HTMLDivElement>(null)
   const availableHeight = useElementSize(chartsBox)?.height ?? CHART_HEIGHT_px
-  const height = presenting
+  const height = isFixed
     ? availableHeight - (visibleCharts.some((chart) => formatChartCitations(chart).length > 0) ? SOURCES_px : 0)
     : tall && charts.length === 1
       ? TALL_CHART_HEIGHT_px
@@ -51,7 +49,7 @@ export function ExperimentResultView(props: ExperimentResultsProps) {
   const file = `${experiment.name.replace('/', '-')}-${shown.number}`
   return (
     <section className={styles.outcome} aria-label="Result" data-entry={shown.number}>
-      {presenting && charts.length > 1 && <ChartPager charts={charts} at={at} onTurn={setPage} />}
+      {isFixed && charts.length > 1 && <ChartPager charts={charts} at={at} onTurn={setPage} />}
       {charts.length > 0 && (
         <div ref={chartsBox} className={styles.charts}>
           {visibleCharts.map((chart, i) => (

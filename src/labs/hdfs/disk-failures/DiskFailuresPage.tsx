@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { use, useState } from 'react'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import {
   DISK_FAILURE_DAY_CHOICES,
@@ -10,12 +10,14 @@ import {
   simulateDiskFailures,
 } from '../../../page-models/hdfs/diskFailures.ts'
 import { createCrossMarkSvgPath, rectCenter } from '../../../scene/graphics/geometry.ts'
-import { useCurrentLectureStopStore, useLectureTask } from '../../../store/presentedStop.ts'
+import { useLectureTask } from '../../../store/presentedStop.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { DiscreteValueSlider } from '../../../ui/controls/DiscreteValueSlider.tsx'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { LectureHeadlineContext } from '../../../ui/narration/lectureClaimContext.ts'
 import { CalculatorPage, CalculatorSection } from '../../../ui/page/CalculatorPage.tsx'
 import { usePageState } from '../../../ui/page/usePageState.ts'
+import { usePermissions } from '../../../ui/page/usePermissions.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { DataTable } from '../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../lab.ts'
@@ -48,9 +50,10 @@ export function DiskFailuresPage(props: LabPageProps) {
   // A task that is solved without another age needs no slider for it, which leaves more height to the figure.
   const isAgeFixed = solution?.days === days && start?.days === days
   const [tries, setTries] = useState<readonly string[]>([])
-  // A lecture's screen without a task is about one run.
-  const isKeyStep = useCurrentLectureStopStore(({ page }) => page !== undefined)
-  const hasTries = isAgeFixed || (repair !== 'never' && !isKeyStep)
+  const { canExplore } = usePermissions()
+  // A written headline without a task is about one run.
+  const hasHeadline = use(LectureHeadlineContext) !== undefined
+  const hasTries = isAgeFixed || (repair !== 'never' && canExplore && !hasHeadline)
   // With repair, a loss is rare, so one run says little.
   if (hasTries && !tries.includes(keyOfDiskSettings(settings))) setTries([...tries, keyOfDiskSettings(settings)])
   // Once the task is solved, the other risks give nothing away.
@@ -140,7 +143,7 @@ function BlockGrid({ liveReplicas, settings, status, caption, tries, size }: Blo
   const [fontSize, columns] = isNarrow ? [14, 40] : [20, tries ? 40 : 50]
   const smallFontSize = Math.max(13, 0.75 * fontSize)
   const top = 3 * fontSize
-  // The chart of tries is beside the grid. On a phone, it takes the grid's place, unless there is height for both.
+  // The chart of tries is beside the grid. In a narrow box, it takes the grid's place, unless there is height for both.
   const hasGrid = !(tries && isNarrow && size.height < 480)
   const width = tries && !isNarrow ? size.width / 2 - 16 : size.width
   const bottom = hasGrid ? size.height - (tries && isNarrow ? 270 : 0) : top

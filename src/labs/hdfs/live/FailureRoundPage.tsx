@@ -17,9 +17,9 @@ import { LIVE_COPY_s } from '../../../page-models/hdfs/live/liveCluster.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { SegmentedControl } from '../../../ui/controls/SegmentedControl.tsx'
-import { PHONE_MEDIA_QUERY, useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { Narration, NarrationOrLectureHeadline } from '../../../ui/narration/Narration.tsx'
 import { LabPageFrame } from '../../../ui/page/LabPageFrame.tsx'
+import { usePageBox } from '../../../ui/page/pageBox.ts'
 import { useAutoplay } from '../../../ui/page/useAutoplay.ts'
 import { usePageState } from '../../../ui/page/usePageState.ts'
 import { useTimelineKeyboardShortcuts } from '../../../ui/page/useTimelineKeyboardShortcuts.ts'
@@ -49,9 +49,9 @@ export function FailureRoundPage(props: LabPageProps) {
     () => recordFailureRound({ replicas, timeout, racks, standby }),
     [replicas, timeout, racks, standby],
   )
-  // On a phone, only dropdowns fit in one row.
-  const isPhone = useMediaQuery(PHONE_MEDIA_QUERY)
-  const Control = isPhone ? LabeledSelect : SegmentedControl
+  // In a narrow box, only dropdowns fit in one row.
+  const hasDropdowns = usePageBox(({ width }) => width < 640)
+  const Control = hasDropdowns ? LabeledSelect : SegmentedControl
   const end_s = frames.length - 1
   // Only the end of a round goes into the URL, so that a task keeps its verdict while the student looks back.
   const [playhead, setPlayhead] = useState({ settings, second: settings.round })
@@ -100,7 +100,7 @@ export function FailureRoundPage(props: LabPageProps) {
         <div className={styles.controls}>
           {CONTROLS.map(({ name, label, options }) => (
             <div key={name}>
-              {!isPhone && label}
+              {!hasDropdowns && label}
               <Control
                 {...{ label, options }}
                 value={String(settings[name])}

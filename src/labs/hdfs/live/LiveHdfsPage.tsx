@@ -1,6 +1,7 @@
 import { isFailureRoundUrl } from '../../../engine/lecture/lecture.ts'
 import { liveHdfsTopic } from '../../../page-models/live/topics/hdfs.ts'
-import { useIsStudying, useLectureTask } from '../../../store/presentedStop.ts'
+import { useLectureTask } from '../../../store/presentedStop.ts'
+import { usePermissions } from '../../../ui/page/usePermissions.ts'
 import type { LabPageProps } from '../../lab.ts'
 import { LiveLegend } from '../../live/LiveControls.tsx'
 import { type LiveFigureProps, LivePage } from '../../live/LivePage.tsx'
@@ -19,7 +20,7 @@ const SANDBOX_TOPIC = {
 }
 
 export function LiveHdfsPage(props: LabPageProps) {
-  const isChapterSandbox = useIsStudying() && props.urlState.split('&').includes('failures=0')
+  const isSandbox = !usePermissions().canExplore && props.urlState.split('&').includes('failures=0')
   // A task about a round stays on screen if the student follows a link to the endless system.
   const taskUrl = String(useLectureTask()?.at)
   if ([props.urlState, taskUrl].some(isFailureRoundUrl)) return <FailureRoundPage {...props} />
@@ -27,7 +28,7 @@ export function LiveHdfsPage(props: LabPageProps) {
     <LivePage
       {...props}
       title="Live cluster"
-      topic={isChapterSandbox ? SANDBOX_TOPIC : liveHdfsTopic}
+      topic={isSandbox ? SANDBOX_TOPIC : liveHdfsTopic}
       conclusion={CONCLUSION}
       concludeSandbox={describeLossInSandbox}
       hasOwnFailures

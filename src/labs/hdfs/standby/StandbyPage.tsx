@@ -1,10 +1,11 @@
 import { STANDBY_FILE, simulateStandby, standbyUrlCodec } from '../../../page-models/hdfs/standby.ts'
-import { useAreControlsRequested, useCurrentLectureStopStore, useIsStudying } from '../../../store/presentedStop.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { LabeledCheckbox } from '../../../ui/controls/LabeledCheckbox.tsx'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { CalculatorPage } from '../../../ui/page/CalculatorPage.tsx'
 import { usePageState } from '../../../ui/page/usePageState.ts'
+import { usePermissions } from '../../../ui/page/usePermissions.ts'
+import { useScreenToggles } from '../../../ui/page/useScreenToggles.ts'
 import { DataTable } from '../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../lab.ts'
 import styles from './StandbyFigure.module.css'
@@ -33,8 +34,8 @@ export function drawStandbyThumbnail(urlState: string, size: ElementSize) {
 /** Shows which part of its table a standby namenode gets from the edit log, and which from block reports. */
 export function StandbyPage(props: LabPageProps) {
   const [settings, update] = usePageState(props, standbyUrlCodec)
-  const hasSwitches = useAreControlsRequested(!useIsStudying())
-  const showsEditLog = useCurrentLectureStopStore(({ page }) => page?.keySteps[page.currentIndex]?.show?.editLog)
+  const { canExplore } = usePermissions()
+  const { controls: hasSwitches = canExplore, editLog: showsEditLog } = useScreenToggles()
   const model = simulateStandby(settings)
   const result = model.newBlock ? `adds ${model.newBlock} to ${STANDBY_FILE}` : RESULTS[model.read]
   const [action, phase] =

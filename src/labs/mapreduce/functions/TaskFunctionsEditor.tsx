@@ -1,11 +1,11 @@
 import { useState } from 'react'
 import { getRunOfMainSession } from '../../../store/session/session.ts'
-import { useIsPresenting } from '../../../store/view.ts'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
 import { useBackgroundCheckOfCodeDraft } from '../../../ui/code-editor/draftCheck.tsx'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { SegmentedControl } from '../../../ui/controls/SegmentedControl.tsx'
+import { usePageBox } from '../../../ui/page/pageBox.ts'
 import type { TaskCodeEditorProps } from '../../lab.ts'
 import { editMapReduceScenario, type MapReduceScenario } from '../typedRun.ts'
 import { findErrorInJobDraft, type JobDraftError } from './findErrorInJobDraft.ts'
@@ -19,8 +19,8 @@ export function TaskFunctionsEditor({ opened, functions }: TaskCodeEditorProps) 
   const [error, setError] = useState<JobDraftError>()
   const check = useBackgroundCheckOfCodeDraft()
   const names = JOB_FUNCTION_NAMES_IN_EDITOR.filter((name) => functions.includes(name))
-  // On a projector the code is so large that only one function fits.
-  const hasTabs = useIsPresenting() && names.length > 1
+  // A page that cannot scroll has space for only one function.
+  const hasTabs = usePageBox((box) => box.isFixed) && names.length > 1
   const [tab, setTab] = useState<string>()
   const openName = names.find((name) => name === tab) ?? names[0]
   const [shown, setShown] = useState(scenario)

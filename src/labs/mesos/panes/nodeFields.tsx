@@ -1,13 +1,13 @@
-import { use, useState } from 'react'
+import { useState } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { AgentState, FrameworkState, MesosMasterState } from '../../../protocols/mesos/state.ts'
 import type { MesosWorld } from '../../../protocols/mesos/world.ts'
 import { type DisplayedStepDetails, findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
+import { usePermissions } from '../../../ui/page/usePermissions.ts'
 import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
-import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import type { FrameworkStylesByName } from '../model/frameworkStyle.ts'
 import {
   describeAgentExecutors,
@@ -63,7 +63,7 @@ export function MesosFrameworkFields({ name, state, focus }: NodeFieldsProps<Fra
       <InspectorField title="policy" name="policy">
         <Text>{state.suppressed ? 'offers suppressed' : POLICIES[state.policy]}</Text>
       </InspectorField>
-      {!use(NodeMenusInStackLayerContext) && <FrameworkSettingsControls name={String(name)} />}
+      {usePermissions().canEdit && <FrameworkSettingsControls name={String(name)} />}
     </>
   )
 }

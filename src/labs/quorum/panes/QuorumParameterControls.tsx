@@ -1,9 +1,7 @@
-import { use } from 'react'
 import type { LatencyDistribution } from '../../../engine/network/latency.ts'
 import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
-import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
 import { editQuorumSizes } from '../actions/editSizes.ts'
@@ -62,17 +60,17 @@ function SizeSteppers({ config }: { config: QuorumConfig }) {
 }
 
 /** Form fields for the parameters. A change reruns the scenario immediately. */
-export function QuorumParameterControls() {
+export function QuorumParameterControls({ hasSizes = true }) {
   const scenario = useQuorumScenario()
-  // A compared run has sliders for N, W and R.
-  const isCompared = use(ComparedRunLetterContext) !== undefined
   if (scenario === undefined) return null
   return (
     <>
-      {!isCompared && <SizeSteppers config={scenario.config} />}
+      {hasSizes && <SizeSteppers config={scenario.config} />}
       <QuorumPolicyFields config={scenario.config} />
       <DelayStepper scenario={scenario} />
       <SeedStepper />
     </>
   )
 }
+
+export const QuorumParametersWithoutSizes = () => <QuorumParameterControls hasSizes={false} />

@@ -1,10 +1,9 @@
 import { ArrowLeft } from 'lucide-react'
-import { use } from 'react'
 import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
-import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
 import { jumpToStep } from '../../../store/player/player.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ParameterSlider } from '../../../ui/controls/ParameterSlider.tsx'
+import { usePermissions } from '../../../ui/page/usePermissions.ts'
 
 import { editQuorumSizes, rerunWithQuorumConfig } from '../actions/editSizes.ts'
 import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
@@ -29,8 +28,7 @@ import box from './Verdict.module.css'
  */
 export function QuorumSizesPane() {
   const opened = useQuorumRun()
-
-  const isCompared = use(ComparedRunLetterContext) !== undefined
+  const { canEdit } = usePermissions()
   if (opened === undefined) return null
   const { scenario, frame } = opened
 
@@ -63,7 +61,7 @@ export function QuorumSizesPane() {
       aria-label="Quorum sizes"
       data-key-object={scenario.goal === undefined || undefined}
     >
-      {!isCompared && opened.cursor > 0 && isWorstCaseQuorumRun(opened) && (
+      {canEdit && opened.cursor > 0 && isWorstCaseQuorumRun(opened) && (
         <Button weight="quiet" className={styles.back} onClick={() => jumpToStep(0)}>
           <ArrowLeft size={15} />
           Back to the overview

@@ -30,7 +30,9 @@ export function QuorumSizeConsequencesPanel({ sizes, onChoose }: QuorumSizeConse
             = C({n - w}, {r}) / C({n}, {r})
           </small>
         </p>
-        <p className={styles.caption}>{formatCountOfQuorumsThatMissWrite(sizes)}</p>
+        <p className={styles.caption} data-aside>
+          {formatCountOfQuorumsThatMissWrite(sizes)}
+        </p>
       </section>
       <section>
         <h2>Failures tolerated</h2>
@@ -38,7 +40,7 @@ export function QuorumSizeConsequencesPanel({ sizes, onChoose }: QuorumSizeConse
           <b>{countToleratedFailures(n, w)}</b> <span>for writes</span> <b>{countToleratedFailures(n, r)}</b>{' '}
           <span>for reads</span>
         </p>
-        <p className={styles.caption}>
+        <p className={styles.caption} data-aside>
           Writes still succeed with N − W replicas down, and reads with N − R replicas down.
         </p>
       </section>
@@ -49,7 +51,9 @@ export function QuorumSizeConsequencesPanel({ sizes, onChoose }: QuorumSizeConse
           inequality={`${w} > ${n / 2}`}
           holds={isWriteQuorumMajority(sizes)}
         />
-        <p className={styles.caption}>{describeWhetherWriteQuorumsOverlap(sizes)}</p>
+        <p className={styles.caption} data-aside>
+          {describeWhetherWriteQuorumsOverlap(sizes)}
+        </p>
       </section>
       <section className={styles.table}>
         <h2>Chance of a stale read for each W and R{n > MAX_COLUMNS_WITH_FULL_LABELS && ', in %'}</h2>

@@ -1,10 +1,9 @@
 import { Suspense, useEffect, useState } from 'react'
 import { create } from 'zustand'
-import { isEmbedded } from '../../../store/embedded.ts'
 import { pausePlayback } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { recordRunInBackground } from '../../../store/session/trialRun.ts'
-import { useViewStore } from '../../../store/view.ts'
+import { canShowCodeEditor, useViewStore } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { lazyComponent } from '../../../ui/lazyComponent.ts'
 import type { SparkRun } from '../typedRun.ts'
@@ -67,8 +66,7 @@ export function OnDemandProgramEditor() {
   )
   const view = useViewStore()
   useEffect(() => {
-    const { presenting, page } = view.getState()
-    if (stoppedScenario?.lab !== 'spark' || isEmbedded || presenting || page !== undefined) return
+    if (stoppedScenario?.lab !== 'spark' || !canShowCodeEditor(view.getState())) return
     const { program } = stoppedScenario.config
     const trial = new AbortController()
     // The run may have stopped because of a program error, the step limit or the user. To find out, run the scenario

@@ -45,7 +45,9 @@ function InterleavingCounts({ opened }: { opened: ThreadsRun }) {
       ) : (
         <p className={styles.head}>
           Counting interleavings: {formatWithSeparators(states)} states
-          <Button onClick={() => setToggle('orders', false)}>Stop</Button>
+          <Button data-aside onClick={() => setToggle('orders', false)}>
+            Stop
+          </Button>
         </p>
       )}
     </section>
@@ -122,6 +124,7 @@ function ResultHeader({
       </p>
       {!isListed && (
         <Button
+          data-aside
           data-control
           aria-label={`Show an interleaving with this result: ${outcome}`}
           onClick={() => rerunWithInterleaving(orders[0] ?? [])}

@@ -6,7 +6,8 @@ import { type MultiTierLoadTestStats, slowRequestProbability } from '../../../ex
 import { SLOW_REPLY_THRESHOLD_ms } from '../../../protocols/tiers/latencies.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
-import { useLoadTestGroupId, useLoadTestProgressStore } from '../load-test/loadTestStore.ts'
+import { useDisplayedRunId } from '../../../ui/page/useDisplayedRunId.ts'
+import { useLoadTestProgressStore } from '../load-test/loadTestStore.ts'
 import { formatPercentOneDecimal } from '../model/text.ts'
 import styles from './figure.module.css'
 import type { WebTiersFigureProps } from './WebTiersNodeShapes.tsx'
@@ -28,7 +29,7 @@ export function LoadTestLatencyDistribution({
   hasDots,
   ...scale
 }: WebTiersFigureProps & Scale & { hasDots: boolean }) {
-  const slot = useLoadTestGroupId()
+  const slot = useDisplayedRunId()
   const { state, tallies } = useLoadTestProgressStore((all) => all[slot])
   const { xOf, span_ms } = scale
   const axisY = plan.height - 20

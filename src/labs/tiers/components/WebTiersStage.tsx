@@ -4,6 +4,7 @@ import { maxOverItems } from '../../../engine/text/collections.ts'
 import { LOAD_BALANCER_NODE, WEB_SERVER_NODES } from '../../../protocols/tiers/names.ts'
 import { getRequestLatency_ms } from '../../../protocols/tiers/result.ts'
 import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
+import { useDisplayedRunId } from '../../../ui/page/useDisplayedRunId.ts'
 import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
@@ -13,7 +14,7 @@ import { layOutWebTiersMessages } from '../layout/messages.ts'
 import type { WebTiersLayout } from '../layout/tiersLayout.ts'
 import { layOutWebTiers } from '../layout/tiersLayout.ts'
 import { createLoadTestConfigs } from '../load-test/loadTestConfigs.ts'
-import { startLoadTests, stopLoadTests, useLoadTestGroupId } from '../load-test/loadTestStore.ts'
+import { startLoadTests, stopLoadTests } from '../load-test/loadTestStore.ts'
 import { buildWebTiersViewModel } from '../model/tiersViewModel.ts'
 import { buildWebTiersNodeMenu } from '../nodeActions.ts'
 import { WEB_TIERS_TOGGLES } from '../toggles.ts'
@@ -66,7 +67,7 @@ function Stage({ run }: { run: WebTiersRun }) {
     () => convertMessagesToScreenPixels(layOutWebTiersMessages(model, layout), zoom, origin),
     [model, layout, origin, zoom],
   )
-  const slot = useLoadTestGroupId()
+  const slot = useDisplayedRunId()
   const loadTests = JSON.stringify(createLoadTestConfigs(scenario, frame))
   useEffect(() => {
     startLoadTests(slot, JSON.parse(loadTests))

@@ -1,20 +1,12 @@
-import { use } from 'react'
 import { create } from 'zustand'
 import type { MultiTierLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
-import { type ComparedRunLetter, ComparedRunLetterContext } from '../../../store/compareSide.ts'
-import { isEmbedded } from '../../../store/embedded.ts'
-import { runWorkerTask } from '../../../store/worker/runWorkerTask.ts'
+import { canStartWorkers, runWorkerTask } from '../../../store/worker/runWorkerTask.ts'
+import type { DisplayedRunId } from '../../../ui/page/useDisplayedRunId.ts'
 import { type LoadTestProgress, runLoadTestsIncrementally } from './runLoadTests.ts'
 import type { loadTestWorkerTask } from './worker.ts'
 
-/**
- * Identifies a group of load tests. `own` is for the open run, and `published` is for the examples from the paper "The
- * Tail at Scale". `A` and `B` are for the two sides of a comparison.
- */
-export type LoadTestGroupId = 'own' | 'published' | ComparedRunLetter
-
-/** Returns the id of the group of load tests that the calling component's figure shows. */
-export const useLoadTestGroupId = (): LoadTestGroupId => use(ComparedRunLetterContext) ?? 'own'
+/** Each run has a group of load tests. `published` is for the examples from the paper "The Tail at Scale". */
+export type LoadTestGroupId = DisplayedRunId | 'published'
 
 const NONE: LoadTestProgress = { state: 'stopped', tallies: [] }
 
@@ -38,8 +30,8 @@ export function startLoadTests(slot: LoadTestGroupId, loadTests: readonly MultiT
   stopLoadTests(slot)
   useLoadTestProgressStore.setState({ [slot]: { state: 'playing', tallies: [] } })
   schedule(slot, DEBOUNCE_ms, () => {
-    if (isEmbedded) runOnMainThread(slot, runLoadTestsIncrementally(loadTests, SLICE_ms))
-    else runInWorker(slot, loadTests)
+    if (canStartWorkers) runInWorker(slot, loadTests)
+    else runOnMainThread(slot, runLoadTestsIncrementally(loadTests, SLICE_ms))
   })
 }
 
@@ -49,10 +41,7 @@ function schedule(slot: LoadTestGroupId, delay_ms: number, task: () => void): vo
   cancelCallbacks.set(slot, () => clearTimeout(timer))
 }
 
-/**
- * Runs the load tests on the main thread, in short time slices. Embedded pages use this, because a page exported as a
- * single HTML file has no separate script for a web worker.
- */
+/** Runs the load tests on the main thread, in short time slices. */
 function runOnMainThread(slot: LoadTestGroupId, updates: Iterator<LoadTestProgress, undefined>): void {
   const { value } = updates.next()
   if (value === undefined) return

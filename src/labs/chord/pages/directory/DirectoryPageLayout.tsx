@@ -1,11 +1,10 @@
 import type { ReactNode } from 'react'
 import type { Sentence } from '../../../../engine/record/stepNote.ts'
 import type { DirectoryPageState } from '../../../../page-models/chord/directory/directoryState.ts'
-import { useAreControlsRequested } from '../../../../store/presentedStop.ts'
 import { NarrationOrLectureHeadline } from '../../../../ui/narration/Narration.tsx'
 import { LabPageFooter, LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
+import { useScreenToggles } from '../../../../ui/page/useScreenToggles.ts'
 import styles from './DirectoryPageLayout.module.css'
-import { useIsLoadShown } from './useIsFigureShown.ts'
 
 type DirectorySection = DirectoryPageState['part']
 
@@ -27,7 +26,7 @@ interface DirectoryPageLayoutProps {
   sentence: Sentence
 
   children: ReactNode
-  /** The step bar. It stays visible on a phone. */
+  /** The step bar. It stays visible in a narrow box. */
   steps: ReactNode
   /** The section's buttons and settings, which appear beside the step bar. */
   bar: ReactNode
@@ -35,8 +34,7 @@ interface DirectoryPageLayoutProps {
 
 /** Lays out a section of the page like a lab: narration on top, then the figure, then the controls. */
 export function DirectoryPageLayout({ part, onPart, sentence, children, steps, bar }: DirectoryPageLayoutProps) {
-  const isTask = useIsLoadShown()
-  const needsControls = useAreControlsRequested()
+  const { load: isTask, controls: needsControls } = useScreenToggles()
   return (
     <LabPageFrame
       className={styles.page}

@@ -8,7 +8,7 @@ import {
   wordCountExerciseUrlCodec,
 } from '../../../../page-models/mapreduce/word-count-exercise/wordCountExercise.ts'
 import { formatProblemExercisePath } from '../../../../problems/exercisePath.ts'
-import { useIsStudying, useLectureTask } from '../../../../store/presentedStop.ts'
+import { useLectureTask } from '../../../../store/presentedStop.ts'
 import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
 import {
   ExerciseChoiceField,
@@ -18,6 +18,7 @@ import {
 } from '../../../../ui/exercise/ExerciseFields.tsx'
 import { ExercisePage } from '../../../../ui/exercise/ExercisePage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
+import { usePermissions } from '../../../../ui/page/usePermissions.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { WordCountPhaseTables } from './WordCountPhaseTables.tsx'
 import { createWordCountScenario, formatWordCountHeadline } from './wordCountScenario.ts'
@@ -31,9 +32,9 @@ export function WordCountExercisePage(props: LabPageProps) {
   const answer = useMemo(() => solveWordCountExercise(exercise), [exercise])
   const { splits, reducers, combiner, partitioner } = exercise
   const key = answer.maps[0]?.emitted[0]?.[0]
-  // A chapter leaves out the controls that its screens do not need.
-  const isStudying = useIsStudying()
+  const { canExplore } = usePermissions()
   const isTask = useLectureTask() !== undefined
+  const hasAllOptions = canExplore && !isTask
   const [chosenWord, follow] = useState<string>()
   const counts = answer.reduces.flatMap(({ output }) => output)
   const [followed] = counts.find(([word]) => word === chosenWord) ?? greatest(counts, ([, count]) => count) ?? []
@@ -43,7 +44,7 @@ export function WordCountExercisePage(props: LabPageProps) {
       headline={formatWordCountHeadline(exercise, answer)}
       scenario={() => createWordCountScenario(exercise, answer)}
       tryFirstPath={
-        key && !isStudying && exercise.words === 'plain'
+        key && canExplore && exercise.words === 'plain'
           ? formatProblemExercisePath('mapreduce-shuffle', {
               reducers,
               combiner,
@@ -80,11 +81,11 @@ export function WordCountExercisePage(props: LabPageProps) {
           />
           <ExerciseChoiceField<string>
             label="Partition by"
-            options={isStudying || isTask ? LESSON_PARTITIONERS : PARTITIONERS}
+            options={hasAllOptions ? PARTITIONERS : LESSON_PARTITIONERS}
             value={exercise.partitioner}
             onChange={(partitioner) => update({ partitioner: partitioner as keyof typeof PARTITIONERS })}
           />
-          {!isStudying && !isTask && (
+          {hasAllOptions && (
             <ExerciseChoiceField
               label="Case and punctuation"
               options={{ plain: 'Ignore', asTheyStand: 'Keep' }}

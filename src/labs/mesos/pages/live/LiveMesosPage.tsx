@@ -1,7 +1,7 @@
 import { createArray } from '../../../../engine/text/collections.ts'
 import type { LiveMesosFigureState } from '../../../../page-models/live/systems/LiveMesos.ts'
 import { liveMesosTopic, pickLiveMesosTopic } from '../../../../page-models/live/topics/mesos.ts'
-import { useIsStudying } from '../../../../store/presentedStop.ts'
+import { usePermissions } from '../../../../ui/page/usePermissions.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { LiveLegend } from '../../../live/LiveControls.tsx'
 import { LiveNodeRows } from '../../../live/LiveNodes.tsx'
@@ -59,7 +59,7 @@ function Tasks({ snapshot: { figure } }: Props) {
 }
 
 function Cluster({ snapshot: { nodes, figure, settings }, incidentLabel }: Props) {
-  const isStudying = useIsStudying()
+  const { canExplore } = usePermissions()
   const { large, minimum = 1, rule = 1 } = settings
   const queues = (['Hadoop', 'Pregel'] as const).map((name) => (
     <div key={name} className={styles.queue}>
@@ -99,7 +99,7 @@ function Cluster({ snapshot: { nodes, figure, settings }, incidentLabel }: Props
   )
   const footer = (
     <div className={styles.caption}>
-      {!large && 'Box: a CPU. '}Dark: time left. ✓ accepted, ✕ declined. {!isStudying && incidentLabel}
+      {!large && 'Box: a CPU. '}Dark: time left. ✓ accepted, ✕ declined. {canExplore && incidentLabel}
     </div>
   )
   return (

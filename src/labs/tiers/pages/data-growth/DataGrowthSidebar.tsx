@@ -6,11 +6,11 @@ import {
   type DataGrowthSettings,
   type DataGrowthSliderName,
 } from '../../../../page-models/tiers/data-growth/urlState.ts'
-import { useIsPresenting } from '../../../../store/view.ts'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import { DiscreteValueSlider } from '../../../../ui/controls/DiscreteValueSlider.tsx'
 import { CalculatorSection, LabeledValueList } from '../../../../ui/page/CalculatorPage.tsx'
 import { formatByteSize, formatLargeNumber, formatReadableDuration } from '../../../../ui/page/formatQuantities.ts'
+import { usePermissions } from '../../../../ui/page/usePermissions.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
 import { GrowthRateList } from './GrowthRateList.tsx'
 
@@ -24,9 +24,9 @@ interface DataGrowthSidebarProps {
 
 export function DataGrowthSidebar({ settings, onChange }: DataGrowthSidebarProps) {
   const { show, year, machines } = settings
-  const presenting = useIsPresenting()
+  const { canInspect } = usePermissions()
   const projection = projectDataGrowth(settings, year)
-  // Presenter mode has little space, so it lists only the scan times or the sizes, depending on the selected chart.
+  // In place of the details, a summary lists only the scan times or the sizes, depending on the selected chart.
   const scanTimes = distinctItems([1, machines]).map(
     (count) => [formatMachineCount(count), formatReadableDuration(projection.alone_s / count)] as const,
   )
@@ -53,7 +53,7 @@ export function DataGrowthSidebar({ settings, onChange }: DataGrowthSidebarProps
       <CalculatorSection title="Yearly growth and its source" showInPresenterMode>
         <GrowthRateList rates={growthRatesInSelectedChart(settings)} />
       </CalculatorSection>
-      {presenting && (show === 'size' || show === 'pass') && (
+      {!canInspect && (show === 'size' || show === 'pass') && (
         <CalculatorSection title={show === 'pass' ? `Scan time in ${year}` : `Size in ${year}`} showInPresenterMode>
           <LabeledValueList rows={show === 'pass' ? scanTimes : sizes} />
           <p>

@@ -16,12 +16,12 @@ import {
   hasMultipleInstancesPerMachine,
 } from '../../../../page-models/tiers/own-or-rent/serviceModels.ts'
 import { OWN_OR_RENT_CHART_TITLES, ownOrRentUrlCodec } from '../../../../page-models/tiers/own-or-rent/urlState.ts'
-import { useIsPresenting } from '../../../../store/view.ts'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { CalculatorPage } from '../../../../ui/page/CalculatorPage.tsx'
+import { usePageBox } from '../../../../ui/page/pageBox.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
@@ -43,7 +43,7 @@ const TITLES = {
  */
 export function OwnOrRentPage(props: LabPageProps) {
   const [settings, set] = usePageState(props, ownOrRentUrlCodec)
-  const presenting = useIsPresenting()
+  const isFixed = usePageBox((box) => box.isFixed)
   const choose = (name: LoadPresetName) => set({ load: LOAD_PRESETS[name], owned: 'peak' })
   const { load, show } = settings
   const costs = computeCapacityCosts(settings)
@@ -80,7 +80,7 @@ export function OwnOrRentPage(props: LabPageProps) {
       table={<OwnOrRentTables load={load} owned={costs.owned} />}
       tools={
         <>
-          {(presenting || show !== 'load') && (
+          {(isFixed || show !== 'load') && (
             <SegmentedControl
               label="Chart"
               options={OWN_OR_RENT_CHART_TITLES}
@@ -110,7 +110,7 @@ export function OwnOrRentPage(props: LabPageProps) {
         </>
       }
       sidebar={showsCosts && <OwnOrRentSidebar plan={settings} costs={costs} onChange={set} />}
-      footer={!presenting && show !== 'layers' && <CloudServiceModelsFigure />}
+      footer={!isFixed && show !== 'layers' && <CloudServiceModelsFigure />}
     />
   )
 }

@@ -14,10 +14,10 @@ import {
 } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import { nodeByModuloHashing } from '../../../../../protocols/chord/keyAssignment.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
+import { useScreenToggles } from '../../../../../ui/page/useScreenToggles.ts'
 import type { KeyDirectoryPageSectionProps } from '../DirectoryPageLayout.tsx'
 import { DirectoryPageLayout } from '../DirectoryPageLayout.tsx'
 import { DirectoryPageStepBar } from '../DirectoryPageStepBar.tsx'
-import { useIsFigureShown, useIsLoadShown } from '../useIsFigureShown.ts'
 import { HashRingFigure } from './HashRingFigure.tsx'
 import styles from './KeyPlacementSection.module.css'
 import { KeyPlacementTables } from './KeyPlacementTables.tsx'
@@ -61,9 +61,14 @@ export function KeyPlacementSection({
     onState({ ...state, ...fields })
   }
 
-  const [hasModulo, hasRing] = [useIsFigureShown('modulo'), useIsFigureShown('ring')]
-  const exampleKey = useIsFigureShown('rule') ? key : undefined
-  const showsLoad = useIsLoadShown()
+  // A lecture can introduce one design at a time, while the page normally compares them.
+  const {
+    modulo: hasModulo = true,
+    ring: hasRing = true,
+    rule: hasRule = true,
+    load: showsLoad = false,
+  } = useScreenToggles()
+  const exampleKey = hasRule ? key : undefined
   const isAlone = !(hasModulo && hasRing) && !asTable
   const count = after.length
   const schemes = [

@@ -1,8 +1,7 @@
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import { ORIGIN_POINT } from '../../../../../scene/graphics/geometry.ts'
 import { createDiamondSvgPath } from '../../../../../scene/graphics/ringGeometry.ts'
-import { BREAKPOINTS } from '../../../../../ui/breakpoints.ts'
-import { useMediaQuery } from '../../../../../ui/hooks/useMediaQuery.ts'
+import { usePageBox } from '../../../../../ui/page/pageBox.ts'
 import { toSvgCssTranslate } from './cssTranslate.ts'
 import styles from './ModuloMovesFigure.module.css'
 import { layOutModuloMoves } from './moduloMovesLayout.ts'
@@ -18,12 +17,12 @@ interface ModuloMovesFigureProps {
 }
 
 const DIAMOND = createDiamondSvgPath(ORIGIN_POINT, 18.5)
-/** A phone has no height for a column of diamonds with legible numbers. */
+/** A narrow box has no height for a column of diamonds with legible numbers. */
 const FLAT_DIAMOND = 'M-18 0l8 -10h20l8 10l-8 10h-20z'
 
 /** Shows modulo hashing before and after a join or leave, with an arrow for each key that moves. */
 export function ModuloMovesFigure({ keys, counts, isApplied, selected }: ModuloMovesFigureProps) {
-  const isNarrow = useMediaQuery(BREAKPOINTS.phone)
+  const isNarrow = usePageBox(({ width }) => width < 500)
   const { size, rows, arrows, middle } = layOutModuloMoves(keys, counts, isNarrow)
   const moves = isApplied ? arrows : []
   const moved = new Set(moves.map(({ key }) => key))
@@ -33,6 +32,8 @@ export function ModuloMovesFigure({ keys, counts, isApplied, selected }: ModuloM
   return (
     <svg
       className={styles.figure}
+      // A narrow box scales the figure to about three quarters.
+      data-narrow={isNarrow || undefined}
       viewBox={`0 0 ${size.width} ${size.height}`}
       role="img"
       aria-label={`${keys.length} keys on ${first.count} nodes${isApplied ? `. After the change, ${summary}.` : ''}`}

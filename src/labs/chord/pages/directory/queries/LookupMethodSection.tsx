@@ -8,11 +8,11 @@ import {
   type LookupMethodSectionState,
 } from '../../../../../page-models/chord/directory/directoryState.ts'
 import { Button } from '../../../../../ui/controls/Button.tsx'
+import { useScreenToggles } from '../../../../../ui/page/useScreenToggles.ts'
 import type { KeyDirectoryPageSectionProps } from '../DirectoryPageLayout.tsx'
 import { DirectoryPageLayout } from '../DirectoryPageLayout.tsx'
 import { DirectoryPageStepBar } from '../DirectoryPageStepBar.tsx'
 import bar from '../Toolbar.module.css'
-import { useIsFigureShown } from '../useIsFigureShown.ts'
 import { findLookupMethodTourStep, LOOKUP_METHOD_TOUR_STEPS, narrateLookupMethod } from './designSteps.ts'
 import { LookupFigureLegendIcon, LookupMethodFigure } from './LookupMethodFigure.tsx'
 import styles from './LookupMethodSection.module.css'
@@ -37,7 +37,7 @@ export function LookupMethodSection({
   const { pairs, progress, isCurrent } = useLookupMeasurements(state)
   const pair = isCurrent(design) ? pairs[design] : undefined
   const isMeasured = LOOKUP_METHODS.every(isCurrent)
-  const isCompared = useIsFigureShown('comparison')
+  const { comparison: isCompared = true } = useScreenToggles()
   const step = findLookupMethodTourStep(state)
   const edit = (fields: Partial<LookupMethodSectionState>) => onState({ ...state, ...fields })
   const goToStep = (to: number) => {
