@@ -2,7 +2,9 @@ import { useRef } from 'react'
 import { inclusiveIntegerRange } from '../../../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
+import { paintLine, TONES } from '../../../../scene/graphics/tones.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import type { RankedWord } from './counting/wordTables.ts'
 import styles from './WordRankMinimap.module.css'
 
@@ -48,9 +50,9 @@ export function WordRankMinimap({ words, from, to, chosen, onGo }: WordRankMinim
           }}
           onPointerMove={({ buttons, nativeEvent }) => buttons === 1 && onGo(rankAt(nativeEvent.offsetY))}
         >
-          <polygon className={styles.outline} points={`0,2 ${outline.join(' ')} 0,${height - 2}`} />
+          <polygon fill="var(--sunken)" points={`0,2 ${outline.join(' ')} 0,${height - 2}`} />
           <rect
-            className={styles.window}
+            {...paintLine('strong', 2)}
             x={1}
             y={yOfRank(from) - 1}
             width={WIDTH - 2}
@@ -58,11 +60,17 @@ export function WordRankMinimap({ words, from, to, chosen, onGo }: WordRankMinim
             rx={4}
           />
           {[...ticks, words.length].map((rank) => (
-            <text key={rank} x={10} y={Math.min(height - 6, yOfRank(rank) + 15)}>
-              {formatWithSeparators(rank)}
-            </text>
+            <FigureText
+              key={rank}
+              x={10}
+              y={Math.min(height - 10.5, yOfRank(rank) + 10.5)}
+              text={formatWithSeparators(rank)}
+              size={13}
+              outline={4}
+              stroke="var(--sunken)"
+            />
           ))}
-          {chosen !== undefined && <path className={styles.chosen} d={`M0,${yOfRank(chosen)}l7,-7l7,7l-7,7z`} />}
+          {chosen !== undefined && <path fill={TONES.key.line} d={`M0,${yOfRank(chosen)}l7,-7l7,7l-7,7z`} />}
         </svg>
       )}
     </div>

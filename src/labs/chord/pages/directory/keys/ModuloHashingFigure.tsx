@@ -3,7 +3,9 @@ import type { HashingSchemeComparison } from '../../../../../page-models/chord/d
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../../../scene/graphics/geometry.ts'
 import { padRect } from '../../../../../scene/graphics/geometry.ts'
+import { paintLine, paintShape } from '../../../../../scene/graphics/tones.ts'
 import { useMeasuredSize } from '../../../../../ui/hooks/useElementSize.ts'
+import { FigureText } from '../../../../../ui/marks/FigureText.tsx'
 import { toSvgCssTranslate } from './cssTranslate.ts'
 import { HashedKeyIcon } from './HashedKeyIcon.tsx'
 import styles from './ModuloHashingFigure.module.css'
@@ -16,6 +18,13 @@ interface ModuloHashingFigureProps {
   selected: DhtId
   /** Whether keys slide to their new positions instead of jumping. */
   inMotion: boolean
+}
+
+const BOX_PAINTS = {
+  up: paintLine('faint'),
+  new: { ...paintShape('joining'), strokeDasharray: '5 3.5' },
+  gone: { ...paintLine('faint'), strokeDasharray: '2 4' },
+  free: { ...paintLine('background'), strokeDasharray: '2 4' },
 }
 
 /** Shows modulo hashing (CS162 slide 8). Nodes 1 to M are drawn as boxes, and each key is in box `(key mod M) + 1`. */
@@ -41,13 +50,16 @@ export function ModuloHashingFigure({ placement, counts, selected, inMotion }: M
             const state =
               node <= after.length ? (node > before.length ? 'new' : 'up') : node <= before.length ? 'gone' : 'free'
             return (
-              <g key={node} className={styles[state]} data-box={node} data-state={state}>
-                <rect {...padRect(rect, -1)} rx={8} />
+              <g key={node} data-box={node} data-state={state}>
+                <rect {...padRect(rect, -1)} rx={8} {...BOX_PAINTS[state]} strokeWidth={1.5} />
                 {state !== 'free' && (
-                  <text x={rect.x + 10} y={rect.y + 20}>
-                    {node}
-                    {state === 'gone' && ' (removed)'}
-                  </text>
+                  <FigureText
+                    x={rect.x + 10}
+                    y={rect.y + 15}
+                    text={state === 'gone' ? `${node} (removed)` : node}
+                    weight={state === 'gone' ? 500 : 650}
+                    tone={state === 'up' ? 'strong' : state === 'new' ? 'joining' : 'muted'}
+                  />
                 )}
               </g>
             )

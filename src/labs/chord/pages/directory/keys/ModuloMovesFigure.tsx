@@ -1,6 +1,8 @@
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import { ORIGIN_POINT } from '../../../../../scene/graphics/geometry.ts'
 import { createDiamondSvgPath } from '../../../../../scene/graphics/ringGeometry.ts'
+import { paintLine, paintShape, TONES } from '../../../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../../../ui/marks/FigureText.tsx'
 import { usePageBox } from '../../../../../ui/page/pageBox.ts'
 import { toSvgCssTranslate } from './cssTranslate.ts'
 import styles from './ModuloMovesFigure.module.css'
@@ -20,6 +22,9 @@ const DIAMOND = createDiamondSvgPath(ORIGIN_POINT, 18.5)
 /** A narrow box has no height for a column of diamonds with legible numbers. */
 const FLAT_DIAMOND = 'M-18 0l8 -10h20l8 10l-8 10h-20z'
 
+const FAINT_ARROW = { ...paintLine('changed', 1.25), strokeOpacity: 0.55 }
+const NEW_NODE = { ...paintShape('joining', 1.5), strokeDasharray: '5 3.5' }
+
 /** Shows modulo hashing before and after a join or leave, with an arrow for each key that moves. */
 export function ModuloMovesFigure({ keys, counts, isApplied, selected }: ModuloMovesFigureProps) {
   const isNarrow = usePageBox(({ width }) => width < 500)
@@ -28,12 +33,12 @@ export function ModuloMovesFigure({ keys, counts, isApplied, selected }: ModuloM
   const moved = new Set(moves.map(({ key }) => key))
   const [first] = rows
   if (first === undefined) return null
+  // A narrow box scales the figure to about three quarters.
+  const fontSize = (normal: number) => (isNarrow ? 18 : normal)
   const summary = `${moved.size} keys move, and ${keys.length - moved.size} keys stay`
   return (
     <svg
       className={styles.figure}
-      // A narrow box scales the figure to about three quarters.
-      data-narrow={isNarrow || undefined}
       viewBox={`0 0 ${size.width} ${size.height}`}
       role="img"
       aria-label={`${keys.length} keys on ${first.count} nodes${isApplied ? `. After the change, ${summary}.` : ''}`}
@@ -41,7 +46,7 @@ export function ModuloMovesFigure({ keys, counts, isApplied, selected }: ModuloM
       {moves.map(({ key, path, isToNewNode }) => (
         <path
           key={key}
-          className={`${styles.arrow} ${isToNewNode ? styles.new : ''} ${key === selected ? styles.selected : ''}`}
+          {...(key === selected ? paintLine('strong', 2.5) : isToNewNode ? paintLine('joining', 2) : FAINT_ARROW)}
           d={path}
         />
       ))}
@@ -49,46 +54,62 @@ export function ModuloMovesFigure({ keys, counts, isApplied, selected }: ModuloM
         const name = rows.length === 1 ? 'Rule' : i === 0 ? 'Before' : 'After'
         const nodeLabelY = i === 0 ? y - 10 : y + height + 20
         const ruleY = isNarrow ? nodeLabelY + (i === 0 ? -24 : 24) : y + height / 2 - 6
+        const toneOfMoved = i === 0 ? 'faint' : 'changed'
         const isPending = i > 0 && !isApplied
         return (
           <g key={name}>
             {selected !== undefined && (
-              <text className={styles.rule} x={3} y={ruleY}>
-                <tspan>{name} </tspan>
-                <tspan {...(!isNarrow && { x: 3, dy: 22 })}>(key mod {count}) + 1</tspan>
+              <text x={3} y={ruleY} fontSize={fontSize(15)}>
+                <tspan fill={TONES.strong.ink}>{name} </tspan>
+                <tspan fill={TONES.plain.ink} fontWeight={400} {...(!isNarrow && { x: 3, dy: 22 })}>
+                  (key mod {count}) + 1
+                </tspan>
               </text>
             )}
             {boxes.map(({ node, ...rect }) => (
-              <g key={node} className={`${styles.node} ${node > first.count ? styles.new : ''}`}>
-                <rect {...rect} rx={9} />
-                <text x={rect.x + rect.width / 2} y={nodeLabelY}>
-                  {isNarrow ? node : `Node ${node}`}
-                </text>
+              <g key={node}>
+                <rect {...rect} rx={9} {...(node > first.count ? NEW_NODE : { fill: 'var(--sunken)' })} />
+                <FigureText
+                  x={rect.x + rect.width / 2}
+                  y={nodeLabelY - 6}
+                  text={isNarrow ? node : `Node ${node}`}
+                  size={fontSize(16)}
+                  tone={node > first.count ? 'joining' : 'plain'}
+                  anchor="middle"
+                />
               </g>
             ))}
             {keys.map((key) => (
               <g
                 key={key}
-                className={`${styles.key} ${key === selected ? styles.selected : ''}`}
+                className={styles.key}
                 // A pending key waits on its old node, so that it slides to its new node when the change is applied.
                 style={{ transform: toSvgCssTranslate(isPending ? first.positionOf(key) : positionOf(key), size) }}
                 visibility={isPending ? 'hidden' : undefined}
                 data-move={moved.has(key) ? (i === 0 ? 'from' : 'to') : undefined}
               >
-                <path d={isNarrow ? FLAT_DIAMOND : DIAMOND} />
-                <text dy="0.36em">{key}</text>
+                <path
+                  d={isNarrow ? FLAT_DIAMOND : DIAMOND}
+                  {...paintShape(moved.has(key) ? toneOfMoved : 'key', 1.25)}
+                  {...(key === selected && { stroke: TONES.strong.line, strokeWidth: 2.5 })}
+                />
+                <FigureText
+                  {...ORIGIN_POINT}
+                  text={key}
+                  size={fontSize(17)}
+                  tone={moved.has(key) ? toneOfMoved : 'key'}
+                  anchor="middle"
+                />
               </g>
             ))}
           </g>
         )
       })}
       {isApplied && !isNarrow && (
-        <text className={styles.totals} y={middle - 8}>
-          <tspan x={3}>{moved.size} keys move</tspan>
-          <tspan x={3} dy={30}>
-            {keys.length - moved.size} keys stay
-          </tspan>
-        </text>
+        <>
+          <FigureText x={3} y={middle - 14} text={`${moved.size} keys move`} size={18} tone="changed" />
+          <FigureText x={3} y={middle + 16} text={`${keys.length - moved.size} keys stay`} size={18} tone="key" />
+        </>
       )}
     </svg>
   )
