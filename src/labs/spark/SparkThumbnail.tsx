@@ -1,19 +1,20 @@
 import { maxOverItems, minOverItems } from '../../engine/text/collections.ts'
 import type { SparkNodeState } from '../../protocols/spark/state.ts'
+import { createStillSceneInput } from '../../scene/sceneInput.ts'
 import { SvgGroupWithHiddenText } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail } from '../lab.ts'
 import { LineageGraph } from './components/LineageGraph.tsx'
-import { layOutLineage } from './layout/lineageLayout.ts'
-import { buildLineageModel, buildLineageOfWholeRun } from './model/lineageModel.ts'
+import { buildSparkScene } from './scene.ts'
 
-const FIGURE_SIZE = { width: 630, height: 400 }
+const BOX = { width: 670, height: 434 }
+const TOGGLES = { dependencies: true, tasks: true, messages: true }
 const MARGIN = 8
 
 export default {
   lab: 'spark',
-  Drawing({ frame, width, height }) {
-    const [outline, model] = [buildLineageOfWholeRun(frame), buildLineageModel(frame)]
-    const layout = layOutLineage(outline, model, FIGURE_SIZE)
+  Drawing({ frame, config, width, height }) {
+    const scene = buildSparkScene(createStillSceneInput(frame, config, BOX, TOGGLES))
+    const { layout } = scene
     // The thumbnail hides all text, so it is cropped to the partitions and leaves out the headers and the footer.
     const columns = layout.slots.filter(({ isFold }) => !isFold)
     const left = minOverItems(columns, ({ x }) => x, layout.width)
@@ -23,7 +24,7 @@ export default {
     return (
       <svg x={MARGIN} width={width - 2 * MARGIN} height={height} viewBox={viewBox} aria-hidden="true">
         <SvgGroupWithHiddenText>
-          <LineageGraph outline={outline} model={model} layout={layout} toggles={{ dependencies: true, tasks: true }} />
+          <LineageGraph {...scene} />
         </SvgGroupWithHiddenText>
       </svg>
     )

@@ -1,19 +1,19 @@
 import type { LegendEntry } from '../lab.ts'
-import styles from './components/lineage.module.css'
-import { fileIconSvgPath } from './components/RddPartitionBox.tsx'
+import {
+  fileIconSvgPath,
+  LINEAGE_ARROW_PAINTS,
+  RDD_PARTITION_PAINTS,
+  SHUFFLE_FILE_PAINTS,
+} from './components/lineagePaints.ts'
 
-const partitionEntry = (status: string, name: string, meaning: string): LegendEntry => ({
-  drawing: (
-    <g data-status={status} data-recomputed={status === 'recomputed' || undefined}>
-      <rect className={styles.box} x={8} y={4} width={48} height={24} rx={6} />
-    </g>
-  ),
+const partitionEntry = (look: keyof typeof RDD_PARTITION_PAINTS, name: string, meaning: string): LegendEntry => ({
+  drawing: <rect x={8} y={4} width={48} height={24} rx={6} {...RDD_PARTITION_PAINTS[look]} />,
   name,
   meaning,
 })
 
 const arrowEntry = (paths: readonly string[], name: string, meaning: string): LegendEntry => ({
-  drawing: paths.map((path) => <path key={path} className={styles.arrows} d={path} markerEnd="url(#head-route)" />),
+  drawing: paths.map((path) => <path key={path} d={path} {...LINEAGE_ARROW_PAINTS.used} />),
   name,
   meaning,
 })
@@ -30,7 +30,7 @@ export const sparkLegend: readonly LegendEntry[] = [
     'A task is fetching the inputs of this partition or computing it. A blue band marks the tasks of the current step.',
   ),
   partitionEntry(
-    'computed',
+    'passed',
     'Computed partition',
     'These records passed through a task. Spark did not keep them. Numbers are rounded.',
   ),
@@ -59,7 +59,7 @@ export const sparkLegend: readonly LegendEntry[] = [
   {
     drawing: (
       <path
-        className={styles.file}
+        {...SHUFFLE_FILE_PAINTS.stored}
         d={[2, 17].map((y) => fileIconSvgPath({ x: 27, y, width: 10, height: 13 })).join('')}
       />
     ),

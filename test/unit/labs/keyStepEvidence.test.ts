@@ -13,6 +13,7 @@ import { buildCombinedSystemsViewModel } from '../../../src/labs/stack/model/sta
 import { buildThreadsViewModel } from '../../../src/labs/threads/model/threadsViewModel.ts'
 import { buildWebTiersViewModel, findCachedVersion } from '../../../src/labs/tiers/model/tiersViewModel.ts'
 import { loadAllProtocols } from '../../../src/narration/registry.ts'
+import { findSubjectsOfHeadline } from '../../../src/upgrade/subjectsOfHeadline.ts'
 import { changeLesson } from '../../support/changedRuns.ts'
 
 beforeAll(loadAllProtocols)
@@ -72,7 +73,7 @@ function layOutSpark(name, index, options) {
   const layout = layOutLineage(buildLineageOfWholeRun(end), model, {
     height: 500,
     clusterParts: 'none',
-    headline: claim,
+    subject: findSubjectsOfHeadline('spark', claim).parts?.[0],
     ...options,
   })
   return {

@@ -4,14 +4,10 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import { rddBlockId, shuffleFileId } from '../../../protocols/spark/state.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
-import {
-  type DependencyArrow,
-  getRecordRow,
-  type layOutDependencyArrows,
-  RECORD_INSET,
-  type ShuffleFileShape,
-} from '../layout/dependencyArrows.ts'
-import type { LineageDrawingProps, PositionedRddColumnOrPlaceholder } from '../layout/lineageLayout.ts'
+import { paintLine, TONES } from '../../../scene/graphics/tones.ts'
+import { SmallFigureText } from '../../../ui/marks/FigureText.tsx'
+import { type DependencyArrow, getRecordRow, RECORD_INSET, type ShuffleFileShape } from '../layout/dependencyArrows.ts'
+import type { PositionedRddColumnOrPlaceholder } from '../layout/lineageLayout.ts'
 import {
   isPartitionOutsideStep,
   isPartitionRecomputed,
@@ -19,23 +15,15 @@ import {
   type LineageModel,
 } from '../model/lineageModel.ts'
 import { formatRecordForFigure, formatShuffleBlock } from '../model/recordText.ts'
-import { colorOfShuffleTarget as colorOf } from '../model/shuffleColors.ts'
-import styles from './lineage.module.css'
-import { fileIconSvgPath } from './RddPartitionBox.tsx'
+import { toneOfShuffleTarget } from '../model/shuffleColors.ts'
+import type { SparkScene } from '../scene.ts'
+import { fileIconSvgPath, LINEAGE_ARROW_PAINTS, OPEN_FILE_PAINTS, SHUFFLE_FILE_PAINTS } from './lineagePaints.ts'
 import { RecordPill } from './RecordPill.tsx'
 
-/** The styles of arrows and their heads, in drawing order, so that the important arrows are on top. */
-const ARROWHEADS = {
-  band: undefined,
-  planned: undefined,
-  pale: 'head-pale',
-  used: 'head-route',
-  computing: 'head-finger',
-  recomputed: 'head-recomputed',
-  new: 'head-new',
-}
-
-function toneOf({ dependency, target, block }: DependencyArrow, model: LineageModel): keyof typeof ARROWHEADS {
+function chooseLook(
+  { dependency, target, block }: DependencyArrow,
+  model: LineageModel,
+): keyof typeof LINEAGE_ARROW_PAINTS {
   if (target.rdd === model.newestRdd) return 'new'
   const partition = model.partitions.get(rddBlockId(target.rdd, target.partition))
   // The many lines of a shuffle are soft bands without heads, unless they matter in this step.
@@ -52,12 +40,12 @@ function toneOf({ dependency, target, block }: DependencyArrow, model: LineageMo
 }
 
 /** Draws the arrows between partitions, and the shuffle files at which the arrows of a wide dependency start. */
-export function DependencyArrows(props: LineageDrawingProps & ReturnType<typeof layOutDependencyArrows>) {
+export function DependencyArrows(props: SparkScene) {
   const { model, layout, arrows, files } = props
   const isDefined = (rdd: number) => rdd < model.driver.definedRdds
-  const arrowsWith = (tone: string) =>
-    arrows.filter((arrow) => isDefined(arrow.target.rdd) && toneOf(arrow, model) === tone)
-  const styleOf = ({ dependency, source, target, block }: DependencyArrow) => {
+  const arrowsWith = (look: string) =>
+    arrows.filter((arrow) => isDefined(arrow.target.rdd) && chooseLook(arrow, model) === look)
+  const paintBlockRoute = ({ dependency, source, target, block }: DependencyArrow) => {
     if (dependency.kind !== 'shuffle' || !files[0]?.sheet || model.shuffleFiles.size === 0) return undefined
     // Once the first file is written, only the blocks that exist have a line.
     if (!block?.count) return { display: 'none' }
@@ -65,8 +53,7 @@ export function DependencyArrows(props: LineageDrawingProps & ReturnType<typeof 
       isPartitionOutsideStep(model, dependency.parent, source) &&
       isPartitionOutsideStep(model, target.rdd, target.partition)
     return {
-      stroke: colorOf(target.partition),
-      strokeWidth: 2.5,
+      ...paintLine(toneOfShuffleTarget(target.partition), 2.5),
       // As for a message, the part of the route that lies ahead is dotted.
       strokeDasharray: model.partitions.has(rddBlockId(target.rdd, target.partition)) ? undefined : '0.1 6',
       strokeLinecap: 'round' as const,
@@ -79,16 +66,10 @@ export function DependencyArrows(props: LineageDrawingProps & ReturnType<typeof 
       {layout.slots.map(
         (slot, index) => isDefined(slot.rddId) && <OpenFilesColumn key={index} {...props} slot={slot} />,
       )}
-      {Object.entries(ARROWHEADS).map(([tone, head]) => (
-        <g key={tone} className={styles.arrows} data-tone={tone}>
-          {arrowsWith(tone).map((arrow, index) => (
-            <path
-              key={index}
-              d={arrow.path}
-              markerEnd={head && `url(#${head})`}
-              data-dependency={arrow.dependency.kind}
-              style={tone === 'recomputed' ? undefined : styleOf(arrow)}
-            />
+      {Object.entries(LINEAGE_ARROW_PAINTS).map(([look, paint]) => (
+        <g key={look} {...paint}>
+          {arrowsWith(look).map((arrow, index) => (
+            <path key={index} d={arrow.path} {...(look !== 'recomputed' && paintBlockRoute(arrow))} />
           ))}
         </g>
       ))}
@@ -103,7 +84,7 @@ export function DependencyArrows(props: LineageDrawingProps & ReturnType<typeof 
 }
 
 /** Counts the pairs in a column's open shuffle files. */
-function OpenFilesColumn({ model, layout, slot }: LineageDrawingProps & { slot: PositionedRddColumnOrPlaceholder }) {
+function OpenFilesColumn({ model, layout, slot }: SparkScene & { slot: PositionedRddColumnOrPlaceholder }) {
   const { rddId, file, lane } = slot
   if (!file) return null
   const stored = [...model.shuffleFiles.values()].filter(
@@ -131,18 +112,14 @@ function OpenFilesColumn({ model, layout, slot }: LineageDrawingProps & { slot: 
   return (
     <g>
       {hasCount && isCallout && (
-        <g className={styles.callout}>
-          <rect {...callout} />
-          <path d={`M${callout.x} ${callout.y + callout.height}h${callout.width}`} />
-          <text x={center.x} y={center.y + size * 0.35} fontSize={size}>
-            {count}
-          </text>
-        </g>
+        <>
+          <rect {...callout} fill={TONES.changed.tint} />
+          <path d={`M${callout.x} ${callout.y + callout.height}h${callout.width}`} {...paintLine('changed', 2)} />
+          <SmallFigureText {...center} text={count} size={size} tone="strong" anchor="middle" />
+        </>
       )}
       {hasCount && !isCallout && (
-        <text className={styles.shuffleCount} x={x} y={lane.top + (layout.hasInlineOperations ? 10 : -23)}>
-          {count}
-        </text>
+        <SmallFigureText x={x} y={lane.top + (layout.hasInlineOperations ? 5.5 : -27.5)} text={count} tone="changed" />
       )}
       <text x={x} y={lane.top - 8}>
         Shuffle files
@@ -151,11 +128,11 @@ function OpenFilesColumn({ model, layout, slot }: LineageDrawingProps & { slot: 
   )
 }
 
-function ShuffleFile({ model, layout, placed }: LineageDrawingProps & { placed: ShuffleFileShape }) {
+function ShuffleFile({ model, layout, placed }: SparkScene & { placed: ShuffleFileShape }) {
   const { shuffle, partition, blocks, sheet, listsRecords, contents = [] } = placed
   const id = shuffleFileId(shuffle, partition)
   const file = model.shuffleFiles.get(id)
-  const tone = file?.status === 'stored' && file.lostOn !== null ? 'recomputed' : (file?.status ?? 'pending')
+  const look = file?.status === 'stored' && file.lostOn !== null ? 'recomputed' : (file?.status ?? 'pending')
   const texts = contents.map(formatShuffleBlock)
   const pills = blocks.flatMap((block, target) => {
     const [text, records = []] = [texts[target], contents[target]?.sample]
@@ -182,13 +159,12 @@ function ShuffleFile({ model, layout, placed }: LineageDrawingProps & { placed: 
         task.partition === target && task.inputs.some((input) => input.block !== null && input.rdd === placed.rdd),
     )
   return (
-    <g data-shows-records={sheet && true}>
+    <g>
       {texts.length > 0 && <title>{texts.map((text, i) => `For partition ${i}: ${text || 'empty'}`).join('\n')}</title>}
       <path
-        className={styles.file}
         d={(sheet ? [sheet] : blocks).map(fileIconSvgPath).join('')}
         data-shuffle-file={id}
-        data-tone={tone}
+        {...(sheet ? OPEN_FILE_PAINTS : SHUFFLE_FILE_PAINTS)[look]}
       />
       {sheet &&
         pills.map(({ target, text, ...row }, i) => (
@@ -202,24 +178,19 @@ function ShuffleFile({ model, layout, placed }: LineageDrawingProps & { placed: 
             target={target}
             look={isDimmed(target) ? 'dimmed' : 'solid'}
             fontSize={size}
-          >
-            {text}
-          </RecordPill>
+            text={text}
+          />
         ))}
     </g>
   )
 }
 
 /** Draws a dashed slot for each block that a partition has yet to fetch from an open shuffle file. */
-export function SlotsOfUnfetchedBlocks({ model, arrows }: { model: LineageModel; arrows: readonly DependencyArrow[] }) {
+export function SlotsOfUnfetchedBlocks({ model, arrows }: SparkScene) {
   return arrows.map(({ target, slot, block }, index) => {
     if (!slot || model.partitions.has(rddBlockId(target.rdd, target.partition))) return null
     const text = block && formatShuffleBlock(block)
     if (!text || estimateTextWidth(text, 14, 'code') > slot.width - 12) return null
-    return (
-      <RecordPill key={index} rect={slot} target={target.partition} look="unfetched" fontSize={14}>
-        {text}
-      </RecordPill>
-    )
+    return <RecordPill key={index} rect={slot} target={target.partition} look="unfetched" fontSize={14} text={text} />
   })
 }

@@ -1,9 +1,8 @@
 import { includesKind } from '../../../engine/text/collections.ts'
 import { rddBlockId } from '../../../protocols/spark/state.ts'
-import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import { layOutDependencyArrows } from '../layout/dependencyArrows.ts'
-import type { LineageDrawingProps } from '../layout/lineageLayout.ts'
-import type { LineageOfWholeRun } from '../model/lineageModel.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { paintLine, TONES } from '../../../scene/graphics/tones.ts'
+import { SmallFigureText } from '../../../ui/marks/FigureText.tsx'
 import {
   areStagesIndependent,
   describeCacheReadsOfStage,
@@ -11,17 +10,15 @@ import {
   describeStageProgress,
   listStageTitleAlternatives,
 } from '../model/stageHeaders.ts'
+import type { SparkScene } from '../scene.ts'
 import { DependencyArrows, SlotsOfUnfetchedBlocks } from './DependencyArrows.tsx'
-import styles from './lineage.module.css'
 import { RddColumn } from './RddColumn.tsx'
 
 /** The State panel has the whole output. */
 const MAX_PRINTED_LINES = 20
 
-type LineageGraphProps = LineageDrawingProps & { outline: LineageOfWholeRun }
-
 /** The lineage graph: RDDs as columns, partitions as rows, and a header above each stage. */
-export function LineageGraph(props: LineageGraphProps) {
+export function LineageGraph(props: SparkScene) {
   const { model, layout, toggles } = props
   const { stages, dependencies, tasks } = toggles
   const { slots, rows, gutter } = layout
@@ -34,7 +31,6 @@ export function LineageGraph(props: LineageGraphProps) {
   const boundaries = slots
     .filter(({ columns, right }) => stages && right < layout.width && shuffledRdds.has(columns.at(-1)?.rdd.id ?? -1))
     .map(({ right, lane }) => ({ x: right + 6, top: lane.headerTop + 2, bottom: lane.bottom }))
-  const routed = dependencies ? layOutDependencyArrows(layout, model) : undefined
   return (
     <>
       {tasks && <TaskBands {...props} />}
@@ -45,20 +41,22 @@ export function LineageGraph(props: LineageGraphProps) {
         </text>
       ))}
       {stages && <StageHeaders {...props} />}
-      <path className={styles.boundary} d={boundaries.map(({ x, top, bottom }) => `M${x} ${top}V${bottom}`).join('')} />
-      {routed && <DependencyArrows {...props} {...routed} />}
-      {slots.map(
-        ({ isFold, rddId }, index) =>
-          !isFold && <RddColumn key={rddId} {...props} index={index} files={routed?.files} />,
-      )}
-      {routed && <SlotsOfUnfetchedBlocks model={model} arrows={routed.arrows} />}
+      <path
+        d={boundaries.map(({ x, top, bottom }) => `M${x} ${top}V${bottom}`).join('')}
+        {...paintLine('muted')}
+        strokeDasharray="5 4"
+        strokeOpacity={0.45}
+      />
+      {dependencies && <DependencyArrows {...props} />}
+      {slots.map((slot) => !slot.isFold && <RddColumn key={slot.rddId} {...props} slot={slot} />)}
+      <SlotsOfUnfetchedBlocks {...props} />
       <Footer {...props} boundaries={boundaries} />
     </>
   )
 }
 
 /** Shades the partitions that the tasks of this step compute or read. One band covers a task's partitions and its shuffle file. */
-function TaskBands({ model, layout: { slots, hasNotes, hasNotesInBoxes, noteGap } }: LineageDrawingProps) {
+function TaskBands({ model, layout: { slots, hasNotes, hasNotesInBoxes, noteGap } }: SparkScene) {
   const above = hasNotesInBoxes ? 6 : hasNotes ? noteGap + 14 : 2
   return slots.flatMap((slot, index) =>
     slot.lane.rows.map(({ partition, y, height }) => {
@@ -69,7 +67,7 @@ function TaskBands({ model, layout: { slots, hasNotes, hasNotesInBoxes, noteGap 
         taskOf(slot) && (
           <rect
             key={`${partition} ${index}`}
-            className={styles.task}
+            fill={TONES.message.tint}
             x={slot.x - 6}
             y={y - above}
             width={last.x + last.width - slot.x + 12}
@@ -82,7 +80,7 @@ function TaskBands({ model, layout: { slots, hasNotes, hasNotesInBoxes, noteGap 
   )
 }
 
-function StageHeaders({ outline, model, layout }: LineageGraphProps) {
+function StageHeaders({ outline, model, layout }: SparkScene) {
   return layout.headers.map(({ stage, previous, x, y, width, columns }) => {
     const fits = (text: string) => estimateTextWidth(text, 13) + 12 <= width
     const titles = listStageTitleAlternatives(stage, model.driver, outline.jobCount)
@@ -97,26 +95,26 @@ function StageHeaders({ outline, model, layout }: LineageGraphProps) {
     const isIndependent = previous !== undefined && areStagesIndependent(previous, stage, model.driver)
     if (isIndependent) details.unshift(`${progress} · independent of stage ${previous.id}`)
     const detail = details.find((text) => fits(`${title} ${text}`))
+    const isInactive = stage.status === 'waiting' || stage.status === 'skipped'
+    const rule = isInactive ? 'var(--sunken)' : TONES[stage.status === 'running' ? 'strong' : 'faint'].line
     return (
-      <g key={`${x} ${y}`} data-spark-stage={stage.id} data-tone={stage.status}>
+      <g key={`${x} ${y}`} data-spark-stage={stage.id}>
         <text x={x} y={y + 14}>
-          <tspan className={styles.stageName}>{title}</tspan>
+          <tspan fill={TONES[isInactive ? 'muted' : 'strong'].ink} fontWeight={650}>
+            {title}
+          </tspan>
           {detail && <tspan dx={4}>{` ${detail}`}</tspan>}
         </text>
-        <path className={styles.rule} d={`M${x + 1} ${y + 21}h${width - 6}`} />
+        <path stroke={rule} strokeWidth={3} strokeLinecap="round" d={`M${x + 1} ${y + 21}h${width - 6}`} />
       </g>
     )
   })
 }
 
 /** Shows the printed output, or else the results of the latest actions. Before any action has returned, it labels a wide dependency instead. */
-function Footer({
-  model,
-  layout,
-  boundaries,
-}: LineageDrawingProps & { boundaries: readonly { x: number; bottom: number }[] }) {
+function Footer({ model, layout, boundaries }: SparkScene & { boundaries: readonly { x: number; bottom: number }[] }) {
   const { rows, rowCount, width } = layout
-  const y = layout.bottom + 15
+  const y = layout.bottom + 10.5
   const range = rows.length < rowCount ? `${rows.length} of ${rowCount} partitions` : ''
   const left = range ? estimateTextWidth(range, 13) + 16 : 0
   const hasPrinted = model.printedLines.length > 0
@@ -138,14 +136,12 @@ function Footer({
   const boundary = isAboutNarrow ? undefined : labeled.at(hasHeaders ? 0 : -1)
   return (
     <>
-      {range && <text y={y}>{range}</text>}
+      {range && <SmallFigureText x={0} y={y} text={range} />}
       {results.length > 0 ? (
-        <text x={left} y={y} data-action-results>
-          <tspan className={styles.stageName}>{hasPrinted ? 'Output' : 'Result'}</tspan>
-          <tspan className={styles.record} x={left + 50}>
-            {truncateTextToWidth(text, resultWidth, 13, 'code')}
-          </tspan>
-        </text>
+        <g data-action-results>
+          <SmallFigureText x={left} y={y} text={hasPrinted ? 'Output' : 'Result'} tone="strong" />
+          <SmallFigureText x={left + 50} y={y} text={text} width={resultWidth} font="code" tone="strong" weight={400} />
+        </g>
       ) : (
         boundary && (
           <text x={boundary.x} y={(hasHeaders ? layout.bottom : boundary.bottom) + 13} textAnchor="middle">

@@ -1,45 +1,32 @@
 import { maxOverItems } from '../../../engine/text/collections.ts'
-import { rddBlockId } from '../../../protocols/spark/state.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import type { ShuffleFileShape } from '../layout/dependencyArrows.ts'
+import { TONES } from '../../../scene/graphics/tones.ts'
+import { SmallFigureText } from '../../../ui/marks/FigureText.tsx'
 import { NOTE_IN_BOX_HEIGHT } from '../layout/lineageLanes.ts'
-import type { LineageDrawingProps, PositionedRddColumnOrPlaceholder } from '../layout/lineageLayout.ts'
+import { findOpenShuffleOfSlot, type PositionedRddColumnOrPlaceholder } from '../layout/lineageLayout.ts'
 import { choosePartitionCaption } from '../layout/partitionNotes.ts'
 import { RDD_CACHE_BADGE_WIDTH } from '../layout/visibleColumns.ts'
 import { formatRddTitle, type LineageColumn } from '../model/lineageColumns.ts'
-import { isPartitionOutsideStep, type LineageOfWholeRun, listPartitionStatuses } from '../model/lineageModel.ts'
+import { listPartitionStatuses } from '../model/lineageModel.ts'
 import { formatRecordForFigure } from '../model/recordText.ts'
-import { colorOfShuffleTarget, findTargetOfShuffledRecord } from '../model/shuffleColors.ts'
-import styles from './lineage.module.css'
+import type { SparkScene } from '../scene.ts'
 import { RddPartitionBox } from './RddPartitionBox.tsx'
 
 /** With more columns, only a few could enlarge their records, and those would seem to matter most. */
 const MAX_COLUMNS_WITH_LARGE_TEXT = 5
 
 /**
- * Draws the name, operation and partitions of the RDD in the layout's slot `index`. Until the program defines the RDD,
+ * Draws the name, operation and partitions of the RDD in a slot. Until the program defines the RDD,
  * only its outline is drawn.
  */
-export function RddColumn({
-  outline,
-  model,
-  layout,
-  index,
-  files,
-  chosen,
-  toggles: { records, locations },
-}: LineageDrawingProps & {
-  outline: LineageOfWholeRun
-  index: number
-  files: readonly ShuffleFileShape[] | undefined
-}) {
-  const { x, width, boxes, columns, lane, strip } = layout.slots[index] as PositionedRddColumnOrPlaceholder
-  const { rdd, chain, operations, dependencies } = columns[0] as LineageColumn
+export function RddColumn(props: SparkScene & { slot: PositionedRddColumnOrPlaceholder }) {
+  const { outline, model, layout, toggles, slot } = props
+  const { x, width, boxes, columns, lane } = slot
+  const { rdd, chain, operations } = columns[0] as LineageColumn
   const isDefined = (chain[0] ?? rdd).id < model.driver.definedRdds
   const isCached = isDefined && model.driver.rdds[rdd.id]?.isCached
-  const writer = layout.slots.find(({ file, rddId }) => file && (rddId === rdd.id || rddId === dependencies[0]?.parent))
-  const previous = layout.slots.find((slot) => slot.strip === strip - 1 && slot.lane === lane && !slot.isFold)
-  const fetchesOpenFiles = writer && writer.rddId !== rdd.id && dependencies[0]?.kind === 'shuffle'
+  const { fetchesOpenFiles } = findOpenShuffleOfSlot(layout, slot)
+  const isNamed = rdd.name !== null
   const name = truncateTextToWidth(formatRddTitle(rdd), width - (isCached ? RDD_CACHE_BADGE_WIDTH + 6 : 0), 14, 'code')
 
   const samples = listPartitionStatuses(rdd.splits ? outline : model, rdd).map(
@@ -53,7 +40,7 @@ export function RddColumn({
   // A box that is not level with the label of its row names its partition.
   const notes = boxes.map(
     ({ partition, height }, position) =>
-      (locations && choosePartitionCaption(model, layout, index, partition)) ||
+      (toggles.locations && choosePartitionCaption(model, layout, layout.slots.indexOf(slot), partition)) ||
       (layout.hasNotes && fetchesOpenFiles && height !== layout.rows[position]?.height && `partition ${partition}`),
   )
   const noteHeight = layout.hasNotesInBoxes && notes.some(Boolean) ? NOTE_IN_BOX_HEIGHT : 0
@@ -66,71 +53,31 @@ export function RddColumn({
       : 0
 
   return (
-    <g data-rdd={rdd.id} data-undefined={!isDefined || undefined}>
-      <text
-        className={rdd.name === null ? styles.muted : styles.rddName}
-        x={x}
-        y={lane.top - (layout.hasInlineOperations ? 8 : 24)}
-      >
-        {name}
+    <g data-rdd={rdd.id}>
+      <text x={x} y={lane.top - (layout.hasInlineOperations ? 8 : 24)}>
+        <tspan
+          fill={TONES[isDefined && isNamed ? 'strong' : 'muted'].ink}
+          {...(isNamed && { fontFamily: 'var(--font-code)', fontSize: 14, fontWeight: isDefined ? 700 : 400 })}
+        >
+          {name}
+        </tspan>
         {isCached && (
-          <tspan className={styles.tag} dx={8}>
+          <tspan dx={8} fill={TONES.key.ink} fontWeight={600}>
             cached
           </tspan>
         )}
-        {layout.hasInlineOperations && (
-          <tspan className={styles.operation} dx={8}>
-            {operations}
-          </tspan>
-        )}
+        {layout.hasInlineOperations && <tspan dx={8}>{operations}</tspan>}
       </text>
-      {!layout.hasInlineOperations && (
-        <text x={x} y={lane.top - 8}>
-          {truncateTextToWidth(operations, width, 13)}
-        </text>
-      )}
-      {boxes.map(({ partition: row, ...rect }, position) => {
-        if (!isDefined) return <rect key={row} className={styles.placeholder} {...rect} rx={7} />
-        const id = rddBlockId(rdd.id, row)
-        const partition = model.partitions.get(id)
-        const file = files?.find((shape) => shape.sheet && shape.rdd === rdd.id && shape.partition === row)
-        const input = previous && model.partitions.get(rddBlockId(previous.rddId, row))
-        return (
-          <g
-            key={row}
-            color={fetchesOpenFiles ? colorOfShuffleTarget(row) : undefined}
-            data-partition={row}
-            data-in-step={model.tasksOfStep.has(id) || undefined}
-            data-task-of-step={(partition && model.tasksOfStep.get(id)?.id === partition.task.id) || undefined}
-            data-new={rdd.id === model.newestRdd || undefined}
-            data-writes-file={file && true}
-            data-chosen={(partition && partition.task.executor === chosen) || undefined}
-          >
-            <RddPartitionBox
-              rect={rect}
-              partition={partition}
-              isFile={rdd.splits !== undefined}
-              fileLines={(rdd.splits && outline.partitions.get(id)?.records) || undefined}
-              pendingText={rdd.id === model.newestRdd ? `partition ${row}` : undefined}
-              maxFontSize={maxFontSize}
-              isDimmed={isPartitionOutsideStep(model, rdd.id, row)}
-              continuesTask={input?.task.id === partition?.task.id}
-              namesExecutor={
-                locations &&
-                (model.tasksOfStep.has(id) || partition?.status !== 'computed') &&
-                !layout.hasNotes &&
-                !layout.slots.some((slot) => slot.file && slot.strip > strip)
-              }
-              note={notes[position]}
-              noteHeight={noteHeight}
-              noteGap={layout.noteGap}
-              openFile={file}
-              showsRecords={records}
-              targetOf={(record) => writer && findTargetOfShuffledRecord(model, writer.rddId, record)}
-            />
+      {!layout.hasInlineOperations && <SmallFigureText x={x} y={lane.top - 12.5} text={operations} width={width} />}
+      {boxes.map(({ partition: row, ...rect }, position) =>
+        isDefined ? (
+          <g key={row} data-partition={row}>
+            <RddPartitionBox {...props} {...{ row, rect, maxFontSize, noteHeight }} note={notes[position]} />
           </g>
-        )
-      })}
+        ) : (
+          <rect key={row} {...rect} rx={7} fill={TONES.background.tint} />
+        ),
+      )}
     </g>
   )
 }

@@ -1,15 +1,17 @@
 import { maxOverItems } from '../../../engine/text/collections.ts'
-import type { RddPartitionStatus } from '../../../protocols/spark/partitionStatus.ts'
-import type { SparkRecord } from '../../../protocols/spark/program/types.ts'
-import type { SparkRecordsSummary } from '../../../protocols/spark/state.ts'
+import { rddBlockId } from '../../../protocols/spark/state.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth, truncateTextToWidth, wrapText } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
-import { getRecordRow, horizontalCurveTo, RECORD_INSET, type ShuffleFileShape } from '../layout/dependencyArrows.ts'
-import { describePartitionLocation, isPartitionRecomputed } from '../model/lineageModel.ts'
+import { paintLine, TONES, type Tone } from '../../../scene/graphics/tones.ts'
+import { FigureText, SmallFigureText } from '../../../ui/marks/FigureText.tsx'
+import { getRecordRow, horizontalCurveTo, RECORD_INSET } from '../layout/dependencyArrows.ts'
+import { findOpenShuffleOfSlot, type PositionedRddColumnOrPlaceholder } from '../layout/lineageLayout.ts'
+import { describePartitionLocation, isPartitionOutsideStep, isPartitionRecomputed } from '../model/lineageModel.ts'
 import { formatCombinedValues, formatRecordForFigure, formatRecordsAsLines } from '../model/recordText.ts'
-import { colorOfShuffleTarget } from '../model/shuffleColors.ts'
-import styles from './lineage.module.css'
+import { findTargetOfShuffledRecord, toneOfShuffleTarget } from '../model/shuffleColors.ts'
+import type { SparkScene } from '../scene.ts'
+import { fileIconSvgPath, LINEAGE_ARROW_PAINTS, RDD_PARTITION_PAINTS } from './lineagePaints.ts'
 import { RecordPill } from './RecordPill.tsx'
 
 /** A box uses a smaller line height, down to this minimum, if another record then fits. */
@@ -21,58 +23,43 @@ const MIN_MERGE_WIDTH = 36
 const UNREAD = 'not read yet'
 const STATUS_WORDS = { computing: 'computing', unpersisted: 'dropped', lost: '✕ lost' } as const
 
-/** Returns the outline of data on disk: a sheet of paper with one corner removed. */
-export function fileIconSvgPath({ x, y, width, height }: PixelRect): string {
-  const corner = Math.min(12, width / 3, height / 3)
-  return `M${x} ${y}h${width - corner}l${corner} ${corner}v${height - corner}h${-width}z`
-}
-
-interface PartitionBoxProps {
+interface PartitionBoxProps extends SparkScene {
+  slot: PositionedRddColumnOrPlaceholder
+  row: number
   rect: PixelRect
-  /** Undefined if no task has started the partition. */
-  partition: RddPartitionStatus | undefined
-  isFile: boolean
-  /** The lines that are on disk for this partition of an input file, even before a task reads them. */
-  fileLines: SparkRecordsSummary | undefined
-  /** The box shows this text until a task starts, if it fits. */
-  pendingText: string | undefined
   maxFontSize: number
-  /** A dimmed box has no lines from its records to its shuffle file. */
-  isDimmed: boolean
-  /** Whether the same task computes the box on the left. Only the first box of a running task says so. */
-  continuesTask: boolean
   note: string | false | undefined
   /** The height that the note takes inside the box, or 0 if the note is above the box. */
   noteHeight: number
-  noteGap: number
-  /** The partition's shuffle file, if the file shows its records. */
-  openFile: ShuffleFileShape | undefined
-  showsRecords: boolean | undefined
-  /** Set if there is no space above the box to name the executor. */
-  namesExecutor: boolean | undefined
-  targetOf(record: SparkRecord | undefined): number | undefined
 }
 
-export function RddPartitionBox({
-  rect,
-  partition,
-  isFile,
-  fileLines,
-  pendingText = '',
-  maxFontSize,
-  isDimmed,
-  continuesTask,
-  note,
-  noteHeight,
-  noteGap,
-  openFile,
-  showsRecords,
-  namesExecutor,
-  targetOf,
-}: PartitionBoxProps) {
+export function RddPartitionBox(props: PartitionBoxProps) {
+  const { outline, model, layout, files, chosen, toggles, slot, row, rect, maxFontSize, note, noteHeight } = props
+  const { rddId, strip, lane } = slot
+  const id = rddBlockId(rddId, row)
+  const partition = model.partitions.get(id)
+  const taskOfStep = model.tasksOfStep.get(id)
+  const isFile = slot.columns[0]?.rdd.splits !== undefined
+  // The lines of an input file are on disk even before a task reads them.
+  const fileLines = (isFile && outline.partitions.get(id)?.records) || undefined
+  const isNew = rddId === model.newestRdd
+  // A dimmed box has no lines from its records to its shuffle file.
+  const isDimmed = isPartitionOutsideStep(model, rddId, row)
+  const previous = layout.slots.find((other) => other.strip === strip - 1 && other.lane === lane && !other.isFold)
+  // Only the first box of a running task says that it is computing.
+  const continuesTask =
+    previous && model.partitions.get(rddBlockId(previous.rddId, row))?.task.id === partition?.task.id
+  const openFile = files.find((file) => file.sheet && file.rdd === rddId && file.partition === row)
+  // Without space above the box, the executor's name goes inside.
+  const namesExecutor =
+    toggles.locations &&
+    (taskOfStep || partition?.status !== 'computed') &&
+    !layout.hasNotes &&
+    !layout.slots.some((other) => other.file && other.strip > strip)
+  const { writer, fetchesOpenFiles } = findOpenShuffleOfSlot(layout, slot)
   const status = partition?.status ?? 'pending'
   const sample = partition?.records ?? { count: 0, bytes: 0, sample: [] }
-  const maxLines = showsRecords ? Math.max(1, Math.floor((rect.height - noteHeight - 3) / MIN_LINE_HEIGHT)) : 0
+  const maxLines = toggles.records ? Math.max(1, Math.floor((rect.height - noteHeight - 3) / MIN_LINE_HEIGHT)) : 0
   // Hide the records that a crashed executor computed, because they would look as if they had survived the crash. The
   // input file does survive, so its records stay.
   const hidesRecords = status === 'computed' && partition?.isExecutorLost && !isFile
@@ -87,7 +74,7 @@ export function RddPartitionBox({
       }
     }
     if (status === 'cached' || status === 'computed') return formatRecordsAsLines(sample, maxLines)
-    if (status === 'pending') return { rest: firstTextThatFits([pendingText], rect.width - 4, 13) }
+    if (status === 'pending') return { rest: firstTextThatFits(isNew ? [`partition ${row}`] : [], rect.width - 4, 13) }
     const isImplied = status === 'computing' && (continuesTask || rect.height < 2 * noteHeight)
     return { rest: isImplied ? '' : STATUS_WORDS[status] }
   }
@@ -123,15 +110,16 @@ export function RddPartitionBox({
   const chipHeight = Math.min(lineHeight - 2, size * 1.7)
   // A few records stay level with the arrows. Many records move down to make space for the note.
   const middle = Math.max(center.y, noteHeight && rect.y + noteHeight + 7 + (lineCount * lineHeight) / 2)
-  const baseline = (line: number) => middle + size * 0.35 + lineHeight * (line - (lineCount - 1) / 2)
+  const yOfLine = (line: number) => middle + lineHeight * (line - (lineCount - 1) / 2)
   const withExecutor = `${partition?.task.executor}: ${rest}`
   const summary =
     rest && namesExecutor && !hasTag && partition && estimateTextWidth(withExecutor, 13) < rect.width - 4
       ? withExecutor
       : rest
-  const targets = lines.map((_, index) => targetOf(sample.sample[index]))
+  const targets = lines.map(
+    (_, index) => writer && findTargetOfShuffledRecord(model, writer.rddId, sample.sample[index]),
+  )
   // If every record is visible, each has its own line to its block, which shows how a combiner merges them.
-  const isRecomputed = isPartitionRecomputed(partition)
   const isWritten = openFile?.contents && !isDimmed
   const blocks = isWritten && !rest && !targets.includes(undefined) ? openFile?.blocks : undefined
   const right = rect.x + rect.width
@@ -153,50 +141,63 @@ export function RddPartitionBox({
   }
   // All curves end before the first junction, so that no line crosses its label.
   const curveEnd = right + gap - maxOverItems(junctions, ({ text, width }) => (text ? width + 16 : 0))
+  const isRecomputed = isPartitionRecomputed(partition)
+  const isRunningElsewhere = status === 'computing' && isDimmed
+  const choosePaint = () => {
+    const isPassed = status === 'computed' && !taskOfStep && !openFile && !fetchesOpenFiles
+    const look = isRecomputed ? 'recomputed' : isPassed ? 'passed' : isNew && status === 'pending' ? 'new' : status
+    const paint = RDD_PARTITION_PAINTS[look]
+    const withOutline = (tone: Tone) => ({ ...paint, stroke: TONES[tone].line })
+    if (status === 'computing' && taskOfStep) return withOutline('changed')
+    if (look === 'computing') return isDimmed ? withOutline('background') : paint
+    const isGray = paint.stroke === TONES.faint.line
+    return isGray && fetchesOpenFiles ? withOutline(toneOfShuffleTarget(row)) : paint
+  }
+  const paint = { ...choosePaint(), ...(partition && partition.task.executor === chosen && { strokeWidth: 3 }) }
+  const chooseNoteStyle = (): { tone?: Tone; weight?: number } => {
+    if (isRecomputed) return { tone: 'joining' }
+    if (status === 'lost') return { tone: 'failed' }
+    if (isRunningElsewhere) return { tone: 'muted' }
+    if (status === 'computed') return { tone: taskOfStep?.id === partition?.task.id ? 'strong' : 'plain' }
+    return { weight: partition ? 600 : 400 }
+  }
+  // Records that only passed through an earlier task no longer exist.
+  const isGone = status === 'pending' || (status === 'computed' && !taskOfStep)
+  const recordTone = status === 'cached' ? 'key' : isGone ? 'muted' : 'strong'
   return (
-    <g data-status={status} data-dimmed={isDimmed || undefined} data-recomputed={isRecomputed || undefined}>
+    <g data-status={status} data-recomputed={isRecomputed || undefined}>
       {partition && (
         <title>{[describePartitionLocation(partition), ...sample.sample.map(formatRecordForFigure)].join('\n')}</title>
       )}
-      {isFile ? (
-        <path className={styles.box} d={fileIconSvgPath(rect)} />
-      ) : (
-        <rect className={styles.box} {...rect} rx={7} />
-      )}
+      {isFile ? <path d={fileIconSvgPath(rect)} {...paint} /> : <rect {...rect} rx={7} {...paint} />}
       {openFile?.sheet && !blocks && (
         <path
-          className={styles.arrows}
           d={`M${right} ${center.y}H${openFile.sheet.x - 1}`}
-          markerEnd={`url(#head-${isWritten ? 'route' : 'pale'})`}
-          data-tone={isWritten ? 'used' : 'pale'}
+          {...LINEAGE_ARROW_PAINTS[isWritten ? 'used' : 'pale']}
         />
       )}
       {note && (
-        <text
-          className={styles.note}
+        <SmallFigureText
           x={rect.x + (noteHeight && RECORD_INSET + 4)}
-          y={rect.y + (noteHeight ? noteHeight + 2 : -noteGap)}
-          data-tone={isRecomputed ? 'recomputed' : partition?.status}
-        >
-          {note}
-        </text>
+          y={rect.y - 4.5 + (noteHeight ? noteHeight + 2 : -layout.noteGap)}
+          text={note}
+          {...chooseNoteStyle()}
+        />
       )}
-      {hasTag && (
-        <text className={styles.muted} x={rect.x + 7} y={center.y + 4.5}>
-          {partition?.task.executor}
-        </text>
+      {hasTag && partition && (
+        <SmallFigureText x={rect.x + 7} y={center.y} text={partition.task.executor} tone="muted" />
       )}
       {lines.map((line, index) => {
         const target = targets[index]
-        const row = rowInFile(index)
-        const y = baseline(index) - size * 0.35
+        const tone = target === undefined ? recordTone : toneOfShuffleTarget(target)
+        const fileRow = rowInFile(index)
+        const y = yOfLine(index)
         return (
           <g key={index}>
-            {row && (
+            {fileRow && (
               <path
-                className={styles.merge}
-                stroke={colorOfShuffleTarget(target ?? 0)}
-                d={`M${left + linesWidth} ${y}${horizontalCurveTo({ x: left + linesWidth + 8, y }, { x: curveEnd, y: rectCenter(row).y })}H${right + gap + RECORD_INSET}`}
+                {...paintLine(tone, 2)}
+                d={`M${left + linesWidth} ${y}${horizontalCurveTo({ x: left + linesWidth + 8, y }, { x: curveEnd, y: rectCenter(fileRow).y })}H${right + gap + RECORD_INSET}`}
               />
             )}
             {target !== undefined && (
@@ -207,19 +208,18 @@ export function RddPartitionBox({
                   chipHeight,
                 )}
                 rx={6}
-                fill={colorOfShuffleTarget(target, '-tint')}
+                fill={TONES[tone].tint}
               />
             )}
-            <text
-              className={styles.record}
-              style={{ fill: target === undefined ? undefined : colorOfShuffleTarget(target, '-ink') }}
+            <FigureText
               x={left}
-              y={baseline(index)}
-              fontSize={size}
+              y={y}
+              text={line}
+              size={size}
+              font="code"
+              tone={tone}
               data-record={!isUnread || undefined}
-            >
-              {line}
-            </text>
+            />
           </g>
         )
       })}
@@ -232,19 +232,19 @@ export function RddPartitionBox({
               target={target}
               look="junction"
               fontSize={junctionSize}
-            >
-              {text}
-            </RecordPill>
+              text={text}
+            />
           ),
       )}
       {summary && (
-        <text
-          className={styles.summary}
+        <SmallFigureText
           x={hasTag ? center.x - estimateTextWidth(summary, 13) / 2 : leftOf(estimateTextWidth(summary, 13))}
-          y={baseline(lines.length)}
-        >
-          {truncateTextToWidth(summary, rect.width - 2, 13)}
-        </text>
+          y={yOfLine(lines.length)}
+          text={summary}
+          width={rect.width - 2}
+          tone={status === 'lost' ? 'failed' : isRunningElsewhere ? 'muted' : 'plain'}
+          weight={400}
+        />
       )}
     </g>
   )

@@ -1,6 +1,7 @@
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
-import { colorOfShuffleTarget } from '../model/shuffleColors.ts'
-import styles from './lineage.module.css'
+import { TONES } from '../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
+import { toneOfShuffleTarget } from '../model/shuffleColors.ts'
 
 interface RecordPillProps {
   rect: PixelRect
@@ -8,17 +9,31 @@ interface RecordPillProps {
   target: number
   look: 'solid' | 'dimmed' | 'junction' | 'unfetched'
   fontSize: number
-  children: string
+  text: string
 }
 
 /** Draws the records of a shuffle: at a junction, in a shuffle file, or in the slot that awaits them. */
-export function RecordPill({ rect, target, look, fontSize, children }: RecordPillProps) {
+export function RecordPill({ rect, target, look, fontSize, text }: RecordPillProps) {
+  const tone = toneOfShuffleTarget(target)
+  const { ink, tint } = TONES[tone]
+  const paint = {
+    solid: { fill: ink },
+    dimmed: { fill: tint },
+    junction: { fill: TONES.strong.tint, stroke: ink },
+    unfetched: { fill: TONES.strong.tint, stroke: ink, strokeDasharray: '3 3' },
+  }[look]
   return (
-    <g className={styles.pill} color={colorOfShuffleTarget(target, '-ink')} data-look={look}>
-      <rect {...rect} rx={rect.height / 2} fill={colorOfShuffleTarget(target, '-tint')} />
-      <text {...rectCenter(rect)} fontSize={fontSize}>
-        {children}
-      </text>
-    </g>
+    <>
+      <rect {...rect} rx={rect.height / 2} {...paint} />
+      <FigureText
+        {...rectCenter(rect)}
+        text={text}
+        size={fontSize}
+        weight={600}
+        font="code"
+        anchor="middle"
+        tone={look === 'solid' ? 'inverse' : tone}
+      />
+    </>
   )
 }

@@ -1,6 +1,6 @@
 import { ChevronsLeft, ChevronsRight } from 'lucide-react'
 import { formatCount } from '../../../engine/text/plural.ts'
-import type { SpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
+import { FigureHtmlBox } from '../../../ui/marks/FigureHtmlBox.tsx'
 import type { LineageLayout } from '../layout/lineageLayout.ts'
 import styles from './lineage.module.css'
 
@@ -9,18 +9,13 @@ const MIN_BUTTON_HEIGHT = 54
 
 interface FoldButtonsProps {
   layout: LineageLayout
-  space: SpaceAvailableToFigure
   onFocus(rdd: number): void
 }
 
 /**
  * Draws a button for each fold, which is a group of hidden columns. The button brings the nearest hidden RDD into view.
  */
-export function RevealHiddenRddButtons({
-  layout: { slots, focusRdd },
-  space: { origin, zoom },
-  onFocus,
-}: FoldButtonsProps) {
+export function RevealHiddenRddButtons({ layout: { slots, focusRdd }, onFocus }: FoldButtonsProps) {
   const focusIndex = slots.findIndex(({ columns }) =>
     columns.some(({ chain }) => chain.some(({ id }) => id === focusRdd)),
   )
@@ -33,27 +28,21 @@ export function RevealHiddenRddButtons({
     const Icon = isEarlier ? ChevronsLeft : ChevronsRight
     const label = `Show ${formatCount(count, isEarlier ? 'earlier RDD' : 'later RDD')}`
     return (
-      <button
-        // The first and the last button keep their React keys when other columns come into view, so they keep the
-        // keyboard focus.
-        key={index === slots.length - 1 ? 'last' : index}
-        type="button"
-        className={styles.fold}
-        style={{
-          left: origin.x + x * zoom,
-          top: origin.y + (bottom - height) * zoom,
-          width: width * zoom,
-          height: height * zoom,
-          fontSize: 13 * zoom,
-        }}
-        title={label}
-        aria-label={label}
-        data-fold={isEarlier ? 'earlier' : 'later'}
-        onClick={() => onFocus(nearest.rdd.id)}
-      >
-        <Icon size={16 * zoom} aria-hidden="true" />
-        <span>{formatCount(count, 'RDD')}</span>
-      </button>
+      // The first and the last button keep their React keys when other columns come into view, so they keep the
+      // keyboard focus.
+      <FigureHtmlBox key={index === slots.length - 1 ? 'last' : index} rect={{ x, y: bottom - height, width, height }}>
+        <button
+          type="button"
+          className={styles.fold}
+          title={label}
+          aria-label={label}
+          data-fold={isEarlier ? 'earlier' : 'later'}
+          onClick={() => onFocus(nearest.rdd.id)}
+        >
+          <Icon size={16} aria-hidden="true" />
+          <span>{formatCount(count, 'RDD')}</span>
+        </button>
+      </FigureHtmlBox>
     )
   })
 }

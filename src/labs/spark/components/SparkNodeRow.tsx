@@ -1,27 +1,14 @@
 import { groups } from 'd3-array'
-import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import type { Frame } from '../../../engine/record/frame.ts'
-import type { SparkNodeState } from '../../../protocols/spark/state.ts'
 import { sparkDriverOf } from '../../../protocols/spark/state.ts'
-
-import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import { type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
-
+import { padRect } from '../../../scene/graphics/geometry.ts'
+import { paintLine, paintShape, TONES } from '../../../scene/graphics/tones.ts'
+import { SmallFigureText } from '../../../ui/marks/FigureText.tsx'
 import { describeSparkNodeActivity, listCachedPartitions } from '../model/nodeText.ts'
-import styles from './lineage.module.css'
-
-interface SparkNodeRowProps {
-  frame: Frame<SparkNodeState>
-
-  nodes: ReadonlyMap<Address, PixelRect>
-  chosen: Address | undefined
-  /** Without their messages, the nodes are only context for the lineage graph. */
-  isDimmed: boolean
-}
+import type { SparkScene } from '../scene.ts'
 
 /** Draws the driver and the executors. */
-export function SparkNodeRow({ frame, nodes, chosen, isDimmed }: SparkNodeRowProps) {
+export function SparkNodeRow({ frame, nodes, chosen, toggles }: SparkScene) {
   return [...nodes].map(([node, rect], index) => {
     const { x, y, width, height } = rect
     const state = frame.state(node)
@@ -34,31 +21,47 @@ export function SparkNodeRow({ frame, nodes, chosen, isDimmed }: SparkNodeRowPro
           `partition${own.length > 1 ? 's' : ''} ${own.map(({ partition }) => partition).join(', ')} of ${rdd}`,
       )
       .join('; ')
-
+    const isDown = !isNodeUp(frame, node)
+    // Without their messages, the nodes are only context for the lineage graph.
+    const isIdle = !toggles.messages || activity === 'idle'
+    const isActive = toggles.messages && frame.last?.node === node
+    const outline = isActive ? paintLine('strong', 1.75) : isIdle ? {} : paintLine('faint')
     return (
-      <g
-        key={node}
-        className={styles.node}
-        data-node={node}
-        data-down={!isNodeUp(frame, node) || undefined}
-        data-idle={isDimmed || activity === 'idle' || undefined}
-        data-active={(!isDimmed && frame.last?.node === node) || undefined}
-      >
+      <g key={node} cursor="pointer" data-node={node}>
         <title>{`${node}: ${activity}`}</title>
-        {node === chosen && <rect className={styles.halo} {...padRect(rect, 3.5)} rx={11} />}
-        <rect className={styles.nodeBody} {...rect} rx={8} />
-        <text className={styles.nodeName} x={x + 10} y={y + 18}>
-          {truncateTextToWidth(width > 280 && index > 0 ? `Executor ${node}` : String(node), width - 10, 13)}
-        </text>
+        {node === chosen && <rect {...padRect(rect, 3.5)} rx={11} {...paintLine('strong', 2)} />}
+        <rect
+          {...rect}
+          rx={8}
+          {...(isDown ? paintShape('failed') : { ...outline, fill: TONES[isIdle ? 'background' : 'faint'].tint })}
+        />
+        <SmallFigureText
+          x={x + 10}
+          y={y + 13.5}
+          text={width > 280 && index > 0 ? `Executor ${node}` : node}
+          width={width - 10}
+          tone={isDown ? 'failed' : isIdle ? 'muted' : 'strong'}
+          weight={isIdle ? 500 : 650}
+          textDecoration={isDown ? 'line-through' : undefined}
+        />
         {width > 190 && activity !== 'idle' && (
-          <text x={x + width - 10} y={y + 18} textAnchor="end" className={isMarkedLost ? styles.markedLost : undefined}>
-            {activity}
-          </text>
+          <SmallFigureText
+            x={x + width - 10}
+            y={y + 13.5}
+            text={activity}
+            anchor="end"
+            tone={isMarkedLost ? 'failed' : 'plain'}
+            weight={400}
+          />
         )}
         {height > 40 && cached.length > 0 && (
-          <text className={styles.tag} x={x + 10} y={y + 37}>
-            {truncateTextToWidth(width > 230 ? `caches ${cacheText}` : cacheText, width - 20, 13)}
-          </text>
+          <SmallFigureText
+            x={x + 10}
+            y={y + 32.5}
+            text={width > 230 ? `caches ${cacheText}` : cacheText}
+            width={width - 20}
+            tone="key"
+          />
         )}
       </g>
     )

@@ -20,7 +20,7 @@ import type { LineageLayout } from './lineageLayout.ts'
  */
 export function chooseClusterParts(
   frame: Frame<SparkNodeState>,
-  { showsMessages, isRequired }: { showsMessages: boolean; isRequired: boolean },
+  { showsMessages, isRequired }: { showsMessages?: boolean; isRequired: boolean },
 ): 'messages' | 'nodes' | 'none' {
   const { jobs } = sparkDriverOf(frame)
   const hasFailure = frame.networkPartition !== undefined || frame.addresses.some((node) => !isNodeUp(frame, node))

@@ -1,15 +1,13 @@
 import { sort, sum } from 'd3-array'
-import type { Address } from '../../../engine/kernel/role.ts'
+import { maxOverItems } from '../../../engine/text/collections.ts'
 import { rddBlockId } from '../../../protocols/spark/state.ts'
+import type { Size } from '../../../scene/graphics/figureSpace.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { formatRddTitle, type LineageColumn } from '../model/lineageColumns.ts'
 import type { LineageModel, LineageOfWholeRun } from '../model/lineageModel.ts'
-import type { LineageToggles } from '../model/lineageToggles.ts'
 import { arrangeLineageGrid, OPEN_FILE_GAP, partitionCountOfSlot, widthOfLineageGrid } from './lineageGrid.ts'
 import { canShowAllLineageRows, foldEmptyLineageRows, type LineageLane, layOutLineageLanes } from './lineageLanes.ts'
-import { measureOpenShuffleFiles } from './shuffleFileWidths.ts'
 import { chooseVisibleLineageColumns, RDD_CACHE_BADGE_WIDTH, type RddColumnOrPlaceholder } from './visibleColumns.ts'
 
 /** The height of the line below the partitions, for captions and results. */
@@ -23,6 +21,12 @@ const EXECUTOR_TAG_WIDTH = 28
 /** To fill the width, the columns take this share of the spare width, up to a limit. The gaps take the rest. */
 const COLUMN_SHARE_OF_SPARE_WIDTH = 0.36
 const MAX_COLUMN_STRETCH = 1.8
+/** A lineage with more shuffles has no space for the records of their files. */
+const MAX_OPEN_SHUFFLES = 3
+/** The minimum width of a shuffle file that shows its records. It leaves space for the title "Shuffle files". */
+const MIN_OPEN_FILE_WIDTH = 80
+/** The height that a block needs for one line of text. */
+const MIN_OPEN_BLOCK_PITCH = 16
 
 export interface PositionedRddColumnOrPlaceholder extends RddColumnOrPlaceholder {
   readonly x: number
@@ -46,23 +50,14 @@ export interface PositionedRddColumnOrPlaceholder extends RddColumnOrPlaceholder
 
 export type LineageLayout = ReturnType<typeof placeColumns>
 
-/** The props that the parts of the lineage graph share. */
-export interface LineageDrawingProps {
-  readonly model: LineageModel
-  readonly layout: LineageLayout
-  /** The executor that the user has selected. */
-  readonly chosen?: Address | undefined
-  readonly toggles: LineageToggles
-}
-
-interface LineageLayoutOptions extends ElementSize {
+interface LineageLayoutOptions extends Size {
   readonly showsEveryRdd?: boolean
   /** The parts of the cluster to reserve space for. */
   readonly clusterParts?: 'messages' | 'nodes' | 'none'
   /** The RDD to keep in view instead of the model's focus. It is set after the user has clicked on hidden columns. */
   readonly focusRdd?: number | undefined
-  /** The sentence of the key step. The first RDD that it quotes stays in view. */
-  readonly headline?: string | undefined
+  /** The name of the RDD that the key step is about. It stays in view. */
+  readonly subject?: string
 }
 
 /**
@@ -77,11 +72,10 @@ export function layOutLineage(
   const whole = layOutWithShuffleFiles(outline, model, options)
   const { newestRdd = -1 } = model
   const slotOf = (id: number) => whole.slots.find(({ columns }) => columns.some(({ rdd }) => rdd.id === id))
-  const name = /“(.+?)”/.exec(options.headline ?? '')?.[1]
   // In a loop, every iteration has an RDD of this name.
-  const quoted = outline.rdds.findLast((rdd) => rdd.name === name && rdd.id <= model.focus.rdd)
-  if (quoted && newestRdd < 0 && options.focusRdd === undefined && slotOf(quoted.id)?.isFold)
-    return layOutWithShuffleFiles(outline, model, { ...options, focusRdd: quoted.id })
+  const subject = outline.rdds.findLast((rdd) => rdd.name === options.subject && rdd.id <= model.focus.rdd)
+  if (subject && newestRdd < 0 && options.focusRdd === undefined && slotOf(subject.id)?.isFold)
+    return layOutWithShuffleFiles(outline, model, { ...options, focusRdd: subject.id })
   const newest = slotOf(newestRdd)
   const isCrowded =
     whole.slots.some(({ isFold, columns }) => isFold && columns.some(({ rdd }) => rdd.id <= newestRdd)) ||
@@ -92,6 +86,16 @@ export function layOutLineage(
   return placeColumns(defined, model, options, new Map())
 }
 
+/** Returns the size that shuffle files need to show their records, by the id of the RDD that writes them. */
+function measureOpenShuffleFiles({ shuffleBlockTexts }: LineageOfWholeRun): Map<number, Size> {
+  const measure = (files: readonly (readonly string[])[]) => ({
+    width: maxOverItems(files.flat(), (text) => estimateTextWidth(text, 13, 'code') + 14, MIN_OPEN_FILE_WIDTH),
+    height: MIN_OPEN_BLOCK_PITCH * maxOverItems(files, ({ length }) => length),
+  })
+  if (shuffleBlockTexts.size > MAX_OPEN_SHUFFLES) return new Map()
+  return new Map([...shuffleBlockTexts].map(([rdd, files]) => [rdd, measure(files)]))
+}
+
 /** Shows the records of the shuffle files if they fit. The files of a single shuffle may push other columns into a fold. */
 function layOutWithShuffleFiles(
   outline: LineageOfWholeRun,
@@ -100,7 +104,7 @@ function layOutWithShuffleFiles(
 ): LineageLayout {
   const files = measureOpenShuffleFiles(outline)
   const open = placeColumns(outline, model, options, files)
-  const fitsFile = ([rdd, { width, height }]: [number, ElementSize]) =>
+  const fitsFile = ([rdd, { width, height }]: [number, Size]) =>
     open.slots.some(
       ({ rddId, file, boxes }) =>
         rddId === rdd && file && file.width >= width && sum(boxes, (box) => box.height) >= height * boxes.length,
@@ -113,7 +117,7 @@ function placeColumns(
   outline: LineageOfWholeRun,
   model: LineageModel,
   options: LineageLayoutOptions,
-  openFiles: ReadonlyMap<number, ElementSize>,
+  openFiles: ReadonlyMap<number, Size>,
 ) {
   const { width, height, showsEveryRdd = false, focusRdd = model.focus.rdd, clusterParts = 'messages' } = options
   const clusterHeightOf = (size: keyof typeof CARD_HEIGHT) =>
@@ -264,4 +268,11 @@ function placeHeaders(slots: readonly PositionedRddColumnOrPlaceholder[], model:
     const width = (members.at(-1) ?? first).right - 2 - x
     return { stage, previous, x, y, width, columns: members.flatMap(({ columns }) => columns) }
   })
+}
+
+/** Finds the column whose open shuffle files hold the keys of a slot: the slot itself, or its parent. */
+export function findOpenShuffleOfSlot({ slots }: LineageLayout, slot: PositionedRddColumnOrPlaceholder) {
+  const dependency = slot.columns[0]?.dependencies[0]
+  const writer = slots.find(({ file, rddId }) => file && (rddId === slot.rddId || rddId === dependency?.parent))
+  return { writer, fetchesOpenFiles: writer && writer !== slot && dependency?.kind === 'shuffle' }
 }

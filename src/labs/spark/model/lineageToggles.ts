@@ -8,6 +8,3 @@ export const LINEAGE_TOGGLES = [
   { name: 'messages', label: 'Messages', on: true },
   { name: 'everyRdd', label: 'A column for every unnamed RDD', on: false },
 ] as const
-
-/** Whether each kind of mark is drawn. */
-export type LineageToggles = Readonly<Partial<Record<(typeof LINEAGE_TOGGLES)[number]['name'], boolean>>>

@@ -3,8 +3,7 @@ import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.
 import type { LineageModel } from './lineageModel.ts'
 
 /** A block of a shuffle file, its arrow and its keys have the color of the partition that fetches the block. */
-export const colorOfShuffleTarget = (partition: number, shade: '' | '-ink' | '-tint' = ''): string =>
-  `var(--cat-${getCategoryStyleForIndex(partition)}${shade})`
+export const toneOfShuffleTarget = (partition: number) => `category${getCategoryStyleForIndex(partition)}` as const
 
 const keyOf = (record: SparkRecord | undefined) => JSON.stringify(Array.isArray(record) ? record[0] : record)
 

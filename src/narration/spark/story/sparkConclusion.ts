@@ -1,6 +1,7 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import type { KeyStepSubjects } from '../../../engine/scenario/scenario.ts'
 import { distinctItems, maxOverItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { SparkConfig } from '../../../protocols/spark/config.ts'
@@ -37,6 +38,10 @@ import { formatCacheAndShuffleFileCounts, formatRddName, formatRddPartition } fr
 
 export type FinishedSparkRun = FinishedRun<SparkNodeState, SparkConfig, SparkFact>
 
+interface AboutPartition {
+  readonly partition?: { readonly rdd: number }
+}
+
 const MAX_VALUE_CHARACTERS = 30
 const PROGRAM_DEFINITION = ['submit', 'config.program', 'config.files', 'config.recording']
 /** How Spark recovers from a lost message, by the kinds of message. */
@@ -59,6 +64,12 @@ export function summarizeSparkTasks({ end }: FinishedSparkRun) {
     uncached: computed.filter(({ recomputed }) => recomputed === 'notCached'),
     rewrittenFiles: files.length - new Set(files).size,
   }
+}
+
+/** The figure keeps the RDD of a key step in view. It finds the RDD by its name, as it does for a written key step. */
+export function subjectsOfRdd({ end }: FinishedSparkRun, partition: { rdd: number } | undefined): KeyStepSubjects {
+  const name = partition && sparkDriverOf(end).rdds[partition.rdd]?.name
+  return name ? { parts: [name] } : {}
 }
 
 export function concludeSparkRun(run: FinishedSparkRun): Conclusion {
@@ -116,7 +127,7 @@ export function describeSparkResult({ end }: FinishedSparkRun): string {
   return `${subject} returns ${shown.length > MAX_VALUE_CHARACTERS ? 'its result' : shown}`
 }
 
-function explainFinishedProgram(run: FinishedSparkRun): Pick<Conclusion, 'says' | 'claims'> {
+function explainFinishedProgram(run: FinishedSparkRun): Omit<Conclusion, 'kind'> {
   const driver = sparkDriverOf(run.end)
   const same = `program returns the same ${returnedSparkResults(driver).length === 1 ? 'result' : 'results'}`
   const isSame = (other: FinishedSparkRun) => areEqualAsJson(sparkDriverOf(other.end).results, driver.results)
@@ -132,13 +143,14 @@ function explainFinishedProgram(run: FinishedSparkRun): Pick<Conclusion, 'says' 
     }
   const [resized, edited] = [findSetting('config.executors'), findSetting('config.program')]
   const fault = findFaultSurvivedByJob(run)
-  const mechanism = fault && (explainRecovery(run, fault) ?? explainWaitOfJob(run, fault, SPARK_RECOVERIES))
+  const recovery = fault && explainRecovery(run, fault)
+  const mechanism = fault && (recovery ?? explainWaitOfJob(run, fault, SPARK_RECOVERIES))
   const outcome = run.original && isSame(run.original) ? same : describeSparkResult(run)
   const isCausedByUser = listCauses(run)[0]?.change.isByUser
   const harmless = isCausedByUser ? undefined : describeHarmlessFault(run, outcome)
   if (harmless) return harmless
   if (mechanism && (fault.change.isByUser || !(resized || edited)))
-    return describeCostOfFault(run, fault, outcome, mechanism)
+    return { ...describeCostOfFault(run, fault, outcome, mechanism), subjects: subjectsOfRdd(run, recovery?.partition) }
   if (resized && !edited) {
     const count = Object.keys(driver.executors).length
     const mostTasks = maxOverItems(driver.stages, ({ partitions }) => partitions.length)
@@ -153,14 +165,15 @@ function explainFinishedProgram(run: FinishedSparkRun): Pick<Conclusion, 'says' 
   }
   if (run.changes.some(({ action }) => action.do !== 'submit') && !edited)
     return { says: say`${compareWith(undefined)} after ${formatJobEnd(run)}.` }
-  return { says: say`${compareWith(edited?.repeated)}. ${explainDataFlow(run)}.` }
+  const { says, partition } = explainDataFlow(run)
+  return { says: say`${compareWith(edited?.repeated)}. ${says}.`, subjects: subjectsOfRdd(run, partition) }
 }
 
 /** Says which work the program repeated, because a fault made the driver mark an executor lost. */
 function explainRecovery(
   run: FinishedSparkRun,
   experiment: FinishedSparkRun['experiments'][number],
-): JobMechanism | undefined {
+): (JobMechanism & AboutPartition) | undefined {
   const losses = listAffectedSteps(run, experiment).filter(({ milestone }) => milestone?.kind === 'executorLost')
   const [step] = losses
   if (step === undefined) return undefined
@@ -172,11 +185,12 @@ function explainRecovery(
   const files = Math.max(0, now.rewrittenFiles - without.rewrittenFiles)
   const interrupted = now.launched.length - now.done.length - (without.launched.length - without.done.length)
   const { rdds, executors } = sparkDriverOf(run.end)
-  const because = (says: Sentence) => ({ says, step })
+  const because = (says: Sentence, partition?: { rdd: number }) => ({ says, step, partition })
   const [first] = restored
   if (first && restored.length + files === 1)
     return because(
       say`Spark lost the cached ${formatRddPartition(rdds[first.rdd] as Rdd, first.partition)}, so ${nodeInSentence(first.executor)} followed the lineage and recomputed ${without.restored.length === 0 ? 'only ' : ''}that partition`,
+      first,
     )
   const data = formatCacheAndShuffleFileCounts(restored.length, files)
   if (data !== '')
@@ -192,7 +206,7 @@ function explainRecovery(
 }
 
 /** Names the feature of the program that decides how much work its tasks do. */
-function explainDataFlow(run: FinishedSparkRun): string {
+function explainDataFlow(run: FinishedSparkRun): { says: string } & AboutPartition {
   const { rdds, stages } = sparkDriverOf(run.end)
   const { done, uncached } = summarizeSparkTasks(run)
   const nameOf = ({ rdd }: { rdd: number }) => formatRddName(rdds[rdd] as Rdd)
@@ -203,14 +217,26 @@ function explainDataFlow(run: FinishedSparkRun): string {
       ({ operation, dependencies }) => operation.startsWith('sortBy') && dependencies[0]?.parent === repeated.rdd,
     )
     if (isSortInput)
-      return 'Spark computed the input of the sort more than once, because a sort first samples its keys and nothing was cached'
+      return {
+        says: 'Spark computed the input of the sort more than once, because a sort first samples its keys and nothing was cached',
+      }
     const isReadAgain = uncached.some(({ rdd }) => rdds[rdd]?.operation === 'textFile')
-    return `Spark ${isReadAgain ? 'read the file again and ' : ''}ran ${formatCount(times, 'task')} that recomputed ${nameOf(repeated)}, because it keeps no RDD in memory without cache()`
+    return {
+      partition: repeated,
+      says: `Spark ${isReadAgain ? 'read the file again and ' : ''}ran ${formatCount(times, 'task')} that recomputed ${nameOf(repeated)}, because it keeps no RDD in memory without cache()`,
+    }
   }
   const reads = done.flatMap((task) => findCachedInputOfTask(task) ?? [])
-  if (reads[0]) return `Spark computed ${nameOf(reads[0])} only once, because cache() kept it in memory for later tasks`
+  if (reads[0])
+    return {
+      partition: reads[0],
+      says: `Spark computed ${nameOf(reads[0])} only once, because cache() kept it in memory for later tasks`,
+    }
   const shuffles = new Set(stages.flatMap(({ shuffle }) => shuffle ?? [])).size
-  return shuffles === 0
-    ? 'Spark needed no shuffle, because all dependencies are narrow: each task computes its partition on its own'
-    : `Spark needed ${formatCount(shuffles, 'shuffle')}, because a wide dependency must bring together records from several partitions, which ends a stage`
+  return {
+    says:
+      shuffles === 0
+        ? 'Spark needed no shuffle, because all dependencies are narrow: each task computes its partition on its own'
+        : `Spark needed ${formatCount(shuffles, 'shuffle')}, because a wide dependency must bring together records from several partitions, which ends a stage`,
+  }
 }

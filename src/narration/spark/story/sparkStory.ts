@@ -22,6 +22,7 @@ import {
 } from '../../story/jobFaults.ts'
 import type { LabStory, StoryStep } from '../../story/labStory.ts'
 import { createStartStep } from '../../story/storyParts.ts'
+import { findRecomputedPartitions } from '../executorSentences.ts'
 import { formatCacheAndShuffleFileCounts } from '../phrases.ts'
 import { findStuckSparkWork } from '../stuckWork.ts'
 import {
@@ -29,6 +30,7 @@ import {
   describeSparkResult,
   type FinishedSparkRun,
   SPARK_RECOVERIES,
+  subjectsOfRdd,
   summarizeSparkTasks,
 } from './sparkConclusion.ts'
 
@@ -100,7 +102,10 @@ function describeMilestone(run: FinishedSparkRun, { kind, args, step, label }: R
     kind === 'executorLost'
       ? describeExecutorLoss(run, String(args[0]), step)
       : say`${event.notes.find(({ says }) => says)?.says ?? label}.${describeUnnoticedLoss(run, step)}${kind === 'stageDone' ? describeCombining(run, step) : ''}`
-  return [{ step, label: SHORT_LABELS[kind] ?? label, headline }]
+  const task = run.facts('taskComputed')?.find((found) => found.step.index === step)?.fact.report.task
+  const recomputed = task && findRecomputedPartitions(task)
+  const subjects = subjectsOfRdd(run, recomputed?.lost ?? recomputed?.uncached)
+  return [{ step, label: SHORT_LABELS[kind] ?? label, headline, subjects }]
 }
 
 /** Returns the step that repeats the message that the user dropped last. */
