@@ -1,8 +1,7 @@
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { TONES } from '../../scene/graphics/tones.ts'
 import type { LegendEntry } from '../lab.ts'
-import styles from './components/figure.module.css'
-import { IdDigitRow } from './components/IdDigitRow.tsx'
-import { OverlayHopArrows } from './components/OverlayHopArrows.tsx'
+import { IdDigitRow, OVERLAY_PAINTS, OverlayHopArrows } from './components/overlayMarks.tsx'
 import { svgDiamondPath } from './layout/curves.ts'
 import { compareIdDigitsWithKey } from './layout/digitBoxes.ts'
 
@@ -20,8 +19,8 @@ const drawDigits = (marks: 'prefix' | 'difference', digitBits: number, id: DhtId
 /** The legend entries for all three kinds of figure: zones, ring and tree. */
 export const overlayLegend: readonly LegendEntry[] = [
   {
-    drawing: [styles.neighbors, styles.given, styles.vacant].map((look, i) => (
-      <rect key={i} className={look} x={2 + 21 * i} y={5} width={18} height={22} />
+    drawing: [OVERLAY_PAINTS.neighbors, OVERLAY_PAINTS.given, OVERLAY_PAINTS.vacant].map((look, i) => (
+      <rect key={i} {...look} x={2 + 21 * i} y={5} width={18} height={22} />
     )),
     name: 'Zones',
     meaning:
@@ -40,8 +39,8 @@ export const overlayLegend: readonly LegendEntry[] = [
   {
     drawing: (
       <>
-        <rect className={styles.evenArc} x={2} y={9} width={60} height={14} />
-        <rect className={styles.leafArc} x={14} y={14} width={36} height={4} />
+        <rect fill="var(--band-a)" x={2} y={9} width={60} height={14} />
+        <rect fill={TONES.plain.line} x={14} y={14} width={36} height={4} />
       </>
     ),
     name: 'Ring',
@@ -56,8 +55,8 @@ export const overlayLegend: readonly LegendEntry[] = [
   {
     drawing: (
       <>
-        <path className={styles.stored} d={svgDiamondPath({ x: 18, y: 16 }, 8)} />
-        <path className={styles.pointer} d={svgDiamondPath({ x: 46, y: 16 }, 7)} />
+        <path {...OVERLAY_PAINTS.stored} d={svgDiamondPath({ x: 18, y: 16 }, 8)} />
+        <path {...OVERLAY_PAINTS.pointer} d={svgDiamondPath({ x: 46, y: 16 }, 7)} />
       </>
     ),
     name: 'Diamonds',

@@ -1,16 +1,16 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { xorDistance } from '../../../protocols/overlays/kademlia/buckets.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
+import { SmallFigureText } from '../../../ui/marks/FigureText.tsx'
 import { compareIdDigitsWithKey } from '../layout/digitBoxes.ts'
 import type { IdTreeLayout } from '../layout/idTree.ts'
 import type { OverlayRequestPanelProps } from '../layout/overlayLayout.ts'
 import { estimateDhtTextWidth } from '../layout/overlayLayout.ts'
 import { KADEMLIA_CANDIDATE_LABELS } from '../model/progressTable.ts'
 import { formatRequestTarget } from '../model/requestProgress.ts'
-import { DhtFigureText } from './DhtFigureText.tsx'
-import { IdDigitRow } from './IdDigitRow.tsx'
+import { IdDigitRow } from './overlayMarks.tsx'
 
-const TONES = { heard: 'faint', asked: 'ofMessage', answered: 'plain', silent: 'failed' } as const
+const STATUS_TONES = { heard: 'muted', asked: 'message', answered: 'plain', silent: 'failed' } as const
 
 /**
  * Shows, beside each candidate of a lookup, the bits that differ from the key, the XOR distance, and the query status.
@@ -47,15 +47,9 @@ export function KademliaXorDistancePanel({
   const best = candidates.filter(({ status }) => status !== 'silent').slice(0, k)
   return (
     <>
-      <DhtFigureText x={box.x - 8} y={box.y} anchor="end" tone="ofKey">
-        {formatRequestTarget(request)}
-      </DhtFigureText>
+      <SmallFigureText x={box.x - 8} y={box.y} anchor="end" tone="key" text={formatRequestTarget(request)} />
       {row(key, box.y, 'prefix')}
-      {distanceWidth > 0 && (
-        <DhtFigureText x={distanceX} y={box.y} anchor="end" tone="faint">
-          XOR
-        </DhtFigureText>
-      )}
+      {distanceWidth > 0 && <SmallFigureText x={distanceX} y={box.y} anchor="end" tone="muted" text="XOR" />}
       {candidates.map((candidate) => {
         const y = tree.leaves.get(candidate.id)?.y
         if (y === undefined) return null
@@ -63,14 +57,21 @@ export function KademliaXorDistancePanel({
           <g key={candidate.id} data-candidate={candidate.id}>
             {row(candidate.id, y, 'difference')}
             {distanceWidth > 0 && (
-              <DhtFigureText x={distanceX} y={y} anchor="end" tone={best.includes(candidate) ? 'strong' : 'faint'}>
-                {xorDistance(candidate.id, key)}
-              </DhtFigureText>
+              <SmallFigureText
+                x={distanceX}
+                y={y}
+                anchor="end"
+                tone={best.includes(candidate) ? 'strong' : 'muted'}
+                text={xorDistance(candidate.id, key)}
+              />
             )}
             {statusWidth > 0 && (
-              <DhtFigureText x={distanceX + 9} y={y} tone={TONES[candidate.status]}>
-                {candidate.id === origin ? 'origin' : KADEMLIA_CANDIDATE_LABELS[candidate.status]}
-              </DhtFigureText>
+              <SmallFigureText
+                x={distanceX + 9}
+                y={y}
+                tone={STATUS_TONES[candidate.status]}
+                text={candidate.id === origin ? 'origin' : KADEMLIA_CANDIDATE_LABELS[candidate.status]}
+              />
             )}
           </g>
         )

@@ -4,10 +4,17 @@ import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
 import { COORDINATE_SPACE_WIDTH, idToTorusPoint, zoneContains } from '../../../protocols/overlays/can/zones.ts'
 import type { OverlayNodeState } from '../../../protocols/overlays/peer.ts'
 import { getKeysStoredOnOverlayNode } from '../../../protocols/overlays/peer.ts'
-import { type PixelRect, type Point, rectContains } from '../../../scene/graphics/geometry.ts'
+import {
+  type PixelRect,
+  type Point,
+  rectCenter,
+  rectCenteredAt,
+  rectContains,
+} from '../../../scene/graphics/geometry.ts'
+import { LabelPlacer } from '../../../scene/graphics/labelPlacer.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
-import type { CenteredRect } from './overlayLayout.ts'
-import { DHT_FIGURE_LINE_HEIGHT, estimateDhtTextWidth } from './overlayLayout.ts'
+import { isRequestTargetAKey } from '../model/requestProgress.ts'
+import { estimateDhtTextWidth } from './overlayLayout.ts'
 import { canPointToPixels } from './torus.ts'
 
 export interface CanKeyPosition {
@@ -39,30 +46,29 @@ export function layOutCanKeys(
   })
 }
 
-/** Returns the positions of the key labels. A key gets no label if there is no free space in its zone. */
-export function layOutCanKeyLabels(
-  spots: readonly CanKeyPosition[],
-  zones: readonly PixelRect[],
-  covered: readonly CenteredRect[],
-): CanKeyPosition[] {
-  const taken = [...covered, ...spots.map(({ at }) => ({ at, width: 12, height: 12 }))]
-  return (spots.length > MAX_LABELED_KEYS ? [] : spots).flatMap(({ key, at: { x, y } }) => {
+/** Returns the keys to draw. A key gets no label if there is no free space in its zone. */
+export function layOutCanKeyMarkers(
+  { request }: OverlayViewModel,
+  { spots, tiles }: { spots: readonly CanKeyPosition[]; tiles: readonly { box: PixelRect }[] },
+  showsStored: boolean | undefined,
+  covered: readonly PixelRect[],
+) {
+  const keys = spots.filter(({ key }) => showsStored || key === request?.task.key)
+  const placer = new LabelPlacer([...covered, ...keys.map(({ at }) => rectCenteredAt(at, 12))])
+  return keys.map(({ key, at }) => {
+    const isKey = key !== request?.task.key || isRequestTargetAKey(request)
+    const zone = isKey && keys.length <= MAX_LABELED_KEYS && tiles.findLast(({ box }) => rectContains(box, at))?.box
+    if (!zone) return { key, at }
+    const { x, y } = at
     const width = estimateDhtTextWidth(key)
-    const zone = zones.findLast((box) => rectContains(box, { x, y }))
-    if (zone === undefined) return []
-    const isFree = (one: Point) =>
-      [-width / 2 - 2, width / 2 + 2].every((side) => rectContains(zone, { x: one.x + side, y: one.y - 6 })) &&
-      taken.every(
-        (other) =>
-          Math.abs(other.at.x - one.x) > (other.width + width) / 2 ||
-          Math.abs(other.at.y - one.y) > other.height / 2 + 6,
-      )
-    const at = [
-      { x: x + width / 2 + 9, y },
-      { x, y: y - 16 },
-      { x: x - width / 2 - 9, y },
-    ].find(isFree)
-    if (at) taken.push({ at, width, height: DHT_FIGURE_LINE_HEIGHT })
-    return at ? { key, at } : []
+    const label = placer.place(
+      [
+        { x: x + width / 2 + 9, y },
+        { x, y: y - 16 },
+        { x: x - width / 2 - 9, y },
+      ].map((center) => rectCenteredAt(center, width, 13)),
+      (rect) => [-2, width + 2].every((side) => rectContains(zone, { x: rect.x + side, y: rect.y })),
+    )
+    return { key, at, label: label && rectCenter(label) }
   })
 }

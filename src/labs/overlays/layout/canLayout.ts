@@ -39,7 +39,11 @@ export interface CanZoneRectangle {
 }
 
 export interface CanLayout extends DhtFigureLayout {
+  readonly kind: 'can'
   readonly square: PixelRect
+  readonly panel: PixelRect | undefined
+  /** The area beside the square, for a note and for nodes that have no zone in the square. */
+  readonly margin: PixelRect
   readonly spots: readonly CanKeyPosition[]
   /** The third and fourth coordinates of the 2-D slice that is drawn. */
   readonly slice: readonly number[]
@@ -61,13 +65,10 @@ export const getCanZones = (state: OverlayNodeState | undefined): readonly CanZo
 export const isZoneInDrawnPlane = ({ low, high }: CanZone, slice: readonly number[]): boolean =>
   slice.every((at, i) => at >= (low[i + 2] as number) && at < (high[i + 2] as number))
 
-/**
- * Lays out CAN's zones, nodes and keys.
- *
- * @param margin The area beside the square, for nodes that have no zone in the square.
- */
-export function layOutCanFigure(picture: OverlayViewModel, square: PixelRect, margin: PixelRect): CanLayout {
+/** Lays out CAN's zones, nodes and keys. */
+export function layOutCanFigure(picture: OverlayViewModel, bounds: PixelRect): CanLayout {
   const { frame, ids, allIds, featured, request, rules } = picture
+  const { square, panel, margin } = getCanFigureAreas(bounds, rules.dimensions)
   const slice = chooseSlice(picture)
   const tiles = sort(
     ids.flatMap((id) =>
@@ -99,7 +100,11 @@ export function layOutCanFigure(picture: OverlayViewModel, square: PixelRect, ma
   })
   const beside = layOutInMargin(outside, margin)
   return {
+    kind: 'can',
+    figure: square,
     square,
+    panel,
+    margin,
     slice,
     tiles,
     spots: layOutCanKeys(picture, square, tiles),
@@ -190,10 +195,7 @@ function layOutInMargin(ids: readonly DhtId[], margin: PixelRect): OverlayNodeSh
 export const CAN_BORDER_WIDTH = 21
 
 /** Divides the available space into the square, the distance panel and the margin. */
-export function getCanFigureAreas(
-  bounds: PixelRect,
-  dimensions: number,
-): { square: PixelRect; panel: PixelRect | undefined; margin: PixelRect } {
+function getCanFigureAreas(bounds: PixelRect, dimensions: number) {
   const { x, y, width, height } = bounds
   const around = CAN_BORDER_WIDTH + 22
   const top = y + CAN_BORDER_WIDTH + (dimensions > 2 ? DHT_FIGURE_LINE_HEIGHT + 4 : 2)

@@ -13,7 +13,7 @@ import type { DhtFigureLayout, OverlayNodeShape } from './overlayLayout.ts'
 import { createOverlayNodeShape, DHT_FIGURE_NARROW_BREAKPOINT } from './overlayLayout.ts'
 
 /** The part of the tree that one k-bucket of the focused node covers. */
-export interface KademliaBucketArea {
+interface KademliaBucketArea {
   readonly bucket: number
   readonly box: PixelRect
   /** The number of live contacts in the bucket. */
@@ -24,6 +24,11 @@ export interface KademliaBucketArea {
 }
 
 export interface KademliaLayout extends DhtFigureLayout {
+  readonly kind: 'kademlia'
+  /** The area of the ID bits. Its first line is level with the heading. */
+  readonly panel: PixelRect
+  /** The width that a bucket's label has on the left of the tree. */
+  readonly labelWidth: number
   readonly tree: IdTreeLayout
   readonly bands: readonly KademliaBucketArea[]
 }
@@ -31,20 +36,17 @@ export interface KademliaLayout extends DhtFigureLayout {
 /** The x coordinates of the tree's root, of its leaves, and of the right edge of the message area. */
 type KademliaColumns = readonly [root: number, leaf: number, end: number]
 
-/**
- * Lays out Kademlia's tree of IDs and the k-buckets.
- *
- * @param pitch The minimum height of a row.
- */
-export function layOutKademlia(
-  picture: OverlayViewModel,
-  bounds: PixelRect,
-  [root, leaf, end]: KademliaColumns,
-  pitch = 18,
-): KademliaLayout {
+/** The height of the heading above the tree. */
+const HEADER_HEIGHT = 28
+const MIN_ROW_HEIGHT = 18
+
+/** Lays out Kademlia's tree of IDs and the k-buckets. */
+export function layOutKademlia(picture: OverlayViewModel, area: PixelRect): KademliaLayout {
+  const [root, leaf, end] = getKademliaColumnBoundaries(area)
+  const bounds = { ...area, y: area.y + HEADER_HEIGHT, height: area.height - HEADER_HEIGHT }
   const { frame, rules, focusedNode, request, ids } = picture
   const { buckets } = picture.after as KademliaNodeState
-  const rows = chooseRows(picture, Math.max(2, Math.floor(bounds.height / pitch)))
+  const rows = chooseRows(picture, Math.max(2, Math.floor(bounds.height / MIN_ROW_HEIGHT)))
   const box = { x: root, y: bounds.y, width: leaf - root, height: Math.min(bounds.height, rows.length * 56) }
   const tree = layOutIdTree(
     rows,
@@ -76,6 +78,10 @@ export function layOutKademlia(
     }
   })
   return {
+    kind: 'kademlia',
+    figure: { ...bounds, width: end - area.x },
+    panel: { ...area, x: end, y: area.y + HEADER_HEIGHT / 2 - 2, width: area.x + area.width - end },
+    labelWidth: root - area.x - 10,
     tree,
     bands,
     marks,
@@ -111,7 +117,7 @@ function chooseRows({ allIds, featured, after, frame }: OverlayViewModel, maxRow
 /**
  * Returns the boundaries between the columns. From left to right, these are bucket labels, tree, messages and ID bits.
  */
-export function getKademliaColumnBoundaries({ x, width }: PixelRect): KademliaColumns {
+function getKademliaColumnBoundaries({ x, width }: PixelRect): KademliaColumns {
   if (width < DHT_FIGURE_NARROW_BREAKPOINT) return [x + 78, x + width * 0.46, x + width - 48]
   return width < 780 ? [x + 84, x + width * 0.39, x + width * 0.66] : [x + 170, x + width * 0.43, x + width * 0.665]
 }

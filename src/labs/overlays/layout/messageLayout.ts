@@ -1,14 +1,22 @@
 import { Frame } from '../../../engine/record/frame.ts'
 import { kindOfHandlerInput } from '../../../engine/run/stableNamesOfSteps.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DhtRequestTimeout } from '../../../protocols/dht/pendingRequests.ts'
 import type { OverlayMessage } from '../../../protocols/overlays/messages.ts'
 import { formatOverlayMessage, formatShortOverlayMessage } from '../../../protocols/overlays/messages.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { type BezierCurve, distance, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import {
+  type BezierCurve,
+  distance,
+  type PixelRect,
+  type Point,
+  rectCenter,
+  rectCenteredAt,
+} from '../../../scene/graphics/geometry.ts'
+import { LabelPlacer } from '../../../scene/graphics/labelPlacer.ts'
 import {
   candidatePositionsAlongPaths,
-  convertMessagesToScreenPixels,
   DEFAULT_LABEL_POSITIONS_ON_PATH,
   MESSAGE_LABEL_DIMENSIONS,
   type MessageDrawingModel,
@@ -19,7 +27,7 @@ import { type MessageTravelPath, pointOnTravelPath, travelPathToSvg } from '../.
 import { messagesByImportance, type VisibleMessage } from '../../../scene/visibleMessages.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import type { OverlayFrame } from '../typedRun.ts'
-import type { CenteredRect, DhtFigureLayout, OverlayNodeShape } from './overlayLayout.ts'
+import type { DhtFigureLayout, OverlayNodeShape } from './overlayLayout.ts'
 
 /** The numbered arrow for one hop of a query. */
 export interface OverlayHopArrowShape {
@@ -41,32 +49,27 @@ const MAX_AVOIDED_POINTS = 6
 
 export function layOutOverlayHops({ request }: OverlayViewModel, layout: DhtFigureLayout): OverlayHopArrowShape[] {
   const ends = (request?.hops ?? []).map(({ id }) => layout.marks.get(id))
-  const taken = getObstacles(layout)
+  const placer = new LabelPlacer(listRectsOfNodesAndHops(layout, []))
   return ends.flatMap((to, number) => {
     const from = ends[number - 1]
     if (from === undefined || to === undefined || number < ends.length - MAX_DRAWN_ITEMS) return []
     const path = layout.pathBetween(from, to, 0)
-    const at = [0.42, 0.3, 0.6]
-      .map((t) => pointOnTravelPath(path, t))
-      .find(
-        (point) =>
-          distance(point, pointOnTravelPath(path, 1)) > HOP_NUMBER_CIRCLE_RADIUS + 6 &&
-          taken.every((item) => distance(item.at, point) > item.radius + HOP_NUMBER_CIRCLE_RADIUS),
-      )
-    if (at) taken.push({ at, radius: HOP_NUMBER_CIRCLE_RADIUS })
-    return { number, path: travelPathToSvg(path), at }
+    const end = pointOnTravelPath(path, 1)
+    const circle = placer.place(
+      [0.42, 0.3, 0.6].map((t) => rectCenteredAt(pointOnTravelPath(path, t), 2 * HOP_NUMBER_CIRCLE_RADIUS)),
+      (rect) => distance(rectCenter(rect), end) > HOP_NUMBER_CIRCLE_RADIUS + 6,
+    )
+    return { number, path: travelPathToSvg(path), at: circle && rectCenter(circle) }
   })
 }
 
-/** Returns the nodes as circular obstacles. A pill-shaped node is approximated by a row of circles. */
-function getObstacles({ marks }: DhtFigureLayout): { at: Point; radius: number }[] {
-  return [...marks.values()].flatMap(({ at, width, height }) =>
-    (width > height ? [-1, -0.5, 0, 0.5, 1] : [0]).map((side) => ({
-      at: { x: at.x + (side * (width - height)) / 2, y: at.y },
-      radius: height / 2,
-    })),
-  )
-}
+export const listRectsOfNodesAndHops = (
+  { marks }: DhtFigureLayout,
+  hops: readonly OverlayHopArrowShape[],
+): PixelRect[] => [
+  ...Array.from(marks.values(), ({ at, width, height }) => rectCenteredAt(at, width, height)),
+  ...hops.flatMap(({ at }) => (at ? rectCenteredAt(at, 2 * HOP_NUMBER_CIRCLE_RADIUS) : [])),
+]
 
 /** A key step draws the messages that it is about. For a timeout, that is the request that got no reply. */
 export function listMessagesOfKeyStep(frame: OverlayFrame): VisibleMessage[] {
@@ -76,7 +79,7 @@ export function listMessagesOfKeyStep(frame: OverlayFrame): VisibleMessage[] {
     timer?.kind === 'timeout' &&
     recording.messages.findLast(
       ({ from, lost, endStep, message }) =>
-        lost && endStep < cursor && from === last?.node && Object(message).request === timer.request,
+        lost && endStep < cursor && from === last?.node && fieldsOf(message).request === timer.request,
     )
   const retry = last?.sent.length === 1 ? last.sent : []
   const shown = messagesByImportance(
@@ -99,12 +102,11 @@ export function listMessagesOfKeyStep(frame: OverlayFrame): VisibleMessage[] {
   return subjects.length > 0 ? shown.filter((one) => subjects.includes(one) || isParallel(one)) : shown
 }
 
-/** Lays out the in-flight messages in screen pixels. The most important message comes last. */
+/** Lays out the in-flight messages. The most important message comes last. */
 export function layOutOverlayMessages(
   { frame }: OverlayViewModel,
   layout: DhtFigureLayout,
   hops: readonly OverlayHopArrowShape[],
-  zoom: number,
   isKeyStep = false,
 ): MessageDrawingModel<MessageTravelPath>[] {
   const routes = (isKeyStep ? listMessagesOfKeyStep(frame) : messagesByImportance(frame))
@@ -132,38 +134,17 @@ export function layOutOverlayMessages(
   const isRepeated = (route: MessageWithCandidatePositions<MessageTravelPath>) =>
     labeled.length > MAX_LABELED_MESSAGES && labeled.find(({ label }) => label === route.label) !== route
   const { x, y, width, height } = layout.area
-  const messages = placeMessages(
+  return placeMessages(
     routes.map((route) => (isRepeated(route) ? { ...route, small: true } : route)),
     {
       obstacles: [
-        ...[...layout.marks.values()].map(({ at, width, height }) => rectCenteredAt(at, width, height)),
+        ...listRectsOfNodesAndHops(layout, hops),
         ...(layout.spots ?? []).slice(0, MAX_AVOIDED_POINTS).map(({ at }) => rectCenteredAt(at, 8)),
-        ...hops.flatMap(({ at }) => (at ? rectCenteredAt(at, 2 * HOP_NUMBER_CIRCLE_RADIUS) : [])),
       ],
       area: { left: x - 2, right: x + width + 2, top: y - 2, bottom: y + height + 2 },
       maxLabels: MAX_LABELED_MESSAGES,
     },
   )
-  return convertMessagesToScreenPixels(messages, zoom)
-}
-
-/** Returns the boxes that hop numbers and messages cover, in pixels before zoom. */
-export function getBoxesCoveredByMessages(
-  hops: readonly OverlayHopArrowShape[],
-  messages: readonly MessageDrawingModel<MessageTravelPath>[],
-  zoom: number,
-): CenteredRect[] {
-  const disc = { width: 2 * HOP_NUMBER_CIRCLE_RADIUS, height: 2 * HOP_NUMBER_CIRCLE_RADIUS }
-  return [
-    ...hops.flatMap(({ at }) => (at ? { at, ...disc } : [])),
-    ...messages.map(({ curve, rest, small, width }) => {
-      const { x, y } = pointOnTravelPath(curve, rest)
-      return {
-        at: { x: x / zoom, y: y / zoom },
-        ...(small ? disc : { width: width / zoom, height: MESSAGE_LABEL_DIMENSIONS.height }),
-      }
-    }),
-  ]
 }
 
 /**

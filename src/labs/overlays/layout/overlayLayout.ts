@@ -1,14 +1,14 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { OverlaySettings } from '../../../protocols/overlays/settings.ts'
+import type { Size } from '../../../scene/graphics/figureSpace.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { BezierCurve, PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import type { WraparoundCurve } from '../../../scene/graphics/travelPath.ts'
-import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import type { OverlayRequestProgress } from '../model/requestProgress.ts'
 
 /** A rectangle, given by its center and its size. */
-export interface CenteredRect extends ElementSize {
+export interface CenteredRect extends Size {
   readonly at: Point
 }
 
@@ -20,11 +20,13 @@ export interface OverlayNodeShape extends CenteredRect {
   readonly isUnknown?: boolean
 }
 
-/** The layout data that the CAN, prefix and Kademlia figures share. Lengths are in pixels before zoom. */
+/** The layout data that the CAN, prefix and Kademlia figures share. */
 export interface DhtFigureLayout {
   readonly marks: ReadonlyMap<DhtId, OverlayNodeShape>
   /** Points that message labels must not cover, the most important first. */
   readonly spots?: readonly { readonly at: Point }[]
+  /** The area of the figure without its panels. */
+  readonly figure: PixelRect
   /** The area in which message labels may be placed. */
   readonly area: PixelRect
   /**
@@ -51,7 +53,7 @@ export interface OverlayRequestPanelProps {
 }
 
 /** The smallest font size in a figure and its line height, in pixels. */
-export const DHT_FIGURE_FONT_SIZE = 13
+const DHT_FIGURE_FONT_SIZE = 13
 export const DHT_FIGURE_LINE_HEIGHT = 19
 
 /** Below this width, the explanatory panels go below the figure instead of beside it. */

@@ -16,6 +16,10 @@ import type { DhtFigureLayout, OverlayNodeShape } from './overlayLayout.ts'
 import { createOverlayNodeShape, DHT_FIGURE_NARROW_BREAKPOINT, shrinkOverlappingNodes } from './overlayLayout.ts'
 
 export interface PrefixRoutingRingLayout extends DhtFigureLayout {
+  readonly kind: 'prefix'
+  readonly table: PixelRect
+  /** The area for the path of a request. If it is also the table's area, the path replaces the table. */
+  readonly hopList: PixelRect | undefined
   readonly ring: RingLayout
   /**
    * Maps an ID to its drawn position on the ring. Nodes that would touch are moved apart, and the IDs between them
@@ -26,25 +30,26 @@ export interface PrefixRoutingRingLayout extends DhtFigureLayout {
   readonly crowd: readonly DhtId[]
 }
 
-/**
- * Lays out the nodes of Pastry or Tapestry on a ring.
- *
- * @param inset The margin around the ring, in pixels.
- */
+/** The margin around the ring. */
+const INSET = 36
+
+/** Lays out the nodes of Pastry or Tapestry on a ring. */
 export function layOutPrefixRoutingRing(
-  { allIds, ids, featured, rules, frame, focusedNode, request }: OverlayViewModel,
-  bounds: PixelRect,
-  inset = 36,
+  { allIds, ids, featured, rules, frame, focusedNode, request, chosen, focus }: OverlayViewModel,
+  area: PixelRect,
 ): PrefixRoutingRingLayout {
+  const { ring: bounds, table, way } = getPrefixRoutingFigureAreas(area)
+  const isAboutTable =
+    chosen !== undefined || focus.changes.some(({ field }) => field === 'table' || field === 'leaves')
   const size = 2 ** rules.bits
   const isLong = rules.bits > 16
-  const radius = Math.max(30, Math.min(bounds.width - (isLong ? 36 : 0), bounds.height) / 2 - inset)
+  const radius = Math.max(30, Math.min(bounds.width - (isLong ? 36 : 0), bounds.height) / 2 - INSET)
   const ring = { centre: rectCenter(bounds), radius, size }
   const height = radius >= 135 && allIds.length <= 20 && size <= 1024 ? 30 : 22
   const gap =
     ((createOverlayNodeShape(allIds.at(-1) as DhtId, ring.centre, height).width + 4) / (2 * Math.PI * radius)) * size
   const allNodesFit = gap * allIds.length <= size
-  const spread = allNodesFit ? createSpreadFunction(allIds, gap, size) : (id: number) => id
+  const spread = allNodesFit ? createRingSpreader(allIds, gap, size) : (id: number) => id
   const spotOf = (id: DhtId) => ringPointAtId(ring, spread(id))
   const messageEndpoints = listMessageEndpoints(frame.inFlight)
   // The nodes that are labeled with their ID. On a crowded ring with long IDs, only one node is labeled, because more
@@ -57,6 +62,10 @@ export function layOutPrefixRoutingRing(
     })),
   )
   return {
+    kind: 'prefix',
+    figure: rectCenteredAt(ring.centre, 2 * radius + INSET),
+    table,
+    hopList: isAboutTable && way === table ? undefined : way,
     ring,
     spread,
     marks,
@@ -87,7 +96,7 @@ export function layOutPrefixRoutingRing(
 const ROUNDS = 120
 
 /** Pushes adjacent nodes on a circle apart until they are `gap` apart. Returns the mapping from ID to position. */
-function createSpreadFunction(sorted: readonly DhtId[], gap: number, size: number): (id: number) => number {
+export function createRingSpreader(sorted: readonly DhtId[], gap: number, size: number): (id: number) => number {
   const { length } = sorted
   const around = (list: readonly number[], i: number) => (list.at(i % length) as number) + Math.floor(i / length) * size
   let positions = sorted
@@ -107,7 +116,7 @@ function createSpreadFunction(sorted: readonly DhtId[], gap: number, size: numbe
  * Divides the available space into the ring, the routing table and the query path. If space is short, the table and the
  * path share one box.
  */
-export function getPrefixRoutingFigureAreas(bounds: PixelRect): { ring: PixelRect; table: PixelRect; way: PixelRect } {
+function getPrefixRoutingFigureAreas(bounds: PixelRect) {
   const { x, y, width, height } = bounds
   if (width < DHT_FIGURE_NARROW_BREAKPOINT && height > width * 0.7) {
     const under = { x, y: y + height - 136, width, height: 136 }

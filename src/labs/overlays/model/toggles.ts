@@ -1,10 +1,8 @@
 import type { OverlayName } from '../../../protocols/overlays/config.ts'
 import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
 
-/** Says which View options are on. `contacts` shows the nodes that the focused node knows. */
-export type DhtToggleValues = Readonly<Record<'contacts' | 'keys' | 'route' | 'messages', boolean>>
-
-type DhtToggle = FigureToggle<keyof DhtToggleValues>
+/** `contacts` shows the nodes that the focused node knows. */
+type DhtToggle = FigureToggle<'contacts' | 'keys' | 'route' | 'messages'>
 
 const createToggles = (route: string, contacts?: string): readonly DhtToggle[] => [
   ...(contacts === undefined ? [] : [{ name: 'contacts', label: contacts, on: true } as const]),

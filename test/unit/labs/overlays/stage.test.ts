@@ -1,9 +1,9 @@
+import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, test } from 'vitest'
-import { FIGURE_BUILDERS_BY_DHT } from '../../../../src/labs/overlays/components/composeFigure.tsx'
+import { OverlayFigure, OverlayPanels } from '../../../../src/labs/overlays/components/OverlayFigure.tsx'
 import { createBentCurveBetween } from '../../../../src/labs/overlays/layout/curves.ts'
 import { layOutIdTree } from '../../../../src/labs/overlays/layout/idTree.ts'
-import { layOutOverlayHops, layOutOverlayMessages } from '../../../../src/labs/overlays/layout/messageLayout.ts'
 import { findOverlayNodeAt } from '../../../../src/labs/overlays/layout/overlayLayout.ts'
 import { shortestCurveOnTorus } from '../../../../src/labs/overlays/layout/torus.ts'
 import { buildOverlayViewModel } from '../../../../src/labs/overlays/model/overlayViewModel.ts'
@@ -13,13 +13,15 @@ import {
 } from '../../../../src/labs/overlays/model/progressTable.ts'
 import { getPrefixNextHopReason } from '../../../../src/labs/overlays/model/routingReason.ts'
 import { withOverlayConfig, withOverlayNodeCount } from '../../../../src/labs/overlays/model/scenarioEdits.ts'
+import { buildOverlayScene } from '../../../../src/labs/overlays/scene.ts'
 import { narratedOverlayProtocol } from '../../../../src/narration/overlays/protocol.ts'
 import { pointOnTravelPath, travelPathToSvg } from '../../../../src/scene/graphics/travelPath.ts'
+import { createStillSceneInput } from '../../../../src/scene/sceneInput.ts'
 import { overlayResult, overlayScenario } from '../../../support/overlays.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
 const AREA = { x: 0, y: 0, width: 900, height: 450 }
-const TOGGLES = { contacts: true, keys: true, route: true, table: false }
+const TOGGLES = { contacts: true, keys: true, route: true, messages: true }
 
 const builtIn = (name) => publicScenario(`overlays-${name}`)
 const viewModelAt = (name, step) => buildOverlayViewModel(recorded(narratedOverlayProtocol, builtIn(name)).frame(step))
@@ -140,12 +142,12 @@ describe.each([1, 200])('with %i nodes and 32-bit identifiers', (count) => {
       ]
       const recording = recorded(narratedOverlayProtocol, overlayScenario(config, actions))
       for (let step = 0; step <= recording.length; step += Math.ceil(recording.length / 12)) {
-        const picture = buildOverlayViewModel(recording.frame(step))
-        const { plan, background } = FIGURE_BUILDERS_BY_DHT[variant.overlay](picture, AREA, TOGGLES)
-        const messages = layOutOverlayMessages(picture, plan, layOutOverlayHops(picture, plan), 1)
-        expect(
-          renderToStaticMarkup(background) + messages.map(({ curve }) => travelPathToSvg(curve)).join(),
-        ).not.toMatch(/NaN|Infinity|(width|height)="-/)
+        const scene = buildOverlayScene(createStillSceneInput(recording.frame(step), config, AREA, TOGGLES))
+        const { picture, plan, messages } = scene
+        const shapes = [OverlayPanels, OverlayFigure].map((part) => renderToStaticMarkup(createElement(part, scene)))
+        expect(shapes.join() + messages.map(({ curve }) => travelPathToSvg(curve)).join()).not.toMatch(
+          /NaN|Infinity|(width|height)="-/,
+        )
         expect(findOverlayNodeAt(plan, plan.marks.get(picture.focusedNode).at)).toBe(picture.focusedNode)
       }
     },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { getKademliaColumnBoundaries, layOutKademlia } from '../../../../src/labs/overlays/layout/kademliaLayout.ts'
+import { layOutKademlia } from '../../../../src/labs/overlays/layout/kademliaLayout.ts'
 import { buildOverlayViewModel } from '../../../../src/labs/overlays/model/overlayViewModel.ts'
 import { narratedOverlayProtocol } from '../../../../src/narration/overlays/protocol.ts'
 import { overlayResult, overlayScenario } from '../../../support/overlays.ts'
@@ -68,11 +68,7 @@ test('computed tables contain the whole nearest subtree', () => {
 test('the figure counts every contact of a bucket that has grown beyond k', () => {
   const recording = recorded(narratedOverlayProtocol, overlayScenario(config, joins))
   const box = { x: 0, y: 0, width: 900, height: 500 }
-  const { bands, marks } = layOutKademlia(
-    buildOverlayViewModel(recording.frame(recording.length), 1),
-    box,
-    getKademliaColumnBoundaries(box),
-  )
+  const { bands, marks } = layOutKademlia(buildOverlayViewModel(recording.frame(recording.length), 1), box)
   expect(bands).toMatchObject([{ bucket: 5, known: 4, live: 4 }])
   expect([...marks.values()].filter(({ isUnknown }) => isUnknown)).toEqual([])
 })

@@ -1,4 +1,7 @@
 import { COORDINATE_SPACE_WIDTH, formatCanPoint, idToTorusPoint } from '../../../../protocols/overlays/can/zones.ts'
+import { firstTextThatFits } from '../../../../scene/graphics/firstTextThatFits.ts'
+import { TONES } from '../../../../scene/graphics/tones.ts'
+import { SmallFigureText } from '../../../../ui/marks/FigureText.tsx'
 import {
   DHT_FIGURE_LINE_HEIGHT,
   estimateDhtTextWidth,
@@ -7,8 +10,7 @@ import {
 } from '../../layout/overlayLayout.ts'
 import { formatCanDistance, getCanDistanceToTarget } from '../../model/progressTable.ts'
 import { formatRequestTarget } from '../../model/requestProgress.ts'
-import { DhtFigureText, OmittedNodeCountLabel, pickFirstLabelThatFits } from '../DhtFigureText.tsx'
-import styles from '../figure.module.css'
+import { OmittedNodeCountLabel } from '../overlayMarks.tsx'
 
 const ROW_HEIGHT = 28
 
@@ -22,21 +24,18 @@ export function CanDistanceChart({ request, rules, box: { x, y, width, height } 
   const point = idToTorusPoint(task.key, rules)
   return (
     <>
-      <DhtFigureText x={x} y={y + 8} tone="ofKey">
-        {formatRequestTarget(request)}
-      </DhtFigureText>
-      <DhtFigureText x={x} y={y + 8 + DHT_FIGURE_LINE_HEIGHT} maxWidth={width}>
-        {pickFirstLabelThatFits(
-          width,
-          `maps to ${formatCanPoint(point)}`,
-          `at ${formatCanPoint(point)}`,
-          `≈ ${formatCanPoint(point.map(Math.round))}`,
-        )}
-      </DhtFigureText>
+      <SmallFigureText x={x} y={y + 8} tone="key" text={formatRequestTarget(request)} />
+      <SmallFigureText
+        x={x}
+        y={y + 8 + DHT_FIGURE_LINE_HEIGHT}
+        width={width}
+        text={
+          firstTextThatFits([`maps to ${formatCanPoint(point)}`, `at ${formatCanPoint(point)}`], width, 13) ??
+          `≈ ${formatCanPoint(point.map(Math.round))}`
+        }
+      />
       {shown.length > 0 && (
-        <DhtFigureText x={x} y={y + 16 + 2 * DHT_FIGURE_LINE_HEIGHT} tone="strong">
-          Distance to key
-        </DhtFigureText>
+        <SmallFigureText x={x} y={y + 16 + 2 * DHT_FIGURE_LINE_HEIGHT} tone="strong" text="Distance to key" />
       )}
       <OmittedNodeCountLabel x={x} y={top} count={earlier} />
       {shown.map((hop, i) => {
@@ -46,22 +45,22 @@ export function CanDistanceChart({ request, rules, box: { x, y, width, height } 
         const tone = isLast ? 'strong' : 'plain'
         return (
           <g key={i} data-station={hop.id}>
-            <DhtFigureText x={x} y={line} tone={tone}>
-              {hop.id}
-            </DhtFigureText>
+            <SmallFigureText x={x} y={line} tone={tone} text={hop.id} />
             <rect
-              className={isLast ? styles.lastBar : styles.bar}
+              fill={TONES[isLast ? 'plain' : 'faint'].line}
               x={x + names}
               y={line - 6}
               width={Math.max(1.5, remaining * scale)}
               height={12}
               rx={2}
             />
-            <DhtFigureText x={x + names + remaining * scale + 7} y={line} tone={tone}>
-              {remaining === 0
-                ? pickFirstLabelThatFits(width - names, '0 (owns the point)', '0')
-                : formatCanDistance(remaining)}
-            </DhtFigureText>
+            <SmallFigureText
+              x={x + names + remaining * scale + 7}
+              y={line}
+              tone={tone}
+              width={Math.max(36, width - names)}
+              text={remaining === 0 ? ['0 (owns the point)', '0'] : formatCanDistance(remaining)}
+            />
           </g>
         )
       })}

@@ -1,11 +1,11 @@
 import { COORDINATE_AXIS_NAMES, COORDINATE_SPACE_WIDTH } from '../../../../protocols/overlays/can/zones.ts'
-import { type PixelRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
+import { rectCenter } from '../../../../scene/graphics/geometry.ts'
+import { paintLine, TONES } from '../../../../scene/graphics/tones.ts'
+import { SmallFigureText } from '../../../../ui/marks/FigureText.tsx'
 import type { CanLayout } from '../../layout/canLayout.ts'
 import { CAN_BORDER_WIDTH } from '../../layout/canLayout.ts'
 import { rectToSvgPath } from '../../layout/curves.ts'
 import { DHT_FIGURE_LINE_HEIGHT, estimateDhtTextWidth } from '../../layout/overlayLayout.ts'
-import { DhtFigureText } from '../DhtFigureText.tsx'
-import styles from '../figure.module.css'
 
 interface CanSpaceBorderProps {
   plan: CanLayout
@@ -30,37 +30,47 @@ export function CanSpaceBorder({ plan: { square, tiles, slice }, dimensions }: C
   )
   return (
     <>
-      <path className={styles.rim} d={beyond.map(({ cell }) => rectToSvgPath(cell)).join('')} />
+      <path
+        {...paintLine('faint')}
+        fill={TONES.background.tint}
+        strokeDasharray="2 3"
+        d={beyond.map(({ cell }) => rectToSvgPath(cell)).join('')}
+      />
       {beyond.map(
         ({ id, cell }, i) =>
           estimateDhtTextWidth(id) + 3 < cell.width &&
           cell.height >= DHT_FIGURE_LINE_HEIGHT && (
-            <DhtFigureText key={i} {...rectCenter(cell)} anchor="middle" tone="faint">
-              {id}
-            </DhtFigureText>
+            <SmallFigureText key={i} {...rectCenter(cell)} anchor="middle" tone="muted" text={id} />
           ),
       )}
       {(width < 160 ? [0, 1] : [0, 0.25, 0.5, 0.75, 1]).map((part) => (
         <g key={part}>
-          <DhtFigureText
+          <SmallFigureText
             x={x + part * width}
             y={y + height + (isStrip ? 0 : CAN_BORDER_WIDTH) + 12}
             anchor="middle"
-            tone="faint"
-          >
-            {part === 1 ? `x = ${COORDINATE_SPACE_WIDTH}` : part * COORDINATE_SPACE_WIDTH}
-          </DhtFigureText>
+            tone="muted"
+            text={part === 1 ? `x = ${COORDINATE_SPACE_WIDTH}` : part * COORDINATE_SPACE_WIDTH}
+          />
           {!isStrip && (
-            <DhtFigureText x={x - CAN_BORDER_WIDTH - 5} y={y + (1 - part) * height} anchor="end" tone="faint">
-              {part * COORDINATE_SPACE_WIDTH}
-            </DhtFigureText>
+            <SmallFigureText
+              x={x - CAN_BORDER_WIDTH - 5}
+              y={y + (1 - part) * height}
+              anchor="end"
+              tone="muted"
+              text={part * COORDINATE_SPACE_WIDTH}
+            />
           )}
         </g>
       ))}
       {slice.length > 0 && (
-        <DhtFigureText x={x + width / 2} y={y - CAN_BORDER_WIDTH - 13} anchor="middle" tone="strong">
-          {`2-D slice of the ${dimensions}-D space at ${slice.map((at, i) => `${COORDINATE_AXIS_NAMES[i + 2]} = ${Number(at.toFixed(1))}`).join(', ')}`}
-        </DhtFigureText>
+        <SmallFigureText
+          x={x + width / 2}
+          y={y - CAN_BORDER_WIDTH - 13}
+          anchor="middle"
+          tone="strong"
+          text={`2-D slice of the ${dimensions}-D space at ${slice.map((at, i) => `${COORDINATE_AXIS_NAMES[i + 2]} = ${Number(at.toFixed(1))}`).join(', ')}`}
+        />
       )}
     </>
   )
@@ -70,15 +80,19 @@ export function CanSpaceBorder({ plan: { square, tiles, slice }, dimensions }: C
  * A note beside CAN's square. If some nodes are drawn outside the square, the note says why. Otherwise it explains that
  * the space wraps around.
  */
-export function CanFigureSideNote({ plan: { hasNodesAside, slice }, box }: { plan: CanLayout; box: PixelRect }) {
+export function CanFigureSideNote({ plan: { hasNodesAside, slice, margin: box } }: { plan: CanLayout }) {
   const lines = hasNodesAside
     ? [slice.length > 0 ? 'Not in this slice' : 'No zone yet']
     : box.width > 270
       ? ['The space wraps around (a torus)', 'The border shows the opposite edge.']
       : ['Edges wrap', 'The border', 'shows the', 'opposite edge.']
   return lines.map((line, i) => (
-    <DhtFigureText key={line} x={box.x} y={box.y + 8 + i * DHT_FIGURE_LINE_HEIGHT} tone={i === 0 ? 'strong' : 'plain'}>
-      {line}
-    </DhtFigureText>
+    <SmallFigureText
+      key={line}
+      x={box.x}
+      y={box.y + 8 + i * DHT_FIGURE_LINE_HEIGHT}
+      tone={i === 0 ? 'strong' : 'plain'}
+      text={line}
+    />
   ))
 }

@@ -3,13 +3,14 @@ import type { CanNodeState } from '../../../../protocols/overlays/can/state.ts'
 import { type CanZone, subtractZone } from '../../../../protocols/overlays/can/zones.ts'
 import type { OverlayMessage } from '../../../../protocols/overlays/messages.ts'
 import { rectContains } from '../../../../scene/graphics/geometry.ts'
+import { paintLine, paintShape } from '../../../../scene/graphics/tones.ts'
+import { SmallFigureText } from '../../../../ui/marks/FigureText.tsx'
 import { type CanLayout, type CanZoneRectangle, getCanZones, isZoneInDrawnPlane } from '../../layout/canLayout.ts'
 import { rectToSvgPath } from '../../layout/curves.ts'
 import type { DhtFigurePartProps } from '../../layout/overlayLayout.ts'
 import { estimateDhtTextWidth } from '../../layout/overlayLayout.ts'
 import { canZoneToPixelRect } from '../../layout/torus.ts'
-import { DhtFigureText } from '../DhtFigureText.tsx'
-import styles from '../figure.module.css'
+import { OVERLAY_PAINTS } from '../overlayMarks.tsx'
 
 const outlines = (tiles: readonly CanZoneRectangle[]): string => tiles.map(({ box }) => rectToSvgPath(box)).join('')
 
@@ -17,7 +18,7 @@ const outlines = (tiles: readonly CanZoneRectangle[]): string => tiles.map(({ bo
  * Draws CAN's zones. Highlights the zones of the focused node and its neighbors, zones without a live owner, and zones
  * that are changing owner.
  */
-export function CanZones({ picture, plan, neighbours }: DhtFigurePartProps<CanLayout> & { neighbours: boolean }) {
+export function CanZones({ picture, plan, neighbours }: DhtFigurePartProps<CanLayout> & { neighbours?: boolean }) {
   const { square, slice, tiles } = plan
   const { frame, focusedNode, before, after } = picture
   const live = tiles.filter(({ isDead }) => !isDead)
@@ -34,14 +35,15 @@ export function CanZones({ picture, plan, neighbours }: DhtFigurePartProps<CanLa
   const gained = drawn(subtractZones(getCanZones(after), getCanZones(before)))
   return (
     <>
-      <rect className={styles.vacant} {...square} />
-      <path className={styles.deadZones} d={outlines(tiles.filter(({ isDead }) => isDead))} />
-      <path className={styles.zones} d={outlines(live)} />
-      <path className={styles.neighbors} d={outlines(live.filter(({ id }) => beside.includes(id)))} />
-      <rect className={styles.edge} {...square} />
-      {gained && <path className={styles.changed} d={gained} data-zone="gained" />}
-      {given && <path className={styles.given} d={given} data-zone="given" />}
-      <path className={styles.own} d={outlines(live.filter(({ id }) => id === focusedNode))} />
+      {/* The hatching is visible wherever no live zone covers it. */}
+      <rect {...OVERLAY_PAINTS.vacant} {...square} />
+      <path {...paintLine('failed')} d={outlines(tiles.filter(({ isDead }) => isDead))} />
+      <path {...paintShape('faint')} cursor="pointer" d={outlines(live)} />
+      <path {...OVERLAY_PAINTS.neighbors} cursor="pointer" d={outlines(live.filter(({ id }) => beside.includes(id)))} />
+      <rect {...paintLine('muted', 1.5)} {...square} />
+      {gained && <path {...OVERLAY_PAINTS.changed} d={gained} />}
+      {given && <path {...OVERLAY_PAINTS.given} d={given} />}
+      <path {...paintLine('strong', 2.5)} d={outlines(live.filter(({ id }) => id === focusedNode))} />
     </>
   )
 }
@@ -61,8 +63,6 @@ export function CanOwnerLabelsOnExtraZones({ plan: { tiles, marks } }: { plan: C
       estimateDhtTextWidth(`${id}’s`) + 8 > box.width
     )
       return null
-    return (
-      <DhtFigureText key={`${id} ${zone.code}`} x={box.x + 5} y={box.y + 11} tone="strong">{`${id}’s`}</DhtFigureText>
-    )
+    return <SmallFigureText key={`${id} ${zone.code}`} x={box.x + 5} y={box.y + 11} tone="strong" text={`${id}’s`} />
   })
 }

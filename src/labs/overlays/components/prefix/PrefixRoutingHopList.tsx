@@ -1,6 +1,9 @@
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { getIdDigitCount, getRadixOfIdDigits } from '../../../../protocols/overlays/prefix/digits.ts'
+import { firstTextThatFits } from '../../../../scene/graphics/firstTextThatFits.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
+import { paintLine } from '../../../../scene/graphics/tones.ts'
+import { SmallFigureText } from '../../../../ui/marks/FigureText.tsx'
 import { compareIdDigitsWithKey } from '../../layout/digitBoxes.ts'
 import {
   estimateDhtTextWidth,
@@ -9,9 +12,7 @@ import {
 } from '../../layout/overlayLayout.ts'
 import { formatRequestTarget } from '../../model/requestProgress.ts'
 import { getPrefixNextHopReason } from '../../model/routingReason.ts'
-import { DhtFigureText, OmittedNodeCountLabel, pickFirstLabelThatFits } from '../DhtFigureText.tsx'
-import styles from '../figure.module.css'
-import { IdDigitRow } from '../IdDigitRow.tsx'
+import { IdDigitRow, OmittedNodeCountLabel } from '../overlayMarks.tsx'
 
 /** Lists the key's digits and, below them, the digits of each node on the path and the reason for its next hop. */
 export function PrefixRoutingHopList({ request, rules, box: { x, y, width, height } }: OverlayRequestPanelProps) {
@@ -36,12 +37,10 @@ export function PrefixRoutingHopList({ request, rules, box: { x, y, width, heigh
   )
   return (
     <>
-      <DhtFigureText x={x} y={yOf(0)} tone="ofKey">
-        {formatRequestTarget(request)}
-      </DhtFigureText>
+      <SmallFigureText x={x} y={yOf(0)} tone="key" text={formatRequestTarget(request)} />
       {digits(task.key, 0)}
-      <DhtFigureText x={reasons} y={yOf(0)} tone="faint">{`in base ${getRadixOfIdDigits(rules)}`}</DhtFigureText>
-      <path className={styles.rule} d={`M${x} ${y + line}h${width}`} />
+      <SmallFigureText x={reasons} y={yOf(0)} tone="muted" text={`in base ${getRadixOfIdDigits(rules)}`} />
+      <path {...paintLine('faint')} d={`M${x} ${y + line}h${width}`} />
       <OmittedNodeCountLabel x={x} y={yOf(1)} count={earlier} />
       {shown.map((hop, i) => {
         const row = i + 1 + Math.sign(earlier)
@@ -50,18 +49,15 @@ export function PrefixRoutingHopList({ request, rules, box: { x, y, width, heigh
         const left = x + width - reasons
         return (
           <g key={i} data-station={id}>
-            <DhtFigureText x={x} y={yOf(row)} tone="strong">
-              {id}
-            </DhtFigureText>
+            <SmallFigureText x={x} y={yOf(row)} tone="strong" text={id} />
             {digits(id, row)}
-            <DhtFigureText
+            <SmallFigureText
               x={reasons}
               y={yOf(row)}
-              maxWidth={left + 12}
-              tone={forwarded === undefined ? 'ofKey' : i === shown.length - 1 ? 'ofMessage' : 'plain'}
-            >
-              {forwarded ? pickFirstLabelThatFits(left, `${label} → ${forwarded.to}`, label) : label}
-            </DhtFigureText>
+              width={left + 12}
+              tone={forwarded === undefined ? 'key' : i === shown.length - 1 ? 'message' : 'plain'}
+              text={firstTextThatFits(forwarded ? [`${label} → ${forwarded.to}`] : [], left, 13) ?? label}
+            />
           </g>
         )
       })}

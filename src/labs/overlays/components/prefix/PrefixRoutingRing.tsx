@@ -4,12 +4,12 @@ import { getLeafSetRange, type PastryNodeState } from '../../../../protocols/ove
 import { formatIdDigits, getRadixOfIdDigits } from '../../../../protocols/overlays/prefix/digits.ts'
 import { distance, formatSvgPoint } from '../../../../scene/graphics/geometry.ts'
 import { ringPointAtId } from '../../../../scene/graphics/ringGeometry.ts'
+import { paintLine, TONES } from '../../../../scene/graphics/tones.ts'
+import { SmallFigureText } from '../../../../ui/marks/FigureText.tsx'
 import { keyRangeBandSvgPath } from '../../../dht/ring/ringSizes.ts'
 import type { DhtFigurePartProps } from '../../layout/overlayLayout.ts'
 import type { PrefixRoutingRingLayout } from '../../layout/prefixLayout.ts'
-import { DhtFigureText } from '../DhtFigureText.tsx'
-import { DhtRequestTargetMarker } from '../DhtRequestTargetMarker.tsx'
-import styles from '../figure.module.css'
+import { DhtRequestTargetMarker } from '../overlayMarks.tsx'
 
 /**
  * Draws the ID ring, divided by first digit, with the range of the focused node's leaf set and the request's target.
@@ -18,7 +18,7 @@ export function PrefixRoutingRing({
   picture,
   plan,
   leaves,
-}: DhtFigurePartProps<PrefixRoutingRingLayout> & { leaves: boolean }) {
+}: DhtFigurePartProps<PrefixRoutingRingLayout> & { leaves?: boolean }) {
   const { rules, request, after, frame } = picture
   const { ring, spread, crowd, marks } = plan
   const spotOf = (id: number, offset: number) => ringPointAtId(ring, spread(id), offset)
@@ -37,19 +37,19 @@ export function PrefixRoutingRing({
         {firsts.map((first, i) => (
           <path
             key={first}
-            className={i % 2 ? styles.oddArc : styles.evenArc}
+            fill={i % 2 ? 'var(--band-b)' : 'var(--band-a)'}
             d={keyRangeBandSvgPath(ring, spread(first - 0.5), spread(first + part - 0.5))}
           />
         ))}
         {leafRange && (
           <path
-            className={styles.leafArc}
+            fill={TONES.plain.line}
             d={keyRangeBandSvgPath(ring, spread(leafRange[0]), spread(leafRange[1]), 3.6)}
           />
         )}
       </g>
-      <path className={styles.crowd} d={ticks(true)} strokeWidth={crowd.length > 200 ? 0.4 : 2} />
-      <path className={styles.deadCrowd} d={ticks(false)} strokeWidth={crowd.length > 200 ? 0.6 : 2} />
+      <path d={ticks(true)} {...paintLine('muted', crowd.length > 200 ? 0.4 : 2)} />
+      <path d={ticks(false)} {...paintLine('failed', crowd.length > 200 ? 0.6 : 2)} />
       {firsts.map((first) => {
         const at = spotOf(first + part / 2, 32)
         const isFree =
@@ -57,11 +57,7 @@ export function PrefixRoutingRing({
           [...marks.values()].every((item) => item.width < 34 || distance(item.at, at) > item.width / 2 + 14)
         if (!isFree) return null
         const label = `${formatIdDigits(first, rules)[0]}…`
-        return (
-          <DhtFigureText key={first} {...at} anchor="middle" tone="faint">
-            {label}
-          </DhtFigureText>
-        )
+        return <SmallFigureText key={first} {...at} anchor="middle" tone="muted" text={label} />
       })}
       {request && target && <DhtRequestTargetMarker request={request} at={target} />}
     </>

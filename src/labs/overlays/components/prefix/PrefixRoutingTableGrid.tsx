@@ -1,14 +1,17 @@
 import { range } from 'd3-array'
 import { formatIdDigits, getRadixOfIdDigits } from '../../../../protocols/overlays/prefix/digits.ts'
+import { firstTextThatFits } from '../../../../scene/graphics/firstTextThatFits.ts'
 import { type PixelRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
+import { paintLine, paintShape, TONES } from '../../../../scene/graphics/tones.ts'
+import { SmallFigureText } from '../../../../ui/marks/FigureText.tsx'
 import { DHT_FIGURE_LINE_HEIGHT } from '../../layout/overlayLayout.ts'
 import type { OverlayViewModel } from '../../model/overlayViewModel.ts'
 import type { PrefixRoutingTableRow } from '../../model/prefixTable.ts'
 import { buildPrefixRoutingTableModel } from '../../model/prefixTable.ts'
-import { DhtFigureText, pickFirstLabelThatFits } from '../DhtFigureText.tsx'
-import styles from '../figure.module.css'
+import { OVERLAY_PAINTS } from '../overlayMarks.tsx'
 
 const LABEL_WIDTH = 60
+const CELL_PAINTS = { itself: paintLine('background'), used: paintShape('message', 2), changed: OVERLAY_PAINTS.changed }
 
 interface PrefixRoutingTableGridProps {
   picture: OverlayViewModel
@@ -34,29 +37,28 @@ export function PrefixRoutingTableGrid({ picture, box: { x, y, width, height } }
   const base = getRadixOfIdDigits(rules)
   const name = `Table of node ${focusedNode}`
   const part = shown.length < rows.length ? `, ${shown.length} of ${rows.length} rows` : ''
+  const digits = formatIdDigits(focusedNode, rules) + part
   return (
     <g data-table-of={focusedNode}>
-      <DhtFigureText x={x} y={y + 10} tone="strong">
-        {pickFirstLabelThatFits(
-          width,
-          `Routing table of node ${focusedNode} = ${formatIdDigits(focusedNode, rules)}${part}`,
-          `${name} = ${formatIdDigits(focusedNode, rules)}${part}`,
-          name + part,
-        )}
-      </DhtFigureText>
-      <DhtFigureText x={x} y={top - 10} tone="faint">
-        digit
-      </DhtFigureText>
+      <SmallFigureText
+        x={x}
+        y={y + 10}
+        tone="strong"
+        text={
+          firstTextThatFits([`Routing table of node ${focusedNode} = ${digits}`, `${name} = ${digits}`], width, 13) ??
+          name + part
+        }
+      />
+      <SmallFigureText x={x} y={top - 10} tone="muted" text="digit" />
       {range(base).map((digit) => (
-        <DhtFigureText
+        <SmallFigureText
           key={digit}
           x={x + LABEL_WIDTH + ((digit + 0.5) * (width - LABEL_WIDTH)) / base}
           y={top - 10}
           anchor="middle"
-          tone="faint"
-        >
-          {digit.toString(base).toUpperCase()}
-        </DhtFigureText>
+          tone="muted"
+          text={digit.toString(base).toUpperCase()}
+        />
       ))}
       {shown.map((row, i) => (
         <Row key={row.id} row={row} box={{ x, y: top + i * pitch, width, height: pitch - 3 }} columns={base} />
@@ -81,34 +83,29 @@ function Row({ row: { id, label, cells, isUsed }, box, columns }: RowProps) {
   const { y } = rectCenter(box)
   return (
     <g data-grid-row={id}>
-      <DhtFigureText x={box.x} y={y} tone={isUsed ? 'ofMessage' : 'faint'}>
-        {label}
-      </DhtFigureText>
-      {cells.length === 0 && (
-        <DhtFigureText x={box.x + LABEL_WIDTH + 8} y={y} tone="faint">
-          none
-        </DhtFigureText>
-      )}
+      <SmallFigureText x={box.x} y={y} tone={isUsed ? 'message' : 'muted'} text={label} />
+      {cells.length === 0 && <SmallFigureText x={box.x + LABEL_WIDTH + 8} y={y} tone="muted" text="none" />}
       {cells.map(({ labels, look, isDead }, i) => {
         const cell = { ...box, x: box.x + LABEL_WIDTH + i * pitch + 1.5, width: Math.max(1, pitch - 3) }
         return (
           <g key={i} data-look={look}>
             <rect
-              className={look === 'plain' ? (isUsed ? styles.usedRow : styles.band) : styles[look]}
+              {...(look === 'plain' ? { fill: isUsed ? TONES.message.tint : 'var(--sunken)' } : CELL_PAINTS[look])}
               {...cell}
               rx={4}
             />
-            <DhtFigureText
+            <SmallFigureText
               {...rectCenter(cell)}
               anchor="middle"
-              tone={isDead ? 'failed' : look === 'used' ? 'ofMessage' : look === 'itself' ? 'faint' : 'plain'}
-            >
-              {pickFirstLabelThatFits(
-                cell.width - 2,
-                ...labels.map((label) => (isDead ? `✕ ${label}` : label)),
-                isDead ? '✕' : (labels.at(-1) ?? ''),
-              )}
-            </DhtFigureText>
+              tone={isDead ? 'failed' : look === 'used' ? 'message' : look === 'itself' ? 'muted' : 'plain'}
+              text={
+                firstTextThatFits(
+                  labels.map((label) => (isDead ? `✕ ${label}` : label)),
+                  cell.width - 2,
+                  13,
+                ) ?? (isDead ? '✕' : labels.slice(-1))
+              }
+            />
           </g>
         )
       })}

@@ -5,7 +5,7 @@ import { curveSection, rectCenter } from '../../../../../scene/graphics/geometry
 import { createBentCurveBetween, rectToSvgPath, svgDiamondPath, trimCurveAtNodeEdges } from '../../../layout/curves.ts'
 import { canPointToPixels, canZoneToPixelRect, shortestCurveOnTorus } from '../../../layout/torus.ts'
 import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
-import { getReachedOrContactedDhtNodes, labelDhtNodes } from './nodeShapes.ts'
+import { getReachedOrContactedDhtNodes, labelDhtNodes } from './diagramLayout.ts'
 
 /** With more zones than this, the borders are drawn thinner, so that they do not obscure the lookup path. */
 const MAX_OUTLINED_ZONES = 64

@@ -9,8 +9,9 @@ import {
 import type { RingLayout } from '../../../../../scene/graphics/ringGeometry.ts'
 import { ringPointAtId } from '../../../../../scene/graphics/ringGeometry.ts'
 import { svgDiamondPath, trimCurveAtNodeEdges } from '../../../layout/curves.ts'
+import { createRingSpreader } from '../../../layout/prefixLayout.ts'
 import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
-import { getReachedOrContactedDhtNodes, labelDhtNodes, svgCirclePath } from './nodeShapes.ts'
+import { getReachedOrContactedDhtNodes, labelDhtNodes, svgCirclePath } from './diagramLayout.ts'
 
 /** More dots than this would merge into a second ring, so larger networks show only the nodes on the lookup path. */
 const MAX_NODE_DOTS = 64
@@ -28,8 +29,8 @@ export const layOutChordDiagram: DhtDiagramLayoutFunction = (run, step, { width,
   const ring: RingLayout = { centre, radius: Math.min(width / 2 - margin, height / 2 - margin - 4), size }
   const on = (id: DhtId) => ringPointAtId(ring, id)
   const named = isNamed ? sortIdsAscending(testbed.tables.keys()) : []
-  const positions = spread(named, (LABEL_GAP * size) / (2 * Math.PI * (ring.radius + LABEL_OFFSET)))
-  const beside = (id: DhtId) => ringPointAtId(ring, positions[named.indexOf(id)] as number, LABEL_OFFSET)
+  const spread = createRingSpreader(named, (LABEL_GAP * size) / (2 * Math.PI * (ring.radius + LABEL_OFFSET)), size)
+  const beside = (id: DhtId) => ringPointAtId(ring, spread(id), LABEL_OFFSET)
   const ids = workload.nodes <= MAX_NODE_DOTS ? [...testbed.tables.keys()] : [run.from, ...queries.map(({ to }) => to)]
 
   return {
@@ -63,17 +64,4 @@ export const layOutChordDiagram: DhtDiagramLayoutFunction = (run, step, { width,
     }),
     ...labelDhtNodes(run, named, getReachedOrContactedDhtNodes(run, step), beside, () => ({ height: 19 })),
   }
-}
-
-/** Pushes ascending positions apart until adjacent positions are about `gap` apart. */
-function spread(ids: readonly DhtId[], gap: number): number[] {
-  const positions = [...ids]
-  for (let round = 0; round < 2 * ids.length; round++) {
-    for (let i = 1; i < positions.length; i++) {
-      const [low, high] = [positions[i - 1] as number, positions[i] as number]
-      const push = Math.max(0, gap - (high - low)) / 2
-      positions.splice(i - 1, 2, low - push, high + push)
-    }
-  }
-  return positions
 }

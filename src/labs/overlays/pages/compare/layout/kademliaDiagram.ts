@@ -8,7 +8,7 @@ import { svgDiamondPath } from '../../../layout/curves.ts'
 import { layOutIdTree } from '../../../layout/idTree.ts'
 import { estimateDhtTextWidth } from '../../../layout/overlayLayout.ts'
 import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
-import { labelDhtNodes } from './nodeShapes.ts'
+import { labelDhtNodes } from './diagramLayout.ts'
 
 const MIN_ROW_HEIGHT = 15
 

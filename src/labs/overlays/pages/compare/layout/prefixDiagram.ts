@@ -16,7 +16,7 @@ import { compareIdDigitsWithKey } from '../../../layout/digitBoxes.ts'
 import { estimateDhtTextWidth } from '../../../layout/overlayLayout.ts'
 import { getPrefixNextHopCandidates } from '../model/routingChoice.ts'
 import type { DhtDiagramLabel, DhtDiagramLayout, DhtDiagramLayoutFunction, DhtDiagramShape } from './diagramLayout.ts'
-import { createDhtDiagramLabel, createDhtPillShapedLabel, svgCirclePath } from './nodeShapes.ts'
+import { createDhtDiagramLabel, createDhtPillShapedLabel, svgCirclePath } from './diagramLayout.ts'
 
 const CELL_HEIGHT = 22
 const TOP = 44
