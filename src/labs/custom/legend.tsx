@@ -1,32 +1,35 @@
+import { paintLine } from '../../scene/graphics/tones.ts'
 import type { LegendEntry } from '../lab.ts'
-import { ChangedFieldHighlight, DurableFieldIcon, FieldValueText, RunningTimerIcon } from './components/cardParts.tsx'
-import styles from './components/figure.module.css'
+import { CUSTOM_PARTITION_PAINT } from './components/CustomProtocolFigure.tsx'
+import {
+  ChangedFieldHighlight,
+  DurableFieldIcon,
+  FieldValueText,
+  paintNodeCard,
+  RunningTimerIcon,
+} from './components/cardParts.tsx'
 
 const CHANGED_FIELD = { name: 'count', value: '2', oldValue: '1', isDurable: false, isLost: false }
 
 export const customProtocolLegend: readonly LegendEntry[] = [
   {
-    drawing: (
-      <g data-active>
-        <rect className={styles.card} x={6} y={3} width={52} height={26} rx={6} />
-      </g>
-    ),
+    drawing: <rect x={6} y={3} width={52} height={26} rx={6} {...paintNodeCard({ isActive: true })} />,
     name: 'Card',
     meaning:
       'The state of one node. A bold outline marks the node that ran a handler in this step. To see a shortened value in full, select the node or open the table view.',
   },
   {
     drawing: (
-      <g className={styles.figure}>
+      <>
         <ChangedFieldHighlight x={6} y={6} width={52} height={20} />
         <FieldValueText field={CHANGED_FIELD} line={{ oldText: '1', text: '2' }} x={52} y={16} />
-      </g>
+      </>
     ),
     name: 'Changed field',
     meaning: 'The value before this step, and the value after it.',
   },
   {
-    drawing: <path className={styles.arrival} d="M4 16H56" markerEnd="url(#head-route)" />,
+    drawing: <path {...paintLine('plain', 1.5)} d="M4 16H56" markerEnd="url(#head-route)" />,
     name: 'Received message',
     meaning: 'This message has caused the step.',
   },
@@ -41,7 +44,7 @@ export const customProtocolLegend: readonly LegendEntry[] = [
     meaning: 'The timer that fires next at this node, and the time until it fires. “+1” means one more timer.',
   },
   {
-    drawing: <path className={styles.partition} d="M4 16H60" />,
+    drawing: <path {...CUSTOM_PARTITION_PAINT} d="M4 16H60" />,
     name: 'Network partition',
     meaning: 'Messages between the two sides of this line are lost.',
   },

@@ -1,5 +1,6 @@
-import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import { createCrossMarkSvgPath, type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
+import { type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
+import { paintLine, TONES } from '../../../scene/graphics/tones.ts'
+import { SmallFigureText } from '../../../ui/marks/FigureText.tsx'
 import { chooseVisibleFields, fitFieldValueIntoLine, fontOfField, measureCardText } from '../layout/cardLines.ts'
 import {
   type CustomNodeBox,
@@ -9,27 +10,22 @@ import {
 } from '../layout/nodeBoxes.ts'
 import type { NodeCard } from '../model/nodeCards.ts'
 import type { ValueColors } from '../model/valueColors.ts'
-import { FieldRow, FieldValueText, measureFieldValueLineWidth } from './cardParts.tsx'
-import styles from './figure.module.css'
+import { CrashCross, FieldRow, FieldValueText, measureFieldValueLineWidth, NodeNameCapsule } from './cardParts.tsx'
 
 /** Draws the circle of a node that has no card. */
 export function CustomNodeShape({ box, card, isChosen }: { box: CustomNodeBox; card: NodeCard; isChosen?: boolean }) {
   const { node, x, y, width, radius } = box
   const rect = getNodeBoxRect(box)
-  const fontSize = radius < 16 ? 13 : NODE_NAME_FONT_SIZE
   const badge = { x: x + width / 2 - radius * 0.2, y: y - radius * 0.7 }
   return (
-    <g data-down={card.isDown || undefined} data-active={card.isActive || undefined}>
+    <g>
       <title>{`${node} ${card.downtime || (card.status?.[0] ?? '')}`}</title>
-      {isChosen && <rect className={styles.halo} {...padRect(rect, 4.5)} rx={radius + 4.5} />}
-      <rect className={styles.body} {...rect} rx={radius} />
-      <text className={styles.name} x={x} y={y} dy="0.35em" fontSize={fontSize} textAnchor="middle">
-        {truncateTextToWidth(node, width - 4, fontSize)}
-      </text>
+      {isChosen && <rect {...padRect(rect, 4.5)} rx={radius + 4.5} {...paintLine('strong', 2)} />}
+      <NodeNameCapsule card={card} box={rect} size={radius < 16 ? 13 : NODE_NAME_FONT_SIZE} />
       {card.isDown && (
         <>
-          <circle className={styles.badge} cx={badge.x} cy={badge.y} r={8} />
-          <path className={styles.cross} d={createCrossMarkSvgPath(badge, 3)} />
+          <circle cx={badge.x} cy={badge.y} r={8} {...paintLine('failed', 1.5)} fill={TONES.strong.tint} />
+          <CrashCross at={badge} reach={3} />
         </>
       )}
     </g>
@@ -52,11 +48,7 @@ export function NodeStateCaption({ card, rect, colors }: { card: NodeCard; rect:
     const y = rect.y + (index + 0.5) * NODE_CAPTION_LINE_HEIGHT
     return (
       <FieldRow key={field.name} field={field} rect={{ x: left - 3, y: y - 8.5, width: width + 6, height: 17 }}>
-        {hasName && (
-          <text className={field.isWorded ? undefined : styles.code} x={left} y={y + 4.5}>
-            {field.name}
-          </text>
-        )}
+        {hasName && <SmallFigureText x={left} y={y} text={field.name} font={fontOfField(field)} />}
         <FieldValueText field={field} line={line} colors={colors} x={left + width} y={y} />
       </FieldRow>
     )

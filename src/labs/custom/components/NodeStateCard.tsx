@@ -2,11 +2,19 @@ import { sum } from 'd3-array'
 import type { CustomStatusTone } from '../../../protocols/custom/view.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
-import { layOutFieldRows, measureCardText, NODE_CARD_SIZES, shortenCardText } from '../layout/cardLines.ts'
+import { paintLine, TONES, type Tone } from '../../../scene/graphics/tones.ts'
+import { SmallFigureText } from '../../../ui/marks/FigureText.tsx'
+import { fontOfField, layOutFieldRows, measureCardText, NODE_CARD_SIZES, shortenCardText } from '../layout/cardLines.ts'
 import type { NodeCard } from '../model/nodeCards.ts'
 import type { ValueColors } from '../model/valueColors.ts'
-import { DurableFieldIcon, FieldRow, FieldValueText, RunningTimerIcon } from './cardParts.tsx'
-import styles from './figure.module.css'
+import {
+  DurableFieldIcon,
+  FieldRow,
+  FieldValueText,
+  NodeNameCapsule,
+  paintNodeCard,
+  RunningTimerIcon,
+} from './cardParts.tsx'
 
 const { font, line, header, padding, bottom, icon, gap } = NODE_CARD_SIZES
 
@@ -21,14 +29,8 @@ function TimerRow({ timers, left, right, y }: Pick<NodeCard, 'timers'> & { left:
     <g data-timer={next.name}>
       <title>{timers.map((timer) => `Timer ${timer.name} fires ${timer.remaining}`).join('\n')}</title>
       <RunningTimerIcon x={left + 6 + (hasName ? 0 : nameWidth)} y={y} />
-      {hasName && (
-        <text x={left + icon} y={y + 4.5}>
-          {shortenCardText(next.name, nameWidth, 'ui')}
-        </text>
-      )}
-      <text x={right} y={y + 4.5} textAnchor="end">
-        {remaining}
-      </text>
+      {hasName && <SmallFigureText x={left + icon} y={y} text={next.name} width={nameWidth} />}
+      <SmallFigureText x={right} y={y} text={remaining} anchor="end" />
     </g>
   )
 }
@@ -41,39 +43,51 @@ const STATUS_ICONS: Partial<Record<CustomStatusTone | 'crashed', string>> = {
   blocked: 'M-4-1h8v6h-8zM-2.5-1v-2a2.5 2.5 0 0 1 5 0v2',
   crashed: 'M-4-4l8 8m0-8l-8 8',
 }
+const STATUS_PILLS: Partial<Record<CustomStatusTone | 'crashed', { pill?: string; tone: Tone }>> = {
+  blocked: { pill: TONES.strong.line, tone: 'inverse' },
+  crashed: { pill: TONES.failed.tint, tone: 'failed' },
+}
 /** In a narrower card, a status has no icon and smaller margins. */
 const MIN_WIDTH_FOR_ICON = 150
 
 /** Draws the node's circle, its role and its status. If space is short, the role is left out. */
 function CardHeader({ card, width, y, note }: { card: NodeCard; width: number; y: number; note: string }) {
-  const [word, tone] = card.isDown ? (['Crashed', 'crashed'] as const) : (card.status ?? [note, 'idle'])
+  const [word, kind] = card.isDown ? (['Crashed', 'crashed'] as const) : (card.status ?? [note, 'idle'])
   const radius = y - 3.5
   const name = shortenCardText(card.node, 0.4 * width, 'ui')
   const nameWidth = Math.max(2 * radius, measureCardText(name, 'ui') + 8)
   const isNarrow = width < MIN_WIDTH_FOR_ICON
   const [left, right] = [6 + nameWidth + 7, width - (isNarrow ? 6 : padding)]
-  const icon = isNarrow ? undefined : STATUS_ICONS[tone]
+  const icon = isNarrow ? undefined : STATUS_ICONS[kind]
   const status = shortenCardText(word, right - left - (icon ? 16 : -6), 'ui')
   const statusLeft = right - measureCardText(status, 'ui') - (icon ? 16 : 0)
   const role = shortenCardText(card.role ?? '', statusLeft - left - gap, 'ui')
+  const { pill, tone } = STATUS_PILLS[kind] ?? { tone: 'plain' }
   return (
     <>
-      <rect className={styles.body} x={6} y={y - radius + 1} width={nameWidth} height={2 * radius} rx={radius} />
-      <text className={styles.name} x={6 + nameWidth / 2} y={y + 5.5} textAnchor="middle">
-        {name}
-      </text>
+      <NodeNameCapsule
+        card={card}
+        box={{ x: 6, y: y - radius + 1, width: nameWidth, height: 2 * radius }}
+        size={font}
+      />
       {(role === card.role || role.length > 6) && (
-        <text className={styles.role} x={left} y={y + 5.5}>
-          {role}
-        </text>
+        <SmallFigureText x={left} y={y + 1} text={role} tone="strong" weight={600} />
       )}
-      <g className={styles.status} data-status={tone}>
+      <g data-status={kind}>
         <title>{card.downtime || word}</title>
-        {word && <rect x={statusLeft - 5} y={y - 9.5} width={right - statusLeft + 10} height={21} rx={5} />}
-        {icon && <path d={icon} transform={`translate(${statusLeft + 6} ${y + 1})`} />}
-        <text x={right} y={y + 5.5} textAnchor="end">
-          {status}
-        </text>
+        {pill && word && (
+          <rect x={statusLeft - 5} y={y - 9.5} width={right - statusLeft + 10} height={21} rx={5} fill={pill} />
+        )}
+        {icon && (
+          <path
+            d={icon}
+            transform={`translate(${statusLeft + 6} ${y + 1})`}
+            {...paintLine(tone, 1.5)}
+            strokeLinecap="round"
+            strokeLinejoin="round"
+          />
+        )}
+        <SmallFigureText x={right} y={y + 1} text={status} anchor="end" tone={tone} weight={pill ? 600 : 500} />
       </g>
     </>
   )
@@ -90,7 +104,7 @@ interface NodeStateCardProps {
 
 /** A node's name, status, fields and timers. If they do not all fit, the timers move to the card's header. */
 export function NodeStateCard({ card, rect, colors, spacing = 1, isChosen }: NodeStateCardProps) {
-  const { node, fields, isDown, isActive } = card
+  const { node, fields } = card
   // A view decides what its cards show, and the State panel lists the timers.
   const timers = fields[0]?.isWorded ? [] : card.timers
   const right = rect.width - padding
@@ -101,15 +115,9 @@ export function NodeStateCard({ card, rect, colors, spacing = 1, isChosen }: Nod
   const topOfLine = (index: number) => spacing * (header + index * line)
   const headerY = (spacing * header) / 2
   return (
-    <g
-      className={styles.node}
-      transform={`translate(${rect.x} ${rect.y})`}
-      data-card={node}
-      data-down={isDown || undefined}
-      data-active={isActive || undefined}
-    >
-      {isChosen && <rect className={styles.halo} {...padRect({ ...rect, x: 0, y: 0 }, 3)} rx={13} />}
-      <rect className={styles.card} width={rect.width} height={rect.height} rx={10} />
+    <g transform={`translate(${rect.x} ${rect.y})`} data-card={node}>
+      {isChosen && <rect {...padRect({ ...rect, x: 0, y: 0 }, 3)} rx={13} {...paintLine('strong', 2)} />}
+      <rect width={rect.width} height={rect.height} rx={10} {...paintNodeCard(card)} />
       <CardHeader
         card={card}
         width={rect.width}
@@ -125,9 +133,7 @@ export function NodeStateCard({ card, rect, colors, spacing = 1, isChosen }: Nod
             field={field}
             rect={{ x: 5, y: topOfLine(first), width: rect.width - 10, height: lines.length * line * spacing }}
           >
-            <text className={field.isWorded ? undefined : styles.code} x={padding} y={y + 4.5}>
-              {name}
-            </text>
+            <SmallFigureText x={padding} y={y} text={name} font={fontOfField(field)} />
             {field.isDurable && <DurableFieldIcon x={padding + measureCardText(name) + 10} y={y} />}
             {lines.map((valueLine, offset) => (
               <FieldValueText

@@ -1,59 +1,48 @@
-import { createCrossMarkSvgPath, curveToSvgPath, rectCenter } from '../../../scene/graphics/geometry.ts'
-import type { CustomStepMarks } from '../layout/stepMarks.ts'
-import type { ValueColors } from '../model/valueColors.ts'
-import { FieldValueText } from './cardParts.tsx'
-import styles from './figure.module.css'
+import { curveToSvgPath, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { paintLine, TONES } from '../../../scene/graphics/tones.ts'
+import { SmallFigureText } from '../../../ui/marks/FigureText.tsx'
+import type { CustomProtocolScene } from '../scene.ts'
+import { CrashCross, FieldValueText } from './cardParts.tsx'
 
-const PLAIN_FIELD = { oldValue: undefined, isDurable: false, isLost: false, isWorded: true } as const
+const PLAIN_FIELD = { oldValue: undefined, isDurable: false, isWorded: true } as const
 
 /** Draws the outlined sets of nodes, and the messages that have caused the step. */
-export function StepMarks({
-  marks: { outlines, setLabel, arrivals },
-  colors,
-}: {
-  marks: CustomStepMarks
-  colors: ValueColors
-}) {
+export function StepMarks({ marks: { outlines, setLabel, arrivals }, colors }: CustomProtocolScene) {
   return (
     <>
       {outlines.map((rect, i) => (
-        <rect key={i} className={styles.outline} {...rect} rx={16} data-outline />
+        <rect key={i} {...rect} rx={16} {...paintLine('strong', 1.75)} fill={TONES.background.tint} data-outline />
       ))}
-      {setLabel && (
-        <text className={styles.role} x={setLabel.x} y={setLabel.y + 4.5} textAnchor="middle" data-set-label>
-          {setLabel.text}
-        </text>
+      {setLabel && <SmallFigureText {...setLabel} anchor="middle" tone="strong" weight={600} />}
+      {arrivals.map(({ id, path, isLost }) =>
+        isLost ? (
+          <g key={id}>
+            <path d={curveToSvgPath(path)} {...paintLine('failed', 1.5)} strokeDasharray="6 5" />
+            <CrashCross at={path.to} reach={6} />
+          </g>
+        ) : (
+          <path key={id} d={curveToSvgPath(path)} {...paintLine('plain', 1.5)} markerEnd="url(#head-route)" />
+        ),
       )}
-      {arrivals.map(({ id, path, isLost }) => (
-        <g key={id} className={isLost ? styles.lost : undefined}>
-          <path
-            className={styles.arrival}
-            d={curveToSvgPath(path)}
-            markerEnd={isLost ? undefined : 'url(#head-route)'}
-          />
-          {isLost && <path className={styles.cross} d={createCrossMarkSvgPath(path.to, 6)} />}
-        </g>
-      ))}
       {arrivals.map(
         ({ id, label, field, bubble, isLost }) =>
           bubble && (
-            <g key={id} className={`${styles.bubble} ${isLost ? styles.lost : ''}`} data-arrival>
-              <rect {...bubble} rx={12} />
-              <text
-                className={`${styles.value} ${styles.code}`}
+            <g key={id} data-arrival>
+              <rect {...bubble} rx={12} {...paintLine(isLost ? 'failed' : 'plain', 1.5)} fill={TONES.strong.tint} />
+              <SmallFigureText
                 x={rectCenter(bubble).x}
-                y={bubble.y + 16.5}
-                textAnchor="middle"
-              >
-                {label}
-              </text>
+                y={bubble.y + 12}
+                text={label}
+                anchor="middle"
+                font="code"
+                tone={isLost ? 'failed' : 'strong'}
+                weight={600}
+              />
               {field && (
                 <>
-                  <text x={bubble.x + 11} y={bubble.y + 36.5}>
-                    {field.name}
-                  </text>
+                  <SmallFigureText x={bubble.x + 11} y={bubble.y + 32} text={field.name} />
                   <FieldValueText
-                    field={{ ...PLAIN_FIELD, ...field }}
+                    field={{ ...PLAIN_FIELD, ...field, isLost }}
                     line={{ text: field.value }}
                     colors={colors}
                     x={bubble.x + bubble.width - 11}

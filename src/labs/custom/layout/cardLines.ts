@@ -2,7 +2,7 @@ import { sort, sum } from 'd3-array'
 import { estimateTextWidth, type FigureFont, truncateTextToWidth, wrapText } from '../../../scene/graphics/fitText.ts'
 import { LOST_FIELD_TEXT, type NodeCardField } from '../model/nodeCards.ts'
 
-/** The sizes within a node's card, in pixels before zoom. `icon` is the width of the icon beside a durable field. */
+/** The sizes within a node's card, in figure units. `icon` is the width of the icon beside a durable field. */
 export const NODE_CARD_SIZES = {
   font: 13,
   line: 19,

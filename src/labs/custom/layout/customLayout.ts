@@ -1,5 +1,6 @@
 import { group, least, range, sum } from 'd3-array'
 import { maxOverItems } from '../../../engine/text/collections.ts'
+import { isNarrowBox } from '../../../scene/graphics/figureSpace.ts'
 import { clamp, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { NodeCardContentsOverRun } from '../model/cardSamples.ts'
 import {
@@ -54,7 +55,7 @@ function divideIntoSides(samples: Samples, maxPerSide: number): Samples[] {
 
 /** Puts the cards in two rows, with the network between them. */
 function arrangeInRows(samples: Samples, width: number, height: number, margin: number): CardArrangement {
-  const gap = width < 560 ? NODE_CARD_GAP + margin / 2 : 24
+  const gap = isNarrowBox({ width }) ? NODE_CARD_GAP + margin / 2 : 24
   const rows = divideIntoSides(samples, Math.max(3, Math.floor(width / MIN_CARD_WIDTH)))
   const widths = rows.map((row) =>
     Math.min(clamp(measureCardWidth(row), 280, MAX_CARD_WIDTH), (width - 2 * margin + gap) / row.length - gap),

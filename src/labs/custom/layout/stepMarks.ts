@@ -9,15 +9,14 @@ import { viewCustomNodeSets } from '../../../protocols/custom/view.ts'
 import {
   type BezierCurve,
   clamp,
-  isRectClearOfObstacles,
   type PixelRect,
   type Point,
   padRect,
   pointOnCurve,
   rectCenter,
   rectCenteredAt,
-  rectContains,
 } from '../../../scene/graphics/geometry.ts'
+import { LabelPlacer } from '../../../scene/graphics/labelPlacer.ts'
 import { describeCustomMessage } from '../model/messageText.ts'
 import type { NodeCard } from '../model/nodeCards.ts'
 import { measureCardText, shortenCardText } from './cardLines.ts'
@@ -35,7 +34,7 @@ interface ArrivedMessageShape {
   readonly bubble: PixelRect | undefined
 }
 
-export interface CustomStepMarks {
+interface CustomStepMarks {
   readonly outlines: readonly PixelRect[]
   readonly setLabel: (Point & { readonly text: string }) | undefined
   readonly arrivals: readonly ArrivedMessageShape[]
@@ -45,6 +44,7 @@ export interface CustomStepMarks {
 /** In a smaller network, the messages in flight need all the space. */
 const MIN_NETWORK_FOR_BUBBLES = { width: 400, height: 130 } as const
 const BUBBLE_POSITIONS = [0.45, 0.35, 0.55, 0.25, 0.65]
+const BUBBLE_MARGIN = 1.5
 const MAX_FIELD_WIDTH = 110
 
 export function layOutCustomStepMarks(
@@ -150,8 +150,7 @@ function layOutArrivals(
   if (nodes[0]?.card === undefined) return []
   const hasBubbles = network.width >= MIN_NETWORK_FOR_BUBBLES.width && network.height >= MIN_NETWORK_FOR_BUBBLES.height
   const boxOf = (address: unknown) => nodes.find(({ node }) => node === address) as CustomNodeBox
-  const inner = padRect(network, -SET_OUTLINE_PADDING)
-  const taken: PixelRect[] = []
+  const placer = new LabelPlacer([], padRect(network, BUBBLE_MARGIN - SET_OUTLINE_PADDING))
   return records.map((record): ArrivedMessageShape => {
     const path = findCustomMessagePaths(boxOf(record.from), boxOf(record.to), layout)[0] as BezierCurve
     const { label, fields } = describeCustomMessage(module, record)
@@ -164,15 +163,12 @@ function layOutArrivals(
       Math.max(measureCardText(label), field ? measureCardText(field.name + field.value, 'ui') + 18 : 0) + 22
     // A message that has arrived is ahead of the messages that are still in its channel.
     const isAhead = inFlight.some(({ from, to }) => from === record.from && to === record.to)
-    const bubble = (hasBubbles ? [...(isAhead ? [0.82, 0.74] : []), ...BUBBLE_POSITIONS] : [])
-      .map((t) => rectCenteredAt(pointOnCurve(path, t), width, field ? 46 : 24))
-      .find(
-        (rect) =>
-          rectContains(inner, rect) &&
-          rectContains(inner, { x: rect.x + rect.width, y: rect.y + rect.height }) &&
-          isRectClearOfObstacles(padRect(rect, 3), taken),
-      )
-    if (bubble) taken.push(bubble)
+    const place = placer.place(
+      (hasBubbles ? [...(isAhead ? [0.82, 0.74] : []), ...BUBBLE_POSITIONS] : []).map((t) =>
+        padRect(rectCenteredAt(pointOnCurve(path, t), width, field ? 46 : 24), BUBBLE_MARGIN),
+      ),
+    )
+    const bubble = place && padRect(place, -BUBBLE_MARGIN)
     return { id: record.id, path, isLost: record.lost !== undefined, label, field, bubble }
   })
 }

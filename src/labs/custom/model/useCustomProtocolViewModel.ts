@@ -4,13 +4,13 @@ import { loadPresentedModule } from '../../../narration/custom/story/releasedExa
 import { findUnmetEndCondition } from '../../../narration/custom/story/runHistory.ts'
 import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
 import type { ProtocolModule } from '../../../protocols/custom/runtime/types.ts'
-import type { CustomNodeState } from '../../../protocols/custom/state.ts'
+import type { CustomConfig, CustomNodeState } from '../../../protocols/custom/state.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useEditorShowsCodeNotYetRun } from '../editor/editorVisibility.ts'
 import { useCustomProtocolRun } from '../typedRun.ts'
 import { buildNodeCards, type NodeCard } from './nodeCards.ts'
 
-export interface CustomProtocolViewModel extends LoadedRun<CustomNodeState> {
+export interface CustomProtocolViewModel extends LoadedRun<CustomNodeState, CustomConfig> {
   readonly module: ProtocolModule
   /** In the order of `module.nodes`. */
   readonly cards: readonly NodeCard[]
