@@ -27,7 +27,7 @@ export default {
     )
     const visible = shapes.viewport.visible.filter((index) => index % stride === 0)
     const viewport = { ...shapes.viewport, visible, usesCanvas: false }
-    const nodes = layOutRingNodes(viewport, undefined, new Set(focus.nodes as DhtId[]), new Set(), [], undefined)
+    const nodes = layOutRingNodes(viewport, new Set(focus.nodes as DhtId[]))
     return (
       <SceneThumbnail {...{ width, box }} scene={{ space, messages: shapes.messages }}>
         <RingFigure marks={{ ...shapes, viewport, nodes, captions: [] }} />

@@ -116,18 +116,8 @@ export function layOutCompletedHopArrows(
             }
           : across,
     )
-    return curve
-      ? [
-          {
-            name: `${i} ${from} ${to}`,
-            curve,
-            hop: isNumbered ? i + 1 : undefined,
-            reason: explain(hop),
-            isScallop,
-            isCramped,
-          },
-        ]
-      : []
+    const name = `${i} ${from} ${to}`
+    return curve ? { name, curve, hop: isNumbered ? i + 1 : undefined, reason: explain(hop), isScallop, isCramped } : []
   })
 }
 

@@ -53,11 +53,11 @@ export const squareAroundRingNode = ({ at, radius }: Pick<RingNodeShape, 'at' | 
  */
 export function layOutRingNodes(
   { snapshot, layout, visible, usesCanvas }: RingViewport,
-  selected: DhtId | undefined,
   inFocus: ReadonlySet<DhtId>,
-  onRoute: ReadonlySet<DhtId>,
-  fingers: readonly DhtId[],
-  hovered: DhtId | undefined,
+  selected?: DhtId,
+  onRoute: ReadonlySet<DhtId> = inFocus,
+  fingers: readonly DhtId[] = [],
+  hovered?: DhtId,
 ): RingNodeShape[] {
   const count = snapshot.ids.length
   const dense = areRingNodesDrawnAsDots(count)

@@ -127,7 +127,7 @@ export function layOutChordRing(
   const inFocus = new Set([...(focus.nodes as readonly DhtId[]), ...highlighted])
   const table = fingerOwner === undefined ? [] : (frame.state(fingerOwner)?.fingers ?? [])
   const onRoute = new Set(listMessageEndpoints([...route, ...visibleMessages(frame).map(({ record }) => record)]))
-  const nodes = layOutRingNodes(viewport, selected, inFocus, onRoute, table, hovered)
+  const nodes = layOutRingNodes(viewport, inFocus, selected, onRoute, table, hovered)
   const clip = (curve: BezierCurve) => (viewport.box === undefined ? curve : clipCurve(curve, viewport.box))
   const ring = { ...viewport, frame, focus, nodes, radiusOf: createRingNodeRadiusGetter(nodes), clip }
   const previous = route.findLast(({ to }) => to === fingerOwner)?.from as DhtId | undefined

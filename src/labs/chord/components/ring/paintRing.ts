@@ -1,15 +1,10 @@
 import { isPointInBounds } from '../../../../scene/graphics/camera.ts'
-import type { RingLayout } from '../../../../scene/graphics/ringGeometry.ts'
-import {
-  clockwiseAngle,
-  createDiamondSvgPath,
-  ringAngleAtId,
-  ringPointAtId,
-} from '../../../../scene/graphics/ringGeometry.ts'
+import { createCrossMarkSvgPath } from '../../../../scene/graphics/geometry.ts'
+import { clockwiseAngle, createDiamondSvgPath, ringPointAtId } from '../../../../scene/graphics/ringGeometry.ts'
 import { meanNodeSpacing, ringNodeRadius } from '../../../dht/ring/ringNodes.ts'
 import { smoothPathThrough, successorPointerPoints } from '../../../dht/ring/ringPointers.ts'
 import { KEY_RANGE_BAND_WIDTH } from '../../../dht/ring/ringSizes.ts'
-import { keyDiamondRadius } from '../../layout/keyShapes.ts'
+import { keyDiamondRadius, layOutKeyRangeArcs } from '../../layout/keyShapes.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
 import { getKeyRangeStart, listStoredRingKeys, type RingNodeStatus } from '../../model/ringSnapshot.ts'
 import type { ChordToggleValues } from '../../model/ringToggles.ts'
@@ -76,29 +71,13 @@ function paintTrack({ context, colors, layout: { centre, radius } }: RingPainter
   context.stroke()
 }
 
-/** Returns the canvas angle of an identifier, measured clockwise from three o'clock. */
-const canvasAngle = (layout: RingLayout, id: number): number => ringAngleAtId(layout, id) - Math.PI / 2
-
-function paintArcs({ context, colors, snapshot, layout, visible }: RingPainter) {
-  const shown = new Set(visible)
-  const paths = [new Path2D(), new Path2D()] as const
-  let owners = 0
-  snapshot.ids.forEach((id, index) => {
-    const from = getKeyRangeStart(snapshot, index)
-    if (from === undefined) return
-    const path = paths[(++owners % 2) as 0 | 1]
-    if (!shown.has(index)) return
-    const start = canvasAngle(layout, from)
-    const end = canvasAngle(layout, id)
-    const { x, y } = ringPointAtId(layout, from)
-    path.moveTo(x, y)
-    path.arc(layout.centre.x, layout.centre.y, layout.radius, start, end <= start ? end + 2 * Math.PI : end)
-  })
-  context.lineWidth = KEY_RANGE_BAND_WIDTH
-  context.strokeStyle = colors['--band-a']
-  context.stroke(paths[0])
-  context.strokeStyle = colors['--band-b']
-  context.stroke(paths[1])
+function paintArcs({ context, colors, ...viewport }: RingPainter) {
+  context.save()
+  context.translate(viewport.layout.centre.x, viewport.layout.centre.y)
+  context.fillStyle = colors['--band-b']
+  // The track already has the other gray.
+  for (const { tone, path } of layOutKeyRangeArcs(viewport, undefined)) if (tone === 'b') context.fill(new Path2D(path))
+  context.restore()
 }
 
 function paintKeys({ context, colors, snapshot, layout, box }: RingPainter) {
@@ -106,9 +85,8 @@ function paintKeys({ context, colors, snapshot, layout, box }: RingPainter) {
   const half = keyDiamondRadius(all.length)
   const path = new Path2D()
   for (const key of all) {
-    const { x, y } = ringPointAtId(layout, key)
-    if (box !== undefined && !isPointInBounds(box, { x, y })) continue
-    path.addPath(new Path2D(createDiamondSvgPath({ x, y }, half)))
+    const at = ringPointAtId(layout, key)
+    if (box === undefined || isPointInBounds(box, at)) path.addPath(new Path2D(createDiamondSvgPath(at, half)))
   }
   context.fillStyle = colors['--key']
   context.strokeStyle = colors['--paper']
@@ -188,11 +166,7 @@ function paintNodeDots({ context, colors, snapshot, layout, visible }: RingPaint
       const r = ringNodeRadius(layout, snapshot.ids, index)
       discs.moveTo(x + r, y)
       discs.arc(x, y, r, 0, 2 * Math.PI)
-      if (status !== 'down') continue
-      crosses.moveTo(x - r, y - r)
-      crosses.lineTo(x + r, y + r)
-      crosses.moveTo(x + r, y - r)
-      crosses.lineTo(x - r, y + r)
+      if (status === 'down') crosses.addPath(new Path2D(createCrossMarkSvgPath({ x, y }, r)))
     }
     context.fillStyle = colors[NODE_COLORS[status].fill]
     context.strokeStyle = colors[NODE_COLORS[status].stroke]

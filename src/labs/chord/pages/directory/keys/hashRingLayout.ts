@@ -9,13 +9,12 @@ import type { Size } from '../../../../../scene/graphics/figureSpace.ts'
 import { rectCenteredAt } from '../../../../../scene/graphics/geometry.ts'
 import { LabelPlacer } from '../../../../../scene/graphics/labelPlacer.ts'
 import type { RingLayout } from '../../../../../scene/graphics/ringGeometry.ts'
-import { pointAroundOrigin, ringPointAtId } from '../../../../../scene/graphics/ringGeometry.ts'
-import { idFitsInsideNode, ringNodeRadius } from '../../../../dht/ring/ringNodes.ts'
+import { pointAroundOrigin } from '../../../../../scene/graphics/ringGeometry.ts'
 import type { SizedRingLayout } from '../../../../dht/ring/ringSizes.ts'
 import { fitRingIntoBox, keyRangeBandSvgPath } from '../../../../dht/ring/ringSizes.ts'
 import { placeRingCaptions } from '../../../layout/captionPlacement.ts'
 import type { KeyRangeArc } from '../../../layout/keyShapes.ts'
-import { layOutJoiningNode, layOutRingNodeLabels, type RingNodeShape } from '../../../layout/nodeShapes.ts'
+import { layOutJoiningNode, layOutRingNodeLabels, layOutRingNodes } from '../../../layout/nodeShapes.ts'
 import { labelRingTicks, listNodeObstacles } from '../../../layout/ringCaptions.ts'
 import type { ChordRingShapes } from '../../../layout/ringShapes.ts'
 import { computeRingViewport } from '../../../layout/ringViewport.ts'
@@ -103,31 +102,19 @@ export function buildHashRingShapes(
 ): ChordRingShapes {
   const gone = change?.do === 'remove' ? [change.id] : []
   const drawn = sortIdsAscending([...after, ...gone])
-  const nodes = drawn.map((id, i): RingNodeShape => {
-    const isChanged = id === change?.id
-    const radius = ringNodeRadius(layout, drawn, i)
-    return {
-      id,
-      at: ringPointAtId(layout, id),
-      radius,
-      status: isChanged ? (change.do === 'add' ? 'joining' : 'left') : 'member',
-      label: undefined,
-      hasLabelInside: idFitsInsideNode(layout, radius, drawn.length),
-      active: false,
-      selected: id === owner,
-    }
-  })
   const arcOf = (ring: readonly DhtId[], id: DhtId, tone: KeyRangeArc['tone']): KeyRangeArc => {
     const predecessor = ring.at(ring.indexOf(id) - 1) as DhtId
     return { owner: id, path: keyRangeBandSvgPath(layout, predecessor, id), tone }
   }
   const arcs = after.map((id, i) => arcOf(after, id, id === owner ? 'selected' : i % 2 === 0 ? 'b' : 'a'))
   if (change !== undefined) arcs.push(arcOf(change.do === 'add' ? after : before, change.id, 'moving'))
-  const statuses = nodes.map(({ status }) => status)
+  const statuses = drawn.map((id) => (id !== change?.id ? 'member' : change.do === 'add' ? 'joining' : 'left'))
   const noPointers = drawn.map(() => null)
   const stores = drawn.map(() => ({}))
   const snapshot = { ids: drawn, statuses, successors: noPointers, predecessors: noPointers, stores }
   const viewport = computeRingViewport(snapshot, layout)
+  // The owner keeps its size, because a larger circle would reach the keys beside it.
+  const nodes = layOutRingNodes(viewport, new Set()).map((node) => ({ ...node, selected: node.id === owner }))
   const names = layOutRingNodeLabels(viewport, nodes)
   const newcomer = next?.do === 'add' ? layOutJoiningNode(viewport, next.id) : undefined
   const obstacles = { rects: listNodeObstacles({ nodes, names, newcomer }), lines: [] }
