@@ -6,6 +6,7 @@ import {
   clamp,
   distance,
   interpolatePoints,
+  isRectClearOfObstacles,
   type PixelRect,
   type Point,
   padRect,
@@ -41,7 +42,7 @@ export interface CaptionOption extends CaptionContent {
   readonly isInward?: boolean
   /** The line that the caption interrupts. The caption avoids every other line. */
   readonly line?: readonly Point[] | undefined
-  /** The distance from the lines that the anchor is not on. */
+  /** The distance from the lines that the anchor is not on, and from later captions. */
   readonly clearance?: number
   /** The distance from the left and right edges of the figure. The caption slides sideways to keep it. */
   readonly sideMargin?: number
@@ -74,6 +75,7 @@ export function placeRingCaptions(
 ): RingCaption[] {
   const { sizes, bounds } = layout
   const placer = new LabelPlacer(rects)
+  const clearances: PixelRect[] = []
   const crossesLine = (rect: PixelRect, isOwn: (line: readonly Point[]) => boolean) =>
     lines.some((line) => !isOwn(line) && line.some((point) => rectContains(rect, point)))
 
@@ -100,11 +102,13 @@ export function placeRingCaptions(
     const placed = placer.place(listCandidates(options), ({ option, anchor, rect, ...reserved }) => {
       if (!isOffRingAndInBounds(layout, reserved) || crossesLine(padRect(rect, 2), (line) => line === option.line))
         return false
+      if (!isRectClearOfObstacles(reserved, clearances)) return false
       return !option.clearance || !crossesLine(padRect(rect, option.clearance), (line) => line.includes(anchor))
     })
     if (placed === undefined) return []
     const { option, size, rect } = placed
-    const { text, heading, tone, isMessage, line, gap } = option
+    const { text, heading, tone, isMessage, line, gap, clearance } = option
+    if (clearance) clearances.push(padRect(rect, clearance))
     return { text, heading, tone, isMessage, size, rect, isOnLine: line !== undefined && gap === undefined }
   })
 }
