@@ -1,3 +1,4 @@
+import type { PropsWithChildren } from 'react'
 import type { OverlayScene } from '../scene.ts'
 import { CanDistanceChart } from './can/CanDistanceChart.tsx'
 import { CanFigureSideNote, CanSpaceBorder } from './can/CanSpaceBorder.tsx'
@@ -10,8 +11,11 @@ import { PrefixRoutingHopList } from './prefix/PrefixRoutingHopList.tsx'
 import { PrefixRoutingRing } from './prefix/PrefixRoutingRing.tsx'
 import { PrefixRoutingTableGrid } from './prefix/PrefixRoutingTableGrid.tsx'
 
-/** Draws the ID space with its nodes, its keys and the route of a request. */
-export function OverlayFigure({ picture, plan, toggles, hops, keys }: OverlayScene) {
+/**
+ * Draws the ID space with its nodes, its keys and the route of a request. The children lie above the shaded areas and
+ * below the route.
+ */
+export function OverlayFigure({ picture, plan, toggles, hops, keys, children }: PropsWithChildren<OverlayScene>) {
   return (
     <>
       {plan.kind === 'can' && <CanZones picture={picture} plan={plan} neighbours={toggles.contacts} />}
@@ -19,6 +23,7 @@ export function OverlayFigure({ picture, plan, toggles, hops, keys }: OverlaySce
       {plan.kind === 'prefix' && <PrefixRoutingRing picture={picture} plan={plan} leaves={toggles.contacts} />}
       {plan.kind === 'kademlia' && toggles.contacts && <KademliaBucketAreas picture={picture} plan={plan} />}
       {plan.kind === 'kademlia' && <KademliaTree picture={picture} plan={plan} />}
+      {children}
       <OverlayHopArrows hops={hops} />
       <OverlayNodes picture={picture} plan={plan} badges={toggles.keys && plan.kind !== 'can'} />
       <CanKeyMarkers keys={keys} request={picture.request} />

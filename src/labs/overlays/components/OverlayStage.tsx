@@ -48,8 +48,9 @@ function Stage({ opened }: { opened: LoadedRun<OverlayNodeState, OverlayConfig> 
       }}
       staticShapes={
         <g style={{ fontVariantLigatures: 'no-contextual' }} data-key-object>
-          <OverlayPanels {...scene} />
-          <OverlayFigure {...scene} />
+          <OverlayFigure {...scene}>
+            <OverlayPanels {...scene} />
+          </OverlayFigure>
         </g>
       }
       messages={scene.messages}
