@@ -17,8 +17,6 @@ export interface KeyStepWithStepNumber {
   readonly isConclusion?: boolean
   /** The headline of a derived key step. `definition.claim` has the same text, which is not markup. */
   readonly headline?: Sentence
-  /** The key that a derived key step is about. */
-  readonly followedKey?: string | undefined
 }
 
 /**

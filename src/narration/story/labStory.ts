@@ -102,11 +102,9 @@ export interface StoryStep extends Pick<ScenarioKeyStep, 'show' | 'in_flight' | 
   readonly label: string
   /** The event and its reason, with the final period. */
   readonly headline: Sentence
-  /** The key that the figure marks. The headline may shorten it. */
-  readonly followedKey?: string
 }
 
-export interface Conclusion extends Pick<StoryStep, 'show' | 'subjects' | 'followedKey'> {
+export interface Conclusion extends Pick<StoryStep, 'show' | 'subjects'> {
   /** Names the kind of ending, such as `ringBroken`. Tests compare it with the run's result. */
   readonly kind: string
   /**

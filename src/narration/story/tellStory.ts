@@ -50,7 +50,6 @@ export function tellStoryOfRun(
       step: recording.length,
       label: OUTCOME_LABEL,
       headline: conclusion.says,
-      followedKey: conclusion.followedKey,
       ...(conclusion.subjects && { subjects: conclusion.subjects }),
       ...(conclusion.show && { show: conclusion.show }),
     })
@@ -59,10 +58,9 @@ export function tellStoryOfRun(
     byStep.set(last.index, { step: last.index, label: 'Your turn', headline: narrateStep(last, protocol) })
   const derived = [...byStep.values()]
     .filter(({ step }) => step >= changedAtStep)
-    .map(({ step, headline, followedKey, ...rest }) => ({
+    .map(({ step, headline, ...rest }) => ({
       step,
       headline,
-      followedKey,
       definition: { at: '', claim: sentenceToText(headline), check: [], subjects: {}, ...rest },
       isDerived: true,
       isConclusion: headline === conclusion?.says,

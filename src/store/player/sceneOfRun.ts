@@ -9,7 +9,7 @@ import { type LoadedRun, scenarioOfCurrentBranch } from '../session/openRun.ts'
 import { findDisplayedKeyStep, type PlayerPosition } from './keyStepDisplay.ts'
 import { currentConclusion, keyStepsOfRun } from './keySteps.ts'
 
-const subjectsOf = (lab: string, { subjects, claim }: LectureKeyStep): KeyStepSubjects =>
+export const subjectsOfKeyStep = (lab: string, { subjects, claim }: LectureKeyStep): KeyStepSubjects =>
   subjects ?? findSubjectsOfHeadline(lab, claim) ?? {}
 
 function withoutWording(lab: string, keyStep: KeyStepWithStepNumber): SceneKeyStep {
@@ -17,7 +17,7 @@ function withoutWording(lab: string, keyStep: KeyStepWithStepNumber): SceneKeySt
   const definition: LectureKeyStep = keyStep.definition
   const checkedPaths = definition.check.map(({ path }) => path)
   const isQuestion = definition.choices !== undefined
-  return { step, subjects: subjectsOf(lab, definition), isDerived, isConclusion, isQuestion, checkedPaths }
+  return { step, subjects: subjectsOfKeyStep(lab, definition), isDerived, isConclusion, isQuestion, checkedPaths }
 }
 
 const sceneKeySteps = new WeakMap<readonly KeyStepWithStepNumber[], readonly SceneKeyStep[]>()
@@ -41,7 +41,7 @@ export function describeRunForScene<State, Config>(
     userChanges: isAtEnd ? finishedRunOf(opened).changes.filter(({ action }) => action.do !== 'advance') : [],
     keySteps: player.steppingMode === 'keySteps' ? keySteps : undefined,
     keyStep: displayed && keySteps[all.indexOf(displayed)],
-    taskSubjects: task && subjectsOf(scenario.lab, task),
+    taskSubjects: task && subjectsOfKeyStep(scenario.lab, task),
     isAnimating: player.targetKeyStep !== undefined,
     isAtEnd,
     isOutcome: currentConclusion(opened) !== undefined,

@@ -1,13 +1,12 @@
-import { type MouseEvent, memo, type ReactNode } from 'react'
-import { useFollowedWord, useView } from '../../../store/view.ts'
+import { memo, type ReactNode } from 'react'
+import { paintLine, paintShape } from '../../../scene/graphics/tones.ts'
+import { BoxText } from '../../../ui/marks/LabeledBox.tsx'
 import { MarkedKeyContext } from '../follow-word/ClickableWords.tsx'
-import { useFollowedWordEvents, useNarrateFollowedWord } from '../follow-word/useFollowedWordEvents.ts'
 import type { JobColumn } from '../layout/columnWidths.ts'
 import type { JobFigureAtStep } from '../layout/jobFrameLayout.ts'
-import { findJobFigureBox } from '../layout/jobLayout.ts'
+import { findJobFigureBox, JOB_TEXT_SIZE } from '../layout/jobLayout.ts'
 import type { JobFocus } from '../model/jobPhase.ts'
-import type { JobBoxProps } from './boxes/boxParts.tsx'
-import { InputBlockReplicas } from './boxes/InputBlockReplicas.tsx'
+import { JOB_LEADER_LINE, type JobBoxProps } from './boxes/boxParts.tsx'
 import { chooseSplitTitles, InputSplitBox } from './boxes/InputSplitBox.tsx'
 import { FoldedMapOutputBox, MapOutputBox } from './boxes/MapOutputBox.tsx'
 import { MapTaskBox } from './boxes/MapTaskBox.tsx'
@@ -18,12 +17,13 @@ import { JobPhaseHeadings, ReduceBarrier } from './JobPhaseHeadings.tsx'
 import styles from './JobStage.module.css'
 import { MapReduceNodeRow } from './MapReduceNodeRow.tsx'
 import { ShuffleLines } from './ShuffleLines.tsx'
+import { documentOutlinePath } from './shapes.tsx'
 import { TaskTiles } from './TaskTiles.tsx'
 
 interface JobFigureProps {
   drawing: JobFigureAtStep
   toggles: Readonly<Record<'phases' | 'pairs' | 'lanes' | 'progress' | 'loads', boolean>>
-  onFocus(focus: JobFocus): void
+  onFocus?(focus: JobFocus): void
 }
 
 /**
@@ -31,23 +31,16 @@ interface JobFigureProps {
  * separately.
  */
 export const JobFigure = memo(function JobFigure({ drawing, toggles, onFocus }: JobFigureProps) {
-  const { margin, right, bottom, headings, scale, focus } = drawing.layout
+  const { space, bottom, headings, scale, focus } = drawing.layout
   return (
     <g
       className={`${toggles.pairs ? '' : styles.withoutPairs} ${toggles.progress ? '' : styles.withoutProgress}`}
       data-arrangement={`${focus} of job ${drawing.viewModel.job?.chain?.job ?? 1}`}
     >
-      <rect
-        data-key-object
-        fill="none"
-        x={margin}
-        y={headings.y}
-        width={right - margin}
-        height={Math.max(0, bottom - headings.y)}
-      />
+      <rect data-key-object fill="none" y={headings.y} width={space.width} height={Math.max(0, bottom - headings.y)} />
       <JobChainProgressBar {...drawing} />
-      <MapReduceNodeRow {...drawing} />
-      {toggles.phases && <JobPhaseHeadings drawing={drawing} onFocus={onFocus} />}
+      <MapReduceNodeRow chips={drawing.chips} />
+      {toggles.phases && <JobPhaseHeadings {...drawing} onFocus={onFocus} />}
       {toggles.lanes && <ShuffleLines {...drawing} />}
       {scale === 'tiles' ? <TaskTiles {...drawing} /> : <JobColumns drawing={drawing} showsLoads={toggles.loads} />}
     </g>
@@ -56,15 +49,6 @@ export const JobFigure = memo(function JobFigure({ drawing, toggles, onFocus }: 
 
 function JobColumns({ drawing, showsLoads }: { drawing: JobFigureAtStep; showsLoads: boolean }) {
   const { layout, viewModel, active, replicas, markedKey } = drawing
-  const followed = useFollowedWord()
-  const follow = useView((view) => view.followWord)
-  useNarrateFollowedWord(useFollowedWordEvents())
-  const followClickedWord = (event: MouseEvent) => {
-    const word = (event.target as Element).closest<SVGElement>('[data-key]')?.dataset.key
-    if (word === undefined) return
-    event.stopPropagation()
-    follow(word === followed ? undefined : word)
-  }
   function drawColumn<T extends { index: number }>(
     column: JobColumn,
     items: readonly T[],
@@ -82,8 +66,7 @@ function JobColumns({ drawing, showsLoads }: { drawing: JobFigureAtStep; showsLo
   const splitTitles = chooseSplitTitles(drawing)
   return (
     <MarkedKeyContext value={markedKey}>
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: the sidebar has a button for each word, and a search field */}
-      <g onClick={followClickedWord} data-has-subject={Boolean(drawing.subjects?.boxes.size)}>
+      <g data-has-subject={drawing.hasSubject}>
         {drawColumn('split', viewModel.splits, (split, props) => (
           <InputSplitBox {...props} split={split} title={splitTitles[split.index] ?? ''} />
         ))}
@@ -107,4 +90,28 @@ function JobColumns({ drawing, showsLoads }: { drawing: JobFigureAtStep; showsLo
       </g>
     </MarkedKeyContext>
   )
+}
+
+/** Draws the datanodes of each block's write pipeline in order. A replica becomes solid once it is stored. */
+function InputBlockReplicas({ replicas }: JobFigureAtStep) {
+  return replicas.map((replica, i) => {
+    const { split, worker, stored, x, y, height } = replica
+    const before = replicas[i - 1]
+    const paint = stored ? paintShape('muted', 1.5) : { ...paintLine('faint', 1.5), strokeDasharray: '4 4' }
+    return (
+      <g key={`${split} ${worker}`} data-node={worker} data-replica={`${split} ${worker}`} data-stored={stored}>
+        {before?.split === split && (
+          <path {...JOB_LEADER_LINE} d={`M${before.x + before.width + 4} ${y + height / 2}H${x - 4}`} />
+        )}
+        <path {...paint} strokeLinejoin="round" d={documentOutlinePath(replica, 10)} />
+        <BoxText
+          box={replica}
+          size={JOB_TEXT_SIZE}
+          tone={stored ? 'strong' : 'muted'}
+          weight={stored ? 650 : 400}
+          text={worker}
+        />
+      </g>
+    )
+  })
 }

@@ -1,46 +1,45 @@
-import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { paintLine, TONES } from '../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import type { JobFigureAtStep } from '../layout/jobFrameLayout.ts'
+import { JOB_TEXT_SIZE } from '../layout/jobLayout.ts'
 import type { JobFocus } from '../model/jobPhase.ts'
-import { countMapTasksBeforeBarrier } from '../model/mapTasks.ts'
 import styles from './JobPhaseHeadings.module.css'
 
+const BAR_COLORS = { past: TONES.faint.line, now: TONES.strong.line, future: 'var(--sunken)' }
+
 /** The phases as column headings. The current phase is bold, and a click on a heading opens its columns. */
-export function JobPhaseHeadings({ drawing, onFocus }: { drawing: JobFigureAtStep; onFocus(focus: JobFocus): void }) {
-  return drawing.titles.map(({ name, x, y, height, bar, tense, focus }) => (
+export function JobPhaseHeadings({
+  titles,
+  onFocus,
+}: JobFigureAtStep & { onFocus: ((focus: JobFocus) => void) | undefined }) {
+  return titles.map(({ name, x, y, height, bar, tense, focus }) => (
     // biome-ignore lint/a11y/noStaticElementInteractions: keyboard users find the data of every phase in the table view
-    <g key={name} className={styles.title} data-phase={tense} onClick={() => onFocus(focus)}>
-      <rect {...bar} rx={2} />
-      <text transform={`translate(${x} ${y + height * 0.855})`} fontSize={height}>
-        {name}
-      </text>
+    <g key={name} className={styles.title} data-phase={tense} onClick={() => onFocus?.(focus)}>
+      <rect {...bar} rx={2} fill={BAR_COLORS[tense]} />
+      <FigureText
+        x={0}
+        y={height / 2}
+        transform={`translate(${x} ${y})`}
+        size={height}
+        {...(tense === 'now' ? { tone: 'strong', weight: 680 } : { tone: 'muted', weight: 500 })}
+        text={name}
+      />
     </g>
   ))
 }
 
-/**
- * Draws the barrier in front of reduce when it explains a wait: the reducers are already fetching, or only one of
- * several map tasks is left. If a headline mentions the barrier after the last map task, the line is open.
- */
-export function ReduceBarrier({ layout, viewModel: { maps }, titles, subjects }: JobFigureAtStep) {
-  const { columns, gap, top, bottom, zoom, fontSizes, focus } = layout
-  const heading = titles.find((title) => title.focus === 'shuffle')
-  const isInShuffle = focus === 'shuffle'
-  const unfinished = countMapTasksBeforeBarrier(maps, isInShuffle)
-  const isWaiting = isInShuffle ? unfinished > 0 : unfinished === 1 && maps.length > 2
-  if (!heading || !(isInShuffle || focus === 'map') || !(isWaiting || subjects?.hasBarrier)) return null
-  const x = isInShuffle ? columns.reduce.x + columns.reduce.width + gap / 2 : columns.reduce.x - 16 * zoom
-  const right = x - 8 * zoom
-  const space = right - (isInShuffle ? heading.x + heading.width + gap : columns.lanes.x)
-  const progress = `${maps.length - unfinished} of ${maps.length} map tasks done`
-  const label = [`Barrier: ${progress}`, `Barrier: ${maps.length - unfinished} of ${maps.length} done`, 'Barrier'].find(
-    (text) => estimateTextWidth(text, fontSizes.text) * 1.08 <= space,
-  )
+export function ReduceBarrier({ barrier, layout: { top, bottom } }: JobFigureAtStep) {
+  if (barrier === undefined) return null
+  const { x, label, isOpen } = barrier
   return (
-    <g className={styles.barrier} data-barrier={unfinished > 0 ? 'closed' : 'open'}>
-      <path d={`M${x} ${top}V${bottom}`} strokeWidth={4 * zoom} />
-      <text x={right} y={isInShuffle ? heading.y + heading.height * 0.855 : top + 10 * zoom} fontSize={fontSizes.text}>
-        {label}
-      </text>
+    <g data-barrier={isOpen ? 'open' : 'closed'}>
+      <path
+        d={`M${x} ${top}V${bottom}`}
+        {...paintLine('changed', 4)}
+        strokeLinecap="round"
+        strokeDasharray={isOpen ? '2 12' : undefined}
+      />
+      <FigureText {...label} anchor="end" size={JOB_TEXT_SIZE} tone="changed" weight={650} />
     </g>
   )
 }

@@ -1,31 +1,45 @@
 import { range, sum } from 'd3-array'
+import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { paintLine, paintShape, TONES } from '../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import type { JobFigureAtStep } from '../layout/jobFrameLayout.ts'
-import { nodeChipFontSize } from '../layout/nodeChips.ts'
-import type { TaskTileGrid } from '../layout/taskTiles.ts'
+import { JOB_TEXT_SIZE } from '../layout/jobLayout.ts'
+import type { TaskTileGrid, TaskTileState } from '../layout/taskTiles.ts'
 import { countFetchedPartitions } from '../model/reduceTasks.ts'
-import { CenteredText, svgFillForReducer } from './shapes.tsx'
-import styles from './TaskTiles.module.css'
-import ink from './textStyles.module.css'
+import { svgFillForReducer } from './shapes.tsx'
+
+type TileLooks = Readonly<Record<TaskTileState, object>>
+
+const MAP_TILES: TileLooks = {
+  waiting: paintLine('faint'),
+  running: { ...paintLine('plain'), fill: TONES.message.tint },
+  again: paintShape('joining'),
+  done: { ...paintLine('muted'), fill: 'var(--band-b)' },
+}
+/** A reducer's tile is only an outline, because its fill shows the share of its input that it has fetched. */
+const REDUCE_TILES: TileLooks = {
+  waiting: paintLine('faint'),
+  running: paintLine('plain'),
+  again: paintLine('joining', 2),
+  done: paintLine('plain'),
+}
+const FONT_SIZE = 14
 
 /** Draws a job that has too many tasks for boxes, with one tile per task and the number of tasks in each state. */
 export function TaskTiles({ tiles, layout, viewModel }: JobFigureAtStep) {
   if (tiles === undefined) return null
   const { maps, reduces } = tiles
-  const y = layout.top + 12 * layout.zoom
+  const y = layout.top + 7
   const fetched = sum(viewModel.reduces, countFetchedPartitions)
   const shuffleX = (maps.area.x + maps.area.width + reduces.area.x) / 2
   return (
-    <g fontSize={nodeChipFontSize(layout.zoom)}>
-      <text className={ink.plain} x={maps.area.x} y={y}>
-        {formatProgress(maps, layout.zoom)}
-      </text>
-      <text className={ink.plain} x={reduces.area.x} y={y}>
-        {!layout.isMapOnly && formatProgress(reduces, layout.zoom)}
-      </text>
-      <Grid grid={maps} className={styles.tiles} letter="m" />
+    <g>
+      <FigureText x={maps.area.x} y={y} text={formatProgress(maps)} />
+      {!layout.isMapOnly && <FigureText x={reduces.area.x} y={y} text={formatProgress(reduces)} />}
+      <Grid grid={maps} looks={MAP_TILES} letter="m" />
       <g data-tiles="reduce">
         {viewModel.reduces.map((reduce, i) => {
           const box = reduces.boxOf(i) as PixelRect
@@ -34,12 +48,14 @@ export function TaskTiles({ tiles, layout, viewModel }: JobFigureAtStep) {
           const height = box.height * fetchedShare
           return <rect key={i} fill={svgFillForReducer(i)} {...box} y={box.y + box.height - height} height={height} />
         })}
-        <Grid grid={reduces} className={styles.outlines} letter="r" />
+        <Grid grid={reduces} looks={REDUCE_TILES} letter="r" />
       </g>
       {fetched > 0 && (
-        <text className={ink.plain} x={shuffleX} y={y} textAnchor="middle">
-          <tspan className={ink.strong}>{formatWithSeparators(fetched)}</tspan>
-          {layout.columns.lanes.width >= 140 * layout.zoom ? ' fetches done' : ' fetched'}
+        <text x={shuffleX} y={y + 5} textAnchor="middle" fontSize={FONT_SIZE} fill={TONES.plain.ink}>
+          <tspan fill={TONES.strong.ink} fontWeight={650}>
+            {formatWithSeparators(fetched)}
+          </tspan>
+          {layout.columns.lanes.width >= 140 ? ' fetches done' : ' fetched'}
         </text>
       )}
     </g>
@@ -47,31 +63,35 @@ export function TaskTiles({ tiles, layout, viewModel }: JobFigureAtStep) {
 }
 
 /** Draws the tiles of one kind of task, and their names if the tiles are large enough. */
-function Grid({ grid, className, letter }: { grid: TaskTileGrid; className: string | undefined; letter: string }) {
+function Grid({ grid, looks, letter }: { grid: TaskTileGrid; looks: TileLooks; letter: string }) {
   return (
     <>
-      <g className={className}>
-        {Object.entries(grid.paths).map(
-          ([state, path]) =>
-            path !== '' && <path key={state} className={styles[`tile_${state}`]} data-tiles={state} d={path} />,
-        )}
-      </g>
+      {typedObjectKeys(looks).map(
+        (state) =>
+          grid.paths[state] !== '' && <path key={state} {...looks[state]} data-tiles={state} d={grid.paths[state]} />,
+      )}
       {grid.side >= 34 &&
         range(grid.total).map((i) => (
-          <CenteredText key={i} box={grid.boxOf(i) as PixelRect} className={styles.name} fontSize={13}>
-            {letter}
-            {i}
-          </CenteredText>
+          <FigureText
+            key={i}
+            {...rectCenter(grid.boxOf(i) as PixelRect)}
+            anchor="middle"
+            size={JOB_TEXT_SIZE}
+            tone="strong"
+            weight={600}
+            outline={4}
+            text={`${letter}${i}`}
+          />
         ))}
     </>
   )
 }
 
 /** Returns a text such as "412 of 2,000 done, 12 running, 3 rerunning", without the parts that do not fit. */
-function formatProgress({ counts, total, area }: TaskTileGrid, zoom: number): string {
+function formatProgress({ counts, total, area }: TaskTileGrid): string {
   const parts = [`${formatWithSeparators(counts.done)} of ${formatWithSeparators(total)} done`]
   if (counts.running > 0) parts.push(`${formatWithSeparators(counts.running)} running`)
   if (counts.again > 0) parts.push(`${formatWithSeparators(counts.again)} rerunning`)
-  while (parts.length > 1 && estimateTextWidth(parts.join(', '), nodeChipFontSize(zoom)) > area.width) parts.pop()
+  while (parts.length > 1 && estimateTextWidth(parts.join(', '), FONT_SIZE) > area.width) parts.pop()
   return parts.join(', ')
 }

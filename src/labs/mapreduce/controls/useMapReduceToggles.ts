@@ -1,26 +1,17 @@
 import { useMemo } from 'react'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { indexItemsBy } from '../../../engine/text/collections.ts'
+import { MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
 import { useIsSteppingByKeySteps } from '../../../store/player/player.ts'
+import { subjectsOfKeyStep } from '../../../store/player/sceneOfRun.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
 import { type DiagramToggleName, listDiagramToggles } from '../diagrams/diagramToggles.ts'
+import { JOB_FIGURE_TOGGLES } from '../model/toggles.ts'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { useMapReduceScenario } from '../typedRun.ts'
-
-const JOB_FIGURE_TOGGLES = [
-  { name: 'phases', label: 'Phase headings', on: true },
-  { name: 'pairs', label: 'Keys and values', on: true },
-  { name: 'mapOutput', label: 'Partitioned map output', on: true },
-  { name: 'reducers', label: 'Reducers and output files', on: true },
-  { name: 'loads', label: 'Number of pairs at each reducer', on: false },
-  { name: 'lanes', label: 'Shuffle lines', on: true },
-  { name: 'progress', label: 'Progress bars and barrier', on: true },
-  { name: 'shuffle', label: 'Always enlarge the shuffle', on: false },
-  { name: 'allPhases', label: 'All pairs beside the results', on: false },
-] as const
 
 const HDFS_FIGURE_TOGGLES = [
   { name: 'client', label: 'Client', on: true },
@@ -110,9 +101,11 @@ function selectToggles(
     ]
     return { toggles, showsMachines: true }
   }
-  // In Key steps mode, the row of nodes is hidden by default, because the headlines are about the data. The row is
-  // shown if any headline mentions the master.
-  const on = !isInKeySteps || (scenario?.beats ?? []).some(({ claim }) => claim.includes('[master]'))
+  // In Key steps mode, the row of nodes is hidden by default, because the key steps are about the data. The row is
+  // shown if any key step is about the master.
+  const on =
+    !isInKeySteps ||
+    (scenario?.beats ?? []).some((beat) => subjectsOfKeyStep('mapreduce', beat).nodes?.includes(MAPREDUCE_MASTER))
   return {
     toggles: [
       { name: 'nodes', label: 'Nodes and control messages', on },

@@ -1,13 +1,13 @@
-import { useMemo } from 'react'
 import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { nthEqualPartOfRange } from '../../../scene/graphics/evenDivision.ts'
+import type { Size } from '../../../scene/graphics/figureSpace.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { DiagramBox } from '../../../ui/diagram/DiagramBox.tsx'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import type { TaskPlacementAndRetryStatus } from '../model/attempts.ts'
-import { buildJobViewModel } from '../model/jobViewModel.ts'
-import type { DiagramPoint, JobDiagramProps } from './diagramParts.tsx'
+import type { JobViewModel } from '../model/jobViewModel.ts'
+import type { DiagramPoint } from './diagramParts.tsx'
 import { DiagramArrow, type DiagramArrowTone, DiagramReducerSwatch, positionInCenteredRow } from './diagramParts.tsx'
 import {
   findLatestExecutionStep,
@@ -15,7 +15,7 @@ import {
   JOB_EXECUTION_STEPS,
   type JobExecutionStep,
 } from './executionSteps.ts'
-import { ScaledDiagram } from './ScaledDiagram.tsx'
+import { findDiagramArea, ScaledDiagram } from './ScaledDiagram.tsx'
 
 const COLUMNS = {
   split: { x: 0, width: 180, title: 'Input files' },
@@ -36,8 +36,9 @@ const rightOf = ({ x, y, width, height }: PixelRect): DiagramPoint => [x + width
 const centerOf = (column: Column) => COLUMNS[column].x + COLUMNS[column].width / 2
 
 /** Draws the six numbered steps of a job. A step gets its label when the run reaches it. */
-export function ExecutionOverviewDiagram({ opened: { frame, scenario }, area }: JobDiagramProps) {
-  const job = useMemo(() => buildJobViewModel(frame, scenario.config), [frame, scenario])
+export function ExecutionOverviewDiagram({ job, box }: { job: JobViewModel; box: Size }) {
+  const area = findDiagramArea(box)
+  if (area === undefined) return null
   const { maps, reduces, outputs } = job
   const latest = findLatestExecutionStep(job)
   const numberOf = (step: JobExecutionStep | undefined) => (step ? JOB_EXECUTION_STEPS.indexOf(step) + 1 : 0)

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
+import { isNarrowBox } from '../../../scene/graphics/figureSpace.ts'
 import { ORIGIN_POINT, padRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { DIAGRAM_WIDTH, ScaledDiagram } from './ScaledDiagram.tsx'
 
-/** On a phone, a diagram is laid out narrower, so that its text stays readable. */
+/** In a narrow box, a diagram is laid out narrower, so that its text stays readable. */
 const NARROW_DIAGRAM_WIDTH = 760
 const MARGIN_PX = 4
 
@@ -18,7 +18,7 @@ interface PageDiagramProps {
 
 /** A diagram that fills the figure area of a page. */
 export function PageFillingDiagram({ size, name, label, children }: PageDiagramProps) {
-  const width = size.width < STAGE_PHONE_BREAKPOINT_px ? NARROW_DIAGRAM_WIDTH : DIAGRAM_WIDTH
+  const width = isNarrowBox(size) ? NARROW_DIAGRAM_WIDTH : DIAGRAM_WIDTH
   const area = padRect({ ...ORIGIN_POINT, ...size }, -MARGIN_PX)
   return (
     <svg width={size.width} height={size.height} role="img" aria-label={label}>

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
+import { isNarrowBox } from '../../../scene/graphics/figureSpace.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import styles from '../../../ui/diagram/diagram.module.css'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 
 /**
  * The width at which a diagram is laid out, chosen for a 1920x1080 projector. The finished diagram is then scaled to
@@ -17,7 +17,7 @@ const VERTICAL_MARGIN_FRACTION = 0.012
 
 /** Returns the part of a stage that a diagram fills, or undefined if its text would be too small to read. */
 export function findDiagramArea(size: ElementSize | undefined): PixelRect | undefined {
-  if (size === undefined || size.width < STAGE_PHONE_BREAKPOINT_px) return undefined
+  if (size === undefined || isNarrowBox(size)) return undefined
   const [x, y] = [SIDE_MARGIN_PX, size.width * VERTICAL_MARGIN_FRACTION]
   const height = size.height - 2 * y
   const width = size.width - 2 * x

@@ -1,14 +1,7 @@
 import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
-import { formatSvgPoint, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
+import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
 import { TONES } from '../../../scene/graphics/tones.ts'
 import { svgFillForReducer } from '../components/shapes.tsx'
-import type { MapReduceRun } from '../typedRun.ts'
-
-/** The props of the simple diagrams that can replace the columns of a small job. */
-export interface JobDiagramProps {
-  readonly opened: MapReduceRun
-  readonly area: PixelRect
-}
 
 /** Returns the position of item `index` of `count` evenly spaced items that are centered on `center`. */
 export const positionInCenteredRow = (center: number, index: number, count: number, spacing: number): number =>

@@ -6,7 +6,10 @@ import { listWorkerEvents } from '../model/taskSchedule.ts'
 import { buildTaskScheduleChart } from './taskScheduleChart.ts'
 
 /** Reduces the schedule to its bars, and marks the end of the original run. Times count as in the outcome's table. */
-export function buildOutcomeScheduleChart({ end, recording, original }: FinishedJobRun, width: number) {
+export function buildOutcomeScheduleChart(
+  { end, recording, original }: Pick<FinishedJobRun, 'end' | 'recording' | 'original'>,
+  width: number,
+) {
   const chart = buildTaskScheduleChart({ frame: end, recording }, width, 0)
   // A fetch of a few milliseconds would be an unlabeled sliver.
   const isVisible = ({ look, from_s, to_s }: TimeChartBar) => look !== 'group' || to_s - from_s > chart.now_s / 50

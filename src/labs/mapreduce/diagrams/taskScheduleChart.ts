@@ -2,13 +2,13 @@ import { groups, max } from 'd3-array'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { MAPREDUCE_MASTER, nameOfOutputFile } from '../../../protocols/mapreduce/state.ts'
+import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
 import {
   TIME_CHART_FILES_PER_LINE,
   type TimeChartBar,
   type TimeChartLink,
   type TimeChartRow,
 } from '../../../ui/diagram/timeChartRows.ts'
-import { diagramColorsOfReducer } from '../components/shapes.tsx'
 import { findJobOnMaster } from '../model/displayedJob.ts'
 import { listWorkerNames } from '../model/jobViewModel.ts'
 import { hdfsBlocksByFile } from '../model/nodeStates.ts'
@@ -24,6 +24,13 @@ const MAX_SHUFFLE_LINES = 60
 const MAX_SPLITS_ON_DISKS = 12
 /** In a chart with fewer pixels of width for each second, the word "Reducer" does not fit into most reducers' bars. */
 const MIN_WIDTH_PER_SECOND = 35
+
+/** Returns the color variables that draw the looks `data` and `current` of a diagram in a reducer's color. */
+export function diagramColorsOfReducer(reducer: number) {
+  const token = `--cat-${getCategoryStyleForIndex(reducer)}`
+  const ink = `var(${token}-ink)`
+  return { '--key': `var(${token})`, '--key-tint': `var(${token}-tint)`, '--key-ink': ink, '--msg': ink }
+}
 
 /**
  * Describes each task attempt as a bar in its worker's row, beside the files on the worker's disk. The shuffle lines and the

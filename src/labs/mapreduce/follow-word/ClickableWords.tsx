@@ -2,6 +2,7 @@ import { createContext, useContext } from 'react'
 import { createArray, maxOverItems } from '../../../engine/text/collections.ts'
 import { fitSquaresInArea } from '../../../scene/graphics/evenDivision.ts'
 import { type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { TONES } from '../../../scene/graphics/tones.ts'
 import type { JobBoxProps } from '../components/boxes/boxParts.tsx'
 import type { PositionedWordOrPair } from '../layout/text/boxText.ts'
 import { monospaceCharWidth, PILL_PADDING, svgDxToNarrowPunctuation } from '../layout/text/flowTokens.ts'
@@ -45,7 +46,7 @@ export function ClickableWords({ words }: { words: readonly PositionedWordOrPair
 export function MarkedKeyDiamond({ x, y, radius }: Point & { radius: number }) {
   return (
     <path
-      className={styles.diamond}
+      fill={TONES.key.line}
       d={`M${x} ${y - radius}l${radius} ${radius}l${-radius} ${radius}l${-radius} ${-radius}z`}
     />
   )
@@ -60,9 +61,9 @@ interface PairDotsProps {
 }
 
 /** Draws one dot for each pair. If the largest map task has too many pairs for that, all tasks get bars of one scale. */
-export function PairDots({ keys, count = keys.length, area, drawing: { layout, viewModel } }: PairDotsProps) {
+export function PairDots({ keys, count = keys.length, area, drawing: { viewModel } }: PairDotsProps) {
   const markedKey = useContext(MarkedKeyContext)
-  const layOutDots = (dots: number) => fitSquaresInArea(dots, area, 8 * layout.zoom, 17 * layout.zoom)
+  const layOutDots = (dots: number) => fitSquaresInArea(dots, area, 8, 17)
   const most = maxOverItems(viewModel.maps, ({ pairs = 0 }) => pairs, count)
   const lastDot = layOutDots(most).boxAt(most - 1)
   if (count === 0 || area.height < 8) return null
@@ -70,7 +71,7 @@ export function PairDots({ keys, count = keys.length, area, drawing: { layout, v
     const height = Math.max(2, ((area.height - 4) * count) / most)
     return (
       <rect
-        className={styles.bar}
+        fill={TONES.background.line}
         x={area.x}
         y={area.y + area.height - 4 - height}
         width={area.width}
@@ -87,7 +88,7 @@ export function PairDots({ keys, count = keys.length, area, drawing: { layout, v
     return keys.length >= count && key === markedKey ? (
       <MarkedKeyDiamond key={i} x={x} y={y} radius={side * 0.45} />
     ) : (
-      <circle key={i} className={styles.dot} data-key={key} cx={x} cy={y} r={side * 0.27} />
+      <circle key={i} className={styles.dot} fill={TONES.faint.line} data-key={key} cx={x} cy={y} r={side * 0.27} />
     )
   })
 }

@@ -3,7 +3,6 @@ import { useEffect, useMemo } from 'react'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useFollowedWord, useView } from '../../../store/view.ts'
-import type { MarkedJobKey } from '../layout/capsules.ts'
 import { processingOptionsOfEachJob } from '../model/displayedJob.ts'
 import { useMapReduceRun, useMapReduceScenario } from '../typedRun.ts'
 import { describeFollowedWordEvent } from './describeWordEvent.ts'
@@ -43,12 +42,4 @@ export function useFollowedWordEvents(): readonly FollowedWordEvent[] {
       ({ step }) => step <= end,
     )
   }, [recording, length, word, config, end])
-}
-
-/** Returns the followed word or, if the user follows no word, the key that the current headline quotes. */
-export function useMarkedJobKey(quoted: string | undefined): MarkedJobKey | undefined {
-  const word = useFollowedWord() ?? quoted
-  const cursor = useSession((session) => session.opened?.cursor)
-  const isNarrated = useFollowedWordEvents().some(({ step }) => step === cursor)
-  return useMemo(() => (word === undefined ? undefined : { word, isNarrated }), [word, isNarrated])
 }

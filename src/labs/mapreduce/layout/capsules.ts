@@ -22,7 +22,6 @@ import { type MessageTravelPath, pointOnTravelPath } from '../../../scene/graphi
 import { messagesByImportance, type VisibleMessage } from '../../../scene/visibleMessages.ts'
 import { findValuesForKey } from '../follow-word/wordEvents.ts'
 import { decodePairForDisplay } from '../model/emittedPairs.ts'
-import type { JobHeadlineSubjects } from '../model/headlineSubjects.ts'
 import { JOB_COLUMNS } from './columnWidths.ts'
 import { findJobFigureBox } from './jobLayout.ts'
 import { type JobFigureShapes, pathOfJobMessage } from './messageCurves.ts'
@@ -31,6 +30,8 @@ import { createTokenForPair } from './text/flowTokens.ts'
 
 const MAX_LISTED_PAIRS = 3
 const MAX_LABEL_LENGTH = 24
+/** A label may reach this far into the margins. */
+const LABEL_OVERHANG = 10
 /** If more messages than this are in flight, only the current message and the next message keep their labels. */
 const MAX_LABELED_MESSAGES = 10
 /**
@@ -62,13 +63,13 @@ export interface MarkedJobKey {
  * Lays out the messages in flight. A small shuffled partition has one capsule for each pair. A message whose label
  * would cover a box, a heading or another label becomes a dot.
  *
- * @param subjects set if a key step's headline is shown. Control messages of other events are then dots.
+ * @param hasHeadline whether a key step's headline is shown. Control messages of other events are then dots.
  */
 export function layOutJobMessages(
   frame: Frame<MapReduceState>,
   shapes: JobFigureShapes,
   marked: MarkedJobKey | undefined,
-  subjects: JobHeadlineSubjects | undefined,
+  hasHeadline: boolean,
 ): MessageDrawingModel<MessageTravelPath>[] {
   const { viewModel, layout, chips, titles, replicas } = shapes
   const shown = messagesByImportance(frame).filter(
@@ -86,7 +87,7 @@ export function layOutJobMessages(
       const partition = message.kind === 'piece' ? message.piece : null
       const groupLabel = groupLabels.get(record.id)
       const contents = partition
-        ? capsulesOfPartition(partition, layout.columns.lanes.width / layout.zoom, marked?.word)
+        ? capsulesOfPartition(partition, layout.columns.lanes.width, marked?.word)
         : [{ label: groupLabel ?? shortJobMessageLabel(message), key: undefined }]
       const isMarked = (key: string | undefined) => key !== undefined && key === marked?.word
       const isDimmed = marked?.isNarrated && !isMarked(contents[0]?.key)
@@ -103,10 +104,10 @@ export function layOutJobMessages(
         first !== undefined &&
         isMarked(first.key) &&
         largePair.length === 0 &&
-        layout.columns.lanes.width >= LARGE_PAIR.minLaneWidth * layout.zoom
+        layout.columns.lanes.width >= LARGE_PAIR.minLaneWidth
       const emphasisOf = (key: string | undefined, position: number) =>
         isLarge && position === 0 ? 'marked large' : isMarked(key) ? 'marked' : ''
-      const isAside = subjects !== undefined && !partition && look.tone !== 'told' && look.tone !== 'lost'
+      const isAside = hasHeadline && !partition && look.tone !== 'told' && look.tone !== 'lost'
       let firstPlaces: (PixelRect & { rest: number })[] | undefined
       const placesOf = (label: string, position: number) => {
         firstPlaces ??= listPlacesForPair(path, first?.label ?? label, isLarge, shapes)
@@ -145,15 +146,14 @@ export function layOutJobMessages(
     ),
   )
   return placeMessages(routes, {
-    zoom: layout.zoom,
     obstacles: [
       // A slow node has a label under its chip.
-      ...chips.map((chip) => (chip.slow === 1 ? chip : padRect(chip, 16 * layout.zoom))),
+      ...chips.map((chip) => (chip.slow === 1 ? chip : padRect(chip, 16))),
       ...titles.flatMap((title) => [title, title.bar]),
       ...replicas,
       ...boxes,
     ],
-    area: { left: 2, right: layout.size.width - 2 },
+    area: { left: -LABEL_OVERHANG, right: layout.space.width + LABEL_OVERHANG },
     maxLabelLength: MAX_LABEL_LENGTH,
   })
 }
@@ -183,23 +183,22 @@ const samplePath = cacheByIdentity((path: MessageTravelPath) =>
  * ends of its own lane. The enlarged pair avoids only the lanes of its key, so that it stays near the middle of the figure.
  */
 function listPlacesForPair(curve: MessageTravelPath, label: string, isLarge: boolean, shapes: JobFigureShapes) {
-  const { zoom } = shapes.layout
   const { widthFactor, height } = isLarge ? LARGE_PAIR : SMALL_PAIR
   const lanes = shapes.shuffle.filter((lane) => lane.curve !== curve && (lane.hasMarkedKey || !isLarge))
   const avoided = (lanes.length > MAX_AVOIDED_LANES ? [] : lanes).flatMap((lane) =>
     samplePath(lane.curve).map((point) =>
-      rectCenteredAt(point, (lane.status === 'moving' || lane.hasMarkedKey ? BUSY_LANE_WIDTH : 2) * zoom),
+      rectCenteredAt(point, lane.status === 'moving' || lane.hasMarkedKey ? BUSY_LANE_WIDTH : 2),
     ),
   )
-  avoided.push(...[0, 1].map((t) => rectCenteredAt(pointOnTravelPath(curve, t), LANE_END_SIZE * zoom)))
+  avoided.push(...[0, 1].map((t) => rectCenteredAt(pointOnTravelPath(curve, t), LANE_END_SIZE)))
   const places = PAIR_POSITIONS.map((rest) => ({
     rest,
-    ...rectCenteredAt(pointOnTravelPath(curve, rest), messageLabelWidth(label) * widthFactor * zoom, height * zoom),
+    ...rectCenteredAt(pointOnTravelPath(curve, rest), messageLabelWidth(label) * widthFactor, height),
   }))
   // Only the squares at about the same height can overlap a place.
   const tops = avoided.sort((a, b) => a.y - b.y).map(({ y }) => y)
   const squaresNear = ({ y, height }: PixelRect) =>
-    avoided.slice(bisect(tops, y - LANE_END_SIZE * zoom), bisect(tops, y + height))
+    avoided.slice(bisect(tops, y - LANE_END_SIZE), bisect(tops, y + height))
   return sort(places, (place) => squaresNear(place).reduce((area, square) => area + overlapArea(place, square), 0))
 }
 

@@ -91,21 +91,19 @@ interface ColumnOptions {
   readonly content: JobDataKind
   readonly hasCombiner: boolean
   readonly gap: number
-  readonly zoom: number
 }
 
 /** Divides a width among the columns. The open columns get all the space that the folded columns leave. */
 export function layOutJobColumns(
-  left: number,
   width: number,
-  { plan, hidden, content, hasCombiner, gap, zoom }: ColumnOptions,
+  { plan, hidden, content, hasCombiner, gap }: ColumnOptions,
 ): Record<JobColumn, JobColumnExtent> {
   const open = { ...PLANS[plan].open }
   for (const column of hidden) delete open[column]
   // Without the results of reduce, the file is the only place that shows them.
   if (open.output && open.reduce && !open.result) open.output = open.reduce
   const neededBy = (column: JobColumn) => {
-    const needed = (open[column]?.[0] ?? 0) * zoom
+    const needed = open[column]?.[0] ?? 0
     if (column === 'lanes') return Math.min(needed, width * 0.26)
     // A list of pairs has a large font, so a reducer needs more width for the values of one key.
     // Without a combiner, a key also has more values.
@@ -117,7 +115,7 @@ export function layOutJobColumns(
     (column) => !hidden.includes(column) && (column !== 'combined' || (hasCombiner && content !== 'pairs')),
   )
   const spaceForOpen = () =>
-    width - gap * (Object.keys(open).length - 1) - sum(folded, (column) => FOLDED_WIDTHS[column] * zoom + gap)
+    width - gap * (Object.keys(open).length - 1) - sum(folded, (column) => FOLDED_WIDTHS[column] + gap)
   while (folded.length > 0 && spaceForOpen() < needed) folded.shift()
   const spare = spaceForOpen() - needed
   const shareOf = (column: JobColumn) => {
@@ -127,9 +125,9 @@ export function layOutJobColumns(
     return column === 'lanes' && content === 'custom' ? share / 4 : share
   }
   const columns = {} as Record<JobColumn, JobColumnExtent>
-  let x = left
+  let x = 0
   for (const column of JOB_COLUMNS) {
-    const base = folded.includes(column) ? FOLDED_WIDTHS[column] * zoom : neededBy(column)
+    const base = folded.includes(column) ? FOLDED_WIDTHS[column] : neededBy(column)
     const own = base + (spare * shareOf(column)) / (sum(JOB_COLUMNS, shareOf) || 1)
     // A list of pairs is so short that it fits into a folded column.
     columns[column] = { x, width: own, isOpen: column in open || content === 'pairs' }

@@ -2,19 +2,19 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
+import type { KeyStepSubjects } from '../../../engine/scenario/scenario.ts'
 import { maxOverItems } from '../../../engine/text/collections.ts'
-import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
+import type { MapReduceMessage, MapReduceTimer } from '../../../protocols/mapreduce/messages.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { MessageDrawingModel } from '../../../scene/graphics/messagePlacement.ts'
 import type { MessageTravelPath } from '../../../scene/graphics/travelPath.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
-import type { JobHeadlineSubjects } from '../model/headlineSubjects.ts'
 import { currentJobPhase, type JobDisplayPhase } from '../model/jobPhase.ts'
 import { type JobViewModel, listNonWorkerNodes, listWorkerNames } from '../model/jobViewModel.ts'
 import { layOutJobMessages, type MarkedJobKey } from './capsules.ts'
-import { layOutColumnHeadings } from './columnHeadings.ts'
-import { findJobFigureBox, type JobLayout } from './jobLayout.ts'
+import { layOutColumnHeadings, layOutReduceBarrier } from './columnHeadings.ts'
+import { findJobFigureBox, JOB_TEXT_SIZE, type JobLayout } from './jobLayout.ts'
 import type { InputReplicaShape, JobFigureShapes } from './messageCurves.ts'
 import { findJobMessageSourceAndTarget, type JobMessageEndpoint } from './messageEndpoints.ts'
 import type { MapReduceNodeChip } from './nodeChips.ts'
@@ -28,8 +28,9 @@ export interface JobFigureAtStep extends JobFigureShapes {
   /** The rows of each map task's output box. */
   readonly partitionRows: readonly (readonly PartitionRow[])[]
   readonly markedKey: string | undefined
-  /** Undefined if the sentence describes the current event and is not a key step's headline. */
-  readonly subjects: JobHeadlineSubjects | undefined
+  readonly barrier: ReturnType<typeof layOutReduceBarrier>
+  /** Whether a key step is about the active boxes, so that the other boxes step back. */
+  readonly hasSubject: boolean
   /** The names of the elements that the sentence talks about, such as `map 0` or `partition 0`. */
   readonly active: ReadonlySet<string>
   readonly messages: readonly MessageDrawingModel<MessageTravelPath>[]
@@ -38,7 +39,9 @@ export interface JobFigureAtStep extends JobFigureShapes {
 /** The parts of the job that the figure highlights. By default, they follow from the current event. */
 interface JobFigureEmphasis {
   readonly marked?: MarkedJobKey | undefined
-  readonly subjects?: JobHeadlineSubjects | undefined
+  /** Undefined if the sentence describes the current event and is not a key step's headline. */
+  readonly subjects?: KeyStepSubjects | undefined
+  readonly hidesBarrier?: boolean | undefined
   readonly phase?: JobDisplayPhase
 }
 
@@ -48,7 +51,7 @@ export function layOutJobFigureAtStep(
   viewModel: JobViewModel,
   layout: JobLayout,
   selected: Address | undefined,
-  { marked, subjects, phase = currentJobPhase(viewModel, frame.last) }: JobFigureEmphasis = {},
+  { marked, subjects, hidesBarrier, phase = currentJobPhase(viewModel, frame.last) }: JobFigureEmphasis = {},
 ): JobFigureAtStep {
   const chipPositions = layout.hasNodes
     ? layOutNodeChips(layout, listNonWorkerNodes(frame), listWorkerNames(frame))
@@ -76,13 +79,15 @@ export function layOutJobFigureAtStep(
     })
   const shuffle = layOutShuffleLines(viewModel, layout, partitionRows, isMoving, markedKey)
   const shapes = { viewModel, layout, chips, titles, replicas, tiles, shuffle }
+  const parts = subjects?.parts ?? []
   return {
     ...shapes,
     partitionRows,
     markedKey,
-    subjects,
-    active: subjects?.boxes ?? new Set(activeEndpoints(frame.last, viewModel).map(nameOfEndpoint)),
-    messages: layOutJobMessages(frame, shapes, marked, subjects),
+    barrier: hidesBarrier ? undefined : layOutReduceBarrier(layout, titles, viewModel.maps, parts.includes('barrier')),
+    hasSubject: parts.some((part) => part !== 'barrier'),
+    active: new Set(subjects ? parts : activeEndpoints(frame.last, viewModel).map(nameOfEndpoint)),
+    messages: layOutJobMessages(frame, shapes, marked, subjects !== undefined),
   }
 }
 
@@ -91,14 +96,13 @@ export function layOutJobFigureAtStep(
  * message labels.
  */
 function layOutReplicas({ pipelines }: JobViewModel, layout: JobLayout): InputReplicaShape[] {
-  const { zoom, fontSizes } = layout
   return pipelines.flatMap(({ split, replicas }) => {
     const row = findJobFigureBox(layout, 'map', split)
     if (row === undefined) return []
     const longest = maxOverItems(replicas, ({ worker }) => worker.length)
-    const width = Math.max(40 * zoom, (longest * 0.6 + 1.6) * fontSizes.text)
-    const pitch = Math.min(150 * zoom, (row.width - width) / Math.max(1, replicas.length - 1))
-    const height = Math.min(row.height, 34 * zoom)
+    const width = Math.max(40, (longest * 0.6 + 1.6) * JOB_TEXT_SIZE)
+    const pitch = Math.min(150, (row.width - width) / Math.max(1, replicas.length - 1))
+    const height = Math.min(row.height, 34)
     return replicas.map(({ worker, stored }, i) => ({
       split,
       worker,
@@ -124,6 +128,7 @@ function activeEndpoints(step: Step | undefined, viewModel: JobViewModel): JobMe
     // Highlight the receiver. In the shuffle, also highlight the sending map task.
     return to.at === 'reduce' ? [to, from] : [to]
   }
-  const attempt = step?.kind === 'timer' ? tryParseAttemptId(String(Object(step.input).attempt)) : undefined
+  const timer = step?.kind === 'timer' ? (step.input as MapReduceTimer) : undefined
+  const attempt = timer && 'attempt' in timer && tryParseAttemptId(String(timer.attempt))
   return attempt ? [{ at: attempt.kind, index: attempt.task }] : []
 }

@@ -1,7 +1,6 @@
 import { range, sum } from 'd3-array'
+import { createFigureSpace, type FigureSpace, isNarrowBox, type Size } from '../../../scene/graphics/figureSpace.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
-import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import type { JobFocus } from '../model/jobPhase.ts'
 import { type JobColumn, type JobColumnExtent, type JobDataKind, layOutJobColumns } from './columnWidths.ts'
 
@@ -24,17 +23,12 @@ interface VerticalExtent {
 
 /** The positions of the nodes, headings, columns and rows on the job stage. */
 export interface JobLayout {
-  readonly size: ElementSize
-  /** The text scale. It is at least 1, so that no text is smaller than 13 px. */
-  readonly zoom: number
+  readonly space: FigureSpace
   /** Whether each task is drawn as a box, or as a small tile because boxes do not fit. */
   readonly scale: 'boxes' | 'tiles'
   readonly focus: JobFocus
   /** Whether the columns before the shuffle stay open beside the results. */
   readonly showsAllPhases: boolean
-  readonly margin: number
-  /** The right edge of the nodes and the columns. */
-  readonly right: number
   /** The distance between two columns. */
   readonly gap: number
   /** Whether the row of nodes is drawn, with the messages that start or end there. */
@@ -60,8 +54,8 @@ export interface JobLayout {
   readonly bottom: number
   /** The height of a box's title. */
   readonly titleHeight: number
-  /** The font sizes in pixels. `mono` is for the keys and values in an open column. */
-  readonly fontSizes: { readonly text: number; readonly title: number; readonly mono: number }
+  /** The font size of the keys and values in an open column. */
+  readonly pairFontSize: number
 }
 
 /** The properties of a job that determine its layout. */
@@ -84,6 +78,7 @@ interface JobLayoutInputs {
 
 /** The figure is designed for a stage of this size. On a larger stage, everything grows in proportion. */
 const NOMINAL_SIZE = { width: 1366, height: 552 } as const
+const MARGIN_PX = { wide: 32, narrow: 12 } as const
 /** The font size of keys and values on a stage of nominal width, if the rows are tall enough. */
 const MONO_FONT_SIZES: Readonly<Record<JobDataKind, Readonly<Record<JobFocus, number>>>> = {
   words: { input: 24, map: 17, shuffle: 15, output: 17 },
@@ -91,6 +86,8 @@ const MONO_FONT_SIZES: Readonly<Record<JobDataKind, Readonly<Record<JobFocus, nu
   custom: { input: 20, map: 17, shuffle: 15, output: 16 },
 }
 const MAX_MONO_FONT_SIZE = 20
+/** The font size of labels and notes. No text is smaller. */
+export const JOB_TEXT_SIZE = 13
 /** Line heights, as multiples of the font size. From `roomy` on, all pills have the same height. */
 export const LINE_HEIGHTS = { min: 1.2, roomy: 1.56, max: 1.86 } as const
 /** If all lines of a small job fit at this line height, its text grows by `SPARSE_TEXT_FACTOR`. */
@@ -99,7 +96,7 @@ const SPARSE_TEXT_FACTOR = 1.2
 /** While the reducers are hidden, the other columns are wide enough for larger text. */
 const MAP_SIDE_TEXT_FACTOR = 1.5
 /** On a narrower stage, the text wraps into more lines than `JobContentLines` estimates. */
-const MIN_WIDTH_FOR_ESTIMATE_PX = 860
+const MIN_WIDTH_FOR_ESTIMATE = 796
 /** The height of a reducer's box before the shuffle, when it has no keys to show. */
 const FOLDED_REDUCER_HEIGHT_PX = 70
 /** A reducer's box grows with its number of keys, up to this many keys. */
@@ -114,32 +111,27 @@ const MIN_TWO_LINE_HEIGHT_PX = 260
 export const hasTooManyTasksForBoxes = ({ maps, reducers }: JobLayoutInputs): boolean => maps > 12 || reducers > 8
 
 /** Lays out the job figure for a stage of the given size. The columns of `focus` get most of the width. */
-export function layOutJobFigure(
-  size: ElementSize,
-  textScale: number,
-  job: JobLayoutInputs,
-  focus: JobFocus,
-): JobLayout {
+export function layOutJobFigure(box: Size, textScale: number, job: JobLayoutInputs, focus: JobFocus): JobLayout {
   const { maps, reducers, content = 'words', hasCombiner = false, hasNodes = true, hidden = [] } = job
-  const zoom = Math.max(1, textScale, Math.min(size.width / NOMINAL_SIZE.width, size.height / NOMINAL_SIZE.height))
-  const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
-  const isShort = size.height < SHORT_STAGE_PX * zoom
-  const margin = isNarrow ? 12 : 32
-  const lines = isNarrow && size.height >= MIN_TWO_LINE_HEIGHT_PX ? 2 : 1
-  const topMargin = isShort ? 4 : 12
-  const chainRow = job.isChain ? { y: topMargin - 4, height: (isShort ? 20 : 26) * zoom } : undefined
-  const nodeRow = { y: (chainRow?.height ?? 0) + topMargin, height: (isShort ? 24 : 26) * zoom, lines } as const
+  const zoom = Math.max(1, textScale, Math.min(box.width / NOMINAL_SIZE.width, box.height / NOMINAL_SIZE.height))
+  const isNarrow = isNarrowBox(box)
+  const isShort = box.height / zoom < SHORT_STAGE_PX
+  const verticalMargins = isShort ? { top: 4, bottom: 6 } : { top: 12, bottom: 14 }
+  const space = createFigureSpace(box, zoom, { left: MARGIN_PX[isNarrow ? 'narrow' : 'wide'], ...verticalMargins })
+  const { width, height: bottom } = space
+  const lines = isNarrow && box.height >= MIN_TWO_LINE_HEIGHT_PX ? 2 : 1
+  const chainRow = job.isChain ? { y: -4, height: isShort ? 20 : 26 } : undefined
+  const nodeRow = { y: chainRow?.height ?? 0, height: isShort ? 24 : 26, lines } as const
   const nodesEnd = nodeRow.y + lines * nodeRow.height + (lines - 1) * 5
-  const corridorY = nodesEnd + (isShort ? 18 : 23) * zoom
-  const headingsY = hasNodes ? corridorY + (isShort ? 17 : 15) * zoom : (chainRow?.height ?? 0) + (isShort ? 4 : 16)
-  const headings = { y: headingsY, height: (isShort ? 24 : 32) * zoom }
-  const top = headings.y + headings.height + (isShort ? 6 : hasNodes ? 10 : 12) * zoom
-  const bottom = size.height - (isShort ? 6 : 14)
-  const rowGap = (isShort || maps > 6 ? 5 : 10) * zoom
+  const corridorY = nodesEnd + (isShort ? 18 : 23)
+  const headingsY = hasNodes ? corridorY + (isShort ? 17 : 15) : nodeRow.y + (isShort ? 0 : 4)
+  const headings = { y: headingsY, height: isShort ? 24 : 32 }
+  const top = headings.y + headings.height + (isShort ? 6 : hasNodes ? 10 : 12)
+  const rowGap = isShort || maps > 6 ? 5 : 10
   const heightOfEach = (count: number) => (bottom - top + rowGap) / Math.max(1, count) - rowGap
   const row = heightOfEach(maps)
-  const hasTiles = hasTooManyTasksForBoxes(job) || Math.min(row, heightOfEach(reducers)) < 22 * zoom
-  const titleHeight = (Math.min(row, heightOfEach(reducers)) < 100 * zoom ? 23 : 31) * zoom
+  const hasTiles = hasTooManyTasksForBoxes(job) || Math.min(row, heightOfEach(reducers)) < 22
+  const titleHeight = Math.min(row, heightOfEach(reducers)) < 100 ? 23 : 31
   const rows = hasTiles ? [] : range(maps).map((i) => ({ y: top + i * (row + rowGap), height: row }))
 
   // Even a single key may need several lines: it can have many values, and those of a custom job can be long.
@@ -147,9 +139,9 @@ export function layOutJobFigure(
     clamp(Math.max(job.keys?.[i] ?? 1, job.lines?.reducers[i] ?? 1), content === 'custom' ? 3 : 1, MAX_WEIGHTED_KEYS),
   )
   // If space is short, each box first gets one line. Otherwise a box with few keys would look empty.
-  const bodiesHeight = (heightOfEach(reducers) - titleHeight - 5 * zoom) * reducers
-  const isCrowded = (bodiesHeight * Math.min(...keys)) / sum(keys) < 16 * zoom
-  const emptyHeight = Math.min(titleHeight + (isNarrow ? 19 : isCrowded ? 21 : 5) * zoom, heightOfEach(reducers))
+  const bodiesHeight = (heightOfEach(reducers) - titleHeight - 5) * reducers
+  const isCrowded = (bodiesHeight * Math.min(...keys)) / sum(keys) < 16
+  const emptyHeight = Math.min(titleHeight + (isNarrow ? 19 : isCrowded ? 21 : 5), heightOfEach(reducers))
   const heightPerKey = ((heightOfEach(reducers) - emptyHeight) * reducers) / sum(keys)
   let nextY = top
   const reduceRows = keys.map((count) => {
@@ -159,36 +151,33 @@ export function layOutJobFigure(
   })
 
   const isMapOnly = reducers === 0 && maps > 0
-  const needed = size.width >= MIN_WIDTH_FOR_ESTIMATE_PX * zoom && !isMapOnly ? job.lines : undefined
+  const needed = width >= MIN_WIDTH_FOR_ESTIMATE && !isMapOnly ? job.lines : undefined
   const heightOfLines = (count = Number.POSITIVE_INFINITY) =>
-    titleHeight + (Math.max(2, count) * SPARSE_LINE_HEIGHT_PX + 8) * zoom
+    titleHeight + (Math.max(2, count) * SPARSE_LINE_HEIGHT_PX + 8)
   const isSparse =
     rows.every(({ height }, i) => heightOfLines(needed?.maps[i]) <= height) &&
     reduceRows.every(({ height }, i) => heightOfLines(needed?.reducers[i]) <= height)
   const showsAllPhases = job.wantsAllPhases === true && focus === 'output' && needed !== undefined
   const isBeforeShuffle = focus === 'input' || focus === 'map'
   const heightOfReducer = (i: number) =>
-    isBeforeShuffle ? FOLDED_REDUCER_HEIGHT_PX * zoom : heightOfLines(needed?.reducers[i])
+    isBeforeShuffle ? FOLDED_REDUCER_HEIGHT_PX : heightOfLines(needed?.reducers[i])
   const textFactor = (isSparse ? SPARSE_TEXT_FACTOR : 1) * (hidden.includes('reduce') ? MAP_SIDE_TEXT_FACTOR : 1)
   const mono = Math.min(
-    MAX_MONO_FONT_SIZE * zoom,
-    (MONO_FONT_SIZES[content][focus] * textFactor * size.width) / NOMINAL_SIZE.width,
-    (focus === 'output' ? heightPerKey : (row - titleHeight - 6 * zoom) / (content === 'pairs' ? 2 : 3)) /
+    MAX_MONO_FONT_SIZE,
+    (MONO_FONT_SIZES[content][focus] * textFactor * width) / (NOMINAL_SIZE.width - 2 * MARGIN_PX.wide),
+    (focus === 'output' ? heightPerKey : (row - titleHeight - 6) / (content === 'pairs' ? 2 : 3)) /
       LINE_HEIGHTS.roomy || 0,
   )
   // Control messages travel down the gaps between the columns.
-  const gap = (hasNodes && !isNarrow ? 14 : 8) * zoom
+  const gap = hasNodes && !isNarrow ? 14 : 8
   const focusPlan = focus === 'output' && content === 'custom' && job.lines?.hasShortResults ? 'shortResults' : focus
   const plan = hasTiles ? 'tiles' : isMapOnly ? 'mapOnly' : showsAllPhases ? 'allPhases' : focusPlan
   const estimated: JobLayout = {
-    size,
-    zoom,
+    space,
     scale: hasTiles ? 'tiles' : 'boxes',
     focus,
     showsAllPhases,
     isMapOnly,
-    margin,
-    right: size.width - margin,
     gap,
     hasNodes,
     showsHosts: hasNodes || job.hasRepeatedMap === true,
@@ -196,13 +185,13 @@ export function layOutJobFigure(
     nodeRow,
     corridorY,
     headings,
-    columns: layOutJobColumns(margin, size.width - 2 * margin, { plan, hidden, content, hasCombiner, gap, zoom }),
+    columns: layOutJobColumns(width, { plan, hidden, content, hasCombiner, gap }),
     rows,
     reduceRows: hasTiles || isMapOnly ? rows : reduceRows.map((extent, i) => limitHeight(extent, heightOfReducer(i))),
     top,
     bottom,
     titleHeight,
-    fontSizes: { text: 13 * zoom, title: 14 * zoom, mono: Math.max(13 * zoom, mono) },
+    pairFontSize: Math.max(JOB_TEXT_SIZE, mono),
   }
   const layout = job.lines && plan === focusPlan ? fitFontToPairs(estimated, job.lines) : estimated
   if (needed === undefined) return layout
@@ -214,12 +203,12 @@ export function layOutJobFigure(
 
 /** Chooses the largest font in which all pairs fit. Only the results may be larger than the estimate. */
 function fitFontToPairs(layout: JobLayout, { fitsAllPairs }: JobContentLines): JobLayout {
-  const { focus, fontSizes, zoom } = layout
+  const { focus } = layout
   if (focus === 'shuffle') return layout
-  const largest = focus === 'output' ? MAX_MONO_FONT_SIZE * zoom : fontSizes.mono
-  const withFont = (mono: number) => ({ ...layout, fontSizes: { ...fontSizes, mono } })
-  const fitting = [...range(largest, fontSizes.text, -zoom), fontSizes.text].map(withFont).find(fitsAllPairs)
-  return fitting ?? (focus === 'output' ? layout : withFont(fontSizes.text))
+  const largest = focus === 'output' ? MAX_MONO_FONT_SIZE : layout.pairFontSize
+  const withFont = (pairFontSize: number) => ({ ...layout, pairFontSize })
+  const fitting = [...range(largest, JOB_TEXT_SIZE, -1), JOB_TEXT_SIZE].map(withFont).find(fitsAllPairs)
+  return fitting ?? (focus === 'output' ? layout : withFont(JOB_TEXT_SIZE))
 }
 
 /** Shrinks a row around its middle. A row that is only a little too high stays as high as its neighbors. */

@@ -168,7 +168,7 @@ export function layOutReducerRows(
   expected: readonly KeyValuePair[] = [],
 ): KeyListLayout<ReducerKeyWithValues> {
   // In a wide box, the keys line up with the title, which leaves space for the diamond of the marked key.
-  const indent = clamp(box.width - 160 * layout.zoom, 0, 23 * layout.zoom)
+  const indent = clamp(box.width - 160, 0, 23)
   const body = bodyOfJobBox({ ...box, x: box.x + indent, width: box.width - indent }, layout)
   const wanted = rows.findIndex((row) =>
     markedKey === undefined ? row.fresh.length > 0 : reducerRowContainsKey(row, markedKey),
@@ -221,7 +221,7 @@ export function layOutOutputRows(
   markedKey?: string,
 ): KeyListLayout<KeyValuePair> {
   const wanted = pairs.findIndex(([key]) => key === markedKey)
-  const prefix = box.width < MIN_WIDTH_FOR_CORRECTION_LABEL_PX * layout.zoom ? '→' : 'correct:'
+  const prefix = box.width < MIN_WIDTH_FOR_CORRECTION_LABEL_PX ? '→' : 'correct:'
   return placeRows(pairs, bodyOfJobBox(box, layout), wanted, ([key, value]) => {
     const text = value === '' ? '' : formatKeyOrValue(value)
     const wrong = wrongPairs.find(({ pair }) => pair[0] === key && String(pair[1]) === String(value))

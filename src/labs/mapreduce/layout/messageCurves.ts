@@ -81,7 +81,7 @@ function pathToCorridor(
 /** Returns the box of an endpoint. An endpoint in a hidden column lies at the edge of the figure. */
 function endpointBox(endpoint: JobMessageEndpoint, { layout, chips, replicas, tiles }: JobFigureShapes): PixelRect {
   const chipOf = (node: unknown) => chips.find(({ address }) => address === node)
-  const atEdge = (x: number) => ({ x: clamp(x, layout.margin, layout.right), y: layout.top, width: 0, height: 0 })
+  const atEdge = (x: number) => ({ x: clamp(x, 0, layout.space.width), y: layout.top, width: 0, height: 0 })
   if (endpoint.at === 'node') return chipOf(endpoint.address) ?? atEdge(0)
   if (endpoint.at === 'replica') {
     const replica = replicas.find(({ split, worker }) => split === endpoint.split && worker === endpoint.worker)

@@ -21,10 +21,6 @@ export interface MapReduceNodeChip extends NodeChipBox {
 
 const CHARACTER = 8
 const PADDING = 20
-/** Returns the font size of a node's name. The lower limit keeps the name readable at a small zoom. */
-export const nodeChipFontSize = (zoom: number) => Math.max(13, 14 * zoom)
-const widthOfName = (letters: number, zoom: number, padding = PADDING) =>
-  (letters * CHARACTER * nodeChipFontSize(zoom)) / 14 + padding * zoom
 /** A chip without a name is a square of at most this size. */
 const MAX_SQUARE_PX = 14
 
@@ -37,25 +33,25 @@ export function layOutNodeChips(
   services: readonly string[],
   workers: readonly string[],
 ): NodeChipBox[] {
-  const { zoom, margin, right, nodeRow } = layout
-  const widthOf = (name: string) => widthOfName(name.length, zoom)
+  const { space, nodeRow } = layout
+  const widthOf = (name: string) => name.length * CHARACTER + PADDING
   const inTwo = nodeRow.lines === 2
-  const needed = sum(services, (name) => widthOf(name) + 6 * zoom)
+  const needed = sum(services, (name) => widthOf(name) + 6)
   // If all nodes share one line, first give the client, namenode and master 66% of the width. If the workers' names do
   // not fit in the rest, try 50% and then 40%.
   const divisions = (inTwo ? [1] : [0.66, 0.5, 0.4]).map((share) => {
-    const end = margin + Math.max((right - margin) * share, Math.min(needed, right - margin))
-    const x = inTwo ? margin : end + 12 * zoom
+    const end = Math.max(space.width * share, Math.min(needed, space.width))
+    const x = inTwo ? 0 : end + 12
     const y = inTwo ? nodeRow.y + nodeRow.height + 5 : nodeRow.y
-    const box: PixelRect = { x, y, width: Math.max(0, right - x), height: nodeRow.height }
-    return { end, box, chips: layOutNamedChips(workers, box, inTwo, zoom) }
+    const box: PixelRect = { x, y, width: Math.max(0, space.width - x), height: nodeRow.height }
+    return { end, box, chips: layOutNamedChips(workers, box, inTwo) }
   })
   const found = divisions.find(({ chips }) => chips !== undefined) ?? (divisions.at(-1) as (typeof divisions)[number])
   // If the client, namenode and master have their own line, they span its full width. If the workers share the line,
   // one more gap is needed before the first worker.
   const gaps = Math.max(1, services.length - (inTwo ? 1 : 0))
-  const gap = Math.max(4, (found.end - margin - sum(services, widthOf)) / gaps)
-  let x = margin
+  const gap = Math.max(4, (found.end - sum(services, widthOf)) / gaps)
+  let x = 0
   const serviceChips = services.map((address) => {
     const chip = { address, label: address, x, y: nodeRow.y, width: widthOf(address), height: nodeRow.height }
     x += chip.width + gap
@@ -69,16 +65,11 @@ export function layOutNodeChips(
 }
 
 /** Returns equally wide chips with names, with full padding if possible. Returns undefined if they do not fit. */
-function layOutNamedChips(
-  workers: readonly string[],
-  box: PixelRect,
-  fromLeft: boolean,
-  zoom: number,
-): NodeChipBox[] | undefined {
+function layOutNamedChips(workers: readonly string[], box: PixelRect, fromLeft: boolean): NodeChipBox[] | undefined {
   const longest = Math.max(0, ...workers.map((name) => name.length))
   for (const padding of [PADDING, 8]) {
-    const width = widthOfName(longest, zoom, padding)
-    const gap = Math.min(26 * zoom, (box.width - width * workers.length) / Math.max(1, workers.length - 1))
+    const width = longest * CHARACTER + padding
+    const gap = Math.min(26, (box.width - width * workers.length) / Math.max(1, workers.length - 1))
     if (gap < 4) continue
     const start = fromLeft ? box.x : box.x + box.width - width * workers.length - gap * (workers.length - 1)
     return workers.map((address, i) => ({ ...box, address, label: address, x: start + i * (width + gap), width }))

@@ -13,7 +13,7 @@ export interface TaskTileGrid {
   readonly counts: Readonly<Record<TaskTileState, number>>
   readonly total: number
   readonly area: PixelRect
-  /** The side length of a tile, in pixels. */
+  /** The side length of a tile. */
   readonly side: number
   /** Returns the box of a task's tile. */
   boxOf(index: number): PixelRect | undefined
@@ -28,9 +28,9 @@ export interface MapAndReduceTiles {
 const MAX_TILE_PX = 52
 
 export function layOutMapAndReduceTiles(viewModel: JobViewModel, layout: JobLayout): MapAndReduceTiles {
-  const { columns, bottom, zoom } = layout
+  const { columns, bottom } = layout
   // Leave space above the tiles for the task counts.
-  const top = layout.top + 30 * zoom
+  const top = layout.top + 30
   const height = Math.max(20, bottom - top)
   const area = (column: 'map' | 'reduce'): PixelRect => ({ ...columns[column], y: top, height })
   return {

@@ -4,6 +4,7 @@ import { isNotUndefined } from '../../../engine/text/collections.ts'
 import { cacheByIdentity } from '../../../protocols/collections.ts'
 import { parsePair } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
+import type { MapReduceTimer } from '../../../protocols/mapreduce/messages.ts'
 import {
   formatAttemptId,
   type KeyValuePair,
@@ -113,9 +114,10 @@ function buildMapTask(
 
 /** Running map takes the time of one timer, so the progress is the part of that time that has passed. */
 function progressOfAttempt(frame: Frame<MapReduceState>, worker: string, id: TaskAttemptId): number {
-  const work = frame.timers.find(
-    ({ node, timer }) => node === worker && Object(timer).kind === 'worked' && Object(timer).attempt === id,
-  )
+  const work = frame.timers.find((pending) => {
+    const timer = pending.timer as MapReduceTimer
+    return pending.node === worker && timer.kind === 'worked' && timer.attempt === id
+  })
   const start_us = work && frame.recording.step(work.setStep)?.time_us
   return work && start_us !== undefined ? (frame.now_us - start_us) / Math.max(1, work.dueAt_us - start_us) : 0
 }

@@ -84,6 +84,7 @@ export interface ReduceTaskViewModel extends TaskPlacementAndRetryStatus {
   readonly backup: { readonly worker: string; readonly id: TaskAttemptId } | undefined
   /** A description of the reducer's keys: "a to i", "a–i, others", "hash mod 3 = 0" or "partition()". */
   readonly keys: string
+  readonly shortKeys: string
   readonly rows: readonly ReducerKeyWithValues[]
   /** The fetch status for each map task. */
   readonly pieces: readonly PartitionFetchStatus[]
@@ -127,6 +128,7 @@ export function buildReduceTaskViewModels(
               : 'waiting',
       backup: backup && { worker: backup.worker, id: formatAttemptId('reduce', index, backup.attempt) },
       keys: describeKeysAssignedToReducer(index, config, hasOthers(rows)),
+      shortKeys: describeKeysAssignedToReducer(index, config, hasOthers(rows), 'mod'),
       rows,
       pieces: fetchStatusesOf(attempt, maps, index),
     }
@@ -138,6 +140,7 @@ export function describeKeysAssignedToReducer(
   reducer: number,
   { partitioner, reducers, own, recorded }: ReducerKeyRules,
   others = false,
+  operator = 'hash mod',
 ): string {
   if (reducers === 1) return 'all keys'
   if (own?.partition !== undefined) return 'partition()'
@@ -149,7 +152,7 @@ export function describeKeysAssignedToReducer(
       return letters === '' ? 'others' : `${formatReducerLetterRange(reducer, reducers, '–')}, others`
     return letters || 'no keys'
   }
-  return `hash mod ${reducers} = ${reducer}`
+  return `${operator} ${reducers} = ${reducer}`
 }
 
 const nonLetterKeyCache = new WeakMap<readonly JobInputFile[], boolean>()

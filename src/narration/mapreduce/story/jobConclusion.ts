@@ -26,7 +26,7 @@ import { classifyJobRun, findWeakestOutputBlock } from './jobOutcome.ts'
 import { explainEffectOfJobFault } from './jobRecovery.ts'
 import { describeEffectOfJobSetting, describeJobResult } from './jobResult.ts'
 import { explainStragglerOfJob } from './jobStraggler.ts'
-import { type FinishedJobRun, formatReducedKey, summarizeJobRun } from './jobSummary.ts'
+import { type FinishedJobRun, formatReducedKey, partsOfReducer, summarizeJobRun } from './jobSummary.ts'
 import { concludeUnfinishedJob } from './unfinishedJob.ts'
 
 type JobExplanation = Omit<Conclusion, 'kind'>
@@ -50,7 +50,7 @@ export function concludeJob(run: FinishedJobRun): Conclusion {
   const [example] = keys
   const isQuoted = example && sentenceToText(conclusion.says).includes(formatReducedKey(example))
   return {
-    followedKey: isQuoted ? keyAsText(example.key) : undefined,
+    ...(isQuoted && { subjects: { keys: [keyAsText(example.key)], parts: partsOfReducer(example.reducer.task) } }),
     ...conclusion,
     claims: [...(conclusion.claims ?? []), ...claimDefinitionOfJob(run, JOB_DEFINITION)],
     show: kind === 'jobDone' && isAboutTime(run) ? { schedule: true } : undefined,
@@ -103,7 +103,7 @@ const EXPLANATIONS: Readonly<Record<string, (run: FinishedJobRun) => JobExplanat
       const [outcome = '', example = ''] = mismatch.change.replace(/\. The result also .*/, '').split(/: (.*)/s)
       return {
         says: say`${wrongValueInSentence(outcome)}: ${example}. Reduce gets partial results instead of the original values, which works for a sum but not for an average.`,
-        followedKey: mismatch.wrongPairs[0]?.pair[0],
+        subjects: { keys: mismatch.wrongPairs.slice(0, 1).map(({ pair }) => pair[0]) },
         claims: claimDefinitionOfJob(run, ['config.combiner']),
       }
     }

@@ -25,7 +25,14 @@ import { labelUserChange, listChangesWithKeySteps } from '../../story/tellStory.
 import { formatMapReduceTasks } from '../jobPhrases.ts'
 import { formatExampleOfOutput } from './jobResult.ts'
 import { explainStragglerOfJob } from './jobStraggler.ts'
-import { type FinishedJobRun, formatReducedKey, formatReducedValues, summarizeJobRun } from './jobSummary.ts'
+import {
+  type FinishedJobRun,
+  formatReducedKey,
+  formatReducedValues,
+  partsOfMapTask,
+  partsOfReducer,
+  summarizeJobRun,
+} from './jobSummary.ts'
 
 /** More key steps than this leave no space for their labels on the timeline. */
 const MAX_CHAINED_JOB_STEPS = 4
@@ -145,14 +152,16 @@ const formatAllTasks = (ids: readonly string[]): string =>
   )
 
 /** Returns the map tasks that the master counts as done, although their workers have crashed since those tasks began. */
-function listMapTasksLostUnnoticed({ recording }: FinishedJobRun, step: number): string[] {
+function listMapTasksLostUnnoticed({ recording }: FinishedJobRun, step: number) {
   const mapsAt = (index: number) => mapReduceClusterOf(recording.frame(index)).master.job?.maps ?? []
   const crashes = filterByKind(recording.steps.slice(0, step), 'crash')
-  const lost = mapsAt(step).filter(({ attempts }, task) => {
+  return mapsAt(step).flatMap(({ id, attempts }, task) => {
     const done = attempts.findIndex(({ state }) => state === 'done')
-    return crashes.some(({ node, index }) => node === attempts[done]?.worker && mapsAt(index)[task]?.attempts[done])
+    const isLost = crashes.some(
+      ({ node, index }) => node === attempts[done]?.worker && mapsAt(index)[task]?.attempts[done],
+    )
+    return isLost ? { id, task } : []
   })
-  return idsOfItems(lost)
 }
 
 function describeMilestone(
@@ -211,12 +220,14 @@ function describeMilestone(
       return at(say`The client ${mark('submits the job again')}, because a failed job cannot be resumed.`)
     case 'mapsDone': {
       const lost = listMapTasksLostUnnoticed(run, step)
-      return at(
+      const headline =
         lost.length > 0
-          ? say`The master ${mark('believes that every map task is done')}. It does not know yet that the output of ${formatAllTasks(lost)} is lost.`
-          : say`${mark('Every map task is done')}. Reduce had to wait for this barrier, because any map task could emit another value for a key.`,
-        'Barrier',
-      )
+          ? say`The master ${mark('believes that every map task is done')}. It does not know yet that the output of ${formatAllTasks(idsOfItems(lost))} is lost.`
+          : say`${mark('Every map task is done')}. Reduce had to wait for this barrier, because any map task could emit another value for a key.`
+      return {
+        ...at(headline, 'Barrier'),
+        subjects: { parts: [...lost.flatMap(({ task }) => partsOfMapTask(task)), 'barrier'] },
+      }
     }
     case 'shuffleDone':
       return at(
@@ -252,13 +263,16 @@ function explainMapRerun({ attempts, earlier }: MapTask, index: number): Sentenc
   return say`runs again on ${worker}, because its ${isLost ? say`work on ${other} is lost` : say`attempt on ${other} failed`}`
 }
 
-/** While a map task runs again, an output file behind the closed barrier needs a reason. */
-function explainFinishedReducers({ recording }: FinishedJobRun, step: number): Sentence | undefined {
+function listFinishedReducers({ recording }: FinishedJobRun, step: number): number[] {
   const reduces = mapReduceClusterOf(recording.frame(step)).master.job?.reduces ?? []
-  const finished = reduces.flatMap(({ state }, i) => (state === 'done' ? `${i}` : []))
+  return reduces.flatMap(({ state }, i) => (state === 'done' ? i : []))
+}
+
+/** While a map task runs again, an output file behind the closed barrier needs a reason. */
+function explainFinishedReducers(finished: readonly number[]): Sentence | undefined {
   if (finished.length === 0) return undefined
   const [noun, verb] = finished.length > 1 ? ['Reducers', 'are'] : ['Reducer', 'is']
-  return say`${noun} ${formatTruncatedList(finished)} had already ${mark('fetched the earlier output')} and ${verb} done`
+  return say`${noun} ${formatTruncatedList(finished.map(String))} had already ${mark('fetched the earlier output')} and ${verb} done`
 }
 
 /** Follows the most instructive key from its map task to its reducer. Returns no steps if no reducer has finished. */
@@ -297,13 +311,15 @@ function followKeyThroughJob(run: FinishedJobRun): StoryStep[] {
   const rerun = explainMapRerun(map, source.attempt)
   const wordPair = say`${mark(`(${key}, 1)`)} ${['once', 'twice'][source.size - 1] ?? `${source.size} times`}`
   const mapped = findTimer('mapped', mapAttempt)?.index
+  const finished = rerun && mapped ? listFinishedReducers(run, mapped) : []
   const sequel =
-    (rerun && mapped && explainFinishedReducers(run, mapped)) ||
+    explainFinishedReducers(finished) ??
     say`It ${isWordCount ? say`emits ${wordPair}` : mark(`emits ${count(emitted, 'pair')}`)}`
-  const steps: [number | null | undefined, string, Sentence][] = [
+  const steps: [step: number | null | undefined, label: string, parts: string[], headline: Sentence][] = [
     [
       mapped,
       'Map',
+      [...partsOfMapTask(source.map), ...finished.flatMap(partsOfReducer)],
       rerun
         ? say`${task} ${rerun}. ${sequel}.`
         : isWordCount
@@ -313,6 +329,7 @@ function followKeyThroughJob(run: FinishedJobRun): StoryStep[] {
     [
       findTimer('worked', mapAttempt)?.index,
       hasCombiner ? 'Combine' : 'No combiner',
+      partsOfMapTask(source.map),
       hasCombiner
         ? merge
         : say`${task} has no combiner, so it ${mark(`writes ${count(emitted, 'pair')}`)} to its local disk for the reducers to fetch.`,
@@ -320,17 +337,19 @@ function followKeyThroughJob(run: FinishedJobRun): StoryStep[] {
     [
       reduced?.causedBy,
       'Shuffle',
+      partsOfReducer(reducer.task),
       say`The shuffle brings all pairs of a key to one reducer. Reducer ${reducer.task} holds ${mark(`${key} → ${values}`)} from ${count(sources.length, 'map task')}.`,
     ],
     [
       reduced?.index,
       'Reduce',
+      partsOfReducer(reducer.task),
       isSum
         ? say`Reduce sums the list of each key. Reducer ${reducer.task} turns ${key} → ${values} into ${mark(`(${key}, ${total})`)}.`
         : say`Reducer ${reducer.task} has all its input, so it ${mark('calls reduce once for each key')}, such as ${key} with ${values}.`,
     ],
   ]
-  return steps.flatMap(([step, label, headline]) =>
-    step ? { step, label, headline, followedKey: keyAsText(followed.key) } : [],
+  return steps.flatMap(([step, label, parts, headline]) =>
+    step ? { step, label, headline, subjects: { keys: [keyAsText(followed.key)], parts } } : [],
   )
 }

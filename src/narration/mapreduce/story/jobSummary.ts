@@ -39,6 +39,10 @@ const MAX_LIST_CHARACTERS = 40
 const shorten = (text: string): string =>
   text.length > MAX_SHOWN_CHARACTERS ? `${text.slice(0, MAX_SHOWN_CHARACTERS).toWellFormed()}…` : text
 
+/** The boxes of a task in the figure, as parts of a key step's subjects. */
+export const partsOfMapTask = (task: number): string[] => [`map ${task}`, `partition ${task}`]
+export const partsOfReducer = (task: number): string[] => [`reduce ${task}`, `output ${task}`]
+
 export const formatReducedKey = ({ key }: ReducedKey): string =>
   formatQuotedKey(keyAsText(key), shorten(keyAsText(key)))
 

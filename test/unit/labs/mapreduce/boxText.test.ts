@@ -13,7 +13,6 @@ import {
   wrapTextTokensIntoLines,
 } from '../../../../src/labs/mapreduce/layout/text/flowTokens.ts'
 import { layOutSplitText } from '../../../../src/labs/mapreduce/layout/text/splitText.ts'
-import { findSubjectsOfHeadline } from '../../../../src/labs/mapreduce/model/headlineSubjects.ts'
 import { textsOfSplit } from '../../../../src/labs/mapreduce/model/inputSplits.ts'
 import { jobLayoutAt, jobViewModelAt, runOf } from './support.ts'
 
@@ -110,7 +109,7 @@ test('the results grow into free space, and a wrong result is followed by the co
   } as const
   const layout = layOutJobFigure({ width: 966, height: 552 }, 1, job, 'output')
   const [{ tokens }] = layOutOutputRows(final.outputs[0], findJobFigureBox(layout, 'output', 0), layout).rows
-  expect(layout.fontSizes.mono).toBeGreaterThanOrEqual(16)
+  expect(layout.pairFontSize).toBeGreaterThanOrEqual(16)
   expect(textsOf(tokens)).toEqual(['berlin', '5.667', 'correct: 5'])
   expect(textsOf(tokens.filter(({ isWrong }) => isWrong))).toEqual(['5.667'])
 })
@@ -127,6 +126,6 @@ test('task assignments that are sent together share one label', () => {
 
 test('the path of the key in a headline also shows the other pair of its message', () => {
   const { frame, ...shapes } = keyStepOf('word-count', 4, { hasNodes: false })
-  const messages = layOutJobMessages(frame, shapes, { word: 'be', isNarrated: false }, findSubjectsOfHeadline('“be”'))
+  const messages = layOutJobMessages(frame, shapes, { word: 'be', isNarrated: false }, true)
   expect(messages.filter(({ words }) => words.includes('be')).map(({ label }) => label)).toEqual(['it, 2', 'be, 2'])
 })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
 import { JOB_COLUMNS } from '../../../../src/labs/mapreduce/layout/columnWidths.ts'
-import { findJobFigureBox, layOutJobFigure } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
+import { findJobFigureBox, JOB_TEXT_SIZE, layOutJobFigure } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import {
   layOutOutputRows,
   layOutReduceResult,
@@ -62,9 +62,9 @@ describe('the layout', () => {
       test(`${shape.maps} map tasks and ${shape.reducers} reducers at ${size.width} x ${size.height}: the boxes are on the stage and do not overlap`, () => {
         for (const focus of FOCUSES) {
           const layout = layOutJobFigure(size, 1, { ...shape, hasCombiner: true }, focus)
-          const { margin, right, top } = layout
+          const { space, top } = layout
           if (layout.scale === 'tiles') expect(boxesOf(layout)).toEqual([])
-          expectInsideAndApart(boxesOf(layout), { x: margin, y: top, width: right - margin, height: size.height - top })
+          expectInsideAndApart(boxesOf(layout), { x: 0, y: top, width: space.width, height: space.height - top })
         }
       })
     }
@@ -80,8 +80,8 @@ describe('the layout', () => {
     for (const size of SIZES)
       for (const zoom of [0.72, 1, 1.45, 2.08])
         for (const shape of [...SHAPES, { maps: 0, reducers: 0 }, { maps: 40, reducers: 3 }]) {
-          const { fontSizes } = layOutJobFigure(size, zoom, shape, 'output')
-          expect(Math.min(...Object.values(fontSizes))).toBeGreaterThanOrEqual(13 * Math.max(1, zoom))
+          const { pairFontSize, space } = layOutJobFigure(size, zoom, shape, 'output')
+          expect(Math.min(pairFontSize, JOB_TEXT_SIZE) * space.zoom).toBeGreaterThanOrEqual(13 * Math.max(1, zoom))
         }
   })
 
@@ -90,10 +90,10 @@ describe('the layout', () => {
     ['shuffle', ['partition', 'lanes', 'reduce']],
     ['output', ['reduce', 'result', 'output']],
   ] as const)('a narrow stage shows only the open columns of %s, at full width', (focus, shown) => {
-    const { columns, margin } = layOutJobFigure({ width: 390, height: 425 }, 1, { maps: 4, reducers: 3 }, focus)
+    const { columns, space } = layOutJobFigure({ width: 390, height: 425 }, 1, { maps: 4, reducers: 3 }, focus)
     expect(JOB_COLUMNS.filter((column) => columns[column].width > 0)).toEqual(shown)
-    expect(columns[shown[0]].x).toBeCloseTo(margin)
-    expect(columns[shown[2]].x + columns[shown[2]].width).toBeCloseTo(390 - margin)
+    expect(columns[shown[0]].x).toBeCloseTo(0)
+    expect(columns[shown[2]].x + columns[shown[2]].width).toBeCloseTo(390 - 2 * space.origin.x)
   })
 
   test.each(['word-count', 'worker-crash', 'pairs', 'text-file', 'grep', 'matrix', 'secondary-sort'])(
@@ -123,7 +123,12 @@ describe('the layout', () => {
           const labels = messages
             .filter(({ small }) => !small)
             .map((message) => messageRect(message, 1, 0, pointOnTravelPath(message.curve, message.rest)))
-          expectInsideAndApart([...labels, ...chips, ...boxesOf(layout)], { x: 0, y: 0, ...size }, where)
+          const { origin } = layout.space
+          expectInsideAndApart(
+            [...labels, ...chips, ...boxesOf(layout)],
+            { x: -origin.x, y: -origin.y, ...size },
+            where,
+          )
         }
     },
   )
@@ -141,7 +146,7 @@ describe('the row of nodes', () => {
         expect(chips.map(({ address }) => address)).toEqual([...services, ...names(count)])
         chips.forEach((chip, i) => {
           expect(chip.x).toBeGreaterThanOrEqual(0)
-          expect(chip.x + chip.width).toBeLessThanOrEqual(size.width + 0.01)
+          expect(chip.x + chip.width).toBeLessThanOrEqual(layout.space.width + 0.01)
           expect(chips.slice(i + 1).filter((other) => overlaps(chip, other))).toEqual([])
         })
       })
@@ -177,9 +182,9 @@ describe('messages on the figure', () => {
           const at = pointOnTravelPath(curve, rest)
           const where = `${label} at step ${cursor}`
           expect(at.x, where).toBeGreaterThan(0)
-          expect(at.x, where).toBeLessThan(layout.size.width)
+          expect(at.x, where).toBeLessThan(layout.space.width)
           expect(at.y, where).toBeGreaterThan(0)
-          expect(at.y, where).toBeLessThan(layout.size.height)
+          expect(at.y, where).toBeLessThan(layout.space.height)
         }
       }
     })
@@ -193,7 +198,7 @@ describe('messages on the figure', () => {
       expect(tiles).toBeDefined()
       for (const { curve, rest, label } of messages) {
         const at = pointOnTravelPath(curve, rest)
-        const within = at.x > 0 && at.x < layout.size.width && at.y > 0 && at.y < layout.size.height
+        const within = at.x > 0 && at.x < layout.space.width && at.y > 0 && at.y < layout.space.height
         expect(within, `${label} at step ${cursor}`).toBe(true)
       }
     }

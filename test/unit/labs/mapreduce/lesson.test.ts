@@ -8,12 +8,12 @@ import {
   layOutTokensInBody,
   tokensOfEmittedPairs,
 } from '../../../../src/labs/mapreduce/layout/text/boxText.ts'
-import { findSubjectsOfHeadline } from '../../../../src/labs/mapreduce/model/headlineSubjects.ts'
 import { currentJobPhase } from '../../../../src/labs/mapreduce/model/jobPhase.ts'
 import { countMapTasksBeforeBarrier } from '../../../../src/labs/mapreduce/model/mapTasks.ts'
 import { buildPhaseDetails } from '../../../../src/labs/mapreduce/model/phaseDetails.ts'
 import { valuesInReduceOrder } from '../../../../src/labs/mapreduce/model/reduceTasks.ts'
 import { buildTaskTimelineBars, listMapReduceTimelineLanes } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
+import { findSubjectsOfHeadline } from '../../../../src/upgrade/subjectsOfHeadline.ts'
 import { jobLayoutAt, jobViewModelAt, type RecordedJob, runOf } from './support.ts'
 
 const wordCount = runOf('mapreduce-word-count')
@@ -105,15 +105,16 @@ test.each(['word-count', 'pairs', 'pairs-combined', 'hello-world', 'block-bounda
 )
 
 test('a headline highlights the key that it quotes and the tasks that it names', () => {
-  expect(findSubjectsOfHeadline('Reducer 0 waits at the barrier for “be” from map tasks 6 and 7.')).toEqual({
-    key: 'be',
-    boxes: new Set(['reduce 0', 'output 0', 'map 6', 'partition 6', 'map 7', 'partition 7']),
-    hasBarrier: true,
+  expect(
+    findSubjectsOfHeadline('mapreduce', 'Reducer 0 waits at the barrier for “be” from map tasks 6 and 7.'),
+  ).toEqual({
+    keys: ['be'],
+    parts: ['reduce 0', 'output 0', 'map 6', 'partition 6', 'map 7', 'partition 7', 'barrier'],
   })
 })
 
 test.each(['Cell [1,2] is 32.', 'Cell [1, 2] is 32.'])('the headline %j follows the key [1,2]', (headline) => {
-  expect(findSubjectsOfHeadline(headline).key).toBe('[1,2]')
+  expect(findSubjectsOfHeadline('mapreduce', headline).keys).toEqual(['[1,2]'])
 })
 
 test('a backup task starts behind the straggler and overtakes it', () => {
@@ -171,6 +172,6 @@ describe('HDFS', () => {
 })
 
 test('a headline that lists several words marks none of them', () => {
-  expect(findSubjectsOfHeadline('“Hadoop” and “Hello” occur twice.').key).toBeUndefined()
-  expect(findSubjectsOfHeadline('Two pairs for “be” become (“be”, 2).').key).toBe('be')
+  expect(findSubjectsOfHeadline('mapreduce', '“Hadoop” and “Hello” occur twice.').keys).toBeUndefined()
+  expect(findSubjectsOfHeadline('mapreduce', 'Two pairs for “be” become (“be”, 2).').keys).toEqual(['be'])
 })

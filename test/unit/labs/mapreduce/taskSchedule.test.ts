@@ -55,9 +55,9 @@ test('tasks that run on one worker at the same time get different slots', () => 
 
 test('the remaining columns fill the width of the hidden columns', () => {
   const job = { maps: 4, reducers: 3, hidden: listHiddenJobColumns(false, false) }
-  const { columns, right } = layOutJobFigure({ width: 1366, height: 552 }, 1, job, 'map')
+  const { columns, space } = layOutJobFigure({ width: 1366, height: 552 }, 1, job, 'map')
   expect(JOB_COLUMNS.filter((column) => columns[column].width > 0)).toEqual(['split', 'map'])
-  expect(columns.map.x + columns.map.width).toBeCloseTo(right)
+  expect(columns.map.x + columns.map.width).toBeCloseTo(space.width)
 })
 
 test('the pairs of all phases stay open beside the results, except on a phone', () => {

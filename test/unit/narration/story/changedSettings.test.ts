@@ -49,7 +49,7 @@ test('a job that waits for a straggler ends on its schedule', () => {
 
 test('the outcome marks the word that it explains', () => {
   const changed = changeLesson('mapreduce-word-count', { config: { combiner: false } })
-  expect(changed.conclusion).toContain(`"${keyStepsOf(changed).at(-1).followedKey}" gets`)
+  expect(changed.conclusion).toContain(`"${keyStepsOf(changed).at(-1).definition.subjects.keys[0]}" gets`)
 })
 
 test.each([

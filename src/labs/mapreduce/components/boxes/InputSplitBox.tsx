@@ -1,12 +1,14 @@
 import { estimateTextWidth, truncateTextToWidth } from '../../../../scene/graphics/fitText.ts'
+import { TONES } from '../../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import { ClickableWords } from '../../follow-word/ClickableWords.tsx'
 import type { JobFigureAtStep } from '../../layout/jobFrameLayout.ts'
+import { JOB_TEXT_SIZE } from '../../layout/jobLayout.ts'
 import { jobBoxPadding } from '../../layout/text/boxText.ts'
 import { bodyOfSplitBox, layOutSplitText } from '../../layout/text/splitText.ts'
 import { formatSplitLocation, type InputSplitViewModel } from '../../model/inputSplits.ts'
-import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
-import { JobBox, type JobBoxNote, type JobBoxProps, JobBoxTitle } from './boxParts.tsx'
+import { JOB_TITLE_TEXT, JobBox, type JobBoxNote, type JobBoxProps, JobBoxTitle, QUIET_JOB_TEXT } from './boxParts.tsx'
 
 /** The title keeps this distance from the right edge, where the box has a slanted corner. */
 const CORNER_MARGIN = 4
@@ -14,9 +16,9 @@ const CORNER_MARGIN = 4
 /** Returns the title of each split, in the longest form that fits all splits. */
 export function chooseSplitTitles({ layout, viewModel: { splits, shape } }: JobFigureAtStep): string[] {
   const { isOpen, width: columnWidth } = layout.columns.split
-  const box = { x: 0, y: 0, width: columnWidth - CORNER_MARGIN * layout.zoom, height: 0 }
-  const fontSize = isOpen ? layout.fontSizes.title : layout.fontSizes.text
-  const fits = (title: string) => estimateTextWidth(title, fontSize) <= box.width - 1.5 * jobBoxPadding(box, layout)
+  const box = { x: 0, y: 0, width: columnWidth - CORNER_MARGIN, height: 0 }
+  const { size } = isOpen ? JOB_TITLE_TEXT : QUIET_JOB_TEXT
+  const fits = (title: string) => estimateTextWidth(title, size) <= box.width - 1.5 * jobBoxPadding(box)
   // The user's code may treat each input file differently, so a narrow split prefers the file's name to its number.
   const hasSeveralFiles = (shape.own ?? shape.recorded) !== undefined && splits[0]?.file !== splits.at(-1)?.file
   const forms = [
@@ -30,7 +32,6 @@ export function chooseSplitTitles({ layout, viewModel: { splits, shape } }: JobF
 export function InputSplitBox({ split, title, ...props }: JobBoxProps & { split: InputSplitViewModel; title: string }) {
   const { box, drawing } = props
   const { layout, viewModel } = drawing
-  const { zoom, fontSizes } = layout
   const { index, hosts, lostHosts } = split
   const { isOpen } = layout.columns.split
   const isStored = hosts.length > 0
@@ -39,7 +40,7 @@ export function InputSplitBox({ split, title, ...props }: JobBoxProps & { split:
   const isTaskActive = drawing.active.has(`map ${index}`)
   const isBorrowing = isTaskActive && viewModel.maps[index]?.pairs === undefined
   const locationWidth = bodyOfSplitBox(box, layout).width * 0.7
-  const location = truncateTextToWidth(formatSplitLocation(split), locationWidth, fontSizes.text)
+  const location = truncateTextToWidth(formatSplitLocation(split), locationWidth, JOB_TEXT_SIZE)
   const notes: JobBoxNote[] = (layout.showsHosts && isOpen) || !isStored ? [{ text: location, tone: 'faint' }] : []
   const missingLook = lostHosts.length > 0 ? 'lost' : 'future'
   return (
@@ -51,30 +52,26 @@ export function InputSplitBox({ split, title, ...props }: JobBoxProps & { split:
       data-stored={isStored}
     >
       <JobBoxTitle
-        box={{ ...box, width: box.width - CORNER_MARGIN * zoom }}
+        box={{ ...box, width: box.width - CORNER_MARGIN }}
         layout={layout}
         names={[title]}
         notes={notes}
         isQuiet={!isOpen}
       />
-      {skipped.length > 0 && (
-        <g className={styles.skippedWords}>
-          {isTaskActive &&
-            skipped.map(({ x, y, width, height }) => (
-              <rect key={`${x} ${y}`} className={styles.currentWord} {...{ x, y, width, height }} />
-            ))}
-          <ClickableWords words={skipped} />
-        </g>
-      )}
+      {isTaskActive &&
+        skipped.map(({ x, y, width, height }) => (
+          <rect key={`${x} ${y}`} fill={TONES.changed.tint} {...{ x, y, width, height }} />
+        ))}
+      <g className={styles.skippedWords}>
+        <ClickableWords words={skipped} />
+      </g>
       {borrowed.map((area) => (
-        <rect key={area.y} className={styles.borrowed} data-current={isBorrowing} {...area} />
+        <rect key={area.y} fill={isBorrowing ? TONES.changed.tint : 'var(--sunken)'} {...area} />
       ))}
       <ClickableWords words={words} />
-      {end && <path className={styles.splitEnd} d={`M${end.x} ${end.y - zoom}v${end.height + 2 * zoom}`} />}
-      {labels.map(({ text, x, y }) => (
-        <text key={text} className={ink.quiet} x={x} y={y + fontSizes.text * 0.355} fontSize={fontSizes.text}>
-          {text}
-        </text>
+      {end && <path className={styles.splitEnd} d={`M${end.x} ${end.y - 1}v${end.height + 2}`} />}
+      {labels.map((label) => (
+        <FigureText key={label.text} {...label} {...QUIET_JOB_TEXT} />
       ))}
     </JobBox>
   )

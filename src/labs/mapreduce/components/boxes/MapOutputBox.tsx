@@ -67,12 +67,10 @@ export function MapOutputBox({ map, ...props }: MapTaskBoxProps) {
 /** Draws a map task's output as one dot for each pair, or a placeholder while there is no output. */
 export function FoldedMapOutputBox({ map: { partitions, worker }, ...props }: MapTaskBoxProps) {
   const { layout, viewModel } = props.drawing
-  const box = partitions ? props.box : placeholderInCell(props.box, layout)
+  const box = partitions ? props.box : placeholderInCell(props.box)
   return (
     <JobBox {...props} box={box} look={partitions ? 'folded' : 'future'} data-node={partitions && worker}>
-      {!partitions && (
-        <PlaceholderLabel box={box} layout={layout} text={viewModel.shape.combiner ? 'combine' : 'partition'} />
-      )}
+      {!partitions && <PlaceholderLabel box={box} text={viewModel.shape.combiner ? 'combine' : 'partition'} />}
       {partitions && (
         <>
           <PairCountTitle count={sumOfField(partitions, 'records')} box={box} layout={layout} />

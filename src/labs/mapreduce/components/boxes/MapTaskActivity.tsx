@@ -1,11 +1,12 @@
 import { formatTruncatedList } from '../../../../protocols/mapreduce/text/phrases.ts'
-import { firstTextThatFits } from '../../../../scene/graphics/firstTextThatFits.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
+import { TONES } from '../../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import type { JobFigureAtStep } from '../../layout/jobFrameLayout.ts'
+import { JOB_TEXT_SIZE } from '../../layout/jobLayout.ts'
 import { bodyOfJobBox } from '../../layout/text/boxText.ts'
 import type { JobViewModel } from '../../model/jobViewModel.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
-import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 import { WrappedBoxText } from './boxParts.tsx'
 
@@ -20,23 +21,27 @@ const ROW_HEIGHTS = { min: 26, max: 36 } as const
 
 /** Shows what a map task does while it has no pairs. An attempt that runs map has a progress bar. */
 export function MapTaskActivity({ map, box, drawing: { layout, viewModel } }: MapTaskActivityProps) {
-  const { zoom, fontSizes } = layout
   const { x, y, width, height } = bodyOfJobBox(box, layout)
-  const rowHeight = Math.min(ROW_HEIGHTS.max * zoom, height / map.progress.length)
+  const rowHeight = Math.min(ROW_HEIGHTS.max, height / map.progress.length)
   const hasBackup = map.progress.length > 1
   const isMapping = map.progress.length > 0 && (hasBackup || map.activity === 'mapping')
-  if (!isMapping || rowHeight < ROW_HEIGHTS.min * zoom)
+  if (!isMapping || rowHeight < ROW_HEIGHTS.min)
     return <WrappedBoxText text={describeActivity(map, viewModel)} box={box} layout={layout} />
   return map.progress.map(({ worker, fraction }, i) => {
-    const bar = { x, y: y + i * rowHeight + 19 * zoom, height: 6 * zoom, rx: 3 * zoom }
+    const bar = { x, y: y + i * rowHeight + 19, height: 6, rx: 3 }
     const labels = hasBackup ? [`${i > 0 ? 'Backup' : 'Original'} on ${worker}`, worker] : ['Running map', 'Running']
     return (
-      <g key={worker} className={styles.progress} data-backup={i > 0}>
-        <text className={ink.faint} x={x} y={bar.y - 6 * zoom} fontSize={fontSizes.text}>
-          {firstTextThatFits(labels, width, fontSizes.text)}
-        </text>
-        <rect {...bar} width={width} />
-        <rect {...bar} width={Math.max(bar.height, width * fraction)} />
+      <g key={worker} data-backup={i > 0}>
+        <FigureText x={x} y={bar.y - 10.5} width={width} size={JOB_TEXT_SIZE} tone="muted" text={labels} />
+        <g data-progress>
+          <rect {...bar} width={width} fill="var(--sunken)" />
+          <rect
+            {...bar}
+            className={styles.progress}
+            width={Math.max(bar.height, width * fraction)}
+            fill={TONES[i > 0 ? 'joining' : 'muted'].line}
+          />
+        </g>
       </g>
     )
   })

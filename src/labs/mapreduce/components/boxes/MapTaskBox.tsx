@@ -1,10 +1,11 @@
 import { formatCountWithSeparators, formatWithSeparators } from '../../../../engine/text/plural.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import { ClickableWords, PairDots } from '../../follow-word/ClickableWords.tsx'
 import type { JobLayout } from '../../layout/jobLayout.ts'
+import { JOB_TEXT_SIZE } from '../../layout/jobLayout.ts'
 import { bodyOfJobBox, layOutTokensInBody, tokensOfEmittedPairs } from '../../layout/text/boxText.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
-import ink from '../textStyles.module.css'
 import {
   JobBox,
   type JobBoxProps,
@@ -32,16 +33,16 @@ export function MapTaskBox({ map, ...props }: MapTaskBoxProps) {
     !layout.showsAllPhases &&
     (layout.focus === 'shuffle' || layout.focus === 'output')
   if (status === 'planned') {
-    const small = placeholderInCell(box, layout)
+    const small = placeholderInCell(box)
     return (
       <JobBox {...props} box={small} look="future" data-task={`m${index}`} data-standing={status}>
-        <PlaceholderLabel box={small} layout={layout} text={`Map task ${index}`} />
+        <PlaceholderLabel box={small} text={`Map task ${index}`} />
       </JobBox>
     )
   }
   // A summary has no notes about workers, so a label at the bottom explains its dashed outline.
   const label = isSummary && look === 'again' ? describeRepeatedTask(map) : undefined
-  const labelHeight = label ? 1.4 * layout.fontSizes.text : 0
+  const labelHeight = label ? 1.4 * JOB_TEXT_SIZE : 0
   const body = bodyOfJobBox({ ...box, height: box.height - labelHeight }, layout)
   return (
     <JobBox
@@ -52,14 +53,14 @@ export function MapTaskBox({ map, ...props }: MapTaskBoxProps) {
       data-node={worker}
     >
       {label && (
-        <text
-          className={ink.greenInk}
+        <FigureText
           x={body.x}
-          y={box.y + box.height - 8 * layout.zoom}
-          fontSize={layout.fontSizes.text}
-        >
-          {label}
-        </text>
+          y={box.y + box.height - 12.5}
+          size={JOB_TEXT_SIZE}
+          tone="joining"
+          weight={600}
+          text={label}
+        />
       )}
       {isSummary ? (
         (!label || body.height >= 0) && <PairCountTitle count={pairs} box={box} layout={layout} />

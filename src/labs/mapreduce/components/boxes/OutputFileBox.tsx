@@ -1,4 +1,5 @@
 import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
+import { TONES } from '../../../../scene/graphics/tones.ts'
 
 import { ClickableWords } from '../../follow-word/ClickableWords.tsx'
 import { layOutOutputRows } from '../../layout/keyRows.ts'
@@ -21,7 +22,7 @@ export function OutputFileBox({ output, box: cell, ...props }: JobBoxProps & { o
   const { status, index, pairs } = output
   const isStored = status === 'stored'
   const showsPairs = isStored && layout.columns.output.isOpen
-  const box = showsPairs ? cell : placeholderInCell(cell, layout, status === 'gone' ? 130 : 80, 64)
+  const box = showsPairs ? cell : placeholderInCell(cell, status === 'gone' ? 130 : 80, 64)
   const list = showsPairs ? layOutOutputRows(output, box, layout, markedKey) : undefined
   return (
     <JobBox
@@ -33,14 +34,14 @@ export function OutputFileBox({ output, box: cell, ...props }: JobBoxProps & { o
       data-standing={status}
     >
       {status === 'none' ? (
-        <PlaceholderLabel box={box} layout={layout} text={`File ${index}`} />
+        <PlaceholderLabel box={box} text={`File ${index}`} />
       ) : (
         <JobBoxTitle box={box} layout={layout} names={[`File ${index}`]} isQuiet={!isStored} />
       )}
       {list?.rows.map(({ row: [key], tokens, y, height }, i) => (
         <g key={i} data-line={key}>
           {key === markedKey && (
-            <rect className={styles.markedRow} x={box.x + 4} y={y} width={box.width - 8} height={height} rx={7} />
+            <rect fill={TONES.key.tint} x={box.x + 4} y={y} width={box.width - 8} height={height} rx={7} />
           )}
           <ClickableWords words={tokens} />
         </g>

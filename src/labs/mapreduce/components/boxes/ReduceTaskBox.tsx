@@ -3,15 +3,17 @@ import { maxOverItems } from '../../../../engine/text/collections.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter, rectCenteredAt } from '../../../../scene/graphics/geometry.ts'
+import { TONES } from '../../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import { ClickableWords, MarkedKeyDiamond } from '../../follow-word/ClickableWords.tsx'
-import { findJobFigureBox } from '../../layout/jobLayout.ts'
+import { findJobFigureBox, JOB_TEXT_SIZE } from '../../layout/jobLayout.ts'
 import { layOutReduceResult, layOutReducerRows } from '../../layout/keyRows.ts'
 import { bodyOfJobBox, jobBoxPadding } from '../../layout/text/boxText.ts'
 import { type ReduceTaskViewModel, reducerRowContainsKey } from '../../model/reduceTasks.ts'
-import { CenteredText, colorVariantOfReducer, svgFillForReducer } from '../shapes.tsx'
-import ink from '../textStyles.module.css'
+import { colorVariantOfReducer, svgFillForReducer } from '../shapes.tsx'
 import styles from './boxes.module.css'
 import {
+  JOB_LEADER_LINE,
   JobBox,
   type JobBoxNote,
   type JobBoxProps,
@@ -20,6 +22,7 @@ import {
   lookOfTask,
   notesAboutWorkers,
   placeholderInCell,
+  QUIET_JOB_TEXT,
   WrappedBoxText,
 } from './boxParts.tsx'
 
@@ -29,26 +32,29 @@ type ReduceTaskBoxProps = JobBoxProps & { reduce: ReduceTaskViewModel }
 export function ReduceTaskBox({ reduce, showsLoad, ...props }: ReduceTaskBoxProps & { showsLoad: boolean }) {
   const { box, drawing } = props
   const { layout } = drawing
-  const { zoom, focus, hasNodes } = layout
-  const { index, status, worker } = reduce
+  const { focus, hasNodes } = layout
+  const { index, status, worker, shortKeys } = reduce
   // A finished reducer's output is in HDFS, so it survives a crash of the worker.
   const task = status === 'done' ? { ...reduce, down: false, backup: undefined } : reduce
   const workerNotes = notesAboutWorkers(task, task.backup?.worker).filter(({ tone }) => hasNodes || tone !== 'faint')
   const load = sum(reduce.rows, ({ values }) => values.length)
   const loadNotes: JobBoxNote[] = showsLoad && load > 0 ? [{ text: formatCount(load, 'pair'), tone: 'strong' }] : []
   const isOpen = focus === 'shuffle' || focus === 'output'
-  const swatch = rectCenteredAt(
-    { x: box.x + jobBoxPadding(box, layout) + 7 * zoom, y: jobBoxTitleCenterY(box, layout) },
-    14 * zoom,
-  )
-  const shortKeys = reduce.keys.replace('hash mod', 'mod')
-  const fitsKeys = estimateTextWidth(reduce.keys, layout.fontSizes.text) <= bodyOfJobBox(box, layout).width + 4
+  const swatch = rectCenteredAt({ x: box.x + jobBoxPadding(box) + 7, y: jobBoxTitleCenterY(box, layout) }, 14)
+  const fitsKeys = estimateTextWidth(reduce.keys, JOB_TEXT_SIZE) <= bodyOfJobBox(box, layout).width + 4
   const resultBox = findJobFigureBox(layout, 'result', index)
   return (
     <g data-variant={colorVariantOfReducer(index)}>
       {resultBox && <ReduceFunctionBox {...props} reduce={reduce} box={resultBox} active={false} />}
-      <JobBox {...props} look={lookOfTask(task)} data-task={`r${index}`} data-standing={status} data-node={worker}>
-        <rect {...swatch} rx={4 * zoom} fill={svgFillForReducer(index)} />
+      <JobBox
+        {...props}
+        look={lookOfTask(task)}
+        reducer={index}
+        data-task={`r${index}`}
+        data-standing={status}
+        data-node={worker}
+      >
+        <rect {...swatch} rx={4} fill={svgFillForReducer(index)} />
         <JobBoxTitle
           box={box}
           layout={layout}
@@ -56,7 +62,7 @@ export function ReduceTaskBox({ reduce, showsLoad, ...props }: ReduceTaskBoxProp
           notes={
             isOpen ? [...workerNotes, ...loadNotes, { text: reduce.keys, shortText: shortKeys, tone: 'faint' }] : []
           }
-          indent={22 * zoom}
+          indent={22}
           isQuiet={!isOpen}
         />
         {isOpen ? (
@@ -81,17 +87,11 @@ function ReduceFunctionBox({ reduce: { rows, status }, box: cell, ...props }: Re
   const { own, recorded } = viewModel.shape
   const name = own === undefined && recorded === undefined ? 'sum' : 'reduce'
   const hasResults = rows.some(({ sum }) => sum !== undefined) && layout.focus !== 'map' && layout.focus !== 'input'
-  const box = hasResults ? cell : placeholderInCell(cell, layout, 80)
+  const box = hasResults ? cell : placeholderInCell(cell, 80)
+  const height = hasResults ? Math.min(box.height, layout.titleHeight * 1.16) : box.height
   return (
     <JobBox {...props} box={box} look={status === 'writing' || status === 'done' ? 'folded' : 'future'}>
-      <CenteredText
-        box={hasResults ? { ...box, height: Math.min(box.height, layout.titleHeight * 1.16) } : box}
-        className={ink.quiet}
-        textAnchor="middle"
-        fontSize={layout.fontSizes.text}
-      >
-        {name}
-      </CenteredText>
+      <FigureText {...rectCenter({ ...box, height })} {...QUIET_JOB_TEXT} anchor="middle" text={name} />
     </JobBox>
   )
 }
@@ -103,7 +103,6 @@ function ReducerKeyRows({
   drawing,
 }: ReduceTaskBoxProps & { resultBox: PixelRect | undefined }) {
   const { layout, viewModel, shuffle, markedKey } = drawing
-  const { zoom } = layout
   const expected = shuffle
     .filter(({ reducer, status }) => reducer === reduce.index && status !== 'here' && status !== 'none')
     .flatMap(({ map }) => viewModel.maps[map]?.partitions?.[reduce.index]?.pairs ?? [])
@@ -130,7 +129,7 @@ function ReducerKeyRows({
           >
             {isMarked && (
               <rect
-                className={styles.markedRow}
+                fill={TONES.key.tint}
                 x={box.x + 5}
                 y={y}
                 width={last.x + last.width - box.x - 10}
@@ -138,13 +137,11 @@ function ReducerKeyRows({
                 rx={7}
               />
             )}
-            {isMarked && key && x - box.x >= 28 * zoom && (
-              <MarkedKeyDiamond x={x - 15 * zoom} y={rectCenter(key).y} radius={6.5 * zoom} />
-            )}
+            {isMarked && key && x - box.x >= 28 && <MarkedKeyDiamond x={x - 15} y={rectCenter(key).y} radius={6.5} />}
             {result[0] && (
               <path
-                className={styles.leader}
-                d={`M${maxOverItems(tokens, (token) => token.x + token.width) + 10 * zoom} ${rectCenter(result[0]).y}H${result[0].x - 8 * zoom}`}
+                {...JOB_LEADER_LINE}
+                d={`M${maxOverItems(tokens, (token) => token.x + token.width) + 10} ${rectCenter(result[0]).y}H${result[0].x - 8}`}
               />
             )}
             <ClickableWords words={[...tokens, ...result.map((token) => ({ ...token, isWrong }))]} />

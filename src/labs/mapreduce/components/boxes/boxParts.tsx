@@ -1,13 +1,16 @@
 import { sum } from 'd3-array'
 import type { ComponentProps } from 'react'
-import { estimateTextWidth, wrapText } from '../../../../scene/graphics/fitText.ts'
+import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter, rectCenteredAt } from '../../../../scene/graphics/geometry.ts'
+import { paintLine, TONES, type Tone } from '../../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
+import { BoxText } from '../../../../ui/marks/LabeledBox.tsx'
 import type { JobFigureAtStep } from '../../layout/jobFrameLayout.ts'
 import type { JobLayout } from '../../layout/jobLayout.ts'
+import { JOB_TEXT_SIZE } from '../../layout/jobLayout.ts'
 import { bodyOfJobBox, jobBoxPadding } from '../../layout/text/boxText.ts'
 import { isTaskPending, type TaskPlacementAndRetryStatus } from '../../model/attempts.ts'
-import { CenteredText, documentOutlinePath } from '../shapes.tsx'
-import ink from '../textStyles.module.css'
+import { documentOutlinePath, toneOfReducer } from '../shapes.tsx'
 import styles from './boxes.module.css'
 
 /** The props that the boxes in all columns share. */
@@ -21,19 +24,46 @@ export interface JobBoxProps {
 /** `folded` is a finished phase, `future` has not started, and `again` is a re-executed task or a backup task. */
 type JobBoxLook = 'open' | 'folded' | 'future' | 'again' | 'lost'
 
+const FRAMES: Readonly<Record<JobBoxLook, object>> = {
+  open: {},
+  folded: { fill: TONES.background.tint, stroke: 'none' },
+  future: { strokeDasharray: '3 4', strokeWidth: 1.25 },
+  again: { stroke: TONES.joining.line, strokeDasharray: '5 4', strokeWidth: 2.25 },
+  lost: { fill: TONES.failed.tint, stroke: TONES.failed.line },
+}
+
+export const QUIET_JOB_TEXT = { size: JOB_TEXT_SIZE, tone: 'muted', weight: 550 } as const
+export const JOB_TITLE_TEXT = { size: 14, tone: 'strong', weight: 650 } as const
+
+/** The dotted line that leads the eye from one item of a row to the next. */
+export const JOB_LEADER_LINE = { ...paintLine('faint', 2), strokeDasharray: '0.1 6', strokeLinecap: 'round' } as const
+
 interface JobBoxFrameProps extends JobBoxProps, ComponentProps<'g'> {
   look: JobBoxLook
   isFile?: boolean
+  /** The reducer whose color the outline has. */
+  reducer?: number
 }
 
 /** Draws the outline of a box around its content. */
-export function JobBox({ box, drawing: { layout }, active, look, isFile, children, ...attributes }: JobBoxFrameProps) {
+export function JobBox({
+  box,
+  drawing: { layout },
+  active,
+  look,
+  isFile,
+  reducer,
+  children,
+  ...attributes
+}: JobBoxFrameProps) {
+  const outline = reducer === undefined ? paintLine('faint', 1) : paintLine(toneOfReducer(reducer), 2)
+  const frame = { className: styles.frame, ...outline, fill: TONES.strong.tint, ...FRAMES[look] }
   return (
     <g className={styles.box} data-look={look} data-active={active} {...attributes}>
       {isFile ? (
-        <path className={styles.frame} d={documentOutlinePath(box, layout.zoom)} />
+        <path {...frame} d={documentOutlinePath(box)} />
       ) : (
-        <rect className={styles.frame} {...box} rx={Math.min(10 * layout.zoom, box.height / 4)} />
+        <rect {...frame} {...box} rx={Math.min(10, box.height / 4)} />
       )}
       {/* The key replaces the content when the columns change their widths, so that it fades in afterward. */}
       <g key={layout.focus} className={styles.content}>
@@ -44,17 +74,12 @@ export function JobBox({ box, drawing: { layout }, active, look, isFile, childre
 }
 
 /** Returns the small box that stands in the middle of a cell until its phase has data. */
-export function placeholderInCell(cell: PixelRect, { zoom }: JobLayout, width = 104, height = 40): PixelRect {
-  return rectCenteredAt(rectCenter(cell), Math.min(cell.width, width * zoom), Math.min(cell.height, height * zoom))
+export function placeholderInCell(cell: PixelRect, width = 104, height = 40): PixelRect {
+  return rectCenteredAt(rectCenter(cell), Math.min(cell.width, width), Math.min(cell.height, height))
 }
 
-export function PlaceholderLabel({ box, layout, text }: { box: PixelRect; layout: JobLayout; text: string }) {
-  const fontSize = layout.fontSizes.text
-  return (
-    <CenteredText box={box} className={ink.quiet} textAnchor="middle" fontSize={fontSize}>
-      {estimateTextWidth(text, fontSize) <= box.width && text}
-    </CenteredText>
-  )
+export function PlaceholderLabel({ box, text }: { box: PixelRect; text: string }) {
+  return <BoxText box={box} {...QUIET_JOB_TEXT} text={[text]} />
 }
 
 /** A short text at the right end of a box's title. */
@@ -63,7 +88,7 @@ export interface JobBoxNote {
   /** Replaces `text` if the notes do not fit. */
   readonly shortText?: string
   readonly isDispensable?: boolean
-  readonly tone: 'faint' | 'strong' | 'struck' | 'greenInk'
+  readonly tone: Tone
 }
 
 interface JobBoxTitleProps {
@@ -81,13 +106,12 @@ export const jobBoxTitleCenterY = (box: PixelRect, { titleHeight }: JobLayout): 
   box.y + Math.min(titleHeight * 0.58, box.height / 2)
 
 export function JobBoxTitle({ box, layout, names, notes = [], isQuiet, indent = 0 }: JobBoxTitleProps) {
-  const { fontSizes, zoom } = layout
-  const padding = jobBoxPadding(box, layout)
-  const fontSize = isQuiet ? fontSizes.text : fontSizes.title
+  const padding = jobBoxPadding(box)
+  const style = isQuiet ? QUIET_JOB_TEXT : JOB_TITLE_TEXT
   const fits = (name: string, shown: readonly JobBoxNote[]) =>
     indent +
-      estimateTextWidth(name, fontSize) +
-      sum(shown, ({ text }) => estimateTextWidth(text, fontSizes.text) + 10 * zoom) <=
+      estimateTextWidth(name, style.size) +
+      sum(shown, ({ text }) => estimateTextWidth(text, JOB_TEXT_SIZE) + 10) <=
     box.width - 1.5 * padding
   // A note about a failure or a backup matters more than the full name.
   const urgent = notes.filter(({ tone }) => tone !== 'faint')
@@ -99,15 +123,13 @@ export function JobBoxTitle({ box, layout, names, notes = [], isQuiet, indent = 
     fits(name, urgent.includes(note) ? urgent : notes) ? note : { ...note, text: note.shortText ?? note.text },
   )
   const shown = fitted.filter((_, i) => fits(name, fitted.slice(0, i + 1)))
-  const y = jobBoxTitleCenterY(box, layout) + fontSize * 0.355
+  const y = jobBoxTitleCenterY(box, layout)
   return (
     <>
-      <text className={isQuiet ? ink.quiet : ink.strong} x={box.x + padding + indent} y={y} fontSize={fontSize}>
-        {name}
-      </text>
-      <text x={box.x + box.width - padding} y={y} textAnchor="end" fontSize={fontSizes.text}>
+      <FigureText x={box.x + padding + indent} y={y} {...style} text={name} />
+      <text x={box.x + box.width - padding} y={y + 0.35 * style.size} textAnchor="end" fontSize={JOB_TEXT_SIZE}>
         {shown.map(({ text, tone }, i) => (
-          <tspan key={i} className={ink[tone]}>
+          <tspan key={i} fill={TONES[tone].ink} fontWeight={tone === 'faint' ? undefined : 600}>
             {i > 0 ? ` · ${text}` : text}
           </tspan>
         ))}
@@ -121,19 +143,19 @@ export function notesAboutWorkers(
   { worker, down, lost, isLostWorkerDown, killed, byBackup, slow }: TaskPlacementAndRetryStatus,
   backupWorker: string | undefined,
 ): JobBoxNote[] {
-  const backup: JobBoxNote[] = backupWorker ? [{ text: `backup on ${backupWorker}`, tone: 'greenInk' }] : []
-  if (down) return [{ text: `${worker} ✕`, tone: 'struck' }, ...backup]
+  const backup: JobBoxNote[] = backupWorker ? [{ text: `backup on ${backupWorker}`, tone: 'joining' }] : []
+  if (down) return [{ text: `${worker} ✕`, tone: 'failed' }, ...backup]
   const failed = lost.at(-1)
   const notes: JobBoxNote[] = []
   if (failed !== undefined && failed !== worker)
     notes.push({
       text: isLostWorkerDown ? `${failed} ✕` : `lost on ${failed}`,
-      tone: 'struck',
+      tone: 'failed',
       isDispensable: worker !== undefined,
     })
   if (worker === undefined) return notes
   if (byBackup) {
-    notes.push({ text: `backup on ${worker}`, shortText: worker, tone: 'greenInk' })
+    notes.push({ text: `backup on ${worker}`, shortText: worker, tone: 'joining' })
     return killed === undefined ? notes : [...notes, { text: `killed on ${killed}`, tone: 'faint' }]
   }
   const place = failed === undefined ? 'on' : failed === worker ? 'again on' : 'now'
@@ -141,11 +163,11 @@ export function notesAboutWorkers(
     {
       text: `${place} ${worker}`,
       ...(failed !== undefined && { shortText: worker }),
-      tone: failed === undefined ? 'faint' : 'greenInk',
+      tone: failed === undefined ? 'faint' : 'joining',
     },
     ...backup,
   )
-  if (backupWorker === undefined && slow > 1) notes.push({ text: `${slow}× slower`, tone: 'struck' })
+  if (backupWorker === undefined && slow > 1) notes.push({ text: `${slow}× slower`, tone: 'failed' })
   return notes
 }
 
@@ -157,11 +179,7 @@ export function lookOfTask(task: TaskPlacementAndRetryStatus & { status: string;
 
 /** Draws a text wrapped into as many lines as fit under the title of a box. */
 export function WrappedBoxText({ text, box, layout }: { text: string; box: PixelRect; layout: JobLayout }) {
-  const { x, y, width, fontSize, maxLines } = bodyOfJobBox(box, layout, layout.fontSizes.text)
-  if (text === '' || maxLines < 1) return null
-  return wrapText(text, width + 4, fontSize, maxLines).map((line, i) => (
-    <text key={i} className={ink.faint} x={x} y={y + fontSize * (1.25 * i + 1)} fontSize={fontSize}>
-      {line}
-    </text>
-  ))
+  const { x, y, width, fontSize, maxLines } = bodyOfJobBox(box, layout, JOB_TEXT_SIZE)
+  if (maxLines < 1) return null
+  return <FigureText {...{ x, text, maxLines }} y={y + 8} width={width + 4} size={fontSize} tone="muted" />
 }

@@ -30,12 +30,12 @@ export interface JobBoxBody extends PixelRect {
 
 const PILL_HEIGHT = 1.42
 
-export const jobBoxPadding = (box: PixelRect, { zoom }: JobLayout): number => (box.width < 200 * zoom ? 9 : 13) * zoom
+export const jobBoxPadding = (box: PixelRect): number => (box.width < 200 ? 9 : 13)
 
-export function bodyOfJobBox(box: PixelRect, layout: JobLayout, fontSize = layout.fontSizes.mono): JobBoxBody {
-  const padding = jobBoxPadding(box, layout)
+export function bodyOfJobBox(box: PixelRect, layout: JobLayout, fontSize = layout.pairFontSize): JobBoxBody {
+  const padding = jobBoxPadding(box)
   // Only a box with a tall title has space to spare below its last line.
-  const bottomPadding = Math.max(0.12 * layout.titleHeight, layout.titleHeight - 25 * layout.zoom)
+  const bottomPadding = Math.max(0.12 * layout.titleHeight, layout.titleHeight - 25)
   const [width, height] = [box.width - 2 * padding, box.height - layout.titleHeight - bottomPadding]
   return {
     x: box.x + padding,

@@ -4,6 +4,7 @@ import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import type { InputSplitViewModel } from '../../model/inputSplits.ts'
 import type { JobLayout } from '../jobLayout.ts'
+import { JOB_TEXT_SIZE } from '../jobLayout.ts'
 import {
   bodyOfJobBox,
   divideBodyIntoRows,
@@ -42,7 +43,7 @@ const MIN_LINES_FOR_BOUNDARY = 3
 const MIN_HEAD_LINES = 2
 
 export function bodyOfSplitBox(box: PixelRect, layout: JobLayout): JobBoxBody {
-  return bodyOfJobBox(box, layout, layout.columns.split.isOpen ? layout.fontSizes.mono : layout.fontSizes.text)
+  return bodyOfJobBox(box, layout, layout.columns.split.isOpen ? layout.pairFontSize : JOB_TEXT_SIZE)
 }
 
 /** Lays out a split's text. The labels appear only if there is space to spare. */
@@ -57,8 +58,8 @@ export function layOutSplitText(
   if (body.maxLines < 2 ? split.text !== '' : split.skipped === '' && split.borrowed === undefined)
     return { ...layOutWordsUpToEnd(split, tokens, body), skipped: [], labels: [] }
   const { isOpen } = layout.columns.split
-  const [cell, fontSize] = [monospaceCharWidth(body.fontSize), layout.fontSizes.text]
-  const columnsBesideLabel = body.maxColumns - estimateTextWidth(SKIPPED_LABEL, fontSize) / cell - 1
+  const cell = monospaceCharWidth(body.fontSize)
+  const columnsBesideLabel = body.maxColumns - estimateTextWidth(SKIPPED_LABEL, JOB_TEXT_SIZE) / cell - 1
   const hasLabels = isOpen && columnsBesideLabel >= MIN_COLUMNS_BESIDE_LABEL
   const skippedColumns = hasLabels ? columnsBesideLabel : body.maxColumns
   const skippedTokens = split.skipped === '' ? [] : [split.skipped.split(' ').map((text) => ({ text, keys: [] }))]
@@ -82,8 +83,8 @@ export function layOutSplitText(
   if (labelRow && lastBorrowed && split.borrowed) {
     const [next, last] = [split.index + 1, split.index + split.borrowed.splits]
     const text = last > next ? `from splits ${next}–${last}` : `from split ${next}`
-    const x = Math.min(lastBorrowed.x, body.x + body.width - estimateTextWidth(text, fontSize))
-    if (x >= body.x) labels.push({ text, x, y: lastBorrowed.y + lastBorrowed.height + 0.8 * fontSize })
+    const x = Math.min(lastBorrowed.x, body.x + body.width - estimateTextWidth(text, JOB_TEXT_SIZE))
+    if (x >= body.x) labels.push({ text, x, y: lastBorrowed.y + lastBorrowed.height + 0.8 * JOB_TEXT_SIZE })
   }
   return { words, skipped, borrowed, labels }
 }

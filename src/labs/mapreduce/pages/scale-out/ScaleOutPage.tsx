@@ -17,8 +17,8 @@ import { CalculatorPage, CalculatorSection } from '../../../../ui/page/Calculato
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
-import { diagramColorsOfReducer } from '../../components/shapes.tsx'
 import { PageFillingDiagram } from '../../diagrams/PageDiagram.tsx'
+import { diagramColorsOfReducer } from '../../diagrams/taskScheduleChart.ts'
 
 const MACHINES_PER_ROW = 8
 const TIME_LABEL_WIDTH = 150

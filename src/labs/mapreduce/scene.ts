@@ -1,0 +1,153 @@
+import { sum } from 'd3-array'
+import type { Frame } from '../../engine/record/frame.ts'
+import type { Recording } from '../../engine/record/recording.ts'
+import type { KeyStepSubjects } from '../../engine/scenario/scenario.ts'
+import type { FinishedJobRun } from '../../narration/mapreduce/story/jobSummary.ts'
+import { plannedJobsOf } from '../../protocols/mapreduce/chain/jobs.ts'
+import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
+import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
+import { isNarrowBox, SCREEN_SPACE, type Size } from '../../scene/graphics/figureSpace.ts'
+import { memoizeLast } from '../../scene/memoizeLast.ts'
+import type { SceneInput } from '../../scene/sceneInput.ts'
+import { buildOutcomeScheduleChart } from './diagrams/outcomeScheduleChart.ts'
+import { buildTaskScheduleChart } from './diagrams/taskScheduleChart.ts'
+import type { MarkedJobKey } from './layout/capsules.ts'
+import { type JobColumn, jobDataKindOf, listHiddenJobColumns } from './layout/columnWidths.ts'
+import { countLinesOfJobContent } from './layout/contentLines.ts'
+import { layOutJobFigureAtStep } from './layout/jobFrameLayout.ts'
+import { hasTooManyTasksForBoxes, layOutJobFigure } from './layout/jobLayout.ts'
+import { findJobOnMaster, lastStepOfDisplayedJob } from './model/displayedJob.ts'
+import { currentJobFocus, currentJobPhase, type JobFocus, phaseOfMapStep } from './model/jobPhase.ts'
+import { buildJobViewModel, countJobTasks, type JobViewModel } from './model/jobViewModel.ts'
+import type { JobToggleName } from './model/toggles.ts'
+
+type JobRecording = Recording<MapReduceState>
+type JobSceneInput = SceneInput<MapReduceState, MapReduceConfig, JobToggleName>
+
+interface JobSceneExtras {
+  /** The word that the user follows. */
+  readonly followed?: MarkedJobKey | undefined
+  /** The columns that the user has opened. */
+  readonly chosenFocus?: JobFocus | undefined
+  /** Returns the run without the user's changes. Recording it takes time, so only an outcome's schedule calls this. */
+  findOriginalRun?(): FinishedJobRun['original']
+}
+
+/** A job with more pairs than this fills its boxes anyway, so measuring its content would only take time. */
+const MAX_MEASURED_PAIRS = 40
+
+/** Each box is sized for its content at the end of the job, so the boxes hold still between steps. */
+const measureFinishedJob = memoizeLast((recording: JobRecording, lastStep: number, config: MapReduceConfig) => {
+  const frame = recording.frame(lastStep)
+  const job = findJobOnMaster(frame)
+  const isSmall =
+    job?.phase === 'done' &&
+    sum(job.maps, ({ report }) => (report ? Math.max(report.inputRecords, report.outputRecords) : 0)) <=
+      MAX_MEASURED_PAIRS
+  return {
+    keys: job?.reduces.map(({ winner }) => winner?.report.inputGroups ?? 0),
+    lines: isSmall ? countLinesOfJobContent(buildJobViewModel(frame, config)) : undefined,
+    hasRepeatedMap: job?.maps.some(({ attempts }) => attempts.length > 1) ?? false,
+    content: jobDataKindOf(config),
+    isChain: plannedJobsOf(config).length > 1,
+  }
+})
+
+const describeFrame = memoizeLast((frame: Frame<MapReduceState>, config: MapReduceConfig) =>
+  buildJobViewModel(frame, config, !hasTooManyTasksForBoxes(countJobTasks(frame, config))),
+)
+
+const describeDestination = memoizeLast((recording: JobRecording, step: number, config: MapReduceConfig) => {
+  const frame = recording.frame(step)
+  return { last: frame.last, model: buildJobViewModel(frame, config, false) }
+})
+
+const layOutColumnsAndRows = memoizeLast(
+  (
+    box: Size,
+    textScale: number,
+    toggles: JobSceneInput['toggles'],
+    finished: ReturnType<typeof measureFinishedJob>,
+    maps: number,
+    reducers: number,
+    hasCombiner: boolean,
+    focus: JobFocus,
+    omitted: JobColumn | false,
+  ) => {
+    const hidden = listHiddenJobColumns(toggles.mapOutput, toggles.reducers).concat(omitted || [])
+    const options = { hasCombiner, hidden, hasNodes: toggles.nodes, wantsAllPhases: toggles.allPhases }
+    return layOutJobFigure(box, textScale, { ...finished, maps, reducers, ...options }, focus)
+  },
+)
+
+function layOutDisplayedJob(input: JobSceneInput, { maps, reduces, outputs, shape }: JobViewModel, focus: JobFocus) {
+  const { frame, recording, config, box, textScale, toggles } = input
+  const job = measureFinishedJob(recording, lastStepOfDisplayedJob(recording, recording.length, frame.cursor), config)
+  // A narrow box fits only two columns of long values, and a file repeats the results of reduce.
+  const isCramped = job.content === 'custom' && focus === 'output' && reduces.length > 0 && isNarrowBox(box)
+  const hasFiles = outputs.every(({ status }) => status === 'stored' || status === 'gone')
+  const omitted = isCramped && (hasFiles ? 'result' : 'output')
+  return layOutColumnsAndRows(box, textScale, toggles, job, maps.length, reduces.length, shape.combiner, focus, omitted)
+}
+
+/** A derived key step without subjects is about a failure, whose messages and tasks must not be dimmed. */
+function findSubjects({ keyStep, taskSubjects }: JobSceneInput): KeyStepSubjects | undefined {
+  const { keys, parts } = keyStep?.subjects ?? {}
+  return taskSubjects ?? (keyStep?.isDerived && !keys?.length && !parts?.length ? undefined : keyStep?.subjects)
+}
+
+/** Returns the schedule if it replaces the columns. A sentence about a key needs the columns. */
+function buildSchedule(input: JobSceneInput, marked: MarkedJobKey | undefined, { findOriginalRun }: JobSceneExtras) {
+  const { frame, recording, box, toggles } = input
+  // A task compares runs on one scale, and its questions are about the disks.
+  const isOutcome = input.isOutcome && input.canExplore && !input.taskSubjects && !findJobOnMaster(frame)?.chain
+  if (!toggles.schedule || (marked && (marked.isNarrated || isOutcome))) return undefined
+  return isOutcome
+    ? buildOutcomeScheduleChart({ end: frame, recording, original: findOriginalRun?.() }, box.width)
+    : buildTaskScheduleChart(input, box.width)
+}
+
+/** Lays out a job as columns from the input splits to the output files, or as one of the diagrams that replace them. */
+export function buildJobScene(input: JobSceneInput, extras: JobSceneExtras = {}) {
+  const { frame, recording, config, box, keyStep, toggles } = input
+  const model = describeFrame(frame, config)
+  // On the way to a key step, the columns and highlights already match that key step, so that only the data moves.
+  const destination = input.isAnimating && keyStep ? describeDestination(recording, keyStep.step, config) : undefined
+  const { last, model: shown } = destination ?? { last: frame.last, model }
+  const subjects = findSubjects(input)
+  const [key] = subjects?.keys ?? []
+  const marked = extras.followed ?? (key === undefined ? undefined : { word: key, isNarrated: false })
+  const isAboutBarrier = subjects?.parts?.includes('barrier')
+  // A key step about a re-executed map task needs the map columns, although the reducers have already started.
+  const mapPhase = keyStep?.isDerived && model.reduces.length > 0 ? phaseOfMapStep(last) : undefined
+  // The destination's view model has no texts, which the focus needs to find the split boundaries.
+  const jobFocus = currentJobFocus({ ...shown, splits: model.splits })
+  // In a narrow box, only the shuffle's columns include the reducers and their barrier.
+  const needsShuffle = toggles.shuffle || (isAboutBarrier && jobFocus === 'map' && isNarrowBox(box))
+  const focus = extras.chosenFocus ?? (needsShuffle ? 'shuffle' : mapPhase && jobFocus !== 'input' ? 'map' : jobFocus)
+  const schedule = buildSchedule(input, marked, extras)
+  // In a narrow box, the overview's text would be too small to read.
+  const hasOverview = !schedule && Boolean(toggles.overview) && !toggles.shuffle && !isNarrowBox(box)
+  // A barrier that opens during the animation would only flash.
+  const wouldFlash = !isAboutBarrier && destination?.model.maps.every(({ status }) => status === 'done')
+  const columns =
+    schedule || hasOverview
+      ? undefined
+      : layOutJobFigureAtStep(frame, model, layOutDisplayedJob(input, model, focus), input.chosen, {
+          marked,
+          phase: mapPhase ?? currentJobPhase(shown, last),
+          // The sentence about a followed word replaces the key step's sentence.
+          subjects: marked?.isNarrated ? undefined : subjects,
+          hidesBarrier: wouldFlash || !toggles.progress,
+        })
+  return {
+    space: columns?.layout.space ?? SCREEN_SPACE,
+    model,
+    focus,
+    columns,
+    schedule,
+    hasOverview,
+    isMoving: destination !== undefined,
+    isAboutKey: marked !== undefined && (marked.isNarrated || Boolean(key)),
+  }
+}
