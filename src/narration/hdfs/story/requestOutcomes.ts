@@ -155,6 +155,7 @@ export function describeFailedHdfsRequest(
 /** Says what a node did after a timeout, which the message that it sent shows. */
 function describeReaction({ recording }: FinishedHdfsRun, timeout: Step, fault: MessageRecord): Sentence {
   const { to = NAMENODE, message } = recording.message(timeout.sent[0] as number) ?? {}
+  const kind = (message as MapReduceMessage | undefined)?.kind ?? ''
   const receiver = nodeAsSentenceObject(to)
   const reactions: Readonly<Record<string, Sentence>> = {
     read: say`asked the next replica, on ${receiver}`,
@@ -164,9 +165,8 @@ function describeReaction({ recording }: FinishedHdfsRun, timeout: Step, fault: 
     appended: say`told ${receiver} to retry`,
   }
   // The reader runs on a datanode's machine, but it is not that datanode.
-  const subject =
-    (message as MapReduceMessage).kind === 'read' ? 'the reader' : nodeAsSentenceObject(timeout.node as Address)
-  return say`${subject} timed out and ${reactions[(message as MapReduceMessage).kind] ?? say`asked ${receiver} again`}`
+  const subject = kind === 'read' ? 'the reader' : nodeAsSentenceObject(timeout.node as Address)
+  return say`${subject} timed out and ${reactions[kind] ?? say`asked ${receiver} again`}`
 }
 
 export interface HdfsRequestTimeout {
