@@ -32,3 +32,6 @@ export const paintShape = (tone: Tone, strokeWidth?: number) => ({
 
 /** The SVG attributes of a line, or of an outline without a fill. */
 export const paintLine = (tone: Tone, strokeWidth?: number) => ({ fill: 'none', stroke: TONES[tone].line, strokeWidth })
+
+/** The props of a text that is bold unless it is gray. */
+export const paintText = (tone: Tone) => ({ tone, weight: tone === 'plain' || tone === 'muted' ? 400 : 650 })

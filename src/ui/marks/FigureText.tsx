@@ -2,7 +2,7 @@ import { type ComponentProps, createContext, use } from 'react'
 import { firstTextThatFits } from '../../scene/graphics/firstTextThatFits.ts'
 import { type FigureFont, truncateTextToWidth, wrapText } from '../../scene/graphics/fitText.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
-import { TONES, type Tone } from '../../scene/graphics/tones.ts'
+import { paintText, TONES, type Tone } from '../../scene/graphics/tones.ts'
 import styles from './FigureText.module.css'
 
 export interface FigureTextProps extends Point, Omit<ComponentProps<'text'>, 'x' | 'y' | 'width' | 'children'> {
@@ -66,7 +66,7 @@ export function FigureText(props: FigureTextProps) {
 
 /** The smallest text of a figure, for cards and tables. It is bold unless it is gray. */
 export function SmallFigureText({ tone = 'plain', ...text }: FigureTextProps) {
-  return <FigureText size={13} weight={tone === 'plain' || tone === 'muted' ? 400 : 650} tone={tone} {...text} />
+  return <FigureText size={13} {...paintText(tone)} {...text} />
 }
 
 function withBoldPrefix(line: string) {

@@ -2,11 +2,16 @@ import type { ReactNode } from 'react'
 import { type FigureSpace, type Size, toSvgTransform } from '../../scene/graphics/figureSpace.ts'
 import type { MessageDrawingModel } from '../../scene/graphics/messagePlacement.ts'
 import { type MessageTravelPath, pointOnTravelPath, travelPathToSvg } from '../../scene/graphics/travelPath.ts'
+import { IsFigureTextVisibleContext } from '../marks/FigureText.tsx'
 import styles from './ThumbnailParts.module.css'
 
 /** Hides the text of a figure, which would be unreadable at thumbnail size. */
 export function SvgGroupWithHiddenText({ children }: { children: ReactNode }) {
-  return <g className={styles.wordless}>{children}</g>
+  return (
+    <g className={styles.wordless}>
+      <IsFigureTextVisibleContext value={false}>{children}</IsFigureTextVisibleContext>
+    </g>
+  )
 }
 
 interface ThumbnailMessagesProps {
