@@ -1,27 +1,25 @@
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
-import { estimateTextWidth, truncateTextToWidth, wrapText } from '../../../scene/graphics/fitText.ts'
-import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
-import { useLectureTask } from '../../../store/presentedStop.ts'
-import { CenteredText } from '../../mapreduce/components/shapes.tsx'
-import { DAEMON_LABEL_HEIGHT } from '../layout/datanodeCard.ts'
-import type { DatanodeShape } from '../layout/diskBlocks.ts'
-import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
+import { estimateTextWidth, wrapText } from '../../../scene/graphics/fitText.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { paintLine, paintText, type Tone } from '../../../scene/graphics/tones.ts'
+import { BoxText, LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
+import { DAEMON_LABEL_HEIGHT, type DatanodeShape } from '../layout/diskBlocks.ts'
 import { NOTE_LINE_HEIGHT } from '../layout/hdfsLayout.ts'
 import { describeDatanodeFailure } from '../model/datanodeNotes.ts'
+import type { HdfsRacksScene } from '../scene.ts'
 import styles from './figure.module.css'
 import { HdfsBlockIcon, iconStyleOfDiskBlock } from './HdfsBlockIcon.tsx'
-import { nodeCardAttributes } from './nodeCardAttributes.ts'
+import { HdfsCardTooltip } from './HdfsCardFrame.tsx'
+import { nodeCardAttributes } from './paint.ts'
 
 /** A title needs this width to name the datanode's role and its disk usage. */
 const WIDE_TITLE_WIDTH = 100
 
 /** A datanode with the blocks on its disk, above a few words about its part in the current event. */
-export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: HdfsFigureAtStep }) {
+export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: HdfsRacksScene }) {
   const { viewModel, name, x, y, width, height, title, disk, daemons, blockShapes, free } = mark
   const { shadedBlocks, toggles, roles } = drawing
-  // A task asks for a click on a datanode, and its blocks cover most of its card.
-  const isTask = useLectureTask() !== undefined
   const { blocks, used } = viewModel
   const isWide = title.width >= WIDE_TITLE_WIDTH
   const fontSize = isWide && title.height > 30 ? 15 : 13
@@ -43,28 +41,27 @@ export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: 
       data-disk-failed={drawing.failedDisks.has(name) || undefined}
       data-shaded={hasShadedBlock && !blockShapes}
     >
-      <title>{[name, cause, silence].filter(Boolean).join(', ')}</title>
+      <HdfsCardTooltip text={[name, cause, silence].filter(Boolean).join(', ')} />
       <rect className={styles.frame} x={x} y={y} width={width} height={height} rx={Math.min(10, width / 8)} />
       {title.height >= 14 && width >= 24 && (
-        <CenteredText
+        <BoxText
           box={title}
+          width={titleWidth}
           className={styles.name}
-          {...(isWide ? { x: title.x } : { textAnchor: 'middle' })}
-          fontSize={fontSize}
-        >
-          {firstTextThatFits(names, titleWidth, fontSize) ?? truncateTextToWidth(name, titleWidth, fontSize)}
-        </CenteredText>
+          anchor={isWide ? 'start' : 'middle'}
+          size={fontSize}
+          {...paintText('strong')}
+          text={firstTextThatFits(names, titleWidth, fontSize) ?? name}
+        />
       )}
       {isWide && percent && (
-        <CenteredText
+        <BoxText
           box={title}
-          x={title.x + title.width}
-          textAnchor="end"
-          className={styles.blockId}
-          fontSize={fontSize}
-        >
-          {title.width > 170 ? `${percent} full` : percent}
-        </CenteredText>
+          anchor="end"
+          size={fontSize}
+          {...paintText('key')}
+          text={title.width > 170 ? `${percent} full` : percent}
+        />
       )}
       {daemons && <HadoopDaemonBoxes {...daemons} tasks={viewModel.tasks} />}
       {free.map((box, i) => (
@@ -73,7 +70,7 @@ export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: 
       {blockShapes?.map((block) => (
         <g
           key={block.id}
-          data-node={isTask ? undefined : block.id}
+          data-node={drawing.canSelectReplicas ? block.id : undefined}
           data-block={`${block.id} ${name}`}
           data-look={block.status}
         >
@@ -87,13 +84,11 @@ export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: 
         </g>
       ))}
       {blockShapes === undefined && disk.height >= 14 && (
-        <CenteredText box={disk} className={styles.subtitle} textAnchor="middle" fontSize={13}>
-          {firstTextThatFits([formatCountWithSeparators(blocks.length, 'block'), `${blocks.length}`], disk.width, 13)}
-        </CenteredText>
+        <BoxText box={disk} size={13} text={[formatCountWithSeparators(blocks.length, 'block'), `${blocks.length}`]} />
       )}
       <DatanodeNote
         box={mark.note}
-        className={isOff && isCauseInTitle ? styles.subtitle : failure ? styles.failure : styles.strong}
+        tone={isOff && isCauseInTitle ? 'plain' : failure ? 'failed' : 'strong'}
         texts={
           failure
             ? [!isCauseInTitle && !isOff && cause && silence && `${cause}, ${silence}`, failure]
@@ -106,12 +101,12 @@ export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: 
 
 interface DatanodeNoteProps {
   box: PixelRect
-  className: string | undefined
+  tone: Tone
   texts: readonly (string | false | undefined)[]
 }
 
 /** Draws the first of the texts that fits into the box without a broken word or an ellipsis. */
-function DatanodeNote({ box, className, texts }: DatanodeNoteProps) {
+function DatanodeNote({ box, tone, texts }: DatanodeNoteProps) {
   const fontSize = box.width > 170 ? 15 : 13
   const lines = texts
     .filter((text) => typeof text === 'string')
@@ -119,16 +114,13 @@ function DatanodeNote({ box, className, texts }: DatanodeNoteProps) {
     .map((text) => wrapText(text, box.width, fontSize, Infinity))
     .find(({ length }) => length * NOTE_LINE_HEIGHT <= box.height)
   return lines?.map((line, i) => (
-    <text
+    <BoxText
       key={i}
-      className={className}
-      x={rectCenter(box).x}
-      y={box.y + fontSize + i * NOTE_LINE_HEIGHT - 1}
-      textAnchor="middle"
-      fontSize={fontSize}
-    >
-      {line}
-    </text>
+      box={{ ...box, y: box.y + i * NOTE_LINE_HEIGHT, height: fontSize + 2 }}
+      size={fontSize}
+      {...paintText(tone)}
+      text={line}
+    />
   ))
 }
 
@@ -138,17 +130,20 @@ type DaemonBoxesProps = NonNullable<DatanodeShape['daemons']> & { tasks: readonl
 function HadoopDaemonBoxes({ tasktracker, datanode, tasks }: DaemonBoxesProps) {
   const running = tasks.length > 0 ? [`tasktracker: ${tasks.join(', ')}`, tasks.join(', ')] : []
   return (
-    <g className={styles.daemons}>
-      <g className={tasks.length > 0 ? styles.busy : undefined}>
-        <rect {...tasktracker} rx={5} />
-        <CenteredText box={tasktracker} fontSize={13}>
-          {firstTextThatFits([...running, 'tasktracker', 'TT'], tasktracker.width, 13)}
-        </CenteredText>
-      </g>
-      <rect {...datanode} rx={5} />
-      <CenteredText box={{ ...datanode, height: DAEMON_LABEL_HEIGHT }} fontSize={13}>
-        {firstTextThatFits(['datanode (Linux files)', 'datanode', 'DN'], datanode.width, 13)}
-      </CenteredText>
-    </g>
+    <>
+      <LabeledBox
+        box={tasktracker}
+        radius={5}
+        size={13}
+        text={[...running, 'tasktracker', 'TT']}
+        {...(tasks.length > 0 ? paintText('changed') : { shape: paintLine('faint') })}
+      />
+      <rect {...datanode} {...paintLine('faint')} rx={5} />
+      <BoxText
+        box={{ ...datanode, height: DAEMON_LABEL_HEIGHT }}
+        size={13}
+        text={['datanode (Linux files)', 'datanode', 'DN']}
+      />
+    </>
   )
 }

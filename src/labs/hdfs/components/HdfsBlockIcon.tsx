@@ -1,12 +1,28 @@
+import type { ComponentProps } from 'react'
 import type { RecordOrPaddingInBlock } from '../../../protocols/hdfs/state.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import { CenteredText } from '../../mapreduce/components/shapes.tsx'
+import { paintLine, paintShape, type Tone } from '../../../scene/graphics/tones.ts'
+import { BoxText, LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
 import { colorOfBlock } from '../model/blockColor.ts'
 import { type DiskBlockViewModel, shortenBlockId } from '../model/hdfsViewModel.ts'
-import styles from './figure.module.css'
+import { PALE_BLOCK_PAINT } from './paint.ts'
 
-export type BlockIconStyle = 'plain' | 'chosen' | 'coming' | 'garbage' | 'lost' | 'unavailable' | 'atRisk'
+/** The shape and the tone of the text. Only the current blocks are solid, so that their replicas are easy to find. */
+const LOOKS = {
+  plain: [PALE_BLOCK_PAINT, 'key'],
+  chosen: [{ ...paintShape('key'), fill: 'var(--key)' }, 'inverse'],
+  coming: [
+    { ...paintShape('key'), fill: 'color-mix(in oklch, var(--key) 14%, var(--key-tint))', strokeDasharray: '6 4' },
+    'key',
+  ],
+  garbage: [{ ...paintLine('muted'), strokeDasharray: '3.5 2.5' }, 'muted'],
+  lost: [{ ...paintShape('failed'), strokeDasharray: '3.5 2.5' }, 'failed'],
+  unavailable: [{ ...paintShape('muted'), fill: 'var(--line)' }, 'plain'],
+  atRisk: [paintShape('changed'), 'changed'],
+} satisfies Record<string, [ComponentProps<'path'>, Tone]>
+
+export type BlockIconStyle = keyof typeof LOOKS
 
 export function iconStyleOfDiskBlock({ status }: DiskBlockViewModel, isShaded: boolean): BlockIconStyle {
   return status === 'stored' ? (isShaded ? 'chosen' : 'plain') : status
@@ -34,7 +50,7 @@ export function HdfsBlockIcon(props: HdfsBlockIconProps) {
   const { x, y, width, height } = box
   const cut = Math.min(12, width * 0.2, height * 0.28)
   const fontSize = height > 26 && width > 48 ? (width > 64 ? 16 : 14) : 13
-  const label = height >= 15 && firstTextThatFits([id, shortenBlockId(id)], width - 2, fontSize)
+  const [shape, tone] = LOOKS[look]
   const hasDetail =
     height >= (id ? MIN_BLOCK_HEIGHT_FOR_DETAIL : 15) &&
     (parts !== undefined || firstTextThatFits([detail], width - 10, 13))
@@ -42,34 +58,40 @@ export function HdfsBlockIcon(props: HdfsBlockIconProps) {
   const lower = id ? { ...box, y: y + height - (height > 56 ? 28 : 23), height: 19 } : box
   const xAt = (offset: number) => x + 3 + ((width - 6) * offset) / blockBytes
   return (
-    <g className={`${styles.sheet} ${styles[look]}`} data-block-color={color}>
-      <path d={`M${x} ${y}h${width - cut}l${cut} ${cut}v${height - cut}h${-width}z`} />
-      {label && (
-        <CenteredText box={upper} fontSize={fontSize}>
-          {label}
-        </CenteredText>
+    <g data-block-color={color} fontWeight={600}>
+      <path
+        {...shape}
+        strokeWidth={look === 'coming' ? 2 : 1.25}
+        d={`M${x} ${y}h${width - cut}l${cut} ${cut}v${height - cut}h${-width}z`}
+      />
+      {height >= 15 && (
+        <BoxText
+          box={upper}
+          width={width - 2}
+          size={fontSize}
+          tone={tone}
+          text={[id, shortenBlockId(id)]}
+          textDecoration={look === 'garbage' || look === 'lost' ? 'line-through' : undefined}
+        />
       )}
-      {hasDetail && parts === undefined && (
-        <CenteredText box={lower} className={styles.detail} fontSize={13}>
-          {detail}
-        </CenteredText>
+      {hasDetail && !parts && (
+        <BoxText box={lower} size={13} tone={tone} weight={look === 'lost' ? 650 : 400} text={detail} />
       )}
       {hasDetail &&
         parts?.map(({ from, bytes, record }) => {
-          const part = { ...lower, x: xAt(from), width: Math.max(1, xAt(from + bytes) - xAt(from) - 1) }
+          const box = { ...lower, x: xAt(from), width: Math.max(1, xAt(from + bytes) - xAt(from) - 1) }
           const isDuplicate = parts.some((other) => other.record === record && other.from !== from)
-          return (
-            <g key={from} className={record === null ? styles.padding : isDuplicate ? styles.duplicate : styles.record}>
-              <rect {...part} rx={3} />
-              <CenteredText box={part} fontSize={13}>
-                {firstTextThatFits(
-                  record === null ? ['padding', 'pad'] : [`rec ${record}`, `${record}`],
-                  part.width,
-                  13,
-                )}
-              </CenteredText>
-            </g>
-          )
+          const paint = isDuplicate ? paintShape('changed') : paintShape('inverse', 0)
+          const content =
+            record === null
+              ? {
+                  text: ['padding', 'pad'],
+                  tone: 'strong' as const,
+                  weight: 400,
+                  shape: { fill: 'var(--line-2)', stroke: 'none' },
+                }
+              : { text: [`rec ${record}`, `${record}`], shape: paint }
+          return <LabeledBox key={from} box={box} radius={3} size={13} tone="key" {...content} />
         })}
     </g>
   )

@@ -1,6 +1,8 @@
+import { use } from 'react'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
-import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { FigureText, IsFigureTextVisibleContext } from '../../../ui/marks/FigureText.tsx'
 import type { HdfsLayout } from '../layout/hdfsLayout.ts'
 import styles from './figure.module.css'
 
@@ -17,19 +19,24 @@ export function HdfsCardFrame({ box, layout: { inset, titleHeight }, title, subt
   const [titleSize, subtitleSize] = titleHeight > 30 ? [17, 15] : [14, 13]
   const width = box.width - 2 * inset
   const offset = 1.03 * estimateTextWidth(title, titleSize) + 9
-  const y = box.y + 0.5 * titleHeight + 7
+  const [x, y] = [box.x + inset, box.y + 0.5 * titleHeight + 1.5]
+  const subtitle = firstTextThatFits(subtitles, width - offset, subtitleSize) ?? subtitles.at(-1) ?? ''
   return (
     <>
       <rect className={styles.frame} {...box} rx={12} />
-      <text className={styles.name} x={box.x + inset} y={y} fontSize={titleSize}>
-        {truncateTextToWidth(title, width, titleSize)}
-      </text>
+      <FigureText
+        className={styles.name}
+        {...{ x, y, width }}
+        size={titleSize}
+        tone="strong"
+        weight={650}
+        text={title}
+      />
       {width - offset > 40 && (
-        <text className={styles.subtitle} x={box.x + inset + offset} y={y} fontSize={subtitleSize}>
-          {firstTextThatFits(subtitles, width - offset, subtitleSize) ??
-            truncateTextToWidth(subtitles.at(-1) ?? '', width - offset, subtitleSize)}
-        </text>
+        <FigureText x={x + offset} y={y + 0.5} width={width - offset} size={subtitleSize} text={subtitle} />
       )}
     </>
   )
 }
+
+export const HdfsCardTooltip = ({ text }: { text: string }) => use(IsFigureTextVisibleContext) && <title>{text}</title>

@@ -3,17 +3,18 @@ import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import { CenteredText } from '../../mapreduce/components/shapes.tsx'
+import { paintLine, paintText } from '../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
+import { BoxText } from '../../../ui/marks/LabeledBox.tsx'
 import type { FileStripShape } from '../layout/clientFiles.ts'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import { NOTE_LINE_HEIGHT } from '../layout/hdfsLayout.ts'
 import { colorOfBlock } from '../model/blockColor.ts'
 import { hasUsableReplica } from '../model/hdfsViewModel.ts'
 import { describeDataRead } from '../model/readResult.ts'
-import styles from './figure.module.css'
 import { HdfsBlockIcon, MIN_BLOCK_HEIGHT_FOR_DETAIL } from './HdfsBlockIcon.tsx'
-import { HdfsCardFrame } from './HdfsCardFrame.tsx'
-import { nodeCardAttributes } from './nodeCardAttributes.ts'
+import { HdfsCardFrame, HdfsCardTooltip } from './HdfsCardFrame.tsx'
+import { nodeCardAttributes } from './paint.ts'
 
 /** If a scenario uses smaller blocks than this, the card explains that they stand for 64 MB blocks. */
 const MIN_REALISTIC_BLOCK_BYTES = 2 ** 20
@@ -46,7 +47,7 @@ export function HdfsClientCard({ drawing }: { drawing: HdfsFigureAtStep }) {
   const footnote = data || summary || reason || firstTextThatFits(hints, footer.width, 13) || ''
   return (
     <g {...nodeCardAttributes(viewModel, MAPREDUCE_CLIENT, clientHost)}>
-      <title>{[lastRequest?.words, lastRequest?.detail].filter(Boolean).join(': ')}</title>
+      <HdfsCardTooltip text={[lastRequest?.words, lastRequest?.detail].filter(Boolean).join(': ')} />
       <HdfsCardFrame
         box={layout.client}
         layout={layout}
@@ -54,26 +55,25 @@ export function HdfsClientCard({ drawing }: { drawing: HdfsFigureAtStep }) {
         subtitles={requestLines ? [] : [words, words.replace(` ${lastRequest?.file}`, '')]}
       />
       {requestLines?.map((line, i) => (
-        <text
+        <FigureText
           key={i}
-          className={styles.subtitle}
           x={footer.x}
-          y={layout.client.y + layout.titleHeight + 11 + i * NOTE_LINE_HEIGHT}
-          fontSize={13}
-        >
-          {line}
-        </text>
+          y={layout.client.y + layout.titleHeight + 6.5 + i * NOTE_LINE_HEIGHT}
+          size={13}
+          text={line}
+        />
       ))}
       {toggles.files && client.files.map((shape) => <FileBlocks key={shape.file.name} {...shape} drawing={drawing} />)}
       {footer.height > 0 && (
-        <CenteredText
+        <BoxText
           box={footer}
-          x={footer.x}
-          className={data ? styles.data : summary ? styles.order : lastRequest?.failure ? styles.failure : styles.faint}
-          fontSize={13}
-        >
-          {truncateTextToWidth(footnote, footer.width, 13, data ? 'code' : 'ui')}
-        </CenteredText>
+          anchor="start"
+          size={13}
+          text={footnote}
+          {...(data
+            ? { tone: 'message', font: 'code' }
+            : paintText(summary ? 'message' : failure ? 'failed' : 'muted'))}
+        />
       )}
     </g>
   )
@@ -97,12 +97,14 @@ function FileBlocks({ file, caption, strip, blockWidth, drawing }: FileStripShap
   const xAt = (byte: number) => strip.x + Math.min(strip.width, (byte / blockBytes) * blockWidth)
   return (
     <g>
-      <CenteredText box={caption} x={caption.x} className={styles.strong} fontSize={14}>
-        {name}
-      </CenteredText>
-      <CenteredText box={caption} x={caption.x + offset} className={range ? styles.order : styles.faint} fontSize={13}>
-        {firstTextThatFits(sizes, caption.width - offset, 13)}
-      </CenteredText>
+      <BoxText box={caption} anchor="start" {...paintText('strong')} text={name} />
+      <BoxText
+        box={{ ...caption, x: caption.x + offset, width: caption.width - offset }}
+        anchor="start"
+        size={13}
+        {...paintText(range ? 'message' : 'muted')}
+        text={sizes}
+      />
       {blockWidth < MIN_BLOCK_WIDTH ? (
         <HdfsBlockIcon box={strip} look="plain" id={blockCount} color={0} />
       ) : (
@@ -126,10 +128,11 @@ function FileBlocks({ file, caption, strip, blockWidth, drawing }: FileStripShap
           )
         })
       )}
+      {/* A solid bar would look like finished progress while the read is pending. */}
       {range && (
         <path
-          className={styles.range}
-          data-pending={!isOver}
+          {...paintLine('message', isOver ? 4 : 2)}
+          strokeDasharray={isOver ? undefined : '4 4'}
           d={`M${xAt(range[0])} ${strip.y + strip.height + 4}H${xAt(range[1])}`}
         />
       )}

@@ -3,17 +3,22 @@ import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import {
   createCrossMarkSvgPath,
   curveToSvgPath,
+  type PixelRect,
+  type Point,
   pointOnCurve,
   rectCenter,
   rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
-import { useTargetKeyStep } from '../../../store/player/player.ts'
-import { CenteredText } from '../../mapreduce/components/shapes.tsx'
+import { paintLine, paintText } from '../../../scene/graphics/tones.ts'
+import type { FigureTextProps } from '../../../ui/marks/FigureText.tsx'
+import { BoxText, LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
 import { LINE_CAPTION_FONT_SIZE, PACKET_POSITIONS } from '../layout/corridorMarks.ts'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import { routeAcrossGap } from '../layout/messageRoutes.ts'
 import { BLOCK_COLOR_COUNT, colorOfBlock } from '../model/blockColor.ts'
+import type { HdfsRacksScene } from '../scene.ts'
 import styles from './figure.module.css'
+import { paintLink } from './paint.ts'
 
 /** Draws a band along each slow link. The cards cover the ends of the bands. */
 export function HdfsSlowLinks({ drawing: { hops, uplinks } }: { drawing: HdfsFigureAtStep }) {
@@ -21,23 +26,39 @@ export function HdfsSlowLinks({ drawing: { hops, uplinks } }: { drawing: HdfsFig
     <g className={styles.corridor}>
       {uplinks.map((route, i) => (
         <g key={i}>
-          <path className={styles.band} d={curveToSvgPath(route)} />
-          {!hops.some((hop) => hop.route === route) && <path className={styles.uplink} d={curveToSvgPath(route)} />}
+          <path stroke="var(--chg-tint)" strokeWidth={10} strokeLinecap="square" d={curveToSvgPath(route)} />
+          {!hops.some((hop) => hop.route === route) && (
+            <path {...paintLine('changed', 2)} strokeDasharray="6 5" d={curveToSvgPath(route)} />
+          )}
         </g>
       ))}
     </g>
   )
 }
 
+const drawCross = (center: Point, reach: number) => (
+  <path {...paintLine('failed', 3)} strokeLinecap="round" d={createCrossMarkSvgPath(center, reach)} />
+)
+
+/** White text on the color of the block. */
+const NUMBER_LOOK = { shape: { fill: 'var(--key)', stroke: 'none' }, ...paintText('inverse'), width: Infinity }
+
+interface HeartbeatTimeoutMarkProps extends Pick<FigureTextProps, 'text' | 'size' | 'width'> {
+  box: PixelRect
+  isMissed: boolean
+}
+
+/** A point in the timeout of a silent datanode. It is solid once the time has passed. */
+export function HeartbeatTimeoutMark({ isMissed, ...label }: HeartbeatTimeoutMarkProps) {
+  const shape = { ...paintLine('failed'), fill: isMissed ? 'var(--fail-ink)' : 'var(--paper)' }
+  return <LabeledBox shape={shape} {...paintText(isMissed ? 'inverse' : 'failed')} width={Infinity} {...label} />
+}
+
 /** Draws the lines between the cards: thin lines for metadata, and arrows for the data of a block. */
-export function HdfsCorridor({
-  drawing: { layout, viewModel, toggles, hops, hopNumbers, links, timeoutMarks, answeredHops, captions, shadedBlocks },
-}: {
-  drawing: HdfsFigureAtStep
-}) {
+export function HdfsCorridor({ drawing }: { drawing: HdfsRacksScene }) {
+  const { layout, viewModel, toggles, hops, links, answeredHops, shadedBlocks, isAnimating } = drawing
   const { client, namenode, hasBoldLines } = layout
   const pipelineColor = colorOfBlock(hops[0]?.transfer.block)
-  const isAnimating = useTargetKeyStep() !== undefined
   return (
     <g className={styles.corridor} data-animating={isAnimating || undefined}>
       {range(BLOCK_COLOR_COUNT).map((color) => (
@@ -57,24 +78,19 @@ export function HdfsCorridor({
         </marker>
       ))}
       {layout.hasNamenode && layout.hasClient && (
-        <path className={styles.link} d={curveToSvgPath(routeAcrossGap(layout))} />
-      )}
-      {layout.hasNamenode && layout.hasClient && !viewModel.up.has(NAMENODE) && (
-        <path className={styles.cross} d={createCrossMarkSvgPath({ x: namenode.x - 14, y: rectCenter(client).y }, 6)} />
+        <>
+          <path {...paintLink()} d={curveToSvgPath(routeAcrossGap(layout))} />
+          {!viewModel.up.has(NAMENODE) && drawCross({ x: namenode.x - 14, y: rectCenter(client).y }, 6)}
+        </>
       )}
       {links.map(({ name, route, isBroken }) => (
         <g key={name} data-broken={isBroken}>
-          <path className={styles.link} d={curveToSvgPath(route)} />
-          {isBroken && <path className={styles.cross} d={createCrossMarkSvgPath(pointOnCurve(route, 0.06), 5)} />}
+          <path {...paintLink(isBroken)} d={curveToSvgPath(route)} />
+          {isBroken && drawCross(pointOnCurve(route, 0.06), 5)}
         </g>
       ))}
-      {timeoutMarks.map(({ box, text, isMissed }) => (
-        <g key={text} className={styles.timeoutMark} data-missed={isMissed}>
-          <rect {...box} rx={box.height / 2} />
-          <CenteredText box={box} fontSize={14}>
-            {text}
-          </CenteredText>
-        </g>
+      {drawing.timeoutMarks.map((mark) => (
+        <HeartbeatTimeoutMark key={mark.text} {...mark} />
       ))}
       {hops.map((hop, i) => {
         const { route, status, transfer, from, to } = hop
@@ -92,41 +108,30 @@ export function HdfsCorridor({
             opacity={opacity}
           >
             {!hasMessage && <path className={styles.flow} d={curveToSvgPath(route)} />}
-            {status === 'failed' && <path className={styles.cross} d={createCrossMarkSvgPath(crossAt, 6)} />}
+            {status === 'failed' && drawCross(crossAt, 6)}
             {toggles.packets &&
               PACKET_POSITIONS.map((t, k) => {
                 const box = rectCenteredAt(pointOnCurve(route, t), hasBoldLines ? 24 : 18)
-                return (
-                  <g key={t} className={styles.packet}>
-                    <rect {...box} rx={4} />
-                    <CenteredText box={box} className={styles.packetNumber} fontSize={14}>
-                      {(hops.length - 1 - i) * PACKET_POSITIONS.length + k + 1}
-                    </CenteredText>
-                  </g>
-                )
+                const number = (hops.length - 1 - i) * PACKET_POSITIONS.length + k + 1
+                return <LabeledBox key={t} box={box} radius={4} {...NUMBER_LOOK} text={number} data-packet />
               })}
           </g>
         )
       })}
-      {hopNumbers.map(({ box, number }) => (
-        <g key={number} className={styles.packet} data-block-color={pipelineColor}>
-          <rect {...box} rx={box.height / 2} />
-          <CenteredText box={box} className={styles.hopNumber} fontSize={14}>
-            {number}
-          </CenteredText>
-        </g>
-      ))}
-      {captions.map(({ text, look, box }) => (
-        <CenteredText
+      <g data-block-color={pipelineColor}>
+        {drawing.hopNumbers.map(({ box, number }) => (
+          <LabeledBox key={number} box={box} {...NUMBER_LOOK} text={number} />
+        ))}
+      </g>
+      {drawing.captions.map(({ text, tone, box }) => (
+        <BoxText
           key={text}
-          box={box}
-          className={styles.caption}
-          data-look={look}
+          {...{ box, text }}
+          {...paintText(tone)}
+          size={LINE_CAPTION_FONT_SIZE}
+          data-tone={tone}
           data-block-color={pipelineColor}
-          fontSize={LINE_CAPTION_FONT_SIZE}
-        >
-          {text}
-        </CenteredText>
+        />
       ))}
     </g>
   )

@@ -1,14 +1,14 @@
 import { memo } from 'react'
-import type { Address } from '../../../engine/kernel/role.ts'
 import { findByName } from '../../../engine/text/collections.ts'
+import { capitalize } from '../../../engine/text/plural.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { padRect } from '../../../scene/graphics/geometry.ts'
-import { CenteredText } from '../../mapreduce/components/shapes.tsx'
-import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
+import { paintLine } from '../../../scene/graphics/tones.ts'
+import { BoxText } from '../../../ui/marks/LabeledBox.tsx'
+import { ReplicaPlacementBoard } from '../diagrams/ReplicaPlacementBoard.tsx'
 import { formatRackName } from '../model/placementReasons.ts'
+import type { HdfsRacksScene } from '../scene.ts'
 import { DatanodeCard } from './DatanodeCard.tsx'
-import styles from './figure.module.css'
 import { HdfsClientCard } from './HdfsClientCard.tsx'
 import { HdfsCorridor, HdfsSlowLinks } from './HdfsCorridor.tsx'
 import { NamenodeBox } from './NamenodeBox.tsx'
@@ -18,40 +18,35 @@ import { RackParts } from './RackParts.tsx'
  * Draws the static part of HDFS: the client with its files, the namenode with its metadata, the racks below, and the
  * paths between them. Messages are drawn separately.
  */
-export const HdfsFigure = memo(function HdfsFigure({
-  drawing,
-  selected,
-}: {
-  drawing: HdfsFigureAtStep
-  selected: Address | undefined
-}) {
-  const { layout, datanodes } = drawing
-  const chosen =
-    selected === MAPREDUCE_CLIENT
+export const HdfsFigure = memo(function HdfsFigure({ scene }: { scene: HdfsRacksScene }) {
+  const { layout, datanodes, chosen, placement } = scene
+  const halo =
+    chosen === MAPREDUCE_CLIENT
       ? layout.client
-      : selected === NAMENODE
+      : chosen === NAMENODE
         ? layout.namenode
-        : findByName(layout.cards, selected)
+        : findByName(layout.cards, chosen)
   return (
-    <g className={styles.figure} transform={`scale(${layout.zoom})`} data-key-object>
-      {drawing.toggles.racks &&
-        layout.racks.map(({ name, label, ...box }) => (
-          <g key={name} data-rack={name}>
-            <rect className={styles.rack} {...box} rx={Math.min(14, box.width / 12)} />
-            <CenteredText box={label} className={styles.rackName} fontSize={14}>
-              {firstTextThatFits([formatRackName(name).replace('r', 'R'), name], label.width, 14)}
-            </CenteredText>
-          </g>
+    <>
+      <g data-key-object>
+        {scene.toggles.racks &&
+          layout.racks.map(({ name, label, ...box }) => (
+            <g key={name} data-rack={name}>
+              <rect fill="var(--page)" {...box} rx={Math.min(14, box.width / 12)} />
+              <BoxText box={label} text={[capitalize(formatRackName(name)), name]} weight={600} />
+            </g>
+          ))}
+        <HdfsSlowLinks drawing={scene} />
+        <RackParts drawing={scene} />
+        {layout.hasClient && <HdfsClientCard drawing={scene} />}
+        {layout.hasNamenode && <NamenodeBox drawing={scene} />}
+        {datanodes.map((mark) => (
+          <DatanodeCard key={mark.name} mark={mark} drawing={scene} />
         ))}
-      <HdfsSlowLinks drawing={drawing} />
-      <RackParts drawing={drawing} />
-      {layout.hasClient && <HdfsClientCard drawing={drawing} />}
-      {layout.hasNamenode && <NamenodeBox drawing={drawing} />}
-      {datanodes.map((mark) => (
-        <DatanodeCard key={mark.name} mark={mark} drawing={drawing} />
-      ))}
-      <HdfsCorridor drawing={drawing} />
-      {chosen && <rect className={styles.halo} {...padRect(chosen, 4)} rx={14} />}
-    </g>
+        <HdfsCorridor drawing={scene} />
+        {halo && <rect {...paintLine('strong', 2)} pointerEvents="none" {...padRect(halo, 4)} rx={14} />}
+      </g>
+      {placement && <ReplicaPlacementBoard {...placement} drawing={scene} />}
+    </>
   )
 })

@@ -2,16 +2,16 @@ import { range } from 'd3-array'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
-import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import { CenteredText } from '../../mapreduce/components/shapes.tsx'
+import { paintLine, paintShape, paintText, type Tone } from '../../../scene/graphics/tones.ts'
+import type { FigureTextProps } from '../../../ui/marks/FigureText.tsx'
+import { BoxText, LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
-import type { MetadataColumn } from '../layout/metadataTable.ts'
+import type { MetadataColumn, MetadataTableLayout } from '../layout/metadataTable.ts'
 import { colorOfBlock } from '../model/blockColor.ts'
 import { countLiveReplicas, type HdfsBlockViewModel } from '../model/hdfsViewModel.ts'
-import styles from './figure.module.css'
 import { HdfsCardFrame } from './HdfsCardFrame.tsx'
-import { nodeCardAttributes } from './nodeCardAttributes.ts'
+import { nodeCardAttributes, PALE_BLOCK_PAINT } from './paint.ts'
 
 const HEADINGS: Readonly<Record<MetadataColumn, readonly string[]>> = {
   file: ['File'],
@@ -40,15 +40,16 @@ function MetadataTable({ drawing }: { drawing: HdfsFigureAtStep }) {
   return (
     <>
       {table.headings.map((box) =>
-        [...table.columns].map(([name, { offset, width }]) => (
-          <CenteredText key={`${box.x} ${name}`} box={box} x={box.x + offset} className={styles.faint} fontSize={13}>
-            {(name !== 'queue' || viewModel.lacking.length > 0) && firstTextThatFits(HEADINGS[name], width, 13)}
-          </CenteredText>
-        )),
+        [...table.columns.keys()].map(
+          (name) =>
+            (name !== 'queue' || viewModel.lacking.length > 0) && (
+              <MetadataCell key={`${box.x} ${name}`} {...{ table, name, box }} size={13} text={HEADINGS[name]} />
+            ),
+        ),
       )}
       {table.rows.map(({ block, unfinishedFile, ...box }, i) => (
         <g key={i}>
-          <path className={styles.hairline} d={`M${box.x} ${box.y}h${box.width}`} />
+          <path {...paintLine('background')} d={`M${box.x} ${box.y}h${box.width}`} />
           {block && <MetadataRow block={block} box={box} drawing={drawing} />}
           {!block && unfinishedFile && <UnallocatedRow file={unfinishedFile} box={box} drawing={drawing} />}
         </g>
@@ -60,34 +61,44 @@ function MetadataTable({ drawing }: { drawing: HdfsFigureAtStep }) {
   )
 }
 
+interface MetadataCellProps extends Pick<FigureTextProps, 'text' | 'tone' | 'size'> {
+  table: MetadataTableLayout
+  name: MetadataColumn
+  /** The whole row. */
+  box: PixelRect
+}
+
+/** Draws a text in a column, if the table has space for that column. */
+function MetadataCell({ table, name, box, tone = 'muted', size = table.fontSize, text }: MetadataCellProps) {
+  const column = table.columns.get(name)
+  return (
+    column && (
+      <BoxText
+        box={{ ...box, x: box.x + column.offset, width: column.width }}
+        anchor="start"
+        {...paintText(tone)}
+        {...{ size, text }}
+      />
+    )
+  )
+}
+
 /** Divides the columns that survive a crash of the namenode from the columns that it must rebuild. */
-function StorageLabels({ box, table }: { box: PixelRect; table: HdfsFigureAtStep['table'] }) {
+function StorageLabels({ box, table }: { box: PixelRect; table: MetadataTableLayout }) {
   const offset = table.columns.get('locations')?.offset
   if (offset === undefined) return null
-  const parts = [
-    { texts: ['On disk', 'Disk'], look: styles.workingDisks, x: box.x - 5, width: offset - 3 },
-    {
-      texts: ['Only in memory', 'Memory'],
-      look: styles.volatile,
-      x: box.x + offset - 3,
-      width: box.width - offset + 8,
-    },
+  const volatile = { ...paintLine('muted'), strokeDasharray: '4 3' }
+  const look = { radius: 4, size: 13, ...paintText('strong') }
+  const [disk, memory] = [
+    { ...box, x: box.x - 5, width: offset - 3 },
+    { ...box, x: box.x + offset - 3, width: box.width - offset + 8 },
   ]
   return (
-    <g textAnchor="middle">
-      <path
-        className={styles.volatile}
-        d={`M${box.x + offset - 5.5} ${(table.headings[0] ?? table.rows[0] ?? box).y}V${box.y}`}
-      />
-      {parts.map(({ texts, look, ...span }) => (
-        <g key={span.x}>
-          <rect className={look} {...box} {...span} rx={4} />
-          <CenteredText box={{ ...box, ...span }} className={styles.strong} fontSize={13}>
-            {firstTextThatFits(texts, span.width - 4, 13)}
-          </CenteredText>
-        </g>
-      ))}
-    </g>
+    <>
+      <path {...volatile} d={`M${box.x + offset - 5.5} ${(table.headings[0] ?? table.rows[0] ?? box).y}V${box.y}`} />
+      <LabeledBox box={disk} {...look} shape={PALE_BLOCK_PAINT} text={['On disk', 'Disk']} />
+      <LabeledBox box={memory} {...look} shape={volatile} text={['Only in memory', 'Memory']} />
+    </>
   )
 }
 
@@ -124,7 +135,7 @@ interface MetadataRowProps {
 }
 
 /** Returns the box of the datanode at position `index` in a row's list of locations. */
-function locationChipBox(row: PixelRect, index: number, table: HdfsFigureAtStep['table']): PixelRect {
+function locationChipBox(row: PixelRect, index: number, table: MetadataTableLayout): PixelRect {
   const { columns, locationWidth: width, locationGap } = table
   const height = Math.min(24, row.height - 3)
   const x = row.x + (columns.get('locations')?.offset ?? 0) + index * (width + locationGap)
@@ -133,38 +144,40 @@ function locationChipBox(row: PixelRect, index: number, table: HdfsFigureAtStep[
 
 type LocationChipProps = HdfsBlockViewModel['locations'][number] & { box: PixelRect; fontSize: number }
 
+const LOCATION_LOOKS = {
+  live: { shape: paintShape('muted', 1.25) },
+  coming: { shape: { ...paintShape('muted', 1.25), stroke: 'var(--key)', strokeDasharray: '3.5 2.5' } },
+  dead: { shape: paintShape('failed', 1.25), tone: 'failed', textDecoration: 'line-through' },
+} as const
+
 export function LocationChip({ datanode, status, box, fontSize }: LocationChipProps) {
   return (
-    <g className={`${styles.location} ${styles[status]}`}>
-      <rect {...box} rx={box.height / 2} />
-      <CenteredText box={box} fontSize={fontSize}>
-        {datanode}
-      </CenteredText>
-    </g>
+    <LabeledBox
+      box={box}
+      width={Infinity}
+      size={fontSize}
+      tone="strong"
+      weight={500}
+      {...LOCATION_LOOKS[status]}
+      text={datanode}
+    />
   )
 }
 
 /** Draws a placeholder for a block that the writer has not requested from the namenode yet. */
 function UnallocatedRow({ file, box, drawing }: Omit<MetadataRowProps, 'block'> & { file: string }) {
   const { table, viewModel } = drawing
-  const { columns, fontSize } = table
-  const texts: Partial<Record<MetadataColumn, string[]>> = {
-    // The namenode learns the file's name from the request for the first block.
-    file: [viewModel.files.some(({ name }) => name === file) ? file : '–'],
-    block: ['not allocated', '–'],
-    count: [`0 of ${viewModel.targetReplicas}`],
-  }
+  // The namenode learns the file's name from the request for the first block.
+  const isFileKnown = viewModel.files.some(({ name }) => name === file)
   return (
     <>
-      {[...columns].map(([name, { offset, width }]) => (
-        <CenteredText key={name} box={box} x={box.x + offset} className={styles.faint} fontSize={fontSize}>
-          {firstTextThatFits(texts[name] ?? [], width - 4, fontSize)}
-        </CenteredText>
-      ))}
-      {columns.has('locations') &&
+      <MetadataCell {...{ table, box }} name="file" text={[isFileKnown ? file : '–']} />
+      <MetadataCell {...{ table, box }} name="block" text={['not allocated', '–']} />
+      <MetadataCell {...{ table, box }} name="count" text={`0 of ${viewModel.targetReplicas}`} />
+      {table.columns.has('locations') &&
         range(viewModel.targetReplicas).map((i) => {
           const chip = locationChipBox(box, i, table)
-          return <rect key={i} className={styles.unallocated} {...chip} rx={chip.height / 2} />
+          return <rect key={i} {...paintLine('faint')} strokeDasharray="3.5 2.5" {...chip} rx={chip.height / 2} />
         })}
     </>
   )
@@ -178,7 +191,7 @@ function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }
   // The locations of an open file come from the datanodes' disks, and must not change inside a crashed namenode.
   const isUnknown =
     (viewModel.areLocationsIncomplete && block.locations.length === 0) || (!isClosed && !viewModel.up.has(NAMENODE))
-  const countLook = !isClosed || live === targetReplicas ? 'subtitle' : live < targetReplicas ? 'failure' : 'surplus'
+  const countTone = !isClosed || live === targetReplicas ? 'plain' : live < targetReplicas ? 'failed' : 'changed'
   const position = lacking.findIndex((lack) => lack.block === block.id)
   const copy = lacking[position]?.copy
   const hasTarget = viewModel.datanodes.filter(({ isMarkedDead }) => !isMarkedDead).length > live
@@ -189,18 +202,10 @@ function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }
       : hasTarget
         ? order
         : (firstTextThatFits(['no spare disk'], columns.get('queue')?.width ?? 0, fontSize) ?? 'no disk')
-  const isShaded = shadedBlocks.has(block.id)
-  const cell = (name: MetadataColumn, look: string, text: string) => {
-    const column = columns.get(name)
-    return (
-      column && (
-        <CenteredText box={box} x={box.x + column.offset} className={styles[look]} fontSize={fontSize}>
-          {truncateTextToWidth(text, column.width, fontSize)}
-        </CenteredText>
-      )
-    )
-  }
-
+  const fill = shadedBlocks.has(block.id) ? 'var(--key-tint)' : 'transparent'
+  const cell = (name: MetadataColumn, tone: Tone, text: string) => (
+    <MetadataCell {...{ table, box, name, tone, text }} />
+  )
   return (
     <g
       data-node={block.id}
@@ -208,9 +213,9 @@ function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }
       data-file={block.file}
       data-lacking={position < 0 ? undefined : block.id}
     >
-      <rect className={isShaded ? styles.row : styles.target} {...box} x={box.x - 5} width={box.width + 10} rx={6} />
-      {cell('file', 'subtitle', block.file)}
-      {cell('block', 'blockId', block.id)}
+      <rect fill={fill} {...box} x={box.x - 5} width={box.width + 10} rx={6} />
+      {cell('file', 'plain', block.file)}
+      {cell('block', 'key', block.id)}
       {columns.has('locations') &&
         !isUnknown &&
         block.locations.map((location, i) => (
@@ -221,9 +226,9 @@ function MetadataRow({ block, box, drawing: { table, viewModel, shadedBlocks } }
             fontSize={fontSize}
           />
         ))}
-      {isUnknown && cell('locations', 'failure', 'unknown')}
-      {cell('count', countLook, `${isUnknown ? '?' : live} of ${targetReplicas}`)}
-      {position >= 0 && cell('queue', 'order', repair)}
+      {isUnknown && cell('locations', 'failed', 'unknown')}
+      {cell('count', countTone, `${isUnknown ? '?' : live} of ${targetReplicas}`)}
+      {position >= 0 && cell('queue', 'message', repair)}
     </g>
   )
 }

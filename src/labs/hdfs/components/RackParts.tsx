@@ -1,7 +1,7 @@
-import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
-import { CenteredText } from '../../mapreduce/components/shapes.tsx'
+import { paintShape, paintText } from '../../../scene/graphics/tones.ts'
+import { LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
-import styles from './figure.module.css'
+import { paintLink } from './paint.ts'
 
 const LABELS = { power: ['Power supply', 'Power'], switch: ['Network switch', 'Switch'] } as const
 
@@ -11,16 +11,15 @@ export function RackParts({ drawing: { layout, viewModel, rackParts } }: { drawi
   return rackParts.map(({ kind, box, wires }) => {
     const hasFailed = isOut && kind === 'power'
     return (
-      <g key={box.x} textAnchor="middle" data-broken={hasFailed}>
-        <path className={styles.link} d={wires} fill="none" />
-        <rect className={hasFailed ? styles.overLimit : styles.frame} {...box} rx={8} />
-        <CenteredText box={box} className={hasFailed ? styles.failure : styles.strong} fontSize={14}>
-          {firstTextThatFits(
-            LABELS[kind].map((label) => (hasFailed ? `✕ ${label}` : label)),
-            box.width,
-            14,
-          )}
-        </CenteredText>
+      <g key={box.x}>
+        <path {...paintLink(hasFailed)} d={wires} />
+        <LabeledBox
+          box={box}
+          radius={8}
+          shape={paintShape(hasFailed ? 'failed' : 'faint', 1.5)}
+          {...paintText(hasFailed ? 'failed' : 'strong')}
+          text={LABELS[kind].map((label) => (hasFailed ? `✕ ${label}` : label))}
+        />
       </g>
     )
   })

@@ -1,8 +1,8 @@
 import { sum } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
+import type { LectureKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
 import { findById, findByName } from '../../../engine/text/collections.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import { useCurrentLectureStopStore } from '../../../store/presentedStop.ts'
 import { countRemainingChallengeMoves, userActionsInBranch } from '../../../store/session/allowedMoves.ts'
 import { editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { getRunOfMainSession, mainSession } from '../../../store/session/session.ts'
@@ -14,7 +14,7 @@ import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
 /** In a task that allows one crash, a second crash replaces the first, so that the student can simply try again. */
 function createCrashRetryItem(node: string): MenuItem | undefined {
   const run = getRunOfMainSession()
-  if (run === undefined || useCurrentLectureStopStore.getState().task === undefined) return undefined
+  if (run === undefined) return undefined
   const [first] = userActionsInBranch(run.tree, run.branch)
   const action = { do: 'crash', node, at_step: first?.at_step }
   if (first?.do !== 'crash' || countRemainingChallengeMoves(run.scenario.allowed ?? [], [action]) !== 0)
@@ -27,8 +27,7 @@ function createCrashRetryItem(node: string): MenuItem | undefined {
 }
 
 /** In a task, the menu names the kind of failure that the figure will show. */
-function wordingOfCrash() {
-  const { outage, diskFailure } = useCurrentLectureStopStore.getState().task?.show ?? {}
+function wordingOfCrash({ outage, diskFailure }: LectureKeyStep['show'] = {}) {
   if (outage) return { label: 'Cut power', hint: 'The machine stops, but its disk stays intact' }
   return diskFailure ? { label: 'Destroy disk', hint: 'The machine stops, and the data on its disk is gone' } : {}
 }
@@ -38,10 +37,11 @@ export function buildHdfsNodeOrBlockMenu(
   id: string,
   world: World<MapReduceState>,
   viewModel: HdfsViewModel,
+  lectureTask: LectureKeyStep | undefined,
 ): MenuItem[] {
   const { blocks } = viewModel
   const rack = findByName(viewModel.datanodes, id)?.rack
-  const { show, task } = useCurrentLectureStopStore.getState().task ?? {}
+  const { show, task } = lectureTask ?? {}
   // The settings of a placement task are the racks of the replicas after the first.
   if (rack && show?.placement && task?.settings)
     return task.settings.map(({ name, label }, i) => ({
@@ -50,13 +50,15 @@ export function buildHdfsNodeOrBlockMenu(
       run: () =>
         editScenarioConfig(label, (config: object) => ({ ...config, [name]: rack }), getRunOfMainSession()?.cursor),
     }))
-  const retry = world.status(id) === 'up' ? createCrashRetryItem(id) : undefined
   if (world.status(id) !== undefined) {
-    const items = retry ? [retry] : buildMapReduceNodeMenu(id, world, { hasJob: false })
+    const items = buildMapReduceNodeMenu(id, world, { hasJob: false })
+    if (world.status(id) !== 'up' || !lectureTask) return items
+    // Without a job, the only action for a running node is its crash.
+    const crash = createCrashRetryItem(id) ?? (items[0] as MenuItem)
     const allowed = task && getRunOfMainSession()?.scenario.allowed
     const isRefused = allowed && countRemainingChallengeMoves(allowed, [{ do: 'crash', node: id }]) === undefined
     const refusal = isRefused && { disabled: true, hint: 'This task is about the other machines' }
-    return items.map((item) => (item.label === 'Crash' ? { ...item, ...wordingOfCrash(), ...refusal } : item))
+    return [{ ...crash, ...wordingOfCrash(show), ...refusal }]
   }
   const block = findById(blocks, id)
   if (block?.bytes === undefined) return []

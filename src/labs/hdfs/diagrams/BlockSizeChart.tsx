@@ -2,13 +2,16 @@ import { sum } from 'd3-array'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
 import { rowOfRect } from '../../../scene/graphics/evenDivision.ts'
+import { isNarrowBox } from '../../../scene/graphics/figureSpace.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { rectCenter } from '../../../scene/graphics/geometry.ts'
+import { paintLine, paintShape, paintText } from '../../../scene/graphics/tones.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
-import { CenteredText } from '../../mapreduce/components/shapes.tsx'
-import styles from '../components/figure.module.css'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
+import { LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
 import { HdfsBlockIcon } from '../components/HdfsBlockIcon.tsx'
+import { PALE_BLOCK_PAINT } from '../components/paint.ts'
 import { colorOfBlock } from '../model/blockColor.ts'
 import type { FileStrip } from '../model/fileStrips.ts'
 import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
@@ -26,11 +29,14 @@ interface BlockSizeChartProps {
 /** The namenode's bar has space for twice its limit. Further rows are only counted. */
 const MAX_ROWS = Math.floor((2 * NAMENODE_MEMORY_gb) / estimateNamenodeMemory_gb(1))
 
+const ROW_LOOK = { radius: 4, shape: PALE_BLOCK_PAINT, ...paintText('key') }
+const OVERFLOW_LOOK = { radius: 4, shape: { strokeDasharray: '5 3' }, ...paintText('failed') }
+
 /** Draws a file and the disks to one scale, with the namenode's memory and the time of a read. */
 export function BlockSizeChart({ file, viewModel, net_mb_s, size, toggles }: BlockSizeChartProps) {
   const { name, bytes = 0, pieces } = file
   const disks = stackBlocks(file, viewModel.datanodes)
-  const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
+  const isNarrow = isNarrowBox(size)
   const [margin, fontSize] = isNarrow ? [10, 13] : [32, Math.max(15, size.height / 36)]
   const left = margin + (isNarrow ? 2.2 : 7.4) * fontSize
   const width = size.width - margin - left
@@ -46,14 +52,22 @@ export function BlockSizeChart({ file, viewModel, net_mb_s, size, toggles }: Blo
     width: Math.max(1, (width * Math.min(length, bytes - from)) / bytes - 3),
   })
   const drawName = (row: PixelRect, long: string, short = '') => (
-    <CenteredText box={row} x={margin} className={styles.strong}>
-      {isNarrow ? short : long}
-    </CenteredText>
+    <FigureText
+      x={margin}
+      y={rectCenter(row).y}
+      size={fontSize}
+      {...paintText('strong')}
+      text={isNarrow ? short : long}
+    />
   )
   const drawCaption = (row: PixelRect, texts: string[], isBad = false) => (
-    <text className={isBad ? styles.failure : styles.subtitle} x={isNarrow ? margin : left} y={row.y - 0.6 * fontSize}>
-      {firstTextThatFits(texts, width, fontSize) ?? texts.at(-1)}
-    </text>
+    <FigureText
+      x={isNarrow ? margin : left}
+      y={row.y - 0.95 * fontSize}
+      size={fontSize}
+      {...paintText(isBad ? 'failed' : 'plain')}
+      text={firstTextThatFits(texts, width, fontSize) ?? texts.slice(-1)}
+    />
   )
 
   const fileSize = formatFileSize(bytes)
@@ -81,7 +95,7 @@ export function BlockSizeChart({ file, viewModel, net_mb_s, size, toggles }: Blo
     return [texts, read_s !== best_s]
   }
   return (
-    <g className={styles.figure} fontSize={fontSize} data-diagram="blockSize" data-key-object>
+    <g data-diagram="blockSize" data-key-object>
       {drawName(fileBar, 'File')}
       {drawCaption(fileBar, [pieces.length > 1 ? `${name}: ${fileSize} in ${blockCount}` : `${name}: ${fileSize}`])}
       {pieces.map(({ block, bytes: length }, i) => (
@@ -98,30 +112,38 @@ export function BlockSizeChart({ file, viewModel, net_mb_s, size, toggles }: Blo
       {disks.map(({ name, disk = bytes, blocks }, i) => {
         const lane = rowOfRect(lanes, disks.length, lanes.height / 50, i)
         const track = span(lane, 0, disk)
+        const excess = isTooLarge ? formatFileSize(firstBytes - disk) : ''
         return (
           <g key={name}>
             {drawName(lane, `Datanode ${name}`, name)}
-            <rect className={disk < bytes ? styles.frame : styles.rack} {...track} width={track.width + 3} rx={4} />
+            <rect
+              {...(disk < bytes ? paintShape('faint', 1.5) : paintShape('background', 0))}
+              {...track}
+              width={track.width + 3}
+              rx={4}
+            />
             {blocks.map(({ id, offset, bytes }) => (
               <HdfsBlockIcon key={id} id={id} look="chosen" box={span(lane, offset, bytes)} />
             ))}
             {isTooLarge && i === 0 ? (
               <>
-                <rect className={styles.overflow} {...span(lane, disk, firstBytes - disk)} rx={4} />
+                <LabeledBox
+                  box={span(lane, disk, firstBytes - disk)}
+                  {...OVERFLOW_LOOK}
+                  size={fontSize}
+                  text={[`${excess}: no space`, excess]}
+                />
                 <HdfsBlockIcon look="coming" box={track} detail={`${formatFileSize(disk)} fit`} />
-                <CenteredText box={span(lane, disk, firstBytes - disk)} className={styles.failure} textAnchor="middle">
-                  {firstTextThatFits(
-                    ['no space', ''].map((text) => `${formatFileSize(firstBytes - disk)}${text && `: ${text}`}`),
-                    span(lane, disk, firstBytes - disk).width,
-                    fontSize,
-                  )}
-                </CenteredText>
               </>
             ) : (
               blocks.length === 0 && (
-                <CenteredText box={lane} x={left + 10} className={styles.faint}>
-                  {toggles.readPath ? 'idle' : disk < bytes && `disk of ${formatFileSize(disk)}`}
-                </CenteredText>
+                <FigureText
+                  x={left + 10}
+                  y={rectCenter(lane).y}
+                  size={fontSize}
+                  tone="muted"
+                  text={toggles.readPath ? 'idle' : disk < bytes ? `disk of ${formatFileSize(disk)}` : ''}
+                />
               )
             )}
           </g>
@@ -138,27 +160,30 @@ export function BlockSizeChart({ file, viewModel, net_mb_s, size, toggles }: Blo
             ],
             memory_gb > NAMENODE_MEMORY_gb,
           )}
-          <rect className={styles.frame} {...memoryBar} width={width / 2} rx={4} />
+          <rect {...paintShape('faint', 1.5)} {...memoryBar} width={width / 2} rx={4} />
           {pieces.slice(0, MAX_ROWS).map(({ block }, i) => {
             const row = { x: left + i * rowWidth + 3, y: memoryBar.y + 4, width: rowWidth - 3, height: barHeight - 8 }
             const isOver = estimateNamenodeMemory_gb(i + 1) > NAMENODE_MEMORY_gb
             return (
-              <g key={i} data-block-color={colorOfBlock(block?.id)} textAnchor="middle">
-                <rect className={isOver ? styles.overflow : styles.workingDisks} {...row} rx={4} />
-                <CenteredText box={row} className={isOver ? styles.failure : styles.blockId} fontSize={13}>
-                  {firstTextThatFits([`row ${i + 1}`, `${i + 1}`], row.width, 13)}
-                </CenteredText>
+              <g key={i} data-block-color={colorOfBlock(block?.id)}>
+                <LabeledBox
+                  box={row}
+                  {...(isOver ? OVERFLOW_LOOK : ROW_LOOK)}
+                  size={13}
+                  text={[`row ${i + 1}`, `${i + 1}`]}
+                />
               </g>
             )
           })}
-          <path
-            d={`M${left + width / 2} ${memoryBar.y + barHeight - 3}v${line - 2}`}
-            stroke="var(--ink)"
-            strokeWidth={2}
+          <path d={`M${left + width / 2} ${memoryBar.y + barHeight - 3}v${line - 2}`} {...paintLine('strong', 2)} />
+          <FigureText
+            x={left + width / 2 - 8}
+            y={size.height - 0.85 * fontSize}
+            anchor="end"
+            size={fontSize}
+            {...paintText('strong')}
+            text={`Limit: ${NAMENODE_MEMORY_gb} GB`}
           />
-          <text className={styles.strong} x={left + width / 2 - 8} y={size.height - 0.5 * fontSize} textAnchor="end">
-            Limit: {NAMENODE_MEMORY_gb} GB
-          </text>
         </>
       )}
     </g>

@@ -10,7 +10,6 @@ import type { DiagramPoint } from '../../mapreduce/diagrams/diagramParts.tsx'
 import { DiagramArrow } from '../../mapreduce/diagrams/diagramParts.tsx'
 import { DIAGRAM_WIDTH, ScaledDiagram } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
 import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
-import { DiagramBlockTiles } from './BlockTiles.tsx'
 import type { WorkerMachine } from './workerMachines.ts'
 import { listWorkerMachines } from './workerMachines.ts'
 
@@ -127,4 +126,32 @@ function MachineBox({
       />
     </g>
   )
+}
+
+const TILE_GAP = 10
+const TILE = { minWidth: 96, maxHeight: 52, minHeight: 40 } as const
+
+interface BlockTilesProps {
+  readonly box: PixelRect
+  readonly blocks: readonly string[]
+  readonly highlighted?: readonly (string | undefined)[]
+}
+
+/** Fills a box with one labeled tile for each block. If some blocks do not fit, the last tile counts them. */
+function DiagramBlockTiles({ box, blocks, highlighted = [] }: BlockTilesProps) {
+  const columns = Math.max(1, Math.floor((box.width + TILE_GAP) / (TILE.minWidth + TILE_GAP)))
+  const rows = Math.max(1, Math.floor((box.height + TILE_GAP) / (TILE.minHeight + TILE_GAP)))
+  const capacity = columns * rows
+  const labels =
+    blocks.length <= capacity ? blocks : [...blocks.slice(0, capacity - 1), `+${blocks.length - capacity + 1}`]
+  const height = Math.min(TILE.maxHeight, (box.height + TILE_GAP) / Math.ceil(labels.length / columns) - TILE_GAP)
+  return labels.map((label, i) => {
+    const tile = {
+      ...columnOfRect(box, columns, TILE_GAP, i % columns),
+      y: box.y + Math.floor(i / columns) * (height + TILE_GAP),
+      height,
+    }
+    const look = highlighted.includes(label) ? 'changed' : 'data'
+    return <DiagramBox key={label} box={tile} radius={4} look={look} label={label} fontSize={28} />
+  })
 }

@@ -1,34 +1,18 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
 import { TimeChart } from '../../../ui/diagram/TimeChart.tsx'
 import type { TimeChartBar } from '../../../ui/diagram/timeChartRows.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
+import { listPipelineArrivals } from '../model/tradeOffs.ts'
 
 const MIN_HEIGHT_PER_REPLICA = 60
-
-/** Returns the hops of the first block's pipeline up to the current step. */
-const listArrivals = ({ frame, recording }: MapReduceRun) =>
-  recording.steps.slice(0, frame.cursor).flatMap(({ kind, input, node, time_us, causedBy }) => {
-    const message = input as HdfsMessage
-    if (kind !== 'message' || message.kind !== 'write' || message.block !== 'blk_1') return []
-    const sent_us = recording.step(causedBy ?? 0)?.time_us ?? 0
-    return { node, route: message.route, time_us, sent_us }
-  })
-
-/** The comparison is fair only after a pipeline that has met no failure, because only the pipeline would pay for it. */
-export function hasCompletePipeline(opened: MapReduceRun): boolean {
-  const arrivals = listArrivals(opened)
-  const [first] = arrivals
-  return first?.route.slice(1).join() === arrivals.map(({ node }) => node).join()
-}
 
 /**
  * Compares the first block's pipeline with a client that sends every replica itself. The simulator has no such client,
  * so that row repeats the measured first hop: the replicas would share the client's one link.
  */
 export function PipelineRaceChart({ opened, size }: { opened: MapReduceRun; size: ElementSize }) {
-  const arrivals = listArrivals(opened)
+  const arrivals = listPipelineArrivals(opened)
   const [first] = arrivals
   if (first === undefined) return null
   const hop_s = (first.time_us - first.sent_us) / 1e6

@@ -3,7 +3,7 @@ import { capitalize } from '../../../engine/text/plural.ts'
 import { columnOfRect, rowOfRect } from '../../../scene/graphics/evenDivision.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { clamp, type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
-import { CenteredText } from '../../mapreduce/components/shapes.tsx'
+import { BoxText } from '../../../ui/marks/LabeledBox.tsx'
 import styles from '../components/figure.module.css'
 import { type BlockIconStyle, HdfsBlockIcon } from '../components/HdfsBlockIcon.tsx'
 import { formatRackName } from '../model/placementReasons.ts'
@@ -53,13 +53,17 @@ interface RackOverviewProps {
 
 /** The racks of the main figure in one row, with the replicas of a few blocks. */
 export function RackOverview({ racks, hasNames = true, hasTitles = true }: RackOverviewProps) {
+  const size = (racks[0]?.box.width ?? 0) > 380 ? 15 : 13
   return racks.map(({ name, box, cards }) => (
-    <g key={name} className={styles.figure} fontSize={box.width > 380 ? 15 : 13}>
-      <rect className={styles.rack} {...box} rx={12} />
+    <g key={name}>
+      <rect fill="var(--page)" {...box} rx={12} />
       {hasNames && (
-        <text className={styles.rackName} x={box.x + box.width / 2} y={box.y + box.height - 7}>
-          {capitalize(formatRackName(name))}
-        </text>
+        <BoxText
+          box={{ ...box, y: box.y + box.height - 24, height: 24 }}
+          size={size}
+          weight={600}
+          text={capitalize(formatRackName(name))}
+        />
       )}
       {cards.map(({ name, box, failure, isRestarting, slots }) => (
         <g
@@ -71,9 +75,14 @@ export function RackOverview({ racks, hasNames = true, hasTitles = true }: RackO
         >
           <rect className={styles.frame} {...box} rx={8} />
           {hasTitles && (
-            <CenteredText box={{ ...box, height: titleHeightOf(box) }} className={styles.name} textAnchor="middle">
-              {formatOverviewTitle(name, failure, box)}
-            </CenteredText>
+            <BoxText
+              box={{ ...box, height: titleHeightOf(box) }}
+              className={styles.name}
+              size={size}
+              tone="strong"
+              weight={650}
+              text={formatOverviewTitle(name, failure, box) ?? ''}
+            />
           )}
           {slots.map(({ id, look }, i) => {
             const slot = slotOnDisk(box, slots.length, i)

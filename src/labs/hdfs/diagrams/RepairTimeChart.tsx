@@ -1,10 +1,12 @@
 import { sort, ticks } from 'd3-array'
 import { findById } from '../../../engine/text/collections.ts'
+import { isNarrowBox } from '../../../scene/graphics/figureSpace.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
+import { paintLine, paintShape, TONES, type Tone } from '../../../scene/graphics/tones.ts'
 import type { TimeChartBar } from '../../../ui/diagram/timeChartRows.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
-import { CenteredText } from '../../mapreduce/components/shapes.tsx'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
+import { BoxText, LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
 import { iconStyleOfDiskBlock } from '../components/HdfsBlockIcon.tsx'
 import { colorOfBlock } from '../model/blockColor.ts'
@@ -12,7 +14,6 @@ import { findPermanentlyFailedNodes } from '../model/datanodeNotes.ts'
 import { buildHdfsViewModel, hasUsableReplica } from '../model/hdfsViewModel.ts'
 import { type BlockRepairHistory, buildRepairHistory } from '../model/repairHistory.ts'
 import { layOutRackRow, type OverviewDatanode, RackOverview } from './RackOverview.tsx'
-import styles from './RepairTimeChart.module.css'
 
 /** The axis grows in steps, so that similar runs share a scale and the axis does not reveal the end. */
 const AXIS = { min_s: 45, step_s: 25 } as const
@@ -21,6 +22,22 @@ const MIN_BLOCK_HEIGHT = 125
 const MAX_BLOCK_HEIGHT = 260
 /** A count's bar is lower with too few replicas, and higher with too many. */
 const COUNT_LEVELS: Partial<Record<TimeChartBar['look'], number>> = { changed: 1, strong: 3 }
+const BAR_TONES: Partial<Record<TimeChartBar['look'], Tone>> = {
+  data: 'key',
+  failed: 'failed',
+  strong: 'failed',
+  current: 'message',
+  changed: 'changed',
+}
+
+/** The count is the result of the race, so its bars are solid unless replicas are missing. */
+function paintBar(look: TimeChartBar['look'], isCount: boolean) {
+  // A surplus replica is neither a failure nor a risk.
+  const tone = isCount && look === 'strong' ? 'key' : (BAR_TONES[look] ?? 'strong')
+  const isSolid = isCount && (tone === 'key' || tone === 'failed')
+  const fill = isSolid ? TONES[tone].ink : look === 'failed' ? 'var(--paper)' : TONES[tone].tint
+  return { tone, isSolid, shape: { ...paintShape(tone === 'strong' ? 'muted' : tone, 1.25), fill } }
+}
 
 interface RepairTimeChartProps {
   readonly opened: MapReduceRun
@@ -60,7 +77,7 @@ function listDatanodes(
 export function RepairTimeChart(props: RepairTimeChartProps) {
   const { opened, size, failure } = props
   const { blocks, now_s } = buildRepairHistory(opened.frame, opened.recording, opened.scenario.config.timeout_s)
-  const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
+  const isNarrow = isNarrowBox(size)
   const [margin, fontSize] = isNarrow ? [12, 13] : [32, Math.max(15, size.width / 90)]
   const left = margin + (isNarrow ? 3.8 : 7.2) * fontSize
   const axis_s = now_s <= AXIS.min_s ? AXIS.min_s : AXIS.step_s * Math.ceil(now_s / AXIS.step_s)
@@ -86,9 +103,15 @@ export function RepairTimeChart(props: RepairTimeChartProps) {
       return bar && isSurplus ? Math.min(xAt(now_s), xAt(bar.from_s) + minSurplusWidth) : 0
     }
     return (
-      <g key={title} className={isCount ? styles.count : styles.replica}>
-        <CenteredText box={{ ...track, x: margin, width: 0 }}>{title}</CenteredText>
-        <rect className={styles.track} {...track} x={left} width={xAt(axis_s) - left} rx={4} />
+      <g key={title}>
+        <FigureText
+          x={margin}
+          y={track.y + track.height / 2}
+          size={fontSize}
+          {...(isCount ? { tone: 'strong' } : { weight: 500 })}
+          text={title}
+        />
+        <rect fill="var(--page)" {...track} x={left} width={xAt(axis_s) - left} rx={4} />
         {bars.map(({ from_s, to_s, look, labels }, k) => {
           const x = Math.max(xAt(from_s), minEndOf(k - 1))
           const width = Math.max(2, xAt(to_s) - x, minEndOf(k) - x)
@@ -96,14 +119,19 @@ export function RepairTimeChart(props: RepairTimeChartProps) {
           const inside = firstTextThatFits(labels, width - (isNarrow ? 2 : 10), fontSize)
           // A copy is too short for its label, which uses the empty lane after it.
           const limit_s = bars[k + 1]?.from_s ?? (to_s < now_s - 1 ? now_s : axis_s)
-          const after = firstTextThatFits(labels, xAt(limit_s) - x - width - 10, fontSize)
-          const [labelX, anchor] = inside ? ([x + width / 2, 'middle'] as const) : ([x + width + 6, 'start'] as const)
+          const after = { ...span, x: x + width + 6, width: xAt(limit_s) - x - width - 10 }
+          const { tone, isSolid, shape } = paintBar(look, isCount)
           return (
             <g key={k} data-look={look}>
-              <rect {...{ x, width }} {...span} rx={4} />
-              <CenteredText box={{ ...span, x: labelX, width: 0 }} textAnchor={anchor} data-inside={Boolean(inside)}>
-                {inside || after}
-              </CenteredText>
+              <LabeledBox
+                box={{ ...span, x, width }}
+                radius={4}
+                shape={shape}
+                size={fontSize}
+                tone={isSolid ? 'inverse' : tone}
+                text={inside ?? ''}
+              />
+              {!inside && <BoxText box={after} anchor="start" size={fontSize} tone={tone} text={labels} />}
             </g>
           )
         })}
@@ -113,40 +141,50 @@ export function RepairTimeChart(props: RepairTimeChartProps) {
   return (
     <g data-diagram="repair" data-key-object>
       {racksHeight > 0 && <RackOverview racks={layOutRackRow(listDatanodes(props, blocks), racksArea)} />}
-      <g className={styles.chart} fontSize={fontSize}>
+      <g fontWeight={600}>
         {blocks.map(({ id, counts, failures, repairs }, i) => (
           <g key={id} data-block-color={colorOfBlock(id)}>
             {drawLane(isNarrow ? id : `Block ${id}`, counts, baselineOf(i), true)}
             {drawLane('Repair', repairs, baselineOf(i) + 1.2 * unit + 4)}
             {failures.map(({ datanode, at_s, isRestart }, k) => (
-              <g key={datanode + at_s} className={styles.failure} data-restart={isRestart}>
-                <path d={`M${xAt(at_s)} ${baselineOf(i)}V${top + i * pitch + 4}`} />
-                <text x={xAt(at_s) + 6} y={top + i * pitch + fontSize + 1}>
-                  {firstTextThatFits(
-                    [`${datanode}: ${isRestart ? 'restarts' : failure}`, datanode],
-                    xAt(failures[k + 1]?.at_s ?? axis_s) - xAt(at_s) - 8,
-                    fontSize,
-                  )}
-                </text>
+              <g key={datanode + at_s}>
+                <path
+                  stroke={isRestart ? 'var(--ink-2)' : 'var(--fail-ink)'}
+                  strokeWidth={2}
+                  d={`M${xAt(at_s)} ${baselineOf(i)}V${top + i * pitch + 4}`}
+                />
+                <FigureText
+                  x={xAt(at_s) + 6}
+                  y={top + i * pitch + 0.65 * fontSize + 1}
+                  width={xAt(failures[k + 1]?.at_s ?? axis_s) - xAt(at_s) - 8}
+                  size={fontSize}
+                  tone={isRestart ? 'plain' : 'failed'}
+                  text={[`${datanode}: ${isRestart ? 'restarts' : failure}`, datanode]}
+                />
               </g>
             ))}
           </g>
         ))}
-        <path className={styles.now} d={`M${xAt(now_s)} ${top}V${axisY - 4}`} />
+        <path {...paintLine('strong', 2)} d={`M${xAt(now_s)} ${top}V${axisY - 4}`} />
         {ticks(0, axis_s, isNarrow ? 4 : 7).map((time_s) => (
-          <text
+          <FigureText
             key={time_s}
-            className={styles.tick}
             x={xAt(time_s)}
-            y={axisY + fontSize}
-            textAnchor={time_s === axis_s ? 'end' : 'middle'}
-          >
-            {time_s} s
-          </text>
+            y={axisY + 0.65 * fontSize}
+            anchor={time_s === axis_s ? 'end' : 'middle'}
+            size={fontSize}
+            weight={500}
+            text={`${time_s} s`}
+          />
         ))}
-        <text x={xAt(now_s)} y={top - 8} textAnchor={now_s > 0.7 * axis_s ? 'end' : 'middle'}>
-          Now: {Math.round(now_s)} s
-        </text>
+        <FigureText
+          x={xAt(now_s)}
+          y={top - 8 - 0.35 * fontSize}
+          anchor={now_s > 0.7 * axis_s ? 'end' : 'middle'}
+          size={fontSize}
+          tone="strong"
+          text={`Now: ${Math.round(now_s)} s`}
+        />
       </g>
     </g>
   )

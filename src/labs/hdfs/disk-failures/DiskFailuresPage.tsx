@@ -9,19 +9,20 @@ import {
   MEAN_DISK_LIFETIME_DAYS,
   simulateDiskFailures,
 } from '../../../page-models/hdfs/diskFailures.ts'
+import { isNarrowBox } from '../../../scene/graphics/figureSpace.ts'
 import { createCrossMarkSvgPath, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { paintText } from '../../../scene/graphics/tones.ts'
 import { useLectureTask } from '../../../store/presentedStop.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { DiscreteValueSlider } from '../../../ui/controls/DiscreteValueSlider.tsx'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { LectureHeadlineContext } from '../../../ui/narration/lectureClaimContext.ts'
 import { CalculatorPage, CalculatorSection } from '../../../ui/page/CalculatorPage.tsx'
 import { usePageState } from '../../../ui/page/usePageState.ts'
 import { usePermissions } from '../../../ui/page/usePermissions.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import { DataTable } from '../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../lab.ts'
-import styles from '../components/figure.module.css'
 import controls from '../controls/pageControls.module.css'
 import grid from './DiskFailuresPage.module.css'
 import {
@@ -138,7 +139,7 @@ interface BlockGridProps {
 
 function BlockGrid({ liveReplicas, settings, status, caption, tries, size }: BlockGridProps) {
   const { replicas } = settings
-  const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
+  const isNarrow = isNarrowBox(size)
   // The columns do not depend on the height, so that a block keeps its position when a question opens or closes.
   const [fontSize, columns] = isNarrow ? [14, 40] : [20, tries ? 40 : 50]
   const smallFontSize = Math.max(13, 0.75 * fontSize)
@@ -168,23 +169,17 @@ function BlockGrid({ liveReplicas, settings, status, caption, tries, size }: Blo
     createCrossMarkSvgPath(rectCenter({ x, y, ...tile }), crossRadius),
   )
   return (
-    <svg
-      className={styles.figure}
-      {...size}
-      fontSize={fontSize}
-      role="group"
-      aria-label={status}
-      data-tall-task={tries && 'medium'}
-      data-key-object
-    >
-      <text className={crosses.length > 0 ? styles.failure : styles.strong} y={fontSize}>
-        {status}
-      </text>
-      <text className={styles.subtitle} y={2.3 * fontSize} fontSize={smallFontSize}>
-        {caption}
-      </text>
+    <svg {...size} role="group" aria-label={status} data-tall-task={tries && 'medium'} data-key-object>
+      <FigureText
+        x={0}
+        y={0.65 * fontSize}
+        size={fontSize}
+        {...paintText(crosses.length > 0 ? 'failed' : 'strong')}
+        text={status}
+      />
+      <FigureText x={0} y={2.3 * fontSize - 0.35 * smallFontSize} size={smallFontSize} text={caption} />
       {hasGrid && (
-        <g fontSize={smallFontSize}>
+        <g>
           {kinds.map(({ label, className, corners }, i) => (
             <g key={label}>
               <path
@@ -194,9 +189,12 @@ function BlockGrid({ liveReplicas, settings, status, caption, tries, size }: Blo
               {(replicas > 1 || i < 2) && (
                 <g transform={`translate(${i * 7.8 * smallFontSize},${bottom - 18})`}>
                   <rect className={className} width={12} height={12} />
-                  <text className={styles.subtitle} x={17} y={11}>
-                    {formatCountWithSeparators(corners.length, label, label)}
-                  </text>
+                  <FigureText
+                    x={17}
+                    y={6}
+                    size={smallFontSize}
+                    text={formatCountWithSeparators(corners.length, label, label)}
+                  />
                 </g>
               )}
             </g>

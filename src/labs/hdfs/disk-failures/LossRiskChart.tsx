@@ -6,7 +6,9 @@ import {
   MAX_SAFE_LOSS_RISK,
 } from '../../../page-models/hdfs/diskFailures.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import { CenteredText } from '../../mapreduce/components/shapes.tsx'
+import { paintText } from '../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
+import { BoxText } from '../../../ui/marks/LabeledBox.tsx'
 import styles from '../components/figure.module.css'
 
 export const DISK_REPAIR_LABELS = {
@@ -50,20 +52,26 @@ export function LossRiskChart({
     height: height - 3,
   })
   return (
-    <g fontSize={13} textAnchor="middle">
-      <text className={styles.strong} x={box.x} y={box.y + 16} fontSize={14} textAnchor="start">
-        Risk of losing any block, by replicas and repair
-      </text>
+    <g>
+      <FigureText
+        x={box.x}
+        y={box.y + 11}
+        {...paintText('strong')}
+        text="Risk of losing any block, by replicas and repair"
+      />
       {DISK_REPAIR_CHOICES.map((repair, column) => (
-        <text key={repair} className={styles.subtitle} x={cellAt(column + 0.48, 0).x} y={box.y + 37}>
-          {width < 58 ? DISK_REPAIR_LABELS[repair].replace('1 ', '') : DISK_REPAIR_LABELS[repair]}
-        </text>
+        <FigureText
+          key={repair}
+          x={cellAt(column + 0.48, 0).x}
+          y={box.y + 32.5}
+          anchor="middle"
+          size={13}
+          text={width < 58 ? DISK_REPAIR_LABELS[repair].replace('1 ', '') : DISK_REPAIR_LABELS[repair]}
+        />
       ))}
       {DISK_REPLICA_CHOICES.map((replicas, row) => (
         <g key={replicas}>
-          <CenteredText box={cellAt(-0.7, row)} className={styles.subtitle} fontSize={13}>
-            {`${replicas}×`}
-          </CenteredText>
+          <BoxText box={cellAt(-0.7, row)} size={13} text={`${replicas}×`} />
           {DISK_REPAIR_CHOICES.map((repair, column) => {
             const [choice, cell] = [{ ...settings, replicas, repair }, cellAt(column, row)]
             const risk = tries.isRevealed(choice) ? calculateBlockLossRisk(choice) : undefined
@@ -91,13 +99,12 @@ export function LossRiskChart({
                   stroke={keyOfDiskSettings(choice) === keyOfDiskSettings(settings) ? 'var(--ink)' : 'none'}
                   strokeWidth={2}
                 />
-                <CenteredText
+                <BoxText
                   box={cell}
-                  className={risk === undefined ? styles.faint : isUnsafe ? styles.failure : styles.strong}
-                  fontSize={14}
-                >
-                  {text}
-                </CenteredText>
+                  width={Infinity}
+                  {...paintText(risk === undefined ? 'muted' : isUnsafe ? 'failed' : 'strong')}
+                  text={text}
+                />
               </g>
             )
           })}

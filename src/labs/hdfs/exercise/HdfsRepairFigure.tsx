@@ -1,12 +1,13 @@
 import { findByName } from '../../../engine/text/collections.ts'
 import type { HdfsRepairPicture } from '../../../problems/figure.ts'
 import { rectCenter } from '../../../scene/graphics/geometry.ts'
-import styles from '../components/figure.module.css'
+import { paintLine, paintText } from '../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import type { BlockIconStyle } from '../components/HdfsBlockIcon.tsx'
 import { layOutRackRow, RackOverview } from '../diagrams/RackOverview.tsx'
 import { colorOfBlock } from '../model/blockColor.ts'
 
-/** A wider figure would shrink its text below 13 px on a phone. The space above the racks is for the copy's arrow. */
+/** A wider figure would shrink its text below 13 px in a narrow box. The space above the racks is for the copy's arrow. */
 const AREA = { x: 0, y: 42, width: 356, height: 214 } as const
 
 /** The datanodes of a repair problem. After the answer, an arrow leads to the new replica. */
@@ -32,37 +33,34 @@ export function HdfsRepairFigure({
   const cards = racks.flatMap((rack) => rack.cards)
   const [from = 0, to = 0] = [copy?.from, copy?.to].map((name) => rectCenter(findByName(cards, name)?.box ?? AREA).x)
   return (
-    <svg
-      className={styles.figure}
-      viewBox={`0 0 ${AREA.width} ${AREA.y + AREA.height}`}
-      role="img"
-      aria-label={description}
-      fontSize={13}
-    >
+    <svg viewBox={`0 0 ${AREA.width} ${AREA.y + AREA.height}`} role="img" aria-label={description}>
       <RackOverview racks={racks} />
-      {cards.map(({ name, failure, box }) => (
-        <text
+      {cards.map(({ name, failure = '', box }) => (
+        <FigureText
           key={name}
-          className={styles.failure}
           x={rectCenter(box).x}
-          y={box.y + box.height + 15}
-          textAnchor="middle"
-        >
-          {failure}
-        </text>
+          y={box.y + box.height + 10.5}
+          anchor="middle"
+          size={13}
+          {...paintText('failed')}
+          text={failure}
+        />
       ))}
       {copy && (
         <g fill="var(--key)" data-block-color={colorOfBlock(copy.block)}>
           <path
             d={`M${from} 46V32q0 -10 ${from < to ? 10 : -10} -10H${from < to ? to - 10 : to + 10}Q${to} 22 ${to} 32v5`}
-            fill="none"
-            stroke="var(--key)"
-            strokeWidth={2.5}
+            {...paintLine('key', 2.5)}
           />
           <path d={`M${to} 46l-5 -10h10z`} />
-          <text className={styles.caption} x={(from + to) / 2} y={14}>
-            copy of {copy.block}
-          </text>
+          <FigureText
+            x={(from + to) / 2}
+            y={9.5}
+            anchor="middle"
+            size={13}
+            {...paintText('key')}
+            text={`copy of ${copy.block}`}
+          />
         </g>
       )}
     </svg>

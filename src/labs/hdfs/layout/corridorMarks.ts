@@ -9,29 +9,23 @@ import {
   rectCenteredAt,
   roundToTenth,
 } from '../../../scene/graphics/geometry.ts'
+import { LabelPlacer } from '../../../scene/graphics/labelPlacer.ts'
 import { DEFAULT_LABEL_POSITIONS_ON_PATH } from '../../../scene/graphics/messagePlacement.ts'
+import type { Tone } from '../../../scene/graphics/tones.ts'
 import { type MessageTravelPath, pointOnTravelPath } from '../../../scene/graphics/travelPath.ts'
 import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
 import type { HopShape } from './messageRoutes.ts'
 
 /** All lines of one kind, and the name of that kind. */
-export interface NamedLines {
+interface NamedLines {
   readonly text: string
-  readonly look: 'data' | 'ack' | 'control' | 'uplink' | 'failure'
+  /** Control lines are `plain`. */
+  readonly tone: Tone
   readonly routes: readonly BezierCurve[]
 }
 
-export type LineCaption = NamedLines & { readonly box: PixelRect }
-
 export const LINE_CAPTION_FONT_SIZE = 15
-
-/** The time after a datanode's last heartbeat at which a further heartbeat is due. */
-export interface TimeoutMark {
-  readonly box: PixelRect
-  readonly text: string
-  readonly isMissed: boolean
-}
 
 const MIN_MARK_DISTANCE = 42
 
@@ -40,7 +34,7 @@ export function placeTimeoutMarks(
   { route, missedHeartbeats }: { route: BezierCurve; missedHeartbeats: number },
   { heartbeatLimit, heartbeat_s }: HdfsViewModel,
   messages: readonly PixelRect[],
-): TimeoutMark[] {
+) {
   if (distance(route.from, route.to) < heartbeatLimit * MIN_MARK_DISTANCE) return []
   const marks = range(1, heartbeatLimit + 1).map((count) => ({
     box: rectCenteredAt(pointOnCurve(route, count / (heartbeatLimit + 1)), 40, 22),
@@ -53,47 +47,38 @@ export function placeTimeoutMarks(
 /** The positions of the packets on a hop, from the oldest packet to the newest. */
 export const PACKET_POSITIONS = [0.76, 0.5, 0.24]
 
-export interface HopNumber {
-  readonly box: PixelRect
-  readonly number: number
-}
+/** In sizes of a number. The inside of an arc comes first, which leaves the space above the arc to the caption. */
+const HOP_NUMBER_OFFSETS = [
+  [0, 1],
+  [0, 1.4],
+  [-1, 0],
+  [0, -1],
+  [1, 0],
+  [-2.4, 0],
+  [0, -2.4],
+] as const
 
 /** Numbers the hops of a single write pipeline. A number sits on its hop, or beside it while a message draws its line over the hop. */
 export function placeHopNumbers(
   { client, namenode, cards, hasBoldLines }: HdfsLayout,
   hops: readonly HopShape[],
   messages: readonly PixelRect[],
-): HopNumber[] {
+) {
   const transfer = hops[0]?.transfer
   if (transfer?.kind !== 'write' || hops.length < 2 || hops.some((hop) => hop.transfer !== transfer)) return []
   const side = hasBoldLines ? 24 : 19
-  const obstacles = [client, namenode, ...cards, ...messages]
+  const placer = new LabelPlacer([client, namenode, ...cards, ...messages])
+  const lines = hops.map(pointsOfHop)
   const numbers = hops.flatMap(({ route, status }, i) => {
-    // The inside of an arc comes first, which leaves the space above the arc to the caption.
-    const offsets = [
-      [0, 1],
-      [0, 1.4],
-      [-1, 0],
-      [0, -1],
-      [1, 0],
-      [-2.4, 0],
-      [0, -2.4],
-    ]
-    const points = [0.5, 0.3, 0.7, 0.15, 0.85].map((t) => pointOnCurve(route, t))
-    const otherLines = hops.flatMap((hop, k) => (k === i ? [] : pointsOfHop(hop)))
-    const onLine = (status === 'moving' ? [] : points)
-      .map((point) => rectCenteredAt(point, side))
-      .find((free) => isRectClearOfObstacles(free, [...obstacles, ...otherLines]))
+    const onLine = [0.5, 0.3, 0.7, 0.15, 0.85].map((t) => rectCenteredAt(pointOnCurve(route, t), side))
+    const beside = onLine.flatMap((box) =>
+      HOP_NUMBER_OFFSETS.map(([dx, dy]) => ({ ...box, x: box.x + dx * side, y: box.y + dy * side })),
+    )
     const box =
-      onLine ??
-      points
-        .flatMap(({ x, y }) =>
-          offsets.map(([dx = 0, dy = 0]) => rectCenteredAt({ x: x + dx * side, y: y + dy * side }, side)),
-        )
-        .find((free) => free.x > 0 && isRectClearOfObstacles(free, [...obstacles, ...hops.flatMap(pointsOfHop)]))
-    if (!box) return []
-    obstacles.push(box)
-    return { box, number: i + 1 }
+      placer.place(status === 'moving' ? [] : onLine, (box) =>
+        isRectClearOfObstacles(box, lines.toSpliced(i, 1).flat()),
+      ) ?? placer.place(beside, (box) => box.x > 0 && isRectClearOfObstacles(box, lines.flat()))
+    return box ? { box, number: i + 1 } : []
   })
   // A gap in the numbers would suggest a missing hop.
   return numbers.length === hops.length ? numbers : []
@@ -116,8 +101,8 @@ export function placeLineCaptions(
   messages: readonly PixelRect[],
   messagePaths: readonly MessageTravelPath[],
   hops: readonly HopShape[],
-): LineCaption[] {
-  const widthOfLine = ({ look }: NamedLines) => (look === 'control' ? 6 : 14)
+) {
+  const widthOfLine = ({ tone }: NamedLines) => (tone === 'plain' ? 6 : 14)
   const onLines = kinds.flatMap((kind) =>
     kind.routes.flatMap((route) =>
       ticks(0, 1, 50).map((t) => rectCenteredAt(pointOnCurve(route, t), widthOfLine(kind))),
@@ -126,7 +111,7 @@ export function placeLineCaptions(
   const onPaths = messagePaths.flatMap((path) =>
     ticks(0, 1, 50).map((t) => rectCenteredAt(pointOnTravelPath(path, t), 6)),
   )
-  const obstacles = [client, namenode, ...racks, ...messages, ...onLines, ...onPaths]
+  const placer = new LabelPlacer([client, namenode, ...racks, ...messages, ...onLines, ...onPaths])
   // A caption stays clear of every place where the block will rest, so that it need not move aside later.
   const restingPlaces = hops.map(({ route }) => {
     const { x, y } = pointOnCurve(route, 0.5)
@@ -149,15 +134,10 @@ export function placeLineCaptions(
         DEFAULT_LABEL_POSITIONS_ON_PATH.map((t) => {
           const { x, y } = pointOnCurve(route, t)
           return rectCenteredAt({ x: x + dx, y: y + dy }, width, 18)
-        }),
+        }).filter(({ x }) => x > 0 && x + width < size.width),
       ),
     )
-    const isFree = (place: PixelRect) =>
-      place.x > 0 && place.x + width < size.width && isRectClearOfObstacles(place, obstacles)
-    const box =
-      places.find((place) => isFree(place) && isRectClearOfObstacles(place, restingPlaces)) ?? places.find(isFree)
-    if (!box) return []
-    obstacles.push(box)
-    return { ...kind, box }
+    const box = placer.place(places, (place) => isRectClearOfObstacles(place, restingPlaces)) ?? placer.place(places)
+    return box ? { text: kind.text, tone: kind.tone, box } : []
   })
 }

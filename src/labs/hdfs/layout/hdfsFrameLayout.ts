@@ -5,87 +5,39 @@ import { findById, findByName } from '../../../engine/text/collections.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { type BezierCurve, pointOnCurve, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
-import {
-  convertMessagesToScreenPixels,
-  getMessageRectBetweenSteps,
-  type MessageDrawingModel,
-} from '../../../scene/graphics/messagePlacement.ts'
-import type { MessageTravelPath } from '../../../scene/graphics/travelPath.ts'
+import { getMessageRectBetweenSteps } from '../../../scene/graphics/messagePlacement.ts'
 import { findInRecentSteps } from '../../mapreduce/recordingScans.ts'
 import { type BlockTransfer, findBlockTransfers, findDrawnEndsOfMessage } from '../model/blockTransfers.ts'
 import { explainDatanodeRoles, findPermanentlyFailedNodes } from '../model/datanodeNotes.ts'
 import type { DatanodeViewModel, HdfsViewModel } from '../model/hdfsViewModel.ts'
 import { type ReservedBlockPositions, reserveBlockPositions } from '../model/reservedSlots.ts'
 import { layOutHdfsMessages } from './capsules.ts'
-import { type ClientCardLayout, layOutClientCard } from './clientFiles.ts'
-import {
-  type HopNumber,
-  type LineCaption,
-  PACKET_POSITIONS,
-  placeHopNumbers,
-  placeLineCaptions,
-  placeTimeoutMarks,
-  type TimeoutMark,
-} from './corridorMarks.ts'
-import { type DatanodeShape, layOutDatanodes } from './diskBlocks.ts'
+import { layOutClientCard } from './clientFiles.ts'
+import { PACKET_POSITIONS, placeHopNumbers, placeLineCaptions, placeTimeoutMarks } from './corridorMarks.ts'
+import { layOutDatanodes } from './diskBlocks.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
 import { type HopShape, layOutTransferHops, routeAcrossGap, routeThroughCorridor } from './messageRoutes.ts'
-import { layOutMetadataTable, type MetadataTableLayout } from './metadataTable.ts'
-import { linkRackSwitches, placeRackParts, type RackPart } from './rackParts.ts'
+import { layOutMetadataTable } from './metadataTable.ts'
+import { linkRackSwitches, placeRackParts } from './rackParts.ts'
 
-type HdfsViewToggles = Readonly<
-  Record<
-    | 'files'
-    | 'racks'
-    | 'uplinks'
-    | 'outage'
-    | 'diskFailure'
-    | 'durability'
-    | 'packets'
-    | 'metadata'
-    | 'pipeline'
-    | 'readPath'
-    | 'reasons'
-    | 'disks'
-    | 'heartbeats'
-    | 'daemons',
-    boolean
-  >
->
+export type HdfsFigureToggle =
+  | 'files'
+  | 'racks'
+  | 'uplinks'
+  | 'outage'
+  | 'diskFailure'
+  | 'durability'
+  | 'packets'
+  | 'metadata'
+  | 'pipeline'
+  | 'readPath'
+  | 'reasons'
+  | 'disks'
+  | 'heartbeats'
+  | 'daemons'
 
-/** A thin line from a datanode to the namenode. It is broken if the datanode has failed. */
-type NamenodeLink = DatanodeViewModel & { readonly route: BezierCurve; readonly isBroken: boolean }
-
-/** Everything that the HDFS figure draws at one step of the run. Only the messages are in screen pixels. */
-export interface HdfsFigureAtStep {
-  readonly viewModel: HdfsViewModel
-  readonly layout: HdfsLayout
-  readonly toggles: HdfsViewToggles
-  /** The block that the user selected, or else the blocks of the current event. */
-  readonly shadedBlocks: ReadonlySet<BlockId>
-  /** The worker on which the user of the latest request runs, if the client's card stands for that user. */
-  readonly clientHost: Address | undefined
-  /** Whether the namenode refuses a write or an append in this step. */
-  readonly isWriteRefused: boolean
-  readonly appendedBlocks: ReadonlySet<BlockId>
-  readonly client: ClientCardLayout
-  readonly table: MetadataTableLayout
-  readonly datanodes: readonly DatanodeShape[]
-  readonly roles: ReadonlyMap<Address, string>
-  /** The nodes whose crash is drawn as a disk failure. */
-  readonly failedDisks: ReadonlySet<Address>
-  readonly hops: readonly HopShape[]
-  readonly hopNumbers: readonly HopNumber[]
-  /** The hops on which an acknowledgment or a read request is traveling against the direction of the data. */
-  readonly answeredHops: readonly HopShape[]
-  readonly rackParts: readonly RackPart[]
-  /** The slow links between racks. During a transfer, these are only the hops that change racks. */
-  readonly uplinks: readonly BezierCurve[]
-  readonly links: readonly NamenodeLink[]
-  readonly timeoutMarks: readonly TimeoutMark[]
-  readonly captions: readonly LineCaption[]
-  readonly messages: readonly MessageDrawingModel<MessageTravelPath>[]
-}
+/** Everything that the HDFS figure draws at one step of the run. */
+export type HdfsFigureAtStep = ReturnType<typeof layOutHdfsFigureAtStep>
 
 /** More lines between the namenode and the datanodes than this would hide each other. */
 const MAX_LINKS = 24
@@ -113,14 +65,15 @@ export function layOutHdfsFigureAtStep(
   frame: Frame<MapReduceState>,
   viewModel: HdfsViewModel,
   layout: HdfsLayout,
-  toggles: HdfsViewToggles,
+  toggles: Readonly<Record<HdfsFigureToggle, boolean>>,
   selectedBlock: BlockId | undefined,
   reserved: ReservedBlockPositions = reserveBlockPositions([viewModel]),
-): HdfsFigureAtStep {
+) {
   const { lastRequest, blocks, up, datanodes, reporters } = viewModel
   const shadedBlocks = new Set(selectedBlock === undefined ? viewModel.currentBlocks : [selectedBlock])
   const [block] = shadedBlocks
   const user = lastRequest?.user
+  // If the latest request comes from a worker, the client's card stands for that user.
   const clientHost = user !== MAPREDUCE_CLIENT && up.has(MAPREDUCE_CLIENT) ? user : undefined
   const transfers = findBlockTransfers(frame, block, clientHost)
   const rackIndexOf = (node: Address) => viewModel.racks.findIndex((rack) => findByName(rack.datanodes, node))
@@ -165,6 +118,7 @@ export function layOutHdfsFigureAtStep(
   const timeoutMarks = silent ? placeTimeoutMarks(silent, viewModel, messageBoxes) : []
   const hasRackParts = layout.racks.length > 1 ? toggles.uplinks && hops.length === 0 : toggles.outage
   const rackParts = toggles.racks && hasRackParts ? placeRackParts(layout) : []
+  // During a transfer, the slow links are only the hops that change racks.
   const uplinks = toggles.uplinks ? [...listHopsBetweenRacks(viewModel, hops), ...linkRackSwitches(rackParts)] : []
   const inFlightEnds = frame.inFlight.map((record) => findDrawnEndsOfMessage(record, clientHost))
   const isAcknowledging = hops[0]?.ack !== undefined
@@ -179,30 +133,30 @@ export function layOutHdfsFigureAtStep(
     [
       {
         text: 'metadata only',
-        look: 'control',
+        tone: 'plain',
         routes: hasWorkingNamenode && layout.hasClient ? [routeAcrossGap(layout)] : [],
       },
-      { text: hops.length === 0 ? 'slow link between racks' : 'slow link', look: 'uplink', routes: uplinks },
+      { text: hops.length === 0 ? 'slow link between racks' : 'slow link', tone: 'changed', routes: uplinks },
       {
         text: toggles.packets ? `packets of ${block}` : transferName,
-        look: isAcknowledging ? 'ack' : 'data',
+        tone: isAcknowledging ? 'message' : 'key',
         routes: hops.flatMap(({ route, status }) => (status === 'failed' || uplinks.includes(route) ? [] : route)),
       },
       {
         text: 'same machine',
-        look: 'control',
+        tone: 'plain',
         routes: hops.flatMap(({ from, to, route }) =>
           toggles.uplinks && from === MAPREDUCE_CLIENT && to === clientHost ? route : [],
         ),
       },
       {
         text: `${silent?.missedHeartbeats} of ${viewModel.heartbeatLimit} heartbeats missed`,
-        look: 'failure',
+        tone: 'failed',
         routes: silent && timeoutMarks.length === 0 ? [silent.route] : [],
       },
       {
         text: linkName,
-        look: 'control',
+        tone: 'plain',
         routes: timeoutMarks.length > 0 ? [] : links.flatMap((link) => (link === silent ? [] : link.route)),
       },
     ],
@@ -227,19 +181,20 @@ export function layOutHdfsFigureAtStep(
     isWriteRefused: facts.some(({ kind }) => kind === 'writeRefused' || kind === 'appendToLeasedFile'),
     appendedBlocks: reserved.appendedBlocks,
     client: layOutClientCard(layout, viewModel, reserved, currentFile || undefined),
-    failedDisks: toggles.diskFailure ? findPermanentlyFailedNodes(frame) : new Set(),
+    failedDisks: toggles.diskFailure ? findPermanentlyFailedNodes(frame) : new Set<Address>(),
     table: layOutMetadataTable(layout, viewModel, reserved, block, toggles.durability),
     datanodes: layOutDatanodes(layout, viewModel, toggles, reserved),
-    roles: toggles.reasons ? explainDatanodeRoles(frame, viewModel, block, transfers[0]) : new Map(),
+    roles: toggles.reasons ? explainDatanodeRoles(frame, viewModel, block, transfers[0]) : new Map<Address, string>(),
     hops,
     hopNumbers,
+    // On these hops, an acknowledgment or a read request travels against the direction of the data.
     answeredHops: hops.filter((hop) => inFlightEnds.some(([from, to]) => from === hop.to && to === hop.from)),
     rackParts,
     uplinks,
     links,
     timeoutMarks,
     captions,
-    messages: convertMessagesToScreenPixels(messages, layout.zoom),
+    messages,
   }
 }
 

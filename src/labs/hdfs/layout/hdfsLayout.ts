@@ -1,8 +1,7 @@
 import { sum } from 'd3-array'
 import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
+import { type FigureSpace, isNarrowBox, type Size, toFigurePoint } from '../../../scene/graphics/figureSpace.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
-import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { STAGE_PHONE_BREAKPOINT_px, STAGE_WIDE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
 import type { RackViewModel } from '../model/hdfsViewModel.ts'
 
 /** The position of a datanode's card in its rack. */
@@ -13,12 +12,11 @@ export interface DatanodeCardPosition extends PixelRect {
 }
 
 /**
- * The positions on the HDFS stage, before zoom: the client beside the namenode, the racks below, and a corridor for
+ * The positions in the HDFS figure: the client beside the namenode, the racks below, and a corridor for
  * messages between them.
  */
 export interface HdfsLayout {
-  readonly size: ElementSize
-  readonly zoom: number
+  readonly size: Size
   readonly client: PixelRect
   readonly namenode: PixelRect
   /** If false, the namenode and its messages are not drawn, and the client spans all racks. */
@@ -36,24 +34,20 @@ export interface HdfsLayout {
   readonly cards: readonly DatanodeCardPosition[]
 }
 
-/** On a stage that is larger than this, the whole figure grows in proportion. */
-const NOMINAL_SIZE = { width: 1366, height: 552 } as const
+/** In a narrower figure, the messages between the client and the namenode have no gap of their own. */
+const MIN_WIDTH_FOR_GAP = 860
 const MAX_SINGLE_CARD_WIDTH = 600
 const SOLE_CLIENT_HEIGHT = 152
 export const TABLE_FOOTER_HEIGHT = 20
 export const NOTE_LINE_HEIGHT = 15
 
 export function layOutHdfsFigure(
-  stage: ElementSize,
-  textScale: number,
+  size: FigureSpace,
   racks: readonly RackViewModel[],
   { hasNamenode = true, hasClient = true, hasTableFooter = false } = {},
 ): HdfsLayout {
-  const zoom = clamp(stage.height / NOMINAL_SIZE.height, textScale, stage.width / NOMINAL_SIZE.width)
-  const size = { width: stage.width / zoom, height: stage.height / zoom }
-  const isNarrow = size.width < STAGE_PHONE_BREAKPOINT_px
-  const isWide = size.width >= STAGE_WIDE_BREAKPOINT_px
-  const x = isNarrow ? 8 : 32 / zoom
+  const isNarrow = isNarrowBox(size)
+  const x = isNarrow ? 8 : toFigurePoint(size, { x: 32, y: 0 }).x
   const [y, bottomMargin] = size.height > 500 ? [20, 14] : [10, 12]
   const [width, height] = [size.width - 2 * x, Math.max(190, size.height - y - bottomMargin)]
   const tableHeight =
@@ -61,8 +55,7 @@ export function layOutHdfsFigure(
   // Without the namenode's table, the datanodes get the height that the client's file does not need.
   const head = { y, height: hasNamenode ? tableHeight : Math.min(tableHeight, SOLE_CLIENT_HEIGHT) }
   const corridor = clamp(0.23 * (size.height - 22), 40, 108)
-  // On a wide stage, the messages between the client and the namenode have their own gap.
-  const gap = isWide ? clamp(0.24 * width, 244, 310) : 8
+  const gap = size.width >= MIN_WIDTH_FOR_GAP ? clamp(0.24 * width, 244, 310) : 8
   const client = { ...head, x, width: (isNarrow ? 0.38 : 0.43) * (width - gap) }
   const aloneWidth = Math.min(width, MAX_SINGLE_CARD_WIDTH)
   const alone = { ...head, x: (size.width - aloneWidth) / 2, width: aloneWidth }
@@ -70,7 +63,6 @@ export function layOutHdfsFigure(
   const top = head.y + head.height + corridor
   return {
     size,
-    zoom,
     client: hasBoth ? client : { ...head, x, width },
     hasNamenode,
     hasClient,

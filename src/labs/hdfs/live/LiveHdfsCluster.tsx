@@ -8,12 +8,14 @@ import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { columnOfRect } from '../../../scene/graphics/evenDivision.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { paintLine, paintText, TONES } from '../../../scene/graphics/tones.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { type ElementSize, useMeasuredSize } from '../../../ui/hooks/useElementSize.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { LiveNodeButton, LiveNodeGroupContext } from '../../live/LiveNodes.tsx'
-import { CenteredText } from '../../mapreduce/components/shapes.tsx'
-import figure from '../components/figure.module.css'
 import { HdfsBlockIcon } from '../components/HdfsBlockIcon.tsx'
+import { HeartbeatTimeoutMark } from '../components/HdfsCorridor.tsx'
+import { paintLink } from '../components/paint.ts'
 import {
   formatOverviewTitle,
   layOutRackRow,
@@ -77,15 +79,16 @@ function Cluster({ snapshot, result, children, size }: Props & { size: ElementSi
   const captions = listLiveFileCaptions(snapshot.figure)
   return (
     <>
-      <svg className={figure.figure} {...size} fontSize={13} role="img" aria-label="The blocks and their replicas">
+      <svg {...size} role="img" aria-label="The blocks and their replicas">
         {nodes && (
           <>
-            <text className={figure.strong} x={file.x} y={14} fontSize={14}>
-              log.txt
-            </text>
-            <text className={figure.subtitle} x={file.x + 54} y={14}>
-              {firstTextThatFits(captions, file.width - 54, 13) ?? captions.at(-1)}
-            </text>
+            <FigureText x={file.x} y={9} {...paintText('strong')} text="log.txt" />
+            <FigureText
+              x={file.x + 54}
+              y={9.5}
+              size={13}
+              text={firstTextThatFits(captions, file.width - 54, 13) ?? captions.slice(-1)}
+            />
             {blocks.map((block, i) => {
               const { id, isLost, isRewritten } = block
               const live = countLive(block)
@@ -104,26 +107,29 @@ function Cluster({ snapshot, result, children, size }: Props & { size: ElementSi
           </>
         )}
         <RackOverview racks={racks} hasNames={!nodes} hasTitles={!nodes} />
-        <g className={figure.corridor}>
-          {cards.map(({ name, box }) => (
-            <g key={name} data-broken={isNamenodeDown || !running.includes(name)}>
-              <path className={figure.link} d={`M${xOf(name)} ${corridor.y}V${box.y}`} />
-            </g>
-          ))}
-        </g>
+        {cards.map(({ name, box }) => (
+          <path
+            key={name}
+            {...paintLink(isNamenodeDown || !running.includes(name))}
+            d={`M${xOf(name)} ${corridor.y}V${box.y}`}
+          />
+        ))}
         {hasNotes &&
-          cards.map(({ name, status, returnsIn_s, box }) => (
-            <text key={name} className={figure.subtitle} textAnchor="middle">
-              {(returnsIn_s > 0
-                ? [status === 'failed' ? replacement : 'back', `in ${Math.ceil(returnsIn_s)} s`]
-                : [status === 'new' ? 'new disk' : '']
-              ).map((line, i) => (
-                <tspan key={line} x={xOf(name)} y={box.y + box.height + 16 + 14 * i}>
-                  {line}
-                </tspan>
-              ))}
-            </text>
-          ))}
+          cards.map(({ name, status, returnsIn_s, box }) =>
+            (returnsIn_s > 0
+              ? [status === 'failed' ? replacement : 'back', `in ${Math.ceil(returnsIn_s)} s`]
+              : [status === 'new' ? 'new disk' : '']
+            ).map((line, i) => (
+              <FigureText
+                key={`${name} ${i}`}
+                x={xOf(name)}
+                y={box.y + box.height + 11.5 + 14 * i}
+                anchor="middle"
+                size={13}
+                text={line}
+              />
+            )),
+          )}
         {blocks.map((block, row) => (
           <CopyArrow key={block.id} {...{ block, cards }} rowOf={(card) => slotOnDisk(card, blocks.length, row)} />
         ))}
@@ -135,10 +141,14 @@ function Cluster({ snapshot, result, children, size }: Props & { size: ElementSi
           return (
             silent_s > 0 &&
             !isNamenodeDown && (
-              <g key={name} className={figure.timeoutMark} data-missed={isMarkedDead}>
-                <rect {...mark} rx={11} />
-                <CenteredText box={mark}>{firstTextThatFits(texts, width - 6, 13)}</CenteredText>
-              </g>
+              <HeartbeatTimeoutMark
+                key={name}
+                box={mark}
+                isMissed={isMarkedDead}
+                width={width - 6}
+                size={13}
+                text={texts}
+              />
             )
           )
         })}
@@ -205,11 +215,18 @@ function CopyArrow({ block: { copies, holders, lostOn }, cards, rowOf }: CopyArr
   const target = rows.at(from < to ? -1 : 0)
   if (!target) return null
   const { y } = rectCenter(target)
+  const tone = copy.isWasted ? 'failed' : 'strong'
   const [tip, length] = from < to ? [target.x, -10] : [target.x + target.width, 10]
   return (
-    <g className={styles.copy} data-wasted={copy.isWasted}>
-      <path d={pairs(rows, (left, right) => `M${left.x + left.width} ${y}H${right.x}`).join('')} />
-      <polygon points={`${tip + length},${y - 7} ${tip + length},${y + 7} ${tip - length / 5},${y}`} />
+    <g>
+      <path
+        {...paintLine(tone, 3)}
+        d={pairs(rows, (left, right) => `M${left.x + left.width} ${y}H${right.x}`).join('')}
+      />
+      <polygon
+        fill={TONES[tone].line}
+        points={`${tip + length},${y - 7} ${tip + length},${y + 7} ${tip - length / 5},${y}`}
+      />
     </g>
   )
 }

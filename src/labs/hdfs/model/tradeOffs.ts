@@ -4,6 +4,7 @@ import { findByName } from '../../../engine/text/collections.ts'
 import { sumOfField } from '../../../protocols/collections.ts'
 import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import type { SceneInput } from '../../../scene/sceneInput.ts'
 import type { FileStrip } from './fileStrips.ts'
 import type { HdfsStorageViewModel } from './hdfsViewModel.ts'
 
@@ -18,6 +19,24 @@ export function summarizeFirstBlockPlacement(
   const pipeline = blocks.length > 0 ? (allocation?.pipeline ?? []) : []
   const racks = pipeline.flatMap((name) => findByName(datanodes, name)?.rack ?? [])
   return { pipeline, racks, crossings: pairs(racks).filter(([from, to]) => from !== to).length }
+}
+
+type RunAtStep = Pick<SceneInput<MapReduceState>, 'frame' | 'recording'>
+
+/** Returns the hops of the first block's pipeline up to the current step. */
+export const listPipelineArrivals = ({ frame, recording }: RunAtStep) =>
+  recording.steps.slice(0, frame.cursor).flatMap(({ kind, input, node, time_us, causedBy }) => {
+    const message = input as HdfsMessage
+    if (kind !== 'message' || message.kind !== 'write' || message.block !== 'blk_1') return []
+    const sent_us = recording.step(causedBy ?? 0)?.time_us ?? 0
+    return { node, route: message.route, time_us, sent_us }
+  })
+
+/** The comparison is fair only after a pipeline that has met no failure, because only the pipeline would pay for it. */
+export function hasCompletePipeline(run: RunAtStep): boolean {
+  const arrivals = listPipelineArrivals(run)
+  const [first] = arrivals
+  return first?.route.slice(1).join() === arrivals.map(({ node }) => node).join()
 }
 
 /** The usual rule of thumb for one block in the namenode's memory. */

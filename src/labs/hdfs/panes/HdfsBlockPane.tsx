@@ -4,6 +4,7 @@ import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { blockLeaseHolder } from '../../../protocols/hdfs/namenode/blockMetadata.ts'
 import type { NamenodeState } from '../../../protocols/hdfs/state.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { useLectureTask } from '../../../store/presentedStop.ts'
 import { useChosenNode } from '../../../store/view.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import shared from '../../../ui/panes/NodeInspector.module.css'
@@ -30,6 +31,7 @@ import { ReplicaPlacementExplanation } from './ReplicaPlacementExplanation.tsx'
 export function HdfsBlockPane() {
   const opened = useMapReduceRun()
   const chosen = useChosenNode()
+  const task = useLectureTask()
   if (opened === undefined) return null
   const world = opened.frame
   const { config } = opened.scenario
@@ -46,7 +48,7 @@ export function HdfsBlockPane() {
       <NodeInspector
         address={chosen}
         statusText={describeHdfsNode(String(chosen), world, viewModel)}
-        actions={buildHdfsNodeOrBlockMenu(String(chosen), world, viewModel)}
+        actions={buildHdfsNodeOrBlockMenu(String(chosen), world, viewModel, task)}
       />
     )
   }

@@ -2,9 +2,13 @@ import type { ReactNode } from 'react'
 import { LIVE_DATANODES, rackOfLiveDatanode } from '../../../page-models/hdfs/live/liveCluster.ts'
 import type { NamenodeTableRow, simulateStandby } from '../../../page-models/hdfs/standby.ts'
 import { columnOfRect, rowOfRect } from '../../../scene/graphics/evenDivision.ts'
+import { createFigureSpace, toSvgTransform } from '../../../scene/graphics/figureSpace.ts'
 import { type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import type { Tone } from '../../../scene/graphics/tones.ts'
+import { paintLine, paintText } from '../../../scene/graphics/tones.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { CenteredText } from '../../mapreduce/components/shapes.tsx'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
+import { BoxText } from '../../../ui/marks/LabeledBox.tsx'
 import figure from '../components/figure.module.css'
 import { HdfsCardFrame } from '../components/HdfsCardFrame.tsx'
 import { LocationChip } from '../components/NamenodeBox.tsx'
@@ -31,8 +35,8 @@ const bottomOf = ({ y, height }: PixelRect) => y + height
 export function StandbyFigure({ model, result, size, switches, showsEditLog = true }: StandbyFigureProps) {
   const { edits, newBlock, active, standby, read, hasFailed, hasLog, hasReports } = model
   const isNarrow = size.width < MIN_WIDTH_FOR_ONE_ROW
-  const zoom = Math.max(1, Math.min(size.width / 1000, size.height / 520))
-  const [width, height] = [size.width / zoom, Math.min(size.height / zoom, 560)]
+  const space = createFigureSpace(size, Math.max(1, Math.min(size.width / 1000, size.height / 520)))
+  const [width, height] = [space.width, Math.min(space.height, 560)]
   const [fontSize, inset, titleHeight] = width < 860 ? [13, 5, 22] : [15, 10, 34]
   const layout = { inset, titleHeight }
   const band = (top: number, bottom: number, share = 0.995) => ({
@@ -81,10 +85,14 @@ export function StandbyFigure({ model, result, size, switches, showsEditLog = tr
   const drawNamenode = (card: PixelRect, title: string, rows: readonly NamenodeTableRow[], note: string) => {
     const isLost = hasFailed && card === left
     const heading = { ...bodyOf(card, titleHeight), height: 20 }
-    const drawCell = (row: PixelRect, share: number, look: string, text: string) => (
-      <CenteredText box={row} x={row.x + share * heading.width + inset / 2} className={figure[look]}>
-        {text}
-      </CenteredText>
+    const drawCell = (row: PixelRect, share: number, tone: Tone, text: string) => (
+      <FigureText
+        x={row.x + share * heading.width + inset / 2}
+        y={rectCenter(row).y}
+        size={row === heading ? 13 : fontSize}
+        {...paintText(tone)}
+        text={text}
+      />
     )
     return (
       <g className={`${figure.card} ${isLost ? figure.down : figure.active}`} data-static>
@@ -95,16 +103,12 @@ export function StandbyFigure({ model, result, size, switches, showsEditLog = tr
           subtitles={hasFailed ? [note] : []}
         />
         {isLost ? (
-          <CenteredText box={card} className={figure.failure} textAnchor="middle">
-            Its table is lost.
-          </CenteredText>
+          <BoxText box={card} size={fontSize} {...paintText('failed')} text="Its table is lost." />
         ) : (
           <>
-            <g fontSize={13}>
-              {drawCell(heading, 0, 'faint', 'File')}
-              {drawCell(heading, 0.265, 'faint', 'Block')}
-              {drawCell(heading, 0.51, 'faint', 'Datanodes')}
-            </g>
+            {drawCell(heading, 0, 'muted', 'File')}
+            {drawCell(heading, 0.265, 'muted', 'Block')}
+            {drawCell(heading, 0.51, 'muted', 'Datanodes')}
             {edits.map((_, i) => {
               const { id, file, locations = [] } = rows[i] ?? {}
               const [names, places] = [halfOf(rowOf(card, i), 0), halfOf(rowOf(card, i), 1)]
@@ -117,12 +121,12 @@ export function StandbyFigure({ model, result, size, switches, showsEditLog = tr
                     data-new={Boolean(id) && id === newBlock && card === newestTable}
                   >
                     <rect className={styles.cell} {...names} rx={5} />
-                    {id && drawCell(names, 0, file ? 'subtitle' : 'failure', file ?? '?')}
-                    {id && drawCell(names, 0.265, 'blockId', id)}
+                    {id && drawCell(names, 0, file ? 'plain' : 'failed', file ?? '?')}
+                    {id && drawCell(names, 0.265, 'key', id)}
                   </g>
                   <g className={styles.reports} data-feed={locations.length > 0}>
                     <rect className={styles.cell} {...places} rx={5} />
-                    {id && locations.length === 0 && drawCell(names, 0.51, 'failure', 'unknown')}
+                    {id && locations.length === 0 && drawCell(names, 0.51, 'failed', 'unknown')}
                     {locations.map((datanode, k) => {
                       const box = columnOfRect(padRect(places, 2 - 0.6 * inset), locations.length, inset / 3, k)
                       return <LocationChip key={datanode} {...{ datanode, box, fontSize }} status="live" />
@@ -138,36 +142,29 @@ export function StandbyFigure({ model, result, size, switches, showsEditLog = tr
   }
 
   return (
-    <svg
-      className={figure.figure}
-      {...size}
-      role="group"
-      aria-label={`Two namenodes. The client ${result}.`}
-      data-key-object
-    >
+    <svg {...size} role="group" aria-label={`Two namenodes. The client ${result}.`} data-key-object>
       <marker id="head-edit" orient="auto" overflow="visible">
         <path d="M1 0l-5 -2.5v5z" fill="var(--key)" />
       </marker>
-      <g transform={`scale(${zoom})`} fontSize={fontSize}>
+      <g transform={toSvgTransform(space)} fontSize={fontSize}>
         {!isNarrow && (
           <>
             {drawLine(`M${width / 2} ${clientY}H${rectCenter(hasFailed ? right : left).x}V${middle.y - 3}`, true)}
             <rect className={figure.frame} {...client} rx={12} />
           </>
         )}
-        <CenteredText box={client} className={read === 'succeeds' ? figure.strong : figure.failure} textAnchor="middle">
-          The client {result}
-        </CenteredText>
+        <BoxText
+          box={client}
+          width={Infinity}
+          size={fontSize}
+          {...paintText(read === 'succeeds' ? 'strong' : 'failed')}
+          text={`The client ${result}`}
+        />
         <RackOverview racks={racks} hasNames={!isNarrow} />
         <g className={styles.reports}>
           {drawLine(`M${standbyX} ${busY}V${bottomOf(middle) + 3}`, hasReports)}
           {drawLine(`M${activeX} ${busY}V${bottomOf(middle) + 3}`, !hasFailed)}
-          <path
-            d={ports.map(({ x, y }) => `M${x} ${y}V${busY}H${standbyX}`).join('')}
-            fill="none"
-            stroke="var(--hue)"
-            strokeWidth={1.5}
-          />
+          <path d={ports.map(({ x, y }) => `M${x} ${y}V${busY}H${standbyX}`).join('')} {...paintLine('message', 1.5)} />
           <foreignObject
             x={standbyX - (switches ? 146 : 180)}
             y={(bottomOf(middle) + busY) / 2 - 21}
@@ -194,22 +191,19 @@ export function StandbyFigure({ model, result, size, switches, showsEditLog = tr
               hasLog,
             )}
             <HdfsCardFrame box={log} layout={layout} title="Edit log" subtitles={[]} />
-            <text
-              className={figure.faint}
+            <FigureText
               x={log.x + (isNarrow ? 70 : inset)}
-              y={isNarrow ? log.y + 18 : bodyOf(log).y - 8}
-              fontSize={13}
-            >
-              on 3 machines
-            </text>
+              y={(isNarrow ? log.y + 26 : bodyOf(log).y) - 12.5}
+              size={13}
+              tone="muted"
+              text="on 3 machines"
+            />
             {active.map(({ id, file }, i) => {
               const box = isNarrow ? columnOfRect(bodyOf(log, titleHeight), edits.length, 3, i) : rowOf(log, i)
               return (
                 <g key={id} className={styles.log} data-new={id === newBlock} data-block-color={colorOfBlock(id)}>
                   <rect className={styles.cell} {...box} rx={5} />
-                  <CenteredText box={box} className={figure.blockId} textAnchor="middle">
-                    {file} + {id}
-                  </CenteredText>
+                  <BoxText box={box} width={Infinity} size={fontSize} {...paintText('key')} text={`${file} + ${id}`} />
                 </g>
               )
             })}

@@ -25,6 +25,7 @@ import type { HdfsMessage } from '../../../../src/protocols/hdfs/messages.ts'
 import type { NamenodeState } from '../../../../src/protocols/hdfs/state.ts'
 import { workerConfigsOf } from '../../../../src/protocols/mapreduce/config.ts'
 import { NAMENODE } from '../../../../src/protocols/mapreduce/state.ts'
+import { createFigureSpace } from '../../../../src/scene/graphics/figureSpace.ts'
 import { distance, type PixelRect, pointOnCurve, rectCenter } from '../../../../src/scene/graphics/geometry.ts'
 import { getMessageRectBetweenSteps } from '../../../../src/scene/graphics/messagePlacement.ts'
 import { pointOnTravelPath } from '../../../../src/scene/graphics/travelPath.ts'
@@ -61,7 +62,7 @@ function drawingAt(
   toggles = {},
 ): HdfsFigureAtStep {
   const picture = viewModelAt(recorded, cursor)
-  const layout = layOutHdfsFigure(size, 1, picture.racks)
+  const layout = layOutHdfsFigure(createFigureSpace(size, 1), picture.racks)
   return layOutHdfsFigureAtStep(
     recorded.recording.frame(cursor),
     picture,
@@ -74,7 +75,7 @@ function drawingAt(
 test('without the namenode, the figure has no lines or messages that lead to it', () => {
   const draw = (cursor: number, hasNamenode: boolean) => {
     const picture = viewModelAt(silent, cursor)
-    const layout = layOutHdfsFigure({ width: 1008, height: 564 }, 1, picture.racks, { hasNamenode })
+    const layout = layOutHdfsFigure(createFigureSpace({ width: 1008, height: 564 }, 1), picture.racks, { hasNamenode })
     return layOutHdfsFigureAtStep(silent.recording.frame(cursor), picture, layout, TOGGLES, undefined)
   }
   const written = milestoneStep(silent, 'fileWritten(log.txt)')
@@ -363,7 +364,7 @@ describe('the layout of HDFS', () => {
       const recorded = recordJob({ ...scenario, actions: [...scenario.actions, { do: 'crash', node, at_step: 17 }] })
       for (let cursor = 17; cursor <= Math.min(120, recorded.recording.length); cursor++) {
         const drawing = drawingAt(recorded, cursor)
-        const svg = renderToStaticMarkup(createElement(HdfsFigure, { drawing, selected: undefined }))
+        const svg = renderToStaticMarkup(createElement(HdfsFigure, { scene: drawing }))
         expect(svg).not.toMatch(/NaN|Infinity|="-\d/)
       }
     },
@@ -403,9 +404,9 @@ describe('the layout of HDFS', () => {
     const blocks = viewModelAt(silent, ordered).racks.flatMap(({ datanodes }) =>
       datanodes.flatMap((datanode) => datanode.blocks),
     )
-    expect(svg.match(/rx="6"/g)).toHaveLength(8)
-    expect(svg.match(/<path d="M[^"]*z"/g)).toHaveLength(blocks.length)
-    expect(svg).not.toMatch(/<text| style=/)
+    expect(svg.match(/data-standing=/g)).toHaveLength(8)
+    expect(svg.match(/data-block=/g)).toHaveLength(blocks.length)
+    expect(svg).not.toMatch(/<text|<title| style=/)
   })
 })
 
@@ -444,7 +445,9 @@ test('the count of missed heartbeats reaches its limit when the namenode marks a
 
 test('without the client, the namenode is centered, and its line to a silent datanode counts the timeout', () => {
   const viewModel = viewModelAt(silent, ordered - 1)
-  const layout = layOutHdfsFigure({ width: 1366, height: 564 }, 1, viewModel.racks, { hasClient: false })
+  const layout = layOutHdfsFigure(createFigureSpace({ width: 1366, height: 564 }, 1), viewModel.racks, {
+    hasClient: false,
+  })
   const frame = silent.recording.frame(ordered - 1)
   const { timeoutMarks } = layOutHdfsFigureAtStep(frame, viewModel, layout, TOGGLES, undefined)
   expect(layout.namenode.x + layout.namenode.width / 2).toBe(1366 / 2)
@@ -456,9 +459,9 @@ test('without the client, the namenode is centered, and its line to a silent dat
 
 test('packets replace the block on its pipeline, and the first packet is farthest along', () => {
   const drawing = drawingAt(silent, arrivalStep(silent, 'write'), undefined, { packets: true })
-  const svg = renderToStaticMarkup(createElement(HdfsFigure, { drawing, selected: undefined }))
+  const svg = renderToStaticMarkup(createElement(HdfsFigure, { scene: drawing }))
   expect(drawing.messages.filter(({ isData }) => isData)).toEqual([])
-  expect([...svg.matchAll(/packetNumber[^>]*>(\d)/g)].map(([, number]) => number).join('')).toBe('789456123')
+  expect([...svg.matchAll(/data-packet[^>]*>(\d)/g)].map(([, number]) => number).join('')).toBe('789456123')
 })
 
 test.each([374, 700, 1366])('at a width of %i px, the hops of a write have numbers that cover no card', (width) => {
@@ -514,9 +517,7 @@ test.each([700, 1008, 1302])(
   (width) => {
     const write = runOf('mapreduce-hdfs-write')
     const boxes = range(arrivalStep(write, 'allocated'), arrivalStep(write, 'stored')).flatMap((cursor) =>
-      drawingAt(write, cursor, { width, height: 520 }).captions.flatMap(({ look, box }) =>
-        look === 'data' ? box : [],
-      ),
+      drawingAt(write, cursor, { width, height: 520 }).captions.flatMap(({ tone, box }) => (tone === 'key' ? box : [])),
     )
     expect(boxes.length).toBeGreaterThan(2)
     for (const box of boxes) expect(box).toEqual(boxes[0])

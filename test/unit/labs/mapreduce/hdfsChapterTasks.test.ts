@@ -26,6 +26,7 @@ import {
 } from '../../../../src/labs/hdfs/model/tradeOffs.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { simulateStandby } from '../../../../src/page-models/hdfs/standby.ts'
+import { createFigureSpace } from '../../../../src/scene/graphics/figureSpace.ts'
 import { publicLecture } from '../../../support/lectures.ts'
 import { recordJob } from './support.ts'
 
@@ -210,7 +211,10 @@ test('a block that is still in transfer is drawn as wide as its stored replicas'
   const { recording, config } = recordJob(restartScenario)
   const widthsAt = (step: number) => {
     const view = buildHdfsViewModel(recording.frame(step), config)
-    const layout = layOutHdfsFigure({ width: 1366, height: 552 }, 1, view.racks, { hasNamenode: true, hasClient: true })
+    const layout = layOutHdfsFigure(createFigureSpace({ width: 1366, height: 552 }, 1), view.racks, {
+      hasNamenode: true,
+      hasClient: true,
+    })
     const slots = reserveBlockPositionsForRun(recording, config)
     return layOutDatanodes(layout, view, { disks: false, daemons: false }, slots).flatMap(({ blockShapes }) =>
       blockShapes.filter(({ id }) => id === 'blk_3').map(({ width }) => width),
@@ -334,7 +338,9 @@ test('the power supply of a single rack fails only when all its machines are dow
   const firstCrash = recording.steps.find(({ kind }) => kind === 'crash').index
   const labels = [firstCrash, recording.length].map((step) => {
     const viewModel = buildHdfsViewModel(recording.frame(step), config)
-    const layout = layOutHdfsFigure({ width: 970, height: 550 }, 1, viewModel.racks, { hasNamenode: false })
+    const layout = layOutHdfsFigure(createFigureSpace({ width: 970, height: 550 }, 1), viewModel.racks, {
+      hasNamenode: false,
+    })
     const drawing = { layout, viewModel, rackParts: placeRackParts(layout) }
     return /[^>]*Power supply/.exec(renderToStaticMarkup(createElement(RackParts, { drawing })))?.[0]
   })

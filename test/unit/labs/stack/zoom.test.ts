@@ -28,6 +28,7 @@ import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import type { CombinedSystemsLayer } from '../../../../src/protocols/stack/layers.ts'
 import { narrationForFrame } from '../../../../src/scene/caption.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
+import { createFigureSpace } from '../../../../src/scene/graphics/figureSpace.ts'
 import { BranchTree } from '../../../../src/store/session/branchTree.ts'
 import type { LoadedRun } from '../../../../src/store/session/openRun.ts'
 import { formatLink, parseLink } from '../../../../src/store/url/link.ts'
@@ -87,7 +88,13 @@ const DRAW: Readonly<
     ),
   hdfs({ frame, scenario }) {
     const picture = buildHdfsViewModel(frame, scenario.config as MapReduceConfig)
-    return layOutHdfsFigureAtStep(frame, picture, layOutHdfsFigure(SIZE, 1, picture.racks), ALL_ON, undefined)
+    return layOutHdfsFigureAtStep(
+      frame,
+      picture,
+      layOutHdfsFigure(createFigureSpace(SIZE, 1), picture.racks),
+      ALL_ON,
+      undefined,
+    )
   },
   chord({ frame }) {
     const config = { bits: 8, virtualNodes: 1, replicas: 1 }

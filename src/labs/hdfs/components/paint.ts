@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { paintLine, paintShape } from '../../../scene/graphics/tones.ts'
 import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
 import styles from './figure.module.css'
 
@@ -13,3 +14,9 @@ export function nodeCardAttributes({ up, active }: HdfsViewModel, node: Address,
     'data-standing': up.has(node) ? 'up' : 'down',
   }
 }
+
+/** A thin line for control messages or power. */
+export const paintLink = (isBroken = false) =>
+  isBroken ? { ...paintLine('failed', 1.5), strokeDasharray: '5 5' } : paintLine('faint', 1.5)
+
+export const PALE_BLOCK_PAINT = { ...paintShape('key'), strokeOpacity: 0.35 }
