@@ -14,7 +14,7 @@ import { isOutageUndetected, machineOutagesOf } from './model/outages.ts'
 import { StackLayersPane } from './panes/StackLayersPane.tsx'
 import { StackParameters } from './panes/StackParameters.tsx'
 import { StackStatePane } from './panes/StackStatePane.tsx'
-import { STACK_VIEW_TOGGLES } from './viewOptions.ts'
+import { STACK_VIEW_TOGGLES } from './scene.ts'
 
 /** The names of the timeline lanes. “MapReduce” is too long, so that lane is called “Job”. */
 const LANES = { ...STACK_LAYER_TITLES, mapreduce: 'Job' }

@@ -131,7 +131,9 @@ test('a message between two threads is drawn when it arrives', () => {
 
 test('the stack shows the word that the sentence quotes', { tags: ['slow'] }, () => {
   const { frame, config, claim } = openKeyStep('stack-replica-dies', 2)
-  expect(buildCombinedSystemsViewModel(frame, config, undefined, claim).request.word).toBe('rose')
+  expect(
+    buildCombinedSystemsViewModel(frame, config, undefined, findSubjectsOfHeadline('stack', claim)).request.word,
+  ).toBe('rose')
 })
 
 test.each([

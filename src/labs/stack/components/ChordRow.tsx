@@ -1,9 +1,12 @@
 import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 import { clamp, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { paintLine } from '../../../scene/graphics/tones.ts'
 import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
+import { SmallFigureText } from '../../../ui/marks/FigureText.tsx'
 import { machineCellRect } from '../layout/stackLayout.ts'
-import styles from './figure.module.css'
-import type { MachineCellProps, StackFigureProps } from './LayerCells.tsx'
+import type { StackScene } from '../scene.ts'
+import type { MachineCellProps } from './LayerCells.tsx'
+import { STACK_LOOKS } from './TaskOrBlockTile.tsx'
 
 /**
  * Returns the ellipse of a Chord node. It is at the bottom of its cell, so that the arrows between other nodes can pass
@@ -17,21 +20,31 @@ function ellipseIn(cell: PixelRect) {
 export function ChordNodeCell({ cell, machine: { name, isUp, ring, before }, picture: { request } }: MachineCellProps) {
   const ellipse = ellipseIn(cell)
   const isChanged = ring.predecessor !== before.ring.predecessor || ring.successor !== before.ring.successor
+  const is = !isUp ? 'lost' : isChanged ? 'new' : request?.replicas[0] === name ? 'held' : 'node'
+  const { shape, text } = STACK_LOOKS[is]
   return (
-    <g
-      className={styles.tile}
-      data-is={!isUp ? 'lost' : isChanged ? 'new' : request?.replicas[0] === name ? 'held' : 'node'}
-    >
-      <ellipse {...ellipse} />
-      <text x={ellipse.cx} y={ellipse.cy + 4.7}>
-        {ringIdOfMachineOrWord(name)}
-      </text>
+    <g data-is={is}>
+      <ellipse {...shape} {...ellipse} />
+      <SmallFigureText
+        {...text}
+        x={ellipse.cx}
+        y={ellipse.cy}
+        anchor="middle"
+        weight={600}
+        text={ringIdOfMachineOrWord(name)}
+      />
     </g>
   )
 }
 
+const POINTER_PAINTS = {
+  route: paintLine('muted', 1.5),
+  wrong: { ...paintLine('failed', 2), strokeDasharray: '2 3' },
+  new: paintLine('changed', 3),
+}
+
 /** Draws each live node's successor pointer. The last pointer passes above all other nodes to close the ring. */
-export function ChordSuccessorArrows({ picture: { machines }, plan }: StackFigureProps) {
+export function ChordSuccessorArrows({ picture: { machines }, plan }: StackScene) {
   const top = plan.rows.chord.y
   return machines.map(({ name, isUp, ring, before }, i) => {
     const k = machines.findIndex((machine) => ringIdOfMachineOrWord(machine.name) === ring.successor)
@@ -55,7 +68,8 @@ export function ChordSuccessorArrows({ picture: { machines }, plan }: StackFigur
     return (
       <path
         key={name}
-        className={styles.pointer}
+        {...POINTER_PAINTS[is]}
+        pointerEvents="none"
         data-is={is}
         data-pointer={`successor ${ringIdOfMachineOrWord(name)} ${ring.successor}`}
         markerEnd={`url(#head-${is})`}

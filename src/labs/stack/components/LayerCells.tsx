@@ -1,28 +1,19 @@
-import type { Address } from '../../../engine/kernel/role.ts'
 import { withoutItem } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { HADOOP_FRAMEWORK_NAME } from '../../../protocols/stack/addresses.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
-import type { CombinedSystemsLayout } from '../layout/stackLayout.ts'
-import { layOutCellTiles, type MaxTasksAndBlocksPerMachine } from '../layout/tiles.ts'
+import { paintLine, paintShape } from '../../../scene/graphics/tones.ts'
+import { SmallFigureText } from '../../../ui/marks/FigureText.tsx'
+import { layOutCellTiles } from '../layout/tiles.ts'
 import { attemptIdToTaskId } from '../model/machineContents.ts'
-import type { CombinedSystemsViewModel, StackMachineViewModel } from '../model/stackViewModel.ts'
+import type { StackMachineViewModel } from '../model/stackViewModel.ts'
 import { roundedSumBy } from '../model/statusText.ts'
-import styles from './figure.module.css'
+import type { StackScene } from '../scene.ts'
 import { type StackTileProps, TaskOrBlockTile, type TaskOrBlockTileStyle } from './TaskOrBlockTile.tsx'
 
-/** The props that all parts of the stack figure share. */
-export interface StackFigureProps {
-  readonly picture: CombinedSystemsViewModel
-  readonly plan: CombinedSystemsLayout
-  readonly extent: MaxTasksAndBlocksPerMachine
-  /** The node that the user has selected. */
-  readonly chosen?: Address
-}
-
 /** The props of the cell that shows one layer on one machine. */
-export interface MachineCellProps extends StackFigureProps {
+export interface MachineCellProps extends StackScene {
   readonly machine: StackMachineViewModel
   readonly cell: PixelRect
 }
@@ -87,7 +78,11 @@ export function MesosResourcesCell(props: MachineCellProps) {
     const onOffer = Math.min(offered[kind], all - used(mesosTasks.length))
     return (
       <g key={kind}>
-        <rect className={isUp ? styles.bar : styles.lostBar} {...bar} rx={3} />
+        <rect
+          {...(isUp ? paintShape('faint') : { ...paintLine('failed'), fill: 'url(#hatch-fail)' })}
+          {...bar}
+          rx={3}
+        />
         {isUp &&
           mesosTasks.map(({ framework, task, [kind]: amount }, k) => {
             const hadoopTask = framework === HADOOP_FRAMEWORK_NAME && attemptIdToTaskId(task)
@@ -110,9 +105,12 @@ export function MesosResourcesCell(props: MachineCellProps) {
           />
         )}
         {(height < cell.height || (isUp && mesosTasks.length === 0 && onOffer === 0 && height > 18)) && (
-          <text x={rectCenter(bar).x} y={cell.y + cell.height - (height < cell.height ? 2 : 5)} textAnchor="middle">
-            {unit}
-          </text>
+          <SmallFigureText
+            x={rectCenter(bar).x}
+            y={cell.y + cell.height - (height < cell.height ? 6.5 : 9.5)}
+            anchor="middle"
+            text={unit}
+          />
         )}
       </g>
     )
@@ -169,9 +167,13 @@ export function WordCountsCell({ cell, machine, picture: { request, machines } }
         />
       )}
       {cell.height >= 33 && (
-        <text x={rectCenter(cell).x} y={box.y - (cell.height > 50 ? 9 : 4)} textAnchor="middle">
-          {[...lists, '…'].find((list) => estimateTextWidth(list, 13) <= cell.width)}
-        </text>
+        <SmallFigureText
+          x={rectCenter(cell).x}
+          y={box.y - (cell.height > 50 ? 13.5 : 8.5)}
+          width={cell.width}
+          anchor="middle"
+          text={[...lists, '…']}
+        />
       )}
     </>
   )

@@ -1,12 +1,14 @@
 import { findByName } from '../../../engine/text/collections.ts'
 import { COMBINED_SYSTEMS_LAYERS, type CombinedSystemsLayer } from '../../../protocols/stack/layers.ts'
 import { type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { paintLine, paintShape } from '../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { type CombinedSystemsLayout, machineCellRect } from '../layout/stackLayout.ts'
 import { nodeOfLayerOnMachine } from '../model/layerNodes.ts'
+import type { StackScene } from '../scene.ts'
 import { ChordNodeCell, ChordSuccessorArrows } from './ChordRow.tsx'
-import styles from './figure.module.css'
-import type { StackFigureProps } from './LayerCells.tsx'
 import { HdfsBlocksCell, layOutTiles, MapReduceTasksCell, MesosResourcesCell, WordCountsCell } from './LayerCells.tsx'
+import { STACK_LOOKS } from './TaskOrBlockTile.tsx'
 
 const OVERHANG = 8
 
@@ -18,7 +20,10 @@ function ActiveLayerBand({ layer, plan }: { layer: CombinedSystemsLayer; plan: C
   const bottom = 2 * street - (y + height)
   return (
     <rect
-      className={styles.activeLayer}
+      {...paintLine('changed', 1.5)}
+      fill="var(--chg)"
+      fillOpacity={0.16}
+      pointerEvents="none"
       x={-OVERHANG}
       y={head - 2}
       width={plan.width + 2 * OVERHANG}
@@ -27,6 +32,12 @@ function ActiveLayerBand({ layer, plan }: { layer: CombinedSystemsLayer; plan: C
       data-active-layer={layer}
     />
   )
+}
+
+const MACHINE_LOOKS = {
+  up: { shape: paintShape('background', 1.2), text: {} },
+  active: STACK_LOOKS.active,
+  dead: STACK_LOOKS.lost,
 }
 
 const CELLS = {
@@ -38,38 +49,39 @@ const CELLS = {
 } as const
 
 /** Draws each machine as a column, with one cell for each layer. */
-export function StackMachineColumns(props: StackFigureProps) {
+export function StackMachineColumns(props: StackScene) {
   const { picture, plan, chosen } = props
   const { machines, active } = picture
   return (
     <>
       {machines.map(({ name, isUp }) => {
         const box = plan.columns.get(name) as PixelRect
+        const is = !isUp ? 'dead' : name === active.machine ? 'active' : 'up'
+        const { shape, text } = MACHINE_LOOKS[is]
         return (
           <g
             key={name}
-            className={styles.machine}
+            cursor="pointer"
             data-node={nodeOfLayerOnMachine('mapreduce', name)}
             data-machine={name}
-            data-is={!isUp ? 'dead' : name === active.machine ? 'active' : 'up'}
+            data-is={is}
           >
-            <rect {...box} rx={9} />
-            <text x={rectCenter(box).x} y={plan.rows.mapreduce.head / 2 + 5}>
-              {name}
-            </text>
+            <rect {...shape} {...box} rx={9} />
+            <FigureText
+              {...text}
+              x={rectCenter(box).x}
+              y={plan.rows.mapreduce.head / 2}
+              anchor="middle"
+              size={15}
+              weight={650}
+              text={name}
+            />
           </g>
         )
       })}
       {plan.masterPlacement === 'above' &&
         COMBINED_SYSTEMS_LAYERS.map((layer) => (
-          <rect
-            key={layer}
-            className={styles.strip}
-            x={-2}
-            y={plan.rows[layer].head}
-            width={plan.width + 4}
-            height={22}
-          />
+          <rect key={layer} fill="var(--paper)" x={-2} y={plan.rows[layer].head} width={plan.width + 4} height={22} />
         ))}
       {active.layer && <ActiveLayerBand layer={active.layer} plan={plan} />}
       <BlockReadArrow {...props} />
@@ -81,12 +93,12 @@ export function StackMachineColumns(props: StackFigureProps) {
           return (
             <g
               key={`${layer} ${machine.name}`}
-              className={styles.cell}
+              cursor="pointer"
               data-node={node}
               data-cell={`${layer} ${machine.name}`}
             >
               <rect
-                className={node === chosen ? styles.halo : undefined}
+                {...(node === chosen && paintLine('strong', 1.5))}
                 fill="transparent"
                 {...padRect(cell, 3)}
                 rx={6}
@@ -102,7 +114,7 @@ export function StackMachineColumns(props: StackFigureProps) {
 }
 
 /** Draws an arrow from a block, through the machine's Mesos resources, to the map task that reads the block. */
-function BlockReadArrow(props: StackFigureProps) {
+function BlockReadArrow(props: StackScene) {
   const { plan } = props
   const { currentTask, machines } = props.picture
   const machine = findByName(machines, currentTask?.machine)
@@ -122,7 +134,9 @@ function BlockReadArrow(props: StackFigureProps) {
   const [low, high] = [plan.rows.mesos.street, plan.rows.mapreduce.street + 4]
   return (
     <path
-      className={styles.reading}
+      {...paintLine('key', 3.5)}
+      strokeLinecap="round"
+      strokeLinejoin="round"
       data-reading={currentTask.block}
       d={`M${from} ${block.y}V${plan.rows.hdfs.y}C${from} ${low} ${through} ${low} ${through} ${cell.y + cell.height}V${cell.y}C${through} ${high} ${to} ${high + 4} ${to} ${high - 8}V${task.y + task.height + 3}m-5 6l5 -6l5 6`}
     />

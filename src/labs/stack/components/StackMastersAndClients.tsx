@@ -1,14 +1,16 @@
 import { COMBINED_SYSTEMS_LAYERS, type CombinedSystemsLayer } from '../../../protocols/stack/layers.ts'
 import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import { rectCenter } from '../../../scene/graphics/geometry.ts'
+import { paintLine } from '../../../scene/graphics/tones.ts'
+import { SmallFigureText } from '../../../ui/marks/FigureText.tsx'
+import { LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
 import { type CombinedSystemsLayout, GAP_BESIDE_MACHINE_COLUMNS } from '../layout/stackLayout.ts'
 import { getCrashEffectsOnLayers } from '../model/crashEffects.ts'
 import type { KeyValueStoreRequest } from '../model/currentActivity.ts'
 import { MASTER_NODE_BY_LAYER } from '../model/layerNodes.ts'
 import { formatKeyValueStoreCall, formatKeyValueStoreResult } from '../model/statusText.ts'
-import styles from './figure.module.css'
-import type { StackFigureProps } from './LayerCells.tsx'
+import type { StackScene } from '../scene.ts'
+import { STACK_LOOKS } from './TaskOrBlockTile.tsx'
 
 const LAYER_PURPOSES: Readonly<Record<CombinedSystemsLayer, string>> = {
   mapreduce: 'runs the job',
@@ -22,7 +24,7 @@ const LAYER_PURPOSES: Readonly<Record<CombinedSystemsLayer, string>> = {
  * Draws the items beside the machines: masters, clients, each layer's crash detection status, and the store's current
  * request.
  */
-export function StackMastersAndClients({ picture, plan, chosen }: StackFigureProps) {
+export function StackMastersAndClients({ picture, plan, chosen }: StackScene) {
   const { frame, active, request } = picture
   const effects = getCrashEffectsOnLayers(picture)
   const isBeside = plan.masterPlacement === 'beside'
@@ -34,36 +36,29 @@ export function StackMastersAndClients({ picture, plan, chosen }: StackFigurePro
         return (
           <g key={layer} data-row={layer} data-unnoticed={isUndetected || undefined}>
             {isBeside && i > 0 && (
-              <path className={styles.rule} d={`M0 ${head}H${plan.left - GAP_BESIDE_MACHINE_COLUMNS}`} />
+              <path {...paintLine('background')} d={`M0 ${head}H${plan.left - GAP_BESIDE_MACHINE_COLUMNS}`} />
             )}
             {isBeside && height > 36 && (
-              <text
-                y={head + Math.min(40, height - 3)}
-                className={isUndetected ? styles.failed : detectionStep && styles.repaired}
-              >
-                {isUndetected ? 'crash undetected' : detectionStep ? `detected in ${when}` : LAYER_PURPOSES[layer]}
-              </text>
+              <SmallFigureText
+                x={0}
+                y={head + Math.min(40, height - 3) - 4.5}
+                tone={isUndetected ? 'failed' : detectionStep ? 'joining' : 'plain'}
+                text={isUndetected ? 'crash undetected' : detectionStep ? `detected in ${when}` : LAYER_PURPOSES[layer]}
+              />
             )}
             {isBeside && height > 46 && !MASTER_NODE_BY_LAYER[layer] && (
-              <text className={styles.quiet} y={head + 57}>
-                no master
-              </text>
+              <SmallFigureText x={0} y={head + 52.5} tone="muted" text="no master" />
             )}
-            {nodeBoxes.map(({ node, ...box }) => (
-              <g
-                key={node}
-                className={styles.seat}
-                data-node={node}
-                data-is={
-                  node === chosen ? 'chosen' : node === frame.last?.node && layer === active.layer ? 'active' : 'up'
-                }
-              >
-                <rect {...box} rx={6} />
-                <text x={rectCenter(box).x} y={rectCenter(box).y + 4.5}>
-                  {truncateTextToWidth(String(node), box.width - 6, 13)}
-                </text>
-              </g>
-            ))}
+            {nodeBoxes.map(({ node, ...box }) => {
+              const is =
+                node === chosen ? 'chosen' : node === frame.last?.node && layer === active.layer ? 'active' : 'plain'
+              const { shape, text } = STACK_LOOKS[is]
+              return (
+                <g key={node} cursor="pointer" data-node={node} data-is={is}>
+                  <LabeledBox {...text} {...{ box, shape }} radius={6} width={box.width - 6} size={13} text={node} />
+                </g>
+              )
+            })}
           </g>
         )
       })}
@@ -82,22 +77,23 @@ function RequestSummary({ request, plan }: { request: KeyValueStoreRequest; plan
   const x = (right + GAP_BESIDE_MACHINE_COLUMNS + width) / 2
   const bottom = quorum.y + quorum.height - 5
   const isCount = request.verb === 'get' && request.answer !== undefined && answer.length < 6
+  const style = { tone: request.isOutdated ? 'muted' : 'key', anchor: isAbove ? 'end' : 'middle' } as const
   return (
-    <g
-      className={request.isOutdated ? styles.quiet : styles.asked}
-      textAnchor={isAbove ? 'end' : 'middle'}
-      data-request
-    >
-      <text x={isAbove ? width : x} y={isAbove ? chord.head + 16 : chord.y + chord.height - 13}>
-        hash: {ringIdOfMachineOrWord(request.word)}
-      </text>
-      <text x={isAbove ? width - 56 : x} y={isAbove ? quorum.head + 16 : bottom - 26}>
-        {call} {isAbove && answer}
-      </text>
+    <g data-request>
+      <SmallFigureText
+        {...style}
+        x={isAbove ? width : x}
+        y={isAbove ? chord.head + 11.5 : chord.y + chord.height - 17.5}
+        text={`hash: ${ringIdOfMachineOrWord(request.word)}`}
+      />
+      <SmallFigureText
+        {...style}
+        x={isAbove ? width - 56 : x}
+        y={isAbove ? quorum.head + 11.5 : bottom - 30.5}
+        text={isAbove ? `${call} ${answer}` : call}
+      />
       {!isAbove && (
-        <text x={x} y={bottom - (isCount ? 0 : 5)} fontSize={isCount ? 26 : 15}>
-          {truncateTextToWidth(answer, 96, 15)}
-        </text>
+        <SmallFigureText {...style} x={x} y={bottom - 9.5} width={96} size={isCount ? 26 : 15} text={answer} />
       )}
     </g>
   )

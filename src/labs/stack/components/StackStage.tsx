@@ -1,61 +1,41 @@
 import { ZoomIn } from 'lucide-react'
-import { use, useMemo } from 'react'
+import { useMemo } from 'react'
 import { distinctItems } from '../../../engine/text/collections.ts'
+import type { CombinedSystemsConfig } from '../../../protocols/stack/config.ts'
 import { COMBINED_SYSTEMS_LAYERS } from '../../../protocols/stack/layers.ts'
 import { nodeAddressesOnMachine } from '../../../protocols/stack/parts.ts'
-import { convertMessagesToScreenPixels } from '../../../scene/graphics/messagePlacement.ts'
-import { ComparedRunLetterContext } from '../../../store/compareSide.ts'
-import { isEmbedded } from '../../../store/embedded.ts'
-import type { SpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
-import { type FigureSizingRule, useSpaceAvailableToFigure } from '../../../ui/stage/fitFigureIntoStage.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
+import { FigureHtmlBox } from '../../../ui/marks/FigureHtmlBox.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
+import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
-import { layOutCombinedSystemsMessages, STACK_MESSAGE_LABEL_SCALE } from '../layout/messages.ts'
 import type { CombinedSystemsLayout } from '../layout/stackLayout.ts'
-import { layOutCombinedSystems } from '../layout/stackLayout.ts'
-import { findMaxTasksAndBlocksPerMachine } from '../layout/tiles.ts'
 import { getCrashEffectsOnLayers } from '../model/crashEffects.ts'
 import { findMachineOfNode, STACK_LAYER_TITLES } from '../model/layerNodes.ts'
 import type { CombinedSystemsViewModel } from '../model/stackViewModel.ts'
 import { describeLayerOnMachine, describeStatusOfEachLayer } from '../model/statusText.ts'
-import { useStackViewModel } from '../model/useStackViewModel.ts'
 import { buildStackNodeMenu } from '../nodeActions.ts'
+import { buildStackScene, STACK_VIEW_TOGGLES } from '../scene.ts'
 import { useCombinedSystemsRun } from '../typedRun.ts'
-import { STACK_VIEW_TOGGLES } from '../viewOptions.ts'
 import { openLayerInLab } from '../zoom/openLayerInLab.ts'
-import styles from './figure.module.css'
 import { StackActionBar } from './StackActionBar.tsx'
 import { StackMachineColumns } from './StackMachineColumns.tsx'
 import { StackMastersAndClients } from './StackMastersAndClients.tsx'
-
-/** The presenter mode's `maxZoom` of 2.08 enlarges the smallest text from 13 px to 27 px. */
-const SIZING: FigureSizingRule = ({ presenting, isPhone, margin }) => ({
-  normal: { maxZoom: 1.4, width: 1010, height: 570 },
-  presenter: { maxZoom: 2.08, width: 570, height: 345 },
-  left: isPhone ? 10 : margin,
-  right: presenting && !isPhone ? 2 * margin : undefined,
-  top: 2,
-  minWidth: 280,
-  minHeight: 132,
-})
+import styles from './StackStage.module.css'
 
 /** Draws the machines as columns and the layers as rows. */
 export function StackStage() {
-  const model = useStackViewModel()
-  const { recording, length } = useCombinedSystemsRun() ?? {}
-  const capacity = useMemo(
-    () => findMaxTasksAndBlocksPerMachine(recording?.steps.slice(0, length) ?? []),
-    [recording, length],
-  )
+  const opened = useCombinedSystemsRun()
+  return opened && <Stage opened={opened} />
+}
+
+function Stage({ opened }: { opened: LoadedRun<unknown, CombinedSystemsConfig> }) {
   const stage = useStage(STACK_VIEW_TOGGLES)
-  const { chosen, toggles } = stage
-  const space = useSpaceAvailableToFigure(stage, SIZING)
-  const { zoom, origin, width, height, transform } = space
-  if (model === undefined) return null
+  const input = useSceneInput(opened, stage)
+  const scene = useMemo(() => buildStackScene(input), [input])
+  const model = scene.picture
   const { config, frame, machines } = model
-  const layout = layOutCombinedSystems(config, width, height)
-  const figure = { picture: model, plan: layout, extent: capacity, chosen }
   return (
     <StageFigure
       label={`${machines.length} machines as columns, five layers as rows`}
@@ -67,65 +47,46 @@ export function StackStage() {
       menuTitle={(node) => findMachineOfNode(node, config) ?? String(node)}
       menuOf={(node) => buildStackNodeMenu(node, model)}
       staticShapes={
-        <g className={styles.figure} transform={transform} data-key-object>
-          <StackMachineColumns {...figure} />
-          <StackMastersAndClients {...figure} />
+        <g data-key-object>
+          <StackMachineColumns {...scene} />
+          <StackMastersAndClients {...scene} />
         </g>
       }
-      messages={convertMessagesToScreenPixels(
-        layOutCombinedSystemsMessages(model, layout, toggles.upkeep),
-        zoom,
-        origin,
-      )}
-      zoom={zoom * STACK_MESSAGE_LABEL_SCALE}
+      space={scene.space}
+      messages={scene.messages}
       tableView={<StackTables model={model} />}
       actions={<StackActionBar model={model} />}
     >
-      {!toggles.table && <StackLayerTitles plan={layout} space={space} />}
+      {!stage.toggles.table && <StackLayerTitles plan={scene.plan} canOpenLayers={input.canEdit} />}
     </StageFigure>
   )
 }
 
-/**
- * Shows the names of the layers. Clicking a name opens that layer in its own lab, except in embedded and side-by-side
- * runs.
- */
-function StackLayerTitles({
-  plan: { rows, masterPlacement },
-  space: { origin: corner, zoom },
-}: {
-  plan: CombinedSystemsLayout
-  space: SpaceAvailableToFigure
-}) {
-  const isClickable = use(ComparedRunLetterContext) === undefined && !isEmbedded
+/** Shows the names of the layers. Clicking a name opens that layer in its own lab. */
+function StackLayerTitles({ plan, canOpenLayers }: { plan: CombinedSystemsLayout; canOpenLayers: boolean }) {
   return COMBINED_SYSTEMS_LAYERS.map((layer) => {
-    const { head, height } = rows[layer]
-    const top = head + { none: height / 2 - 12, above: -1, beside: height < 46 ? -1 : 2 }[masterPlacement]
-    const style = {
-      left: corner.x,
-      top: corner.y + top * zoom,
-      height: 24 * zoom,
-      fontSize: { beside: 16, above: 14, none: 13 }[masterPlacement] * zoom,
-    }
-    const description = `Open the ${STACK_LAYER_TITLES[layer]} layer in its own lab`
-    return isClickable ? (
-      <button
-        key={layer}
-        type="button"
-        className={styles.head}
-        style={style}
-        title={description}
-        aria-label={description}
-        data-zoom={layer}
-        onClick={() => openLayerInLab(layer)}
-      >
-        {STACK_LAYER_TITLES[layer]}
-        <ZoomIn size="0.95em" data-control />
-      </button>
-    ) : (
-      <span key={layer} className={styles.head} style={style}>
-        {STACK_LAYER_TITLES[layer]}
-      </span>
+    const { head, height } = plan.rows[layer]
+    const y = head + { none: height / 2 - 12, above: -1, beside: height < 46 ? -1 : 2 }[plan.masterPlacement]
+    const fontSize = { beside: 16, above: 14, none: 13 }[plan.masterPlacement]
+    const title = STACK_LAYER_TITLES[layer]
+    const description = `Open the ${title} layer in its own lab`
+    return (
+      <FigureHtmlBox key={layer} rect={{ x: 0, y, height: 24 }} className={styles.head} style={{ fontSize }}>
+        {canOpenLayers ? (
+          <button
+            type="button"
+            title={description}
+            aria-label={description}
+            data-zoom={layer}
+            onClick={() => openLayerInLab(layer)}
+          >
+            {title}
+            <ZoomIn size="0.95em" data-control />
+          </button>
+        ) : (
+          title
+        )}
+      </FigureHtmlBox>
     )
   })
 }

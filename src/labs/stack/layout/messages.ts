@@ -20,8 +20,6 @@ import {
   machineCellRect,
 } from './stackLayout.ts'
 
-/** Shrinks message labels from their normal 15 px font to the figure's 13 px, so that they fit between two rows. */
-export const STACK_MESSAGE_LABEL_SCALE = 13 / 15
 const MAX_LABELED_MESSAGES = 3
 /** How far a message label may extend to the left of the machine columns, toward the masters, in pixels. */
 const OVERHANG = 38
@@ -109,7 +107,6 @@ export function layOutCombinedSystemsMessages(
     },
   )
   return placeMessages(routes, {
-    zoom: STACK_MESSAGE_LABEL_SCALE,
     area: { left: layout.left - OVERHANG - 2, right: layout.right + 2 },
     maxLabels: layout.masterPlacement === 'beside' ? MAX_LABELED_MESSAGES : 0,
     maxLabelLength: 25,

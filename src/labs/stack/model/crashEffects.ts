@@ -14,6 +14,7 @@ import {
 } from '../../../protocols/stack/layers.ts'
 import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 import { combinedSystemsProperties, HEALTH_PROPERTY_NAME_BY_LAYER } from '../../../protocols/stack/properties.ts'
+import { kindOfStackInput } from './layerNodes.ts'
 import { stepIfAtOrBeforeCursor } from './outages.ts'
 import { buildCombinedSystemsViewModel, type CombinedSystemsViewModel } from './stackViewModel.ts'
 
@@ -97,7 +98,7 @@ function detectionReasons(
     mapreduce:
       step === undefined
         ? waiting
-        : Object(step.input).kind === 'lost'
+        : kindOfStackInput(step.input) === 'lost'
           ? 'Mesos reported a lost task'
           : `Pings timed out after ${pings}`,
     mesos: `Waits for 5 missed reports, ${parts.mesos.report_interval_s} s apart`,

@@ -1,3 +1,4 @@
+import type { SubprotocolEnvelope } from '../../../engine/compose/protocolPart.ts'
 import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { findById } from '../../../engine/text/collections.ts'
@@ -16,7 +17,7 @@ import {
   liveMachinesInRingOrder,
   replicaMachinesForWord,
 } from '../../../protocols/stack/layers.ts'
-import { findMachineOfNode } from './layerNodes.ts'
+import { findMachineOfNode, kindOfStackInput } from './layerNodes.ts'
 import { attemptIdToTaskId } from './machineContents.ts'
 
 /**
@@ -29,17 +30,25 @@ export interface TaskWithMachineAndBlock {
   readonly block: string | undefined
 }
 
+/** The fields of the layers' messages that name a task or an operation. */
+interface WorkReference {
+  readonly slot?: string
+  readonly machine?: string
+  readonly launch?: { readonly framework: string; readonly task: string }
+  readonly operation?: number
+}
+
+const envelopeOf = ({ last }: Frame) =>
+  (last?.input ?? {}) as Partial<SubprotocolEnvelope & { body: WorkReference | null }>
+
 export function findTaskOfCurrentStep(
   frame: Frame,
   config: CombinedSystemsConfig,
 ): TaskWithMachineAndBlock | undefined {
   const { last } = frame
-  const body: { slot?: string; machine?: string; launch?: { framework: string; task: string } } = Object(
-    Object(last?.input).body,
-  )
-  const { slot, machine = findMachineOfNode(last?.node, config), launch } = body
+  const { slot, machine = findMachineOfNode(last?.node, config), launch } = envelopeOf(frame).body ?? {}
   const attemptsIn = (state: unknown) => {
-    const { maps, reduces }: Partial<MapReduceWorkerState> = Object(state)
+    const { maps, reduces } = (state ?? {}) as Partial<MapReduceWorkerState>
     return { ...maps, ...reduces }
   }
   const [old, now] = [attemptsIn(last?.before), attemptsIn(last?.after)]
@@ -47,7 +56,7 @@ export function findTaskOfCurrentStep(
     launch?.framework === HADOOP_FRAMEWORK_NAME
       ? launch.task
       : (slot ?? Object.keys(now).find((item) => now[item] !== old[item]))
-  if (id === undefined || machine === undefined || Object(last?.input).kind === 'lost' || last?.kind === 'lost')
+  if (id === undefined || machine === undefined || kindOfStackInput(last?.input) === 'lost' || last?.kind === 'lost')
     return undefined
   const { master, namenode } = getMapReduceClusterInStack(frame)
   const task = attemptIdToTaskId(id)
@@ -61,7 +70,7 @@ export function findTaskOfCurrentStep(
 
 /**
  * The put or get that the figure shows for the key-value store. It is the request that the current step belongs to. For
- * other steps, it is the request in progress, or else the latest request, preferably for a quoted word.
+ * other steps, it is the request in progress, or else the latest request, preferably for a key of the key step.
  */
 export interface KeyValueStoreRequest {
   readonly verb: 'put' | 'get'
@@ -80,7 +89,7 @@ export function currentKeyValueStoreRequest(
   frame: Frame,
   { parts: { quorum } }: CombinedSystemsConfig,
   lastCrashStep: number,
-  headline = '',
+  keys: readonly string[] = [],
 ): KeyValueStoreRequest | undefined {
   const { errands, lookupTimer, operations } = getStoreClientState(frame)
   const [errand] = errands
@@ -90,15 +99,14 @@ export function currentKeyValueStoreRequest(
     replicas: replicaMachinesForWord(liveMachinesInRingOrder(frame), word, quorum.n),
     need: verb === 'put' ? quorum.w : quorum.r,
   })
-  const { part, body } = Object(frame.last?.input)
-  const quoted = frame.operations.findLast(
-    ({ node, description }) =>
-      node === STORE_CLIENT_ADDRESS && headline.includes(`“${(description as QuorumRequest).key}”`),
+  const { part, body } = envelopeOf(frame)
+  const named = frame.operations.findLast(
+    ({ node, description }) => node === STORE_CLIENT_ADDRESS && keys.includes((description as QuorumRequest).key),
   )
-  const touched = part === 'quorum' ? findOperationById(frame.operations, body.operation ?? 0) : undefined
+  const touched = part === 'quorum' ? findOperationById(frame.operations, body?.operation ?? 0) : undefined
   if (touched === undefined && errand !== undefined && lookupTimer !== null)
     return { ...describeRequest(errand.value === null ? 'get' : 'put', errand.word), responders: [], answer: undefined }
-  const operation = touched ?? quoted ?? frame.operations.findLast(({ node }) => node === STORE_CLIENT_ADDRESS)
+  const operation = touched ?? named ?? frame.operations.findLast(({ node }) => node === STORE_CLIENT_ADDRESS)
   if (operation === undefined) return undefined
   const description = operation.description as QuorumRequest
   const result = operation.result as QuorumPutResult | QuorumGetResult | undefined

@@ -1,3 +1,4 @@
+import type { SubprotocolEnvelope } from '../../../engine/compose/protocolPart.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { namesOfItems } from '../../../engine/text/collections.ts'
 import type { HdfsMessage, HdfsTimer } from '../../../protocols/hdfs/messages.ts'
@@ -55,7 +56,7 @@ export function nodeOfLayerOnMachine(layer: CombinedSystemsLayer, machine: strin
     : SUBPROTOCOLS_BY_NAME[subprotocolOfLayer(layer)].toGlobal(machine)
 }
 
-const HDFS_EVENT_KINDS = new Set<(HdfsMessage | HdfsTimer)['kind']>([
+const HDFS_EVENT_KINDS: ReadonlySet<string | undefined> = new Set<(HdfsMessage | HdfsTimer)['kind']>([
   'allocate',
   'allocated',
   'write',
@@ -77,6 +78,9 @@ const HDFS_EVENT_KINDS = new Set<(HdfsMessage | HdfsTimer)['kind']>([
   'beat',
 ])
 
+/** Returns the kind of a step's message or timer, if the step has one. */
+export const kindOfStackInput = (input: unknown) => (input as Partial<SubprotocolEnvelope> | null | undefined)?.kind
+
 /**
  * Returns the layer that a node belongs to. Workers and the client belong to both MapReduce and HDFS. For them, the
  * layer depends on `input`, the message or timer that they are handling.
@@ -85,5 +89,5 @@ export function layerOfNode(node: Address, input?: unknown): CombinedSystemsLaye
   if (typeof node === 'number') return 'chord'
   if (QUORUM_SUBPROTOCOL.toLocal(node) !== undefined) return 'quorum'
   if (MAPREDUCE_SUBPROTOCOL.toLocal(node) === undefined) return 'mesos'
-  return node === NAMENODE || HDFS_EVENT_KINDS.has(Object(input).kind) ? 'hdfs' : 'mapreduce'
+  return node === NAMENODE || HDFS_EVENT_KINDS.has(kindOfStackInput(input)) ? 'hdfs' : 'mapreduce'
 }

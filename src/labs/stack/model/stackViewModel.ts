@@ -1,7 +1,9 @@
 import { Frame } from '../../../engine/record/frame.ts'
+import type { KeyStepSubjects } from '../../../engine/scenario/scenario.ts'
 import type { CombinedSystemsConfig } from '../../../protocols/stack/config.ts'
 import type { CombinedSystemsLayer } from '../../../protocols/stack/layers.ts'
 import { machineNamesInConfig } from '../../../protocols/stack/parts.ts'
+import type { SceneInput } from '../../../scene/sceneInput.ts'
 import {
   currentKeyValueStoreRequest,
   findTaskOfCurrentStep,
@@ -11,6 +13,7 @@ import {
 import { findMachineOfNode, layerOfNode } from './layerNodes.ts'
 import { collectLayerDataOnMachine, type LayerDataOnMachine } from './machineContents.ts'
 import type { MachineOutage } from './outages.ts'
+import { machineOutagesOf } from './outages.ts'
 
 export interface StackMachineViewModel extends LayerDataOnMachine {
   /** The machine's contents before the last step. */
@@ -35,11 +38,21 @@ export interface CombinedSystemsViewModel {
   readonly failure: (MachineOutage & { readonly world: Frame; readonly lost: LayerDataOnMachine }) | undefined
 }
 
+/** If several machines have crashed, the view model describes the crash of the selected machine, or else the latest. */
+export function buildStackViewModelForKeyStep(
+  input: Pick<SceneInput<unknown, CombinedSystemsConfig>, 'frame' | 'recording' | 'config' | 'chosen' | 'keyStep'>,
+): CombinedSystemsViewModel {
+  const { frame, recording, config, chosen, keyStep } = input
+  const past = machineOutagesOf(recording).filter(({ crashStep }) => crashStep.index <= frame.cursor)
+  const outage = past.findLast(({ machine }) => machine === findMachineOfNode(chosen, config)) ?? past.at(-1)
+  return buildCombinedSystemsViewModel(frame, config, outage, keyStep?.subjects)
+}
+
 export function buildCombinedSystemsViewModel(
   frame: Frame,
   config: CombinedSystemsConfig,
   outage?: MachineOutage,
-  headline?: string,
+  subjects?: KeyStepSubjects,
 ): CombinedSystemsViewModel {
   const { recording, cursor, last } = frame
   const previous = new Frame(recording, Math.max(0, cursor - 1))
@@ -63,7 +76,7 @@ export function buildCombinedSystemsViewModel(
     machines,
     currentTask,
     failure,
-    isAtKeyStep: headline !== undefined,
+    isAtKeyStep: subjects !== undefined,
     active: {
       // A crash or a recovery affects all layers of a machine at once.
       layer:
@@ -72,6 +85,6 @@ export function buildCombinedSystemsViewModel(
           : layerOfNode(last.node, last.input),
       machine: currentTask?.machine ?? findMachineOfNode(last?.node, config),
     },
-    request: currentKeyValueStoreRequest(frame, config, world.cursor, headline),
+    request: currentKeyValueStoreRequest(frame, config, world.cursor, subjects?.keys),
   }
 }

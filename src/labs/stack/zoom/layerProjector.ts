@@ -17,7 +17,7 @@ import { pseudocodeForSubprotocol } from '../../../protocols/stack/listing.ts'
 import { scenarioForSubprotocol } from '../../../protocols/stack/parts.ts'
 import type { BranchTree } from '../../../store/session/branchTree.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
-import { layerOfNode, subprotocolOfLayer } from '../model/layerNodes.ts'
+import { kindOfStackInput, layerOfNode, subprotocolOfLayer } from '../model/layerNodes.ts'
 import type { CombinedSystemsScenario } from '../typedRun.ts'
 
 /**
@@ -25,7 +25,7 @@ import type { CombinedSystemsScenario } from '../typedRun.ts'
  * out its own events.
  */
 const isHdfsInput = (input: unknown): boolean =>
-  layerOfNode(MAPREDUCE_CLIENT, input) === 'hdfs' || Object(input).kind === 'datanodeTick'
+  layerOfNode(MAPREDUCE_CLIENT, input) === 'hdfs' || kindOfStackInput(input) === 'datanodeTick'
 
 /**
  * Returns a function that extracts one layer from a run of the whole stack, so that the layer's own lab can draw it.

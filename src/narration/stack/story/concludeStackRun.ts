@@ -39,16 +39,19 @@ interface Finding {
   readonly isBad: boolean
   /** The experiments of the changes that the sentence names. */
   readonly named: readonly CauseExperiment[]
+  /** The word whose count the sentence is about. */
+  readonly key?: string
 }
 
 const createStackFinding =
   (isBad: boolean) =>
-  (kind: string, outcome: string, cause: string, named: Finding['named'] = []): Finding => ({
+  (kind: string, outcome: string, cause: string, named: Finding['named'] = [], key?: string): Finding => ({
     kind,
     outcome,
     cause,
     isBad,
     named,
+    key,
   })
 const [good, bad] = [createStackFinding(false), createStackFinding(true)]
 
@@ -134,6 +137,7 @@ function describeStore(run: FinishedStackRun): Finding {
       `The store cannot return ${formatCount(missing.length, 'count')}`,
       `, such as that of “${missing[0]}”, because no running machine has a replica${formatCrashes(crashes)}`,
       crashes,
+      missing[0],
     )
   if (!combinedSystemsProperties.checkProperty(end, 'ResultsStored').holds)
     return bad(
@@ -168,12 +172,13 @@ function describeRead(run: FinishedStackRun): Finding | undefined {
   const isRChanged = r !== (original?.scenario.config.parts.quorum.r ?? r)
   const action = changes.at(-1)?.action ?? (isRChanged ? scenario.actions.at(-1) : undefined)
   if (action?.do !== 'get') return undefined
-  const read = findLastRead(run, String(action.key))
-  const subject = `The read of “${action.key as string}”`
+  const key = String(action.key)
+  const read = findLastRead(run, key)
+  const subject = `The read of “${key}”`
   const named =
     changes.length > 0 ? experiments.filter(({ change }) => change.action === action) : listSettingExperiments(run)
   if (read === undefined)
-    return bad('readFailed', `${subject} fails`, `, because it cannot reach R = ${r} replicas`, named)
+    return bad('readFailed', `${subject} fails`, `, because it cannot reach R = ${r} replicas`, named, key)
   const replicas = formatTruncatedList((read.description as QuorumRequest).replicas)
   const { copy } = fieldsOf<QuorumGetResult>(read.result)
   return good(
@@ -181,6 +186,7 @@ function describeRead(run: FinishedStackRun): Finding | undefined {
     `${subject} returns ${copy?.value ?? 'no count'}`,
     `: Chord locates its replicas on ${replicas}, and R = ${r} of them answered${copy ? '' : ' without that word'}`,
     named,
+    key,
   )
 }
 
@@ -283,6 +289,7 @@ export function concludeStackRun(run: FinishedStackRun): Conclusion {
   const [first, second] = findings.filter(Boolean) as [Finding, Finding?]
   return {
     kind: first.kind,
+    subjects: { keys: [first, second].flatMap((finding) => finding?.key ?? []) },
     claims: [
       ...distinctItems([...first.named, ...(second?.named ?? [])]).map((experiment) => claimOf(experiment)),
       ...claimDefinitionOfJob(run, ['submit']),

@@ -1,1 +1,0 @@
-export const STACK_VIEW_TOGGLES = [{ name: 'upkeep', label: 'Heartbeats', on: false }] as const
