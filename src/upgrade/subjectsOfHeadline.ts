@@ -43,6 +43,7 @@ const SUBJECT_FINDERS: Readonly<Record<string, (claim: string) => KeyStepSubject
   mesos: (claim) => ({ nodes: listNodeChips(claim) }),
   spark: (claim) => ({ parts: listQuotedWords(claim).slice(0, 1) }),
   stack: (claim) => ({ keys: listQuotedWords(claim) }),
+  threads: (claim) => ({ nodes: listNodeChips(claim) }),
 }
 
 /** Returns the subjects that a headline names, or undefined if the lab's figure uses no subjects. */

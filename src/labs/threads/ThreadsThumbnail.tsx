@@ -1,23 +1,21 @@
 import type { ThreadsNodeState } from '../../protocols/threads/state.ts'
-import { SvgGroupWithHiddenText } from '../../ui/stage/ThumbnailParts.tsx'
-import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
+import { createStillSceneInput } from '../../scene/sceneInput.ts'
+import { SceneThumbnail } from '../../ui/stage/ThumbnailParts.tsx'
+import type { LabThumbnail } from '../lab.ts'
 import { ThreadsFigure } from './components/ThreadsFigure.tsx'
-import { layOutThreads } from './layout/threadsLayout.ts'
-import { buildThreadsViewModel } from './model/threadsViewModel.ts'
+import { buildThreadsScene } from './scene.ts'
 
-/** A small drawing of a frame, without text. */
-function ThreadsThumbnail({ frame, width, height }: LabThumbnailProps<ThreadsNodeState>) {
-  const zoom = height / 320
-  const model = buildThreadsViewModel(frame)
-  const area = { x: 12, y: 12, width: width / zoom - 24, height: height / zoom - 24 }
+const HEIGHT = 320
 
-  return (
-    <SvgGroupWithHiddenText>
-      <g transform={`scale(${zoom})`}>
-        <ThreadsFigure picture={model} plan={layOutThreads(model.survey, area)} />
-      </g>
-    </SvgGroupWithHiddenText>
-  )
-}
-
-export default { lab: 'threads', Drawing: ThreadsThumbnail } satisfies LabThumbnail<ThreadsNodeState>
+export default {
+  lab: 'threads',
+  Drawing({ frame, config, width, height }) {
+    const box = { width: (width * HEIGHT) / height, height: HEIGHT }
+    const scene = buildThreadsScene(createStillSceneInput(frame, config, box, { trace: false, orders: false }))
+    return (
+      <SceneThumbnail {...{ width, box }} scene={{ space: scene.space }}>
+        <ThreadsFigure {...scene} />
+      </SceneThumbnail>
+    )
+  },
+} satisfies LabThumbnail<ThreadsNodeState>

@@ -1,6 +1,5 @@
 import type { LegendEntry } from '../lab.ts'
-import styles from './components/figure.module.css'
-import { WaitForGraphArrow } from './components/threadShapes.tsx'
+import { BlockedOnLine, WaitForGraphArrow } from './components/threadShapes.tsx'
 
 const arrow = (isDead: boolean) => <WaitForGraphArrow from="A" to="B" d="M6 26Q32 -6 58 26" isDead={isDead} />
 
@@ -13,7 +12,7 @@ export const threadsLegend: readonly LegendEntry[] = [
   },
   { drawing: arrow(true), name: 'Blocked forever', meaning: 'A red arrow shows a wait that can never end.' },
   {
-    drawing: <path className={styles.waitsAt} d="M4 16H60" />,
+    drawing: <BlockedOnLine d="M4 16H60" isDead={false} />,
     name: 'Blocked on',
     meaning:
       'The line connects a blocked thread to the object that it waits for: a lock, semaphore, condition variable or barrier.',

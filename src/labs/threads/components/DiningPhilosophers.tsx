@@ -2,16 +2,17 @@ import { formatThreadsOutcome } from '../../../narration/threads/outcomeText.ts'
 import type { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
+import { paintLine, paintShape } from '../../../scene/graphics/tones.ts'
 import { type DiningTableLayout, PHILOSOPHER_RADIUS, pointAtDiningSeat } from '../layout/threadsLayout.ts'
-import styles from './figure.module.css'
-import { ThreadShape, type ThreadsFigureProps, WaitForGraphArrow } from './threadShapes.tsx'
+import type { ThreadsScene } from '../scene.ts'
+import { ThreadShape, ThreadsText, WaitForGraphArrow } from './threadShapes.tsx'
 
 /** The SVG path of a dinner fork that points down and is 40 units long. */
 const FORK = 'M0 -20V20M-6 20V9a6 6 0 0 1 12 0V20'
 
 /** Draws the philosophers at their table. The arrows around the table are the wait-for graph. */
-export function DiningPhilosophers({ table, ...figure }: ThreadsFigureProps & { table: DiningTableLayout }) {
-  const { survey, lastAccess } = figure.picture
+export function DiningPhilosophers({ scene, table }: { scene: ThreadsScene; table: DiningTableLayout }) {
+  const { survey, lastAccess } = scene.picture
   const { radius, seats } = table
 
   const tableRadius = radius - PHILOSOPHER_RADIUS - 6
@@ -26,7 +27,7 @@ export function DiningPhilosophers({ table, ...figure }: ThreadsFigureProps & { 
 
   return (
     <>
-      <circle className={styles.ground} cx={table.x} cy={table.y} r={tableRadius} />
+      <circle {...paintShape('background')} cx={table.x} cy={table.y} r={tableRadius} />
       <TableStatus survey={survey} x={table.x} y={table.y} isSmall={tableRadius < 150} />
       {survey.threads.map((thread, i) => {
         const { name, waitsAt } = thread
@@ -46,27 +47,29 @@ export function DiningPhilosophers({ table, ...figure }: ThreadsFigureProps & { 
         return (
           <g key={name}>
             <circle
-              className={thread.holds.length === 2 ? styles.meal : styles.plate}
+              {...(thread.holds.length === 2
+                ? { ...paintLine('inverse', 5), fill: 'var(--key)' }
+                : paintShape('faint'))}
               cx={plate.x}
               cy={plate.y}
               r={15 * scale}
             />
-            <g
-              className={`${styles.fork} ${holder == null ? '' : styles.held} ${lastAccess?.on === fork ? styles.touched : ''}`}
-              data-shared={fork}
-            >
+            <g data-shared={fork}>
               <path
+                {...paintLine(
+                  lastAccess?.on === fork ? 'changed' : holder == null ? 'faint' : 'strong',
+                  holder == null ? 2 : 3,
+                )}
+                strokeLinecap="round"
                 d={FORK}
                 transform={`translate(${formatSvgPoint(forkAt)}) rotate(${(-360 * forkSeat) / seats}) scale(${scale})`}
               />
               {hasForkNumbers && (
-                <text
-                  className={styles.strong}
-                  dy="0.35em"
+                <ThreadsText
+                  tone="strong"
+                  text={i + 1}
                   {...pointAtDiningSeat(table, forkSeat, tableRadius - (holder == null ? 50 : 34) * scale - 11)}
-                >
-                  {i + 1}
-                </text>
+                />
               )}
             </g>
             {awaited !== undefined && awaited !== name && (
@@ -77,27 +80,24 @@ export function DiningPhilosophers({ table, ...figure }: ThreadsFigureProps & { 
                   d={`M${from}A${radius} ${radius} 0 0 ${side > 0 ? 0 : 1} ${to}`}
                   isDead={isDead}
                 />
-                <text
-                  className={`${isDead ? styles.failed : styles.text} ${styles.onLine}`}
-                  dy="0.35em"
+                <ThreadsText
                   {...pointAtDiningSeat(table, i + side / 2, radius)}
-                >
-                  {waitsAt}
-                </text>
+                  tone={isDead ? 'failed' : 'plain'}
+                  outline={8}
+                  text={waitsAt ?? ''}
+                />
               </>
             )}
-            <ThreadShape {...figure} thread={thread}>
-              <text className={styles.name} dy="0.35em">
-                {name}
-              </text>
+            <ThreadShape scene={scene} thread={thread}>
+              <ThreadsText x={0} y={0} size={17} tone="strong" text={name} />
               {(thread.phase === 'done' || thread.phase === 'killed') && (
-                <text
-                  className={`${styles.strong} ${styles.onLine}`}
+                <ThreadsText
                   x={PHILOSOPHER_RADIUS - 3}
-                  y={-PHILOSOPHER_RADIUS + 9}
-                >
-                  {thread.phase === 'done' ? '✓' : '✕'}
-                </text>
+                  y={4.5 - PHILOSOPHER_RADIUS}
+                  tone="strong"
+                  outline={8}
+                  text={thread.phase === 'done' ? '✓' : '✕'}
+                />
               )}
             </ThreadShape>
           </g>
@@ -111,20 +111,14 @@ export function DiningPhilosophers({ table, ...figure }: ThreadsFigureProps & { 
 function TableStatus({ survey, x, y, isSmall }: Point & { survey: ThreadsSnapshot; isSmall: boolean }) {
   const problem = survey.deadlocked.length > 0 ? 'deadlock' : survey.livelocked.length > 0 ? 'livelock' : undefined
   const waiting = survey.threads.filter(({ phase }) => phase === 'waiting').length
+  const status =
+    survey.busy.length === 0
+      ? survey.outcome && formatThreadsOutcome(survey.outcome)
+      : `${waiting} blocked, ${survey.ready.length} ready`
   return (
     <>
-      {problem && (
-        <text className={styles.violation} x={x} y={isSmall ? y + 5 : y - 2} fontSize={isSmall ? 13 : 24}>
-          {problem}
-        </text>
-      )}
-      {!isSmall && (
-        <text className={styles.text} x={x} y={y + 18}>
-          {survey.busy.length === 0
-            ? survey.outcome && formatThreadsOutcome(survey.outcome)
-            : `${waiting} blocked, ${survey.ready.length} ready`}
-        </text>
-      )}
+      {problem && <ThreadsText x={x} y={isSmall ? y : y - 10} size={isSmall ? 13 : 24} tone="failed" text={problem} />}
+      {!isSmall && status && <ThreadsText x={x} y={y + 13.5} text={status} />}
     </>
   )
 }

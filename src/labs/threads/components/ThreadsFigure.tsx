@@ -8,6 +8,8 @@ import {
   pointOnCurve,
   rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
+import { paintLine, paintShape } from '../../../scene/graphics/tones.ts'
+import { LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
 import { type CenteredBox, curveBetweenShapes, curveOfWaitForGraphEdge } from '../layout/threadsLayout.ts'
 import {
   formatSharedObjectValue,
@@ -15,18 +17,27 @@ import {
   THREAD_PHASE_LABELS,
   type ThreadsViewModel,
 } from '../model/threadsViewModel.ts'
+import type { ThreadsScene } from '../scene.ts'
 import { DiningPhilosophers } from './DiningPhilosophers.tsx'
-import styles from './figure.module.css'
-import { ThreadShape, type ThreadsFigureProps, WaitForGraphArrow } from './threadShapes.tsx'
+import { BlockedOnLine, ThreadShape, ThreadsText, WaitForGraphArrow } from './threadShapes.tsx'
 
 /** Draws the dining philosophers at their table, and any other program as threads above their shared memory. */
-export function ThreadsFigure(props: ThreadsFigureProps) {
-  const { table } = props.plan
-  return table ? <DiningPhilosophers {...props} table={table} /> : <SharedMemoryFigure {...props} />
+export function ThreadsFigure(scene: ThreadsScene) {
+  const { table } = scene.plan
+  return (
+    <g data-key-object>{table ? <DiningPhilosophers {...{ scene, table }} /> : <SharedMemoryFigure scene={scene} />}</g>
+  )
 }
 
+const CELL_PAINTS: Readonly<Record<string, object>> = {
+  variable: paintShape('key', 1.5),
+  tally: paintShape('faint', 1.5),
+}
+const SYNCHRONIZER_PAINT = { ...paintShape('plain', 1.5), fill: 'var(--paper)' }
+
 /** Draws the threads above their shared objects, with the held locks, the wait-for graph and the last memory access. */
-function SharedMemoryFigure({ picture, plan, chosen }: ThreadsFigureProps) {
+function SharedMemoryFigure({ scene }: { scene: ThreadsScene }) {
+  const { picture, plan } = scene
   const { survey, actor, lastAccess, mail } = picture
   const { blockedForever, race } = survey
   const at = (name: string) => plan.nodes.get(name) as CenteredBox
@@ -38,7 +49,7 @@ function SharedMemoryFigure({ picture, plan, chosen }: ThreadsFigureProps) {
   const isLastAccess = (name: string, on: string) => name === actor && on === lastAccess?.on
   return (
     <>
-      {band && <rect className={styles.ground} {...rectCenteredAt(band, band.width, band.height)} rx={12} />}
+      {band && <rect {...paintShape('background')} {...rectCenteredAt(band, band.width, band.height)} rx={12} />}
       {survey.threads.map((seen) => {
         const { name, holds, waitsAt } = seen
         const locals = formatThreadLocals(seen).join('  ')
@@ -59,30 +70,28 @@ function SharedMemoryFigure({ picture, plan, chosen }: ThreadsFigureProps) {
                 !isLastAccess(name, on) && <HeldLockLine key={on} curve={curveBetweenShapes(at(name), cell(on))} />,
             )}
             {waitsAt && !isLastAccess(name, waitsAt) && (
-              <path
-                className={isDead ? styles.waitsForever : styles.waitsAt}
-                d={curveToSvgPath(curveBetweenShapes(at(name), cell(waitsAt)))}
-              />
+              <BlockedOnLine isDead={isDead} d={curveToSvgPath(curveBetweenShapes(at(name), cell(waitsAt)))} />
             )}
-            <ThreadShape picture={picture} thread={seen} plan={plan} chosen={chosen}>
-              <text className={styles.name} y={-12}>
-                {name}
-              </text>
-              <text className={styles.text} y={6}>
-                {THREAD_PHASE_LABELS[seen.phase]}
-              </text>
-              <text className={styles.code} y={25}>
-                {estimateTextWidth(locals, 14, 'code') > at(name).width - 8 ? locals.replaceAll(' = ', '=') : locals}
-              </text>
+            <ThreadShape scene={scene} thread={seen}>
+              <ThreadsText x={0} y={-18} size={17} tone="strong" text={name} />
+              <ThreadsText x={0} y={1.5} text={THREAD_PHASE_LABELS[seen.phase]} />
+              <ThreadsText
+                x={0}
+                y={20}
+                size={14}
+                font="code"
+                tone="strong"
+                text={
+                  estimateTextWidth(locals, 14, 'code') > at(name).width - 8 ? locals.replaceAll(' = ', '=') : locals
+                }
+              />
             </ThreadShape>
           </g>
         )
       })}
       {/* A message between two threads needs this space for its own label. */}
       {firstWait && !mail && picture.frame.inFlight.length === 0 && (
-        <text className={`${styles.text} ${styles.onLine}`} {...pointOnCurve(firstWait, 0.5)} dy="0.35em">
-          waits for
-        </text>
+        <ThreadsText {...pointOnCurve(firstWait, 0.5)} outline={8} text="waits for" />
       )}
       {[...plan.cells].map(([name, spot]) => {
         const kind = survey.code.shared[name]?.kind as string
@@ -91,30 +100,27 @@ function SharedMemoryFigure({ picture, plan, chosen }: ThreadsFigureProps) {
         const text = kind === 'barrier' && isChanged ? 'open' : formatSharedObjectValue(survey, name)
         const isRaced = race?.on === name
         return (
-          <g
-            key={name}
-            transform={`translate(${formatSvgPoint(spot)})`}
-            className={`${styles.cell} ${styles[kind] ?? ''} ${isChanged ? styles.changed : ''}`}
-            data-shared={name}
-          >
+          <g key={name} transform={`translate(${formatSvgPoint(spot)})`} data-shared={name}>
             <rect
+              {...(isChanged ? paintShape('changed', 2.5) : (CELL_PAINTS[kind] ?? SYNCHRONIZER_PAINT))}
               {...rectCenteredAt(ORIGIN_POINT, spot.width, spot.height)}
               rx={kind === 'variable' || kind === 'tally' ? 4 : 21}
             />
-            <text
-              className={styles.value}
+            <ThreadsText
+              x={0}
+              y={0}
+              size={text.length > 2 ? 14 : 22}
+              tone="strong"
+              text={text}
               data-value-is={isChanged ? 'new' : undefined}
-              dy="0.35em"
-              fontSize={text.length > 2 ? 14 : 22}
-            >
-              {text}
-            </text>
-            <text className={styles.strong} y={38}>
-              {name}
-            </text>
-            <text className={isRaced ? styles.failed : styles.text} y={55}>
-              {isRaced ? 'race' : kind === 'tally' ? 'count' : truncateTextToWidth(kind, spot.width + 14, 12)}
-            </text>
+            />
+            <ThreadsText x={0} y={33.5} tone="strong" text={name} />
+            <ThreadsText
+              x={0}
+              y={50.5}
+              tone={isRaced ? 'failed' : 'plain'}
+              text={isRaced ? 'race' : kind === 'tally' ? 'count' : truncateTextToWidth(kind, spot.width + 14, 12)}
+            />
           </g>
         )
       })}
@@ -133,10 +139,8 @@ function SharedMemoryFigure({ picture, plan, chosen }: ThreadsFigureProps) {
 function HeldLockLine({ curve }: { curve: BezierCurve }) {
   return (
     <>
-      <path className={styles.holds} d={curveToSvgPath(curve)} />
-      <text className={`${styles.text} ${styles.onLine}`} {...pointOnCurve(curve, 0.78)}>
-        holds
-      </text>
+      <path {...paintLine('strong', 1.75)} d={curveToSvgPath(curve)} />
+      <ThreadsText {...pointOnCurve(curve, 0.78)} dy={-4.5} outline={8} text="holds" />
     </>
   )
 }
@@ -155,16 +159,11 @@ function AccessArrow({ thread, cell, used: { op, value = 0, answer } }: AccessAr
 }
 
 function LabeledArrow({ way, text, position }: { way: BezierCurve; text: string; position: number }) {
-  const width = estimateTextWidth(text, 17) + 20
+  const box = rectCenteredAt(pointOnCurve(way, position), estimateTextWidth(text, 17) + 20, 24)
   return (
-    <g className={styles.use}>
-      <path d={curveToSvgPath(way)} markerEnd="url(#head-message)" />
-      <g transform={`translate(${formatSvgPoint(pointOnCurve(way, position))})`}>
-        <rect {...rectCenteredAt(ORIGIN_POINT, width, 24)} rx={12} />
-        <text className={styles.code} dy="0.35em">
-          {text}
-        </text>
-      </g>
-    </g>
+    <>
+      <path {...paintLine('message', 3)} d={curveToSvgPath(way)} markerEnd="url(#head-message)" />
+      <LabeledBox box={box} tone="message" font="code" weight={700} text={text} />
+    </>
   )
 }

@@ -1,6 +1,7 @@
 import { createMap } from '../../../engine/text/collections.ts'
 import type { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
 import { SHARED_MEMORY_ADDRESS } from '../../../protocols/threads/state.ts'
+import type { Size } from '../../../scene/graphics/figureSpace.ts'
 import {
   type BezierCurve,
   clamp,
@@ -9,13 +10,12 @@ import {
   type Point,
   rectCenter,
 } from '../../../scene/graphics/geometry.ts'
-import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 
 /** The center and size of a shape. */
-export type CenteredBox = Point & ElementSize
+export type CenteredBox = Point & Size
 
 /** The positions of all shapes. They stay the same for the whole run. */
-export interface ThreadsLayout {
+interface ThreadsLayout {
   /** The area that the figure fills. */
   readonly area: PixelRect
   /** The box of each thread, and one box for the whole shared memory. */
