@@ -5,7 +5,7 @@ import { buildRingSnapshot } from '../../../src/labs/chord/model/ringSnapshot.ts
 import {
   getNextOrPreviousReadQuorum,
   getReadQuorumAfterDrag,
-} from '../../../src/labs/quorum/components/moveReadQuorum.ts'
+} from '../../../src/labs/quorum/components/readQuorumDrag.tsx'
 import { getDisplayedStepDetails } from '../../../src/scene/frameFocus.ts'
 import type { LoadedRun } from '../../../src/store/session/openRun.ts'
 import { mainSession } from '../../../src/store/session/session.ts'

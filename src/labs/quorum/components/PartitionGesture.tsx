@@ -1,32 +1,25 @@
-import { type PointerEvent, useState } from 'react'
+import { type PointerEvent, use, useState } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { toFigurePoint, toSvgTransform } from '../../../scene/graphics/figureSpace.ts'
 import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
+import { paintLine } from '../../../scene/graphics/tones.ts'
 import { performAction } from '../../../store/session/performAction.ts'
+import { getPointerPosition } from '../../../ui/dom/pointerPosition.ts'
+import { FigureSpaceContext } from '../../../ui/marks/FigureHtmlBox.tsx'
 import { useIsDrawingPartition } from '../actions/useIsDrawingPartition.ts'
 import { splitNodesByLine } from '../layout/splitByLine.ts'
 import type { QuorumStageLayout } from '../layout/stageLayout.ts'
-
-import styles from './PartitionGesture.module.css'
+import styles from './QuorumFigure.module.css'
 
 /**
  * An overlay on which the user draws a line to partition the network. It is active while the partition form is open.
  */
-export function PartitionDrawingOverlay({
-  layout,
-  zoom,
-  frame,
-}: {
-  layout: QuorumStageLayout
-  zoom: number
-  frame: Frame
-}) {
+export function PartitionDrawingOverlay({ layout, frame }: { layout: QuorumStageLayout; frame: Frame }) {
+  const space = use(FigureSpaceContext)
   const armed = useIsDrawingPartition()
   const [line, setLine] = useState<{ from: Point; to: Point }>()
   if (!armed && line === undefined) return null
-  const pointOf = ({ currentTarget, clientX, clientY }: PointerEvent): Point => {
-    const { left, top } = currentTarget.getBoundingClientRect()
-    return { x: (clientX - left) / zoom, y: (clientY - top) / zoom }
-  }
+  const pointOf = (event: PointerEvent<HTMLElement>) => toFigurePoint(space, getPointerPosition(event))
   const finish = (to: Point) => {
     setLine(undefined)
     if (line === undefined) return
@@ -36,7 +29,7 @@ export function PartitionDrawingOverlay({
   }
   return (
     <div
-      className={styles.pad}
+      className={styles.partitionPad}
       data-cut-pad="true"
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId)
@@ -51,8 +44,13 @@ export function PartitionDrawingOverlay({
       onPointerCancel={() => setLine(undefined)}
     >
       {line && (
-        <svg className={styles.line} aria-hidden="true">
-          <path transform={`scale(${zoom})`} d={`M${formatSvgPoint(line.from)}L${formatSvgPoint(line.to)}`} />
+        <svg aria-hidden="true">
+          <path
+            {...paintLine('failed', 2.5)}
+            strokeDasharray="8 5"
+            transform={toSvgTransform(space)}
+            d={`M${formatSvgPoint(line.from)}L${formatSvgPoint(line.to)}`}
+          />
         </svg>
       )}
     </div>

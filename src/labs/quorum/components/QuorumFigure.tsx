@@ -1,23 +1,17 @@
 import { sort } from 'd3-array'
 import { memo, useRef } from 'react'
-import {
-  createCrossMarkSvgPath,
-  ORIGIN_POINT,
-  type PixelRect,
-  padRect,
-  rectCenter,
-  rectCenteredAt,
-} from '../../../scene/graphics/geometry.ts'
+import { formatSvgPoint, ORIGIN_POINT, padRect, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { paintLine, paintShape, TONES, type Tone } from '../../../scene/graphics/tones.ts'
 import { useView } from '../../../store/view.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { useStateChangeAnimation } from '../../../ui/stage/useStateChangeAnimation.ts'
 import type { QuorumClientShape } from '../layout/clientShapes.ts'
 import type { PastMessageArrowShape } from '../layout/pastMessages.ts'
 import type { QuorumRegionShape } from '../layout/quorumRegions.ts'
 import type { QuorumShapes } from '../layout/quorumShapes.ts'
 import type { QuorumReplicaShape } from '../layout/replicaShapes.ts'
-
 import styles from './QuorumFigure.module.css'
-import { ChangeHighlight, QuorumReplica } from './QuorumReplica.tsx'
+import { ChangeHighlight, FailureCross, QuorumReplica } from './QuorumReplica.tsx'
 
 interface QuorumFigureShapes
   extends Pick<QuorumShapes, 'layout' | 'overlaps' | 'cards' | 'pastMessages'>,
@@ -26,22 +20,24 @@ interface QuorumFigureShapes
   readonly replicas: readonly QuorumReplicaShape[]
 }
 
-const INEQUALITY_COLORS = ['key-ink', 'ink', 'msg-ink']
+const QUORUM_TONES = { write: 'key', read: 'message' } as const
+const VERDICT_TONES = { overlap: 'key', neutral: 'plain', failed: 'failed' } as const
+/** In an inequality such as "W + R > N", W and R have the colors of their quorums. */
+const TERM_TONES: readonly Tone[] = ['key', 'strong', 'message']
 
 /** Draws everything except the messages in flight: the quorums, the replicas, the clients and past messages. */
 export const QuorumFigure = memo(function QuorumFigure({
   shapes,
-  zoom,
   isReadQuorumDraggable = false,
 }: {
   shapes: QuorumFigureShapes
-  zoom: number
   isReadQuorumDraggable?: boolean
 }) {
   const { layout, regions, overlaps, partitionLines, pastMessages, replicas, cards, rowCaption, overlapNote } = shapes
   const draggable = isReadQuorumDraggable ? regions.find(({ kind }) => kind === 'read') : undefined
+  const size = layout.captionSize
   return (
-    <g className={styles.figure} transform={`scale(${zoom})`} fontSize={layout.captionSize}>
+    <g fontWeight={450} textAnchor="middle">
       {regions.map((region) => (
         <QuorumRegion key={region.kind} region={region} fontSize={layout.titleSize} />
       ))}
@@ -50,17 +46,15 @@ export const QuorumFigure = memo(function QuorumFigure({
       ))}
       {draggable && <ReadQuorumDragHandles region={draggable} />}
       {partitionLines?.map(({ x, path, labels }) => (
-        <g key={x} className={styles.partition} data-cut={labels.map(({ text }) => text).join(', ')}>
-          <path d={path} />
+        <g key={x} data-cut={labels.map(({ text }) => text).join(', ')}>
+          <path d={path} {...paintLine('failed', 2)} strokeLinejoin="round" />
           {labels.map(({ text, bounds }) => (
-            <text dy="0.35em" key={text} {...rectCenter(bounds)}>
-              {text}
-            </text>
+            <FigureText key={text} {...rectCenter(bounds)} text={text} size={size} tone="failed" weight={600} />
           ))}
         </g>
       ))}
       {sort(pastMessages, importanceOfArrow).map((arrow) => (
-        <PastMessageArrow key={arrow.name} arrow={arrow} />
+        <PastMessageArrow key={arrow.name} arrow={arrow} size={size} />
       ))}
       {replicas.map((replica) => (
         <QuorumReplica key={replica.name} replica={replica} layout={layout} />
@@ -69,14 +63,16 @@ export const QuorumFigure = memo(function QuorumFigure({
         <ClientCard key={`${card.kind} ${card.name}`} card={card} />
       ))}
       {rowCaption && (
-        <g className={styles.rowCaption} transform={`translate(${rowCaption.at.x} ${rowCaption.at.y})`}>
-          <text>{rowCaption.title}</text>
-          <text y={22}>{rowCaption.size}</text>
+        <g textAnchor="start" transform={`translate(${formatSvgPoint(rowCaption.at)})`}>
+          <FigureText x={0} y={-5} text={rowCaption.title} size={size} weight={600} />
+          <FigureText x={0} y={17} text={rowCaption.size} size={size} tone="muted" />
           {overlapNote?.lines?.map((line, i) => (
-            <text key={line} className={styles.note} y={72 + 28 * i} fontSize={21} data-verdict={overlapNote.tone}>
-              {/* In both inequalities, W and R have the colors of their quorums. */}
+            <text key={line} y={72 + 28 * i} fontSize={21} fontWeight={650}>
               {line.split(' ').map((term, k) => (
-                <tspan key={k} fill={i === 0 ? undefined : `var(--${INEQUALITY_COLORS[k] ?? 'ink'})`}>
+                <tspan
+                  key={k}
+                  fill={TONES[i === 0 ? VERDICT_TONES[overlapNote.tone] : (TERM_TONES[k] ?? 'strong')].ink}
+                >
                   {term}{' '}
                 </tspan>
               ))}
@@ -85,7 +81,7 @@ export const QuorumFigure = memo(function QuorumFigure({
         </g>
       )}
       {overlapNote && !(rowCaption && overlapNote.lines) && <Note {...overlapNote} />}
-      {shapes.outsideBracket && <Note {...shapes.outsideBracket} />}
+      {shapes.outsideBracket && <Note {...shapes.outsideBracket} tone="overlap" fontSize={size} />}
     </g>
   )
 })
@@ -94,43 +90,32 @@ export const QuorumFigure = memo(function QuorumFigure({
 const importanceOfArrow = ({ tone, isInWriteQuorum, crossAt }: PastMessageArrowShape): number =>
   isInWriteQuorum || tone === 'response' ? 2 : crossAt ? 0 : 1
 
-function Note({
-  text,
-  bounds,
-  path,
-  tone,
-  fontSize,
-}: {
-  text: string
-  bounds: PixelRect
-  path?: string
-  tone?: string
-  fontSize?: number
-}) {
+type NoteProps = Omit<NonNullable<QuorumShapes['overlapNote']>, 'texts'> & { path?: string }
+
+function Note({ text, bounds, path, tone, fontSize }: NoteProps) {
   return (
-    <g className={styles.note} fontSize={fontSize} data-verdict={tone}>
-      {path && <path d={path} />}
-      <rect {...bounds} rx={bounds.height / 2} />
-      <text dy="0.35em" {...rectCenter(bounds)}>
-        {text}
-      </text>
+    <g fontWeight={tone === 'neutral' ? 550 : 650} data-verdict={tone}>
+      {path && <path d={path} {...paintLine('key', 1.25)} />}
+      <rect {...bounds} rx={bounds.height / 2} fill="var(--paper)" />
+      <FigureText {...rectCenter(bounds)} text={text} size={fontSize} tone={VERDICT_TONES[tone]} />
     </g>
   )
 }
 
 function QuorumRegion({ region, fontSize }: { region: QuorumRegionShape; fontSize: number }) {
   const { kind, members, earlierPath, isGrowing, pathAt, label, title, labelBounds } = region
+  const { tint, ink } = TONES[QUORUM_TONES[kind]]
   const growing = useRef<SVGPathElement>(null)
   // If no member joins, there is no element, so no outline is computed during the animation.
   useStateChangeAnimation((progress) => growing.current?.setAttribute('d', pathAt(progress)))
   return (
-    <g className={styles[kind]} data-quorum={kind} data-members={members.join(' ')}>
-      <g className={styles.tint}>
+    <g data-quorum={kind} data-members={members.join(' ')}>
+      <g className={styles.tint} fill={tint}>
         <path d={earlierPath} />
         {isGrowing && <path ref={growing} d={pathAt(1)} />}
       </g>
-      <text dy="0.35em" {...rectCenter(labelBounds)} fontSize={fontSize}>
-        <tspan className={styles.bold}>{title}</tspan>
+      <text dy="0.35em" {...rectCenter(labelBounds)} fontSize={fontSize} fill={ink}>
+        <tspan fontWeight={680}>{title}</tspan>
         {label.slice(title.length)}
       </text>
     </g>
@@ -141,7 +126,7 @@ function QuorumOverlap({ path, isNew }: QuorumShapes['overlaps'][number]) {
   const outline = useRef<SVGPathElement>(null)
   // A new overlap appears only when the growing region has nearly covered it.
   useStateChangeAnimation((progress) => outline.current?.setAttribute('opacity', String(isNew ? progress ** 4 : 1)))
-  return <path ref={outline} className={styles.overlap} d={path} />
+  return <path ref={outline} d={path} {...paintLine('key', 2)} fill="var(--overlap-tint)" fillOpacity={0.7} />
 }
 
 /** Makes the whole read quorum draggable. On hover, arrows beside its label show that it can move. */
@@ -149,99 +134,156 @@ function ReadQuorumDragHandles({ region: { pathAt, labelBounds } }: { region: Qu
   const { x, y, width } = labelBounds
   const top = y + labelBounds.height / 2 - 4
   return (
-    <g className={styles.handles} data-grip="read">
+    <g className={styles.handles} fill="transparent" data-grip="read">
       <title>Drag the read quorum to other replicas</title>
-      <path className={styles.target} d={pathAt(1)} />
-      <rect className={styles.target} {...labelBounds} />
-      <path d={`M${x - 9} ${top}l-6 4 6 4zM${x + width + 9} ${top}l6 4-6 4z`} />
+      <path d={pathAt(1)} />
+      <rect {...labelBounds} />
+      <path fill={TONES.message.line} d={`M${x - 9} ${top}l-6 4 6 4zM${x + width + 9} ${top}l6 4-6 4z`} />
     </g>
   )
 }
 
-function PastMessageArrow({ arrow }: { arrow: PastMessageArrowShape }) {
+interface ArrowStyle {
+  readonly line: Tone
+  readonly strokeWidth: number
+  readonly label: Tone
+  readonly weight: number
+  /** The outline of a label that lies on the arrow. */
+  readonly capsule?: Tone
+}
+
+const PLAIN_ARROW: ArrowStyle = { line: 'muted', strokeWidth: 1.5, label: 'plain', weight: 500 }
+const FAILED_ARROW: ArrowStyle = { ...PLAIN_ARROW, line: 'failed', label: 'failed' }
+const ARROW_STYLES: Record<PastMessageArrowShape['tone'] | 'stored', ArrowStyle> = {
+  plain: PLAIN_ARROW,
+  lost: FAILED_ARROW,
+  refused: FAILED_ARROW,
+  stored: { ...PLAIN_ARROW, line: 'key', strokeWidth: 2.5 },
+  ack: { ...PLAIN_ARROW, label: 'key', weight: 650, capsule: 'key' },
+  surplus: { ...PLAIN_ARROW, label: 'muted', capsule: 'muted' },
+  handoff: { line: 'muted', strokeWidth: 2.5, label: 'joining', weight: 650 },
+  response: { line: 'message', strokeWidth: 2, label: 'message', weight: 700, capsule: 'message' },
+}
+
+function PastMessageArrow({ arrow, size }: { arrow: PastMessageArrowShape; size: number }) {
   const { name, messages, path, tone, crossAt, label, note, isResult, isNewValue, isFaded, isInWriteQuorum } = arrow
   const head = `url(#head-${tone === 'response' ? 'message' : isInWriteQuorum ? 'stored' : 'waiting'})`
   const isMarked = useView((view) => messages?.some((id) => view.markedMessages.has(id)))
+  const style = ARROW_STYLES[isInWriteQuorum ? 'stored' : tone]
+  const { line } = TONES[style.line]
+  // A translucent arrow would show the arrows below it.
+  const stroke = isFaded && !isMarked ? `color-mix(in srgb, ${line} 70%, var(--paper))` : line
+  // The new value keeps the color that it has on the replica.
+  const solid = isNewValue ? TONES.key.ink : line
   return (
     <g
-      className={`${styles.arrow} ${styles[crossAt ? 'failedArrow' : isInWriteQuorum ? 'stored' : tone] ?? ''}`}
-      data-faded={(isFaded && !isMarked) || undefined}
+      strokeWidth={isMarked ? 3 : style.strokeWidth}
+      strokeOpacity={tone === 'surplus' ? 0.4 : undefined}
       data-way={name}
       data-lost={tone === 'lost' || undefined}
       data-marked={isMarked || undefined}
-      data-returned={isResult ? (isNewValue ? 'new' : 'old') : undefined}
     >
-      {arrow.untraveledPath && <path d={arrow.untraveledPath} opacity={0.3} />}
-      <path d={path} markerEnd={crossAt ? undefined : head} />
-      {label && (tone === 'response' || tone === 'surplus' || tone === 'ack') && (
-        <rect {...label.bounds} rx={label.bounds.height / 2} />
+      <g fill="none" stroke={stroke} strokeDasharray={crossAt && '6 5'}>
+        {arrow.untraveledPath && <path d={arrow.untraveledPath} opacity={0.3} />}
+        <path d={path} markerEnd={crossAt ? undefined : head} />
+      </g>
+      {label && style.capsule && (
+        <rect
+          {...label.bounds}
+          rx={label.bounds.height / 2}
+          fill={isResult ? solid : 'var(--paper)'}
+          stroke={isResult ? solid : TONES[style.capsule].line}
+        />
       )}
-      {crossAt && <path className={styles.cross} d={createCrossMarkSvgPath(crossAt, 6)} />}
+      {crossAt && <FailureCross at={crossAt} size={6} />}
       {label && (
-        <text dy="0.35em" {...rectCenter(label.bounds)}>
-          {label.text}
-        </text>
+        <FigureText
+          {...rectCenter(label.bounds)}
+          {...(tone === 'response' ? { font: 'code', size: size + 1 } : { size })}
+          text={label.text}
+          tone={isResult ? 'inverse' : style.label}
+          weight={style.weight}
+        />
       )}
-      {note && (
-        <text className={styles.responseNote} dy="0.35em" {...rectCenter(note.bounds)}>
-          {note.text}
-        </text>
-      )}
+      {note && <FigureText {...rectCenter(note.bounds)} text={note.text} size={size} tone="key" weight={600} />}
     </g>
   )
 }
 
+const CARD_FRAMES = {
+  plain: paintShape('faint'),
+  failed: paintShape('faint'),
+  idle: { ...paintShape('faint'), strokeDasharray: '5 5' },
+  superseded: { ...paintShape('faint'), stroke: TONES.background.line },
+  down: paintShape('failed'),
+}
+
 function ClientCard({ card }: { card: QuorumClientShape }) {
-  const { at, width, height, padding, fontSize, status, statusWidth } = card
+  const { at, width, height, padding, fontSize, nameSize, status, statusWidth, tone, changed } = card
   const bounds = rectCenteredAt(ORIGIN_POINT, width, height)
   const [left, right] = [padding - width / 2, width / 2 - padding]
   const lineY = card.hasTwoLines || card.detail ? Math.max(8.5, height / 5) : 0
+  const hasFailed = tone === 'failed' || tone === 'down'
+  const ink = tone === 'idle' || tone === 'superseded' ? 'muted' : 'strong'
   return (
     <g
-      className={`${styles.card} ${styles[card.tone] ?? ''}`}
-      transform={`translate(${at.x} ${at.y})`}
-      fontSize={fontSize}
+      className={styles.node}
+      transform={`translate(${formatSvgPoint(at)})`}
+      textAnchor="start"
+      // The outline of a hovered card, and of the current operation's card.
+      color={TONES[tone === 'down' ? 'failed' : 'strong'].line}
       data-node={card.name}
       data-arrangement={`${card.kind} ${card.centeredBelow ?? 'fixed'}`}
       data-active={card.active || undefined}
       data-secondary={card.isSecondary || undefined}
+      data-routine={card.isRoutine || undefined}
       data-outcome={card.outcome}
       data-label={card.verdict}
     >
       {card.title && <title>{card.title}</title>}
-      {card.selected && <rect className={styles.halo} {...padRect(bounds, 4)} rx={13} />}
-      <rect className={styles.frame} {...bounds} rx={height / 4.8} />
-      <text dy="0.35em" className={styles.name} x={left} y={-lineY} fontSize={card.nameSize}>
-        {card.shortName}
-      </text>
-      <text dy="0.35em" className={styles.call} x={left + card.callOffset} y={card.detail ? -lineY : lineY}>
-        {card.call}
-      </text>
-      <text dy="0.35em" x={left} y={lineY + 1} fontSize={13}>
-        {card.detail}
-      </text>
-      {card.sacrifice && (
-        <text
-          className={styles.failedStatus}
-          y={height / 2 + card.nameSize + 6}
-          fontSize={card.nameSize + 2}
-          textAnchor="middle"
-        >
-          {card.sacrifice}
-        </text>
-      )}
-      {card.changed && status && (
+      {card.selected && <rect {...padRect(bounds, 4)} rx={13} {...paintLine('strong', 2)} />}
+      <rect className={styles.frame} {...bounds} rx={height / 4.8} {...CARD_FRAMES[tone]} strokeWidth={1.5} />
+      <FigureText x={left} y={-lineY} text={card.shortName} size={nameSize} tone={ink} weight={650} />
+      <FigureText
+        className={styles.call}
+        x={left + card.callOffset}
+        y={card.detail ? -lineY : lineY}
+        text={card.call}
+        size={fontSize}
+        font="code"
+        tone={ink}
+        weight={500}
+      />
+      <FigureText x={left} y={lineY + 1} text={card.detail} size={13} tone="muted" />
+      <FigureText
+        x={0}
+        y={height / 2 + 0.65 * nameSize + 5}
+        text={card.sacrifice ?? ''}
+        size={nameSize + 2}
+        tone="failed"
+        weight={600}
+        anchor="middle"
+      />
+      {changed && status && (
         <ChangeHighlight
           {...rectCenteredAt(
             { x: right - statusWidth / 2, y: -lineY },
             statusWidth + 8,
             fontSize * (lineY ? 1.2 : 1.6),
           )}
+          tone={tone === 'failed' ? 'failed' : 'changed'}
         />
       )}
-      <text dy="0.35em" className={styles.result} x={right} y={-lineY} data-value-is={card.changed ? 'new' : undefined}>
-        {status}
-      </text>
+      <FigureText
+        x={right}
+        y={-lineY}
+        text={status}
+        size={fontSize}
+        tone={hasFailed ? 'failed' : changed || ink === 'muted' ? ink : 'plain'}
+        weight={hasFailed ? 650 : changed ? 700 : 550}
+        anchor="end"
+        data-value-is={changed ? 'new' : undefined}
+      />
     </g>
   )
 }

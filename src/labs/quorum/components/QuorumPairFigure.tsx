@@ -34,7 +34,7 @@ export function QuorumPairFigure({
     <div ref={box} className={`${styles.box} ${className}`} {...attributes}>
       {size && size.width > 0 && (
         <svg {...size} role="img" aria-label={description} data-worst-case={result}>
-          <QuorumFigure shapes={layOutQuorumPair(n, pair, readTitle, size, names)} zoom={1} />
+          <QuorumFigure shapes={layOutQuorumPair(n, pair, readTitle, size, names)} />
         </svg>
       )}
     </div>

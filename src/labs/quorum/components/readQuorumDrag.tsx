@@ -16,7 +16,6 @@ import type { DragBehavior } from '../../../ui/stage/drag/dragBehavior.ts'
 import { quorumRegionPath } from '../layout/quorumRegions.ts'
 import { findClientCard, type QuorumStageLayout } from '../layout/stageLayout.ts'
 import { type DisplayedPutAndGet, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
-import { getNextOrPreviousReadQuorum, getReadQuorumAfterDrag } from './moveReadQuorum.ts'
 
 /** More replicas than this are shown as a count instead of by name. */
 const MAX_LISTED_NAMES = 5
@@ -39,7 +38,6 @@ export function createReadQuorumDragBehavior(
   { get, put }: DisplayedPutAndGet,
   replicas: readonly QuorumNodeName[],
   layout: QuorumStageLayout,
-  zoom: number,
 ): DragBehavior<readonly QuorumNodeName[]> | undefined {
   const row = layout.row.filter((name) => replicas.includes(name))
   const start = row.filter((name) => readQuorumOf(get).includes(name))
@@ -52,22 +50,16 @@ export function createReadQuorumDragBehavior(
     title: MOVE_READ_QUORUM_MENU_ITEM.label,
     start,
     targetAt: ({ from, to }) =>
-      getReadQuorumAfterDrag(
-        row,
-        start,
-        (name) => at(name).x * zoom,
-        from.x,
-        to.x + (Math.sign(to.x - from.x) * radius) / 2,
-      ),
+      getReadQuorumAfterDrag(row, start, (name) => at(name).x, from.x, to.x + (Math.sign(to.x - from.x) * radius) / 2),
     adjacentTarget: (set, side) => getNextOrPreviousReadQuorum(row, set, side),
     preview(set) {
       const ghost = (
-        <g transform={`scale(${zoom})`}>
+        <>
           {card && <DragPreviewLine path={quorumRegionPath(card, set, layout)} zoom={1} />}
           {set.map((name) => (
             <DropTargetOutline key={name} at={at(name)} width={2 * radius + 8} zoom={1} />
           ))}
-        </g>
+        </>
       )
       if (set.every((name) => start.includes(name)))
         return {
@@ -90,4 +82,41 @@ function describeOverlap(read: readonly QuorumNodeName[], write: readonly Quorum
   return both.length === 0
     ? say` This quorum ${wrongValueInSentence('does not overlap the write quorum')}.`
     : say` This quorum overlaps the write quorum in ${formatNames(both)}.`
+}
+
+/**
+ * Returns the next or previous quorum of the same size. Repeated calls visit each quorum once, from leftmost to
+ * rightmost.
+ */
+export function getNextOrPreviousReadQuorum(
+  row: readonly QuorumNodeName[],
+  set: readonly QuorumNodeName[],
+  side: -1 | 1,
+): readonly QuorumNodeName[] {
+  // The code below moves flags to the right. To get the next quorum, the flags mark the members. To get the previous
+  // quorum, they mark the non-members, because moving those to the right moves the members to the left.
+  const flags = row.map((name) => set.includes(name) === side > 0)
+  const last = flags.findLastIndex((flag, i) => flag && flags[i + 1] === false)
+  if (last < 0) return set
+  const next = [...flags.slice(0, last), false, true, ...flags.slice(last + 2).reverse()]
+  return row.filter((_, i) => next[i] === side > 0)
+}
+
+/**
+ * Returns the read quorum after its region was dragged from x = `from` to x = `to`. Replicas that the drag passed are
+ * added. The members farthest from the pointer are removed, so that the size stays the same.
+ */
+export function getReadQuorumAfterDrag(
+  row: readonly QuorumNodeName[],
+  set: readonly QuorumNodeName[],
+  xOf: (name: QuorumNodeName) => number,
+  from: number,
+  to: number,
+): readonly QuorumNodeName[] {
+  const isPassed = (name: QuorumNodeName) => (xOf(name) - from) * (xOf(name) - to) <= 0
+  const kept = row
+    .filter((name) => set.includes(name) || isPassed(name))
+    .sort((a, b) => Math.abs(xOf(a) - to) - Math.abs(xOf(b) - to))
+    .slice(0, set.length)
+  return row.filter((name) => kept.includes(name))
 }

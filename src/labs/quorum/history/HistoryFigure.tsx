@@ -2,9 +2,11 @@ import { type KeyboardEvent, useCallback, useEffect, useRef } from 'react'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { findById } from '../../../engine/text/collections.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
+import { paintLine, paintShape, TONES } from '../../../scene/graphics/tones.ts'
 import { measureTextWidth } from '../../../ui/dom/measureText.ts'
 import { useMeasuredWidth } from '../../../ui/hooks/useElementSize.ts'
 import { useFontsLoaded } from '../../../ui/hooks/useFontsLoaded.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { VERTICAL_ARROW_DIRECTIONS } from '../../../ui/verticalArrowKeys.ts'
 import styles from './HistoryFigure.module.css'
 import { HISTORY_ROW_DIMENSIONS, type HistoryOperationShape, type OperationHistoryShapes } from './historyShapes.ts'
@@ -56,9 +58,15 @@ export function OperationHistoryFigure({ marks, available, label, ...selection }
     <div className={styles.figure}>
       <svg className={styles.names} width={CLIENT_COLUMN_WIDTH} height={height} aria-hidden="true">
         {marks.lanes.map(({ name, y }) => (
-          <text key={name} className={styles.name} x={CLIENT_COLUMN_WIDTH - 8} y={y + BAR_MIDDLE}>
-            {truncateLabel(name, 9)}
-          </text>
+          <FigureText
+            key={name}
+            x={CLIENT_COLUMN_WIDTH - 8}
+            y={y + BAR_MIDDLE}
+            text={truncateLabel(name, 9)}
+            size={13.5}
+            weight={500}
+            anchor="end"
+          />
         ))}
       </svg>
       <div ref={scroll} className={styles.scroll}>
@@ -70,7 +78,7 @@ export function OperationHistoryFigure({ marks, available, label, ...selection }
           onKeyDown={(event) => handleKeyDown(event, operations, selection)}
         >
           {marks.lanes.slice(1).map(({ name, y }) => (
-            <path key={name} className={styles.lane} d={`M0 ${y - 0.5}H${width}`} />
+            <path key={name} {...paintLine('background')} d={`M0 ${y - 0.5}H${width}`} />
           ))}
           {operations.map((shape) => (
             <OperationBar key={shape.id} mark={shape} isStop={shape === tabStop} {...selection} />
@@ -79,9 +87,14 @@ export function OperationHistoryFigure({ marks, available, label, ...selection }
           {operations.map(
             ({ id, point, y }) =>
               point && (
-                <g key={id} className={styles.point} transform={`translate(${point.x.toFixed(1)} ${y})`}>
-                  <circle cy={BAR_MIDDLE} r={9} />
-                  <text y={BAR_MIDDLE}>{point.number}</text>
+                <g
+                  key={id}
+                  transform={`translate(${point.x.toFixed(1)} ${y + BAR_MIDDLE})`}
+                  pointerEvents="none"
+                  letterSpacing={-0.5}
+                >
+                  <circle r={9} fill={TONES.strong.ink} />
+                  <FigureText x={0} y={0} text={point.number} size={13} tone="inverse" weight={650} anchor="middle" />
                 </g>
               ),
           )}
@@ -127,10 +140,14 @@ interface OperationBarProps extends OperationSelectionProps {
   isStop: boolean
 }
 
+const VIOLATION_PAINT = { ...paintLine('failed', 1.75), fill: 'url(#hatch-fail)' }
+
 function OperationBar({ mark, isStop, selected, onSelect, onPoint = () => {} }: OperationBarProps) {
   const { id, x1, x2, labelX, y, status, label, title, tailTo, violates, isNow, point } = mark
   const description = violates ? `${title}, part of the linearizability violation` : title
-
+  const paint = violates
+    ? VIOLATION_PAINT
+    : paintShape(isNow ? 'changed' : status === 'future' ? 'faint' : 'plain', 1.75)
   return (
     <g
       role="button"
@@ -149,20 +166,25 @@ function OperationBar({ mark, isStop, selected, onSelect, onPoint = () => {} }: 
       onFocus={() => onPoint(id)}
       onBlur={() => onPoint(undefined)}
     >
-      <rect
-        className={styles.target}
-        x={x1}
-        y={y}
-        width={Math.max(24, x2 - x1)}
-        height={HISTORY_ROW_DIMENSIONS.height}
+      <rect x={x1} y={y} width={Math.max(24, x2 - x1)} height={HISTORY_ROW_DIMENSIONS.height} fill="transparent" />
+      <FigureText
+        x={labelX + 1}
+        y={y + HISTORY_ROW_DIMENSIONS.label}
+        text={label}
+        size={13}
+        font="code"
+        weight={600}
+        tone={violates ? 'failed' : status === 'future' ? 'muted' : 'strong'}
       />
-      <text className={styles.text} x={labelX + 1} y={y + HISTORY_ROW_DIMENSIONS.words}>
-        {label}
-      </text>
       {tailTo !== undefined && tailTo > x2 && (
-        <path className={styles.tail} d={`M${x2.toFixed(1)} ${y + BAR_MIDDLE}H${tailTo.toFixed(1)}`} />
+        <path d={`M${x2.toFixed(1)} ${y + BAR_MIDDLE}H${tailTo.toFixed(1)}`} {...paint} strokeDasharray="2 4" />
       )}
-      <path className={styles.bar} d={barPath(mark)} />
+      <path
+        className={styles.bar}
+        d={barPath(mark)}
+        {...paint}
+        strokeDasharray={status === 'unknown' ? '4 3' : undefined}
+      />
     </g>
   )
 }

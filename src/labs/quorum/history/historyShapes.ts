@@ -13,8 +13,8 @@ export type HistoryOperationShape = OperationHistoryShapes['operations'][number]
 /** Everything that the history figure draws for one key. `now` is the x coordinate of the current step. */
 export type OperationHistoryShapes = ReturnType<typeof buildOperationHistoryShapes>
 
-/** In pixels. `words` is the distance from the top of a row to its label, and `bar` is the distance to its bar. */
-export const HISTORY_ROW_DIMENSIONS = { height: 38, words: 12, bar: 17, barHeight: 17 } as const
+/** In pixels. `label` and `bar` are the distances from the top of a row to the label's middle and to the bar. */
+export const HISTORY_ROW_DIMENSIONS = { height: 38, label: 7.5, bar: 17, barHeight: 17 } as const
 
 /** The figure draws at most `drawn` operations. At most `ahead` of those operations start after the current step. */
 const MAX_OPERATIONS = { drawn: 60, ahead: 12 }

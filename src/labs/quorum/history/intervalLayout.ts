@@ -1,7 +1,7 @@
 import { compareNumbers, distinctItems, maxOverItems } from '../../../engine/text/collections.ts'
+import type { Size } from '../../../scene/graphics/figureSpace.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import { assignRowsToOverlappingBars } from '../../../scene/timeline/gantt.ts'
-import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 
 /** An operation that lasts from one step to another, drawn on the lane of the client that waits for it. */
 export interface OperationTimeInterval {
@@ -33,7 +33,7 @@ interface IntervalLane {
 }
 
 /** The layout of a history diagram, with one lane of intervals per client. */
-export interface OperationIntervalLayout extends ElementSize {
+export interface OperationIntervalLayout extends Size {
   readonly lanes: readonly IntervalLane[]
   readonly marks: ReadonlyMap<number, OperationBarPosition>
   /** Returns the x coordinate of a step. */

@@ -7,6 +7,7 @@ import type { QuorumClientState } from '../../../protocols/quorum/messages.ts'
 import { classifyQuorumOperationResult } from '../../../protocols/quorum/result.ts'
 import { isSamePut } from '../../../protocols/quorum/versions.ts'
 import { countVotes, sendersOfReplies } from '../../../protocols/quorum/votes.ts'
+import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth, truncateLabel, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import {
   type DisplayedQuorumGet,
@@ -43,6 +44,8 @@ interface ClientCardContent {
   readonly sacrifice?: string
   /** Whether the last step produced the result. */
   readonly changed?: boolean
+  /** Whether the result is too ordinary to be highlighted in a key step. */
+  readonly isRoutine?: boolean
   readonly active?: boolean
   readonly selected?: boolean
   /** Whether the client's other card shows its latest operation. */
@@ -65,13 +68,12 @@ export function fitClientCard(card: ClientCardBounds, { calls, statuses, detail 
   const shortName = truncateTextToWidth(card.name, maxNameWidth, nameSize)
   const nameWidth = estimateTextWidth(shortName, nameSize) + TEXT_GAP
   const free = inner - nameWidth
-  const callWidth = (text = '') => estimateTextWidth(text, fontSize, 'code')
-  const statusWidth = (text: string) => estimateTextWidth(text, fontSize)
-  const besideCall = hasTwoLines ? free : free - callWidth(calls[0]) - TEXT_GAP
+  const besideCall = hasTwoLines ? free : free - estimateTextWidth(calls[0] ?? '', fontSize, 'code') - TEXT_GAP
   const status =
-    statuses.find((text) => statusWidth(text) <= besideCall) ??
+    firstTextThatFits(statuses, besideCall, fontSize) ??
     (free < 2.5 * fontSize ? '' : truncateTextToWidth(statuses.at(-1) ?? '', free, fontSize))
-  const maxCallWidth = hasTwoLines ? inner : free - statusWidth(status) - TEXT_GAP
+  const statusWidth = estimateTextWidth(status, fontSize)
+  const maxCallWidth = hasTwoLines ? inner : free - statusWidth - TEXT_GAP
   const showsDetail = !hasTwoLines && card.height >= MIN_HEIGHT_FOR_DETAIL && estimateTextWidth(detail, 13) <= inner
   return {
     ...card,
@@ -79,8 +81,8 @@ export function fitClientCard(card: ClientCardBounds, { calls, statuses, detail 
     detail: showsDetail ? detail : '',
     shortName,
     status,
-    statusWidth: statusWidth(status),
-    call: calls.find((text) => callWidth(text) <= maxCallWidth) ?? '',
+    statusWidth,
+    call: firstTextThatFits(calls, maxCallWidth, fontSize, 'code') ?? '',
     /** The distance from the beginning of the name to the beginning of the call. */
     callOffset: hasTwoLines || calls.length === 0 ? 0 : nameWidth,
     hasTwoLines,
@@ -143,6 +145,7 @@ export function layOutQuorumClient(card: ClientCardBounds, scene: QuorumDrawingC
     verdict,
     sacrifice: !toggles.cap ? undefined : missed ? notConsistent : verdict === 'refused' ? notAvailable : undefined,
     changed: operation !== undefined && frame.last?.node === name && completesOperation(frame.last, operation.id),
+    isRoutine: verdict === 'stored' && participants.sides.length === 0,
     active: operation !== undefined && operation.id === shown[shown.current ?? 'put']?.id,
     selected: name === selected,
     isSecondary:

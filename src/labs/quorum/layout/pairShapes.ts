@@ -1,6 +1,6 @@
 import { range } from 'd3-array'
+import type { Size } from '../../../scene/graphics/figureSpace.ts'
 import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
-import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import {
   getIntactReplicasInOverlap,
   replicaIndexToName,
@@ -20,7 +20,7 @@ export function layOutQuorumPair(
   n: number,
   pair: WriteAndReadQuorumPair,
   readTitle: string,
-  size: ElementSize,
+  size: Size,
   { key, oldValue, newValue, ...names } = SLIDER_DEMO_NAMES,
 ) {
   const order = range(n).map(replicaIndexToName)

@@ -5,18 +5,12 @@ import type { PhraseTable } from '../../../engine/text/phraseTable.ts'
 import type { QuorumMessage } from '../../../protocols/quorum/messages.ts'
 import { isSamePut, listVersions } from '../../../protocols/quorum/versions.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import {
-  clamp,
-  isRectClearOfObstacles,
-  type PixelRect,
-  type Point,
-  rectCenteredAt,
-} from '../../../scene/graphics/geometry.ts'
+import { clamp, type PixelRect, type Point, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { LabelPlacer } from '../../../scene/graphics/labelPlacer.ts'
 import { pointOnTravelPath, travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
 import { findConcurrentPuts, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
 import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
-import type { QuorumMessageRecord } from '../model/typedFrame.ts'
-import { asQuorumReplicaState } from '../model/typedFrame.ts'
+import { asQuorumReplicaState, type QuorumMessageRecord } from '../model/typedFrame.ts'
 import { formatGetResult, formatShortQuorumMessageLabel, type ReadRepairPolicy } from '../text.ts'
 import type { QuorumToggles } from '../toggles.ts'
 import { routeBetweenCardAndReplica, routeQuorumMessage, stopRouteAtPartition } from './messagePath.ts'
@@ -65,7 +59,7 @@ export function layOutPastMessages(
   obstacles: readonly PixelRect[],
   labelOf: (message: QuorumMessage) => string,
 ): PastMessageArrowShape[] {
-  const taken = [...obstacles]
+  const placer = new LabelPlacer(obstacles, { x: 0, y: 0, width: layout.width, height: layout.height })
   const labeledTexts = new Set<string>()
 
   /** Places a response or an ack on its arrow. Any other label is placed beside its arrow, and only once. */
@@ -76,11 +70,12 @@ export function layOutPastMessages(
       (tone === 'ack' ? 14 : isCapsule ? 24 : 0)
     const gap = isCapsule ? 1 : tone === 'plain' ? 8 : 13
     if (text === '' || labeledTexts.has(text) || width + 2 * gap > layout.spacing) return undefined
-    const bounds = (isCapsule ? [0] : [1, -1])
-      .map((side) => rectCenteredAt({ x: x + side * (gap + width / 2), y }, width, isCapsule ? 26 : 18))
-      .find((rect) => rect.x >= 0 && rect.x + width <= layout.width && isRectClearOfObstacles(rect, taken))
+    const bounds = placer.place(
+      (isCapsule ? [0] : [1, -1]).map((side) =>
+        rectCenteredAt({ x: x + side * (gap + width / 2), y }, width, isCapsule ? 26 : 18),
+      ),
+    )
     if (bounds === undefined) return undefined
-    taken.push(bounds)
     if (!isCapsule) labeledTexts.add(text)
     return { text, bounds }
   }
@@ -88,8 +83,8 @@ export function layOutPastMessages(
   const handoffRoute = handoff && routeQuorumMessage(frame, { ...handoff, from: handoff.to, to: handoff.from }, layout)
   if (handoffRoute) {
     const { x, y } = pointOnTravelPath(handoffRoute.curve, handoffRoute.rest)
-    const bounds = rectCenteredAt({ x, y: y - 10 }, 96, 14)
-    const label = isRectClearOfObstacles(bounds, taken) ? { text: 'hint delivered', bounds } : undefined
+    const bounds = placer.place([rectCenteredAt({ x, y: y - 10 }, 96, 14)])
+    const label = bounds && { text: 'hint delivered', bounds }
     return [{ name: 'handoff', path: travelPathToSvg(handoffRoute.curve), tone: 'handoff', label }]
   }
   // A write quorum's region belongs to one put. Without it, the arrows show whose value each replica has kept.

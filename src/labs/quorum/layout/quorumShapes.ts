@@ -1,9 +1,10 @@
+import { range } from 'd3-array'
 import { Frame } from '../../../engine/record/frame.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumMessage, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { countVotes } from '../../../protocols/quorum/votes.ts'
 import { estimateTextWidth, truncateLabel } from '../../../scene/graphics/fitText.ts'
-import { type PixelRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { formatSvgPoint, type PixelRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { getMessageRectBetweenSteps } from '../../../scene/graphics/messagePlacement.ts'
 import {
   type DisplayedPutAndGet,
@@ -12,13 +13,13 @@ import {
   writeQuorumOf,
 } from '../model/displayedOperations.ts'
 import { findWriteMissedByRead } from '../model/missedPut.ts'
+import type { LabeledPartitionSide } from '../model/partitionSides.ts'
 import { findWhyReplicaWasNotRead } from '../model/replicaReadStatus.ts'
 import { asQuorumReplicaState } from '../model/typedFrame.ts'
 import { formatShortQuorumMessageLabel } from '../text.ts'
 import { layOutQuorumClient } from './clientShapes.ts'
 import { layOutQuorumMessages } from './messageCapsules.ts'
 import { layOutOutsideBracket, layOutOverlapNote } from './overlapNote.ts'
-import { layOutPartitionLines } from './partitionLines.ts'
 import { layOutPastMessages } from './pastMessages.ts'
 import { layOutQuorumOverlaps, layOutQuorumRegion, layOutRegionWithoutCard } from './quorumRegions.ts'
 import { layOutQuorumReplicas, type QuorumDrawingContext } from './replicaShapes.ts'
@@ -139,4 +140,30 @@ function layOutRowCaption({ shown, participants, layout }: QuorumDrawingContext)
   const maxWidth = first.x + layout.cell.x - ROW_CAPTION.left - ROW_CAPTION.gap
   if (estimateTextWidth(title, layout.captionSize) > maxWidth) return undefined
   return { title, size: `N = ${participants.replicas.length}`, at: { x: ROW_CAPTION.left, y: first.y - 6 } }
+}
+
+/** The size of one tooth of the zigzag line. */
+const TOOTH = { height: 11, width: 4 } as const
+/** The gap between the line and the label of a side. */
+const LABEL_GAP = 11
+
+/** Returns one line between each pair of neighboring sides of the partition, with the labels of both sides. */
+function layOutPartitionLines(sides: readonly LabeledPartitionSide[], layout: QuorumStageLayout) {
+  const { partitionXs, lanes, headerY, spacing, captionSize } = layout
+  const y = headerY ?? lanes.write.labelY
+  const hasSpaceForWord = headerY !== undefined && spacing > 70
+  return partitionXs.map((x, i) => ({
+    x,
+    path: zigzagPath(x, y - 8, lanes.read.outerY),
+    labels: sides.slice(i, i + 2).map(({ letter }, side) => {
+      const text = hasSpaceForWord ? `Side ${letter}` : letter
+      const width = estimateTextWidth(text, captionSize)
+      return { text, bounds: rectCenteredAt({ x: x + (2 * side - 1) * (LABEL_GAP + width / 2), y }, width, 16) }
+    }),
+  }))
+}
+
+function zigzagPath(x: number, top: number, bottom: number): string {
+  const points = range(top, bottom, TOOTH.height).map((y, i) => ({ x: x + (i % 2 === 0 ? -1 : 1) * TOOTH.width, y }))
+  return `M${points.map(formatSvgPoint).join('L')}`
 }

@@ -111,7 +111,7 @@ export function fitReplica(name: QuorumNodeName, content: ReplicaContent, layout
     /** Whether the last step changed the replica's data. */
     changed: before !== undefined,
     before: oldValue,
-    status: (captionYs.status && statuses.find((text) => estimateTextWidth(text, captionSize) <= statusWidth)) || '',
+    status: (captionYs.status && firstTextThatFits(statuses, statusWidth, captionSize)) || '',
     note: note && { ...note, text: truncateTextToWidth(note.text, captionWidth, captionSize) },
   }
 }

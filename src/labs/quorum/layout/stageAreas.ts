@@ -1,12 +1,12 @@
+import type { Size } from '../../../scene/graphics/figureSpace.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 
 /** The stage's content besides the figure: two Merkle trees, the explanation of a wrong result, or a time axis. */
 type QuorumStageAside = 'trees' | 'explanation' | 'timeline'
 
-/** The division of the stage, in pixels before zoom. The figure starts in the upper left corner. */
+/** The division of the stage. The figure starts in the upper left corner. */
 interface QuorumStageAreas {
-  readonly figure: ElementSize
+  readonly figure: Size
   readonly aside?: PixelRect
   /** The font size of the aside. */
   readonly fontSize: number
@@ -26,11 +26,7 @@ const EXPLANATION = { minLength: 88, emsPerCharacter: 0.53, lineHeight: 1.35, wi
  *
  * @param textLength The number of characters in the explanation. Only an unusually long text shrinks the figure.
  */
-export function divideQuorumStage(
-  size: ElementSize,
-  content: QuorumStageAside | undefined,
-  textLength = 0,
-): QuorumStageAreas {
+export function divideQuorumStage(size: Size, content: QuorumStageAside | undefined, textLength = 0): QuorumStageAreas {
   const { width, height } = size
   const isWide = width >= MIN_WIDTH_FOR_ASIDE
   const margin = isWide ? 32 : 10

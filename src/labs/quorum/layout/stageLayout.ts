@@ -1,15 +1,15 @@
 import { range, sort } from 'd3-array'
 import { scaleLinear } from 'd3-scale'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import type { Size } from '../../../scene/graphics/figureSpace.ts'
 import { clamp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
-import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { layOutClientPlacementAreas, layOutReplicaRow, type QuorumParticipants } from './replicaRow.ts'
 
 /** Writes are drawn above the replicas, and reads below them. */
 export type QuorumKind = 'write' | 'read'
 
 /** The place of a client's card. A client that writes and reads has one card of each kind. */
-export interface ClientCardBounds extends ElementSize {
+export interface ClientCardBounds extends Size {
   readonly name: QuorumNodeName
   readonly kind: QuorumKind
   readonly at: Point
@@ -35,8 +35,8 @@ interface ClientLane {
   readonly messageY: number
 }
 
-/** The positions of everything in the figure, in pixels before zoom. */
-export interface QuorumStageLayout extends ElementSize {
+/** The positions of everything in the figure. */
+export interface QuorumStageLayout extends Size {
   readonly radius: number
   /** The distance between neighboring replicas in a row. */
   readonly spacing: number
@@ -63,7 +63,7 @@ export interface QuorumStageLayout extends ElementSize {
   readonly cards: readonly ClientCardBounds[]
 }
 
-/** Returns a size that grows gradually from a phone in landscape, through a slide, to a laptop's full figure. */
+/** Returns a size that grows gradually with the height of the box. */
 const sizeByHeight = (...sizes: [number, number, number]) => scaleLinear([240, 376, 552], sizes).clamp(true)
 
 const SIZES = {
@@ -126,7 +126,7 @@ function sideMargin(width: number, slots: number): number {
 }
 
 /** Lays out the replicas of a key, with the writers above them and the readers below them. */
-export function layOutQuorumStage(participants: QuorumParticipants, { width, height }: ElementSize): QuorumStageLayout {
+export function layOutQuorumStage(participants: QuorumParticipants, { width, height }: Size): QuorumStageLayout {
   const row = layOutReplicaRow(participants)
   const names = [...row.slotOf.keys()]
   const usableWidth = width - 2 * sideMargin(width, row.slots)

@@ -1,4 +1,6 @@
 import { formatSvgPoint, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { paintLine, paintShape, TONES } from '../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { formatAntiEntropyCost, formatCostOfSendingAllValues } from './costText.ts'
 import styles from './MerkleTrees.module.css'
 import type { MerkleComparisonViewModel } from './merkleComparison.ts'
@@ -11,7 +13,12 @@ interface MerkleTreesProps {
   height: number
 }
 
-const OUTCOME_SYMBOLS = { same: '✓', different: '≠', asked: '', unseen: '' } as const
+const OUTCOME_STYLES = {
+  same: { symbol: '✓', shape: paintShape('strong', 1.5), text: { tone: 'strong' } },
+  different: { symbol: '≠', shape: paintShape('changed', 2), text: { tone: 'changed', weight: 650 } },
+  asked: { symbol: '', shape: { ...paintLine('message', 1.5), fill: TONES.message.line }, text: { tone: 'inverse' } },
+  unseen: { symbol: '', shape: paintShape('faint', 1.5), text: { tone: 'muted' } },
+} as const
 /** A smaller tree node shows its outcome only by its outline and fill. */
 const MIN_HEIGHT_FOR_SYMBOL = 15
 
@@ -25,43 +32,47 @@ export function MerkleTrees({ shown, width, height }: MerkleTreesProps) {
           <b key={name}>{shown.isRepaired(name) ? `Tree of ${name} before repair` : `Merkle tree of ${name}`}</b>
         ))}
       </div>
-      <svg width={width} height={height} fontSize={fontSize} aria-hidden="true">
+      <svg width={width} height={height} overflow="visible" aria-hidden="true">
         {bands.map((band) => (
-          <rect key={band.y} className={styles.band} {...band} rx={4} />
+          <rect key={band.y} {...band} rx={4} fill={TONES.changed.tint} />
         ))}
         {trees.map(({ nodes, keys, hashes }, side) => (
           <g key={side} data-tree={side}>
             {nodes.map(({ path, at, parentAt, outcome }) => (
               <path
                 key={path}
-                className={outcome === 'unseen' ? styles.edge : styles.seen}
+                {...(outcome === 'unseen' ? paintLine('faint') : paintLine('plain', 2))}
                 d={`M${formatSvgPoint(parentAt)}V${at.y}H${at.x}`}
               />
             ))}
             {nodes.map(({ path, at, outcome, label, width }) => (
-              <g
-                key={path}
-                className={`${styles.node} ${styles[outcome] ?? ''}`}
-                data-tree-node={path}
-                data-outcome={outcome}
-              >
+              <g key={path} textAnchor="middle" fontWeight={500} data-tree-node={path} data-outcome={outcome}>
                 <title>{`Hash of tree node ${path}: ${hashes[path]}`}</title>
-                <rect {...rectCenteredAt(at, width, nodeSize.height)} rx={nodeSize.height / 2} />
+                <rect
+                  {...rectCenteredAt(at, width, nodeSize.height)}
+                  rx={nodeSize.height / 2}
+                  {...OUTCOME_STYLES[outcome].shape}
+                />
                 {nodeSize.height >= MIN_HEIGHT_FOR_SYMBOL && (
-                  <text {...at} dy="0.35em">{`${OUTCOME_SYMBOLS[outcome]} ${label}`}</text>
+                  <FigureText
+                    {...at}
+                    text={`${OUTCOME_STYLES[outcome].symbol} ${label}`}
+                    size={13}
+                    font="code"
+                    {...OUTCOME_STYLES[outcome].text}
+                  />
                 )}
               </g>
             ))}
             {keys.map(({ path, at, text, differs }) => (
-              <text
+              <FigureText
                 key={path}
-                className={differs ? styles.differs : undefined}
                 {...at}
-                dy="0.35em"
-                textAnchor={side === 0 ? 'start' : 'end'}
-              >
-                {text}
-              </text>
+                text={text}
+                size={fontSize}
+                anchor={side === 0 ? 'start' : 'end'}
+                {...(differs && OUTCOME_STYLES.different.text)}
+              />
             ))}
           </g>
         ))}
