@@ -1,7 +1,9 @@
+import { TONES } from '../../scene/graphics/tones.ts'
 import type { LegendEntry } from '../lab.ts'
-import styles from './components/figure.module.css'
+import { RAFT_PARTITION_PAINT } from './components/RaftClusterAnnotations.tsx'
 import { RaftLogEntryCell } from './components/RaftLogEntryCell.tsx'
 import { NextIndexMark } from './components/RaftLogs.tsx'
+import { MAJORITY_BAND_FILL } from './components/RaftMajorities.tsx'
 import { ElectionTimerArc } from './components/RaftNodes.tsx'
 
 const drawCell = (is: 'committed' | 'open' | 'deleted') => (
@@ -20,11 +22,7 @@ export const raftLegend: readonly LegendEntry[] = [
       'The arc shows the time left until the timeout. The leader has no election timeout, so it has a bold ring instead.',
   },
   {
-    drawing: (
-      <g className={styles.majority} data-kind="votes">
-        <rect className={styles.counted} x={20} y={2} width={24} height={28} rx={6} />
-      </g>
-    ),
+    drawing: <rect x={20} y={2} width={24} height={28} rx={6} color={TONES.message.ink} fill={MAJORITY_BAND_FILL} />,
     name: 'Majority',
     meaning:
       'A shaded server has voted for the candidate. A shaded log entry has been confirmed to the leader. If a server is down or unreachable, gray marks the others.',
@@ -55,7 +53,7 @@ export const raftLegend: readonly LegendEntry[] = [
       'The leader sends this follower the entries after the flag. The flag moves left until the preceding entry matches.',
   },
   {
-    drawing: <path className={styles.partition} d="M4 16h56" />,
+    drawing: <path {...RAFT_PARTITION_PAINT} d="M4 16h56" />,
     name: 'Network partition',
     meaning:
       'Messages cannot cross this line. Nodes with this outline, or with the same red number, are in one group and can still communicate.',

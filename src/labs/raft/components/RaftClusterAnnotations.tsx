@@ -4,12 +4,13 @@ import { hasLiveRaftNodeWithFrozenTimers } from '../../../protocols/raft/cluster
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, ORIGIN_POINT, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { paintLine, paintShape } from '../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { layOutRaftPartition } from '../layout/partitionLayout.ts'
 import { getCountPosition, type RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
 import { isEveryServerAvailable } from '../model/majorities.ts'
 import { findLoweredNextIndices } from '../model/raftViewModel.ts'
-import styles from './figure.module.css'
-import { hasSpaceToNameTerm, hueOfRaftTerm } from './RaftLogEntryCell.tsx'
+import { hasSpaceToNameTerm, paintRaftEntry, toneOfRaftTerm } from './RaftLogEntryCell.tsx'
 import { NextIndexMark } from './RaftLogs.tsx'
 
 type Caption = [text: string | false | undefined, sample?: ReactNode]
@@ -17,6 +18,9 @@ type Caption = [text: string | false | undefined, sample?: ReactNode]
 const SAMPLE_WIDTH = 28
 /** The width of all captions that have a sample. */
 const CAPTIONS_WIDTH = 440
+const BOLD = { tone: 'strong', weight: 650 } as const
+
+export const RAFT_PARTITION_PAINT = { ...paintLine('failed', 1.75), strokeDasharray: '7 5' }
 
 /** Draws the annotations for the whole cluster: the network partition, and the captions below the rows. */
 export function RaftClusterAnnotations({
@@ -31,18 +35,21 @@ export function RaftClusterAnnotations({
   // A sample has a cell for each of the latest terms, because one color would seem to mean only one term.
   const captionOfEntries = (text: string, isCommitted: boolean): Caption => {
     const entries = servers.flatMap(({ s, log }) => log.filter((_, i) => i < s.commitIndex === isCommitted))
-    const hues = sort(new Set(entries.map(({ term }) => term)))
+    const tones = sort(new Set(entries.map(({ term }) => term)))
       .slice(-3)
-      .map(hueOfRaftTerm)
-    const pitch = 24 / hues.length
+      .map(toneOfRaftTerm)
+    const pitch = 24 / tones.length
     return [
       logs && entries.length > 0 && text,
-      hues.map((hue, i) => (
+      tones.map((tone, i) => (
         <rect
           key={i}
-          {...{ x: i * pitch, y: -8, width: pitch - 2, height: 16, rx: 3 }}
-          stroke={`var(--${hue}-ink)`}
-          fill={`var(--${hue}-${isCommitted ? 'ink' : 'tint'})`}
+          x={i * pitch}
+          y={-8}
+          width={pitch - 2}
+          height={16}
+          rx={3}
+          {...paintRaftEntry(tone, isCommitted)}
         />
       )),
     ]
@@ -62,7 +69,7 @@ export function RaftClusterAnnotations({
           13,
         ),
     ],
-    [lines.length > 0 && 'partition', <path key="sample" className={styles.partition} d="M0 0h22" />],
+    [lines.length > 0 && 'partition', <path key="sample" {...RAFT_PARTITION_PAINT} d="M0 0h22" />],
     [hasLiveRaftNodeWithFrozenTimers(frame) && 'timers frozen'],
     [
       logs && nextIndex && findLoweredNextIndices(model).size > 0 && 'nextIndex',
@@ -73,27 +80,23 @@ export function RaftClusterAnnotations({
     captionOfEntries('not known to be committed', false),
     [
       hasBareTerms && `entry of term ${firstTerm}`,
-      <text key="sample" className={styles.strong} x={22} y={4.5} textAnchor="end">
-        {firstTerm} =
-      </text>,
+      <FigureText key="sample" x={22} y={0} text={`${firstTerm} =`} size={13} {...BOLD} anchor="end" />,
     ],
   ]
   let end = x.captions
   return (
     <>
       {lines.map((y) => (
-        <path key={y} className={styles.partition} d={`M0 ${y}H${layout.width}`} data-cut />
+        <path key={y} {...RAFT_PARTITION_PAINT} d={`M0 ${y}H${layout.width}`} data-cut />
       ))}
       {sides.map((box) => (
         <g key={formatSvgPoint(box)} transform={`translate(${box.x - box.width / 2 - 2} ${box.y - box.radius * 0.7})`}>
           <rect
-            className={styles.side}
+            {...paintShape('failed')}
             {...rectCenteredAt(ORIGIN_POINT, 8 + estimateTextWidth(box.side, 13), 16)}
             rx={8}
           />
-          <text className={styles.failed} y={4.5} textAnchor="middle">
-            {box.side}
-          </text>
+          <FigureText x={0} y={0} text={box.side} size={13} tone="failed" weight={600} anchor="middle" />
         </g>
       ))}
       {captions.map(([text, sample]) => {
@@ -108,9 +111,7 @@ export function RaftClusterAnnotations({
         return (
           <g key={text} transform={`translate(${start} ${height - 14})`}>
             {sample}
-            <text className={sample ? undefined : styles.strong} x={indent} y={4.5}>
-              {text}
-            </text>
+            <FigureText x={indent} y={0} text={text} size={13} {...(!sample && BOLD)} />
           </g>
         )
       })}

@@ -4,13 +4,20 @@ import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { clamp, formatSvgPoint } from '../../../scene/graphics/geometry.ts'
+import { paintLine, TONES, type Tone } from '../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { formatRaftMembers } from '../model/text.ts'
-import styles from './figure.module.css'
 
 /** The dark blue of category 1 and the purple of category 5 look alike, so consecutive terms never get both. */
-const TERM_CATEGORIES = [1, 3, 5, 2, 4]
+const TERM_TONES = ['category1', 'category3', 'category5', 'category2', 'category4']
 
-export const hueOfRaftTerm = (term: number): string => `cat-${TERM_CATEGORIES[term % TERM_CATEGORIES.length]}`
+export const toneOfRaftTerm = (term: number) => TERM_TONES[term % TERM_TONES.length] as Tone
+
+/** A committed entry is solid, and any other entry is pale. */
+export const paintRaftEntry = (tone: Tone, isCommitted: boolean) => ({
+  fill: TONES[tone][isCommitted ? 'ink' : 'tint'],
+  stroke: TONES[tone].ink,
+})
 
 /** A smaller cell shows only the number of its term. */
 export const hasSpaceToNameTerm = (width: number, height: number): boolean => width >= 52 && height >= 30
@@ -61,28 +68,39 @@ export function RaftLogEntryCell({
   const short = abbreviation || shortenCommand(command, width - indent, size)
   const label = estimateTextWidth(whole, size) <= width - indent ? whole : short
   const shift = hasCommand && isTall ? maxSize * 0.54 : 0
-  const hue = is === 'deleted' ? 'fail' : hueOfRaftTerm(term)
-  const rx = Math.min(7, width / 5)
+  const tone = is === 'deleted' ? 'failed' : toneOfRaftTerm(term)
+  const isCommitted = is === 'committed'
   return (
-    <g
-      className={styles.entry}
-      transform={`translate(${formatSvgPoint({ x, y })})`}
-      data-entry={is}
-      color={`var(--${hue}-ink)`}
-      data-new={isNew || undefined}
-    >
+    <g transform={`translate(${formatSvgPoint({ x, y })})`} textAnchor="middle" data-entry={is}>
       <title>{`term ${term}: ${whole}${command.do === 'configure' ? `, ${formatRaftMembers(command)}` : ''}`}</title>
-
-      <rect className={styles.edge} fill={`var(--${hue}-tint)`} width={width} height={height} rx={rx} />
-      <text className={styles.term} x={(indent || width) / 2} y={height / 2 + 4.5 + shift}>
-        {request || (namesTerm ? `term ${term}` : term)}
-      </text>
+      <rect
+        width={width}
+        height={height}
+        rx={Math.min(7, width / 5)}
+        {...paintRaftEntry(tone, isCommitted)}
+        strokeWidth={is === 'open' ? 1.3 : 1}
+        // A commit already shows in the fill.
+        {...(isNew && !isCommitted && { stroke: TONES.changed.line, strokeWidth: 2.5 })}
+      />
+      <FigureText
+        x={(indent || width) / 2}
+        y={height / 2 + shift}
+        text={request || (namesTerm ? `term ${term}` : term)}
+        size={13}
+        weight={600}
+        tone={isCommitted ? 'inverse' : tone}
+      />
       {hasCommand && (
-        <text className={styles.strong} fontSize={size} x={(width + indent) / 2} y={height / 2 + size * 0.4 - shift}>
-          {label}
-        </text>
+        <FigureText
+          x={(width + indent) / 2}
+          y={height / 2 + 0.05 * size - shift}
+          text={label}
+          size={size}
+          weight={650}
+          tone={isCommitted ? 'inverse' : 'strong'}
+        />
       )}
-      {is === 'deleted' && <path className={styles.strike} d={`M0 ${height}L${width} 0`} />}
+      {is === 'deleted' && <path d={`M0 ${height}L${width} 0`} {...paintLine('failed', 1.5)} opacity={0.45} />}
     </g>
   )
 }

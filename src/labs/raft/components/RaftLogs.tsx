@@ -1,12 +1,11 @@
 import { greatest } from 'd3-array'
-import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { paintLine, paintShape, TONES } from '../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import type { RaftLayout, RaftViewModelAndLayoutProps } from '../layout/raftLayout.ts'
-import type { RaftServerViewModel } from '../model/raftViewModel.ts'
-import { findLoweredNextIndices } from '../model/raftViewModel.ts'
+import { findLoweredNextIndices, type RaftServerViewModel } from '../model/raftViewModel.ts'
 import { formatRaftStateMachine } from '../model/text.ts'
-import styles from './figure.module.css'
 import { RaftLogEntryCell } from './RaftLogEntryCell.tsx'
 
 interface RowProps {
@@ -44,29 +43,22 @@ export function RaftLogs({
         (index, i) =>
           logs &&
           i % every === 0 && (
-            <text
+            <FigureText
               key={index}
-              className={
-                index === majority?.index ? styles.strong : index > model.longestLogLength ? styles.empty : undefined
-              }
               x={x.logs + (i + 0.5) * cell.width - cell.gap / 2}
-              y={top - 10}
-              textAnchor="middle"
-            >
-              {i === 0 && cell.width > 66 ? `Log index ${index}` : index}
-            </text>
+              y={top - 14.5}
+              text={i === 0 && cell.width > 66 ? `Log index ${index}` : index}
+              size={13}
+              anchor="middle"
+              tone={index > model.longestLogLength ? 'muted' : 'plain'}
+              {...(index === majority?.index && { tone: 'strong', weight: 650 })}
+            />
           ),
       )}
       {model.servers.map((server, row) => (
-        <g
-          key={server.name}
-          transform={`translate(0 ${top + (row + 0.5) * rowHeight})`}
-          data-log={server.name}
-          data-active={(!isOutcome && server.name === active) || undefined}
-          data-down={!server.isUp || undefined}
-        >
+        <g key={server.name} transform={`translate(0 ${top + (row + 0.5) * rowHeight})`} data-log={server.name}>
           <rect
-            className={styles.card}
+            {...(!isOutcome && server.name === active ? paintLine('strong', 1.75) : paintLine('background'))}
             data-card-of={server.name}
             x={x.cards}
             y={-cardHeight / 2}
@@ -75,13 +67,13 @@ export function RaftLogs({
             rx={Math.min(14, cardHeight / 4)}
           />
           {logs && (
-            <g className={styles.log} transform={`translate(0 ${cell.y})`}>
+            <g opacity={server.isUp ? undefined : 0.6} transform={`translate(0 ${cell.y})`}>
               {indices.map(
                 (index, i) =>
                   index > server.log.length && (
                     <rect
                       key={index}
-                      className={styles.slot}
+                      fill={TONES.background.tint}
                       x={x.logs + i * cell.width}
                       y={-cell.height / 2}
                       width={cell.width - cell.gap}
@@ -111,9 +103,10 @@ export function RaftLogs({
 export function NextIndexMark({ x, height }: { x: number; height: number }) {
   return (
     <path
-      className={styles.nextIndex}
+      {...paintLine('message', 3)}
+      fill={TONES.message.line}
+      strokeLinejoin="round"
       d={`M${x} ${height / 2}v${-height}l${height / 5} ${height / 10}l${-height / 5} ${height / 10}`}
-      data-next-index
     />
   )
 }
@@ -129,12 +122,14 @@ function CommitPointer({ server: { name, s, log, committedBefore }, layout: { x,
   const half = estimateTextWidth(text, 14) / 2 + 10
   const center = { x: clamp(tip, x.cards + half, width - half), y: 11 }
   return (
-    <g className={styles.commitPointer} data-new={hasMoved || undefined}>
-      <rect {...rectCenteredAt(center, 2 * half, 22)} rx={7} />
-      <path d={`M${tip - 6} 22h12l-6 7z`} />
-      <text className={styles.strong} x={center.x} y={16} fontSize={14} textAnchor="middle">
-        {text}
-      </text>
+    <g>
+      <rect
+        {...rectCenteredAt(center, 2 * half, 22)}
+        rx={7}
+        {...(hasMoved ? paintShape('changed') : { fill: 'var(--sunken)' })}
+      />
+      <path d={`M${tip - 6} 22h12l-6 7z`} fill={TONES[hasMoved ? 'changed' : 'muted'].line} />
+      <FigureText {...center} text={text} tone="strong" weight={650} anchor="middle" />
     </g>
   )
 }
@@ -153,16 +148,19 @@ function Entries({
   return (
     <>
       {savedWidth > 0 && (
-        <g data-snapshot={saved}>
-          <rect className={styles.snapshot} x={x.logs} y={y} width={savedWidth} height={cell.height} rx={5} />
-          <text className={styles.asked} x={x.logs + savedWidth / 2} y={3.5} textAnchor="middle">
-            {firstTextThatFits(
-              [`snapshot: ${formatRaftStateMachine({ ...s, machine: s.snapshot.machine })}`, 'snapshot', 'S'],
-              savedWidth - 4,
-              13,
-            )}
-          </text>
-        </g>
+        <>
+          <rect x={x.logs} y={y} width={savedWidth} height={cell.height} rx={5} {...paintShape('key')} />
+          <FigureText
+            x={x.logs + savedWidth / 2}
+            y={-1}
+            text={[`snapshot: ${formatRaftStateMachine({ ...s, machine: s.snapshot.machine })}`, 'snapshot', 'S']}
+            width={savedWidth - 4}
+            size={13}
+            tone="key"
+            weight={600}
+            anchor="middle"
+          />
+        </>
       )}
       {indices
         .filter((index) => index > saved)

@@ -3,6 +3,7 @@ import { findByName } from '../../../engine/text/collections.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type Point } from '../../../scene/graphics/geometry.ts'
+import { TONES } from '../../../scene/graphics/tones.ts'
 import {
   getCountPosition,
   groupAdjacentRows,
@@ -11,10 +12,12 @@ import {
 } from '../layout/raftLayout.ts'
 import { isEveryServerAvailable, type RaftMajorityProgress } from '../model/majorities.ts'
 import styles from './figure.module.css'
-import { hueOfRaftTerm } from './RaftLogEntryCell.tsx'
+import { toneOfRaftTerm } from './RaftLogEntryCell.tsx'
 
 /** The height in which a count has one line each for its number, its noun, its dots and its verdict. */
 const LARGE_COUNT_HEIGHT = 116
+
+export const MAJORITY_BAND_FILL = 'color-mix(in oklch, currentcolor 16%, transparent)'
 
 /**
  * Shades the column that each majority is about, in the rows of the servers that count toward it. This is the column of
@@ -39,6 +42,7 @@ export function RaftMajorities({ model, layout, majorities, indices, toggles }: 
     const log = findByName(model.servers, collector)?.log ?? []
     // The count of an entry has that entry's color.
     const term = kind === 'entry' ? log[index - 1]?.term : undefined
+    const tone = term !== undefined ? toneOfRaftTerm(term) : kind === 'votes' ? 'message' : 'muted'
     const position = getCountPosition(majority, layout)
     // In a card, the first line is the server's role.
     const roleHeight = position === 'card' ? 17 : 0
@@ -64,7 +68,8 @@ export function RaftMajorities({ model, layout, majorities, indices, toggles }: 
       <g
         key={collector}
         className={styles.majority}
-        color={term === undefined ? undefined : `var(--${hueOfRaftTerm(term)}-ink)`}
+        color={TONES[tone].ink}
+        fill="currentcolor"
         data-kind={kind}
         data-count={collector}
       >
@@ -73,16 +78,17 @@ export function RaftMajorities({ model, layout, majorities, indices, toggles }: 
           return (
             <g
               key={first}
-              className={styles.counted}
+              fill={MAJORITY_BAND_FILL}
+              // In a narrow box, the band passes behind the servers' roles, which must stay readable.
+              opacity={layout.isStacked && column >= 0 ? 0.55 : undefined}
               data-rows={last - first + 1}
-              data-behind-text={(layout.isStacked && column >= 0) || undefined}
             >
               <rect x={center - width / 2} y={y} width={width} height={bottom - y} rx={Math.min(10, width / 5)} />
             </g>
           )
         })}
         {position === 'column' && (
-          <g className={styles.counted}>
+          <g fill="none" stroke="currentcolor" strokeWidth={2} strokeLinecap="round" strokeLinejoin="round">
             {groups.map(([first, last]) => (
               <path
                 key={first}
@@ -173,7 +179,7 @@ function MajorityCount({ majority, width, height }: { majority: RaftMajorityProg
       {isTall && (
         <g transform={`translate(0 ${isLarge ? 25 : size * 0.7 - 4})`}>
           {needed !== undefined && (
-            <g className={styles.dots}>
+            <g stroke="currentcolor" strokeWidth={1.5}>
               {range(voterCount).map((i) => (
                 <circle
                   key={i}

@@ -4,16 +4,21 @@ import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, ORIGIN_POINT, padRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { paintLine, paintShape, TONES } from '../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import {
   getCountPosition,
   type RaftLayout,
   type RaftNodePositionAndSize,
   type RaftViewModelAndLayoutProps,
 } from '../layout/raftLayout.ts'
-import { getRaftDisplayedRole, type RaftServerViewModel } from '../model/raftViewModel.ts'
+import {
+  getRaftDisplayedRole,
+  listRaftClientsToDraw,
+  type RaftDisplayedRole,
+  type RaftServerViewModel,
+} from '../model/raftViewModel.ts'
 import { fitRaftRoleAndTerm, formatRaftRole, listRaftClientRequests } from '../model/text.ts'
-import { listRaftClientsToDraw } from '../model/visibleClients.ts'
-import styles from './figure.module.css'
 
 interface RaftNodesProps extends RaftViewModelAndLayoutProps {
   chosen?: Address | undefined
@@ -50,6 +55,11 @@ function ClientCard({ name, model: { frame }, layout, chosen }: RaftNodesProps &
   const { x, y, width, radius: fullRadius } = layout.nodes.get(name) as RaftNodePositionAndSize
   const last = listRaftClientRequests(frame).findLast(({ client }) => client === name)
   const isUp = isNodeUp(frame, name)
+  const isPending = last !== undefined && last.operation.result === undefined
+  const isIdle = isUp && frame.last?.node !== name && !isPending
+  const tone = isIdle ? 'muted' : 'strong'
+  const paint =
+    isUp && !last ? { fill: TONES.background.tint } : paintShape(!isUp ? 'failed' : isIdle ? 'faint' : 'plain', 1.4)
   // A client stays small until it sends a request.
   const radius = last ? Math.min(fullRadius, 28) : 13
   const isTall = radius >= 20
@@ -57,7 +67,7 @@ function ClientCard({ name, model: { frame }, layout, chosen }: RaftNodesProps &
   const title = truncateTextToWidth(width >= 110 && name.length <= 2 ? `Client ${name}` : name, width - 20, size)
   const statuses = isUp
     ? last
-      ? [`${last.asked} ${last.answer}`, last.answer, ...(last.answer === 'pending' ? ['waits'] : [])]
+      ? [`${last.asked} ${last.answer}`, last.answer, ...(isPending ? ['waits'] : [])]
       : ['idle']
     : ['crashed']
   const statusWidth = width - 20 - (isTall ? 0 : estimateTextWidth(title, size))
@@ -67,20 +77,23 @@ function ClientCard({ name, model: { frame }, layout, chosen }: RaftNodesProps &
   }
   return (
     <g
-      className={styles.node}
+      cursor="pointer"
       transform={`translate(${x} ${y})`}
       fontSize={size}
       data-node={name}
       data-role={isUp ? 'client' : 'crashed'}
-      data-unused={(isUp && !last) || undefined}
-      data-idle={(isUp && frame.last?.node !== name && last?.answer !== 'pending') || undefined}
     >
-      {name === chosen && <rect className={styles.halo} {...padRect(box, 3)} rx={12} />}
-      <rect className={styles.body} {...box} rx={9} />
+      {name === chosen && <rect {...padRect(box, 3)} rx={12} {...paintLine(tone, 1.5)} />}
+      <rect {...box} rx={9} {...paint} />
       {/* On one line, centered text would move the name whenever the status changes. */}
       <text {...(isTall ? { y: -5, textAnchor: 'middle' } : { x: box.x + 8, y: 4.5 })}>
-        <tspan className={styles.strong}>{title}</tspan>
-        <tspan className={last && styles.asked} {...(isTall ? { x: 0, dy: size + 6 } : { dx: 8 })}>
+        <tspan fill={TONES[tone].ink} fontWeight={650}>
+          {title}
+        </tspan>
+        <tspan
+          {...(last && { fill: TONES.key.ink, fontWeight: 600 })}
+          {...(isTall ? { x: 0, dy: size + 6 } : { dx: 8 })}
+        >
           {firstTextThatFits(statuses, statusWidth, size)}
         </tspan>
       </text>
@@ -90,17 +103,24 @@ function ClientCard({ name, model: { frame }, layout, chosen }: RaftNodesProps &
 
 export function ElectionTimerArc({ radius, part }: { radius: number; part: number }) {
   return (
-    <g fill="none" strokeWidth={3}>
-      <circle className={styles.track} r={radius} />
+    <>
+      <circle {...paintLine('background', 3)} r={radius} />
       <circle
-        className={styles.timer}
+        {...paintLine('muted', 3)}
         r={radius}
         pathLength={1}
         strokeDasharray={`${part.toFixed(3)} 1`}
         transform="rotate(-90)"
       />
-    </g>
+    </>
   )
+}
+
+/** The outline of a server, for the roles that differ from a follower. */
+const ROLE_PAINTS: Partial<Record<RaftDisplayedRole, object>> = {
+  nonmember: { stroke: TONES.joining.line, strokeWidth: 2, strokeDasharray: '5 3' },
+  crashed: paintShape('failed', 1.4),
+  stopped: { ...paintShape('failed', 1.4), fill: 'var(--sunken)' },
 }
 
 interface ServerShapeProps {
@@ -135,11 +155,14 @@ function ServerShape({ server, layout, isChosen, timesOutNext, hasCount }: Serve
           fitRaftRoleAndTerm(formatRaftRole(server), s.currentTerm, textWidth),
       ]
     : [formatRaftRole(server), status]
+  const roleStyle =
+    role === 'follower' ? ({ tone: 'muted' } as const) : ({ tone: isUp ? 'strong' : 'failed', weight: 650 } as const)
+  const paint = role === 'leader' ? paintShape('strong', layout.hasTimerRing ? 4 : 2.5) : ROLE_PAINTS[role]
   const textTop = isStacked ? 2 - cardHeight / 2 : hasCount ? (cardHeight < 59 ? -17 : -29) : -8.5 * lines.length
   return (
-    <g className={styles.node} transform={`translate(${formatSvgPoint(box)})`} data-node={name} data-role={role}>
+    <g cursor="pointer" transform={`translate(${formatSvgPoint(box)})`} data-node={name} data-role={role}>
       <rect
-        fill={server.hasNewStatus ? 'var(--chg-tint)' : 'transparent'}
+        fill={server.hasNewStatus ? TONES.changed.tint : 'transparent'}
         x={x.roles - box.x - 4}
         y={textTop}
         width={textWidth + 6}
@@ -147,26 +170,22 @@ function ServerShape({ server, layout, isChosen, timesOutNext, hasCount }: Serve
         rx={4}
       />
       {lines.map((line, i) => (
-        <text
+        <FigureText
           key={i}
-          className={i === 0 ? styles.role : undefined}
           x={x.roles - box.x}
-          y={textTop + 17 * i + 13}
-          fontSize={i === 0 && !isOneLine ? 15 : 13}
-        >
-          {truncateTextToWidth(line, textWidth, 13)}
-        </text>
+          y={textTop + 17 * i + 8}
+          text={truncateTextToWidth(line, textWidth, 13)}
+          size={i === 0 && !isOneLine ? 15 : 13}
+          {...(i === 0 && roleStyle)}
+        />
       ))}
-      {isChosen && <circle className={styles.halo} r={radius + 7} />}
+      {isChosen && <circle r={radius + 7} {...paintLine('strong', 1.5)} />}
       {timeLeft && <ElectionTimerArc radius={radius + (layout.hasTimerRing ? 2 : -1)} part={timeLeft.part} />}
-      <circle className={styles.body} r={radius - 2} data-small={!layout.hasTimerRing || undefined} />
-      <text className={styles.strong} fontSize={size} y={size * 0.35} textAnchor="middle">
-        {truncateTextToWidth(name, 2 * radius, size)}
-      </text>
-
+      <circle r={radius - 2} {...paintShape('plain', 1.4)} {...paint} />
+      <FigureText x={0} y={0} text={name} width={2 * radius} size={size} tone="strong" weight={650} anchor="middle" />
       {!isUp && (
         <path
-          className={styles.cross}
+          {...paintLine('failed', 3)}
           d={`M${corner} ${-corner}${s.isPaused ? 'm0 -8v11m6 0v-11' : 'm-3 -7l10 10m0 -10l-10 10'}`}
         />
       )}

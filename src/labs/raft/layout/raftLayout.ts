@@ -124,7 +124,7 @@ export function layOutRaftStage(
   const radius = isNarrow ? (isStacked ? 15 : clamp(rowHeight / 2 - 0.5, 10, 12)) : clamp(cardHeight * 0.35, 10, 26)
   const nodeWidth = 2 * radius + (isNarrow ? 10 : 26)
   const roleWidth = isStacked ? 0 : isNarrow ? 106 : width < 1000 ? 152 : 166
-  // On a phone, the clients stay above and below the rows, which then extend under them.
+  // In a narrow box, the clients stay above and below the rows, which then extend under them.
   const overhang = isQuiet && isStacked && hasCommitPointer ? laneWidth - THIN_LANE_WIDTH / 2 : 0
   let free =
     width + overhang - laneWidth - nodeWidth - roleWidth - (isNarrow ? 6 : 16) - (hasThinLane ? CLIENT_WIDTH : 0)
@@ -181,7 +181,7 @@ export function layOutRaftStage(
       roles,
       logs,
       logsEnd,
-      /** On a phone, the role is above the log and can be as wide. */
+      /** In a narrow box, the role is above the log and can be as wide. */
       rolesEnd: isStacked ? logsEnd - 6 : logs - (isNarrow ? 4 : 8),
     },
   }
