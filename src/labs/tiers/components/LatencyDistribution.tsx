@@ -5,37 +5,39 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import { type MultiTierLoadTestStats, slowRequestProbability } from '../../../experiments/tiers/loadTest.ts'
 import { SLOW_REPLY_THRESHOLD_ms } from '../../../protocols/tiers/latencies.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
+import { paintLine, TONES } from '../../../scene/graphics/tones.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { useDisplayedRunId } from '../../../ui/page/useDisplayedRunId.ts'
 import { useLoadTestProgressStore } from '../load-test/loadTestStore.ts'
 import { formatPercentOneDecimal } from '../model/text.ts'
-import styles from './figure.module.css'
-import type { WebTiersFigureProps } from './WebTiersNodeShapes.tsx'
+import type { WebTiersScene } from '../scene.ts'
 
 const DOT = 4.4
 const BINS = 12
 
-interface Scale {
-  xOf(ms: number): number
-  readonly span_ms: number
+export const LATENCY_DOT_PAINTS = {
+  slow: { fill: TONES.strong.ink },
+  hedged: { fill: TONES.joining.ink },
+  fast: { fill: TONES.muted.ink, opacity: 0.7 },
 }
 
 /**
  * Draws the latencies of the load test, without and with hedging, on the same time axis as the single request above.
  */
 export function LoadTestLatencyDistribution({
-  picture: { config, frame },
-  plan,
+  model: { config, frame },
+  layout,
   hasDots,
-  ...scale
-}: WebTiersFigureProps & Scale & { hasDots: boolean }) {
+  xOf,
+  span_ms,
+}: WebTiersScene & { hasDots: boolean }) {
   const slot = useDisplayedRunId()
   const { state, tallies } = useLoadTestProgressStore((all) => all[slot])
-  const { xOf, span_ms } = scale
-  const axisY = plan.height - 20
-  const height = (axisY - plan.border) / Math.max(1, tallies.length)
+  const axisY = layout.height - 20
+  const height = (axisY - layout.border) / Math.max(1, tallies.length)
   const isTruncated = tallies.some(({ percentiles_ms }) => (percentiles_ms.at(-2) ?? 0) > span_ms)
-  const { isTiny } = plan
+  const { isTiny } = layout
   const down = frame.addresses.filter((name) => !isNodeUp(frame, name)).length
   const note =
     down > 0
@@ -47,7 +49,7 @@ export function LoadTestLatencyDistribution({
         tallies.map((tally, i) => {
           const { slow, answered, lost, hits, misses } = tally
           const name = tallies.length === 1 ? '' : i > 0 ? 'Hedged: ' : 'Not hedged: '
-          // On a phone, the lower histogram is beside the index, so only the upper histogram states the threshold.
+          // In a tiny figure, the lower histogram is beside the index, so only the upper histogram states the threshold.
           const threshold = isTiny && i > 0 ? '' : ` ${name ? '' : 'took '}≥ ${SLOW_REPLY_THRESHOLD_ms} ms`
           // The most important line comes first, because later lines may not fit.
           const lines = [
@@ -58,26 +60,26 @@ export function LoadTestLatencyDistribution({
             misses > 0 ? `hit rate: ${formatPercentOneDecimal(hits / (hits + misses))}` : note,
           ].slice(0, clamp(Math.floor(height / 26), 1, isTiny ? 2 : 3))
           return (
-            <g key={i} transform={`translate(0 ${plan.border + (i + 1) * height})`} data-tail={i}>
-              <Dots tally={tally} height={height} below={16 * lines.length + 4} isHedged={i > 0} {...scale} />
-              <path className={styles.rule} d={`M${xOf(0)} 0H${xOf(span_ms)}`} />
+            <g key={i} transform={`translate(0 ${layout.border + (i + 1) * height})`} data-tail={i}>
+              <Dots {...{ tally, height, xOf, span_ms }} below={16 * lines.length + 4} isHedged={i > 0} />
+              <path {...paintLine('faint')} d={`M${xOf(0)} 0H${xOf(span_ms)}`} />
               {lines.map((line, row) => (
-                <text
+                <FigureText
                   key={row}
-                  className={row > 0 ? undefined : i > 0 ? styles.hedged : styles.strong}
-                  x={plan.width}
-                  y={16 * row + 14 - height}
-                  textAnchor="end"
-                >
-                  {line}
-                </text>
+                  x={layout.width}
+                  y={16 * row + 9.5 - height}
+                  text={line}
+                  size={13}
+                  anchor="end"
+                  {...(row === 0 && { tone: i > 0 ? 'joining' : 'strong', weight: 650 })}
+                />
               ))}
             </g>
           )
         })}
       {(isTiny ? [0, 1] : [0, 1 / 3, 2 / 3, 1]).map((part) => (
         <g key={part} transform={`translate(${xOf(part * span_ms)} ${axisY})`}>
-          <path className={styles.line} d="M0 0v4" />
+          <path {...paintLine('muted', 1.3)} d="M0 0v4" />
           <text y={17} textAnchor="middle">
             {Math.round(part * span_ms)}
             {part === 1 && `${isTruncated ? '+' : ''} ms`}
@@ -88,7 +90,12 @@ export function LoadTestLatencyDistribution({
   )
 }
 
-type DotsProps = Scale & { tally: MultiTierLoadTestStats; height: number; below: number; isHedged: boolean }
+type DotsProps = Pick<WebTiersScene, 'xOf' | 'span_ms'> & {
+  tally: MultiTierLoadTestStats
+  height: number
+  below: number
+  isHedged: boolean
+}
 
 /**
  * Draws a histogram of dots, with one dot for each percentile from 1 to 99. The summary text is in the top right
@@ -106,7 +113,7 @@ function Dots({ tally, height, below, isHedged, xOf, span_ms }: DotsProps) {
     dots.map((ms, i) => (
       <circle
         key={`${bin} ${i}`}
-        className={ms >= SLOW_REPLY_THRESHOLD_ms ? styles.longest : isHedged ? styles.hedged : styles.dot}
+        {...LATENCY_DOT_PAINTS[ms >= SLOW_REPLY_THRESHOLD_ms ? 'slow' : isHedged ? 'hedged' : 'fast']}
         cx={xOf(0) + (bin + ((i % across) + 0.5) / across) * width}
         cy={-3 - Math.floor(i / across) * rise}
         r={1.9}

@@ -1,30 +1,33 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { CacheReplicaState } from '../../../protocols/tiers/messages.ts'
 import { getShardReplicas } from '../../../protocols/tiers/names.ts'
+import { TONES, type Tone } from '../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { CACHE_RESULT_LABELS } from '../model/text.ts'
-import styles from './figure.module.css'
-import type { WebTiersFigureProps } from './WebTiersNodeShapes.tsx'
+import type { WebTiersScene } from '../scene.ts'
 
 const WIDTH = 44
-const RESULT_CLASSES: Record<string, string | undefined> = {
-  lost: styles.failed,
-  old: styles.failed,
-  miss: styles.strong,
+const RESULT_TONES: Partial<Record<keyof typeof CACHE_RESULT_LABELS, Tone>> = {
+  lost: 'failed',
+  old: 'failed',
+  miss: 'strong',
 }
+
+export const CACHE_BAR_PAINTS = { capacity: { fill: 'var(--band-b)' }, used: { fill: TONES.key.line, opacity: 0.55 } }
 
 /**
  * Shows beside each shard how full each replica's cache is, the result for the current request, and the number of
  * reads.
  */
-export function ShardCacheIndicators({ picture: { frame, config, waits, load }, plan }: WebTiersFigureProps) {
-  const height = Math.min(16, plan.pitch * 0.6) / config.replicas
-  const hasLabels = plan.hasRowLabels && !plan.isNarrow
+export function ShardCacheIndicators({ model: { frame, config, waits, load }, layout }: WebTiersScene) {
+  const height = Math.min(16, layout.pitch * 0.6) / config.replicas
+  const hasLabels = layout.hasRowLabels && !layout.isNarrow
   return load.map((readCount, i) => {
     const found = hasLabels ? waits.findLast((wait) => wait.shard === i + 1 && wait.found)?.found : undefined
     return (
       <g
         key={i}
-        transform={`translate(${plan.x.caches + 4} ${plan.rowOf(i + 1)})`}
+        transform={`translate(${layout.x.caches + 4} ${layout.rowOf(i + 1)})`}
         data-shard={i + 1}
         data-found={found}
       >
@@ -33,20 +36,23 @@ export function ShardCacheIndicators({ picture: { frame, config, waits, load }, 
           const bar = { y: (replicaIndex - config.replicas / 2) * height, height: height * 0.85 }
           return (
             <g key={name}>
-              <rect className={styles.room} width={WIDTH} {...bar} />
-              <rect className={styles.cached} width={(WIDTH * cachedCount) / Math.max(1, config.cacheSize)} {...bar} />
+              <rect {...CACHE_BAR_PAINTS.capacity} width={WIDTH} {...bar} />
+              <rect {...CACHE_BAR_PAINTS.used} width={(WIDTH * cachedCount) / Math.max(1, config.cacheSize)} {...bar} />
             </g>
           )
         })}
         {found && (
-          <text x={WIDTH + 8} y={4.5} className={RESULT_CLASSES[found]}>
-            {CACHE_RESULT_LABELS[found]}
-          </text>
+          <FigureText
+            x={WIDTH + 8}
+            y={0}
+            text={CACHE_RESULT_LABELS[found]}
+            size={13}
+            tone={RESULT_TONES[found]}
+            weight={RESULT_TONES[found] && 650}
+          />
         )}
         {hasLabels && (
-          <text x={plan.x.shaft - plan.x.caches - 12} y={4.5} textAnchor="end">
-            {readCount}
-          </text>
+          <FigureText x={layout.x.shaft - layout.x.caches - 12} y={0} text={readCount} size={13} anchor="end" />
         )}
       </g>
     )

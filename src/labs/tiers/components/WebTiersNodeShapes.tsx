@@ -10,14 +10,21 @@ import {
   WEB_SERVER_NODES,
 } from '../../../protocols/tiers/names.ts'
 import { formatSvgPoint, ORIGIN_POINT, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { paintLine, paintShape, TONES } from '../../../scene/graphics/tones.ts'
 import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { webTiersMessagePath } from '../layout/messages.ts'
-import type { WebTiersLayout } from '../layout/tiersLayout.ts'
-import type { WebTiersViewModel } from '../model/tiersViewModel.ts'
 import { findCachedVersion } from '../model/tiersViewModel.ts'
-import styles from './figure.module.css'
+import type { WebTiersScene } from '../scene.ts'
 
 const VERSION_HEIGHT = 18
+
+const LOOKS = {
+  idle: { shape: paintShape('muted', 1.5), text: {} },
+  active: { shape: paintShape('strong', 2.25), text: { tone: 'strong' } },
+  // The outline keeps the text readable on top of the cross.
+  down: { shape: paintShape('failed', 1.5), text: { outline: 4, stroke: TONES.failed.tint } },
+} as const
 
 const WIRES = [
   ...[...WEB_TIERS_USERS, ...WEB_SERVER_NODES].map((from) => ({ from, to: LOAD_BALANCER_NODE })),
@@ -26,61 +33,67 @@ const WIRES = [
   { from: BACKGROUND_JOBS_NODE, to: INDEX_NODE },
 ]
 
-/** The props that all parts of the figure take. */
-export interface WebTiersFigureProps {
-  picture: WebTiersViewModel
-  plan: WebTiersLayout
-}
-
 /** Draws the nodes of both tiers, and the paths that the current request has taken between them. */
-export function WebTiersNodeShapes({ picture, plan, chosen }: WebTiersFigureProps & { chosen?: Address }) {
-  const { frame, sent, active } = picture
+export function WebTiersNodeShapes({ model, layout, chosen }: WebTiersScene) {
+  const { frame, sent, active } = model
   const pathsOf = (ends: readonly { from: Address; to: Address }[]) =>
-    ends.map(({ from, to }) => travelPathToSvg(webTiersMessagePath(plan, from, to))).join('')
+    ends.map(({ from, to }) => travelPathToSvg(webTiersMessagePath(layout, from, to))).join('')
   return (
     <>
-      <path className={styles.rule} d={pathsOf(WIRES)} />
+      <path {...paintLine('faint')} d={pathsOf(WIRES)} />
       <path
-        className={plan.hasRowLabels ? styles.line : styles.rule}
+        {...(layout.hasRowLabels ? paintLine('muted', 1.3) : paintLine('faint'))}
         d={pathsOf(sent.filter(({ endStep }) => endStep <= frame.cursor))}
       />
-      {[...plan.nodeBoxes].map(([name, box]) => {
+      {[...layout.nodeBoxes].map(([name, box]) => {
         const { width, height, depth } = box
         const rx = depth === 1 || depth === 4 ? 8 : height / (height < 20 ? 4 : 2)
         const isDown = !isNodeUp(frame, name)
-        const activity = plan.isNarrow ? undefined : describeActivity(frame.state(name))
-        const cached = isDown || plan.pitch < height + VERSION_HEIGHT ? undefined : findCachedVersion(picture, name)
-        const isThin = depth === 3 && !plan.hasRowLabels
+        const activity = layout.isNarrow ? undefined : describeActivity(frame.state(name))
+        const cached = isDown || layout.pitch < height + VERSION_HEIGHT ? undefined : findCachedVersion(model, name)
+        const isThin = depth === 3 && !layout.hasRowLabels
+        const look = isDown ? 'down' : active.includes(name) ? 'active' : 'idle'
+        const textStyle = { size: 13, ...LOOKS[look].text }
         return (
           <g
             key={name}
-            className={styles.node}
+            cursor="pointer"
+            textAnchor="middle"
             transform={`translate(${formatSvgPoint(box)})`}
             data-node={name}
-            data-look={isDown ? 'down' : active.includes(name) ? 'active' : 'idle'}
-            data-thin={isThin || undefined}
+            data-look={look}
           >
             {name === chosen && (
-              <rect className={styles.halo} {...rectCenteredAt(ORIGIN_POINT, width + 6, height + 6)} rx={rx + 3} />
+              <rect
+                {...paintLine('strong', 1.5)}
+                {...rectCenteredAt(ORIGIN_POINT, width + 6, height + 6)}
+                rx={rx + 3}
+              />
             )}
-            <rect className={styles.body} {...rectCenteredAt(ORIGIN_POINT, width, height)} rx={rx} />
+            <rect
+              {...rectCenteredAt(ORIGIN_POINT, width, height)}
+              rx={rx}
+              {...LOOKS[look].shape}
+              {...(isThin && { strokeWidth: 0.5 })}
+            />
             {isDown && (
               <path
-                className={styles.cross}
+                {...paintLine('failed', 1.8)}
                 d={`M${-width / 2} ${-height / 2}l${width} ${height}m0 ${-height}l${-width} ${height}`}
               />
             )}
-            {!isThin && (
-              <text className={styles.name} y={activity ? -4 : 4.5}>
-                {name}
-              </text>
-            )}
+            {!isThin && <FigureText x={0} y={activity ? -8.5 : 0} text={name} weight={650} {...textStyle} />}
             {cached && (
-              <text className={cached.isStale ? styles.failed : styles.strong} y={-height / 2 - 5}>
-                v{cached.version}
-              </text>
+              <FigureText
+                x={0}
+                y={-height / 2 - 9.5}
+                text={`v${cached.version}`}
+                size={13}
+                tone={cached.isStale ? 'failed' : 'strong'}
+                weight={650}
+              />
             )}
-            {activity && <text y={13}>{activity}</text>}
+            {activity && <FigureText x={0} y={8.5} text={activity} {...textStyle} />}
           </g>
         )
       })}

@@ -9,17 +9,17 @@ import {
   LOAD_BALANCER_NODE,
   WEB_SERVER_NODES,
 } from '../../../protocols/tiers/names.ts'
+import type { Size } from '../../../scene/graphics/figureSpace.ts'
 import { clamp, type Point } from '../../../scene/graphics/geometry.ts'
-import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 
 /** The center and size of a node. */
-export interface WebTiersNodeBox extends Point, ElementSize {
+export interface WebTiersNodeBox extends Point, Size {
   /** The node's position along a request's path, from 0 (users) to 4 (second tier). */
   readonly depth: number
 }
 
 /** The positions of everything in the figure. They do not depend on the step. */
-export interface WebTiersLayout extends ElementSize {
+export interface WebTiersLayout extends Size {
   /** Whether the figure is too narrow for long labels. */
   readonly isNarrow: boolean
   /** Whether the figure is so narrow that even the bars that show the caches are hidden. */

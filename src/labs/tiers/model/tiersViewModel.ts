@@ -5,7 +5,12 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import { findById } from '../../../engine/text/collections.ts'
 import type { WebTiersConfig } from '../../../protocols/tiers/config.ts'
-import type { WebTiersDatabaseState, WebTiersMessage, WebTiersNodeState } from '../../../protocols/tiers/messages.ts'
+import type {
+  WebTiersDatabaseState,
+  WebTiersMessage,
+  WebTiersNodeState,
+  WebTiersRequestIdAndKey,
+} from '../../../protocols/tiers/messages.ts'
 import { getWebTiersCacheStats } from '../../../protocols/tiers/result.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 
@@ -40,14 +45,17 @@ export interface WebTiersViewModel {
   readonly load: readonly number[]
 }
 
-const operationIdOf = (input: unknown): unknown => Object(input).op
+/** The fields that only some messages, timers and commands have. */
+type OptionalFields = Partial<WebTiersRequestIdAndKey & { shard: number; version: number | null }>
+
+const fieldsOf = (input: unknown): OptionalFields => input ?? {}
 
 export function buildWebTiersViewModel(frame: Frame<WebTiersNodeState>, config: WebTiersConfig): WebTiersViewModel {
   const { operations, recording, cursor, last } = frame
-  const operation = findById(operations, operationIdOf(last?.input)) ?? operations.at(-1)
+  const operation = findById(operations, fieldsOf(last?.input).op) ?? operations.at(-1)
   const sent = recording.messages.filter(
     ({ sentStep, message, copyOf }) =>
-      operation && sentStep <= cursor && copyOf === undefined && operationIdOf(message) === operation.id,
+      operation && sentStep <= cursor && copyOf === undefined && fieldsOf(message).op === operation.id,
   )
   return {
     frame,
@@ -64,7 +72,7 @@ export function buildWebTiersViewModel(frame: Frame<WebTiersNodeState>, config: 
 function waitsOf(frame: Frame<WebTiersNodeState>, sent: readonly MessageRecord[], start_us: number): ShardReplyWait[] {
   const kindOf = ({ message }: MessageRecord) => (message as WebTiersMessage).kind
   const shardOf = ({ message }: MessageRecord, node: Address): number =>
-    Object(message).shard ?? Number.parseInt(String(node), 10)
+    fieldsOf(message).shard ?? Number.parseInt(String(node), 10)
   const reply = sent.find((item) => kindOf(item) === 'page' || kindOf(item) === 'ok')
   const bySender = group(sent, ({ from }) => from)
   const requests = sent.filter(
@@ -76,7 +84,7 @@ function waitsOf(frame: Frame<WebTiersNodeState>, sent: readonly MessageRecord[]
         to === requests[0]?.from &&
         !lost &&
         endStep <= (reply?.sentStep ?? frame.cursor) &&
-        Object(message).version !== null,
+        fieldsOf(message).version !== null,
     ),
     (item) => shardOf(item, item.from),
   )
@@ -122,7 +130,8 @@ const CACHE_RESULT_BY_KIND: Partial<Record<WebTiersMessage['kind'], ShardReplyWa
 /** Returns the version of the requested page in a replica's cache, once that page has been updated. */
 export function findCachedVersion({ frame, operation }: WebTiersViewModel, name: Address) {
   const state = frame.state(name)
-  const key: number = Object(operation?.description).key
+  const { key } = fieldsOf(operation?.description)
+  if (key === undefined) return undefined
   const latest = (frame.state('db') as WebTiersDatabaseState).versions[key]
   if (!latest || state?.role !== 'copy' || !state.cache.includes(key)) return undefined
   const version = state.versions[key] ?? 0
