@@ -245,7 +245,6 @@ function ClientCard({ card }: { card: QuorumClientShape }) {
       <rect className={styles.frame} {...bounds} rx={height / 4.8} {...CARD_FRAMES[tone]} strokeWidth={1.5} />
       <FigureText x={left} y={-lineY} text={card.shortName} size={nameSize} tone={ink} weight={650} />
       <FigureText
-        className={styles.call}
         x={left + card.callOffset}
         y={card.detail ? -lineY : lineY}
         text={card.call}

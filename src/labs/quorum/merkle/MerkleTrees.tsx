@@ -56,7 +56,7 @@ export function MerkleTrees({ shown, width, height }: MerkleTreesProps) {
                 {nodeSize.height >= MIN_HEIGHT_FOR_SYMBOL && (
                   <FigureText
                     {...at}
-                    text={`${OUTCOME_STYLES[outcome].symbol} ${label}`}
+                    text={`${OUTCOME_STYLES[outcome].symbol} ${label}`.trim()}
                     size={13}
                     font="code"
                     {...OUTCOME_STYLES[outcome].text}

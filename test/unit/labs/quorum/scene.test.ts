@@ -25,11 +25,11 @@ test.each([
   await expect(formatScene(scene)).toMatchFileSnapshot(`scenes/${name}-${area}.txt`)
 })
 
-test('a stale read is explained only if no written key step explains it', async () => {
+test('a wrong result is explained only if no written key step explains it', async () => {
   const input = (await listInputs('quorum-stale-read')).at(-1)
   const toggles = { ...input.toggles, captions: true }
   expect(buildQuorumScene({ ...input, toggles }).aside).toBeUndefined()
-  expect(buildQuorumScene({ ...input, toggles, keySteps: undefined }).aside.anomaly.kind).toBe('stale')
+  expect(buildQuorumScene({ ...input, toggles, keySteps: undefined }).aside.anomaly.kind).toBe('notLinearizable')
 })
 
 test('the end of an animation keeps the shapes of its frame', async () => {
