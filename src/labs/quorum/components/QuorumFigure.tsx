@@ -166,13 +166,14 @@ const ARROW_STYLES: Record<PastMessageArrowShape['tone'] | 'stored', ArrowStyle>
 }
 
 function PastMessageArrow({ arrow, size }: { arrow: PastMessageArrowShape; size: number }) {
-  const { name, messages, path, tone, crossAt, label, note, isResult, isNewValue, isFaded, isInWriteQuorum } = arrow
+  const { name, messages, path, tone, crossAt, label, note, isNewValue, isFaded, isInWriteQuorum } = arrow
   const head = `url(#head-${tone === 'response' ? 'message' : isInWriteQuorum ? 'stored' : 'waiting'})`
   const isMarked = useView((view) => messages?.some((id) => view.markedMessages.has(id)))
   const style = ARROW_STYLES[isInWriteQuorum ? 'stored' : tone]
   const { line } = TONES[style.line]
   // A translucent arrow would show the arrows below it.
   const stroke = isFaded && !isMarked ? `color-mix(in srgb, ${line} 70%, var(--paper))` : line
+  const isResult = tone === 'response' && arrow.isResult
   // The new value keeps the color that it has on the replica.
   const solid = isNewValue ? TONES.key.ink : line
   return (
