@@ -37,10 +37,19 @@ function findJobSubjects(claim: string): KeyStepSubjects {
   }
 }
 
+/** Finds the chips, and the highlighted amounts. It writes "6 CPUs, 4 GB" as the lecture does: `<6 CPU, 4 GB>`. */
+function findMesosSubjects(claim: string): KeyStepSubjects {
+  const highlighted = parseKeyStepHeadline(claim).flatMap((part) =>
+    typeof part === 'object' && 'change' in part ? part.change : [],
+  )
+  const amounts = highlighted.join(' ').match(/\d[\d.,]* CPUs?(, [\d.,]+ (GB|GPUs?|Mb\/s))+/g) ?? []
+  return { nodes: listNodeChips(claim), parts: amounts.map((amount) => `<${amount.replace(/(?<=U)s|,(?=\d)/g, '')}>`) }
+}
+
 const SUBJECT_FINDERS: Readonly<Record<string, (claim: string) => KeyStepSubjects>> = {
   chord: findChordSubjects,
   mapreduce: findJobSubjects,
-  mesos: (claim) => ({ nodes: listNodeChips(claim) }),
+  mesos: findMesosSubjects,
   spark: (claim) => ({ parts: listQuotedWords(claim).slice(0, 1) }),
   stack: (claim) => ({ keys: listQuotedWords(claim) }),
   threads: (claim) => ({ nodes: listNodeChips(claim) }),

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { narrateUnsentOfferAnswer } from '../../src/labs/mesos/answer/narration.ts'
-import { summarizeAgentUsage } from '../../src/labs/mesos/components/agent-map/summary.ts'
+import { summarizeAgentUsage } from '../../src/labs/mesos/model/agentUsage.ts'
 import { getActiveFrameworkStyles } from '../../src/labs/mesos/model/frameworkStyle.ts'
 import { findOffersAwaitingUser } from '../../src/labs/mesos/model/openOffers.ts'
 import { listFrameworkTaskLines } from '../../src/labs/mesos/model/taskLines.ts'

@@ -1,8 +1,10 @@
 import { type ReactNode, useState } from 'react'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { useIsPresenting } from '../../store/view.ts'
+import { BREAKPOINTS } from '../breakpoints.ts'
 import { LabeledCheckbox } from '../controls/LabeledCheckbox.tsx'
 import { type ElementSize, useMeasuredSize } from '../hooks/useElementSize.ts'
+import { useMediaQuery } from '../hooks/useMediaQuery.ts'
 import { InvariantStatusIcon } from '../invariants/InvariantStatusIcon.tsx'
 import { NarrationOrLectureHeadline } from '../narration/Narration.tsx'
 import styles from './CalculatorPage.module.css'
@@ -19,6 +21,7 @@ export function CalculatorPage({
   nodes = [],
   actions,
   tools,
+  areToolsForTask = false,
   figure,
   table,
   sidebar,
@@ -32,6 +35,8 @@ export function CalculatorPage({
   nodes?: readonly string[]
   actions?: ReactNode
   tools: ReactNode
+  /** On a phone, such tools take the place of the actions, because the task's panel would cover them below the figure. */
+  areToolsForTask?: boolean
   figure(availableSize: ElementSize): ReactNode
   table: ReactNode
   sidebar?: ReactNode
@@ -44,14 +49,15 @@ export function CalculatorPage({
   const [showsDetails, setShowsDetails] = useState(false)
   const isPresenting = useIsPresenting()
   const needsControls = useScreenToggles().controls
+  const areToolsAbove = useMediaQuery(BREAKPOINTS.phone) && areToolsForTask
   return (
     <LabPageFrame
       title={title}
       narration={<NarrationOrLectureHeadline sentence={parseKeyStepHeadline(sentence, nodes)} />}
-      actions={actions}
+      actions={areToolsAbove ? tools : actions}
       tools={
         <>
-          {tools}
+          {!areToolsAbove && tools}
           <div className={styles.toggles} data-aside={asTable ? undefined : true}>
             {isSidebarOptional && (
               <LabeledCheckbox label="Details" checked={showsDetails} onChange={setShowsDetails} data-aside />

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest'
 import { findFinishedLookupDistances } from '../../../src/labs/chord/model/lookupDistances.ts'
-import { getAgentInputFiles } from '../../../src/labs/mesos/layout/agentShapes.ts'
+import { getAgentInputFiles } from '../../../src/labs/mesos/layout/nodeShapes.ts'
 import { listMessagesOfKeyStep } from '../../../src/labs/overlays/layout/messageLayout.ts'
 import { displayedOperationsAt, findConcurrentPuts } from '../../../src/labs/quorum/model/displayedOperations.ts'
 import { abbreviateVectorClocks } from '../../../src/labs/quorum/text.ts'

@@ -7,7 +7,7 @@ import { buildRepairHistory } from '../../../src/labs/hdfs/model/repairHistory.t
 import { hasCompletePipeline } from '../../../src/labs/hdfs/model/tradeOffs.ts'
 import { listDiagramToggles } from '../../../src/labs/mapreduce/diagrams/diagramToggles.ts'
 import { buildTaskScheduleChart } from '../../../src/labs/mapreduce/diagrams/taskScheduleChart.ts'
-import { OfferTimeChart } from '../../../src/labs/mesos/components/OfferTimeChart.tsx'
+import { buildOfferTimeChart } from '../../../src/labs/mesos/layout/offerTimeChart.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { TimeChart } from '../../../src/ui/diagram/TimeChart.tsx'
 import type { TimeChartRow } from '../../../src/ui/diagram/timeChartRows.ts'
@@ -134,9 +134,7 @@ test.each([1, 2, 3, 4, 5, 6])(
 
 test('a framework’s tasks run from the moment at which it accepts its offer', () => {
   const frameworks = [{ name: 'Hadoop', decision_s: 3, tasks: [{ cpus: 1, mem_gb: 1, duration_s: 5 }] }]
-  const [offers, tasks] = rowsOf(
-    OfferTimeChart({ opened: openedAt(recordedMesos(mesosScenario({ frameworks }))), size }),
-  )
+  const [offers, tasks] = buildOfferTimeChart(openedAt(recordedMesos(mesosScenario({ frameworks }))), {}).rows
   expect(looksOf(tasks)).toEqual(['plain', 'data'])
   expect(tasks.bars[0].labels[0]).toBe('Decides for 3 s')
   expect(tasks.bars[1].from_s).toBeCloseTo(offers.bars[0].to_s, 1)
@@ -148,7 +146,7 @@ test('an agent’s row shows which task refills a gap, and a waiting framework c
     { name: 'MPI', tasks: [{ cpus: 4, mem_gb: 4 }] },
   ]
   const scenario = mesosScenario({ agents: [{ name: 'S1', cpus: 4, mem_gb: 8 }], frameworks }, [], { until_ms: 16_000 })
-  const rows = rowsOf(OfferTimeChart({ opened: openedAt(recordedMesos(scenario)), size, showsTasks: true }))
+  const rows = buildOfferTimeChart(openedAt(recordedMesos(scenario)), { showsTasks: true }).rows
   expect(rows.map(({ node }) => node)).toEqual([undefined, 'S1', 'MPI'])
   expect(rows[0].bars.map(({ isMark }) => isMark)).toEqual([true, true])
   expect(rows[1].bars.map(({ labels, slot }) => `${labels[0]} ${slot}`)).toEqual([
@@ -164,12 +162,12 @@ test('with delay scheduling, each task has a bar for its own wait', async () => 
   const stops = (await publicLecture('chapter-mesos')).sections.flatMap((section) => section.stops)
   const { config, actions, until_ms } = stops.find(({ title }) => title === 'An offer of the wrong agent').scenario
   const opened = openedAt(recordedMesos(mesosScenario(config, actions, { until_ms })))
-  const { bars } = rowsOf(OfferTimeChart({ opened, size, showsTasks: true })).find(({ node }) => node === 'Hadoop')
+  const { bars } = buildOfferTimeChart(opened, { showsTasks: true }).rows.find(({ node }) => node === 'Hadoop')
   expect(bars.map(({ labels, slot }) => `${slot}: ${labels[0]}`)).toEqual(['0: H1 waits 5 s', '1: H2 waits 15 s'])
 })
 
 test('each framework’s row has its own color, and the rows of offers can be hidden', () => {
-  const rows = rowsOf(OfferTimeChart({ opened: openedAt(publicRun('mesos-two-frameworks')), size, showsOffers: false }))
+  const rows = buildOfferTimeChart(openedAt(publicRun('mesos-two-frameworks')), { showsOffers: false }).rows
   expect(rows.map(({ node, colors }) => [node, colors['--key']])).toEqual([
     ['Hadoop', 'var(--cat-3)'],
     ['MPI', 'var(--cat-2)'],

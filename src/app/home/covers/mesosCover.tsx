@@ -22,7 +22,7 @@ function Drawing({ frame }: { frame: Frame }) {
   }) as string
   const { total, tasks } = world.state(name) as AgentState
   const fills = RESOURCES.map((kind) =>
-    tasks.flatMap((task) => range(task[kind]).map(() => getFrameworkColors(identities.get(task.framework)).base)),
+    tasks.flatMap((task) => range(task[kind]).map(() => getFrameworkColors(identities.get(task.framework)).line)),
   )
   const cell = (x: number, y: number, fill = 'var(--msg-tint)') => (
     <rect

@@ -22,7 +22,7 @@ import type { useTaskDrag } from './useTaskDrag.ts'
 
 /** The maximum number of unplaced tasks to show. More appear as these are placed. */
 const MAX_TASKS = 24
-/** The maximum height of a task's cells, in pixels before zoom. */
+/** The maximum height of a task's cells. */
 const MAX_CELLS_HEIGHT = 56
 
 /** The settings with which a task's cells are drawn. */
@@ -30,10 +30,10 @@ interface TaskAppearance {
   identity: FrameworkStyle
   /** Undefined until the agents have been laid out. */
   scale: ResourceCellScale | undefined
-  zoom: number
 }
 
 interface WaitingTaskTrayProps extends OfferAnswerEditorPartProps, TaskAppearance {
+  zoom: number
   drag: ReturnType<typeof useTaskDrag>
   onPlaceRemaining(): void
 }
@@ -43,6 +43,7 @@ export function DraggableWaitingTasks({
   answer,
   draft,
   labelOf,
+  zoom,
   drag,
   onPlaceRemaining,
   ...appearance
@@ -74,9 +75,6 @@ export function DraggableWaitingTasks({
             <button
               type="button"
               className={styles.task}
-              // Use a fixed height to avoid a circular dependency: the cells are scaled like the agents above, and the
-              // agents' scale depends on the height of this row.
-              style={{ height: MAX_CELLS_HEIGHT * appearance.zoom + 14 }}
               data-task={name}
               data-placed={places[name]}
               aria-pressed={held === name}
@@ -91,8 +89,11 @@ export function DraggableWaitingTasks({
                   currentTarget.closest('section')?.querySelector<HTMLElement>('[data-fits="true"]')?.focus()
               }}
             >
-              <span className={styles.place}>
-                <WaitingTaskCells task={task} {...appearance} />
+              {/* The height is fixed, because the cells are scaled like the agents, which get the remaining height. */}
+              <span className={styles.cells} style={{ zoom, height: MAX_CELLS_HEIGHT + 14 }}>
+                <span className={styles.place}>
+                  <WaitingTaskCells task={task} {...appearance} />
+                </span>
               </span>
               <span className={styles.about}>
                 <b>{labelOf(name)}</b>
@@ -130,12 +131,11 @@ function describePlacement(
 }
 
 /** Draws a task on its own, with cells as wide as the agents' cells. */
-export function WaitingTaskCells({ task, identity, scale, zoom }: TaskAppearance & { task: FrameworkTask }) {
+export function WaitingTaskCells({ task, identity, scale }: TaskAppearance & { task: FrameworkTask }) {
   if (scale === undefined) return null
   const pitch = Math.min(scale.pitch, MAX_CELLS_HEIGHT / scale.rows.length)
-  const [width, height] = [widthOfResourceCells(scale, task), pitch * scale.rows.length]
   return (
-    <svg width={width * zoom} height={height * zoom} viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
+    <svg width={widthOfResourceCells(scale, task)} height={pitch * scale.rows.length} aria-hidden="true">
       <ResourceCells
         x={1.5}
         y={0}

@@ -1,10 +1,11 @@
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react'
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
+import { createFigureSpace } from '../../../scene/graphics/figureSpace.ts'
 import { useLectureTask } from '../../../store/presentedStop.ts'
 import { useView } from '../../../store/view.ts'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { useFigureZoom } from '../../../ui/stage/zoom/figureZoom.ts'
+import { useFigureArea } from '../../../ui/stage/zoom/figureZoom.ts'
 import type { ResourceCellScale } from '../layout/resourceCells.ts'
 import { type FrameworkStyle, formatMesosTaskLabel, getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
 import type { OfferAwaitingUser } from '../model/openOffers.ts'
@@ -24,7 +25,7 @@ import { OfferedAgentDropTargets } from './OfferedAgentDropTargets.tsx'
 import { TaskPlacementList } from './TaskPlacementList.tsx'
 import { useTaskDrag } from './useTaskDrag.ts'
 
-/** The smallest size in pixels at which the editor draws the offered agents. A smaller editor shows a list of tasks. */
+/** The smallest size in figure units at which the editor draws the offered agents. A smaller editor shows a list of tasks. */
 const MIN_DRAWING_SIZE = { width: 700, height: 370 } as const
 
 /**
@@ -38,9 +39,10 @@ export function OfferAnswerEditor({
 }: Omit<OfferAnswerEditorPartProps, 'labelOf'> & { world: MesosWorld }) {
   const { framework, waiting } = answer
   const identity = useMemo(() => getActiveFrameworkStyles(world).get(framework) as FrameworkStyle, [world, framework])
-  const zoom = useFigureZoom()
   const sheet = useRef<HTMLElement>(null)
   const size = useElementSize(sheet)
+  const { box, textScale } = useFigureArea(size)
+  const space = createFigureSpace(box, textScale)
   const dragImage = useRef<HTMLDivElement>(null)
   const [scale, setScale] = useState<ResourceCellScale>()
   // A lecture's task has its own goals, and it gives its verdict only after the launch.
@@ -85,10 +87,10 @@ export function OfferAnswerEditor({
   const draggedTask = waiting.find(([name]) => name === drag.carried)
   const labelOf = (task: string) => labelIn(answer, identity, task)
   const shared = { answer, draft, labelOf }
-  const appearance = { identity, scale, zoom }
+  const appearance = { identity, scale }
   const summary = <OfferAnswerSummary {...shared} />
   const sheetProps = { ref: sheet, 'aria-label': `Answer for ${framework}`, onKeyDown: handleEscape }
-  if (size && (size.width < MIN_DRAWING_SIZE.width * zoom || size.height < MIN_DRAWING_SIZE.height * zoom))
+  if (size && (space.width < MIN_DRAWING_SIZE.width || space.height < MIN_DRAWING_SIZE.height))
     return (
       <section {...sheetProps} className={`${styles.sheet} ${styles.small}`}>
         <TaskPlacementList {...shared} />
@@ -101,15 +103,22 @@ export function OfferAnswerEditor({
         <OfferedAgentDropTargets
           {...shared}
           world={world}
-          zoom={zoom}
           onPlace={placeTask}
           onScale={(found) => setScale((known) => (areEqualAsJson(known, found) ? known : found))}
         />
-        <DraggableWaitingTasks {...shared} {...appearance} drag={drag} onPlaceRemaining={placeRemaining} />
+        <DraggableWaitingTasks
+          {...shared}
+          {...appearance}
+          zoom={space.zoom}
+          drag={drag}
+          onPlaceRemaining={placeRemaining}
+        />
         {summary}
       </div>
       <div ref={dragImage} className={styles.hand} aria-hidden="true">
-        {draggedTask && <WaitingTaskCells task={draggedTask[1]} {...appearance} />}
+        <div style={{ zoom: space.zoom }}>
+          {draggedTask && <WaitingTaskCells task={draggedTask[1]} {...appearance} />}
+        </div>
       </div>
     </section>
   )

@@ -2,12 +2,15 @@ import { useLayoutEffect } from 'react'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { NO_RESOURCES, sumResources } from '../../../protocols/mesos/resources.ts'
 import type { MesosWorld } from '../../../protocols/mesos/world.ts'
+import { createFigureSpace } from '../../../scene/graphics/figureSpace.ts'
 import { padRect } from '../../../scene/graphics/geometry.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { useMeasuredSize } from '../../../ui/hooks/useElementSize.ts'
+import { FigureHtmlBox, FigureSpaceContext } from '../../../ui/marks/FigureHtmlBox.tsx'
+import { useFigureArea } from '../../../ui/stage/zoom/figureZoom.ts'
 import { MesosAgentCard } from '../components/MesosAgentCard.tsx'
-import { buildAgentContents, findInputFileReader, getAgentInputFiles } from '../layout/agentShapes.ts'
+import { buildAgentContents, findInputFileReader, getAgentInputFiles } from '../layout/nodeShapes.ts'
 import type { ResourceCellScale } from '../layout/resourceCells.ts'
 import { layOutAgentCards } from '../layout/stageLayout.ts'
 import { getAllFrameworkStyles } from '../model/frameworkStyle.ts'
@@ -23,29 +26,30 @@ import {
 } from './draft.ts'
 import styles from './OfferAnswerEditor.module.css'
 
-/** The minimum size of an agent's card, in pixels before zoom. If the cards do not fit, they scroll sideways. */
+/** The minimum size of an agent's card. If the cards do not fit, they scroll sideways. */
 const MIN_CARD_SIZE = { width: 250, height: 84 } as const
 /** The space between an agent's card and the outline of its drop target. */
 const AGENT_PADDING = 5
 
 interface OfferedAgentsProps extends OfferAnswerEditorPartProps {
   world: MesosWorld
-  zoom: number
   onPlace(task: string, agent: string): void
   /** Reports the size of the cells, so that tasks can be drawn with the same cells. */
   onScale(scale: ResourceCellScale | undefined): void
 }
 
 /** Draws the offered agents as they would look if the answer were sent now. Each agent is a drop target for tasks. */
-export function OfferedAgentDropTargets({ world, answer, draft, zoom, onPlace, onScale }: OfferedAgentsProps) {
+export function OfferedAgentDropTargets({ world, answer, draft, onPlace, onScale }: OfferedAgentsProps) {
   const [box, size] = useMeasuredSize()
   const showsExecutors = useView((view) => view.toggles.executors !== false)
   const { offered, framework } = answer
   const names = [...offered.keys()]
   const total = (agent: string) => leadingMasterState(world).agents[agent]?.total ?? NO_RESOURCES
-  const height = (size?.height ?? 0) / zoom
+  const area = useFigureArea(size)
+  const space = createFigureSpace(area.box, area.textScale)
+  const { height } = space
   const columns = Math.ceil(names.length / Math.max(1, Math.floor(height / MIN_CARD_SIZE.height)))
-  const width = Math.max((size?.width ?? 0) / zoom, columns * MIN_CARD_SIZE.width)
+  const width = Math.max(space.width, columns * MIN_CARD_SIZE.width)
   const places = layOutAgentCards(
     names.map((name) => ({ name, total: total(name) })),
     padRect({ x: 0, y: 0, width, height }, -AGENT_PADDING),
@@ -89,41 +93,39 @@ export function OfferedAgentDropTargets({ world, answer, draft, zoom, onPlace, o
       </div>
       <div ref={box} className={styles.agents}>
         {size && (
-          <>
-            <svg width={width * zoom} height={size.height} aria-hidden="true">
-              <g transform={`scale(${zoom})`}>{cards}</g>
-            </svg>
-            {places.map(({ name, box: card }, i) => {
-              const target = padRect(card, AGENT_PADDING - 1)
-              const isPossible = held !== undefined && previewTaskPlacement(answer, draft.places, held, name).isPossible
-              const handleEnter = () => held !== undefined && editUnsentOfferAnswer({ over: name })
-              const handleLeave = () => editUnsentOfferAnswer({ over: undefined })
-              return (
-                <button
-                  key={name}
-                  type="button"
-                  className={styles.agent}
-                  style={{
-                    left: target.x * zoom,
-                    top: target.y * zoom,
-                    width: target.width * zoom,
-                    height: target.height * zoom,
-                  }}
-                  data-agent={name}
-                  data-fits={held === undefined ? undefined : isPossible}
-                  // The Tab key always reaches the first agent, so that keyboard users can scroll to the other agents.
-                  tabIndex={isPossible || i === 0 ? 0 : -1}
-                  aria-disabled={!isPossible}
-                  aria-label={`${held === undefined ? 'Agent ' : `Place ${held} on agent `}${name}: ${formatResourcesInWords(left.get(name) ?? NO_RESOURCES)} available`}
-                  onPointerEnter={handleEnter}
-                  onPointerLeave={handleLeave}
-                  onFocus={handleEnter}
-                  onBlur={handleLeave}
-                  onClick={() => held !== undefined && isPossible && onPlace(held, name)}
-                />
-              )
-            })}
-          </>
+          <FigureSpaceContext value={space}>
+            <FigureHtmlBox rect={{ x: 0, y: 0, width, height }}>
+              <svg width={width} height={height} aria-hidden="true">
+                {cards}
+              </svg>
+              {places.map(({ name, box: card }, i) => {
+                const { x, y, ...targetSize } = padRect(card, AGENT_PADDING - 1)
+                const isPossible =
+                  held !== undefined && previewTaskPlacement(answer, draft.places, held, name).isPossible
+                const handleEnter = () => held !== undefined && editUnsentOfferAnswer({ over: name })
+                const handleLeave = () => editUnsentOfferAnswer({ over: undefined })
+                return (
+                  <button
+                    key={name}
+                    type="button"
+                    className={styles.agent}
+                    style={{ left: x, top: y, ...targetSize }}
+                    data-agent={name}
+                    data-fits={held === undefined ? undefined : isPossible}
+                    // The Tab key always reaches the first agent, so that keyboard users can scroll to the other agents.
+                    tabIndex={isPossible || i === 0 ? 0 : -1}
+                    aria-disabled={!isPossible}
+                    aria-label={`${held === undefined ? 'Agent ' : `Place ${held} on agent `}${name}: ${formatResourcesInWords(left.get(name) ?? NO_RESOURCES)} available`}
+                    onPointerEnter={handleEnter}
+                    onPointerLeave={handleLeave}
+                    onFocus={handleEnter}
+                    onBlur={handleLeave}
+                    onClick={() => held !== undefined && isPossible && onPlace(held, name)}
+                  />
+                )
+              })}
+            </FigureHtmlBox>
+          </FigureSpaceContext>
         )}
       </div>
     </div>

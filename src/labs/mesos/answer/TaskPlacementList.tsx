@@ -11,7 +11,7 @@ import styles from './OfferAnswerEditor.module.css'
 /** The maximum number of agent buttons per task. Agents on which the task fits come first. */
 const MAX_AGENTS = 12
 
-/** Lists the tasks with a button for each agent. Used when there is no space to draw the offer, as on a phone. */
+/** Lists the tasks with a button for each agent. Used when there is no space to draw the offer. */
 export function TaskPlacementList({ answer, draft, labelOf }: OfferAnswerEditorPartProps) {
   const { places } = draft
   return (

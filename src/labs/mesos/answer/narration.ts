@@ -26,7 +26,7 @@ export function narrateSentOfferAnswers(world: MesosWorld, framework: string): S
   const launched = tasks.flatMap(([name, { job, agent }]) =>
     agent === null ? [] : `${formatMesosTaskLabel(identity, name, job)} on ${agent}`,
   )
-  const outcomes = offers.map(({ result }) => Object(result).outcome)
+  const outcomes = offers.map(({ result }) => (result as { outcome: string } | undefined)?.outcome)
   const hasDeclined = outcomes.findLast((outcome) => outcome === 'accepted' || outcome === 'declined') === 'declined'
   if (launched.length === 0 && !hasDeclined) return undefined
   const move = hasDeclined

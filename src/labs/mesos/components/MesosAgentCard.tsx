@@ -3,30 +3,24 @@ import { memo } from 'react'
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { RESOURCE_UNITS } from '../../../protocols/mesos/resources.ts'
+import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import type { AgentShape, ExecutorShape } from '../layout/agentShapes.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
+import { type AgentShape, type ExecutorShape, widthOfMesosTaskChip } from '../layout/nodeShapes.ts'
 import { heightOfResourceCells, widthOfResourceCells } from '../layout/resourceCells.ts'
+import { stackItems } from '../layout/stack.ts'
 import { getFrameworkColors } from '../model/frameworkStyle.ts'
 import { formatResourcesInWords, RESOURCE_TITLES } from '../text.ts'
-import {
-  getFadingClassOfAgent,
-  MesosLabel,
-  MesosNodeCard,
-  MesosTaskChip,
-  MesosTitle,
-  pickTextThatFits,
-  widthOfMesosTaskChip,
-} from './figureParts.tsx'
-import styles from './MesosFigure.module.css'
+import { getFadingClassOfAgent, MESOS_TITLE, MesosNodeCard, MesosTaskChip } from './figureParts.tsx'
 import { ResourceCells } from './ResourceCells.tsx'
 
 /** Shortens “H1 input, H2 input” to “H1, H2 input”, which leaves space for the agent's capacity. */
 const REPEATED_LAST_WORD = /( \S+)(?=,.*\1$)/g
 
 /** A truncated list of tasks would name only some of the inputs. */
-const fitFileName = (name: string, width: number): string =>
-  name.endsWith(' input') ? pickTextThatFits([name, 'input'], width, 13) : truncateTextToWidth(name, width, 13)
+const fitFileName = (name: string, width: number) =>
+  name.endsWith(' input') ? firstTextThatFits([name, 'input'], width, 13) : truncateTextToWidth(name, width, 13)
 
 /** Draws an agent with its name, a row of cells for each resource, and its executors. */
 export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: AgentShape }) {
@@ -43,8 +37,8 @@ export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: A
   const isDown = status === 'down'
   return (
     <MesosNodeCard node={agent} box={box} className={getFadingClassOfAgent(agent)}>
-      <MesosTitle x={x} y={titleY} text={title} size={size} />
-      <MesosLabel
+      <FigureText {...MESOS_TITLE} x={x} y={titleY} text={title} size={size} />
+      <FigureText
         x={x + titleWidth}
         y={titleY}
         text={
@@ -53,16 +47,16 @@ export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: A
         width={width - titleWidth - fileWidth}
         size={size > 14 ? 14 : 13}
         weight={isDown ? 620 : 450}
-        fill={isDown ? 'var(--fail-ink)' : 'var(--ink-3)'}
+        tone={isDown ? 'failed' : 'muted'}
       />
       {fileName && fileWidth > 0 && (
         <>
           <path d={`M${x + width - fileWidth + 2} ${titleY - 8}h8l5 5v11h-13z`} fill={fileColor} />
-          <MesosTitle x={x + width} y={titleY} text={fileName} size={13} fill={fileColor} anchor="end" />
+          <FigureText x={x + width} y={titleY} text={fileName} size={13} fill={fileColor} anchor="end" weight={650} />
         </>
       )}
       {scale.rows.map(({ kind }, row) => (
-        <MesosLabel
+        <FigureText
           key={kind}
           x={x}
           y={cellsAt.y + (row + 0.5) * scale.pitch}
@@ -73,7 +67,7 @@ export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: A
       ))}
       {isDown && (
         <rect
-          className={styles.crashed}
+          fill="url(#hatch-fail)"
           {...cellsAt}
           width={widthOfResourceCells(scale, total)}
           height={heightOfResourceCells(scale)}
@@ -95,36 +89,32 @@ const EXECUTOR_GAP = 6
 
 /** Names as many of an agent's tasks as fit, in the order of their cells. */
 function TaskChips({ x, y, right, cells }: Point & { right: number; cells: AgentShape['cells'] }) {
-  return cells.map(({ id, label, identity, use }, i) => {
-    if (!label || !identity) return null
-    const left = x + sum(cells.slice(0, i), (cell) => widthOfMesosTaskChip(cell.label ?? '') + EXECUTOR_GAP)
-    const box = { x: left, y: y - 11, width: widthOfMesosTaskChip(label), height: 22 }
-    return (
-      left + box.width <= right && (
+  return stackItems(cells, ({ label = '' }) => widthOfMesosTaskChip(label), x, EXECUTOR_GAP).map(
+    ({ item: { id, label, identity, use }, start, size }) =>
+      label &&
+      identity &&
+      start + size <= right && (
         <g key={id}>
-          <MesosTaskChip {...{ box, label, identity }} isSolid={use === 'task'} />
+          <MesosTaskChip
+            box={{ x: start, y: y - 11, width: size, height: 22 }}
+            {...{ label, identity }}
+            isSolid={use === 'task'}
+          />
         </g>
-      )
-    )
-  })
+      ),
+  )
 }
 
 /** Returns the versions of a row of executors, from the widest to the narrowest. */
 function listExecutorVersions(executors: readonly ExecutorShape[]) {
   const version = (suffix: string, nameField: 'name' | 'letters', tasks?: 'names' | 'count') =>
     executors.map((executor) => {
-      const chips = tasks === 'names' ? executor.tasks : []
       const count =
         tasks === 'count' && executor.tasks.length > 0 ? `: ${formatCount(executor.tasks.length, 'task')}` : ''
       const title = executor.identity[nameField] + suffix + count
       const titleWidth = estimateTextWidth(title, 13) + 16
-      return {
-        ...executor,
-        title,
-        chips,
-        titleWidth,
-        width: titleWidth + sum(chips, (chip) => widthOfMesosTaskChip(chip) + 3),
-      }
+      const chips = stackItems(tasks === 'names' ? executor.tasks : [], widthOfMesosTaskChip, titleWidth, 3)
+      return { ...executor, title, chips, width: titleWidth + sum(chips, ({ size }) => size + 3) }
     })
   return [
     version(' executor', 'name', 'names'),
@@ -143,17 +133,17 @@ function Executors({ x, y, width, executors }: Point & { width: number; executor
   )
   if (!shown?.length)
     return (
-      <MesosLabel
+      <FigureText
         x={x}
         y={y}
         text={executors.length > 0 ? formatCount(executors.length, 'executor') : 'No tasks'}
         size={13}
-        fill="var(--ink-3)"
+        tone="muted"
       />
     )
-  return shown.map(({ identity, state, title, titleWidth, chips, width }, i) => {
-    const { base, tint, ink } = getFrameworkColors(identity)
-    const left = x + sum(shown.slice(0, i), (executor) => executor.width + EXECUTOR_GAP)
+  return stackItems(shown, (executor) => executor.width, x, EXECUTOR_GAP).map(({ item, start: left }) => {
+    const { identity, state, title, chips, width } = item
+    const { line, tint, ink } = getFrameworkColors(identity)
     return (
       <g key={identity.name} data-executor={identity.name} transform={`translate(${left} ${y})`}>
         <rect
@@ -162,16 +152,19 @@ function Executors({ x, y, width, executors }: Point & { width: number; executor
           height={26}
           rx={8}
           fill={{ planned: 'none', new: 'var(--chg-tint)', running: tint }[state]}
-          stroke={{ planned: base, new: 'var(--chg-line)', running: 'none' }[state]}
+          stroke={{ planned: line, new: 'var(--chg-line)', running: 'none' }[state]}
           strokeWidth={1.5}
           strokeDasharray={state === 'planned' ? '4 3' : undefined}
         />
-        <MesosLabel x={9} y={0} text={title} size={13} weight={550} fill={ink} />
-        {chips.map((label, index) => {
-          const chipX = titleWidth + sum(chips.slice(0, index), (chip) => widthOfMesosTaskChip(chip) + 3)
-          const box = { x: chipX, y: -10, width: widthOfMesosTaskChip(label), height: 20 }
-          return <MesosTaskChip key={chipX} box={box} label={label} identity={identity} isSolid />
-        })}
+        <FigureText x={9} y={0} text={title} size={13} weight={550} fill={ink} />
+        {chips.map(({ item: label, start, size }) => (
+          <MesosTaskChip
+            key={start}
+            box={{ x: start, y: -10, width: size, height: 20 }}
+            {...{ label, identity }}
+            isSolid
+          />
+        ))}
       </g>
     )
   })

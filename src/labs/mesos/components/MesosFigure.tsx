@@ -2,58 +2,73 @@ import { Lock } from 'lucide-react'
 import { type MouseEvent, memo } from 'react'
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
+import {
+  formatAmountInWords,
+  formatResourcesInWords,
+  resourceAmount,
+  resourceKindsOf,
+} from '../../../protocols/mesos/resources.ts'
+import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import { type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { type PixelRect, type Point, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { paintLine, TONES } from '../../../scene/graphics/tones.ts'
 import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
-import type { AgentShape } from '../layout/agentShapes.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
+import { LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
 import { MESOS_ARROW, type OfferArrow } from '../layout/capsules.ts'
-import type { FrameworkShape } from '../layout/frameworkShape.ts'
+import { type AgentShape, type FrameworkShape, widthOfMesosTaskChip } from '../layout/nodeShapes.ts'
 import { fitResourceCells, heightOfResourceCells } from '../layout/resourceCells.ts'
 import type { MesosStageLayout } from '../layout/stageLayout.ts'
 import { TASK_CARD_PADDING, type TaskCardShape } from '../layout/taskCards.ts'
 import type { OfferTicketRow } from '../layout/ticketRows.ts'
 import { getFrameworkColors, getFrameworkFill } from '../model/frameworkStyle.ts'
-import { formatMesosMasterTitle, formatResourcesInWords } from '../text.ts'
+import { formatMesosMasterTitle } from '../text.ts'
+import { AgentMapOutlines } from './agent-map/AgentMap.tsx'
 import {
   getFadingClassOfAgent,
+  MESOS_TITLE,
   MesosArrowhead,
   MesosDottedArrow,
-  MesosHighlight,
-  MesosLabel,
+  MesosHighlightedText,
   MesosMovingShapes,
   MesosNodeCard,
   MesosTaskChip,
-  MesosTitle,
-  pickTextThatFits,
-  widthOfMesosTaskChip,
+  PATH_AHEAD_PAINT,
 } from './figureParts.tsx'
 import { MesosAgentCard } from './MesosAgentCard.tsx'
-import { MesosArrowLabel, widthOfMesosArrowLabel } from './MesosArrowLabel.tsx'
 import styles from './MesosFigure.module.css'
 import { type MesosFigureProps, MesosMasterCard } from './MesosMasterCard.tsx'
 import { ResourceCells } from './ResourceCells.tsx'
 import { DominantShareDiagram } from './share-diagram/DominantShareDiagram.tsx'
 
 interface ClusterFigureProps extends MesosFigureProps {
-  /** Replaces the heading of the agents, from the longest version to the shortest. */
-  agentSummary?: readonly string[] | undefined
   onOpenMessage?: ((message: MessageId, at: Point) => void) | undefined
 }
 
 /** Draws the agents, the master and the frameworks, in figure units. Messages are drawn separately. */
-export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessage, ...props }: ClusterFigureProps) {
-  const { shapes, layout } = props
+export function MesosFigure(props: ClusterFigureProps) {
+  const { diagram, agents, master } = props.scene
+  return (
+    <g className={styles.figure} data-key-object="">
+      {diagram ? (
+        <DominantShareDiagram diagram={diagram} agent={agents.length === 1 ? agents[0] : undefined} master={master} />
+      ) : (
+        <Cluster {...props} />
+      )}
+    </g>
+  )
+}
+
+function Cluster({ onOpenMessage, ...props }: ClusterFigureProps) {
+  const { scene } = props
+  const { layout, agentSummary } = scene
   const { master, agentArea } = layout
-  if (shapes.diagram) {
-    const agent = shapes.agents.length === 1 ? shapes.agents[0] : undefined
-    return <DominantShareDiagram diagram={shapes.diagram} agent={agent} master={shapes.master} />
-  }
   const [firstFramework] = layout.frameworks.values()
   // All cards write their shares in the same form.
-  const hasShortShares = shapes.frameworks.some(
+  const hasShortShares = scene.frameworks.some(
     (framework) => estimateTextWidth(framework.share[0] ?? '', 13) > measureFrameworkTitle(framework).noteWidth,
   )
-  const isNumbered = shapes.arrows.some(({ number }) => number)
+  const isNumbered = scene.arrows.some(({ number }) => number)
   return (
     <>
       {layout.isWide && (
@@ -61,11 +76,11 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
           <Heading box={agentArea} title={agentSummary ? '' : 'Agents'} notes={agentSummary ?? ['run the tasks']} />
           <Heading
             box={{ ...master, width: master.width + 100 }}
-            title={formatMesosMasterTitle(shapes.master.name)}
+            title={formatMesosMasterTitle(scene.master.name)}
             notes={
-              shapes.master.status === 'down'
+              scene.master.status === 'down'
                 ? []
-                : [shapes.standbys.length > 0 ? 'is the leader' : 'offers the free resources']
+                : [scene.standbys.length > 0 ? 'is the leader' : 'offers the free resources']
             }
           />
           {firstFramework && (
@@ -73,55 +88,63 @@ export const MesosFigure = memo(function MesosFigure({ agentSummary, onOpenMessa
           )}
         </>
       )}
-      {shapes.rows.map(
+      {scene.rows.map(
         (row, i) =>
           row.isOffered &&
           !row.isDeclined && (
-            <OfferBand key={row.box.y} row={row} agent={layout.hasRows ? shapes.agents[i] : undefined} {...props} />
+            <OfferBand key={row.box.y} row={row} agent={layout.hasRows ? scene.agents[i] : undefined} {...props} />
           ),
       )}
-      {shapes.agents.map((agent) => (
+      {scene.agents.map((agent) => (
         <MesosAgentCard key={agent.name} agent={agent} />
       ))}
-      {shapes.arrows.map((arrow) => (
+      {scene.arrows.map((arrow) => (
         <LabeledArrow key={arrow.curve.from.y + arrow.label + arrow.curve.to.y} arrow={arrow} />
       ))}
-      {shapes.frameworks.map((framework) => (
+      {scene.frameworks.map((framework) => (
         <FrameworkCard key={framework.name} framework={framework} hasShortShare={hasShortShares} />
       ))}
-      {shapes.standbys.map(({ box, role, ...node }) => {
+      {scene.standbys.map(({ box, role, ...node }) => {
         const { x, y } = rectCenter(box)
         return (
           // In a failover, the new leader trades places with the old leader.
           <g key={node.name} data-arrangement="standby">
             <MesosNodeCard node={node} box={box}>
-              <MesosTitle x={x} y={y - 8} text={formatMesosMasterTitle(node.name)} size={14} anchor="middle" />
-              <MesosLabel
+              <FigureText
+                {...MESOS_TITLE}
+                x={x}
+                y={y - 8}
+                text={formatMesosMasterTitle(node.name)}
+                size={14}
+                anchor="middle"
+              />
+              <FigureText
                 x={x}
                 y={y + 9}
                 text={role}
                 size={13}
                 anchor="middle"
-                fill={node.status === 'down' ? 'var(--fail-ink)' : 'var(--ink-3)'}
+                tone={node.status === 'down' ? 'failed' : 'muted'}
               />
             </MesosNodeCard>
           </g>
         )
       })}
       <MesosMasterCard {...props} />
-      {shapes.taskCards.map((card) => (
+      {scene.taskCards.map((card) => (
         <TaskCard key={card.place.name} card={card} layout={layout} isNumbered={isNumbered} onOpen={onOpenMessage} />
       ))}
+      {scene.map && <AgentMapOutlines {...scene.map} />}
     </>
   )
-})
+}
 
 function Heading({ box, title, notes }: { box: PixelRect; title: string; notes: readonly string[] }) {
   const [y, indent] = [box.y - 30, title ? estimateTextWidth(title, 14) + 8 : 0]
   return (
     <>
-      <MesosTitle x={box.x} y={y} text={title} size={14} />
-      <MesosLabel x={box.x + indent} y={y} text={notes} width={box.width - indent} fill="var(--ink-3)" />
+      <FigureText {...MESOS_TITLE} x={box.x} y={y} text={title} size={14} />
+      <FigureText x={box.x + indent} y={y} text={notes} width={box.width - indent} tone="muted" />
     </>
   )
 }
@@ -133,33 +156,31 @@ interface OfferBandProps extends MesosFigureProps {
 }
 
 /** The band that carries an agent's free cells into its part of the offer. */
-function OfferBand({ row: { name, box: to, isHighlighted, isLocked }, agent, shapes, layout }: OfferBandProps) {
+function OfferBand({ row: { name, box: to, isHighlighted, isLocked }, agent, scene }: OfferBandProps) {
   const place = agent?.place
-  const hasTask = shapes.taskCards.some((card) => card.place.name === name)
-  const from = place?.box ?? layout.agentArea
+  const hasTask = scene.taskCards.some((card) => card.place.name === name)
+  const from = place?.box ?? scene.layout.agentArea
   const [x, y] = [from.x + from.width, place?.middle ?? rectCenter(to).y]
   const [width, height] = [
     to.x - x,
     place ? heightOfResourceCells(place.scale) + (place.box.height > 120 && hasTask ? 26 : 8) : 56,
   ]
-  const hasLock = shapes.showsLocks || (isLocked && width < 60)
-  const hue = isLocked ? 'fail' : 'msg'
+  const hasLock = scene.showsLocks || (isLocked && width < 60)
+  const { tint, ink } = TONES[isLocked ? 'failed' : 'message']
   const lockSize = Math.min(26, width - 2, height - 2)
   return (
     <g className={getFadingClassOfAgent(agent)}>
-      <rect x={x} y={y - height / 2} width={width} height={height} fill={`var(--${hue}-tint)`} />
-      {hasLock && (
-        <Lock x={x + (width - lockSize) / 2} y={y - lockSize / 2} size={lockSize} color={`var(--${hue}-ink)`} />
-      )}
+      <rect x={x} y={y - height / 2} width={width} height={height} fill={tint} />
+      {hasLock && <Lock x={x + (width - lockSize) / 2} y={y - lockSize / 2} size={lockSize} color={ink} />}
       {!hasLock && !hasTask && (
-        <MesosLabel
+        <FigureText
           x={x + width / 2}
           y={y}
           text={isLocked ? ['locked'] : ['free →', '→']}
           width={width - (width > 80 ? 20 : 6)}
           size={15}
           weight={isHighlighted ? 600 : 500}
-          fill={`var(--${hue}-ink)`}
+          fill={ink}
           anchor="middle"
         />
       )}
@@ -173,8 +194,40 @@ function LabeledArrow({ arrow: { curve, tip, label, labelBox, reply, number } }:
     <g data-sent-now={reply?.look.sentNow}>
       <path d={travelPathToSvg(curve)} fill="none" stroke={color} strokeWidth={reply ? 3.5 : 1.5} />
       <MesosArrowhead base={curve.to} tip={tip} fill={color} />
-      <MesosArrowLabel {...rectCenter(labelBox)} text={label} number={number} isCurrent={reply !== undefined} />
+      <ArrowLabel {...rectCenter(labelBox)} text={label} number={number} isCurrent={reply !== undefined} />
     </g>
+  )
+}
+
+const BADGE = { size: 20, pitch: 25 } as const
+
+const widthOfArrowLabel = (text: string, number: number | undefined): number =>
+  estimateTextWidth(text, 14, 'code') + (number ? BADGE.pitch : 0)
+
+interface ArrowLabelProps extends Point {
+  text: string
+  number: OfferArrow['number']
+  /** Whether the arrow belongs to the current step. An earlier arrow is gray. */
+  isCurrent: boolean
+}
+
+/** Names the message of an arrow. The label is centered on the point. */
+function ArrowLabel({ x, y, text, number, isCurrent }: ArrowLabelProps) {
+  const left = x - widthOfArrowLabel(text, number) / 2
+  const { ink } = TONES[isCurrent ? 'message' : 'muted']
+  const badge = rectCenteredAt({ x: left + BADGE.size / 2, y }, BADGE.size)
+  return (
+    <>
+      {number && <LabeledBox box={badge} shape={{ fill: ink }} text={number} size={13} weight={650} tone="inverse" />}
+      <FigureText
+        x={left + (number ? BADGE.pitch : 0)}
+        y={y}
+        text={text}
+        font="code"
+        weight={isCurrent ? 600 : 450}
+        fill={ink}
+      />
+    </>
   )
 }
 
@@ -197,17 +250,11 @@ const FrameworkCard = memo(function FrameworkCard({ framework, hasShortShare }: 
   const { identity, box, lineHeight, lines, status, share, waiting } = framework
   const { x, right, size, title, noteWidth } = measureFrameworkTitle(framework)
   const y = box.y + Math.min(box.height / 2, lineHeight * 0.75)
-  const isDown = status === 'down'
-  const note = pickTextThatFits(
-    {
-      down: ['Crashed'],
-      joining: ['not registered', 'joining'],
-      member: waiting ?? (hasShortShare ? share.slice(-1) : share),
-    }[status],
-    noteWidth,
-    13,
-  )
-  const highlightWidth = estimateTextWidth(note, 13) + 6
+  const notes = {
+    down: ['Crashed'],
+    joining: ['not registered', 'joining'],
+    member: waiting ?? (hasShortShare ? share.slice(-1) : share),
+  }[status]
   // If there is space, a waiting task is a block with the cells that it will fill.
   const demands = lines.flatMap(({ demand }) => demand ?? [])
   const blocksHeight = box.y + box.height - (box.height > 130 ? 7 : 1) - y - size
@@ -216,21 +263,19 @@ const FrameworkCard = memo(function FrameworkCard({ framework, hasShortShare }: 
   const blockPadding = blockPitch > 72 ? 17 : 13
   const scale = fitResourceCells(demands, right - x - 10, 9, blockPitch > 68 ? 16 : blockPitch > 58 ? 13 : 10)
   const hasBlocks = demands.length > 0 && heightOfResourceCells(scale) + 28 <= blockPitch
-  const { base, ink, tint } = getFrameworkColors(identity)
+  const { line, ink, tint } = getFrameworkColors(identity)
   return (
     <MesosNodeCard node={framework} box={box}>
-      <rect x={x} y={y - size / 2} width={size} height={size} rx={4} fill={getFrameworkFill(identity)} stroke={base} />
-      <MesosTitle x={x + size + 7} y={y} text={title} size={size} />
-      {framework.hasShareChanged && note && (
-        <MesosHighlight x={right - highlightWidth + 3} y={y - 10} width={highlightWidth} height={21} />
-      )}
-      <MesosLabel
+      <rect x={x} y={y - size / 2} width={size} height={size} rx={4} fill={getFrameworkFill(identity)} stroke={line} />
+      <FigureText {...MESOS_TITLE} x={x + size + 7} y={y} text={title} size={size} />
+      <MesosHighlightedText
+        isHighlighted={framework.hasShareChanged}
         x={right}
         y={y}
-        text={note}
+        text={firstTextThatFits(notes, noteWidth, 13) ?? ''}
         size={13}
         weight={status === 'member' ? 650 : 450}
-        fill={isDown ? 'var(--fail-ink)' : status === 'member' ? ink : 'var(--ink-3)'}
+        fill={{ down: TONES.failed.ink, member: ink, joining: TONES.muted.ink }[status]}
         anchor="end"
       />
       {lines.map(({ task, texts, isActive, demand }, i) => {
@@ -247,7 +292,7 @@ const FrameworkCard = memo(function FrameworkCard({ framework, hasShortShare }: 
                 fill={tint}
                 stroke={ink}
               />
-              <MesosLabel
+              <FigureText
                 x={x + 7}
                 y={lineY}
                 text={texts.map((text) => `${task}: ${text}`)}
@@ -268,7 +313,7 @@ const FrameworkCard = memo(function FrameworkCard({ framework, hasShortShare }: 
         return (
           <g key={lineY}>
             {task && <MesosTaskChip box={chip} label={task} identity={identity} isSolid={isActive} />}
-            <MesosLabel x={x + chip.width + 7} y={lineY} text={texts} width={right - x - chip.width - 3} size={13.5} />
+            <FigureText x={x + chip.width + 7} y={lineY} text={texts} width={right - x - chip.width - 3} size={13.5} />
           </g>
         )
       })}
@@ -292,7 +337,10 @@ function TaskCard({ card, layout, isNumbered, onOpen }: TaskCardProps) {
   const [x, width] = [box.x + TASK_CARD_PADDING, box.width - 2 * TASK_CARD_PADDING + 6]
   const words = formatResourcesInWords(amount)
   // A narrow card has a line for each resource.
-  const lines = estimateTextWidth(words, 13) <= width + 4 ? [words] : words.split(', ')
+  const lines =
+    estimateTextWidth(words, 13) <= width + 4
+      ? [words]
+      : resourceKindsOf(amount).map((kind) => formatAmountInWords(kind, resourceAmount(amount, kind)))
   const cellsBottom = place.middle + heightOfResourceCells(scale) / 2
   const spaceBelow = box.y + box.height - cellsBottom
   const agentRight = place.box.x + place.box.width
@@ -307,7 +355,7 @@ function TaskCard({ card, layout, isNumbered, onOpen }: TaskCardProps) {
       <g data-sent-now={look.sentNow}>
         {!isForwarded && (
           <path
-            className={layout.isWide ? styles.traveled : styles.ahead}
+            {...(layout.isWide ? paintLine('message', 3.5) : PATH_AHEAD_PAINT)}
             d={`M${layout.master.x} ${place.middle}H${box.x + box.width}`}
           />
         )}
@@ -315,8 +363,8 @@ function TaskCard({ card, layout, isNumbered, onOpen }: TaskCardProps) {
           from={{ x: box.x, y: place.middle }}
           to={{ x: agentRight + MESOS_ARROW.gap, y: place.middle }}
         />
-        {isNumbered && box.x - agentRight > widthOfMesosArrowLabel('run', 3) + 10 && (
-          <MesosArrowLabel x={(agentRight + box.x) / 2} y={place.middle - 20} text="run" number={3} isCurrent />
+        {isNumbered && box.x - agentRight > widthOfArrowLabel('run', 3) + 10 && (
+          <ArrowLabel x={(agentRight + box.x) / 2} y={place.middle - 20} text="run" number={3} isCurrent />
         )}
       </g>
       <MesosMovingShapes
@@ -332,7 +380,8 @@ function TaskCard({ card, layout, isNumbered, onOpen }: TaskCardProps) {
           onContextMenu={open}
         >
           <rect {...box} rx={13} fill={tint} stroke={ink} strokeWidth={2.5} />
-          <MesosTitle
+          <FigureText
+            {...MESOS_TITLE}
             x={x}
             y={(box.y + place.cellsAt.y) / 2 + 1}
             text={titles}
@@ -347,7 +396,7 @@ function TaskCard({ card, layout, isNumbered, onOpen }: TaskCardProps) {
           />
           {spaceBelow >= 15 * lines.length + 3 &&
             lines.map((line, i) => (
-              <MesosLabel
+              <FigureText
                 key={line}
                 x={x}
                 y={cellsBottom + spaceBelow / 2 - 2 + 15 * (i - (lines.length - 1) / 2)}

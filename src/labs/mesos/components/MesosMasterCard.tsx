@@ -1,30 +1,31 @@
 import { memo } from 'react'
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { RESOURCE_UNITS, type Resources, sumResources } from '../../../protocols/mesos/resources.ts'
+import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
-import type { AgentShape } from '../layout/agentShapes.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
+import { LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
+import type { AgentShape } from '../layout/nodeShapes.ts'
 import { fitResourceCells, heightOfResourceCells, MIN_RESOURCE_CELL_WIDTH } from '../layout/resourceCells.ts'
-import type { MesosShapes } from '../layout/shapes.ts'
-import type { MesosStageLayout } from '../layout/stageLayout.ts'
 import type { OfferTicketRow } from '../layout/ticketRows.ts'
-import { getFrameworkColors } from '../model/frameworkStyle.ts'
+import { getFrameworkTone } from '../model/frameworkStyle.ts'
+import type { MesosScene } from '../scene.ts'
 import { formatMesosMasterTitle } from '../text.ts'
 import {
   getFadingClassOfAgent,
-  MesosHighlight,
-  MesosLabel,
+  MESOS_TITLE,
+  MesosHighlightedText,
   MesosMovingShapes,
   MesosNodeCard,
-  MesosTitle,
-  pickTextThatFits,
+  OFFER_PAINT,
+  paintMesosCard,
 } from './figureParts.tsx'
 import styles from './MesosFigure.module.css'
 import { ResourceCells } from './ResourceCells.tsx'
 
 export interface MesosFigureProps {
-  shapes: MesosShapes
-  layout: MesosStageLayout
+  scene: MesosScene
   /** Called when the user clicks the offer that is waiting for an answer. */
   onAnswer?: (() => void) | undefined
 }
@@ -39,8 +40,8 @@ const UNIT_LABEL = { width: 38, height: 15 }
  * Draws the master with its record of each agent's free resources. A ticket with one perforated part for each agent
  * encloses the resources that the master offers.
  */
-export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) {
-  const { master, rows, receivers, awaitedAnswer, scheduling } = shapes
+export function MesosMasterCard({ scene, onAnswer }: MesosFigureProps) {
+  const { layout, master, rows, receivers, awaitedAnswer, scheduling } = scene
   const box = layout.master
   const isTicket = receivers.length > 0
   const tickets = isTicket ? groupOfferedRows(rows) : []
@@ -61,10 +62,11 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
       : layout.isWide
         ? [...(scheduling ? [`Allocation: ${scheduling}`, `Rule: ${scheduling}`, scheduling] : []), 'No open offer']
         : [title]
+  // The ticket's title is a button while the offer waits for the user's answer.
   const isAwaited = awaitedAnswer !== undefined && isTicket
   const titles = isTicket ? offerTitles : idleTitles
   const size = box.width > 200 ? 15 : 13
-  const text = pickTextThatFits(titles, box.width - (isTicket || box.width < 170 ? 18 : 36), size)
+  const text = firstTextThatFits(titles, box.width - (isTicket || box.width < 170 ? 18 : 36), size) ?? ''
   const tab = rectCenteredAt(
     { x: rectCenter(box).x, y: (titleRow?.box ?? box).y - 2 },
     estimateTextWidth(text, size) + size + 4,
@@ -88,18 +90,14 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
             const text = { x, size, width: box.width - 16, anchor: 'middle' } as const
             return (
               <g key={name}>
-                <MesosTitle
+                <FigureText
+                  {...MESOS_TITLE}
                   {...text}
                   y={y - 0.4 * size}
                   text={[...(layout.hasRows ? [`Free on ${name}: ?`] : []), 'Free CPUs: ?', 'Free: ?']}
                 />
                 {row.height > 44 && (
-                  <MesosLabel
-                    {...text}
-                    y={y + size}
-                    text={['Record lost, no offers', 'Record lost']}
-                    fill="var(--fail-ink)"
-                  />
+                  <FigureText {...text} y={y + size} text={['Record lost, no offers', 'Record lost']} tone="failed" />
                 )}
               </g>
             )
@@ -111,27 +109,28 @@ export function MesosMasterCard({ shapes, layout, onAnswer }: MesosFigureProps) 
               row={row}
               hasTitle={row === titleRow}
               isOnlySubject={subjects.length === 1 && subjects[0] === row}
-              capacities={shapes.rowCapacities}
-              agent={layout.hasRows ? shapes.agents[i] : undefined}
+              capacities={scene.rowCapacities}
+              agent={layout.hasRows ? scene.agents[i] : undefined}
             />
           ))}
       </MesosNodeCard>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: keyboard users have the Place button */}
-      <g className={onAnswer ? styles.clickable : styles.label} data-ticket={receivers[0]} onClick={onAnswer}>
-        <rect
-          className={
-            isAwaited ? styles.answer : isTicket ? styles.offerTab : `${styles.frame} ${styles[master.status] ?? ''}`
+      <g
+        className={styles.clickable}
+        pointerEvents={onAnswer ? undefined : 'none'}
+        data-ticket={receivers[0]}
+        onClick={onAnswer}
+      >
+        <LabeledBox
+          box={tab}
+          shape={
+            isAwaited ? { fill: 'var(--msg)' } : isTicket ? OFFER_PAINT : paintMesosCard({ ...master, active: false })
           }
-          {...tab}
-          rx={13.5}
-        />
-        <MesosLabel
-          {...rectCenter(tab)}
           text={text}
           size={size}
           weight={isTicket ? 620 : 500}
-          fill={isAwaited ? 'var(--on-msg)' : isTicket ? 'var(--msg-ink)' : 'var(--ink-2)'}
-          anchor="middle"
+          tone={isTicket ? 'message' : 'plain'}
+          {...(isAwaited && { fill: 'var(--on-msg)' })}
         />
       </g>
     </>
@@ -150,7 +149,7 @@ interface TicketRowProps {
 }
 
 const TicketRow = memo(function TicketRow({ row, hasTitle, isOnlySubject, capacities, agent }: TicketRowProps) {
-  const { name, box, amounts, cells, notes, acceptedBy, isOffered, isNewOffer, isHighlighted } = row
+  const { name, box, amounts, cpuAmount, cells, notes, acceptedBy, isOffered, isNewOffer, isHighlighted } = row
   const padding = box.width > 200 ? 18 : 11
   const [x, width] = [box.x + padding, box.width - 2 * padding]
   const size = box.width > 200 ? 15 : 13
@@ -158,7 +157,7 @@ const TicketRow = memo(function TicketRow({ row, hasTitle, isOnlySubject, capaci
   // The amount moves to a line of its own if it does not fit beside the name. The cells are the first part to go.
   // A row for many agents always uses that line if it has space, so that its cells stay in place as the amount grows.
   const isSum = !agent && box.height > 120
-  const isWrapped = isSum || pickTextThatFits(amounts, width - nameWidth, size) === ''
+  const isWrapped = isSum || !firstTextThatFits(amounts, width - nameWidth, size)
   const line = size + (box.height > 120 ? 10 : 3)
   const textHeight = (isWrapped ? 3 : 2) * line
   // The units are left out if they would squeeze the cells into slivers.
@@ -188,40 +187,33 @@ const TicketRow = memo(function TicketRow({ row, hasTitle, isOnlySubject, capaci
     isAligned ? agent.place.middle - cellsHeight / 2 - textHeight + line : centeredTop,
   )
   const cellsY = top + textHeight - line
-  // On a phone with an open panel, the card can be too low for any text.
+  // In a very low box, the card can be too low for any text.
   if (cellsY > box.y + box.height + 4) return null
   const amountX = isWrapped ? x : x + nameWidth
-  const amount = pickTextThatFits([...amounts, String(amounts[0]).replace(/, .*/, '')], x + width - amountX, size)
+  const amount = firstTextThatFits([...amounts, cpuAmount], x + width - amountX, size) ?? ''
   return (
     <g data-offered={isOffered ? name : undefined} className={getFadingClassOfAgent(agent)}>
-      {isHighlighted && amount && (
-        <MesosHighlight
-          x={amountX - 4}
-          y={cellsY - line / 2 - size * 0.7}
-          width={estimateTextWidth(amount, size) + 8}
-          height={size * 1.4}
-        />
-      )}
-      <MesosTitle x={x} y={top + line / 2} text={name} width={width} size={size} />
-      <MesosLabel
+      <FigureText {...MESOS_TITLE} x={x} y={top + line / 2} text={name} width={width} size={size} />
+      <MesosHighlightedText
+        isHighlighted={isHighlighted}
         x={amountX}
         y={cellsY - line / 2}
         text={amount}
         size={size}
         weight={isHighlighted ? 600 : 450}
-        fill={isHighlighted ? 'var(--ink)' : isOffered ? 'var(--ink-2)' : 'var(--ink-3)'}
+        tone={isHighlighted ? 'strong' : isOffered ? 'plain' : 'muted'}
       />
       {hasUnits &&
         cellsHeight > 0 &&
         cells.some(({ amount }) => amount.cpus + amount.mem_gb > 0) &&
         scale.rows.map(({ kind }, i) => (
-          <MesosLabel
+          <FigureText
             key={kind}
             x={x}
             y={cellsY + 2 + (i + 0.5) * scale.pitch}
             text={RESOURCE_UNITS[kind]}
             size={13}
-            fill="var(--ink-3)"
+            tone="muted"
           />
         ))}
       {cellsHeight > 0 && (
@@ -232,14 +224,14 @@ const TicketRow = memo(function TicketRow({ row, hasTitle, isOnlySubject, capaci
           <ResourceCells x={x + unitWidth} y={cellsY + 2} groups={cells} scale={scale} />
         </MesosMovingShapes>
       )}
-      <MesosLabel
+      <FigureText
         x={x}
         y={cellsY + cellsHeight + line / 2}
         text={top + textHeight <= box.y + box.height + 8 ? notes : []}
         width={width + padding / 2}
         size={box.width > 280 ? 14.5 : 13.5}
         weight={acceptedBy ? 620 : 450}
-        fill={acceptedBy ? getFrameworkColors(acceptedBy).ink : 'var(--ink-3)'}
+        tone={acceptedBy ? getFrameworkTone(acceptedBy) : 'muted'}
       />
     </g>
   )

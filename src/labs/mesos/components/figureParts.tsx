@@ -1,5 +1,5 @@
 import { type ReactNode, useRef } from 'react'
-import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import {
   distance,
   easeInOut,
@@ -7,67 +7,35 @@ import {
   type Point,
   padRect,
   pointBeforeEndOfLine,
-  rectCenter,
 } from '../../../scene/graphics/geometry.ts'
+import { paintLine, paintShape } from '../../../scene/graphics/tones.ts'
 import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
 import type { StepAnimationPhase } from '../../../store/player/stepAnimation.ts'
 import { useAnimatedNumber } from '../../../ui/hooks/useStepAnimation.ts'
-import type { AgentShape, MesosNodeAppearance } from '../layout/agentShapes.ts'
+import { FigureText, type FigureTextProps } from '../../../ui/marks/FigureText.tsx'
+import { LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
 import { MESOS_ARROW } from '../layout/capsules.ts'
+import type { AgentShape, MesosNodeAppearance } from '../layout/nodeShapes.ts'
 import { type FrameworkStyle, getFrameworkColors } from '../model/frameworkStyle.ts'
 import styles from './MesosFigure.module.css'
 
-/** Returns the first version of a text that fits into `width`, or an empty text. */
-export const pickTextThatFits = (versions: readonly string[], width: number, size: number): string =>
-  versions.find((text) => estimateTextWidth(text, size) <= width) ?? ''
+/** The style of the name of a node or of a task. */
+export const MESOS_TITLE = { weight: 650, tone: 'strong' } as const
 
-interface MesosLabelProps extends Point {
-  /** A single text is truncated to `width`. Of several versions, the first that fits is drawn. */
-  text: string | readonly string[]
-  width?: number
-  size?: number
-  weight?: number
-  fill?: string
-  anchor?: 'start' | 'middle' | 'end'
-  /** Whether the text before the first colon is bold. */
-  hasBoldPrefix?: boolean
+/** `--sunken` would be almost invisible in the dark theme. */
+export const FREE_RESOURCE_FILL = 'color-mix(in oklab, var(--line-2) 30%, var(--paper))'
+
+export const OFFER_PAINT = {
+  ...paintShape('message', 1.25),
+  stroke: 'color-mix(in oklab, var(--msg) 65%, var(--paper))',
 }
 
-/** A line of text. `y` is its vertical center. */
-export function MesosLabel({
-  x,
-  y,
-  text,
-  width = Infinity,
-  size = 14,
-  weight = 450,
-  fill = 'var(--ink-2)',
-  anchor,
-  hasBoldPrefix,
-}: MesosLabelProps) {
-  const shown = typeof text === 'string' ? truncateTextToWidth(text, width, size) : pickTextThatFits(text, width, size)
-  if (shown === '') return null
-  const prefixLength = hasBoldPrefix ? shown.indexOf(':') + 1 : 0
-  return (
-    <text
-      className={styles.label}
-      x={x}
-      y={y + 0.355 * size}
-      fontSize={size}
-      fontWeight={weight}
-      fill={fill}
-      textAnchor={anchor}
-    >
-      {prefixLength > 0 && <tspan fontWeight={650}>{shown.slice(0, prefixLength)}</tspan>}
-      {shown.slice(prefixLength)}
-    </text>
-  )
-}
-
-/** The name of a node or of a task. */
-export const MesosTitle = (props: MesosLabelProps) => <MesosLabel size={17} weight={650} fill="var(--ink)" {...props} />
-
-export const widthOfMesosTaskChip = (label: string): number => Math.max(34, estimateTextWidth(label, 13) + 14)
+/** The part of its path that a task has not traveled yet. */
+export const PATH_AHEAD_PAINT = {
+  ...paintLine('message', 3),
+  strokeDasharray: '0.1 7',
+  strokeLinecap: 'round',
+} as const
 
 interface MesosTaskChipProps {
   box: PixelRect
@@ -79,25 +47,39 @@ interface MesosTaskChipProps {
 export function MesosTaskChip({ box, label, identity, isSolid }: MesosTaskChipProps) {
   const { ink, tint } = getFrameworkColors(identity)
   return (
-    <>
-      <rect {...box} rx={box.height * 0.36} fill={isSolid ? ink : tint} />
-      <MesosTitle
-        {...rectCenter(box)}
-        text={label}
-        size={box.height > 30 ? 15 : 13}
-        fill={isSolid ? 'var(--on-ink)' : ink}
-        anchor="middle"
-      />
-    </>
+    <LabeledBox
+      box={box}
+      radius={box.height * 0.36}
+      shape={{ fill: isSolid ? ink : tint, stroke: 'none' }}
+      text={label}
+      size={box.height > 30 ? 15 : 13}
+      weight={650}
+      fill={isSolid ? 'var(--on-ink)' : ink}
+    />
   )
 }
 
-/** The amber background of a value that the sentence talks about. */
-export function MesosHighlight({ x, y, width, height }: PixelRect) {
+interface HighlightedTextProps extends FigureTextProps {
+  text: string
+  size: number
+  isHighlighted?: boolean
+  padding?: number
+}
+
+/** A value that the sentence talks about has an amber background. */
+export function MesosHighlightedText({ isHighlighted = true, padding = 3, ...label }: HighlightedTextProps) {
+  const { x, y, text, size, anchor } = label
+  const width = estimateTextWidth(text, size)
+  const box = padRect({ x: anchor === 'end' ? x - width : x, y: y - size / 2, width, height: size }, padding)
   return (
     <>
-      <rect x={x} y={y} width={width} height={height} rx={3} fill="var(--chg-tint)" />
-      <rect x={x} y={y + height - 2} width={width} height={2} fill="var(--chg-line)" />
+      {isHighlighted && text && (
+        <>
+          <rect {...box} rx={3} fill="var(--chg-tint)" />
+          <path d={`M${box.x} ${box.y + box.height}h${box.width}`} {...paintLine('changed', 2)} />
+        </>
+      )}
+      <FigureText {...label} />
     </>
   )
 }
@@ -107,13 +89,12 @@ export function MesosArrowhead({ base, tip, fill = 'var(--msg)' }: { base: Point
   return <path fill={fill} d={`M${tip.x} ${tip.y}L${base.x + dx} ${base.y + dy}L${base.x - dx} ${base.y - dy}z`} />
 }
 
-/** The path that a task has not traveled yet. */
 export function MesosDottedArrow({ from, via = [], to }: { from: Point; via?: readonly Point[]; to: Point }) {
   const last = via.at(-1) ?? from
   const base = pointBeforeEndOfLine(last, to, Math.min(MESOS_ARROW.head, distance(to, last)))
   return (
     <>
-      <path className={styles.ahead} d={travelPathToSvg({ corners: [from, ...via, base] })} />
+      <path {...PATH_AHEAD_PAINT} d={travelPathToSvg({ corners: [from, ...via, base] })} />
       <MesosArrowhead base={base} tip={to} />
     </>
   )
@@ -123,8 +104,18 @@ export function MesosDottedArrow({ from, via = [], to }: { from: Point; via?: re
 export const getFadingClassOfAgent = (agent?: AgentShape): string =>
   agent?.isPassedOver ? `${styles.faded} ${styles.passedOver}` : agent?.isFaded ? `${styles.faded}` : ''
 
+/** The border of a card shows its node's status. */
+export const paintMesosCard = ({ status, active, isPassedOver }: MesosNodeCardProps['node']) => ({
+  className: styles.frame,
+  ...paintShape(
+    status === 'down' ? 'failed' : active ? 'strong' : isPassedOver ? 'background' : 'faint',
+    active ? 2 : 1,
+  ),
+  ...(status === 'joining' && { stroke: 'var(--join)', strokeDasharray: '5 4' }),
+})
+
 interface MesosNodeCardProps {
-  node: MesosNodeAppearance
+  node: MesosNodeAppearance & Pick<AgentShape, 'isPassedOver'>
   box: PixelRect
   /** The outline of the part of the master that is drawn as a ticket. */
   ticketPath?: string | undefined
@@ -134,21 +125,19 @@ interface MesosNodeCardProps {
   children: ReactNode
 }
 
-/** A selectable card, whose border shows the node's status. */
+/** A selectable card. */
 export function MesosNodeCard({ node, box, ticketPath, isAllTicket, className = '', children }: MesosNodeCardProps) {
-  const { name, status, active, selected } = node
+  const { name, status, active = false, selected } = node
   const rx = Math.min(12, box.height / 4)
   return (
     <g className={`${styles.clickable} ${className}`} data-node={name} data-standing={status}>
       <title>{name}</title>
       {!(ticketPath && isAllTicket) && (
-        <rect
-          className={`${styles.frame} ${styles[status] ?? ''} ${active && !ticketPath ? styles.active : ''}`}
-          {...box}
-          rx={rx}
-        />
+        <rect {...box} rx={rx} {...paintMesosCard({ ...node, active: active && !ticketPath })} />
       )}
-      {ticketPath && <path className={`${styles.frame} ${styles.ticket}`} d={ticketPath} />}
+      {ticketPath && (
+        <path className={styles.frame} d={ticketPath} {...OFFER_PAINT} fill="var(--paper)" strokeWidth={1.75} />
+      )}
       {selected && <rect className={styles.halo} {...padRect(box, 4)} rx={rx + 4} />}
       {children}
     </g>
@@ -176,7 +165,7 @@ interface MovingShapesProps {
   /** The phase in which the shapes move, or false if they hold still. */
   during: Exclude<StepAnimationPhase, 'rest'> | false
   /** The other end of the move: the destination in the phase `landing`, and otherwise the origin. */
-  offset?: Point
+  offset?: Point | undefined
   /** The factor by which the shapes are stretched along the x axis at the other end of the move. */
   stretch?: number
   children: ReactNode

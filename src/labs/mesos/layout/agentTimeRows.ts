@@ -11,7 +11,7 @@ import { createStatusBarScanner, type TimeChartStatus } from '../../../ui/diagra
 import { countTimeChartSlots, type TimeChartBar, type TimeChartRow } from '../../../ui/diagram/timeChartRows.ts'
 import { type FrameworkStyle, getAllFrameworkStyles, getFrameworkColors } from '../model/frameworkStyle.ts'
 import type { MesosRun } from '../typedRun.ts'
-import { getAgentInputFiles } from './agentShapes.ts'
+import { getAgentInputFiles } from './nodeShapes.ts'
 import { assignTimeChartSlots } from './timeChartSlots.ts'
 
 /** A shorter gap between two tasks is only the time for one declined and one accepted offer. */
@@ -21,8 +21,8 @@ const MAX_SLOTS_PER_AGENT = 8
 const INPUT_NOTES = { local: ['reads its local input', 'local'], remote: ['reads over the network', 'remote'] }
 
 export function getTimeChartColors(style: FrameworkStyle | undefined): TimeChartRow['colors'] {
-  const { base, tint, ink } = getFrameworkColors(style)
-  return { '--key': base, '--key-tint': tint, '--key-ink': ink }
+  const { line, tint, ink } = getFrameworkColors(style)
+  return { '--key': line, '--key-tint': tint, '--key-ink': ink }
 }
 
 export const CRASHED_STATUS: TimeChartStatus = { look: 'failed', labels: ['Crashed', '✕'] }

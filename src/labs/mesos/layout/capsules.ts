@@ -3,6 +3,7 @@ import type { MessageRecord } from '../../../engine/record/step.ts'
 import { findByName } from '../../../engine/text/collections.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
+import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import {
   type BezierCurve,
@@ -16,7 +17,6 @@ import {
 } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
-  convertMessagesToScreenPixels,
   getMessageRectBetweenSteps,
   type MessageDrawingModel,
   type MessageWithCandidatePositions,
@@ -30,7 +30,7 @@ import { isRoutineMesosMessage } from '../model/mainMoves.ts'
 import type { OfferedPart } from '../model/offersAndLaunches.ts'
 import { listShortMesosMessageLabels } from '../text.ts'
 import type { MesosFrame } from '../typedRun.ts'
-import type { FrameworkShape } from './frameworkShape.ts'
+import type { FrameworkShape } from './nodeShapes.ts'
 import type { MesosStageLayout } from './stageLayout.ts'
 import type { TaskCardShape } from './taskCards.ts'
 
@@ -38,6 +38,9 @@ import type { TaskCardShape } from './taskCards.ts'
 const REST_POSITIONS = [0.5, 0.75, 0.25]
 /** If a path is occupied, a message takes a parallel path at one of these distances. */
 const PATH_OFFSETS = [0, 34, -34, 17, -17, 68, -68]
+
+/** How far a message may reach into the figure's margins. */
+const MESSAGE_OVERHANG = 12
 
 /** The length of an arrowhead, and the distance that an arrow keeps from the cards at its ends. */
 export const MESOS_ARROW = { head: 12, gap: 6 } as const
@@ -107,12 +110,11 @@ export function layOutOfferArrows(
     // The offer came first, so its arrow is above the reply.
     const y = atMaster.y - 30
     const hasSpaceAbove = atMaster.y === atFramework.y && y - 28 > box.y && parts.length > 0
-    const fits = (text: string) => estimateTextWidth(text, 14, 'code') + 8 < atFramework.x - atMaster.x
-    const isNumbered = hasSpaceAbove && fits(`2. ${labels[0]}`)
-    const label = labels.find(fits)
+    const pickLabel = (texts: string[]) => firstTextThatFits(texts, atFramework.x - atMaster.x - 8, 14, 'code')
+    const isNumbered = hasSpaceAbove && pickLabel([`2. ${labels[0]}`])
     return [
       {
-        ...arrowAlong(atFramework, atMaster, label ?? 'accept', hasSpaceAbove ? 1 : -1),
+        ...arrowAlong(atFramework, atMaster, pickLabel(labels) ?? 'accept', hasSpaceAbove ? 1 : -1),
         reply,
         number: isNumbered ? 2 : undefined,
       },
@@ -129,7 +131,7 @@ export function layOutOfferArrows(
 }
 
 /**
- * Lays out the messages in flight, in screen pixels. A message has a label only if it matters for the current step and
+ * Lays out the messages in flight. A message has a label only if it matters for the current step and
  * the label fits between the cards. A message that carries a task is a dot at the edge of the task's card, or
  * at the start of its arrow.
  */
@@ -170,14 +172,13 @@ export function layOutMesosMessages(
   const obstacles = [...cards, ...arrows.map(({ labelBox }) => labelBox)]
   const placed = placeMessages(routes, {
     obstacles: layout.hasRows ? obstacles : [...obstacles, layout.agentArea],
-    area: { left: 0, right: 2 * area.x + area.width },
+    area: { left: -MESSAGE_OVERHANG, right: area.width + MESSAGE_OVERHANG },
   })
   // In a crowded gap, a dot may find no free place. It is then left out, so that every label stays readable.
   const labelBoxes = placed.filter(({ small }) => !small).map((message) => getMessageRectBetweenSteps(message, 1))
-  const drawn = placed.filter(
+  return placed.filter(
     (message) => !message.small || isRectClearOfObstacles(getMessageRectBetweenSteps(message, 1), labelBoxes),
   )
-  return convertMessagesToScreenPixels(drawn, layout.zoom)
 }
 
 /** Returns the resources that an offer or a reply is about. */

@@ -1,6 +1,6 @@
 import { sort } from 'd3-array'
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
-import { distinctItems, filterByKind, findByName } from '../../../engine/text/collections.ts'
+import { distinctItems, filterByKind, findByName, maxOverItems } from '../../../engine/text/collections.ts'
 import { dominantShare, shareOfResource, sumOfResourceShares } from '../../../protocols/mesos/allocator/modules.ts'
 import { leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
 import { activeAgents, totalClusterResources } from '../../../protocols/mesos/master/allocationState.ts'
@@ -23,20 +23,13 @@ import { findBusiestStep } from '../model/usage.ts'
 import { formatAmountInWords } from '../text.ts'
 import type { MesosToggles } from '../toggles.ts'
 import type { MesosFrame } from '../typedRun.ts'
-import type { MesosNodeAppearance } from './agentShapes.ts'
-import type { FrameworkShape } from './frameworkShape.ts'
-
-/** A task of a framework. `next` is the task that the framework is about to launch, which does not count yet. */
-interface SharedTask {
-  readonly label: string
-  readonly amount: Resources
-  readonly state: 'next' | 'new' | 'allocated'
-}
+import { type FrameworkShape, type MesosNodeAppearance, widthOfMesosTaskChip } from './nodeShapes.ts'
+import { fillShareBar, type ShareBarLayout, type ShareBarTask } from './shareBar.ts'
 
 /** A framework, with the resources that it holds according to the master. */
 interface FrameworkInShareDiagram extends MesosNodeAppearance {
   readonly identity: FrameworkStyle
-  readonly tasks: readonly SharedTask[]
+  readonly tasks: readonly ShareBarTask[]
   /** The labels of the tasks that the master has not allocated yet. */
   readonly waiting: readonly string[]
   /** The resources that each task needs, if all tasks need the same. */
@@ -55,15 +48,6 @@ interface FrameworkInShareDiagram extends MesosNodeAppearance {
   readonly decline: { readonly lacking: ResourceKind | undefined; readonly texts: readonly string[] } | undefined
 }
 
-export interface ShareDiagramBar {
-  readonly kind: ResourceKind
-  readonly capacity: number
-  readonly box: PixelRect
-  readonly slots: readonly (SharedTask & { readonly framework: FrameworkInShareDiagram; readonly box: PixelRect })[]
-  /** The free part of the bar, as amounts from its left edge. */
-  readonly free: readonly [from: number, to: number]
-}
-
 /** A framework's queue or bracket. `side` is 1 if the row lies below the bar that it belongs to, and -1 if above. */
 export interface ShareDiagramRow {
   readonly framework: FrameworkInShareDiagram
@@ -75,9 +59,10 @@ export interface DominantShareDiagramLayout {
   readonly area: PixelRect
   /** The name of the value that the brackets measure. */
   readonly measure: string
+  readonly isDominantShare: boolean
   /** False if the master picks frameworks by their priority. */
   readonly ranksByShare: boolean
-  readonly bars: readonly ShareDiagramBar[]
+  readonly bars: readonly ShareBarLayout[]
   /** The frameworks' names, with their waiting tasks. */
   readonly queues: readonly ShareDiagramRow[]
   readonly brackets: readonly ShareDiagramRow[]
@@ -104,7 +89,7 @@ const ROW_HEIGHTS = {
 } as const
 const MIN_COLUMN_WIDTH = 64
 /** From this width on, a framework's name, its demand and its queue fit on one line. */
-export const MIN_ONE_LINE_QUEUE_WIDTH = 700
+const MIN_ONE_LINE_QUEUE_WIDTH = 700
 
 /** Returns the diagram of the resources that the master has allocated, or undefined if it does not fit. */
 export function layOutDominantShareDiagram(
@@ -120,17 +105,22 @@ export function layOutDominantShareDiagram(
   const total =
     registered.cpus > 0 ? registered : sumResources(getMesosAgentsAndFrameworks(frame).agents.map(({ total }) => total))
   const frameworks = shapes.map((shape) => describeFramework(frame, shape, total, launches, toggles, peak))
-  const diagram = layOutShareRows(frameworks, total, area)
+  const rows = layOutShareRows(frameworks, total, area)
   const measures: Record<string, string> = { fair: toggles.dominant ? 'share' : 'CPU share', sum: 'sum' }
   return (
-    diagram && {
-      ...diagram,
+    rows && {
+      ...rows,
+      area,
       isPeak: peak !== undefined,
+      isEqual: frameworks.every(
+        ({ fraction }) => fraction > 0 && Math.abs(fraction - (frameworks[0]?.fraction ?? 0)) < 1e-9,
+      ),
       locked: toggles.offers ? findOffersOfCrashedFramework(frame, master) : undefined,
-      measure: measures[master.allocator] ?? diagram.measure,
+      measure: measures[master.allocator] ?? 'dominant share',
+      isDominantShare: !(master.allocator in measures),
       ranksByShare: master.allocator !== 'priority',
-      brackets: toggles.shares ? diagram.brackets : [],
-      partitions: toggles.partitions ? diagram.queues : [],
+      brackets: toggles.shares ? rows.brackets : [],
+      partitions: toggles.partitions ? rows.queues : [],
     }
   )
 }
@@ -159,11 +149,7 @@ function getPeakAllocation(frame: MesosFrame, shapes: readonly FrameworkShape[])
  * and all brackets start at the same edge, so shares of different resources can be compared by their length. Returns
  * undefined if the rows do not fit into the area.
  */
-function layOutShareRows(
-  unsorted: readonly FrameworkInShareDiagram[],
-  total: Resources,
-  area: PixelRect,
-): DominantShareDiagramLayout | undefined {
+function layOutShareRows(unsorted: readonly FrameworkInShareDiagram[], total: Resources, area: PixelRect) {
   const kinds = nonzeroResourceKinds(total)
   const frameworks = sort(unsorted, ({ kind }) => kinds.indexOf(kind))
   const { line, column, arrow, bar, bracket, gapBelowBrackets } = ROW_HEIGHTS
@@ -213,7 +199,13 @@ function layOutShareRows(
     const box = nextBox(bar)
     if (!isAbove) brackets.push(...rowsFor(own, bracket, 1))
     if (hasGap && kind === sharedKind) nextBox(gapBelowBrackets)
-    return fillBar(kind, resourceAmount(total, kind), { ...box, y: box.y + 2, height: box.height - 4 }, frameworks)
+    // The frameworks whose dominant resource this is start at the left edge, where their brackets start.
+    const fromLeft = own.length > 0 ? own : frameworks
+    return fillShareBar(
+      { kind, capacity: resourceAmount(total, kind), box: { ...box, y: box.y + 2, height: box.height - 4 } },
+      fromLeft.flatMap(({ tasks }) => tasks),
+      frameworks.flatMap((framework) => (fromLeft.includes(framework) ? [] : framework.tasks)),
+    )
   })
   nextBox(arrow)
   queues.push(...rowsFor(frameworks.slice(above.length), line, 1))
@@ -222,47 +214,39 @@ function layOutShareRows(
   const bracketsBottom = bars.find(({ box }) => box.y > bracketsTop)?.box.y ?? lastBracket.y + lastBracket.height
   const captionColumn = { x: area.x - 4, width: gutter + 2 }
   return {
-    area,
     captions: {
-      agent: { ...(bars[0] as ShareDiagramBar).box, ...captionColumn },
+      agent: { ...(bars[0] as ShareBarLayout).box, ...captionColumn },
       master: { ...captionColumn, y: (bracketsTop + bracketsBottom) / 2 - 26, height: 52 },
     },
-    measure: 'dominant share',
-    ranksByShare: true,
     bars,
     queues,
     brackets,
-    partitions: [],
-    isEqual: frameworks.every(
-      ({ fraction }) => fraction > 0 && Math.abs(fraction - (frameworks[0]?.fraction ?? 0)) < 1e-9,
-    ),
   }
 }
 
-/**
- * Fills a bar from the left with the frameworks whose dominant resource it is, and from the right with the others. A
- * resource that is dominant for no framework is filled from the left.
- */
-function fillBar(
-  kind: ResourceKind,
-  capacity: number,
-  box: PixelRect,
-  frameworks: readonly FrameworkInShareDiagram[],
-): ShareDiagramBar {
-  const unit = box.width / capacity
-  let [left, right] = [0, capacity]
-  const isDominant = filterByKind(frameworks, kind).length > 0
-  const slots = frameworks.flatMap((framework) =>
-    framework.tasks.flatMap((task) => {
-      const amount = resourceAmount(task.amount, kind)
-      const isFromLeft = framework.kind === kind || !isDominant
-      const start = isFromLeft ? left : right - amount
-      if (isFromLeft) left += amount
-      else right -= amount
-      return amount > 0 ? { ...task, framework, box: { ...box, x: box.x + start * unit, width: amount * unit } } : []
-    }),
-  )
-  return { kind, capacity, box, slots, free: [left, right] }
+/** Divides a framework's row into its title and its body, which is beside the title or below it. */
+export function getQueueRowParts({ box }: ShareDiagramRow) {
+  const isOneLine = box.width >= MIN_ONE_LINE_QUEUE_WIDTH
+  const [left, top] = isOneLine ? [0.42 * box.width, 0] : [0, (box.height > 64 ? 0.52 : 0.42) * box.height]
+  return {
+    isWide: box.width > 300,
+    titleY: box.y + (isOneLine ? 0.5 * box.height : top - 10),
+    titleWidth: isOneLine ? left - 12 : box.width,
+    body: { x: box.x + left, y: box.y + top, width: box.width - left, height: box.height - top },
+  }
+}
+
+/** Returns the box of the first waiting task. If it can, a row leaves space for the word "Waiting" before it. */
+export function getQueueHead(row: ShareDiagramRow): PixelRect {
+  const { body, isWide } = getQueueRowParts(row)
+  const height = Math.min(36, body.height - 8)
+  const width = maxOverItems(row.framework.waiting, widthOfMesosTaskChip, 34) + (isWide ? height / 2 : 0)
+  return {
+    x: body.x + (isWide ? 68 : body.width > 220 ? 56 : 0),
+    y: body.y + (body.height - height) / 2,
+    width,
+    height,
+  }
 }
 
 function describeFramework(
@@ -313,12 +297,17 @@ function describeFramework(
   return {
     ...shape,
     tasks: [
-      ...allocated.map((amount): SharedTask => {
+      ...allocated.map((amount): ShareBarTask => {
         const isNew = !earlier.some(({ task }) => task === amount.task)
-        return { label: labelOf(amount.task), amount, state: isNew ? 'new' : 'allocated' }
+        return { label: labelOf(amount.task), identity, amount, state: isNew ? 'new' : 'allocated' }
       }),
       ...next.map(
-        (task): SharedTask => ({ label: labelOf(task), amount: tasks[task] as FrameworkTask, state: 'next' }),
+        (task): ShareBarTask => ({
+          label: labelOf(task),
+          identity,
+          amount: tasks[task] as FrameworkTask,
+          state: 'next',
+        }),
       ),
     ],
     waiting: toggles.tasks ? waiting.map(labelOf) : [],

@@ -171,6 +171,7 @@ export function buildMesosRunSchedule(run: FinishedMesosRun, frame: MesosFrame, 
       : { time_s: toSeconds(before_us), label: `Original: ${formatMesosSeconds(before_us)}` }
   const isAtFinish = finish_us !== undefined && Math.abs(toSeconds(finish_us) - now_s) < 0.1
   return {
+    name: 'schedule',
     rows: rows.map((row) => (row.bars.length > 0 || row.weight ? row : { ...row, weight: emptyWeight })),
     now_s,
     nowLabel: isAtFinish ? 'Finished' : 'Now',

@@ -1,9 +1,14 @@
 import { mean, range, sort, sum } from 'd3-array'
-import { createArray, createMap, maxOverItems, namesOfItems } from '../../../engine/text/collections.ts'
+import { createArray, createMap, maxOverItems } from '../../../engine/text/collections.ts'
 import { nonzeroResourceKinds, type Resources, sumResources } from '../../../protocols/mesos/resources.ts'
+import {
+  createFigureSpace,
+  type FigureArea,
+  type FigureSpace,
+  isNarrowBox,
+} from '../../../scene/graphics/figureSpace.ts'
 import { clamp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
-import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { type AgentGridGeometry, layOutAgentGrid } from '../components/agent-map/grid.ts'
+import { type AgentGridGeometry, layOutAgentGrid } from './agentGrid.ts'
 import {
   fitResourceCells,
   heightOfResourceCells,
@@ -40,15 +45,8 @@ export interface AgentLayout {
   readonly executorsY: number | undefined
 }
 
-/** A large cluster as a grid with one square for each agent. The grid is in screen pixels, because it is a canvas. */
-export interface AgentMapLayout {
-  readonly grid: AgentGridGeometry
-  readonly names: readonly string[]
-}
-
-/** All lengths are in figure units, which `zoom` scales to screen pixels. */
 export interface MesosStageLayout {
-  readonly zoom: number
+  readonly space: FigureSpace
   /** The whole figure, without its margins. */
   readonly area: PixelRect
   /** Whether the frameworks are to the right of the master. In a narrow figure, they are above the master. */
@@ -63,8 +61,8 @@ export interface MesosStageLayout {
   /** Whether each agent has its own row, beside its part of the offer. Otherwise the agents form a grid. */
   readonly hasRows: boolean
   readonly agents: readonly AgentLayout[]
-  /** Replaces `agents` if there are too many agents for cards. */
-  readonly map: AgentMapLayout | undefined
+  /** One square for each agent. It replaces `agents` if there are too many agents for cards. */
+  readonly grid: AgentGridGeometry | undefined
 }
 
 /** The size of the stage on a laptop. On a larger stage, the figure is enlarged. */
@@ -95,18 +93,17 @@ const CARD_HEIGHTS = { title: 22, executors: 26, labeledRow: 16, unlabeledRow: 8
  */
 export function layOutMesosStage(
   { agents, frameworks, tasks, standbys, tasksAtEnd }: MesosAgentsAndFrameworks,
-  size: ElementSize,
-  textScale: number,
+  { box, textScale }: Pick<FigureArea, 'box' | 'textScale'>,
 ): MesosStageLayout {
-  const zoom = Math.max(1, textScale, Math.min(size.width / REFERENCE_SIZE.width, size.height / REFERENCE_SIZE.height))
-  const margin = (size.width < 560 ? 12 : 32) / zoom
+  const zoom = Math.max(1, textScale, Math.min(box.width / REFERENCE_SIZE.width, box.height / REFERENCE_SIZE.height))
+  const space = createFigureSpace(box, zoom, { left: isNarrowBox(box) ? 12 : 32 })
   const area = {
-    x: margin,
+    x: 0,
     y: 8,
-    width: size.width / zoom - 2 * margin,
-    height: size.height / zoom - (size.height < 380 || size.width < 560 ? 18 : 24),
+    width: space.width,
+    height: space.height - (box.height < 380 || isNarrowBox(box) ? 18 : 24),
   }
-  const { x, width } = area
+  const { width } = area
   const isWide =
     width >= MIN_WIDE_WIDTH && frameworks.length * MIN_FRAMEWORK_SIZE.height <= area.height - HEADING_HEIGHT
 
@@ -128,9 +125,9 @@ export function layOutMesosStage(
   const lanes = { task: clamp(0.3 * width - 190, 120, 220), offer: clamp(0.25 * width - 150, 116, 160) }
   const cellsWidth = width - frameworkWidth - masterWidth - lanes.task - lanes.offer - 100
   const shortage = isWide ? Math.max(0, widthOfPreferredCells(agents) - cellsWidth) : 0
-  const taskLane = width < 560 ? 26 : Math.max(MIN_LANE_WIDTHS.task, lanes.task - shortage / 2)
+  const taskLane = isNarrowBox(area) ? 26 : Math.max(MIN_LANE_WIDTHS.task, lanes.task - shortage / 2)
   const offerLane = Math.max(MIN_LANE_WIDTHS.offer, lanes.offer - shortage / 2)
-  const right = x + width - (isWide ? frameworkWidth + offerLane : 0)
+  const right = width - (isWide ? frameworkWidth + offerLane : 0)
 
   const kindCount = nonzeroResourceKinds(sumResources(agents.map(({ total }) => total))).length
   const hasRows = height / agents.length >= CARD_HEIGHTS.title + kindCount * CARD_HEIGHTS.labeledRow + 10
@@ -138,7 +135,7 @@ export function layOutMesosStage(
   const cardsHeight =
     hasRows || !isWide ? height : Math.min(height, Math.max(3, frameworks.length) * FRAMEWORK_PITCH_BESIDE_GRID)
   const master = { x: right - masterWidth, y: y + (height - cardsHeight) / 2, width: masterWidth, height: cardsHeight }
-  const agentArea = { x, y, width: master.x - x - (hasRows ? taskLane : Math.min(taskLane, 64)), height }
+  const agentArea = { x: 0, y, width: master.x - (hasRows ? taskLane : Math.min(taskLane, 64)), height }
   const maxGridRows = Math.floor(height / (CARD_HEIGHTS.title + kindCount * CARD_HEIGHTS.unlabeledRow + 14))
   const columns = hasRows ? 1 : Math.max(2, Math.ceil(agents.length / maxGridRows))
   const hasCards = hasRows || agentArea.width / columns >= MIN_GRID_CARD_WIDTH
@@ -146,7 +143,7 @@ export function layOutMesosStage(
   const maxTaskCount = tasksAtEnd ? maxOverItems(tasksAtEnd, ({ length }) => length, 0) : Infinity
   const cardHeight = maxTaskCount > SHORT_FRAMEWORK_CARD.maxTasks ? MAX_FRAMEWORK_HEIGHT : SHORT_FRAMEWORK_CARD.height
   const columnHeight = Math.min(master.height, frameworks.length * cardHeight)
-  const frameworkColumn = { x: x + width - frameworkWidth, y: master.y, width: frameworkWidth, height: columnHeight }
+  const frameworkColumn = { x: width - frameworkWidth, y: master.y, width: frameworkWidth, height: columnHeight }
   const frameworkBoxes = isWide
     ? divideIntoGrid(frameworkColumn, frameworks.length, 1)
     : divideIntoGrid({ ...area, height: frameworkRows * frameworkPitch }, frameworks.length, perRow)
@@ -170,22 +167,21 @@ export function layOutMesosStage(
   const extras = counts.map((count, row) =>
     crampedRows.includes(row) ? extraHeight : heightPerTask * (count - (mean(counts) ?? 0)),
   )
-  const frameworkCards = frameworkBoxes.map((box, row) => ({
-    ...box,
-    y: box.y + sum(extras.slice(0, row)),
-    height: box.height + (extras[row] ?? 0),
+  const frameworkCards = frameworkBoxes.map((card, row) => ({
+    ...card,
+    y: card.y + sum(extras.slice(0, row)),
+    height: card.height + (extras[row] ?? 0),
   }))
   const standbysWidth = Math.max(masterWidth, standbys.length * STANDBY_CARD.minWidth)
   const standbyRow = {
-    x: Math.min(master.x + (masterWidth - standbysWidth) / 2, x + width - standbysWidth),
+    x: Math.min(master.x + (masterWidth - standbysWidth) / 2, width - standbysWidth),
     y: y + height + STANDBY_CARD.gap,
     width: standbysWidth,
     height: STANDBY_CARD.height,
   }
   const standbyBoxes = divideIntoGrid(standbyRow, standbys.length, standbys.length)
-  const mapArea = { x: x * zoom, y: y * zoom, width: agentArea.width * zoom, height: height * zoom }
   return {
-    zoom,
+    space,
     area,
     isWide,
     frameworks: createMap(frameworks, (_, i) => frameworkCards[order.indexOf(i)] as PixelRect),
@@ -195,7 +191,7 @@ export function layOutMesosStage(
     agentArea,
     hasRows,
     agents: hasCards ? layOutAgentCards(agents, agentArea, columns) : [],
-    map: hasCards ? undefined : { grid: layOutAgentGrid(agents.length, mapArea, zoom), names: namesOfItems(agents) },
+    grid: hasCards ? undefined : layOutAgentGrid(agents.length, agentArea),
   }
 }
 

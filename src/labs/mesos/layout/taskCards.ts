@@ -2,7 +2,7 @@ import { type Resources, sumResources } from '../../../protocols/mesos/resources
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import { type FrameworkStyle, type FrameworkStylesByName, formatMesosTaskLabel } from '../model/frameworkStyle.ts'
 import type { LaunchInFlight } from '../model/offersAndLaunches.ts'
-import type { AgentShape } from './agentShapes.ts'
+import type { AgentShape } from './nodeShapes.ts'
 import { heightOfResourceCells, type ResourceCellScale, widthOfResourceCells } from './resourceCells.ts'
 import type { AgentLayout, MesosStageLayout } from './stageLayout.ts'
 

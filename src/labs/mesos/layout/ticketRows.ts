@@ -1,10 +1,10 @@
 import { group as groupBy } from 'd3-array'
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
-import { namesOfItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { totalClusterResources } from '../../../protocols/mesos/master/allocationState.ts'
 import {
+  formatAmountInWords,
   formatResources,
   formatResourcesInWords,
   type Resources,
@@ -26,6 +26,8 @@ export interface OfferTicketRow {
   readonly box: PixelRect
   /** The text after the name, from the longest version to the shortest. */
   readonly amounts: readonly string[]
+  /** The amount of CPUs, for a row in which no version of `amounts` fits. */
+  readonly cpuAmount: string
   readonly cells: readonly ResourceCellGroup[]
   /** The framework's answer, from the longest version to the shortest. */
   readonly notes: readonly string[]
@@ -37,7 +39,7 @@ export interface OfferTicketRow {
   readonly isNewOffer: boolean
   /** Whether the offer stays open because its framework has crashed. */
   readonly isLocked: boolean
-  /** Whether the sentence highlights the amount of this row. */
+  /** Whether the key step is about the amount of this row. */
   readonly isHighlighted: boolean
 }
 
@@ -51,13 +53,13 @@ const INACTIVE_AGENT_LABELS: Partial<Record<AgentTrackedByMaster['state'], strin
 
 export function buildOfferTicketRows(
   world: MesosWorld,
+  names: readonly string[],
   offered: ReadonlyMap<string, OfferedPart>,
   identities: FrameworkStylesByName,
   layout: MesosStageLayout,
-  highlightedText = '',
+  highlightedAmounts: readonly string[] = [],
 ): OfferTicketRow[] {
   const master = leadingMasterState(world)
-  const names = layout.map?.names ?? namesOfItems(layout.agents)
   // A large cluster has one row for each framework's offer, if these rows fit.
   const byReceiver = groupBy([...offered.values()], ({ framework }) => framework)
   const hasOfferRows = byReceiver.size > 1 && byReceiver.size * MIN_OFFER_ROW_HEIGHT <= layout.master.height
@@ -80,10 +82,8 @@ export function buildOfferTicketRows(
     const isDeclined = !parts.some(({ isOpen, reply }) => isOpen && reply?.kind !== 'decline')
     const isLocked = isOffered && parts.every(({ framework, reply }) => !reply && isNodeCrashed(world, framework))
     const words = formatResourcesInWords(amount)
-    // An author may also write an amount as the lecture does: <6 CPU, 4 GB>.
-    const isHighlighted =
-      active.length > 0 && [` ${words}`, formatResources(amount)].some((text) => ` ${highlightedText}`.includes(text))
-    // A sentence that highlights an unanswered offer is about the task that fits into it.
+    const isHighlighted = active.length > 0 && highlightedAmounts.includes(formatResources(amount))
+    // A key step about an unanswered offer is also about the task that fits into it.
     const candidate = isHighlighted && identity && !part?.reply ? findTaskThatFits(world, identity, amount) : undefined
     const used = candidate?.amount ?? accepted
     const verb = own.length > 0 ? 'accepts' : 'declines'
@@ -107,6 +107,7 @@ export function buildOfferTicketRows(
         active.length > 0
           ? [`${words} ${isLocked ? 'locked' : 'free'}`, words]
           : [INACTIVE_AGENT_LABELS[entries[0]?.state ?? 'active'] ?? 'not registered'],
+      cpuAmount: active.length > 0 ? formatAmountInWords('cpus', amount.cpus) : '',
       cells: [
         { id: 'accepted', use: candidate ? 'planned' : 'task', amount: used, identity },
         {

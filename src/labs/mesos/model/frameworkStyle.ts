@@ -1,5 +1,6 @@
 import { abbreviateFrameworkName, getNumericSuffix } from '../../../narration/mesos/taskLabels.ts'
 import { type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
+import { TONES, type Tone } from '../../../scene/graphics/tones.ts'
 
 export { formatMesosTaskLabel } from '../../../narration/mesos/taskLabels.ts'
 
@@ -38,11 +39,10 @@ export function getFrameworkFill(style: Pick<FrameworkStyle, 'look'> | undefined
   return pattern === 'solid' ? `var(--cat-${colour})` : `url(#${pattern}-cat-${colour})`
 }
 
-/** Returns a framework's color for shapes (`base`), for backgrounds of text (`tint`) and for text (`ink`). */
-export function getFrameworkColors(style: FrameworkStyle | undefined): Record<'base' | 'tint' | 'ink', string> {
-  const token = `--cat-${getColorAndPattern(style?.look ?? 0).colour}`
-  return { base: `var(${token})`, tint: `var(${token}-tint)`, ink: `var(${token}-ink)` }
-}
+export const getFrameworkTone = (style: FrameworkStyle | undefined): Tone =>
+  `category${getColorAndPattern(style?.look ?? 0).colour}`
+
+export const getFrameworkColors = (style: FrameworkStyle | undefined) => TONES[getFrameworkTone(style)]
 
 /**
  * Derives a style index from a name, so that a framework looks the same in every scenario. Names in a series, such as

@@ -129,7 +129,10 @@ export const mesosStory: LabStory<FinishedMesosRun> = {
       concludeToleratedMesosFault(run) ??
       concludeWaitingMesosTasks(run, tasks) ??
       concludeMesosSchedule(run, tasks)
-    return isAboutSchedule(run, conclusion) ? { ...conclusion, show: { schedule: true } } : conclusion
+    const nodes = distinctItems(
+      conclusion.says.flatMap((part) => (typeof part === 'object' && 'node' in part ? part.node : [])),
+    )
+    return { ...conclusion, subjects: { nodes }, ...(isAboutSchedule(run, conclusion) && { show: { schedule: true } }) }
   },
 
   measure(run) {

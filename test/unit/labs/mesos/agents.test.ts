@@ -1,17 +1,13 @@
 import fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
-import { buildAgentMapCells } from '../../../../src/labs/mesos/components/agent-map/cells.ts'
+import { findAgentCellAt, getAgentCellBox, layOutAgentGrid } from '../../../../src/labs/mesos/layout/agentGrid.ts'
 import {
-  findAgentCellAt,
-  getAgentCellBox,
-  layOutAgentGrid,
-} from '../../../../src/labs/mesos/components/agent-map/grid.ts'
-import {
+  buildAgentMapCells,
   describeAgentCell,
   getAgentActivityCategory,
   summarizeAgentUsage,
-} from '../../../../src/labs/mesos/components/agent-map/summary.ts'
+} from '../../../../src/labs/mesos/model/agentUsage.ts'
 import { describeAgentExecutors } from '../../../../src/labs/mesos/text.ts'
 import type { AgentState, MesosNodeState } from '../../../../src/protocols/mesos/state.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
@@ -52,8 +48,8 @@ describe('many agents drawn as squares', () => {
   })
 
   test('squares replace the cards if the agents’ names do not fit', () => {
-    const { layout, marks } = layOutMesosFrame(run, run.length)
-    expect(layout.map?.names).toHaveLength(300)
+    const { marks } = layOutMesosFrame(run, run.length)
+    expect(marks.map?.cells).toHaveLength(300)
     expect(marks.agents).toEqual([])
   })
 

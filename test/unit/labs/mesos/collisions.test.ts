@@ -2,8 +2,8 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, test } from 'vitest'
-import { getAgentCellBox } from '../../../../src/labs/mesos/components/agent-map/grid.ts'
 import { MesosFigure } from '../../../../src/labs/mesos/components/MesosFigure.tsx'
+import { getAgentCellBox } from '../../../../src/labs/mesos/layout/agentGrid.ts'
 import { estimateTextWidth } from '../../../../src/scene/graphics/fitText.ts'
 import { padRect, rectsOverlap } from '../../../../src/scene/graphics/geometry.ts'
 import { getMessageRectBetweenSteps } from '../../../../src/scene/graphics/messagePlacement.ts'
@@ -46,8 +46,8 @@ const RUNS = [
 ]
 
 /** Returns the estimated box of each text in the figure. Inside the figure, groups are only translated. */
-function textBoxesOf(layout, shapes) {
-  const markup = renderToStaticMarkup(createElement(MesosFigure, { layout, shapes }))
+function textBoxesOf(scene) {
+  const markup = renderToStaticMarkup(createElement(MesosFigure, { scene }))
   const origins = [{ x: 0, y: 0 }]
   const boxes = []
   for (const [, tag, attributes, text] of markup.matchAll(/<(g|\/g|text)\b([^>]*)>([^<]*)/g)) {
@@ -73,7 +73,7 @@ const overlapsBetween = (boxes, others) =>
 
 function findCollisions(run, cursor: number, size): string[] {
   const { layout, marks } = layOutMesosFrame(run, cursor, size)
-  const texts = textBoxesOf(layout, marks)
+  const texts = textBoxesOf(marks)
   const cards = marks.diagram
     ? []
     : [
@@ -82,7 +82,7 @@ function findCollisions(run, cursor: number, size): string[] {
         ...layout.agents.map(({ box, name }) => ({ ...box, name })),
         ...marks.taskCards.map(({ box }) => ({ ...box, name: 'task' })),
       ]
-  const squares = layout.map?.names.map((name, i) => ({ ...getAgentCellBox(layout.map.grid, i), name })) ?? []
+  const squares = marks.map?.cells.map(({ name }, i) => ({ ...getAgentCellBox(marks.map.grid, i), name })) ?? []
   const messages = marks.messages.map((message) => ({
     ...padRect(getMessageRectBetweenSteps(message, 1), -2),
     name: message.label,
@@ -90,7 +90,9 @@ function findCollisions(run, cursor: number, size): string[] {
   }))
   const labels = messages.filter(({ isDot }) => !isDot)
   const dots = messages.filter(({ isDot }) => isDot)
-  const isOutside = ({ x, y, width, height }) => x < 0 || y < 0 || x + width > size.width || y + height > size.height
+  const margin = marks.space.origin.x
+  const isOutside = ({ x, y, width, height }) =>
+    margin + x < 0 || y < 0 || margin + x + width > size.width || y + height > size.height
   return [
     ...overlapsAmong([...texts, ...labels]),
     ...overlapsAmong(cards),

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
-import { layOutMesosFrame, publicRun, recordedMesos } from './support.ts'
+import { layOutMesosFrame, publicRun, recordedMesos, writtenKeyStep } from './support.ts'
 
 test('a statement about one agent fades the others, but a question fades none', () => {
   const run = publicRun('mesos-two-frameworks')
-  const fadedBy = (claim: string) =>
-    layOutMesosFrame(run, run.length, undefined, { messages: false }, claim)
+  const fadedBy = (claim: string, isQuestion = false) =>
+    layOutMesosFrame(run, run.length, undefined, { messages: false }, writtenKeyStep(run.length, claim, isQuestion))
       .marks.agents.filter(({ isFaded }) => isFaded)
       .map(({ name }) => name)
   expect(fadedBy('Look at [S1].')).toEqual(['S2', 'S3'])
   expect(fadedBy('Look at [Hadoop].')).toEqual([])
-  expect(fadedBy('Look at [S1]. *Which agent is next?*')).toEqual([])
+  expect(fadedBy('Look at [S1]. *Which agent is next?*', true)).toEqual([])
 })
 
 test('as in the design, a smaller agent has a shorter card, and all agents have the same cells', () => {

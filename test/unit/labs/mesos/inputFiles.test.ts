@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { getAgentInputFiles } from '../../../../src/labs/mesos/layout/agentShapes.ts'
+import { getAgentInputFiles } from '../../../../src/labs/mesos/layout/nodeShapes.ts'
 import { changeLesson } from '../../../support/changedRuns.ts'
 
 test.each([

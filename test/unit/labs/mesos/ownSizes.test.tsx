@@ -13,7 +13,7 @@ test.each([
   const { result, rerender } = renderHook((urlState) => useMesosDesignState({ urlState, saveUrlState() {} }), {
     initialProps: `figure=fairness&rule=sum&${sizes}`,
   })
-  act(() => stop.setState({ task: undefined, fixedToggles: { ownSizes: true } }))
+  act(() => stop.setState({ task: undefined, isStudying: true, fixedToggles: { ownSizes: true } }))
   rerender('figure=fairness&rule=drf&hadoop=1x2')
   expect(result.current[0]).toMatchObject({ rule: 'drf', hadoop })
   act(() => stop.setState({ fixedToggles: undefined }))

@@ -5,7 +5,6 @@ import { describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import { ShareBracket } from '../../../../src/labs/mesos/components/share-diagram/ShareBracket.tsx'
 import { StaticPartitionRow } from '../../../../src/labs/mesos/components/share-diagram/StaticPartitionRow.tsx'
-import { buildMesosShapes } from '../../../../src/labs/mesos/layout/shapes.ts'
 import { buildFrameworkRankingRows } from '../../../../src/labs/mesos/model/decisionRows.ts'
 import { selectMovesOfCluster } from '../../../../src/labs/mesos/model/mainMoves.ts'
 import { findOffersAwaitingUser } from '../../../../src/labs/mesos/model/openOffers.ts'
@@ -20,7 +19,7 @@ import {
 } from '../../../../src/protocols/mesos/state.ts'
 import { changeLesson } from '../../../support/changedRuns.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
-import { layOutMesosFrame, publicRun, recordedMesos, taskLinesOf } from './support.ts'
+import { layOutMesosFrame, publicRun, recordedMesos, taskLinesOf, writtenKeyStep } from './support.ts'
 
 const lecture = publicRun('mesos-two-frameworks')
 const at = (wanted: string) => lecture.milestones.find(({ id }) => id === wanted)?.step ?? -1
@@ -132,18 +131,20 @@ describe('M7 (CS162 slide 60) on the stage', () => {
 
   test('a key step leaves out routine messages, and outlines the nodes of its sentence and its message', () => {
     const step = at('offer(Hadoop)')
-    const definition = { at: 'offer(Hadoop)', claim: 'The offer includes [S2].', check: [] }
-    const { messages, nodes } = getMesosStepFocus(lecture.frame(step), { step, definition })
+    const { messages, nodes } = getMesosStepFocus(
+      lecture.frame(step),
+      writtenKeyStep(step, 'The offer includes [S2].'),
+      true,
+    )
     expect(messages.map(({ record }) => record.message.kind)).toEqual(['offer'])
     expect(nodes).toEqual(['S2', 'master', 'Hadoop'])
   })
 
   test('the row with the amount that the sentence highlights stands out', () => {
     const step = at('offer(MPI)')
-    const { frame, layout, marks } = layOutMesosFrame(lecture, step)
-    const definition = { at: 'offer(MPI)', claim: 'The offer includes *<4 CPU, 12 GB>*.', check: [] }
-    const focus = getMesosStepFocus(frame, { step, definition })
-    const { rows } = buildMesosShapes(frame, focus, layout, undefined, { offers: true })
+    const { marks } = layOutMesosFrame(lecture, step)
+    const keyStep = writtenKeyStep(step, 'The offer includes *<4 CPU, 12 GB>*.')
+    const { rows } = layOutMesosFrame(lecture, step, undefined, {}, keyStep).marks
     expect(rows.map(({ isHighlighted }) => isHighlighted)).toEqual([false, true, false])
     expect(marks.rows.some(({ isHighlighted }) => isHighlighted)).toBe(false)
     // The row also outlines MPI’s waiting task.
@@ -151,10 +152,10 @@ describe('M7 (CS162 slide 60) on the stage', () => {
   })
 
   test('the highlighted amount “16 CPUs, 4 GB” does not select the row with 6 CPUs', () => {
-    const { frame, layout } = layOutMesosFrame(lecture, at('offer(MPI)'))
-    const highlightedRows = (highlightedText: string) =>
-      buildMesosShapes(frame, { ...getMesosStepFocus(frame), highlightedText }, layout, undefined, { offers: true })
-        .rows.filter(({ isHighlighted }) => isHighlighted)
+    const step = at('offer(MPI)')
+    const highlightedRows = (amount: string) =>
+      layOutMesosFrame(lecture, step, undefined, {}, writtenKeyStep(step, `The offer includes *${amount}*.`))
+        .marks.rows.filter(({ isHighlighted }) => isHighlighted)
         .map(({ name }) => name)
     expect(highlightedRows('6 CPUs, 4 GB')).toEqual(['S1'])
     expect(highlightedRows('16 CPUs, 4 GB')).toEqual([])

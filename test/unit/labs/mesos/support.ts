@@ -1,12 +1,12 @@
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { buildMesosShapes } from '../../../../src/labs/mesos/layout/shapes.ts'
-import { layOutMesosStage } from '../../../../src/labs/mesos/layout/stageLayout.ts'
-import { getMesosAgentsAndFrameworks, getMesosTogglesOfWorld } from '../../../../src/labs/mesos/model/participants.ts'
-import { getMesosStepFocus } from '../../../../src/labs/mesos/model/stepFocus.ts'
+import { getMesosTogglesOfWorld } from '../../../../src/labs/mesos/model/participants.ts'
+import { buildMesosScene } from '../../../../src/labs/mesos/scene.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import type { MesosNodeState } from '../../../../src/protocols/mesos/state.ts'
+import { createStillSceneInput, type SceneKeyStep } from '../../../../src/scene/sceneInput.ts'
+import { findSubjectsOfHeadline } from '../../../../src/upgrade/subjectsOfHeadline.ts'
 
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
@@ -18,24 +18,29 @@ export const publicRun = (name: string) => recordedMesos(publicScenario(name))
 
 const WIDE_STAGE = { width: 1366, height: 552 }
 
+/** Returns a written key step whose subjects come from its headline. */
+export const writtenKeyStep = (step: number, claim: string, isQuestion = false): SceneKeyStep => ({
+  step,
+  subjects: findSubjectsOfHeadline('mesos', claim),
+  isDerived: false,
+  isConclusion: false,
+  isQuestion,
+  checkedPaths: [],
+})
+
 /** Returns the layout and shapes of a frame on a stage of the given size. */
 export function layOutMesosFrame(
   recording: Recording<unknown>,
   cursor: number,
   size = WIDE_STAGE,
   show = {},
-  claim?: string,
+  keyStep?: SceneKeyStep,
 ) {
   const frame = recording.frame(cursor)
   const world = frame as World<MesosNodeState>
-  const layout = layOutMesosStage(getMesosAgentsAndFrameworks(world), size, 1)
-  const keyStep = claim === undefined ? undefined : { step: cursor, definition: { at: 'end', claim, check: [] } }
   const defaults = Object.fromEntries(getMesosTogglesOfWorld(world).map(({ name, on }) => [name, on]))
-  return {
-    frame,
-    layout,
-    marks: buildMesosShapes(frame, getMesosStepFocus(frame, keyStep), layout, undefined, { ...defaults, ...show }),
-  }
+  const marks = buildMesosScene({ ...createStillSceneInput(frame, undefined, size, { ...defaults, ...show }), keyStep })
+  return { frame, layout: marks.layout, marks }
 }
 
 /** Returns the text of each line in a framework's card, such as "H1 running on S1". */

@@ -12,9 +12,7 @@ import { buildHdfsViewModel } from '../../../../src/labs/hdfs/model/hdfsViewMode
 import { layOutJobFigureAtStep } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
 import { layOutJobFigure } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import { buildJobViewModel, countJobTasks } from '../../../../src/labs/mapreduce/model/jobViewModel.ts'
-import { buildMesosShapes } from '../../../../src/labs/mesos/layout/shapes.ts'
-import { layOutMesosStage } from '../../../../src/labs/mesos/layout/stageLayout.ts'
-import { getMesosAgentsAndFrameworks } from '../../../../src/labs/mesos/model/participants.ts'
+import { buildMesosScene } from '../../../../src/labs/mesos/scene.ts'
 import { layOutQuorumShapes } from '../../../../src/labs/quorum/layout/quorumShapes.ts'
 import { layOutQuorumStage } from '../../../../src/labs/quorum/layout/stageLayout.ts'
 import { displayedOperationsAt } from '../../../../src/labs/quorum/model/displayedOperations.ts'
@@ -29,6 +27,7 @@ import type { CombinedSystemsLayer } from '../../../../src/protocols/stack/layer
 import { narrationForFrame } from '../../../../src/scene/caption.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { createFigureSpace } from '../../../../src/scene/graphics/figureSpace.ts'
+import { createStillSceneInput } from '../../../../src/scene/sceneInput.ts'
 import { BranchTree } from '../../../../src/store/session/branchTree.ts'
 import type { LoadedRun } from '../../../../src/store/session/openRun.ts'
 import { formatLink, parseLink } from '../../../../src/store/url/link.ts'
@@ -78,14 +77,11 @@ const DRAW: Readonly<
     const layout = layOutJobFigure(SIZE, 1, countJobTasks(frame as World<never>, config), 'map')
     return layOutJobFigureAtStep(frame, buildJobViewModel(frame, config), layout, undefined)
   },
-  mesos: ({ frame }) =>
-    buildMesosShapes(
-      frame,
-      getDisplayedStepDetails(frame),
-      layOutMesosStage(getMesosAgentsAndFrameworks(frame as World<never>), SIZE, 1),
-      undefined,
-      ALL_ON,
-    ),
+  mesos({ frame }) {
+    // The time chart would replace the cluster.
+    const toggles = new Proxy({}, { get: (_, name) => name !== 'times' }) as never
+    return buildMesosScene(createStillSceneInput(frame, undefined, SIZE, toggles))
+  },
   hdfs({ frame, scenario }) {
     const picture = buildHdfsViewModel(frame, scenario.config as MapReduceConfig)
     return layOutHdfsFigureAtStep(

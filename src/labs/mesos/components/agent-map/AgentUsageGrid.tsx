@@ -1,12 +1,15 @@
 import { type KeyboardEvent, type MouseEvent, useMemo } from 'react'
+import { createFigureSpace, type Size, toFigurePoint, toSvgTransform } from '../../../../scene/graphics/figureSpace.ts'
+import { useFigureArea } from '../../../../ui/stage/zoom/figureZoom.ts'
 import { VERTICAL_ARROW_DIRECTIONS } from '../../../../ui/verticalArrowKeys.ts'
-import { AgentCanvas, type AgentCanvasProps } from './AgentCanvas.tsx'
-import { AgentCellOutline } from './AgentCellOutline.tsx'
+import { findAgentCellAt, layOutAgentGrid } from '../../layout/agentGrid.ts'
+import { describeAgentCell, summarizeAgentUsage } from '../../model/agentUsage.ts'
+import { AgentMapCanvas, AgentMapOutlines } from './AgentMap.tsx'
 import styles from './AgentUsageGrid.module.css'
-import { findAgentCellAt, layOutAgentGrid } from './grid.ts'
-import { describeAgentCell, summarizeAgentUsage } from './summary.ts'
+import type { AgentMapContent } from './paintAgents.ts'
 
-interface AgentMapProps extends Omit<AgentCanvasProps, 'grid'> {
+interface AgentMapProps extends Omit<AgentMapContent, 'grid'> {
+  size: Size
   selected: string | undefined
   onChoose: (name: string | undefined) => void
 }
@@ -19,15 +22,15 @@ interface AgentMapProps extends Omit<AgentCanvasProps, 'grid'> {
  */
 export function AgentUsageGrid({ cells, identities, size, selected, onChoose }: AgentMapProps) {
   const { width, height } = size
-  const grid = useMemo(
-    () => layOutAgentGrid(cells.length, { x: 0, y: 0, width, height }),
-    [cells.length, width, height],
-  )
+  const { textScale } = useFigureArea(size)
+  const space = useMemo(() => createFigureSpace(size, textScale), [size, textScale])
+  const grid = useMemo(() => layOutAgentGrid(cells.length, { x: 0, y: 0, ...space }), [cells.length, space])
+  const map = { cells, grid, identities }
   const chosen = cells.findIndex(({ name }) => name === selected)
   const cell = cells[chosen]
   const choose = (event: MouseEvent<HTMLElement>) => {
     const { left, top } = event.currentTarget.getBoundingClientRect()
-    const index = findAgentCellAt(grid, { x: event.clientX - left, y: event.clientY - top })
+    const index = findAgentCellAt(grid, toFigurePoint(space, { x: event.clientX - left, y: event.clientY - top }))
     onChoose(index === undefined ? undefined : cells[index]?.name)
   }
   const chooseByKey = (event: KeyboardEvent) => {
@@ -48,12 +51,12 @@ export function AgentUsageGrid({ cells, identities, size, selected, onChoose }: 
       onClick={choose}
       onKeyDown={chooseByKey}
     >
-      <AgentCanvas cells={cells} grid={grid} identities={identities} size={size} />
-      {cell && (
-        <svg width={width} height={height} aria-hidden="true">
-          <AgentCellOutline grid={grid} index={chosen} cell={cell} kind="selected" />
-        </svg>
-      )}
+      <AgentMapCanvas map={map} box={size} space={space} />
+      <svg width={width} height={height} aria-hidden="true">
+        <g transform={toSvgTransform(space)}>
+          <AgentMapOutlines {...map} selected={selected} />
+        </g>
+      </svg>
       <output className="visually-hidden">{cell && describeAgentCell(cell)}</output>
     </div>
   )

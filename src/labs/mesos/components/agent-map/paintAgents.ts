@@ -1,9 +1,9 @@
 import { sum } from 'd3-array'
 import { getOrCompute } from '../../../../protocols/collections.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
+import { type AgentGridGeometry, getAgentCellBox } from '../../layout/agentGrid.ts'
+import type { AgentCellViewModel } from '../../model/agentUsage.ts'
 import { type FrameworkStyle, type FrameworkStylesByName, getColorAndPattern } from '../../model/frameworkStyle.ts'
-import type { AgentCellViewModel } from './cells.ts'
-import { type AgentGridGeometry, getAgentCellBox } from './grid.ts'
 
 /** The CSS color tokens that the map uses. */
 export const AGENT_MAP_COLOR_TOKENS = [
@@ -17,16 +17,7 @@ export const AGENT_MAP_COLOR_TOKENS = [
   '--join',
   '--fail',
   '--fail-tint',
-  '--cat-1',
-  '--cat-1-tint',
-  '--cat-2',
-  '--cat-2-tint',
-  '--cat-3',
-  '--cat-3-tint',
-  '--cat-4',
-  '--cat-4-tint',
-  '--cat-5',
-  '--cat-5-tint',
+  ...([1, 2, 3, 4, 5] as const).flatMap((colour) => [`--cat-${colour}`, `--cat-${colour}-tint`] as const),
 ] as const
 type Colors = Readonly<Record<(typeof AGENT_MAP_COLOR_TOKENS)[number], string>>
 
@@ -37,8 +28,8 @@ export interface AgentMapContent {
   identities: FrameworkStylesByName
 }
 
-/** An agent's square shows a framework's letters only if the square is at least this many pixels wide. */
-const MIN_LETTERED_PITCH = 22
+/** An agent's square shows a framework's letters only if it is at least this wide, so that they hide little of it. */
+const MIN_LETTERED_PITCH = 26
 
 /** A square shows a framework's letters only if that framework uses at least this fraction of the agent. */
 const MIN_LETTERED_SHARE = 0.75
@@ -48,12 +39,7 @@ const MIN_LETTERED_SHARE = 0.75
  * offered resources. The free part stays empty. It is hatched if the agent is idle and a framework has declined its
  * resources.
  */
-export function paintAgentMap(
-  context: CanvasRenderingContext2D,
-  content: AgentMapContent,
-  colors: Colors,
-  zoom: number,
-): void {
+export function paintAgentMap(context: CanvasRenderingContext2D, content: AgentMapContent, colors: Colors): void {
   const { cells, grid, identities } = content
   // Rectangles are grouped by fill, so that each canvas style is set only once.
   const fills = new Map<Fill, Path2D>()
@@ -103,8 +89,7 @@ export function paintAgentMap(
   context.globalAlpha = 0.45
   stroke(context, outlines.offered, colors['--msg'])
   context.globalAlpha = 1
-  // When zoomed for a projector, require larger squares, because small letters are unreadable in a lecture hall.
-  if (grid.pitch >= MIN_LETTERED_PITCH * Math.max(1, zoom ** 2)) paintLetters(context, content, colors)
+  if (grid.pitch >= MIN_LETTERED_PITCH) paintLetters(context, content, colors)
 }
 
 function stroke(context: CanvasRenderingContext2D, path: Path2D, color: string): void {

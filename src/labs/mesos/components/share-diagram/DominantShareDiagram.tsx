@@ -1,10 +1,11 @@
 import { memo } from 'react'
 import { areEqualAsJson } from '../../../../engine/record/difference.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
-import type { MesosNodeAppearance } from '../../layout/agentShapes.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import type { DominantShareDiagramLayout } from '../../layout/dominantShareDiagram.ts'
+import type { MesosNodeAppearance } from '../../layout/nodeShapes.ts'
 import { formatMesosMasterTitle } from '../../text.ts'
-import { MesosBareNode, MesosLabel, MesosTitle } from '../figureParts.tsx'
+import { MESOS_TITLE, MesosBareNode } from '../figureParts.tsx'
 import styles from '../MesosFigure.module.css'
 import { ResourceShareBar } from './ResourceShareBar.tsx'
 import { ShareBracket } from './ShareBracket.tsx'
@@ -47,12 +48,12 @@ export const DominantShareDiagram = memo(function DominantShareDiagram({
   const isRowEmpty = brackets.length === 0 && queues.length > 0 && master.status !== 'down'
   // A task that rises from a queue below the bars must pass in front of the lower bar.
   const isTaskRising = queues.some(({ framework, box }) =>
-    bars[0]?.slots.some((slot) => slot.state === 'new' && slot.framework === framework && slot.box.y < box.y),
+    bars[0]?.slots.some((slot) => slot.state === 'new' && slot.identity === framework.identity && slot.box.y < box.y),
   )
   return (
     <g data-dominant-shares="" data-equal={isEqual}>
       {diagram.isPeak && bars[0] && (
-        <MesosTitle x={bars[0].box.x} y={bars[0].box.y - 12} text="At the busiest moment" size={15} />
+        <FigureText {...MESOS_TITLE} x={bars[0].box.x} y={bars[0].box.y - 12} text="At the busiest moment" size={15} />
       )}
       {agent && <NodeCaption node={agent} box={captions.agent} />}
       <NodeCaption
@@ -90,19 +91,19 @@ interface NodeCaptionProps {
 function NodeCaption({ node, box, titles = [], notes = [] }: NodeCaptionProps) {
   const isDown = node.status === 'down'
   const isWide = box.width > 100
-  const shared = { x: box.x + 4, width: box.width - 4, fill: isDown ? 'var(--fail-ink)' : 'var(--ink-3)' }
+  const shared = { x: box.x + 4, width: box.width - 4, tone: isDown ? 'failed' : 'muted' } as const
   return (
     <MesosBareNode node={node} box={box}>
-      <g className={styles.caption}>
-        <MesosTitle
-          {...shared}
-          y={box.y + (isWide ? 15 : 18)}
-          text={titles}
-          size={isWide ? 19 : 14}
-          fill={isDown ? shared.fill : 'var(--ink)'}
-        />
-      </g>
-      <MesosLabel {...shared} y={box.y + (isWide ? 39 : 35)} text={notes} size={isWide ? 14.5 : 13} />
+      <FigureText
+        {...shared}
+        className={styles.caption}
+        y={box.y + (isWide ? 15 : 18)}
+        text={titles}
+        size={isWide ? 19 : 14}
+        weight={650}
+        tone={isDown ? 'failed' : 'strong'}
+      />
+      <FigureText {...shared} y={box.y + (isWide ? 39 : 35)} text={notes} size={isWide ? 14.5 : 13} />
     </MesosBareNode>
   )
 }

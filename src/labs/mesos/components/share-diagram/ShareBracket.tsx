@@ -1,13 +1,15 @@
 import { sum } from 'd3-array'
 import { findByKind } from '../../../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../../../engine/text/plural.ts'
-import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
+import { formatResourceShare, RESOURCE_LABELS } from '../../../../protocols/mesos/resources.ts'
+import { firstTextThatFits } from '../../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import type { DominantShareDiagramLayout, ShareDiagramRow } from '../../layout/dominantShareDiagram.ts'
 import { getFrameworkColors } from '../../model/frameworkStyle.ts'
-import { formatAmountInWords, RESOURCE_TITLES } from '../../text.ts'
-import { MesosHighlight, MesosLabel, MesosMovingShapes, MesosTitle, pickTextThatFits } from '../figureParts.tsx'
+import { formatAmountInWords } from '../../text.ts'
+import { MesosHighlightedText, MesosMovingShapes } from '../figureParts.tsx'
 
 /** Measures a framework's share from the left edge of the bars. */
 export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: DominantShareDiagramLayout }) {
@@ -32,7 +34,7 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
     `${name}: ${amount}`,
     amount,
   ]
-  const label = pickTextThatFits(labels, length - (length > 0.8 * box.width ? 70 : 6), labelSize)
+  const label = firstTextThatFits(labels, length - (length > 0.8 * box.width ? 70 : 6), labelSize) ?? ''
 
   const percent = formatResourceShare(fraction)
   const percentX = length + 16
@@ -54,14 +56,12 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
   const verdicts = isEqualityShown
     ? [`The ${diagram.measure}s are equal`, 'The shares are equal', 'equal']
     : framework.verdict
-  const verdict = pickTextThatFits(verdicts, box.width - verdictX - 16, verdictSize)
-  const verdictWidth = estimateTextWidth(verdict, verdictSize) + 16
+  const verdict = firstTextThatFits(verdicts, box.width - verdictX - 16, verdictSize)
   const during = fraction > 0 && fraction !== fractionBefore && 'changing'
   const labelY = (-side * (depth + 2)) / 2
-  const shares =
-    diagram.measure === 'dominant share' && weight === 1 && fraction > 0 ? describeShares(row, diagram) : []
+  const shares = diagram.isDominantShare && weight === 1 && fraction > 0 ? describeShares(row, diagram) : []
   // Beside the percentages, the calculation would crowd their comparison, so it goes into the band if it fits.
-  const sharesInBand = depth >= 52 && label ? pickTextThatFits(shares, length - (isInside ? 120 : 16), 14) : ''
+  const sharesInBand = depth >= 52 && label ? firstTextThatFits(shares, length - (isInside ? 120 : 16), 14) : ''
   const labelX = (length - (isInside ? 56 : 0)) / 2
   const tick = Math.min(8, box.height / 9)
   return (
@@ -89,7 +89,7 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
       </MesosMovingShapes>
       {/* The shared styles hide the new values until the bracket has grown. */}
       <g data-sent-now={during !== false}>
-        <MesosLabel
+        <FigureText
           x={labelX}
           anchor="middle"
           y={labelY - (sharesInBand ? 10 : 0)}
@@ -99,15 +99,23 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
           fill={ink}
         />
         {isInside ? (
-          <MesosTitle x={length - 10} y={labelY} text={percent} size={Math.min(size, 20)} fill={ink} anchor="end" />
+          <FigureText
+            x={length - 10}
+            y={labelY}
+            text={percent}
+            size={Math.min(size, 20)}
+            fill={ink}
+            anchor="end"
+            weight={650}
+          />
         ) : (
-          <MesosTitle x={percentX} y={0} text={percent} size={size} fill={ink} />
+          <FigureText x={percentX} y={0} text={percent} size={size} fill={ink} weight={650} />
         )}
         {sharesInBand && (
-          <MesosLabel x={labelX} y={labelY + 12} anchor="middle" text={sharesInBand} size={14} fill={ink} />
+          <FigureText x={labelX} y={labelY + 12} anchor="middle" text={sharesInBand} size={14} fill={ink} />
         )}
         {!sharesInBand && shares.length > 0 && depth - size / 2 >= 26 && (
-          <MesosLabel
+          <FigureText
             x={percentX + 2}
             y={-side * (size / 2 + 12)}
             text={shares}
@@ -116,7 +124,7 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
           />
         )}
         {(!label || label === amount) && !verdict && (
-          <MesosLabel
+          <FigureText
             x={verdictX}
             y={0}
             text={[`is ${measure}`, name]}
@@ -133,14 +141,14 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
             isEqualityShown && diagram.brackets.some(({ framework: one }) => one.fraction !== one.fractionBefore)
           }
         >
-          <MesosHighlight x={verdictX} y={-verdictSize * 0.85} width={verdictWidth} height={verdictSize * 1.8} />
-          <MesosTitle
-            x={verdictX + verdictWidth / 2}
+          <MesosHighlightedText
+            x={verdictX + 8}
             y={0}
-            anchor="middle"
             text={verdict}
             size={verdictSize}
+            padding={0.4 * verdictSize}
             weight={600}
+            tone="strong"
           />
         </g>
       )}
@@ -151,8 +159,10 @@ export function ShareBracket({ row, diagram }: { row: ShareDiagramRow; diagram: 
 /** Lists a framework's share of each resource, which shows why one of them is called dominant. */
 function describeShares({ framework }: ShareDiagramRow, { bars }: DominantShareDiagramLayout): string[] {
   const shares = bars.map(({ kind, slots, box }) => {
-    const length = sum(slots, (slot) => (slot.framework === framework && slot.state !== 'next' ? slot.box.width : 0))
-    return `${RESOURCE_TITLES[kind].replace(/^.[a-z]/, (start) => start.toLowerCase())} ${formatResourceShare(length / box.width)}`
+    const length = sum(slots, (slot) =>
+      slot.identity === framework.identity && slot.state !== 'next' ? slot.box.width : 0,
+    )
+    return `${RESOURCE_LABELS[kind]} ${formatResourceShare(length / box.width)}`
   })
   return shares.length > 1 ? [`max(${shares.join(', ')})`] : []
 }

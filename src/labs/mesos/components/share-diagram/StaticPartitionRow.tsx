@@ -1,21 +1,25 @@
 import { min, range } from 'd3-array'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { resourceAmount } from '../../../../protocols/mesos/resources.ts'
-import type { DominantShareDiagramLayout, ShareDiagramRow } from '../../layout/dominantShareDiagram.ts'
+import { paintShape } from '../../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
+import {
+  type DominantShareDiagramLayout,
+  getQueueRowParts,
+  type ShareDiagramRow,
+} from '../../layout/dominantShareDiagram.ts'
 import { getFrameworkColors } from '../../model/frameworkStyle.ts'
-import { MesosLabel } from '../figureParts.tsx'
-import { getQueueRowParts } from './queueGeometry.ts'
 
 /** More tasks would be too narrow to count. */
 const MAX_DRAWN_TASKS = 40
-const MISSING_TASK = { fill: 'var(--fail-tint)', stroke: 'var(--fail)', strokeDasharray: '3 2' }
+const MISSING_TASK = { ...paintShape('failed'), strokeDasharray: '3 2' }
 
 /** Counts the tasks that would fit into a framework's equal part of the cluster, above the tasks that it runs. */
 export function StaticPartitionRow({ row, diagram }: { row: ShareDiagramRow; diagram: DominantShareDiagramLayout }) {
   const { body: box, isWide } = getQueueRowParts(row)
   const { name, identity, demand, tasks } = row.framework
   const { bars, partitions } = diagram
-  const { base, ink, tint } = getFrameworkColors(identity)
+  const { line: base, ink, tint } = getFrameworkColors(identity)
   const shared = tasks.filter(({ state }) => state !== 'next').length
   const part = partitions.length === 2 ? 'half' : 'part'
   const lineHeight = box.height / 2
@@ -32,7 +36,7 @@ export function StaticPartitionRow({ row, diagram }: { row: ShareDiagramRow; dia
         ],
         [`With sharing: ${formatCount(shared, 'task')}`, `Sharing ${shared}`, `Now ${shared}`, `${shared}`],
       ].map((text, line) => (
-        <MesosLabel
+        <FigureText
           key={line}
           {...{ text, size }}
           x={box.x}
@@ -69,7 +73,7 @@ export function StaticPartitionRow({ row, diagram }: { row: ShareDiagramRow; dia
         const indent = titleWidth + (isWide ? drawn * pitch + 6 : 0)
         return (
           <g key={line}>
-            <MesosLabel {...text} x={box.x} text={[title]} width={box.width} />
+            <FigureText {...text} x={box.x} text={[title]} width={box.width} />
             {range(drawn).map((i) => (
               <rect
                 key={i}
@@ -81,7 +85,7 @@ export function StaticPartitionRow({ row, diagram }: { row: ShareDiagramRow; dia
                 {...(i < count ? { fill, stroke: base } : MISSING_TASK)}
               />
             ))}
-            <MesosLabel
+            <FigureText
               {...text}
               x={box.x + indent}
               text={[formatCount(count, 'task') + note, count + note, String(count)]}

@@ -1,18 +1,19 @@
+import { firstTextThatFits } from '../../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, padRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
-import type { DominantShareDiagramLayout, ShareDiagramBar, ShareDiagramRow } from '../../layout/dominantShareDiagram.ts'
-import { getFrameworkColors } from '../../model/frameworkStyle.ts'
-import { formatResourcesInWords } from '../../text.ts'
+import { paintLine } from '../../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import {
-  MesosBareNode,
-  MesosDottedArrow,
-  MesosLabel,
-  MesosTaskChip,
-  MesosTitle,
-  pickTextThatFits,
-} from '../figureParts.tsx'
+  type DominantShareDiagramLayout,
+  getQueueHead,
+  getQueueRowParts,
+  type ShareDiagramRow,
+} from '../../layout/dominantShareDiagram.ts'
+import { getShareBarPart } from '../../layout/shareBar.ts'
+import { getFrameworkTone } from '../../model/frameworkStyle.ts'
+import { formatResourcesInWords } from '../../text.ts'
+import { MesosBareNode, MesosDottedArrow, MesosTaskChip } from '../figureParts.tsx'
 import styles from '../MesosFigure.module.css'
-import { getQueueHead, getQueueRowParts } from './queueGeometry.ts'
 
 /** Draws a framework's name, the demand of its tasks, and its waiting tasks. */
 export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagram: DominantShareDiagramLayout }) {
@@ -22,7 +23,7 @@ export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagr
   const waiting = diagram.partitions.length > 0 ? [] : framework.waiting
   const head = getQueueHead(row)
   const bar = diagram.bars.at(side > 0 ? -1 : 0)
-  const slot = bar?.slots.find((one) => one.framework === framework && one.state === 'next')?.box
+  const slot = bar?.slots.find((one) => one.identity === identity && one.state === 'next')?.box
   const shortBar = diagram.bars.find(({ kind }) => kind === decline?.lacking)
   const pitch = head.width + (isWide ? 8 : 4)
   const places = Math.max(1, Math.floor((body.x + body.width - head.x + 4) / pitch))
@@ -30,9 +31,9 @@ export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagr
 
   const [titleSize, size] = isWide ? [17, 15] : [14, 13]
   const titles = isWide && name.length < 3 ? [`Framework ${name}`] : [name]
-  const title = pickTextThatFits(titles, titleWidth, titleSize) || identity.letters
+  const title = firstTextThatFits(titles, titleWidth, titleSize) || identity.letters
   const indent = estimateTextWidth(title, titleSize) + (isWide ? 14 : 8)
-  const note = { x: body.x, y: rectCenter(head).y, size, fill: 'var(--ink-3)' }
+  const note = { x: body.x, y: rectCenter(head).y, size, tone: 'muted' } as const
   // The outline and the outcome's badges belong at the name, not at the empty top of a tall row.
   const blank = Math.max(0, Math.min(titleY - 12, head.y) - box.y)
   const needs = demand && formatResourcesInWords(demand)
@@ -40,20 +41,26 @@ export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagr
   return (
     <>
       <MesosBareNode node={framework} box={padRect({ ...box, y: box.y + blank, height: box.height - blank }, 4)}>
-        <g className={styles.caption}>
-          <MesosTitle x={box.x} y={titleY} text={title} size={titleSize} fill={getFrameworkColors(identity).ink} />
-        </g>
-        <MesosLabel
+        <FigureText
+          className={styles.caption}
+          x={box.x}
+          y={titleY}
+          text={title}
+          size={titleSize}
+          weight={650}
+          tone={getFrameworkTone(identity)}
+        />
+        <FigureText
           x={box.x + indent}
           y={titleY}
           text={status === 'down' ? ['Crashed'] : demands}
           width={titleWidth - indent}
           size={size}
-          fill={status === 'down' ? 'var(--fail-ink)' : 'var(--ink-3)'}
+          tone={status === 'down' ? 'failed' : 'muted'}
         />
-        {head.x > body.x && chips.length > 0 && <MesosLabel {...note} text="Waiting" />}
+        {head.x > body.x && chips.length > 0 && <FigureText {...note} text="Waiting" />}
         {framework.waiting.length === 0 && diagram.partitions.length === 0 && status !== 'down' && (
-          <MesosLabel
+          <FigureText
             {...note}
             text={diagram.isPeak ? ['All tasks have finished', 'Finished'] : ['No waiting tasks', 'None waiting']}
             width={body.width}
@@ -69,44 +76,29 @@ export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagr
         ))}
       </MesosBareNode>
       {decline && bar && (
-        <MesosTitle
+        <FigureText
           x={box.x + box.width}
           y={side > 0 ? (box.y + bar.box.y + bar.box.height) / 2 : (box.y + box.height + bar.box.y) / 2}
           text={decline.texts}
           width={box.width}
           size={titleSize}
-          fill="var(--fail-ink)"
+          tone="failed"
           anchor="end"
+          weight={650}
         />
       )}
-      {shortBar && <FreePartOutline bar={shortBar} />}
+      {shortBar && (
+        <rect
+          {...getShareBarPart(shortBar, ...shortBar.free)}
+          y={shortBar.box.y - 2}
+          height={shortBar.box.height + 4}
+          rx={8}
+          {...paintLine('failed', 2.5)}
+          strokeDasharray="6 4"
+        />
+      )}
       {slot && !decline && chips.length > 0 && <NextTaskArrow area={diagram.area} {...{ head, slot, size }} />}
     </>
-  )
-}
-
-function FreePartOutline({
-  bar: {
-    box,
-    capacity,
-    free: [from, to],
-  },
-}: {
-  bar: ShareDiagramBar
-}) {
-  const unit = box.width / capacity
-  const part = { ...box, x: box.x + from * unit, width: Math.max(0, to - from) * unit }
-  return (
-    <rect
-      {...part}
-      y={box.y - 2}
-      height={box.height + 4}
-      rx={8}
-      fill="none"
-      stroke="var(--fail)"
-      strokeWidth={2.5}
-      strokeDasharray="6 4"
-    />
   )
 }
 
@@ -128,13 +120,14 @@ function NextTaskArrow({ head, slot, area, size }: Record<'head' | 'slot' | 'are
     <>
       <MesosDottedArrow from={from} via={to.x === from.x ? [] : [from, to].map(({ x }) => ({ x, y: turn }))} to={to} />
       {hasLabel && (
-        <MesosTitle
+        <FigureText
           x={to.x + (isLabelLeft ? -16 : 16)}
           y={(from.y + to.y) / 2}
           text="next task"
           size={size}
-          fill="var(--msg-ink)"
+          tone="message"
           anchor={isLabelLeft ? 'end' : 'start'}
+          weight={650}
         />
       )}
     </>

@@ -10,21 +10,20 @@ import {
 import { MAX_EXAMPLE_OFFERS } from '../../../../page-models/mesos/design/urlState.ts'
 import { clamp, type PixelRect } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { MesosLabel, MesosTitle } from '../../components/figureParts.tsx'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
+import { BoxText } from '../../../../ui/marks/LabeledBox.tsx'
+import { MESOS_TITLE } from '../../components/figureParts.tsx'
+import { ShareBar } from '../../components/ShareBar.tsx'
+import { fillShareBar, getShareBarPart, type ShareBarTask } from '../../layout/shareBar.ts'
 import { getFrameworkColors, getStyleOfExampleFramework } from '../../model/frameworkStyle.ts'
 import { formatAmountInWords, formatResourcesInWords } from '../../text.ts'
 import styles from './MesosDesignPage.module.css'
 import { formatExampleShare, formatRuleMeasure } from './offerExplanations.ts'
+import { PANEL_PAINT } from './panel.tsx'
 
-function colorsOf({ name }: FrameworkWithOneTaskSize) {
-  const { base, ink } = getFrameworkColors(getStyleOfExampleFramework(name))
-  return {
-    base,
-    ink,
-    tint: `color-mix(in oklab, ${base} 28%, var(--paper))`,
-    fill: `color-mix(in oklab, ${base} 64%, var(--paper))`,
-  }
-}
+const colorsOf = ({ name }: FrameworkWithOneTaskSize) => getFrameworkColors(getStyleOfExampleFramework(name))
+const tintOf = (framework: FrameworkWithOneTaskSize, percent = 28) =>
+  `color-mix(in oklab, ${colorsOf(framework).line} ${percent}%, var(--paper))`
 
 interface AllocationDiagramProps {
   size: ElementSize
@@ -74,7 +73,7 @@ export function AllocationDiagram(props: AllocationDiagramProps) {
         const isLoser = showsHalf && tasks < fixed
         return (
           <g key={name} data-framework={name}>
-            <MesosLabel
+            <FigureText
               {...text}
               y={top + line / 2}
               text={[`${name}: each task needs ${needs.replace(',', ' and')}`, `${name}: ${needs}`]}
@@ -82,7 +81,7 @@ export function AllocationDiagram(props: AllocationDiagramProps) {
               fill={ink}
               hasBoldPrefix
             />
-            <MesosLabel
+            <FigureText
               {...text}
               y={top + 1.5 * line}
               text={
@@ -111,7 +110,7 @@ export function AllocationDiagram(props: AllocationDiagramProps) {
                       strokeWidth={2}
                     />
                   )}
-                  <MesosLabel
+                  <FigureText
                     {...text}
                     y={edge + tick * (1.2 + line / 8)}
                     text={`${percent} of ${total}${row && isWide ? ' of memory' : ''}`}
@@ -134,7 +133,8 @@ export function AllocationDiagram(props: AllocationDiagramProps) {
         />
       ))}
       {!isManual && (
-        <MesosTitle
+        <FigureText
+          {...MESOS_TITLE}
           x={width / 2}
           y={barY(0) - 7 - line / 2}
           text={isWide ? '50%: a fixed half' : '50%'}
@@ -161,55 +161,45 @@ interface AllocatedResourceBarProps {
   /** Whether to tint the free part of the half of the framework `next`. */
   reservesHalf?: boolean
   box: PixelRect
-  /** A thumbnail has no text. */
+  /** A small bar has no labels. */
   fontSize?: number
 }
 
 export function AllocatedResourceBar(props: AllocatedResourceBarProps) {
   const { kind, frameworks, next, marksHalf, reservesHalf, box, fontSize } = props
-  const unit = box.width / MANUAL_OFFER_CLUSTER[kind]
-  const slot = (x: number, width: number) => ({ ...box, x: x + 1.5, width: width - 3, rx: Math.min(6, width / 5) })
-  const countOf = (framework: FrameworkWithOneTaskSize) => framework.tasks + Number(framework === next)
-  const [left = 0, right = 0] = frameworks.map((framework) => countOf(framework) * framework.task[kind])
+  const capacity = MANUAL_OFFER_CLUSTER[kind]
+  const [fromLeft = [], fromRight = []] = frameworks.map((framework) =>
+    range(framework.tasks + Number(framework === next)).map((i): ShareBarTask => {
+      const identity = getStyleOfExampleFramework(framework.name)
+      return {
+        identity,
+        label: identity.letters + (i + 1),
+        amount: framework.task,
+        state: i < framework.tasks ? 'allocated' : 'next',
+      }
+    }),
+  )
+  const bar = fillShareBar({ kind, capacity, box }, fromLeft, fromRight)
+  const freeCells = range(...bar.free).map((i) => {
+    const isReserved = reservesHalf && next && frameworks[Number(i >= capacity / 2)] === next
+    return { ...getShareBarPart(bar, i, i + 1), fill: isReserved ? tintOf(next) : undefined }
+  })
   return (
-    <g data-bar={kind}>
-      {range(left, MANUAL_OFFER_CLUSTER[kind] - right).map((i) => {
-        const owner = frameworks[Number(i >= MANUAL_OFFER_CLUSTER[kind] / 2)]
-        const tint = reservesHalf && next && owner === next && colorsOf(next).tint
-        return <rect key={i} {...slot(i * unit, unit)} {...(tint ? { fill: tint } : { className: styles.inner })} />
-      })}
-      {frameworks.flatMap((framework, side) =>
-        range(countOf(framework)).map((i) => {
-          const width = framework.task[kind] * unit
-          const x = side ? box.width - (i + 1) * width : i * width
-          const { base, fill } = colorsOf(framework)
-          const label = `${framework.name[0]}${i + 1}`
-          const dashed = { fill: 'var(--paper)', stroke: base, strokeWidth: 2, strokeDasharray: '6 4' }
-          return (
-            <g key={label}>
-              <rect {...slot(x, width)} {...(i < framework.tasks ? { fill } : dashed)} />
-              {fontSize && (
-                <MesosTitle
-                  x={x + width / 2}
-                  y={box.y + box.height / 2}
-                  text={[label]}
-                  width={width - 2}
-                  size={fontSize}
-                  anchor="middle"
-                />
-              )}
-            </g>
-          )
-        }),
-      )}
+    <>
+      <ShareBar
+        {...{ bar, freeCells }}
+        drawCaption={({ label, box }) =>
+          fontSize && <BoxText {...MESOS_TITLE} box={box} text={[label]} size={fontSize} />
+        }
+      />
       {/* The line has a gap, so that it crosses no label. */}
       {marksHalf && (
         <path
-          className={styles.rule}
+          {...PANEL_PAINT.rule}
           d={`M${box.width / 2} ${box.y - 6}V${box.y + box.height / 2 - (fontSize ? 10 : 0)}m0 ${fontSize ? 20 : 0}V${box.y + box.height + 6}`}
         />
       )}
-    </g>
+    </>
   )
 }
 
@@ -223,7 +213,7 @@ function OfferChips(props: AllocationDiagramProps & { box: PixelRect; fontSize: 
   const shown = current && !onSelect ? offers.slice(0, offers.indexOf(current) + 1) : offers
   return (
     <g transform={`translate(0 ${box.y + box.height / 2})`}>
-      {shown.length > 0 && <MesosLabel x={2} y={0} text="Offers" size={fontSize} />}
+      {shown.length > 0 && <FigureText x={2} y={0} text="Offers" size={fontSize} />}
       {shown.map((offer, i) => (
         // biome-ignore lint/a11y/noStaticElementInteractions: the page handles the up and down arrow keys
         <g
@@ -235,11 +225,11 @@ function OfferChips(props: AllocationDiagramProps & { box: PixelRect; fontSize: 
         >
           <circle
             r={0.42 * pitch}
-            fill={colorsOf(offer.served)[offer === current ? 'fill' : 'tint']}
+            fill={tintOf(offer.served, offer === current ? 64 : 28)}
             stroke={offer === mistake ? 'var(--fail)' : offer === current ? 'var(--ink)' : 'none'}
             strokeWidth={2}
           />
-          <MesosTitle x={0} y={0} text={String(i + 1)} size={fontSize} anchor="middle" />
+          <FigureText {...MESOS_TITLE} x={0} y={0} text={String(i + 1)} size={fontSize} anchor="middle" />
         </g>
       ))}
     </g>

@@ -7,17 +7,17 @@ import {
   MESOS_DESIGN_TIME_SLIDER_MAX_s,
 } from '../../../../page-models/mesos/design/urlState.ts'
 import { mapRecordValues } from '../../../../protocols/collections.ts'
-import { useAreControlsRequested, useCurrentLectureStopStore, useIsStudying } from '../../../../store/presentedStop.ts'
-import { BREAKPOINTS } from '../../../../ui/breakpoints.ts'
+import { createFigureSpace, isNarrowBox, type Size, toSvgTransform } from '../../../../scene/graphics/figureSpace.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../../ui/controls/NumberStepper.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
-import { useMediaQuery } from '../../../../ui/hooks/useMediaQuery.ts'
 import { CalculatorPage } from '../../../../ui/page/CalculatorPage.tsx'
+import { usePermissions } from '../../../../ui/page/usePermissions.ts'
+import { useScreenToggles } from '../../../../ui/page/useScreenToggles.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
-import { useFigureZoom } from '../../../../ui/stage/zoom/figureZoom.ts'
+import { useFigureArea } from '../../../../ui/stage/zoom/figureZoom.ts'
 import { VERTICAL_ARROW_DIRECTIONS } from '../../../../ui/verticalArrowKeys.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { SCHEDULER_WORKLOAD_LABELS } from '../schedulers/labels.ts'
@@ -49,7 +49,7 @@ const SLIDER_LABELS = {
   timeout_s: 'Offer timeout',
   memory_gb: 'Hadoop’s task size',
 }
-/** On a phone, the task panel would cover the last row of a taller chart. */
+/** In a narrow box, the task panel would cover the last row of a taller chart. */
 const MAX_TASK_CHART_HEIGHTS: Partial<Record<string, number>> = {
   length_s: 275,
   timeout_s: 275,
@@ -57,18 +57,20 @@ const MAX_TASK_CHART_HEIGHTS: Partial<Record<string, number>> = {
 
 /** Shows the arguments for sharing a cluster through resource offers, one figure at a time (CS162 slides 49 to 58). */
 export function MesosDesignPage(props: LabPageProps) {
-  const [state, set, passedCounterexample] = useMesosDesignState(props)
-  const isPhone = useMediaQuery(BREAKPOINTS.phone)
+  const [state, set, passedCounterexample, { rules = true, sizes = true }] = useMesosDesignState(props)
+  const needsControls = useScreenToggles().controls ?? false
   // A task or a chapter's screen is about one figure, so the student cannot choose another.
-  const needsControls = useAreControlsRequested()
-  const isTask = useIsStudying() || needsControls
-  // A lecture's screen can hide the controls that it does not need.
-  const { rules = true, sizes = true } = useCurrentLectureStopStore(({ fixedToggles }) => fixedToggles) ?? {}
+  const isTask = !usePermissions().canExplore || needsControls
   const { title, setting, build } = MESOS_DESIGN_FIGURES_BY_NAME[state.figure]
-  const { sentence, panels, draw, phoneHeights, table, offerCount } = useMemo(
-    () => build(state, isPhone),
-    [build, state, isPhone],
-  )
+  const {
+    sentence,
+    panels,
+    stackedPanels = panels,
+    stackedHeights,
+    draw,
+    table,
+    offerCount,
+  } = useMemo(() => build(state), [build, state])
   // Other settings lead to other offers, so the figure returns to the result.
   const setAndShowResult = (changes: Partial<typeof state>) => set({ ...changes, offer: MAX_EXAMPLE_OFFERS + 1 })
   // As in the figure of a run, the drawing is one tab stop. The position after the last offer shows the result.
@@ -84,10 +86,42 @@ export function MesosDesignPage(props: LabPageProps) {
       set({ offer: offer > offerCount ? MAX_EXAMPLE_OFFERS + 1 : offer })
     },
   }
-  const zoom = useFigureZoom()
-  const heights = isPhone ? phoneHeights : undefined
+  const { textScale, maxTextScale } = useFigureArea()
   const hasSlider = setting === 'split' || setting === 'length_s' || setting === 'timeout_s' || setting === 'memory_gb'
-  const maxHeight = (isPhone && isTask && setting && MAX_TASK_CHART_HEIGHTS[setting]) || Infinity
+  const drawFigure = (box: Size) => {
+    // Stacked panels need scrolling, so a figure that is meant to be read from a distance keeps them side by side.
+    const isNarrow = isNarrowBox(box) && maxTextScale === 1
+    const maxHeight = (isNarrow && isTask && setting && MAX_TASK_CHART_HEIGHTS[setting]) || Infinity
+    const space = createFigureSpace({ ...box, height: Math.min(box.height, maxHeight) }, textScale)
+    return (
+      <div
+        className={styles.panels}
+        role="img"
+        aria-label={title}
+        {...offerSelectionProps}
+        data-design-figure={state.figure}
+        data-flows={(isNarrow && !draw) || undefined}
+      >
+        {draw ? (
+          <svg aria-hidden="true">
+            <g transform={toSvgTransform(space)} fontWeight={450}>
+              {draw(space, set)}
+            </g>
+          </svg>
+        ) : (
+          (isNarrow ? stackedPanels : panels).map((panel, i) => (
+            <svg
+              key={i}
+              viewBox={`0 0 ${DESIGN_PANEL_SIZE.width} ${(isNarrow && stackedHeights?.[i]) || DESIGN_PANEL_SIZE.height}`}
+              aria-hidden="true"
+            >
+              {panel}
+            </svg>
+          ))
+        )}
+      </div>
+    )
+  }
   const controls = (
     <div className={styles.tools} data-aside={!needsControls || undefined}>
       {!isTask && (
@@ -170,8 +204,8 @@ export function MesosDesignPage(props: LabPageProps) {
           />
         </div>
       )}
-      {/* On a phone and in a chapter, the user selects an offer in the figure, or reads the table view. */}
-      {offerCount !== undefined && !isPhone && !isTask && (
+      {/* In a task, the user selects an offer in the figure, or reads the table view. */}
+      {offerCount !== undefined && !isTask && (
         <div className={styles.offer}>
           <ParameterSlider
             description="Offer"
@@ -199,37 +233,10 @@ export function MesosDesignPage(props: LabPageProps) {
     <CalculatorPage
       title="The design of Mesos"
       sentence={sentence}
-      figure={(size) => (
-        <div
-          className={styles.panels}
-          role="img"
-          aria-label={title}
-          {...offerSelectionProps}
-          data-design-figure={state.figure}
-          data-flows={(isPhone && !draw) || undefined}
-        >
-          {draw && (
-            <svg aria-hidden="true">
-              <g transform={`scale(${zoom})`}>
-                {draw({ width: size.width / zoom, height: Math.min(size.height, maxHeight) / zoom }, set)}
-              </g>
-            </svg>
-          )}
-          {!draw &&
-            panels.map((panel, i) => (
-              <svg
-                key={i}
-                viewBox={`0 0 ${DESIGN_PANEL_SIZE.width} ${heights?.[i] ?? DESIGN_PANEL_SIZE.height}`}
-                aria-hidden="true"
-              >
-                {panel}
-              </svg>
-            ))}
-        </div>
-      )}
+      figure={drawFigure}
       table={<DataTable caption={title} {...table} />}
-      // On a phone, the task panel would cover controls below the figure.
-      {...(isPhone && isTask ? { actions: controls, tools: null } : { tools: controls })}
+      tools={controls}
+      areToolsForTask={isTask}
     />
   )
 }

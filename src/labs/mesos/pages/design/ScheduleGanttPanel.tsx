@@ -1,8 +1,8 @@
 import { range } from 'd3-array'
 import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import { getFillOfExampleFramework } from '../../model/frameworkStyle.ts'
-import styles from './MesosDesignPage.module.css'
-import { PanelAxis, PanelHeading, PanelLegendItem, PanelText } from './panel.tsx'
+import { PANEL_PAINT, PANEL_TEXT, PanelAxis, PanelHeading, PanelLegendItem } from './panel.tsx'
 
 const [LEFT, RIGHT, TOP, BOTTOM] = [42, 580, 104, 376]
 
@@ -34,12 +34,10 @@ export function ScheduleGanttPanel({ title, subtitle, run, end_s, showsLocks = f
     <>
       <PanelHeading title={title} subtitle={subtitle} />
       {machines.map((name, row) => (
-        <PanelText key={name} x={2} y={TOP + (row + 0.5) * rowHeight} variant="muted">
-          {name}
-        </PanelText>
+        <FigureText key={name} {...PANEL_TEXT.muted} x={2} y={TOP + (row + 0.5) * rowHeight} text={name} />
       ))}
       {locked.map((span) => (
-        <rect key={`${span.machine} ${span.from_us}`} className={styles.locked} {...boxOf(span)} />
+        <rect key={`${span.machine} ${span.from_us}`} {...PANEL_PAINT.locked} {...boxOf(span)} />
       ))}
       {tasks.map((task) => (
         <rect
@@ -48,16 +46,18 @@ export function ScheduleGanttPanel({ title, subtitle, run, end_s, showsLocks = f
           fill={getFillOfExampleFramework(task.framework)}
         />
       ))}
-      <path className={styles.rule} d={`M${LEFT} ${BOTTOM}H${RIGHT}M${finishX} ${BOTTOM}V${TOP - 32}`} />
-      <PanelText x={finishX - 8} y={TOP - 20} variant="strong" anchor="end">
-        Done after {figures.makespan_s} s
-      </PanelText>
+      <path {...PANEL_PAINT.rule} d={`M${LEFT} ${BOTTOM}H${RIGHT}M${finishX} ${BOTTOM}V${TOP - 32}`} />
+      <FigureText
+        {...PANEL_TEXT.strong}
+        x={finishX - 8}
+        y={TOP - 20}
+        anchor="end"
+        text={`Done after ${figures.makespan_s} s`}
+      />
       <PanelAxis ticks={range(0, end_s + 1, 10)} xOf={xOf} y={BOTTOM} />
       <PanelLegendItem x={LEFT} y={435} name="Hadoop" />
       <PanelLegendItem x={LEFT + 138} y={435} name="MPI" />
-      {locked.length > 0 && (
-        <PanelLegendItem x={LEFT + 236} y={435} name="Offered, no answer yet" className={styles.locked} />
-      )}
+      {locked.length > 0 && <PanelLegendItem x={LEFT + 236} y={435} name="Offered, no answer yet" look="locked" />}
     </>
   )
 }

@@ -2,8 +2,9 @@ import { useState } from 'react'
 import { MESOS_DESIGN_SLIDER_RANGES } from '../../../../page-models/mesos/design/urlState.ts'
 import { getRunWithTaskLength, MESOS_WAITING_GOALS } from '../../../../page-models/mesos/design/waitingRuns.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
-import { MesosLabel, MesosTitle } from '../../components/figureParts.tsx'
-import styles from './MesosDesignPage.module.css'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
+import { MESOS_TITLE } from '../../components/figureParts.tsx'
+import { PANEL_PAINT } from './panel.tsx'
 
 const PLOTS = [
   { field: 'wait_s', isMet: 'isWaitShort', title: 'Pregel’s wait', unit: ' s', axis: [0, 60], best: 0 },
@@ -35,18 +36,24 @@ export function TaskLengthPlots({ length_s, box }: { length_s: number; box: Pixe
         const band = { y: Math.min(yOf(goal), yOf(best)), height: Math.abs(yOf(goal) - yOf(best)) }
         return (
           <g key={field} data-plot={field}>
-            <MesosTitle x={left} y={top - 20} text={`${title}: ${resultsAt(length_s)[field]}${unit}`} size={15} />
+            <FigureText
+              {...MESOS_TITLE}
+              x={left}
+              y={top - 20}
+              text={`${title}: ${resultsAt(length_s)[field]}${unit}`}
+              size={15}
+            />
             <rect x={left} width={right - left} {...band} fill="var(--join-tint)" />
-            <MesosLabel
+            <FigureText
               x={right - 6}
               y={yOf(goal) + (best < goal ? 11 : -11)}
               text="Goal"
-              fill="var(--join-ink)"
+              tone="joining"
               anchor="end"
             />
-            <path className={styles.grid} d={`M${left} ${top}V${bottom}H${right}M${xOf(length_s)} ${top}V${bottom}`} />
+            <path {...PANEL_PAINT.grid} d={`M${left} ${top}V${bottom}H${right}M${xOf(length_s)} ${top}V${bottom}`} />
             {[min, goal, max].map((tick) => (
-              <MesosLabel key={tick} x={left - 8} y={yOf(tick)} text={tick + unit} size={13} anchor="end" />
+              <FigureText key={tick} x={left - 8} y={yOf(tick)} text={tick + unit} size={13} anchor="end" />
             ))}
             {tried.map((value) => (
               <circle
@@ -61,9 +68,9 @@ export function TaskLengthPlots({ length_s, box }: { length_s: number; box: Pixe
         )
       })}
       {[0, 20, 40, 60].map((tick) => (
-        <MesosLabel key={tick} x={xOf(tick)} y={axisY + 16} text={`${tick} s`} size={13} anchor="middle" />
+        <FigureText key={tick} x={xOf(tick)} y={axisY + 16} text={`${tick} s`} size={13} anchor="middle" />
       ))}
-      <MesosLabel x={(left + right) / 2} y={axisY + 36} text="Task lengths that you tried" anchor="middle" />
+      <FigureText x={(left + right) / 2} y={axisY + 36} text="Task lengths that you tried" anchor="middle" />
     </>
   )
 }

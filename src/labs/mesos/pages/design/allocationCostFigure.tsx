@@ -5,8 +5,9 @@ import {
   type FrameworkComparisonsPerRound,
   SCALABILITY_FIGURE_FRAMEWORK_COUNT,
 } from '../../../../page-models/mesos/design/allocationCost.ts'
-import styles from './MesosDesignPage.module.css'
-import { type MesosDesignFigure, PanelAxis, PanelGridLine, PanelHeading, PanelText } from './panel.tsx'
+import { paintLine } from '../../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
+import { type MesosDesignFigure, PANEL_TEXT, PanelAxis, PanelGridLine, PanelHeading } from './panel.tsx'
 
 const [RIGHT, TOP, BOTTOM] = [556, 92, 384]
 
@@ -51,16 +52,20 @@ function CostPanel({ title, costs, field, left }: CostPanelProps) {
         <PanelGridLine key={tick} from={left} to={RIGHT} y={yOf(tick)} label={formatWithSeparators(tick)} />
       ))}
       <path
-        className={styles.curve}
+        {...paintLine('message', 4)}
         d={`M${costs.map((cost) => `${xOf(cost.nodes)} ${yOf(cost[field])}`).join('L')}`}
       />
       {costs.map((cost) => (
-        <circle key={cost.nodes} className={styles.dot} cx={xOf(cost.nodes)} cy={yOf(cost[field])} r={7} />
+        <circle key={cost.nodes} fill="var(--msg)" cx={xOf(cost.nodes)} cy={yOf(cost[field])} r={7} />
       ))}
       <PanelAxis ticks={ticks(0, maxNodes, 5)} xOf={xOf} y={BOTTOM} format={formatWithSeparators} />
-      <PanelText x={(left + RIGHT) / 2} y={BOTTOM + 52} anchor="middle">
-        Nodes in the cluster
-      </PanelText>
+      <FigureText
+        {...PANEL_TEXT.plain}
+        x={(left + RIGHT) / 2}
+        y={BOTTOM + 52}
+        anchor="middle"
+        text="Nodes in the cluster"
+      />
     </>
   )
 }

@@ -14,7 +14,8 @@ import {
 import { resourcesEqual } from '../../../../protocols/mesos/resources.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { MesosLabel, MesosTitle } from '../../components/figureParts.tsx'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
+import { MESOS_TITLE } from '../../components/figureParts.tsx'
 import { AllocatedResourceBar } from './AllocationDiagram.tsx'
 import styles from './MesosDesignPage.module.css'
 import { DESIGN_PANEL_SIZE, type MesosDesignFigure } from './panel.tsx'
@@ -37,7 +38,7 @@ type Sizes = Pick<MesosDesignUrlState, 'hadoop' | 'pregel'>
 export function buildFairnessMapFigure(sizes: Sizes): MesosDesignFigure {
   return {
     sentence: `Each cell is one of ${PAIR_COUNT} pairs of task sizes. It is red if *a framework runs fewer tasks* than in a fixed half.`,
-    draw: (size, onSelect) => <FairnessMaps {...{ size, sizes, onSelect }} hasText />,
+    draw: (size, onSelect) => <FairnessMaps {...{ size, sizes, onSelect }} />,
     panels: [<FairnessMaps key="maps" size={DESIGN_PANEL_SIZE} sizes={sizes} />],
     table: {
       titles: ['Rule', `Unfair pairs of ${PAIR_COUNT}`, 'Loser with the selected sizes'],
@@ -53,14 +54,13 @@ export function buildFairnessMapFigure(sizes: Sizes): MesosDesignFigure {
 interface FairnessMapsProps {
   size: ElementSize
   sizes: Sizes
-  hasText?: boolean
   onSelect?: ((sizes: Sizes) => void) | undefined
 }
 
-function FairnessMaps({ size: { width, height }, sizes: { hadoop, pregel }, hasText, onSelect }: FairnessMapsProps) {
+function FairnessMaps({ size: { width, height }, sizes: { hadoop, pregel }, onSelect }: FairnessMapsProps) {
   const isWide = width > 600
   const [gap, titleSize, textSize, barPitch] = isWide ? [32, 18, 15, 18] : [10, 14, 13, 14]
-  const axisSpace = hasText ? (isWide ? 36 : 16) : 0
+  const axisSpace = isWide ? 36 : 16
   const [above, below] = [2.9 * titleSize, axisSpace + 2 * barPitch + 4.4 * textSize]
   const count = EXAMPLE_ALLOCATION_RULES.length
   const side = clamp(height - above - below, 90, (width - axisSpace - (count - 1) * gap) / count)
@@ -75,12 +75,12 @@ function FairnessMaps({ size: { width, height }, sizes: { hadoop, pregel }, hasT
   const pitch = Math.min(side + 2 * gap, (width - axisSpace - side) / (count - 1))
   const left = (width + axisSpace - side - (count - 1) * pitch) / 2
   const verdictY = side + axisSpace + 2 * barPitch + 1.7 * textSize
-  const toneOf = (isUnfair: boolean) => ({ size: textSize, weight: 600, fill: `var(--${isUnfair ? 'fail-' : ''}ink)` })
+  const toneOf = (isUnfair: boolean) => ({ size: textSize, weight: 600, tone: isUnfair ? 'failed' : 'strong' }) as const
   // The labels of an axis start at the origin and lie below it, or above it if `direction` is -1.
   const drawAxis = (name: string, direction: number) => (
     <>
       {range(isWide ? EXAMPLE_TASK_LIMITS.cpus : 0).map((i) => (
-        <MesosLabel
+        <FigureText
           key={i}
           x={offsetOf(i * EXAMPLE_TASK_LIMITS.mem_gb) + (cell * EXAMPLE_TASK_LIMITS.mem_gb) / 2}
           y={direction * 10}
@@ -89,7 +89,7 @@ function FairnessMaps({ size: { width, height }, sizes: { hadoop, pregel }, hasT
           anchor="middle"
         />
       ))}
-      <MesosLabel
+      <FigureText
         x={side / 2}
         y={direction * (axisSpace - 8)}
         text={`${name}’s task →`}
@@ -100,7 +100,7 @@ function FairnessMaps({ size: { width, height }, sizes: { hadoop, pregel }, hasT
     </>
   )
   return (
-    <g transform={`translate(0 ${above + (isWide || !hasText ? Math.max(0, height - above - below - side) / 2 : 0)})`}>
+    <g transform={`translate(0 ${above + (isWide ? Math.max(0, height - above - below - side) / 2 : 0)})`}>
       {EXAMPLE_ALLOCATION_RULES.map((rule, i) => {
         const unfair = listUnfairPairs(rule)
         const { frameworks, loser, isUnfair } = fillClusterByRule(rule, [hadoop, pregel])
@@ -127,44 +127,44 @@ function FairnessMaps({ size: { width, height }, sizes: { hadoop, pregel }, hasT
               <AllocatedResourceBar
                 key={kind}
                 {...{ kind, frameworks }}
-                box={{ x: -1, y: side + axisSpace + 12 + row * barPitch, width: side, height: barPitch - 3 }}
+                box={{ x: 0, y: side + axisSpace + 12 + row * barPitch, width: side, height: barPitch - 3 }}
                 marksHalf
               />
             ))}
-            {hasText && (
-              <>
-                <g transform={`translate(0 ${side})`}>
-                  {drawAxis('Hadoop', 1)}
-                  {i === 0 && <g transform="rotate(-90)">{drawAxis('Pregel', -1)}</g>}
-                </g>
-                <MesosTitle x={0} y={-2.1 * titleSize} text={ALLOCATION_RULE_LABELS[rule]} size={titleSize} />
-                <MesosLabel
-                  x={0}
-                  y={-0.8 * titleSize}
-                  text={unfair.length > 0 ? `${unfair.length} unfair pairs` : '✓ No unfair pair'}
-                  {...toneOf(unfair.length > 0)}
-                />
-                <MesosLabel
-                  x={0}
-                  y={verdictY}
-                  text={loser ? `✕ ${loser} loses` : '✓ Neither loses'}
-                  {...toneOf(isUnfair)}
-                />
-              </>
-            )}
+            <g transform={`translate(0 ${side})`}>
+              {drawAxis('Hadoop', 1)}
+              {i === 0 && <g transform="rotate(-90)">{drawAxis('Pregel', -1)}</g>}
+            </g>
+            <FigureText
+              {...MESOS_TITLE}
+              x={0}
+              y={-2.1 * titleSize}
+              text={ALLOCATION_RULE_LABELS[rule]}
+              size={titleSize}
+            />
+            <FigureText
+              x={0}
+              y={-0.8 * titleSize}
+              text={unfair.length > 0 ? `${unfair.length} unfair pairs` : '✓ No unfair pair'}
+              {...toneOf(unfair.length > 0)}
+            />
+            <FigureText
+              x={0}
+              y={verdictY}
+              text={loser ? `✕ ${loser} loses` : '✓ Neither loses'}
+              {...toneOf(isUnfair)}
+            />
           </g>
         )
       })}
-      {hasText && (
-        <MesosLabel
-          x={width / 2}
-          y={verdictY + 1.8 * textSize}
-          text={LEGEND}
-          width={width + 12}
-          size={textSize}
-          anchor="middle"
-        />
-      )}
+      <FigureText
+        x={width / 2}
+        y={verdictY + 1.8 * textSize}
+        text={LEGEND}
+        width={width + 12}
+        size={textSize}
+        anchor="middle"
+      />
     </g>
   )
 }

@@ -26,7 +26,7 @@ interface FigureEntry {
   readonly title: string
   /** The setting that the user can change in this figure. */
   readonly setting?: 'time' | 'load' | 'stage' | 'offers' | 'rule' | 'sizes' | keyof typeof MESOS_DESIGN_SLIDER_RANGES
-  build(state: MesosDesignUrlState, isPhone?: boolean): MesosDesignFigure
+  build(state: MesosDesignUrlState): MesosDesignFigure
 }
 
 /** The figures in the order of the page's menu. */
@@ -36,12 +36,12 @@ export const MESOS_DESIGN_FIGURES_BY_NAME: Readonly<Record<MesosDesignFigureName
   demand: {
     title: 'Tasks to place',
     setting: 'time',
-    build: ({ now_s }, isPhone) => buildQueueFigure('demand', now_s, isPhone),
+    build: ({ now_s }) => buildQueueFigure('demand', now_s),
   },
   queues: {
     title: 'Waiting tasks, partitioned',
     setting: 'time',
-    build: ({ now_s }, isPhone) => buildQueueFigure('queues', now_s, isPhone),
+    build: ({ now_s }) => buildQueueFigure('queues', now_s),
   },
   partition: {
     title: 'Static partitioning',

@@ -4,8 +4,8 @@ import {
   placeExampleJobs,
 } from '../../../../page-models/mesos/design/frameworkModel.ts'
 import type { Point } from '../../../../scene/graphics/geometry.ts'
-import styles from './MesosDesignPage.module.css'
-import { type MesosDesignFigure, PanelArrow, PanelHeading, PanelText } from './panel.tsx'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
+import { type MesosDesignFigure, PANEL_TEXT, PanelArrow, PanelBox, PanelHeading } from './panel.tsx'
 
 /** Shows a framework with its jobs beside the cluster, before or after it places their tasks (CS162 slide 49). */
 export function buildJobsAndExecutorsFigure(isPlaced: boolean): MesosDesignFigure {
@@ -27,41 +27,33 @@ export function buildJobsAndExecutorsFigure(isPlaced: boolean): MesosDesignFigur
 }
 
 function TaskBox({ x, y, name, job }: Point & { name: string; job: string }) {
-  const className = job === EXAMPLE_HADOOP_JOBS[0].name ? styles.firstJob : styles.secondJob
-  return (
-    <>
-      <rect className={className} x={x} y={y} width={110} height={50} rx={8} />
-      <PanelText x={x + 55} y={y + 25} variant="strong" anchor="middle">
-        {name}
-      </PanelText>
-    </>
-  )
+  const look = job === EXAMPLE_HADOOP_JOBS[0].name ? 'firstJob' : 'secondJob'
+  return <PanelBox x={x} y={y} width={110} height={50} look={look} label={name} />
 }
 
 function FrameworkPanel({ isPlaced }: { isPlaced: boolean }) {
   return (
     <>
       <PanelHeading title="Framework: Hadoop" />
-      <rect className={styles.box} x={2} y={46} width={540} height={400} rx={14} />
+      <PanelBox x={2} y={46} width={540} height={400} />
       {EXAMPLE_HADOOP_JOBS.map(({ name, tasks }, row) => (
         <g key={name} transform={`translate(20 ${64 + row * 122})`}>
-          <rect className={styles.inner} width={504} height={108} rx={10} />
-          <PanelText x={14} y={24} variant="strong">
-            {name}
-          </PanelText>
+          <PanelBox look="inner" width={504} height={108} />
+          <FigureText {...PANEL_TEXT.strong} x={14} y={24} text={name} />
           {tasks.map((task, i) => (
             <TaskBox key={task} x={14 + i * 122} y={46} name={`Task ${task}`} job={name} />
           ))}
         </g>
       ))}
       <PanelArrow x={272} y={298} length={40} down />
-      <rect className={styles.box} x={20} y={340} width={504} height={88} rx={10} />
-      <PanelText x={272} y={369} variant="title" anchor="middle">
-        Framework scheduler
-      </PanelText>
-      <PanelText x={272} y={402} variant="muted" anchor="middle">
-        Hadoop calls it the JobTracker
-      </PanelText>
+      <PanelBox
+        x={20}
+        y={340}
+        width={504}
+        height={88}
+        title="Framework scheduler"
+        note="Hadoop calls it the JobTracker"
+      />
       {isPlaced && <PanelArrow x={524} y={384} length={90} toNextPanel />}
     </>
   )
@@ -73,16 +65,12 @@ function ClusterPanel({ nodes }: { nodes: readonly NodeWithExecutors[] }) {
       <PanelHeading title="Cluster" />
       {nodes.map(({ name, executors, tasks }, i) => (
         <g key={name} transform={`translate(${2 + (i % 2) * 306} ${46 + Math.floor(i / 2) * 208})`}>
-          <rect className={styles.box} width={290} height={192} rx={14} />
-          <PanelText x={16} y={28} variant="strong">
-            Node {name}
-          </PanelText>
+          <PanelBox width={290} height={192} />
+          <FigureText {...PANEL_TEXT.strong} x={16} y={28} text={`Node ${name}`} />
           {executors.length > 0 && (
             <>
-              <rect className={styles.marked} x={14} y={56} width={262} height={122} rx={10} />
-              <PanelText x={28} y={82}>
-                {executors.join(', ')} executor
-              </PanelText>
+              <PanelBox look="marked" x={14} y={56} width={262} height={122} />
+              <FigureText {...PANEL_TEXT.plain} x={28} y={82} text={`${executors.join(', ')} executor`} />
             </>
           )}
           {tasks.map((task, slot) => (

@@ -5,15 +5,16 @@ import {
   getTwoFrameworkStatusAt,
   type TwoFrameworkRun,
 } from '../../../../page-models/mesos/design/partitionModel.ts'
-import styles from './MesosDesignPage.module.css'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import {
   type MesosDesignFigure,
   PANEL_NODE_SIZE,
+  PANEL_TEXT,
   PanelArrow,
+  PanelBox,
   PanelHeading,
   PanelLegendItem,
   PanelNode,
-  PanelText,
 } from './panel.tsx'
 
 /**
@@ -52,29 +53,26 @@ function NodesPanel({ run, now_s, hasMesos }: { run: TwoFrameworkRun; now_s: num
       />
       {run.frameworks.map((name, i) => (
         <g key={name} transform={`translate(${nodeX(2 * i)} 78)`}>
-          <rect className={styles.box} width={widthOfNodes(2)} height={82} rx={12} />
+          <PanelBox width={widthOfNodes(2)} height={82} />
           <PanelLegendItem x={16} y={26} name={name} />
-          <PanelText x={16} y={58} variant="muted">
-            {formatCount(waiting[name] ?? 0, 'waiting task')}
-          </PanelText>
+          <FigureText {...PANEL_TEXT.muted} x={16} y={58} text={formatCount(waiting[name] ?? 0, 'waiting task')} />
           {hasMesos && <PanelArrow x={widthOfNodes(2) / 2} y={82} length={32} down />}
         </g>
       ))}
       {hasMesos && (
-        <>
-          <rect className={styles.marked} x={2} y={194} width={widthOfNodes(nodes.length)} height={50} rx={12} />
-          <PanelText x={2 + widthOfNodes(nodes.length) / 2} y={219} variant="title" anchor="middle">
-            Mesos
-          </PanelText>
-        </>
+        <PanelBox look="marked" x={2} y={194} width={widthOfNodes(nodes.length)} height={50} title="Mesos" />
       )}
       {nodes.map(({ name, tasks }, i) => (
         <g key={name} transform={`translate(${nodeX(i)} 0)`}>
           <PanelArrow x={PANEL_NODE_SIZE / 2} y={arrowTop} length={NODE_TOP - arrowTop - 2} down />
           <PanelNode x={0} y={NODE_TOP} tasks={tasks} />
-          <PanelText x={PANEL_NODE_SIZE / 2} y={NODE_TOP + PANEL_NODE_SIZE + 20} anchor="middle">
-            Node {name}
-          </PanelText>
+          <FigureText
+            {...PANEL_TEXT.plain}
+            x={PANEL_NODE_SIZE / 2}
+            y={NODE_TOP + PANEL_NODE_SIZE + 20}
+            anchor="middle"
+            text={`Node ${name}`}
+          />
         </g>
       ))}
     </>

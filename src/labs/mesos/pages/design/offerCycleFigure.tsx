@@ -1,8 +1,17 @@
 import { CPUS_IN_EXAMPLE_CLUSTER, getStatusBeforeOffer } from '../../../../page-models/mesos/design/partitionModel.ts'
 import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
-import type { Point } from '../../../../scene/graphics/geometry.ts'
-import styles from './MesosDesignPage.module.css'
-import { type MesosDesignFigure, PanelArrow, PanelLegendItem, PanelNode, PanelText } from './panel.tsx'
+import { type Point, rectCenteredAt } from '../../../../scene/graphics/geometry.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
+import { LabeledBox } from '../../../../ui/marks/LabeledBox.tsx'
+import {
+  type MesosDesignFigure,
+  PANEL_PAINT,
+  PANEL_TEXT,
+  PanelArrow,
+  PanelBox,
+  PanelLegendItem,
+  PanelNode,
+} from './panel.tsx'
 
 /** Each step has a title and two lines. */
 const STEPS = [
@@ -29,23 +38,14 @@ const STEPS = [
 ] as const
 
 function StepNumber({ x, y, step }: Point & { step: number }) {
-  return (
-    <>
-      <circle className={styles.marked} cx={x} cy={y} r={17} />
-      <PanelText x={x} y={y} variant="strong" anchor="middle">
-        {step}
-      </PanelText>
-    </>
-  )
+  return <LabeledBox {...PANEL_TEXT.strong} box={rectCenteredAt({ x, y }, 34)} shape={PANEL_PAINT.marked} text={step} />
 }
 
 function NumberedLabel({ x, y, step, text }: Point & { step: number; text: string }) {
   return (
     <>
       <StepNumber {...{ x, y, step }} />
-      <PanelText x={x + 25} y={y} variant="muted">
-        {text}
-      </PanelText>
+      <FigureText {...PANEL_TEXT.muted} x={x + 25} y={y} text={text} />
     </>
   )
 }
@@ -56,20 +56,17 @@ export function buildOfferCycleFigure(): MesosDesignFigure {
   const frameworks = Object.entries(running).sort(([a], [b]) => Number(a === next) - Number(b === next))
   const cycle = (
     <g key="cycle">
-      <rect className={styles.box} x={2} y={2} width={240} height={200} rx={14} />
-      <PanelText x={122} y={84} variant="title" anchor="middle">
-        Master
-      </PanelText>
-      <PanelText x={122} y={120} variant="muted" anchor="middle">
-        {idle} CPUs are free
-      </PanelText>
+      <PanelBox x={2} y={2} width={240} height={200} title="Master" note={`${idle} CPUs are free`} />
       {frameworks.map(([name, cpus], i) => (
         <g key={name} transform={`translate(410 ${2 + 84 * i})`}>
-          <rect className={i ? styles.marked : styles.box} width={170} height={i ? 116 : 74} rx={12} />
+          <PanelBox look={i ? 'marked' : 'box'} width={170} height={i ? 116 : 74} />
           <PanelLegendItem x={16} y={i ? 44 : 23} name={name} />
-          <PanelText x={16} y={i ? 74 : 53} variant="muted">
-            share {formatResourceShare(cpus / CPUS_IN_EXAMPLE_CLUSTER)}
-          </PanelText>
+          <FigureText
+            {...PANEL_TEXT.muted}
+            x={16}
+            y={i ? 74 : 53}
+            text={`share ${formatResourceShare(cpus / CPUS_IN_EXAMPLE_CLUSTER)}`}
+          />
         </g>
       ))}
       <NumberedLabel x={284} y={102} step={2} text="offer" />
@@ -90,13 +87,9 @@ export function buildOfferCycleFigure(): MesosDesignFigure {
   const rules = STEPS.map(([title, ...lines], i) => (
     <g key={title} transform={`translate(0 ${22 + 116 * i})`}>
       <StepNumber x={20} y={0} step={i + 1} />
-      <PanelText x={52} y={0} variant="strong">
-        {title}
-      </PanelText>
+      <FigureText {...PANEL_TEXT.strong} x={52} y={0} text={title} />
       {lines.map((line, row) => (
-        <PanelText key={line} x={52} y={32 + 28 * row} variant="muted">
-          {line}
-        </PanelText>
+        <FigureText key={line} {...PANEL_TEXT.muted} x={52} y={32 + 28 * row} text={line} />
       ))}
     </g>
   ))

@@ -1,13 +1,15 @@
 import { range } from 'd3-array'
-import { createContext, Fragment, type ReactNode, useContext } from 'react'
+import type { ReactNode } from 'react'
 import { CPUS_PER_EXAMPLE_NODE } from '../../../../page-models/mesos/design/partitionModel.ts'
 import type { MesosDesignUrlState } from '../../../../page-models/mesos/design/urlState.ts'
-import type { Point } from '../../../../scene/graphics/geometry.ts'
-import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import type { Size } from '../../../../scene/graphics/figureSpace.ts'
+import { clamp, type Point } from '../../../../scene/graphics/geometry.ts'
+import { paintLine, paintShape } from '../../../../scene/graphics/tones.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import { getFillOfExampleFramework } from '../../model/frameworkStyle.ts'
 import styles from './MesosDesignPage.module.css'
 
-/** A figure has one or two panels of this size. They appear side by side, or one below the other on a phone. */
+/** A figure has one or two panels of this size. They appear side by side, or one below the other in a narrow box. */
 export const DESIGN_PANEL_SIZE = { width: 600, height: 450 } as const
 
 /** One figure of the page: its drawn panels, a sentence that summarizes them, and a table with the same data. */
@@ -16,44 +18,60 @@ export interface MesosDesignFigure {
   readonly sentence: string
   readonly panels: readonly ReactNode[]
   /** Draws a figure that adapts to its space. The panels are then only the thumbnail. */
-  draw?(this: void, size: ElementSize, onChange?: (changes: Partial<MesosDesignUrlState>) => void): ReactNode
+  draw?(this: void, size: Size, onChange?: (changes: Partial<MesosDesignUrlState>) => void): ReactNode
   /** The number of offers through which the user can step. */
   readonly offerCount?: number
-  /** The heights that the panels need on a phone, if they are lower than usual. */
-  readonly phoneHeights?: readonly [number, number]
+  /** The panels for a narrow box, if they differ. */
+  readonly stackedPanels?: readonly ReactNode[]
+  /** The heights that the panels need in a narrow box, if they are lower than usual. */
+  readonly stackedHeights?: readonly [number, number]
   readonly table: { readonly titles: readonly string[]; readonly rows: readonly (readonly (string | number)[])[] }
 }
 
-/** Tells `PanelText` whether to draw its text. A thumbnail sets this to false, because the text would be too small. */
-export const IsPanelTextVisibleContext = createContext(true)
+/** The styles of text, in the units of a panel. */
+export const PANEL_TEXT = {
+  title: { size: 26, weight: 650, tone: 'strong' },
+  strong: { size: 22, weight: 650, tone: 'strong' },
+  plain: { size: 22, tone: 'strong' },
+  muted: { size: 20, className: styles.note },
+} as const
 
-interface PanelTextProps extends Point {
-  variant?: 'title' | 'strong' | 'plain' | 'muted'
-  anchor?: 'start' | 'middle' | 'end'
-  children: ReactNode
+export const PANEL_PAINT = {
+  box: paintShape('plain', 2),
+  inner: { fill: 'var(--sunken)' },
+  marked: paintShape('changed', 2),
+  empty: { ...paintShape('muted', 1.5), strokeDasharray: '5 4' },
+  locked: { ...paintShape('message', 1.5), strokeDasharray: '4 3' },
+  firstJob: paintShape('category3', 2),
+  secondJob: paintShape('key', 2),
+  rule: paintLine('strong', 2),
+  grid: paintLine('faint', 1),
 }
 
-/** A line of text whose vertical center is at `y`. */
-export function PanelText({ x, y, variant = 'plain', anchor = 'start', children }: PanelTextProps) {
-  if (!useContext(IsPanelTextVisibleContext)) return null
+interface PanelBoxProps extends Partial<Point>, Size {
+  look?: keyof typeof PANEL_PAINT
+  /** A title or a smaller label in the center of the box, and a note below it. */
+  title?: string
+  label?: string
+  note?: string
+}
+
+export function PanelBox({ x = 0, y = 0, width, height, look = 'box', title, label, note }: PanelBoxProps) {
+  const center = { x: x + width / 2, y: y + height / 2 - (note ? 16 : 0), anchor: 'middle' } as const
   return (
-    <text className={styles[variant]} x={x} y={y} dy="0.35em" textAnchor={anchor}>
-      {children}
-    </text>
+    <>
+      <rect {...{ x, y, width, height }} rx={clamp(height / 6, 8, 14)} {...PANEL_PAINT[look]} />
+      <FigureText {...PANEL_TEXT[title ? 'title' : 'strong']} {...center} text={title ?? label ?? ''} />
+      {note && <FigureText {...PANEL_TEXT.muted} {...center} y={center.y + 34} text={note} />}
+    </>
   )
 }
 
 export function PanelHeading({ title, subtitle }: { title: string; subtitle?: string }) {
   return (
     <>
-      <PanelText x={2} y={16} variant="title">
-        {title}
-      </PanelText>
-      {subtitle && (
-        <PanelText x={2} y={47} variant="muted">
-          {subtitle}
-        </PanelText>
-      )}
+      <FigureText {...PANEL_TEXT.title} x={2} y={16} text={title} />
+      {subtitle && <FigureText {...PANEL_TEXT.muted} x={2} y={47} text={subtitle} />}
     </>
   )
 }
@@ -62,7 +80,7 @@ interface PanelArrowProps extends Point {
   length: number
   down?: boolean
   up?: boolean
-  /** Whether the arrow points to the other panel. It is then hidden on a phone, where the panels are stacked. */
+  /** Whether the arrow points to the other panel. It is then hidden in a narrow box, where the panels are stacked. */
   toNextPanel?: true
 }
 
@@ -70,7 +88,8 @@ interface PanelArrowProps extends Point {
 export function PanelArrow({ x, y, length, down, up, toNextPanel }: PanelArrowProps) {
   return (
     <g
-      className={styles.arrow}
+      {...paintLine('plain', 2.5)}
+      fill="var(--ink-2)"
       data-to-next-panel={toNextPanel}
       transform={`translate(${x} ${y}) rotate(${up ? -90 : down ? 90 : 0})`}
     >
@@ -93,22 +112,15 @@ export function PanelCpuGrid({
   paused,
 }: Point & { count: number; columns: number; users: readonly string[]; paused?: string | undefined }) {
   return range(count).map((cpu) => (
-    <Fragment key={cpu}>
+    <g key={cpu} transform={`translate(${x + (cpu % columns) * 60} ${y + Math.floor(cpu / columns) * 60})`}>
       <rect
-        x={x + (cpu % columns) * 60}
-        y={y + Math.floor(cpu / columns) * 60}
         width={52}
         height={52}
         rx={6}
-        {...(users[cpu] === undefined ? { className: styles.empty } : { fill: getFillOfExampleFramework(users[cpu]) })}
+        {...(users[cpu] === undefined ? PANEL_PAINT.empty : { fill: getFillOfExampleFramework(users[cpu]) })}
       />
-      {paused && users[cpu] === paused && (
-        <path
-          className={styles.pause}
-          d={`M${x + (cpu % columns) * 60 + 19} ${y + Math.floor(cpu / columns) * 60 + 14}v24m14 0v-24`}
-        />
-      )}
-    </Fragment>
+      {paused && users[cpu] === paused && <path d="M19 14v24m14 0v-24" {...paintLine('strong', 8)} />}
+    </g>
   ))
 }
 
@@ -118,7 +130,7 @@ export const PANEL_NODE_SIZE = 134
 export function PanelNode({ x, y, tasks, paused }: Point & { tasks: readonly string[]; paused?: string | undefined }) {
   return (
     <>
-      <rect className={styles.box} x={x} y={y} width={PANEL_NODE_SIZE} height={PANEL_NODE_SIZE} rx={12} />
+      <PanelBox x={x} y={y} width={PANEL_NODE_SIZE} height={PANEL_NODE_SIZE} />
       <PanelCpuGrid x={x + 11} y={y + 11} count={CPUS_PER_EXAMPLE_NODE} columns={2} users={tasks} paused={paused} />
     </>
   )
@@ -130,8 +142,8 @@ export function PanelLegendItem({
   y,
   name,
   label = name,
-  className,
-}: Point & { name: string; label?: string; className?: string | undefined }) {
+  look,
+}: Point & { name: string; label?: string; look?: keyof typeof PANEL_PAINT }) {
   return (
     <>
       <rect
@@ -140,12 +152,9 @@ export function PanelLegendItem({
         width={22}
         height={22}
         rx={4}
-        className={className}
-        fill={getFillOfExampleFramework(name)}
+        {...(look ? PANEL_PAINT[look] : { fill: getFillOfExampleFramework(name) })}
       />
-      <PanelText x={x + 30} y={y}>
-        {label}
-      </PanelText>
+      <FigureText {...PANEL_TEXT.plain} x={x + 30} y={y} text={label} />
     </>
   )
 }
@@ -161,10 +170,8 @@ interface PanelAxisProps {
 export function PanelAxis({ ticks, xOf, y, format = (time_s) => `${time_s} s` }: PanelAxisProps) {
   return ticks.map((tick) => (
     <g key={tick}>
-      <path className={styles.rule} d={`M${xOf(tick)} ${y}v7`} />
-      <PanelText x={xOf(tick)} y={y + 22} variant="muted" anchor="middle">
-        {format(tick)}
-      </PanelText>
+      <path {...PANEL_PAINT.rule} d={`M${xOf(tick)} ${y}v7`} />
+      <FigureText {...PANEL_TEXT.muted} x={xOf(tick)} y={y + 22} anchor="middle" text={format(tick)} />
     </g>
   ))
 }
@@ -173,10 +180,8 @@ export function PanelAxis({ ticks, xOf, y, format = (time_s) => `${time_s} s` }:
 export function PanelGridLine({ from, to, y, label }: { from: number; to: number; y: number; label: string }) {
   return (
     <>
-      <path className={styles.grid} d={`M${from} ${y}H${to}`} />
-      <PanelText x={from - 8} y={y} variant="muted" anchor="end">
-        {label}
-      </PanelText>
+      <path {...PANEL_PAINT.grid} d={`M${from} ${y}H${to}`} />
+      <FigureText {...PANEL_TEXT.muted} x={from - 8} y={y} anchor="end" text={label} />
     </>
   )
 }

@@ -1,16 +1,17 @@
 import { getStatusAtNewRule } from '../../../../page-models/mesos/design/partitionModel.ts'
 import { listPlacementRules } from '../../../../page-models/mesos/design/schedulerInputs.ts'
 import type { NewPlacementRuleStage } from '../../../../page-models/mesos/design/urlState.ts'
-import styles from './MesosDesignPage.module.css'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import {
   DESIGN_PANEL_SIZE,
   type MesosDesignFigure,
+  PANEL_TEXT,
   PanelArrow,
+  PanelBox,
   PanelCpuGrid,
   PanelHeading,
   PanelLegendItem,
   PanelNode,
-  PanelText,
 } from './panel.tsx'
 
 type Rules = ReturnType<typeof listPlacementRules>
@@ -46,7 +47,7 @@ export function buildPlacementRulesFigure(stage: NewPlacementRuleStage, isMesos 
         {showsJob && <NewJob {...status} />}
       </g>,
     ],
-    phoneHeights: [DESIGN_PANEL_SIZE.height, showsJob ? DESIGN_PANEL_SIZE.height : topOfRow(rules.length)],
+    stackedHeights: [DESIGN_PANEL_SIZE.height, showsJob ? DESIGN_PANEL_SIZE.height : topOfRow(rules.length)],
     table: {
       titles: ['Framework', 'Placement rule', 'In the global scheduler'],
       rows: rules.map(({ name, rule, isSupported }) => [name, rule, isSupported && !isMesos ? 'Yes' : 'No']),
@@ -58,11 +59,9 @@ export function buildPlacementRulesFigure(stage: NewPlacementRuleStage, isMesos 
 function RuleBox({ name, rule, title, isMarked }: Rules[number] & { title: string; isMarked: boolean }) {
   return (
     <>
-      <rect className={isMarked ? styles.marked : styles.inner} width={470} height={ROW_HEIGHT} rx={10} />
+      <PanelBox look={isMarked ? 'marked' : 'inner'} width={470} height={ROW_HEIGHT} />
       <PanelLegendItem x={16} y={19} name={name} label={title} />
-      <PanelText x={16} y={46} variant="muted">
-        {rule}
-      </PanelText>
+      <FigureText {...PANEL_TEXT.muted} x={16} y={46} text={rule} />
     </>
   )
 }
@@ -81,14 +80,12 @@ function FrameworksPanel({ rules, isMesos }: { rules: Rules; isMesos: boolean })
             />
           ) : (
             <>
-              <rect className={styles.box} width={200} height={ROW_HEIGHT} rx={12} />
+              <PanelBox width={200} height={ROW_HEIGHT} />
               <PanelLegendItem x={16} y={ROW_HEIGHT / 2} name={one.name} />
             </>
           )}
           <g data-to-next-panel transform="translate(-78 42)">
-            <PanelText x={0} y={-18} variant="muted" anchor="middle">
-              {isMesos ? 'offers' : 'its tasks'}
-            </PanelText>
+            <FigureText {...PANEL_TEXT.muted} x={0} y={-18} anchor="middle" text={isMesos ? 'offers' : 'its tasks'} />
             <g transform={`scale(${isMesos ? 1 : -1} 1)`}>
               <PanelArrow x={-70} y={0} length={140} />
             </g>
@@ -105,15 +102,25 @@ function NewJob({ running, waiting }: Status) {
   const tasks = (count: number) => ({ x: 0, count, columns: count, users: Array(count).fill('Pregel') })
   return (
     <g transform="translate(102 287)">
-      <PanelText x={0} y={0} variant="strong">
-        {missing > 0 ? `${started} tasks hold a CPU, but do no work` : `All ${started} tasks start together and work`}
-      </PanelText>
+      <FigureText
+        {...PANEL_TEXT.strong}
+        x={0}
+        y={0}
+        text={
+          missing > 0 ? `${started} tasks hold a CPU, but do no work` : `All ${started} tasks start together and work`
+        }
+      />
       <PanelCpuGrid y={18} {...tasks(started)} paused={missing > 0 ? 'Pregel' : undefined} />
-      <PanelText x={0} y={92}>
-        {missing > 0
-          ? `They wait for ${missing} tasks that have no CPU`
-          : `The job waited until ${started} CPUs were free`}
-      </PanelText>
+      <FigureText
+        {...PANEL_TEXT.plain}
+        x={0}
+        y={92}
+        text={
+          missing > 0
+            ? `They wait for ${missing} tasks that have no CPU`
+            : `The job waited until ${started} CPUs were free`
+        }
+      />
       <PanelCpuGrid y={110} {...tasks(missing)} />
     </g>
   )
@@ -132,15 +139,24 @@ function SchedulerPanel({ rules, nodes, isMesos, paused }: SchedulerPanelProps) 
   const center = (left + 580) / 2
   return (
     <>
-      <rect className={styles.box} x={left} y={2} width={580 - left} height={bottom - 2} rx={14} />
-      <PanelText x={center} y={24} variant="title" anchor="middle">
-        {isMesos ? 'Mesos master' : 'Global scheduler'}
-      </PanelText>
+      <PanelBox x={left} y={2} width={580 - left} height={bottom - 2} />
+      <FigureText
+        {...PANEL_TEXT.title}
+        x={center}
+        y={24}
+        anchor="middle"
+        text={isMesos ? 'Mesos master' : 'Global scheduler'}
+      />
       {isMesos
         ? ['No placement rules,', 'only free resources'].map((line, i) => (
-            <PanelText key={line} x={center} y={bottom / 2 + 30 * i} anchor="middle">
-              {line}
-            </PanelText>
+            <FigureText
+              key={line}
+              {...PANEL_TEXT.plain}
+              x={center}
+              y={bottom / 2 + 30 * i}
+              anchor="middle"
+              text={line}
+            />
           ))
         : rules.map((one, row) => (
             <g key={one.name} transform={`translate(96 ${topOfRow(row)})`}>
@@ -152,9 +168,13 @@ function SchedulerPanel({ rules, nodes, isMesos, paused }: SchedulerPanelProps) 
             </g>
           ))}
       <PanelArrow x={365} y={isMesos ? 310 : bottom + 4} length={306 - bottom} up={isMesos} down />
-      <PanelText x={350} y={(bottom + 314) / 2} variant="muted" anchor="end">
-        {isMesos ? 'Machines report free resources' : 'It places every task on a machine'}
-      </PanelText>
+      <FigureText
+        {...PANEL_TEXT.muted}
+        x={350}
+        y={(bottom + 314) / 2}
+        anchor="end"
+        text={isMesos ? 'Machines report free resources' : 'It places every task on a machine'}
+      />
       {nodes.map(({ name, tasks }, i) => (
         <PanelNode key={name} x={2 + i * 148} y={314} tasks={tasks} paused={paused} />
       ))}

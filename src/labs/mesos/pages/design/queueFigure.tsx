@@ -1,9 +1,9 @@
 import { range, sum } from 'd3-array'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { getPartitionsAt, getTwoFrameworkRun } from '../../../../page-models/mesos/design/partitionModel.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import { getFillOfExampleFramework } from '../../model/frameworkStyle.ts'
-import styles from './MesosDesignPage.module.css'
-import { type MesosDesignFigure, PANEL_NODE_SIZE, PanelHeading, PanelNode, PanelText } from './panel.tsx'
+import { type MesosDesignFigure, PANEL_NODE_SIZE, PANEL_TEXT, PanelBox, PanelHeading, PanelNode } from './panel.tsx'
 
 /** `demand` shows the tasks before they are placed, and `queues` in static partitions. */
 type QueueView = 'demand' | 'queues'
@@ -14,31 +14,31 @@ const FRAMEWORK_PURPOSES: Readonly<Record<string, string>> = {
   Pregel: 'A framework that analyzes graphs',
 }
 
-/** A phone stacks the two panels, so they must be low enough to stay visible above a question. */
+/** A narrow box stacks the two panels, so they must be low enough to stay visible above a question. */
 const LAYOUTS = {
   wide: { count: { x: 2, y: 104 }, queueTop: 126, tasksPerRow: 14, nodeTop: 286, margin: 20 },
-  phone: { count: { x: 330, y: 16 }, queueTop: 36, tasksPerRow: 20, nodeTop: 104, margin: 6 },
+  narrow: { count: { x: 330, y: 16 }, queueTop: 36, tasksPerRow: 20, nodeTop: 104, margin: 6 },
 } as const
 const PANEL_WIDTH = 582
 
 /** Shows each framework's waiting tasks above its half of the cluster, at one time. */
-export function buildQueueFigure(view: QueueView, now_s: number, isPhone = false): MesosDesignFigure {
+export function buildQueueFigure(view: QueueView, now_s: number): MesosDesignFigure {
   const placed = getPartitionsAt(getTwoFrameworkRun('Pregel', 'static'), now_s)
   const partitions = view === 'demand' ? placed.map(withoutPlacement) : placed
-  const panels = partitions.map((partition) => (
-    <QueuePanel key={partition.name} {...partition} view={view} isPhone={isPhone} />
-  ))
+  const drawPanels = (isNarrow: boolean) =>
+    partitions.map((partition) => <QueuePanel key={partition.name} {...partition} view={view} isNarrow={isNarrow} />)
   const [waiting, idle] = [sum(partitions, ({ waiting }) => waiting), sum(partitions, ({ idle }) => idle)]
   const status = `*${formatCount(waiting, 'task waits', 'tasks wait')}* and ${formatCount(idle, 'CPU is', 'CPUs are')} idle`
   const sentences = {
     demand: `At ${now_s} s, the two frameworks have *${formatCount(waiting, 'task')}* to run. Each task needs one CPU.`,
     queues: `Each framework may use only its own machines. At ${now_s} s, ${status}.`,
   }
-  const phoneHeight = LAYOUTS.phone.nodeTop + PANEL_NODE_SIZE + LAYOUTS.phone.margin
+  const stackedHeight = LAYOUTS.narrow.nodeTop + PANEL_NODE_SIZE + LAYOUTS.narrow.margin
   return {
     sentence: sentences[view],
-    panels,
-    phoneHeights: [phoneHeight, phoneHeight],
+    panels: drawPanels(false),
+    stackedPanels: drawPanels(true),
+    stackedHeights: [stackedHeight, stackedHeight],
     table: {
       titles: ['Framework', 'Tasks', 'Waiting tasks'],
       rows: partitions.map(({ name, tasks, waiting }) => [name, tasks, waiting]),
@@ -60,16 +60,18 @@ function QueuePanel({
   cpus,
   idle,
   view,
-  isPhone,
-}: Partition & { view: QueueView; isPhone: boolean }) {
-  const { count, queueTop, tasksPerRow, nodeTop, margin } = LAYOUTS[isPhone ? 'phone' : 'wide']
+  isNarrow,
+}: Partition & { view: QueueView; isNarrow: boolean }) {
+  const { count, queueTop, tasksPerRow, nodeTop, margin } = LAYOUTS[isNarrow ? 'narrow' : 'wide']
   const pitch = PANEL_WIDTH / tasksPerRow
   return (
     <>
-      <PanelHeading title={name} subtitle={isPhone ? '' : (FRAMEWORK_PURPOSES[name] ?? '')} />
-      <PanelText {...count} variant="strong">
-        {view === 'demand' ? `${formatCount(waiting, 'task')} to run` : formatCount(waiting, 'waiting task')}
-      </PanelText>
+      <PanelHeading title={name} subtitle={isNarrow ? '' : (FRAMEWORK_PURPOSES[name] ?? '')} />
+      <FigureText
+        {...PANEL_TEXT.strong}
+        {...count}
+        text={view === 'demand' ? `${formatCount(waiting, 'task')} to run` : formatCount(waiting, 'waiting task')}
+      />
       {range(waiting).map((task) => (
         <rect
           key={task}
@@ -81,23 +83,17 @@ function QueuePanel({
           fill={getFillOfExampleFramework(name)}
         />
       ))}
-      <rect
-        className={styles.inner}
-        x={2}
-        y={nodeTop - margin}
-        width={PANEL_WIDTH}
-        height={PANEL_NODE_SIZE + 2 * margin}
-        rx={16}
-      />
+      <PanelBox look="inner" x={2} y={nodeTop - margin} width={PANEL_WIDTH} height={PANEL_NODE_SIZE + 2 * margin} />
       {nodes.map(({ name: node, tasks }, i) => (
         <PanelNode key={node} x={22 + i * 150} y={nodeTop} tasks={tasks} />
       ))}
-      <PanelText x={330} y={nodeTop + 50} variant="strong">
-        {`${name}’s ${nodes.length} machines`}
-      </PanelText>
-      <PanelText x={330} y={nodeTop + 84}>
-        {view === 'demand' ? `${cpus} CPUs` : `${idle} of ${cpus} CPUs idle`}
-      </PanelText>
+      <FigureText {...PANEL_TEXT.strong} x={330} y={nodeTop + 50} text={`${name}’s ${nodes.length} machines`} />
+      <FigureText
+        {...PANEL_TEXT.plain}
+        x={330}
+        y={nodeTop + 84}
+        text={view === 'demand' ? `${cpus} CPUs` : `${idle} of ${cpus} CPUs idle`}
+      />
     </>
   )
 }

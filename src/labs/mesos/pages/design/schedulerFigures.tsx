@@ -10,9 +10,9 @@ import {
 } from '../../../../page-models/mesos/design/schedulerInputs.ts'
 import { getSchedulerRunResult } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import { describeTimePerSchedulingDecision, SCHEDULER_RUN_LABELS } from '../schedulers/labels.ts'
-import styles from './MesosDesignPage.module.css'
-import { type MesosDesignFigure, PanelArrow, PanelHeading, PanelLegendItem, PanelText } from './panel.tsx'
+import { type MesosDesignFigure, PANEL_TEXT, PanelArrow, PanelBox, PanelHeading, PanelLegendItem } from './panel.tsx'
 import { ScheduleGanttPanel } from './ScheduleGanttPanel.tsx'
 
 const FRAMEWORK_INPUTS = ALL_SCHEDULING_INPUTS.filter(({ source }) => source === 'framework')
@@ -57,28 +57,26 @@ function GlobalInputsPanel({ marksFrameworkInputs }: { marksFrameworkInputs: boo
       <PanelHeading title="Inputs" />
       {ALL_SCHEDULING_INPUTS.map(({ name, example, source }, i) => (
         <g key={name} transform={`translate(2 ${46 + i * 81})`}>
-          <rect
-            className={marksFrameworkInputs && source === 'framework' ? styles.marked : styles.inner}
+          <PanelBox
+            look={marksFrameworkInputs && source === 'framework' ? 'marked' : 'inner'}
             width={310}
             height={72}
-            rx={10}
           />
-          <PanelText x={14} y={23} variant="strong">
-            {name}
-          </PanelText>
-          <PanelText x={14} y={50} variant="muted">
-            {example}
-          </PanelText>
+          <FigureText {...PANEL_TEXT.strong} x={14} y={23} text={name} />
+          <FigureText {...PANEL_TEXT.muted} x={14} y={50} text={example} />
           <PanelArrow x={314} y={36} length={52} />
         </g>
       ))}
-      <rect className={styles.box} x={370} y={46} width={166} height={396} rx={14} />
-      <PanelText x={453} y={228} variant="title" anchor="middle">
-        Global
-      </PanelText>
-      <PanelText x={453} y={260} variant="title" anchor="middle">
-        scheduler
-      </PanelText>
+      <PanelBox x={370} y={46} width={166} height={396} />
+      <FigureText
+        {...PANEL_TEXT.title}
+        x={453}
+        y={228}
+        text="Global scheduler"
+        width={166}
+        maxLines={2}
+        anchor="middle"
+      />
       <PanelArrow x={538} y={244} length={56} toNextPanel />
     </>
   )
@@ -105,30 +103,20 @@ function TwoLevelPanel() {
       <PanelHeading title="Two levels of scheduling" />
       {MESOS_MASTER_SCHEDULING_INPUTS.map(({ name }, i) => (
         <g key={name} transform={`translate(${2 + i * 280} 46)`}>
-          <rect className={styles.inner} width={268} height={48} rx={10} />
-          <PanelText x={134} y={24} variant="strong" anchor="middle">
-            {name}
-          </PanelText>
+          <PanelBox look="inner" width={268} height={48} label={name} />
           <PanelArrow x={134} y={50} length={32} down />
         </g>
       ))}
-      <rect className={styles.box} x={2} y={130} width={548} height={64} rx={14} />
-      <PanelText x={276} y={162} variant="title" anchor="middle">
-        Mesos master
-      </PanelText>
-      <PanelText x={276} y={226} anchor="middle">
-        offers free resources
-      </PanelText>
+      <PanelBox x={2} y={130} width={548} height={64} title="Mesos master" />
+      <FigureText {...PANEL_TEXT.plain} x={276} y={226} anchor="middle" text="offers free resources" />
       {WORKLOAD_FRAMEWORK_NAMES.map((framework, i) => (
         <g key={framework} transform={`translate(${2 + i * 280} 260)`}>
           <PanelArrow x={134} y={-64} length={62} down />
-          <rect className={styles.box} width={268} height={184} rx={14} />
+          <PanelBox width={268} height={184} />
           <PanelLegendItem x={16} y={28} name={framework} label={`${framework} scheduler`} />
-          <rect className={styles.marked} x={12} y={54} width={244} height={118} rx={10} />
+          <PanelBox look="marked" x={12} y={54} width={244} height={118} />
           {FRAMEWORK_INPUTS.map(({ name }, row) => (
-            <PanelText key={name} x={26} y={79 + row * 34}>
-              {name}
-            </PanelText>
+            <FigureText key={name} {...PANEL_TEXT.plain} x={26} y={79 + row * 34} text={name} />
           ))}
         </g>
       ))}

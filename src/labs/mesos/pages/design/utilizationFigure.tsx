@@ -9,16 +9,18 @@ import {
   type TwoFrameworkRun,
 } from '../../../../page-models/mesos/design/partitionModel.ts'
 import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import { getFillOfExampleFramework } from '../../model/frameworkStyle.ts'
-import styles from './MesosDesignPage.module.css'
 import {
   type MesosDesignFigure,
+  PANEL_PAINT,
+  PANEL_TEXT,
   PanelAxis,
+  PanelBox,
   PanelCpuGrid,
   PanelGridLine,
   PanelHeading,
   PanelLegendItem,
-  PanelText,
 } from './panel.tsx'
 
 const [LEFT, RIGHT, BOTTOM] = [66, 576, 410]
@@ -103,7 +105,7 @@ function PartitionsPanel({ run, now_s }: { run: TwoFrameworkRun; now_s: number }
             <PanelLegendItem x={LEFT} y={top - 17} name={name} />
             <ShareGrid shares={[0, 0.25, 0.5]} bottom={bottom} />
             <path d={getUsagePath(run, [name], bottom)} fill={getFillOfExampleFramework(name)} />
-            <path className={styles.rule} d={`M${xOf(now_s)} ${top}V${bottom}`} />
+            <path {...PANEL_PAINT.rule} d={`M${xOf(now_s)} ${top}V${bottom}`} />
           </g>
         )
       })}
@@ -123,9 +125,9 @@ function ClusterUsagePanel({ run, split, isShared }: { run: TwoFrameworkRun; spl
       <PanelHeading title={isShared ? 'Shared cluster' : 'Static partitioning'} subtitle={describeRun(run)} />
       <PanelLegendItem x={LEFT} y={top - 59} name={first} />
       <PanelLegendItem x={LEFT + 140} y={top - 59} name={second} />
-      <PanelLegendItem x={LEFT + 266} y={top - 59} name="Idle CPUs" className={styles.empty} />
+      <PanelLegendItem x={LEFT + 266} y={top - 59} name="Idle CPUs" look="empty" />
       <ShareGrid shares={[0, 0.5, 1]} bottom={BOTTOM} />
-      <rect className={styles.empty} x={LEFT} y={top} width={xOf(run.makespan_s) - LEFT} height={CLUSTER_HEIGHT} />
+      <rect {...PANEL_PAINT.empty} x={LEFT} y={top} width={xOf(run.makespan_s) - LEFT} height={CLUSTER_HEIGHT} />
       <path
         d={isShared ? getUsagePath(run, run.frameworks, BOTTOM) : getUsagePath(run, [second], border)}
         fill={getFillOfExampleFramework(second)}
@@ -133,13 +135,16 @@ function ClusterUsagePanel({ run, split, isShared }: { run: TwoFrameworkRun; spl
       <path d={getUsagePath(run, [first], BOTTOM)} fill={getFillOfExampleFramework(first)} />
       {delay_s > 0 && (
         <>
-          <path className={styles.rule} d={`M${LEFT} ${top - 6}v-14H${xOf(delay_s)}v14`} />
-          <PanelText x={xOf(delay_s) + 10} y={top - 19} variant="strong">
-            {second} starts {delay_s} s later
-          </PanelText>
+          <path {...PANEL_PAINT.rule} d={`M${LEFT} ${top - 6}v-14H${xOf(delay_s)}v14`} />
+          <FigureText
+            {...PANEL_TEXT.strong}
+            x={xOf(delay_s) + 10}
+            y={top - 19}
+            text={`${second} starts ${delay_s} s later`}
+          />
         </>
       )}
-      {!isShared && <path className={styles.rule} d={`M${LEFT} ${border}H${RIGHT}`} />}
+      {!isShared && <path {...PANEL_PAINT.rule} d={`M${LEFT} ${border}H${RIGHT}`} />}
       <PanelAxis ticks={TIME_TICKS_s} xOf={xOf} y={BOTTOM} />
     </>
   )
@@ -157,14 +162,10 @@ function QueuesPanel({ run, now_s }: { run: TwoFrameworkRun; now_s: number }) {
         const [busy, queued, fill] = [running[name] ?? 0, waiting[name] ?? 0, getFillOfExampleFramework(name)]
         return (
           <g key={name} transform={`translate(2 ${bottom - CLUSTER_HEIGHT / 2})`}>
-            <PanelText x={0} y={-17} variant="strong">
-              {cpus - busy} of {cpus} CPUs idle
-            </PanelText>
-            <rect className={styles.box} width={256} height={132} rx={12} />
+            <FigureText {...PANEL_TEXT.strong} x={0} y={-17} text={`${cpus - busy} of ${cpus} CPUs idle`} />
+            <PanelBox width={256} height={132} />
             <PanelCpuGrid x={12} y={10} count={cpus} columns={4} users={Array<string>(busy).fill(name)} />
-            <PanelText x={290} y={-17} variant="strong">
-              Waiting tasks: {queued}
-            </PanelText>
+            <FigureText {...PANEL_TEXT.strong} x={290} y={-17} text={`Waiting tasks: ${queued}`} />
             {range(queued).map((task) => (
               <rect
                 key={task}

@@ -1,8 +1,10 @@
 import type { MesosWaitingRun } from '../../../../page-models/mesos/design/waitingRuns.ts'
 import { getMesosOperationsAbout } from '../../../../protocols/mesos/result.ts'
 import { mesosNodesWithRole } from '../../../../protocols/mesos/world.ts'
-import { MesosLabel } from '../../components/figureParts.tsx'
-import { OfferTimeChart } from '../../components/OfferTimeChart.tsx'
+import { isNarrowBox } from '../../../../scene/graphics/figureSpace.ts'
+import { TimeChart } from '../../../../ui/diagram/TimeChart.tsx'
+import { FigureText } from '../../../../ui/marks/FigureText.tsx'
+import { buildOfferTimeChart } from '../../layout/offerTimeChart.ts'
 import { getFillOfExampleFramework } from '../../model/frameworkStyle.ts'
 import { DESIGN_PANEL_SIZE, type MesosDesignFigure } from './panel.tsx'
 import { TaskLengthPlots } from './TaskLengthPlots.tsx'
@@ -31,22 +33,23 @@ export function buildWaitingFigure(run: MesosWaitingRun, length_s?: number): Mes
     draw: ({ width, height }) => {
       const hasPlots = showsTasks && width >= MIN_WIDTH_FOR_PLOTS
       const chartWidth = hasPlots ? 0.62 * width : width
+      const size = { width: chartWidth, height }
+      const chart = buildOfferTimeChart(run, {
+        isNarrow: isNarrowBox(size),
+        showsTasks,
+        showsOffers: !showsTasks,
+        showsUtilization: showsTasks && !hasPlots,
+        watchedFramework: 'Pregel',
+        hungFramework: showsTasks ? undefined : 'Hadoop',
+      })
       return (
         <>
-          <OfferTimeChart
-            opened={run}
-            size={{ width: chartWidth, height }}
-            showsTasks={showsTasks}
-            showsOffers={!showsTasks}
-            showsUtilization={showsTasks && !hasPlots}
-            watchedFramework="Pregel"
-            hungFramework={showsTasks ? undefined : 'Hadoop'}
-          />
+          <TimeChart size={size} {...chart} />
           {!showsTasks &&
             OFFER_LEGEND.map(({ text, x, ...colors }) => (
               <g key={text} transform={`translate(${x + (width < MIN_WIDTH_FOR_PLOTS ? 12 : 32)} 40)`}>
                 <rect y={-7} width={14} height={14} rx={3} {...colors} />
-                <MesosLabel x={20} y={0} text={text} size={width < MIN_WIDTH_FOR_PLOTS ? 13 : 15} />
+                <FigureText x={20} y={0} text={text} size={width < MIN_WIDTH_FOR_PLOTS ? 13 : 15} />
               </g>
             ))}
           {hasPlots && (

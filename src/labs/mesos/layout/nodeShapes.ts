@@ -5,12 +5,15 @@ import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import type { Resources } from '../../../protocols/mesos/resources.ts'
 import { type AgentState, findTaskAttempt, type TaskLaunch } from '../../../protocols/mesos/state.ts'
 import { type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import {
   type FrameworkStyle,
   type FrameworkStylesByName,
   formatMesosTaskLabel,
   getAllFrameworkStyles,
 } from '../model/frameworkStyle.ts'
+import type { FrameworkTaskLine } from '../model/taskLines.ts'
 import type { ResourceCellGroup } from './resourceCells.ts'
 import type { AgentLayout } from './stageLayout.ts'
 
@@ -49,6 +52,23 @@ export interface AgentShape extends MesosNodeAppearance {
   /** The framework that reads the file. The file has its color. */
   readonly fileReader?: FrameworkStyle | undefined
 }
+
+export interface FrameworkShape extends MesosNodeAppearance {
+  readonly identity: FrameworkStyle
+  readonly box: PixelRect
+  /** The height of the title and of each line below it. */
+  readonly lineHeight: number
+  readonly lines: readonly FrameworkTaskLine[]
+  /** The value by which the master ranks the framework, from the longest version to the shortest. */
+  readonly share: readonly string[]
+  /** Takes the place of a hidden share if the card is too low for `lines`. */
+  readonly waiting: readonly string[] | undefined
+  readonly hasShareChanged: boolean
+  /** Whether the framework has received an offer and has not answered it yet. */
+  readonly holdsOffer: boolean
+}
+
+export const widthOfMesosTaskChip = (label: string): number => Math.max(34, estimateTextWidth(label, 13) + 14)
 
 type Task = Omit<TaskLaunch, 'agent' | 'duration_us'>
 

@@ -4,14 +4,11 @@ import { getMesosOperationsAbout, utilizationOfMesosCluster } from '../../../pro
 import type { FrameworkState, MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { frameworkStateOf, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 import { createStatusBarScanner, type TimeChartStatus } from '../../../ui/diagram/statusBars.ts'
-import { TimeChart } from '../../../ui/diagram/TimeChart.tsx'
 import type { TimeChartBar } from '../../../ui/diagram/timeChartRows.ts'
-import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigureIntoStage.ts'
-import { buildAgentTimeRows, getTimeChartColors } from '../layout/agentTimeRows.ts'
-import { assignTimeChartSlots } from '../layout/timeChartSlots.ts'
 import { formatMesosTaskLabel, getAllFrameworkStyles } from '../model/frameworkStyle.ts'
 import type { MesosRun } from '../typedRun.ts'
+import { buildAgentTimeRows, getTimeChartColors } from './agentTimeRows.ts'
+import { assignTimeChartSlots } from './timeChartSlots.ts'
 
 /** A row has no space for the waits of more tasks. */
 const MAX_DELAYED_TASKS = 3
@@ -46,7 +43,7 @@ const scanTasks = createStatusBarScanner<MesosNodeState>(
 const MIN_DURATION_s = 1.5
 const MAX_AGENT_ROWS = 6
 
-/** On a phone, the waits of two tasks share a low row, where a border would touch the label. */
+/** In a narrow chart, the waits of two tasks share a low row, where a border would touch the label. */
 const BORDERLESS_WAIT = {
   look: 'data',
   colors: { '--key': 'transparent', '--key-tint': 'var(--line)', '--key-ink': 'var(--ink-2)' },
@@ -60,9 +57,8 @@ const withPaddedLabels = (bar: TimeChartBar): TimeChartBar => ({
 })
 const outcomeOf = ({ result }: { result?: unknown }) => (result as { outcome: string } | undefined)?.outcome
 
-interface OfferTimeChartProps {
-  opened: Pick<MesosRun, 'frame' | 'recording'>
-  size: ElementSize
+interface OfferTimeChartOptions {
+  isNarrow?: boolean
   showsOffers?: boolean
   /** Whether each agent has a row with its tasks. Otherwise a framework's row shows when its tasks run. */
   showsTasks?: boolean
@@ -74,17 +70,19 @@ interface OfferTimeChartProps {
   hungFramework?: string | undefined
 }
 
-/** Draws the master's offers, the tasks on each agent, and the time that each framework waits. */
-export function OfferTimeChart({
-  opened: { frame, recording },
-  size,
-  showsOffers = true,
-  showsTasks,
-  showsUtilization,
-  showsFiles,
-  watchedFramework,
-  hungFramework,
-}: OfferTimeChartProps) {
+/** Builds the chart of the master's offers, the tasks on each agent, and the time that each framework waits. */
+export function buildOfferTimeChart(
+  { frame, recording }: Pick<MesosRun, 'frame' | 'recording'>,
+  {
+    isNarrow,
+    showsOffers = true,
+    showsTasks,
+    showsUtilization,
+    showsFiles,
+    watchedFramework,
+    hungFramework,
+  }: OfferTimeChartOptions,
+) {
   const { barsOf, toSeconds, now_s } = scanTasks(frame, recording)
   const styles = getAllFrameworkStyles(frame)
   const offers = getMesosOperationsAbout(frame, 'offer')
@@ -146,7 +144,7 @@ export function OfferTimeChart({
           length > 0
             ? [`${label} waits ${duration}`, `${label}: ${duration}`]
             : [`${label} waits ${duration} for a free agent`, `${label}: no free agent`, 'No free agent']
-        return { ...bar, ...(size.width < STAGE_PHONE_BREAKPOINT_px && BORDERLESS_WAIT), labels: [...labels, duration] }
+        return { ...bar, ...(isNarrow && BORDERLESS_WAIT), labels: [...labels, duration] }
       }
       const declines = length > 0 ? [`Waits ${duration} and declines ${formatCount(length, 'offer')}`] : []
       return { ...bar, labels: [...declines, `Waits ${duration}`, duration] }
@@ -212,5 +210,5 @@ export function OfferTimeChart({
     ...(showsUtilization ? [utilizationRow] : []),
     ...frameworkRows,
   ].map((row) => (hungFramework ? { ...row, bars: row.bars.map(withPaddedLabels) } : row))
-  return <TimeChart name="offers" axisStep_s={24} {...{ size, rows, now_s }} />
+  return { name: 'offers', axisStep_s: 24, rows, now_s }
 }

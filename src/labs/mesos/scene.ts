@@ -1,0 +1,228 @@
+import { group, max } from 'd3-array'
+import { isNodeUp } from '../../engine/kernel/world.ts'
+import type { Recording } from '../../engine/record/recording.ts'
+import { distinctItems, namesOfItems } from '../../engine/text/collections.ts'
+import { formatCountWithSeparators } from '../../engine/text/plural.ts'
+import type { FinishedMesosRun } from '../../narration/mesos/story/tasks.ts'
+import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
+import { leadingMasterState, mesosLeaderOf } from '../../protocols/mesos/leader.ts'
+import { NO_RESOURCES, subtractResources, sumResources } from '../../protocols/mesos/resources.ts'
+import type { AgentState, MesosMasterState, MesosNodeState } from '../../protocols/mesos/state.ts'
+import { isNarrowBox, SCREEN_SPACE } from '../../scene/graphics/figureSpace.ts'
+import { type Point, rectContains } from '../../scene/graphics/geometry.ts'
+import { memoizeLast } from '../../scene/memoizeLast.ts'
+import type { SceneInput } from '../../scene/sceneInput.ts'
+import { findAgentCellAt } from './layout/agentGrid.ts'
+import { countHiddenAgentMessages, layOutMesosMessages, layOutOfferArrows } from './layout/capsules.ts'
+import { layOutDominantShareDiagram } from './layout/dominantShareDiagram.ts'
+import {
+  type AgentShape,
+  buildAgentContents,
+  type FrameworkShape,
+  findInputFileReader,
+  getAgentInputFiles,
+  type MesosNodeAppearance,
+} from './layout/nodeShapes.ts'
+import { buildOfferTimeChart } from './layout/offerTimeChart.ts'
+import { buildMesosRunSchedule } from './layout/runSchedule.ts'
+import { layOutMesosStage } from './layout/stageLayout.ts'
+import { buildTaskCard } from './layout/taskCards.ts'
+import { buildOfferTicketRows } from './layout/ticketRows.ts'
+import { buildAgentMapCells, summarizeAgentUsage } from './model/agentUsage.ts'
+import { type FrameworkStyle, getAllFrameworkStyles } from './model/frameworkStyle.ts'
+import { getOfferedPartsByAgent, listLaunchesInFlight } from './model/offersAndLaunches.ts'
+import { findOffersAwaitingUser, getUnansweredOffers } from './model/openOffers.ts'
+import { getMesosAgentsAndFrameworks } from './model/participants.ts'
+import { getSharesBeforeAndAfterStep } from './model/sharesAroundStep.ts'
+import { getMesosStepFocus } from './model/stepFocus.ts'
+import { listFrameworkTaskLines, summarizeWaitingTasks } from './model/taskLines.ts'
+import { SCHEDULER_RUN_LABELS } from './pages/schedulers/labels.ts'
+import type { MesosToggles } from './toggles.ts'
+
+type MesosSceneInput = SceneInput<MesosNodeState, unknown, keyof MesosToggles>
+
+export type MesosScene = ReturnType<typeof buildMesosScene>
+
+interface MesosSceneExtras {
+  /** The schedule needs this, because it compares the run with the original run. */
+  readonly finishedRun?: FinishedMesosRun | undefined
+  /** A thumbnail has space for only a few agents, and no canvas for a map. */
+  readonly maxAgents?: number
+}
+
+/** More outlines would hide the colors of the squares in a map. */
+const MAX_MAP_OUTLINES = 12
+
+const listTasksAtEnd = memoizeLast(
+  (recording: Recording<MesosNodeState>, length: number) => getMesosAgentsAndFrameworks(recording.frame(length)).tasks,
+)
+
+/** A key step with `in_flight` may show the frame before its own step. */
+function findKeyStepOfFrame({ frame, keyStep, keySteps, isAnimating }: MesosSceneInput) {
+  const isRewound = frame.featuredMessages?.some((id) => id === frame.next?.messageId && !frame.last?.sent.includes(id))
+  return isRewound && !isAnimating ? keySteps?.find(({ step }) => step === frame.cursor + 1) : keyStep
+}
+
+function buildTimeChart(input: MesosSceneInput, finishedRun: FinishedMesosRun | undefined) {
+  const { frame, box, toggles } = input
+  if (toggles.times)
+    return buildOfferTimeChart(input, {
+      isNarrow: isNarrowBox(box),
+      showsOffers: toggles.offers,
+      showsTasks: toggles.tasks,
+      showsFiles: toggles.files,
+      showsUtilization: toggles.utilization,
+    })
+  return toggles.schedule && finishedRun ? buildMesosRunSchedule(finishedRun, frame, box.height) : undefined
+}
+
+/** Lays out the agents, the master, the frameworks, and the messages between them. */
+export function buildMesosScene(input: MesosSceneInput, { finishedRun, maxAgents }: MesosSceneExtras = {}) {
+  const { frame, recording, box, chosen, toggles } = input
+  const nodes = getMesosAgentsAndFrameworks(frame)
+  const listedAgents = nodes.agents.slice(0, maxAgents)
+  // As a layer of the stack, the figure shows another recording than that of the open run.
+  const isOwnRun = recording === frame.recording
+  const tasksAtEnd = isOwnRun ? listTasksAtEnd(recording, recording.length) : undefined
+  const layout = layOutMesosStage({ ...nodes, agents: listedAgents, tasksAtEnd }, input)
+  const focus = getMesosStepFocus(frame, findKeyStepOfFrame(input), toggles.messages)
+  const master = leadingMasterState(frame)
+  const agentNames = namesOfItems(listedAgents)
+  const capacities = listedAgents.map(({ total }) => total)
+  const identities = getAllFrameworkStyles(frame)
+  const appearanceOf = (name: string): MesosNodeAppearance => {
+    const isRegistered =
+      master.masters.includes(name) || (master.agents[name] ?? master.frameworks[name])?.state === 'active'
+    return {
+      name,
+      status: !isNodeUp(frame, name) ? 'down' : isRegistered ? 'member' : 'joining',
+      active: focus.nodes.includes(name),
+      selected: name === chosen,
+    }
+  }
+  const offered = new Map(toggles.offers ? getOfferedPartsByAgent(frame) : [])
+  const launches = listLaunchesInFlight(frame)
+  const launchesByAgent = group(launches, ({ agent }) => agent)
+  const files = toggles.files ? getAgentInputFiles(frame) : undefined
+  const shares = getSharesBeforeAndAfterStep(master, focus)
+  const module = ALLOCATION_MODULES[master.allocator]
+
+  const rows = buildOfferTicketRows(frame, agentNames, offered, identities, layout, focus.amounts)
+
+  const isAboutAgents = layout.agents.some(({ name }) => focus.subjects?.includes(name))
+  const agents = layout.agents.map((place): AgentShape => {
+    const { name } = place
+    const arriving = launchesByAgent.get(name) ?? []
+    const part = offered.get(name)
+    // The master locks the rest of an accepted offer until the reply arrives.
+    const isOnOffer = part?.isOpen && part.reply?.kind !== 'decline'
+    const accepted = sumResources(arriving.filter(({ isForwarded }) => !isForwarded))
+    const unused = isOnOffer ? subtractResources(part, accepted) : NO_RESOURCES
+    const isInvolved = focus.nodes.includes(name) || arriving.length > 0 || (isOnOffer && part.reply)
+    const before = frame.last?.node === name ? (frame.last.before as AgentState | undefined) : undefined
+    const { cells: plainCells, executors } = buildAgentContents(frame, name, identities, arriving, unused, before)
+    const isHighlighted = rows.some((row) => row.name === name && row.isHighlighted)
+    const cells = plainCells.map((cell) => (cell.use === 'offered' ? { ...cell, isHighlighted } : cell))
+    const file = files?.get(name)
+    const fileReader = file === undefined ? undefined : findInputFileReader(frame, name, identities)
+    return {
+      ...appearanceOf(name),
+      place,
+      cells,
+      executors: toggles.executors ? executors : undefined,
+      showsTasks: toggles.tasks,
+      isFaded: isAboutAgents && !isInvolved && isNodeUp(frame, name),
+      isPassedOver: part?.reply !== undefined && arriving.length === 0,
+      file,
+      fileReader,
+    }
+  })
+
+  const frameworks = [...layout.frameworks].map(([name, box]): FrameworkShape => {
+    const identity = identities.get(name) as FrameworkStyle
+    const lineHeight = layout.frameworkLineHeight
+    const [now, before] = [shares.now, shares.before].map((rankings) => {
+      const figure = rankings.get(name)?.figure
+      return figure === undefined ? undefined : module.formatSortKey(figure)
+    })
+    const maxLines = Math.floor((box.height - (lineHeight > 24 ? 14 : 6)) / lineHeight) - 1
+    const noun = master.allocator === 'priority' ? '' : master.allocator === 'sum' ? 'sum ' : 'share '
+    return {
+      ...appearanceOf(name),
+      identity,
+      box,
+      lineHeight,
+      lines: toggles.tasks ? listFrameworkTaskLines(frame, identity, maxLines, toggles) : [],
+      share: now === undefined || !toggles.shares ? [] : [noun + now, now],
+      waiting: toggles.tasks && !toggles.shares && maxLines < 1 ? summarizeWaitingTasks(frame, identity) : undefined,
+      hasShareChanged: toggles.shares && before !== undefined && before !== now,
+      holdsOffer: toggles.offers && getUnansweredOffers(frame, name).length > 0,
+    }
+  })
+
+  const diagram = toggles.drf
+    ? layOutDominantShareDiagram(frame, layout.area, frameworks, launches, toggles)
+    : undefined
+  // The cards of all tasks form one column.
+  const left = max(layout.agents, ({ name, box }) => (launchesByAgent.has(name) ? box.x + box.width : 0)) ?? 0
+  const taskCards = agents.flatMap((agent) =>
+    buildTaskCard(agent, (toggles.messages && launchesByAgent.get(agent.name)) || [], identities, layout, left),
+  )
+  const arrows = layOutOfferArrows(frame, layout, frameworks, offered, taskCards, identities)
+  const receivers = distinctItems([...offered.values()].map(({ framework }) => framework))
+  const chart = buildTimeChart(input, isOwnRun ? finishedRun : undefined)
+  const showsCluster = !chart && !diagram
+  const cells = layout.hasRows || !showsCluster ? undefined : buildAgentMapCells(frame, agentNames)
+  const undrawn = countHiddenAgentMessages(frame, focus.messages, layout)
+  const suffixes = undrawn > 0 ? [` · ${formatCountWithSeparators(undrawn, 'message')} in flight`, ''] : ['']
+  const active = focus.nodes.length > MAX_MAP_OUTLINES ? [] : focus.nodes
+  return {
+    space: chart ? SCREEN_SPACE : layout.space,
+    box,
+    layout,
+    agentNames,
+    /** A time chart, or else a diagram, replaces the cluster. */
+    chart,
+    diagram,
+    map: cells && layout.grid && { cells, grid: layout.grid, identities, active, selected: chosen },
+    /** Replaces the heading of the agents, from the longest version to the shortest. */
+    agentSummary: cells && suffixes.map((suffix) => summarizeAgentUsage(cells) + suffix),
+    agents,
+    frameworks,
+    taskCards,
+    master: appearanceOf(mesosLeaderOf(frame)),
+    rows,
+    rowCapacities: layout.hasRows ? capacities : [sumResources(capacities)],
+    /** The frameworks to which the ticket is addressed. If there are none, the master is drawn as a plain card. */
+    receivers,
+    showsLocks: toggles.locks,
+    /** The offer that the user must answer, if any. */
+    awaitedAnswer: findOffersAwaitingUser(frame)[0],
+    /** The name of the scheduler architecture, or of the allocation module if its shares are shown. */
+    scheduling: master.scheduler
+      ? SCHEDULER_RUN_LABELS[master.scheduler.kind].nameInSentence
+      : toggles.shares && module.title,
+    standbys: [...layout.standbys].map(([name, box]) => ({
+      ...appearanceOf(name),
+      box,
+      // A network partition can leave an earlier leader unaware of its successor.
+      role: !isNodeUp(frame, name)
+        ? 'crashed'
+        : (frame.state(name) as MesosMasterState).leading
+          ? 'old leader'
+          : 'standby',
+    })),
+    arrows,
+    messages:
+      showsCluster && toggles.messages
+        ? layOutMesosMessages(frame, focus.messages, layout, taskCards, arrows, identities)
+        : [],
+  }
+}
+
+/** Returns the node at a point of a figure whose agents are squares on a canvas. */
+export function findMesosNodeAt({ layout, master, agentNames }: MesosScene, at: Point): string | undefined {
+  const cards = [[master.name, layout.master] as const, ...layout.frameworks, ...layout.standbys]
+  const index = layout.grid && findAgentCellAt(layout.grid, at)
+  return cards.find(([, box]) => rectContains(box, at))?.[0] ?? agentNames[index ?? -1]
+}
