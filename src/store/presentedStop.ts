@@ -40,9 +40,3 @@ export const useCurrentLectureStopStore = create<PresentedStop>()(() => ({
 export const useIsStudying = (): boolean => useCurrentLectureStopStore((stop) => stop.isStudying)
 
 export const useLectureTask = () => useCurrentLectureStopStore((stop) => stop.task)
-
-/** Whether the screen asks for the controls of its page, which self-study mode and presenter mode otherwise hide. */
-export const useAreControlsRequested = (byDefault = false): boolean =>
-  useCurrentLectureStopStore(({ task, page }) =>
-    Boolean(page?.keySteps[page.currentIndex]?.show?.controls ?? task ?? byDefault),
-  )

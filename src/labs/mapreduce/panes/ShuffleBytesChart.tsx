@@ -1,9 +1,8 @@
-import { use } from 'react'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
-import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
+import { usePermissions } from '../../../ui/page/usePermissions.ts'
 import { findJobOnMaster, optionsOfDisplayedJob } from '../model/displayedJob.ts'
 import { measureCombinerEffectOnShuffle, type ShuffleSizeWithAndWithoutCombiner } from '../model/shuffleVolume.ts'
 import type { MapReduceRun } from '../typedRun.ts'
@@ -22,6 +21,7 @@ export function ShuffleBytesChart({ opened }: { opened: MapReduceRun }) {
   const { combiner, own } = optionsOfDisplayedJob(world, config)
   const bytes = measureCombinerEffectOnShuffle(world, job, combiner)
   const canCombine = own === undefined || own.combine !== undefined
+  const { canEdit } = usePermissions()
   const recorded = prerecordedJobOf(config)
   // If a prerecorded job ran without a combiner, its size with a combiner is unknown, so there is nothing to compare.
   if (recorded !== undefined && !config.combiner)
@@ -39,7 +39,7 @@ export function ShuffleBytesChart({ opened }: { opened: MapReduceRun }) {
     <>
       <header className={styles.head}>
         <span>With and without a combiner</span>
-        {!use(NodeMenusInStackLayerContext) && recorded === undefined && <CombinerSwitch on={config.combiner} />}
+        {canEdit && recorded === undefined && <CombinerSwitch on={config.combiner} />}
       </header>
       <div className={styles.bars}>
         <Bar name="with" bytes={bytes} />

@@ -8,7 +8,6 @@ import {
   totalRandomAccessSeconds,
 } from '../../../../page-models/mapreduce/scan/accessTimes.ts'
 import { DATABASE_WORKLOAD_FIELDS, databaseWorkloadUrlCodec } from '../../../../page-models/mapreduce/scan/urlState.ts'
-import { useIsPresenting } from '../../../../store/view.ts'
 import { ChartPanel } from '../../../../ui/chart/ChartPanel.tsx'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import fieldStyles from '../../../../ui/controls/Field.module.css'
@@ -16,6 +15,7 @@ import { LabeledCheckbox } from '../../../../ui/controls/LabeledCheckbox.tsx'
 import { NarrationOrLectureHeadline } from '../../../../ui/narration/Narration.tsx'
 import { formatByteSize, formatLargeNumber, formatReadableDuration } from '../../../../ui/page/formatQuantities.ts'
 import { LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
+import { usePageBox } from '../../../../ui/page/pageBox.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { buildAccessTimeChart } from './chart.ts'
@@ -29,7 +29,7 @@ import styles from './SequentialAccessPage.module.css'
  */
 export function SequentialAccessPage(props: LabPageProps) {
   const [update, set] = usePageState(props, databaseWorkloadUrlCodec)
-  const isPresenting = useIsPresenting()
+  const isFixed = usePageBox((box) => box.isFixed)
   const chart = useMemo(() => buildAccessTimeChart(update), [update])
   const { records, bytes, seek_ms, rate_mb_s, percent } = update
   const all = formatByteSize(records * bytes)
@@ -71,7 +71,7 @@ export function SequentialAccessPage(props: LabPageProps) {
       ) : (
         <ChartPanel
           chart={chart}
-          height={isPresenting ? 250 : 380}
+          height={isFixed ? 250 : 380}
           fileName="seek-against-scan"
           choice={{ x: percent, choose: (to) => set({ percent: to }) }}
         />
