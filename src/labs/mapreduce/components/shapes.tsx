@@ -1,6 +1,5 @@
-import type { ComponentProps } from 'react'
 import { getCategoryStyleForIndex, getSvgFillForCategory } from '../../../scene/graphics/categoryStyle.ts'
-import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { Tone } from '../../../scene/graphics/tones.ts'
 
 /** Returns the SVG path of a rectangle with a cut corner, which stands for a block or a file. */
@@ -17,9 +16,4 @@ export const toneOfReducer = (reducer: number): Tone => `category${getCategorySt
 /** Returns the fill color or pattern that identifies a reducer. */
 export function svgFillForReducer(reducer: number): string {
   return getSvgFillForCategory(getCategoryStyleForIndex(reducer))
-}
-
-/** A text in the middle of a box. Set the horizontal alignment with `textAnchor` or a CSS class. */
-export function CenteredText({ box, ...props }: { box: PixelRect } & ComponentProps<'text'>) {
-  return <text {...rectCenter(box)} dy="0.35em" {...props} />
 }
