@@ -1,5 +1,6 @@
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { InvariantStatusIcon } from '../../ui/invariants/InvariantStatusIcon.tsx'
+import { Table } from '../../ui/table/Table.tsx'
 import type { ComparedInvariantStatus, FrameDifferences } from './frameDifferences.ts'
 import styles from './RunDifferenceTable.module.css'
 
@@ -20,39 +21,33 @@ export function RunDifferenceTable({ differences: { checks, values, isPartial },
         {summary}
       </p>
       {checks.length + values.length > 0 && (
-        <table>
-          <thead>
-            <tr>
-              {['A', 'Invariant or field', 'B'].map((word) => (
-                <th key={word} scope="col">
-                  <span className="visually-hidden">{word}</span>
-                </th>
-              ))}
+        <Table
+          isCompact
+          titles={['A', 'Invariant or field', 'B'].map((word) => ({
+            title: <span className="visually-hidden">{word}</span>,
+          }))}
+        >
+          {checks.map(({ label, statuses: [a, b] }) => (
+            <tr key={label}>
+              <InvariantCell standing={a} />
+              <th scope="row">{label}</th>
+              <InvariantCell standing={b} />
             </tr>
-          </thead>
-          <tbody>
-            {checks.map(({ label, statuses: [a, b] }) => (
-              <tr key={label}>
-                <InvariantCell standing={a} />
-                <th scope="row">{label}</th>
-                <InvariantCell standing={b} />
-              </tr>
-            ))}
-            {values.map(({ node, what, values: [a, b] }) => (
-              <tr key={`${node} ${what}`}>
-                <td>
-                  <code>{a}</code>
-                </td>
-                <th scope="row">
-                  <b>{formatNodeName(node)}:</b> {what}
-                </th>
-                <td>
-                  <code>{b}</code>
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+          ))}
+          {values.map(({ node, what, values: [a, b] }) => (
+            <tr key={`${node} ${what}`}>
+              <td>
+                <code>{a}</code>
+              </td>
+              <th scope="row">
+                <b>{formatNodeName(node)}:</b> {what}
+              </th>
+              <td>
+                <code>{b}</code>
+              </td>
+            </tr>
+          ))}
+        </Table>
       )}
       {isPartial && <p>This list may be incomplete. To see a run’s full state, open that run on its own.</p>}
     </section>

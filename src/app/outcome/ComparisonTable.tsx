@@ -1,6 +1,7 @@
 import { createPortal } from 'react-dom'
 import type { ComparedMeasure } from '../../store/session/compareWithOriginalRun.ts'
 import { FactNumber } from '../../ui/stage/FactNumber.tsx'
+import { Table } from '../../ui/table/Table.tsx'
 import styles from './ComparisonTable.module.css'
 import { useEvidenceMarks } from './useEvidenceMarks.ts'
 
@@ -15,39 +16,32 @@ export function ComparisonTable({ rows }: { rows: readonly ComparedMeasure[] }) 
     <FactNumber key={row} number={numbered.indexOf(row) + 1 || undefined} isBad={rows[row]?.isBad} />
   )
   const renderCell = (text: string) => (
-    <td dir="auto" data-short={text.length <= MAX_UNBROKEN_LENGTH || undefined}>
+    <td dir="auto" className={text.length <= MAX_UNBROKEN_LENGTH ? styles.short : undefined}>
       {text}
     </td>
   )
   return (
     <>
-      <table className={styles.table} aria-label="Facts about this run" data-comparison>
-        <thead>
-          <tr>
-            <td />
-            {hasOriginal && (
-              <th scope="col" data-short>
-                Original run
-              </th>
-            )}
-            <th scope="col">Your run</th>
+      <Table
+        className={styles.table}
+        aria-label="Facts about this run"
+        data-comparison
+        alignRight="result"
+        titles={['', hasOriginal && { title: 'Original run', className: styles.short }, 'Your run']}
+      >
+        {rows.map(({ label, original = '–', value, isBad }, i) => (
+          <tr key={label} data-bad={isBad || undefined} data-unchanged={value === original || undefined}>
+            <th scope="row">
+              <div>
+                {numbered.length > 0 && renderNumber(i)}
+                {label}
+              </div>
+            </th>
+            {hasOriginal && renderCell(original)}
+            {renderCell(value)}
           </tr>
-        </thead>
-        <tbody>
-          {rows.map(({ label, original = '–', value, isBad }, i) => (
-            <tr key={label} data-bad={isBad || undefined} data-unchanged={value === original || undefined}>
-              <th scope="row">
-                <div>
-                  {numbered.length > 0 && renderNumber(i)}
-                  {label}
-                </div>
-              </th>
-              {hasOriginal && renderCell(original)}
-              {renderCell(value)}
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
       {figure &&
         createPortal(
           marks.map(({ left, top, facts }, i) => (

@@ -18,6 +18,7 @@ import { ExerciseChoiceField, ExerciseTextField } from '../../ui/exercise/Exerci
 import { ExerciseSection } from '../../ui/exercise/ExercisePage.tsx'
 import { usePageState } from '../../ui/page/usePageState.ts'
 import { flushUrlState } from '../../ui/page/useUrlState.ts'
+import { Table } from '../../ui/table/Table.tsx'
 import { savePageStateInUrl } from '../routing/links.ts'
 import { AnswerWithSecondTry } from './AnswerWithSecondTry.tsx'
 import styles from './PracticePage.module.css'
@@ -136,21 +137,19 @@ function RightAnswer({ problem }: { problem: PracticeProblem }) {
   return (
     <div className={styles.solution}>
       <ExerciseSection title={problem.partsTitle}>
-        <table>
-          <tbody>
-            {problem.parts.map(({ label, expected, working, explanation }, index) => (
-              <tr key={index}>
-                <th scope="row">
-                  <ProblemText text={label} />
-                  <p>
-                    <ProblemText text={working ? `${working}. ${explanation}` : explanation} />
-                  </p>
-                </th>
-                <td data-expected>{formatStudentAnswer(expected)}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <Table>
+          {problem.parts.map(({ label, expected, working, explanation }, index) => (
+            <tr key={index}>
+              <th scope="row">
+                <ProblemText text={label} />
+                <p>
+                  <ProblemText text={working ? `${working}. ${explanation}` : explanation} />
+                </p>
+              </th>
+              <td data-expected>{formatStudentAnswer(expected)}</td>
+            </tr>
+          ))}
+        </Table>
       </ExerciseSection>
       {scenario && (
         <Button

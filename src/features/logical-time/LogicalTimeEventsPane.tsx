@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { type EventHistory, type LogicalEvent, letterLabelOfEvent } from '../../engine/logical-time/eventHistory.ts'
 import { type CausalOrder, causalOrderOf } from '../../engine/logical-time/happensBefore.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
+import { Table } from '../../ui/table/Table.tsx'
 import { buildEventHistoryWithSelection } from './diagramModel.ts'
 import { describeLogicalEvent, explainLamportClockComparison, explainVectorClockComparison } from './eventText.ts'
 import styles from './LogicalTimeEventsPane.module.css'
@@ -85,22 +86,11 @@ function TimestampTable({ history, first, second }: TimestampTableProps) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll a long vector
     <div className={styles.table} tabIndex={0} role="group" aria-label="Vector and Lamport timestamps">
-      <table>
-        <thead>
-          <tr>
-            {['Event', ...history.nodes, 'Lamport'].map((title, column) => (
-              <th key={column} scope="col">
-                {title}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {row(first)}
-          {signs && <tr>{cells(['', ...signs])}</tr>}
-          {second && row(second)}
-        </tbody>
-      </table>
+      <Table isCompact titles={['Event', ...history.nodes.map(String), 'Lamport']}>
+        {row(first)}
+        {signs && <tr>{cells(['', ...signs])}</tr>}
+        {second && row(second)}
+      </Table>
     </div>
   )
 }

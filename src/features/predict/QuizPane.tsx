@@ -4,6 +4,7 @@ import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { HiddenAnswerPlaceholder } from '../../ui/controls/HiddenAnswerPlaceholder.tsx'
 import { downloadFile } from '../../ui/dom/download.ts'
+import { Table } from '../../ui/table/Table.tsx'
 import { askQuizQuestion, setQuizAnswers } from './answerStore.ts'
 import { formatQuizAnswersAsCsv } from './answers.ts'
 import { ExitPredictModeButton } from './ExitPredictModeButton.tsx'
@@ -26,26 +27,17 @@ function QuizResults({ quiz: { answers, steps, context }, title }: { quiz: QuizS
   }
   return (
     <div className={styles.results}>
-      <table aria-label="Your answers">
-        <thead>
-          <tr>
-            <th>Step</th>
-            <th>Your answer</th>
-            <th>Correct answer</th>
+      <Table aria-label="Your answers" titles={['Step', 'Your answer', 'Correct answer']}>
+        {answers.map(({ question, choice }) => (
+          <tr key={question.step}>
+            <td>{formatStepNumber(context.recording, question.step)}</td>
+            <td className={choice.isRight ? undefined : styles.wrong}>
+              {choice.isRight ? '✓' : '✕'} {choice.label}
+            </td>
+            <td>{question.right.label}</td>
           </tr>
-        </thead>
-        <tbody>
-          {answers.map(({ question, choice }) => (
-            <tr key={question.step}>
-              <td>{formatStepNumber(context.recording, question.step)}</td>
-              <td className={choice.isRight ? undefined : styles.wrong}>
-                {choice.isRight ? '✓' : '✕'} {choice.label}
-              </td>
-              <td>{question.right.label}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
       <div className={styles.actions}>
         <Button onClick={save}>Save results</Button>
         <Button weight="quiet" onClick={startOver}>

@@ -115,7 +115,7 @@ interface ExerciseSectionProps {
 }
 
 /**
- * A titled part of the answer. A plain `<table>` inside gets the exercise style, and scrolls sideways if it is wide.
+ * A titled part of the answer. A `Table` inside gets the exercise style, and scrolls sideways if it is wide.
  */
 export function ExerciseSection({ title, subtitle, explanation, children }: ExerciseSectionProps) {
   return (

@@ -2,6 +2,7 @@ import { Plus, X } from 'lucide-react'
 import { type ClipboardEvent, useId, useRef, useState } from 'react'
 import { type PastedTableColumn, parsePastedTable } from '../../engine/text/pastedTable.ts'
 import { Button } from '../controls/Button.tsx'
+import { Table } from '../table/Table.tsx'
 import styles from './ExerciseFields.module.css'
 import { ExerciseFieldError } from './ExerciseFields.tsx'
 import { useValidatedInputField, type ValidatedInputFieldOptions } from './useValidatedInputField.ts'
@@ -69,60 +70,54 @@ export function ExerciseTableField<Value>(props: ExerciseTableFieldProps<Value>)
 
   return (
     <div className={`${styles.field} ${styles.table}`}>
-      <table ref={table}>
-        <caption className="visually-hidden">{label}</caption>
-        <thead>
-          <tr>
-            {columns.map(({ title, width = 76 }, column) => (
-              <th key={column} scope="col" style={{ width }}>
-                {title}
-              </th>
+      <Table
+        ref={table}
+        caption={label}
+        visuallyHidden="caption"
+        isCompact
+        titles={columns.map(({ title, width = 76 }) => ({ title, style: { width } }))}
+      >
+        {rows.map((cells, row) => (
+          <tr key={row}>
+            {columns.map(({ title }, column) => (
+              <td key={column}>
+                <input
+                  type="text"
+                  size={1}
+                  className={styles.input}
+                  aria-label={`${title} of ${rowNoun} ${row + 1}`}
+                  aria-describedby={errorId}
+                  autoComplete="off"
+                  spellCheck={false}
+                  value={cells[column] ?? ''}
+                  onFocus={(event) => event.target.select()}
+                  onChange={({ target }) =>
+                    setRows(
+                      rows.with(
+                        row,
+                        cells.map((cell, j) => (j === column ? target.value : cell)),
+                      ),
+                    )
+                  }
+                  onPaste={(event) => pasteTable(event, row, column)}
+                />
+              </td>
             ))}
+            {createRow && (
+              <td>
+                <Button
+                  weight="quiet"
+                  aria-label={`Remove ${rowNoun} ${row + 1}`}
+                  disabled={rows.length === 1}
+                  onClick={() => removeRow(row)}
+                >
+                  <X size={15} />
+                </Button>
+              </td>
+            )}
           </tr>
-        </thead>
-        <tbody>
-          {rows.map((cells, row) => (
-            <tr key={row}>
-              {columns.map(({ title }, column) => (
-                <td key={column}>
-                  <input
-                    type="text"
-                    size={1}
-                    className={styles.input}
-                    aria-label={`${title} of ${rowNoun} ${row + 1}`}
-                    aria-describedby={errorId}
-                    autoComplete="off"
-                    spellCheck={false}
-                    value={cells[column] ?? ''}
-                    onFocus={(event) => event.target.select()}
-                    onChange={({ target }) =>
-                      setRows(
-                        rows.with(
-                          row,
-                          cells.map((cell, j) => (j === column ? target.value : cell)),
-                        ),
-                      )
-                    }
-                    onPaste={(event) => pasteTable(event, row, column)}
-                  />
-                </td>
-              ))}
-              {createRow && (
-                <td>
-                  <Button
-                    weight="quiet"
-                    aria-label={`Remove ${rowNoun} ${row + 1}`}
-                    disabled={rows.length === 1}
-                    onClick={() => removeRow(row)}
-                  >
-                    <X size={15} />
-                  </Button>
-                </td>
-              )}
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
       {createRow && (
         <Button weight="quiet" disabled={rows.length >= maxRows} onClick={() => setRows([...rows, createRow(rows)])}>
           <Plus size={15} />

@@ -1,6 +1,6 @@
 import { type Experiment, type ExperimentResult, seriesLabel } from '../../../experiments/experiment.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
-import { ColumnHeaderRow } from '../../../ui/page/tableRows.tsx'
+import { Table } from '../../../ui/table/Table.tsx'
 import { findPublishedValues, formatRelativeDeviation, type PublishedMetricValue } from '../model/publishedValues.ts'
 import { formatParameterName } from '../model/text.ts'
 import styles from './ExperimentMetricsTable.module.css'
@@ -16,10 +16,12 @@ export function ExperimentMetricsTable({ experiment, result }: { experiment: Exp
   const hasPublished = rows.some(({ published }) => published.length > 0)
   return (
     <div className={styles.scroll}>
-      <table className={styles.figures}>
-        <caption className="visually-hidden">Results of this run</caption>
-        <ColumnHeaderRow titles={['Metric', 'Value', ...(hasPublished ? ['Published', 'Difference', 'Source'] : [])]} />
-        {rows.map(({ name, value, meaning, published }) => (
+      <Table
+        className={styles.figures}
+        caption="Results of this run"
+        visuallyHidden="caption"
+        titles={['Metric', 'Value', ...(hasPublished ? ['Published', 'Difference', 'Source'] : [])]}
+        sections={rows.map(({ name, value, meaning, published }) => (
           <tbody key={name} data-figure={name}>
             {(published.length === 0 ? [undefined] : published).map((comparison, i, comparisons) => (
               <tr key={comparison?.name ?? name}>
@@ -47,7 +49,7 @@ export function ExperimentMetricsTable({ experiment, result }: { experiment: Exp
             ))}
           </tbody>
         ))}
-      </table>
+      />
     </div>
   )
 }

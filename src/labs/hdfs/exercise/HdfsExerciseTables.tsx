@@ -10,7 +10,7 @@ import type { HdfsExerciseSettings } from '../../../page-models/hdfs/write-exerc
 import { listShownBlockIndexes } from '../../../problems/hdfs/placementFigure.ts'
 import { listHdfsPlacementRules } from '../../../problems/hdfs/placementTask.ts'
 import { ExerciseSection } from '../../../ui/exercise/ExercisePage.tsx'
-import { RowWithHeader, TableWithColumnTitles } from '../../../ui/page/tableRows.tsx'
+import { Table } from '../../../ui/table/Table.tsx'
 
 const MAX_BLOCK_ROWS = 10
 
@@ -26,19 +26,15 @@ const formatProduct = (count: number, value: string, total?: string): string =>
 export function HdfsExerciseFilesSection({ files }: { files: readonly (HdfsFilePlacement & HdfsFileGroup)[] }) {
   return (
     <ExerciseSection title="Files" subtitle="files never share a block">
-      <TableWithColumnTitles titles={['File size', 'Blocks', 'Last block', 'Storage']}>
-        {files.map(({ count, fileBytes, blockCount, lastBlockBytes, storedBytes }, i) => (
-          <RowWithHeader
-            key={i}
-            cells={[
-              formatProduct(count, formatExactBinarySize(fileBytes)),
-              formatProduct(count, formatWithSeparators(blockCount), formatWithSeparators(count * blockCount)),
-              formatExactBinarySize(lastBlockBytes),
-              formatExactBinarySize(count * storedBytes),
-            ]}
-          />
-        ))}
-      </TableWithColumnTitles>
+      <Table
+        titles={['File size', 'Blocks', 'Last block', 'Storage']}
+        rows={files.map(({ count, fileBytes, blockCount, lastBlockBytes, storedBytes }) => [
+          formatProduct(count, formatExactBinarySize(fileBytes)),
+          formatProduct(count, formatWithSeparators(blockCount), formatWithSeparators(count * blockCount)),
+          formatExactBinarySize(lastBlockBytes),
+          formatExactBinarySize(count * storedBytes),
+        ])}
+      />
     </ExerciseSection>
   )
 }
@@ -57,7 +53,7 @@ export function HdfsExerciseBlocksSection(props: HdfsExerciseAnswerProps) {
         </>
       }
     >
-      <TableWithColumnTitles titles={['Block', 'Size', 'Datanodes', 'Their racks']}>
+      <Table titles={['Block', 'Size', 'Datanodes', 'Their racks']}>
         {listShownBlockIndexes(blockCount, MAX_BLOCK_ROWS).map((index) =>
           index === undefined ? (
             <tr key="omitted">
@@ -67,18 +63,15 @@ export function HdfsExerciseBlocksSection(props: HdfsExerciseAnswerProps) {
               </td>
             </tr>
           ) : (
-            <RowWithHeader
-              key={index}
-              cells={[
-                formatWithSeparators(index + 1),
-                formatExactBinarySize(blockAt(index).bytes),
-                blockAt(index).replicas.join(', '),
-                blockAt(index).replicas.map(rackNumberOf).join(', '),
-              ]}
-            />
+            <tr key={index}>
+              <th scope="row">{formatWithSeparators(index + 1)}</th>
+              <td>{formatExactBinarySize(blockAt(index).bytes)}</td>
+              <td>{blockAt(index).replicas.join(', ')}</td>
+              <td>{blockAt(index).replicas.map(rackNumberOf).join(', ')}</td>
+            </tr>
           ),
         )}
-      </TableWithColumnTitles>
+      </Table>
     </ExerciseSection>
   )
 }
@@ -92,11 +85,14 @@ export function HdfsExerciseStorageSection({ write, placement }: HdfsExerciseAns
       subtitle={`${replicasPerBlock} × ${formatExactBinarySize(write.fileBytes)} = ${formatExactBinarySize(storedBytes)}`}
       explanation="A block takes only as much disk space as its data, even if it is smaller than the block size."
     >
-      <TableWithColumnTitles titles={['Datanode', 'Replicas', 'Storage']}>
-        {[...datanodes, total].map(({ name, replicaCount, bytes }) => (
-          <RowWithHeader key={name} cells={[name, formatWithSeparators(replicaCount), formatExactBinarySize(bytes)]} />
-        ))}
-      </TableWithColumnTitles>
+      <Table
+        titles={['Datanode', 'Replicas', 'Storage']}
+        rows={[...datanodes, total].map(({ name, replicaCount, bytes }) => [
+          name,
+          formatWithSeparators(replicaCount),
+          formatExactBinarySize(bytes),
+        ])}
+      />
     </ExerciseSection>
   )
 }

@@ -2,6 +2,7 @@ import { sum } from 'd3-array'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { hdfsBytesReadAndWrittenByJob } from '../../../protocols/mapreduce/chain/files.ts'
 import type { ChainedJobProgress } from '../../../protocols/mapreduce/chain/progress.ts'
+import { Table } from '../../../ui/table/Table.tsx'
 import { formatChainedJobName } from '../text/chainText.ts'
 import styles from './ChainedJobsTable.module.css'
 
@@ -14,41 +15,38 @@ export function ChainedJobsTable({ jobs }: { jobs: readonly ChainedJobProgress[]
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard user must be able to scroll a long chain
     <div className={styles.jobs} tabIndex={0} role="group" aria-label="Jobs of the chain">
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">Job</th>
-            <th scope="col">Status</th>
-            <th scope="col" aria-label="Read from HDFS">
-              Read
-            </th>
-            <th scope="col" aria-label="Written to HDFS">
-              Written
-            </th>
-          </tr>
-        </thead>
-        <tbody>
-          {jobs.map((job, i) => (
-            <tr key={job.job} data-chained-job={job.job} className={styles[job.status]}>
-              <th scope="row" className={styles.name}>
-                <b>{job.job}</b> {formatChainedJobName(job)}
+      <Table
+        isCompact
+        alignRight="values"
+        titles={[
+          'Job',
+          'Status',
+          { title: 'Read', 'aria-label': 'Read from HDFS' },
+          { title: 'Written', 'aria-label': 'Written to HDFS' },
+        ]}
+        sections={
+          <tfoot>
+            <tr data-chained-job="total">
+              <th scope="row" colSpan={2}>
+                Total HDFS traffic
               </th>
-              <td>{job.status}</td>
-              <td>{formatBytes(bytes[i]?.read)}</td>
-              <td>{formatBytes(bytes[i]?.written)}</td>
+              <td>{formatBytes(sum(bytes, (job) => job?.read))}</td>
+              <td>{formatBytes(sum(bytes, (job) => job?.written))}</td>
             </tr>
-          ))}
-        </tbody>
-        <tfoot>
-          <tr data-chained-job="total">
-            <th scope="row" colSpan={2}>
-              Total HDFS traffic
+          </tfoot>
+        }
+      >
+        {jobs.map((job, i) => (
+          <tr key={job.job} data-chained-job={job.job} className={styles[job.status]}>
+            <th scope="row" className={styles.name}>
+              <b>{job.job}</b> {formatChainedJobName(job)}
             </th>
-            <td>{formatBytes(sum(bytes, (job) => job?.read))}</td>
-            <td>{formatBytes(sum(bytes, (job) => job?.written))}</td>
+            <td>{job.status}</td>
+            <td>{formatBytes(bytes[i]?.read)}</td>
+            <td>{formatBytes(bytes[i]?.written)}</td>
           </tr>
-        </tfoot>
-      </table>
+        ))}
+      </Table>
     </div>
   )
 }

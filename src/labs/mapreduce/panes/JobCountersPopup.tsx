@@ -2,6 +2,7 @@ import type { PhraseTable } from '../../../engine/text/phraseTable.ts'
 import { hadoopJobCounters } from '../../../protocols/mapreduce/result.ts'
 import type { MapReduceJob } from '../../../protocols/mapreduce/state.ts'
 import { Popup } from '../../../ui/menus/Popup.tsx'
+import { Table } from '../../../ui/table/Table.tsx'
 import styles from './JobCountersPopup.module.css'
 
 /**
@@ -40,20 +41,17 @@ export function JobCountersPopup({ job }: { job: MapReduceJob | null }) {
       align="end"
       aria-label="Job counters"
     >
-      <table>
-        <caption className="visually-hidden">Job counters and their meanings</caption>
-        <tbody>
-          {Object.entries(COUNTER_DESCRIPTIONS).map(([name, meaning]) => (
-            <tr key={name} data-counter={name}>
-              <th scope="row" translate="no">
-                {name}
-              </th>
-              <td>{values[name]?.toLocaleString('en')}</td>
-              <td>{meaning}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <Table caption="Job counters and their meanings" visuallyHidden="caption" isCompact>
+        {Object.entries(COUNTER_DESCRIPTIONS).map(([name, meaning]) => (
+          <tr key={name} data-counter={name}>
+            <th scope="row" translate="no">
+              {name}
+            </th>
+            <td>{values[name]?.toLocaleString('en')}</td>
+            <td>{meaning}</td>
+          </tr>
+        ))}
+      </Table>
     </Popup>
   )
 }

@@ -1,5 +1,5 @@
 import { useChosenNode, useView } from '../../../store/view.ts'
-import { ColumnHeaderRow } from '../../../ui/page/tableRows.tsx'
+import { Table } from '../../../ui/table/Table.tsx'
 import { listWorkerNames } from '../model/jobViewModel.ts'
 import { describeWorkerActivity } from '../text/statusText.ts'
 import { findRecentHeartbeats, heartbeatSvgPath } from '../timeline/heartbeats.ts'
@@ -20,45 +20,38 @@ export function WorkerStatusTable({ opened }: { opened: MapReduceRun }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
     <div className={styles.workers} tabIndex={0} role="region" aria-label="Workers">
-      <table>
-        <ColumnHeaderRow
-          className="visually-hidden"
-          titles={[
-            'Worker',
-            'Current task',
-            `Heartbeats, sent every ${heartbeat_s} s`,
-            'Time since the last heartbeat',
-          ]}
-        />
-        <tbody>
-          {listWorkerNames(world).map((worker) => {
-            const activity = describeWorkerActivity(world, worker)
-            const failed = activity.status === 'failed'
-            const heartbeats = findRecentHeartbeats(opened.recording, opened.cursor, worker, world.now_us, window_us)
-            return (
-              <tr key={worker} className={failed ? styles.failed : ''} data-worker={worker}>
-                <th scope="row">
-                  <button type="button" aria-pressed={worker === selected} onClick={() => select(worker)}>
-                    {worker}
-                  </button>
-                </th>
-                <td className={styles.doing} title={activity.text}>
-                  {activity.text}
-                </td>
-                <td>
-                  <svg width={LINE_WIDTH} height="22" viewBox={`0 0 ${LINE_WIDTH} 22`} aria-hidden="true">
-                    <path d={heartbeatSvgPath(heartbeats.times, world.now_us, window_us, LINE_WIDTH)} />
-                    {failed && <path d={`M${LINE_WIDTH - 10} 6l8 12m0 -12l-8 12`} />}
-                  </svg>
-                </td>
-                <td className={styles.ago}>
-                  {heartbeats.ago_us === undefined ? '–' : `${(heartbeats.ago_us / 1e6).toFixed(1)} s`}
-                </td>
-              </tr>
-            )
-          })}
-        </tbody>
-      </table>
+      <Table
+        isCompact
+        visuallyHidden="titles"
+        titles={['Worker', 'Current task', `Heartbeats, sent every ${heartbeat_s} s`, 'Time since the last heartbeat']}
+      >
+        {listWorkerNames(world).map((worker) => {
+          const activity = describeWorkerActivity(world, worker)
+          const failed = activity.status === 'failed'
+          const heartbeats = findRecentHeartbeats(opened.recording, opened.cursor, worker, world.now_us, window_us)
+          return (
+            <tr key={worker} className={failed ? styles.failed : ''} data-worker={worker}>
+              <th scope="row">
+                <button type="button" aria-pressed={worker === selected} onClick={() => select(worker)}>
+                  {worker}
+                </button>
+              </th>
+              <td className={styles.doing} title={activity.text}>
+                {activity.text}
+              </td>
+              <td>
+                <svg width={LINE_WIDTH} height="22" viewBox={`0 0 ${LINE_WIDTH} 22`} aria-hidden="true">
+                  <path d={heartbeatSvgPath(heartbeats.times, world.now_us, window_us, LINE_WIDTH)} />
+                  {failed && <path d={`M${LINE_WIDTH - 10} 6l8 12m0 -12l-8 12`} />}
+                </svg>
+              </td>
+              <td className={styles.ago}>
+                {heartbeats.ago_us === undefined ? '–' : `${(heartbeats.ago_us / 1e6).toFixed(1)} s`}
+              </td>
+            </tr>
+          )
+        })}
+      </Table>
     </div>
   )
 }

@@ -3,6 +3,7 @@ import { NO_RESOURCES, resourcesEqual, sumResources } from '../../../protocols/m
 import { useLectureTask } from '../../../store/presentedStop.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { Table } from '../../../ui/table/Table.tsx'
 import { formatResourcesInWords } from '../text.ts'
 import {
   closeOfferAnswerEditor,
@@ -37,27 +38,24 @@ export function OfferAnswerSummary({ answer, draft, labelOf }: OfferAnswerEditor
           ? 'No tasks placed yet'
           : launches.map(([task, agent]) => `${labelOf(task)} on ${agent}`).join(', ')}
       </p>
-      <table>
-        <caption>Resources to decline</caption>
-        <tbody>
-          {left.length <= MAX_ROWS ? (
-            left.map(([agent, remaining]) => {
-              const previewed = agent === over && preview?.isPossible ? preview.left : remaining
-              return (
-                <tr key={agent} data-changed={!resourcesEqual(previewed, remaining)}>
-                  <th scope="row">{agent}</th>
-                  <td>{resourcesEqual(previewed, NO_RESOURCES) ? 'nothing' : formatResourcesInWords(previewed)}</td>
-                </tr>
-              )
-            })
-          ) : (
-            <tr>
-              <th scope="row">{left.length} agents</th>
-              <td>{formatResourcesInWords(sumResources(left.map(([, remaining]) => remaining)))}</td>
-            </tr>
-          )}
-        </tbody>
-      </table>
+      <Table caption="Resources to decline" isCompact alignRight="values">
+        {left.length <= MAX_ROWS ? (
+          left.map(([agent, remaining]) => {
+            const previewed = agent === over && preview?.isPossible ? preview.left : remaining
+            return (
+              <tr key={agent} data-changed={!resourcesEqual(previewed, remaining)}>
+                <th scope="row">{agent}</th>
+                <td>{resourcesEqual(previewed, NO_RESOURCES) ? 'nothing' : formatResourcesInWords(previewed)}</td>
+              </tr>
+            )
+          })
+        ) : (
+          <tr>
+            <th scope="row">{left.length} agents</th>
+            <td>{formatResourcesInWords(sumResources(left.map(([, remaining]) => remaining)))}</td>
+          </tr>
+        )}
+      </Table>
       {!isTask && (
         <fieldset className={styles.refuse}>
           <legend>Block these resources for</legend>

@@ -3,7 +3,7 @@ import { ALLOCATION_MODULES, type RankedFrameworkOrRole } from '../../../protoco
 import { formatAgentNamesInOffer } from '../../../protocols/mesos/messages.ts'
 import type { AllocationModuleName } from '../../../protocols/mesos/scenario/config.ts'
 import type { OfferAllocationDecision } from '../../../protocols/mesos/state.ts'
-import { TableWithColumnTitles } from '../../../ui/page/tableRows.tsx'
+import { Table } from '../../../ui/table/Table.tsx'
 import { buildFrameworkRankingRows } from '../model/decisionRows.ts'
 import type { FrameworkStylesByName } from '../model/frameworkStyle.ts'
 import { explainWhyFrameworkWasPicked, FRAMEWORK_SKIP_REASON_LABELS } from '../text.ts'
@@ -28,8 +28,9 @@ export function FrameworkRankingTable({ decision, allocator, identities }: Frame
       : module.formatSortKey(figure)
   return (
     <>
-      <TableWithColumnTitles
+      <Table
         className={styles.table}
+        alignRight="values"
         aria-label={`Why ${picked} received the offer`}
         titles={[
           'Before the offer',
@@ -54,7 +55,7 @@ export function FrameworkRankingTable({ decision, allocator, identities }: Frame
             </tr>
           )
         })}
-      </TableWithColumnTitles>
+      </Table>
       <p className={styles.reason}>
         {rows.some(({ isRole }) => isRole) &&
           'Roles are compared first, then the frameworks in the chosen role. A role is a group of frameworks; the default role is *. '}

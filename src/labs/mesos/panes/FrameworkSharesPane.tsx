@@ -11,8 +11,8 @@ import {
 } from '../../../protocols/mesos/resources.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { TableWithColumnTitles } from '../../../ui/page/tableRows.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
+import { Table } from '../../../ui/table/Table.tsx'
 import { type FrameworkStyle, getActiveFrameworkStyles, getAllFrameworkStyles } from '../model/frameworkStyle.ts'
 import { getSharesBeforeAndAfterStep } from '../model/sharesAroundStep.ts'
 import { getClusterUsageHistory } from '../model/usage.ts'
@@ -76,8 +76,9 @@ function Shares({ frame, total }: { frame: MesosFrame; total: Resources }) {
     // The table scrolls if there are many frameworks. It is focusable so that the keyboard can scroll it too.
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
     <div className={styles.scroll} tabIndex={0} role="region" aria-label="Resource shares of each framework">
-      <TableWithColumnTitles
+      <Table
         className={styles.table}
+        alignRight="values"
         titles={[
           'Share',
           ...resourceKindsOf(total).map((kind) => RESOURCE_LABELS[kind]),
@@ -101,7 +102,7 @@ function Shares({ frame, total }: { frame: MesosFrame; total: Resources }) {
             </td>
           </tr>
         )}
-      </TableWithColumnTitles>
+      </Table>
     </div>
   )
 }

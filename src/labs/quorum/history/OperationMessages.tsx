@@ -5,7 +5,7 @@ import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { jumpToStep } from '../../../store/player/player.ts'
 import { useView } from '../../../store/view.ts'
 import { useStepNumberFormatter } from '../../../ui/hooks/useStepNumberFormatter.ts'
-import { ColumnHeaderRow } from '../../../ui/page/tableRows.tsx'
+import { Table } from '../../../ui/table/Table.tsx'
 import type { QuorumMessageRecord } from '../model/typedFrame.ts'
 import styles from './OperationMessages.module.css'
 
@@ -27,34 +27,30 @@ export function OperationMessagesTable({ title, messages, cursor }: OperationMes
     if (firstId !== undefined) table.current?.scrollIntoView({ block: 'nearest' })
   }, [firstId])
   return (
-    <table ref={table} className={styles.table}>
-      <caption>{title}</caption>
-      <ColumnHeaderRow titles={['Message', 'From, to', 'Sent', 'Arrived']} />
-      <tbody>
-        {messages.map((record) => (
-          <tr
-            key={record.id}
-            data-listed={record.id}
-            data-future={record.sentStep > cursor || undefined}
-            onPointerEnter={() => hoverMessage(record.id)}
-            onPointerLeave={() => hoverMessage(undefined)}
-          >
-            <th scope="row">
-              <code>{truncateLabel(formatQuorumMessage(record.message), 10)}</code>
-            </th>
-            <td>
-              {truncateLabel(record.from, 9)} → {truncateLabel(record.to, 9)}
-            </td>
-            <td>
-              <GoToStepButton step={record.sentStep} what="where the message is sent" />
-            </td>
-            <td>
-              <MessageOutcome record={record} />
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <Table ref={table} className={styles.table} caption={title} titles={['Message', 'From, to', 'Sent', 'Arrived']}>
+      {messages.map((record) => (
+        <tr
+          key={record.id}
+          data-listed={record.id}
+          data-future={record.sentStep > cursor || undefined}
+          onPointerEnter={() => hoverMessage(record.id)}
+          onPointerLeave={() => hoverMessage(undefined)}
+        >
+          <th scope="row">
+            <code>{truncateLabel(formatQuorumMessage(record.message), 10)}</code>
+          </th>
+          <td>
+            {truncateLabel(record.from, 9)} → {truncateLabel(record.to, 9)}
+          </td>
+          <td>
+            <GoToStepButton step={record.sentStep} what="where the message is sent" />
+          </td>
+          <td>
+            <MessageOutcome record={record} />
+          </td>
+        </tr>
+      ))}
+    </Table>
   )
 }
 

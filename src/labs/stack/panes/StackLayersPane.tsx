@@ -3,6 +3,7 @@ import { COMBINED_SYSTEMS_LAYERS } from '../../../protocols/stack/layers.ts'
 import { jumpToStep } from '../../../store/player/player.ts'
 import { useView } from '../../../store/view.ts'
 import { useStepNumberFormatter } from '../../../ui/hooks/useStepNumberFormatter.ts'
+import { Table } from '../../../ui/table/Table.tsx'
 import { type CrashEffectOnLayer, formatSecondsSince, getCrashEffectsOnLayers } from '../model/crashEffects.ts'
 import { STACK_LAYER_TITLES } from '../model/layerNodes.ts'
 import { stepIfAtOrBeforeCursor } from '../model/outages.ts'
@@ -32,27 +33,26 @@ export function StackLayersPane() {
           <StackStatePane />
         </div>
       )}
-      <table>
-        <caption>
-          {failure
+      <Table
+        caption={
+          failure
             ? `${failure.machine} ${back ? `recovered after ${formatSecondsSince(failure.crashStep, back.time_us)}` : `crashed ${formatSecondsSince(failure.crashStep, frame.now_us)} ago`}. Time to detect the crash:`
-            : 'Status of each layer'}
-        </caption>
-        <tbody>
-          {failure ? (
-            effects.map((effect) => (
-              <CrashEffectRow
-                key={effect.layer}
-                effect={effect}
-                span_s={span_s}
-                isActive={effect.layer === active.layer}
-              />
-            ))
-          ) : (
-            <LayerStatusRows model={model} />
-          )}
-        </tbody>
-      </table>
+            : 'Status of each layer'
+        }
+      >
+        {failure ? (
+          effects.map((effect) => (
+            <CrashEffectRow
+              key={effect.layer}
+              effect={effect}
+              span_s={span_s}
+              isActive={effect.layer === active.layer}
+            />
+          ))
+        ) : (
+          <LayerStatusRows model={model} />
+        )}
+      </Table>
     </section>
   )
 }

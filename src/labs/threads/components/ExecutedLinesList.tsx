@@ -1,6 +1,6 @@
 import { type CSSProperties, useLayoutEffect, useRef, useState } from 'react'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { TableWithColumnTitles } from '../../../ui/page/tableRows.tsx'
+import { Table } from '../../../ui/table/Table.tsx'
 import tiles from '../interleavings/InterleavingList.module.css'
 import type { ThreadsViewModel } from '../model/threadsViewModel.ts'
 import { findSoleSharedVariableName, listExecutedThreadLines } from '../model/traceRows.ts'
@@ -28,7 +28,7 @@ export function ExecutedLinesList({ picture }: { picture: ThreadsViewModel }) {
       <h2>
         {(rows[0]?.number ?? 1) > 1 ? `The last ${rows.length} of ${rows.at(-1)?.number} lines` : 'Lines run so far'}
       </h2>
-      <TableWithColumnTitles titles={['Thread', 'Line', variable]}>
+      <Table titles={['Thread', 'Line', variable ?? false]}>
         {rows.map(({ number, thread, text, result, watched }) => (
           <tr key={number}>
             <th scope="row">
@@ -45,7 +45,7 @@ export function ExecutedLinesList({ picture }: { picture: ThreadsViewModel }) {
             {watched !== undefined && <td className={styles.watched}>{watched}</td>}
           </tr>
         ))}
-      </TableWithColumnTitles>
+      </Table>
       {rows.length === 0 && <p>The threads take turns. Each line that a thread runs will appear here.</p>}
     </section>
   )

@@ -1,6 +1,6 @@
 import type { ThreadProgramSetup } from '../../../protocols/threads/state.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
-import { TableWithColumnTitles } from '../../../ui/page/tableRows.tsx'
+import { Table } from '../../../ui/table/Table.tsx'
 import { describeThreadStatus } from '../model/threadsViewModel.ts'
 import { useThreadsViewModel } from '../model/useThreadsViewModel.ts'
 import { InterleavingPathGrid } from './InterleavingPathGrid.tsx'
@@ -22,7 +22,7 @@ export function ThreadsStatePane() {
       {fitsGrid(survey.memory.setup) ? (
         <InterleavingPathGrid picture={model} />
       ) : (
-        <TableWithColumnTitles titles={['Thread', 'Holds', 'Next line']}>
+        <Table isCompact titles={['Thread', 'Holds', 'Next line']}>
           {survey.threads.map((thread) => (
             <tr key={thread.name}>
               <th scope="row">
@@ -34,7 +34,7 @@ export function ThreadsStatePane() {
               </td>
             </tr>
           ))}
-        </TableWithColumnTitles>
+        </Table>
       )}
     </section>
   )

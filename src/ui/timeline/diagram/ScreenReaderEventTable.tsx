@@ -2,6 +2,7 @@ import { memo } from 'react'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { NarratableProtocol } from '../../../narration/stepSentence.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
+import { Table } from '../../table/Table.tsx'
 import { describeStepEvent, formatSimulatedTime } from '../timelineText.ts'
 
 type DiagramTableProps = { recording: Recording; first: number; last: number; names: NarratableProtocol }
@@ -17,27 +18,15 @@ export const ScreenReaderEventTable = memo(function ScreenReaderEventTable({
   // The div is hidden instead of the table itself, because Firefox would still show the caption of a hidden table.
   return (
     <div className="visually-hidden">
-      <table>
-        <caption>
-          Events in steps {formatStepNumber(recording, first)} to {formatStepNumber(recording, last)}
-        </caption>
-        <thead>
-          <tr>
-            <th>Step</th>
-            <th>Time</th>
-            <th>Event</th>
-          </tr>
-        </thead>
-        <tbody>
-          {steps.map((step) => (
-            <tr key={step.index}>
-              <td>{formatStepNumber(recording, step.index)}</td>
-              <td>{formatSimulatedTime(step.time_us)}</td>
-              <td>{describeStepEvent(step, names, recording.frame(step.index))}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <Table
+        caption={`Events in steps ${formatStepNumber(recording, first)} to ${formatStepNumber(recording, last)}`}
+        titles={['Step', 'Time', 'Event']}
+        rows={steps.map((step) => [
+          formatStepNumber(recording, step.index),
+          formatSimulatedTime(step.time_us),
+          describeStepEvent(step, names, recording.frame(step.index)),
+        ])}
+      />
     </div>
   )
 })

@@ -10,7 +10,7 @@ import { chipStyleOfExerciseNode } from '../../../../problems/chord/solutionFigu
 import { formatEligibleFingerInterval } from '../../../../protocols/chord/node/routing.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
-import { TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
+import { Table } from '../../../../ui/table/Table.tsx'
 import styles from './ExerciseTables.module.css'
 
 /** The finger tables of all nodes, one node to a row, with the keys that each node owns. */
@@ -28,58 +28,61 @@ export function ExerciseFingerTables({ solution }: { solution: ChordExerciseSolu
       }
       explanation={explainTables(solution)}
     >
-      <table className={styles.tables} data-key-object>
-        <thead>
-          <tr>
-            <th scope="col" rowSpan={2}>
-              Node
-            </th>
-            {numbers.map((number) => (
-              <th key={number} scope="colgroup" colSpan={2} className={styles.first}>
-                Finger {number}
+      <Table
+        className={styles.tables}
+        data-key-object
+        head={
+          <>
+            <tr>
+              <th scope="col" rowSpan={2}>
+                Node
               </th>
-            ))}
-            {/* In an exercise about a failure, nodes also store replicas, but this column lists only owned keys. */}
-            <th scope="col" rowSpan={2} className={styles.first}>
-              {answer.kind === 'fail' ? 'Keys owned' : 'Keys stored'}
-            </th>
-          </tr>
-          <tr className={styles.subheadings}>
-            {numbers.map((number) => (
-              <Fragment key={number}>
-                <th scope="col" className={styles.first}>
-                  start
+              {numbers.map((number) => (
+                <th key={number} scope="colgroup" colSpan={2} className={styles.first}>
+                  Finger {number}
                 </th>
-                <th scope="col">node</th>
-              </Fragment>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map((row) => {
-            const tone = chipStyleOfExerciseNode(solution, row.id)
-            const followed = hops.find(({ from }) => from === row.id)?.fingerIndex
-            return (
-              <tr key={row.id} className={tone === 'joining' ? styles.joining : undefined} data-table-of={row.id}>
-                <th scope="row">
-                  <NodeChip address={row.id} tone={tone} />
-                </th>
-                {row.fingers.map((finger, i) => (
-                  <Fragment key={i}>
-                    <td className={`${styles.first} ${styles.start}`}>{finger.start}</td>
-                    <td className={styles.entry}>
-                      <FingerEntry finger={finger} isFollowed={i === followed} />
-                    </td>
-                  </Fragment>
-                ))}
-                <td className={styles.first}>
-                  <OwnedKeys row={row} movedKeys={answer.kind === 'lookup' ? [] : answer.movedKeys} />
-                </td>
-              </tr>
-            )
-          })}
-        </tbody>
-      </table>
+              ))}
+              {/* In an exercise about a failure, nodes also store replicas, but this column lists only owned keys. */}
+              <th scope="col" rowSpan={2} className={styles.first}>
+                {answer.kind === 'fail' ? 'Keys owned' : 'Keys stored'}
+              </th>
+            </tr>
+            <tr className={styles.subheadings}>
+              {numbers.map((number) => (
+                <Fragment key={number}>
+                  <th scope="col" className={styles.first}>
+                    start
+                  </th>
+                  <th scope="col">node</th>
+                </Fragment>
+              ))}
+            </tr>
+          </>
+        }
+      >
+        {rows.map((row) => {
+          const tone = chipStyleOfExerciseNode(solution, row.id)
+          const followed = hops.find(({ from }) => from === row.id)?.fingerIndex
+          return (
+            <tr key={row.id} className={tone === 'joining' ? styles.joining : undefined} data-table-of={row.id}>
+              <th scope="row">
+                <NodeChip address={row.id} tone={tone} />
+              </th>
+              {row.fingers.map((finger, i) => (
+                <Fragment key={i}>
+                  <td className={`${styles.first} ${styles.start}`}>{finger.start}</td>
+                  <td className={styles.entry}>
+                    <FingerEntry finger={finger} isFollowed={i === followed} />
+                  </td>
+                </Fragment>
+              ))}
+              <td className={styles.first}>
+                <OwnedKeys row={row} movedKeys={answer.kind === 'lookup' ? [] : answer.movedKeys} />
+              </td>
+            </tr>
+          )
+        })}
+      </Table>
     </ExerciseSection>
   )
 }
@@ -142,7 +145,7 @@ export function LookupHopTable({ answer, firstFinger }: { answer: ChordLookupAns
   const { key, fingerRule, hops } = answer
   return (
     <ExerciseSection title="Lookup path" subtitle="including the last hop, to the key’s owner">
-      <TableWithColumnTitles className={styles.hops} titles={['Hop', 'From', 'To', 'Reason']}>
+      <Table className={styles.hops} titles={['Hop', 'From', 'To', 'Reason']}>
         {hops.map(({ from, to, fingerIndex, isSuccessorOwner }, i) => (
           <tr key={from} data-hop={`${from} ${to}`}>
             <th scope="row">{i + 1}</th>
@@ -159,7 +162,7 @@ export function LookupHopTable({ answer, firstFinger }: { answer: ChordLookupAns
             </td>
           </tr>
         ))}
-      </TableWithColumnTitles>
+      </Table>
     </ExerciseSection>
   )
 }

@@ -5,8 +5,8 @@ import type {
   RingOrModuloServerFieldName,
 } from '../../../../page-models/chord/hashing-exercise/solveHashing.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
-import { TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
 import { renderValueOrDiff } from '../../../../ui/panes/ValueDiff.tsx'
+import { Table } from '../../../../ui/table/Table.tsx'
 import styles from './HashingExercise.module.css'
 
 const formatChange = (before: number, after: number) => (before === after ? `${after}` : `${before} → ${after}`)
@@ -34,54 +34,55 @@ export function HashingExerciseTables({ answer }: { answer: HashingExerciseAnswe
           </>
         }
       >
-        <table className={styles.table}>
-          <thead>
-            <tr>
-              <th scope="col" rowSpan={2}>
-                Key
-              </th>
-              <th scope="colgroup" colSpan={2} className={styles.scheme}>
-                Consistent hashing{movedSuffix(movedOnRing)}
-              </th>
-              <th scope="colgroup" colSpan={2} className={styles.scheme}>
-                Mod N{movedSuffix(movedByModulo)}
-              </th>
-            </tr>
-            <tr>
-              <th scope="col" className={styles.scheme}>
-                next position
-              </th>
-              <th scope="col">server</th>
-              <th scope="col" className={styles.scheme}>
-                key mod {serversBefore.length}
-                {change && ` → mod ${serversAfter.length}`}
-              </th>
-              <th scope="col">server</th>
-            </tr>
-          </thead>
-          <tbody>
-            {rows.map(({ key, name, before, after }) => (
-              <tr key={key} data-hashed-key={key}>
-                <th scope="row">{name === undefined ? key : `${name} (${key})`}</th>
-                <td className={styles.scheme}>{formatChange(before.position, after.position)}</td>
-                <td data-field="ring">{renderValueOrDiff(before.ringServer, after.ringServer)}</td>
-                <td className={styles.scheme}>{formatChange(before.remainder, after.remainder)}</td>
-                <td data-field="modulo">{renderValueOrDiff(before.moduloServer, after.moduloServer)}</td>
+        <Table
+          className={styles.table}
+          head={
+            <>
+              <tr>
+                <th scope="col" rowSpan={2}>
+                  Key
+                </th>
+                <th scope="colgroup" colSpan={2} className={styles.scheme}>
+                  Consistent hashing{movedSuffix(movedOnRing)}
+                </th>
+                <th scope="colgroup" colSpan={2} className={styles.scheme}>
+                  Mod N{movedSuffix(movedByModulo)}
+                </th>
               </tr>
-            ))}
-          </tbody>
-        </table>
-      </ExerciseSection>
-      <ExerciseSection title="Keys per server">
-        <TableWithColumnTitles titles={['Server', 'Consistent hashing', 'Mod N']}>
-          {(change?.kind === 'add' ? serversAfter : serversBefore).map(({ name }) => (
-            <tr key={name}>
-              <th scope="row">{name}</th>
-              <td>{load(name, 'ringServer')}</td>
-              <td>{load(name, 'moduloServer')}</td>
+              <tr>
+                <th scope="col" className={styles.scheme}>
+                  next position
+                </th>
+                <th scope="col">server</th>
+                <th scope="col" className={styles.scheme}>
+                  key mod {serversBefore.length}
+                  {change && ` → mod ${serversAfter.length}`}
+                </th>
+                <th scope="col">server</th>
+              </tr>
+            </>
+          }
+        >
+          {rows.map(({ key, name, before, after }) => (
+            <tr key={key} data-hashed-key={key}>
+              <th scope="row">{name === undefined ? key : `${name} (${key})`}</th>
+              <td className={styles.scheme}>{formatChange(before.position, after.position)}</td>
+              <td data-field="ring">{renderValueOrDiff(before.ringServer, after.ringServer)}</td>
+              <td className={styles.scheme}>{formatChange(before.remainder, after.remainder)}</td>
+              <td data-field="modulo">{renderValueOrDiff(before.moduloServer, after.moduloServer)}</td>
             </tr>
           ))}
-        </TableWithColumnTitles>
+        </Table>
+      </ExerciseSection>
+      <ExerciseSection title="Keys per server">
+        <Table
+          titles={['Server', 'Consistent hashing', 'Mod N']}
+          rows={(change?.kind === 'add' ? serversAfter : serversBefore).map(({ name }) => [
+            name,
+            load(name, 'ringServer'),
+            load(name, 'moduloServer'),
+          ])}
+        />
       </ExerciseSection>
     </>
   )

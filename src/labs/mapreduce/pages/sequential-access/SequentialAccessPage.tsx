@@ -17,6 +17,7 @@ import { formatByteSize, formatLargeNumber, formatReadableDuration } from '../..
 import { LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
 import { usePageBox } from '../../../../ui/page/pageBox.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
+import { Table } from '../../../../ui/table/Table.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import { buildAccessTimeChart } from './chart.ts'
 import { describeAccessTimes } from './comparisonText.ts'
@@ -76,25 +77,23 @@ export function SequentialAccessPage(props: LabPageProps) {
           choice={{ x: percent, choose: (to) => set({ percent: to }) }}
         />
       )}
-      <table className={styles.methods} data-aside>
-        <tbody>
-          <tr data-way="seek">
-            <th scope="row">Random access</th>
-            <td>
-              {formatLargeNumber(countUpdatedRecords(update))} updates × ({DISK_SEEKS_PER_UPDATE} seeks ×{' '}
-              {formatChartNumber(seek_ms)} ms + time to read and write one record)
-            </td>
-            <td>{formatReadableDuration(totalRandomAccessSeconds(update))}</td>
-          </tr>
-          <tr data-way="scan">
-            <th scope="row">Sequential scan</th>
-            <td>
-              2 × {all} / {formatChartNumber(rate_mb_s)} MB/s (read everything, then write everything)
-            </td>
-            <td>{formatReadableDuration(sequentialScanSeconds(update))}</td>
-          </tr>
-        </tbody>
-      </table>
+      <Table className={styles.methods} alignRight="result" data-aside>
+        <tr data-way="seek">
+          <th scope="row">Random access</th>
+          <td>
+            {formatLargeNumber(countUpdatedRecords(update))} updates × ({DISK_SEEKS_PER_UPDATE} seeks ×{' '}
+            {formatChartNumber(seek_ms)} ms + time to read and write one record)
+          </td>
+          <td>{formatReadableDuration(totalRandomAccessSeconds(update))}</td>
+        </tr>
+        <tr data-way="scan">
+          <th scope="row">Sequential scan</th>
+          <td>
+            2 × {all} / {formatChartNumber(rate_mb_s)} MB/s (read everything, then write everything)
+          </td>
+          <td>{formatReadableDuration(sequentialScanSeconds(update))}</td>
+        </tr>
+      </Table>
       <p className={styles.note} data-aside>
         Disk seeks are slow, but sequential transfer is fast. MapReduce therefore reads and writes whole blocks
         sequentially.

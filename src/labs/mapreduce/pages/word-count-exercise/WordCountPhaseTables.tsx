@@ -7,7 +7,7 @@ import type {
 import { formatReducerLetterRange, HASH_FUNCTION_NAMES } from '../../../../protocols/mapreduce/data/partitioners.ts'
 import { useIsStudying, useLectureTask } from '../../../../store/presentedStop.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
-import { TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
+import { Table } from '../../../../ui/table/Table.tsx'
 import styles from './WordCountPhaseTables.module.css'
 
 interface WordFollowing {
@@ -81,7 +81,7 @@ export function WordCountPhaseTables({
           )
         }
       >
-        <TableWithColumnTitles
+        <Table
           className={styles.table}
           titles={['Map task and split', 'Map output', ...range(reducers).map(partitionTitle)]}
         >
@@ -102,10 +102,10 @@ export function WordCountPhaseTables({
               ))}
             </tr>
           ))}
-        </TableWithColumnTitles>
+        </Table>
       </ExerciseSection>
       <ExerciseSection title="Shuffle and reduce" subtitle="each reducer fetches its partition from every map task">
-        <TableWithColumnTitles className={styles.table} titles={['Reducer', 'Values grouped by key', 'Output']}>
+        <Table className={styles.table} titles={['Reducer', 'Values grouped by key', 'Output']}>
           {answer.reduces.map(({ groups, output }, reducer) => (
             <tr key={reducer}>
               <th scope="row">
@@ -116,7 +116,7 @@ export function WordCountPhaseTables({
               <ListCell title="Output" field="output" items={output} {...following} />
             </tr>
           ))}
-        </TableWithColumnTitles>
+        </Table>
       </ExerciseSection>
     </>
   )

@@ -13,7 +13,7 @@ import {
   resourceAmount,
 } from '../../../../protocols/mesos/resources.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
-import { TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
+import { Table } from '../../../../ui/table/Table.tsx'
 import styles from './DrfExercise.module.css'
 
 export function DrfFinalAllocationTable({ exercise, solution }: { exercise: DrfExercise; solution: DrfSolution }) {
@@ -31,7 +31,7 @@ export function DrfFinalAllocationTable({ exercise, solution }: { exercise: DrfE
         </>
       }
     >
-      <TableWithColumnTitles
+      <Table
         className={styles.table}
         titles={[
           'Framework',
@@ -62,7 +62,7 @@ export function DrfFinalAllocationTable({ exercise, solution }: { exercise: DrfE
             </tr>
           )
         })}
-      </TableWithColumnTitles>
+      </Table>
     </ExerciseSection>
   )
 }
@@ -83,41 +83,35 @@ export function DrfRoundsTable({ solution: { rounds, final } }: { solution: DrfS
         </>
       }
     >
-      <table className={styles.table}>
-        <thead>
-          <tr>
-            {['Round', 'Task for', ...final.shares.map(({ framework }) => framework)].map((title, i) => (
-              <th key={i} scope="col">
-                {title}
-              </th>
-            ))}
-            <th scope="col" className={styles.wideOnly}>
-              Resources left
-            </th>
-            <th scope="col">Reason (shares before the round)</th>
-          </tr>
-        </thead>
-        <tbody>
-          {rounds.map((round, index) => (
-            <tr key={index} data-round={index + 1}>
-              <th scope="row">{index + 1}</th>
-              <td data-field="picked">
-                <b>{round.picked}</b>
+      <Table
+        className={styles.table}
+        titles={[
+          'Round',
+          'Task for',
+          ...final.shares.map(({ framework }) => framework),
+          { title: 'Resources left', className: styles.wideOnly },
+          'Reason (shares before the round)',
+        ]}
+      >
+        {rounds.map((round, index) => (
+          <tr key={index} data-round={index + 1}>
+            <th scope="row">{index + 1}</th>
+            <td data-field="picked">
+              <b>{round.picked}</b>
+            </td>
+            {round.after.shares.map(({ framework, dominant, weight, figure }) => (
+              <td key={framework}>
+                <span className={framework === round.picked ? styles.changed : undefined}>
+                  {weight !== 1 && framework === round.picked && `${formatDrfShare(dominant)} ÷ ${weight} = `}
+                  {formatDrfShare(figure)}
+                </span>
               </td>
-              {round.after.shares.map(({ framework, dominant, weight, figure }) => (
-                <td key={framework}>
-                  <span className={framework === round.picked ? styles.changed : undefined}>
-                    {weight !== 1 && framework === round.picked && `${formatDrfShare(dominant)} ÷ ${weight} = `}
-                    {formatDrfShare(figure)}
-                  </span>
-                </td>
-              ))}
-              <td className={styles.wideOnly}>{formatResourcesWithoutBrackets(round.after.free)}</td>
-              <td className={styles.reason}>{explainChoiceInDrfRound(round)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+            ))}
+            <td className={styles.wideOnly}>{formatResourcesWithoutBrackets(round.after.free)}</td>
+            <td className={styles.reason}>{explainChoiceInDrfRound(round)}</td>
+          </tr>
+        ))}
+      </Table>
     </ExerciseSection>
   )
 }

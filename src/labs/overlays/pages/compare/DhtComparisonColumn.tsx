@@ -8,6 +8,7 @@ import { getDhtLookupMetrics } from '../../../../page-models/overlays/compare/lo
 import { useMeasuredSize } from '../../../../ui/hooks/useElementSize.ts'
 import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
 import { ValueDiff } from '../../../../ui/panes/ValueDiff.tsx'
+import { Table } from '../../../../ui/table/Table.tsx'
 import styles from './DhtComparisonColumn.module.css'
 import { DhtDiagram } from './DhtDiagram.tsx'
 import { describeDhtLookupStep } from './model/narration.ts'
@@ -56,26 +57,17 @@ export const DhtComparisonColumn = memo(function Column({ lookup, step, fail, me
       <p className={styles.measure} data-aside={step >= lookup.end || undefined}>
         {measure} {before === after ? <b>{after}</b> : <ValueDiff before={before} after={after} />}
       </p>
-      <table className={styles.counts}>
-        <thead>
-          <tr>
-            <td />
-            <th scope="col">this run</th>
-            <th scope="col">mean</th>
+      <Table className={styles.counts} isCompact alignRight="values" titles={['', 'this run', 'mean']}>
+        {getDhtLookupMetrics(lookup, means).map(({ id, label, own, mean }) => (
+          <tr key={id} data-count={id} data-aside={(fail > 0 && ['messages', 'entries'].includes(id)) || undefined}>
+            <th scope="row">{label}</th>
+            <td>
+              <b>{own}</b>
+            </td>
+            <td>{mean}</td>
           </tr>
-        </thead>
-        <tbody>
-          {getDhtLookupMetrics(lookup, means).map(({ id, label, own, mean }) => (
-            <tr key={id} data-count={id} data-aside={(fail > 0 && ['messages', 'entries'].includes(id)) || undefined}>
-              <th scope="row">{label}</th>
-              <td>
-                <b>{own}</b>
-              </td>
-              <td>{mean}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
     </section>
   )
 })

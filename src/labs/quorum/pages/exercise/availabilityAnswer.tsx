@@ -8,7 +8,7 @@ import {
 import type { QuorumExerciseSystem } from '../../../../page-models/quorum/exercise/exerciseState.ts'
 import { simulateCrashesUntilNoQuorum } from '../../../../problems/quorum/exerciseRuns.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
-import { RowWithHeader, TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
+import { Table } from '../../../../ui/table/Table.tsx'
 import type { QuorumExerciseAnswerProps } from './answer.ts'
 import {
   formatAvailabilityPercent,
@@ -40,43 +40,31 @@ export function buildAnswerForQuorumAvailability(system: QuorumExerciseSystem, p
     children: (
       <>
         <ExerciseSection title="Availability" subtitle="if replicas fail independently">
-          <TableWithColumnTitles
+          <Table
             titles={['Operation', 'Needs', 'Available', 'Probability of blocking', 'Always tolerates']}
-          >
-            {operations.map(({ name, need, blocked }) => (
-              <RowWithHeader
-                key={name}
-                cells={[
-                  name,
-                  formatCount(need, noun),
-                  <b key="available">{formatAvailabilityPercent(blocked)}</b>,
-                  formatProbabilityAsPercent(blocked),
-                  formatCount(countToleratedReplicaFailures(voteCounts, need), 'failure'),
-                ]}
-              />
-            ))}
-          </TableWithColumnTitles>
+            rows={operations.map(({ name, need, blocked }) => [
+              name,
+              formatCount(need, noun),
+              <b key="available">{formatAvailabilityPercent(blocked)}</b>,
+              formatProbabilityAsPercent(blocked),
+              formatCount(countToleratedReplicaFailures(voteCounts, need), 'failure'),
+            ])}
+          />
         </ExerciseSection>
         <ExerciseSection
           title="Calculation"
           subtitle={`with p = ${formatProbabilityAsPercent(p)}`}
           explanation="Each term is the number of ways to choose the live replicas, times (1 − p) for each live replica, times p for each replica that is down. An operation’s probability of blocking is the sum of the rows in which it is blocked."
         >
-          <TableWithColumnTitles
+          <Table
             titles={[votes ? 'Votes of live replicas' : 'Live replicas', 'Formula', 'Probability', 'Read', 'Write']}
-          >
-            {cases.map(({ live, probability }) => (
-              <RowWithHeader
-                key={live}
-                cells={[
-                  live,
-                  formatLiveSetsProbabilityFormula(setCounts[live] ?? [], p),
-                  formatProbabilityAsPercent(probability),
-                  ...operations.map(({ name, need }) => (live >= need ? 'available' : <b key={name}>blocked</b>)),
-                ]}
-              />
-            ))}
-          </TableWithColumnTitles>
+            rows={cases.map(({ live, probability }) => [
+              live,
+              formatLiveSetsProbabilityFormula(setCounts[live] ?? [], p),
+              formatProbabilityAsPercent(probability),
+              ...operations.map(({ name, need }) => (live >= need ? 'available' : <b key={name}>blocked</b>)),
+            ])}
+          />
         </ExerciseSection>
       </>
     ),

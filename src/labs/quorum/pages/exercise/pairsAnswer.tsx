@@ -9,7 +9,7 @@ import {
 import type { QuorumExerciseSystem } from '../../../../page-models/quorum/exercise/exerciseState.ts'
 import { simulateWorstCaseQuorumOverlap } from '../../../../problems/quorum/exerciseRuns.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
-import { RowWithHeader, TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
+import { Table } from '../../../../ui/table/Table.tsx'
 import { FRESH_READ_ASSUMPTIONS, MINORITY_WRITE_RISK } from '../../model/stalenessText.ts'
 import type { QuorumSizesChangeHandler } from '../../panes/QuorumSizesGrid.tsx'
 import { QuorumSizesGrid, type QuorumSizesGridCell } from '../../panes/QuorumSizesGrid.tsx'
@@ -77,13 +77,14 @@ export function buildAnswerForLegalQuorumSizes(
           </>
         }
       >
-        <TableWithColumnTitles titles={['W', 'Legal values of R', 'Pairs']}>
-          {rows.map(({ w, reads }) => (
-            <RowWithHeader
-              key={w}
-              cells={[w, reads.length > 8 ? `${reads[0]} to ${reads.at(-1)}` : reads.join(', '), reads.length]}
-            />
-          ))}
+        <Table
+          titles={['W', 'Legal values of R', 'Pairs']}
+          rows={rows.map(({ w, reads }) => [
+            w,
+            reads.length > 8 ? `${reads[0]} to ${reads.at(-1)}` : reads.join(', '),
+            reads.length,
+          ])}
+        >
           <tr>
             <th scope="row" colSpan={2}>
               Total
@@ -92,7 +93,7 @@ export function buildAnswerForLegalQuorumSizes(
               <b>{count}</b>
             </td>
           </tr>
-        </TableWithColumnTitles>
+        </Table>
       </ExerciseSection>
     ),
   }

@@ -5,7 +5,7 @@ import type { QuorumExerciseSystem } from '../../../../page-models/quorum/exerci
 import { parseQuorumRequestList, QUORUM_REQUEST_SYNTAX } from '../../../../page-models/quorum/exercise/requestList.ts'
 import { countVotes } from '../../../../protocols/quorum/votes.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
-import { TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
+import { Table } from '../../../../ui/table/Table.tsx'
 import type { QuorumExerciseAnswerProps } from './answer.ts'
 import styles from './QuorumExercisePage.module.css'
 
@@ -43,14 +43,14 @@ export function buildAnswerForQuorumRequests(system: QuorumExerciseSystem, text:
           </>
         }
       >
-        <TableWithColumnTitles
+        <Table
           className={styles.requests}
-          titles={['Request', 'Result', 'Needs', ...system.nodes.map(replicaTitle)]}
+          titles={['Request', 'Result', 'Needs', ...system.nodes.map((node) => ({ title: replicaTitle(node) }))]}
         >
           {outcomes.map((outcome) => (
             <OutcomeRow key={outcome.at} outcome={outcome} />
           ))}
-        </TableWithColumnTitles>
+        </Table>
       </ExerciseSection>
     ),
   }

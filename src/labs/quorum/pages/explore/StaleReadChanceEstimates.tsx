@@ -9,6 +9,7 @@ import {
 } from '../../../../protocols/quorum/combinatorics.ts'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
+import { Table } from '../../../../ui/table/Table.tsx'
 import { startExperimentWorker } from '../../../startExperimentWorker.ts'
 import type { QuorumSystemParameters } from './metrics.ts'
 import styles from './StaleReadChanceEstimates.module.css'
@@ -70,37 +71,35 @@ export function StaleReadChanceEstimates({ system, sets }: StalenessEstimatesPro
   return (
     <section data-aside className={styles.section} aria-label="Chance of a stale read, by formula and by simulation">
       <h2>Chance of a stale read: formula and simulation</h2>
-      <table className={styles.table}>
-        <tbody>
-          {sets && (
-            <EstimateRow method="counted" title="Exact count" chance={sets.stale / pairs}>
-              {formatWithSeparators(sets.stale)} of {formatWithSeparators(pairs)} quorum pairs are stale
-            </EstimateRow>
+      <Table className={styles.table} alignRight="result">
+        {sets && (
+          <EstimateRow method="counted" title="Exact count" chance={sets.stale / pairs}>
+            {formatWithSeparators(sets.stale)} of {formatWithSeparators(pairs)} quorum pairs are stale
+          </EstimateRow>
+        )}
+        <EstimateRow method="formula" title="Formula" chance={worstCaseStaleReadProbability(n, w, r, lost)}>
+          C({losses}, R) / C(N, R) = C({n - w + lost}, {r}) / C({n}, {r})
+        </EstimateRow>
+        <EstimateRow method="drawn" title="Simulation" chance={summary?.simulated}>
+          {PAIRS} random quorum pairs
+          {summary && (
+            <small>
+              95% interval: {formatChartNumber(summary.simulatedLow ?? 0)} to{' '}
+              {formatChartNumber(summary.simulatedHigh ?? 0)}
+            </small>
           )}
-          <EstimateRow method="formula" title="Formula" chance={worstCaseStaleReadProbability(n, w, r, lost)}>
-            C({losses}, R) / C(N, R) = C({n - w + lost}, {r}) / C({n}, {r})
+        </EstimateRow>
+        <EstimateRow method="stepwise" title="Stepwise" chance={summary?.stepwise}>
+          Simulates adding one replica at a time to the read quorum, with {PAIRS} samples per replica
+          {summary && <small>95% interval: ± {formatChartNumber(1.96 * (summary.stepwiseError ?? 0))}</small>}
+        </EstimateRow>
+        {lost > 0 && (
+          <EstimateRow method="mean" title="Average" chance={averageStaleReadProbability(n, w, r, lost)}>
+            Disks are lost at random, on {lost} of the {n} replicas. The rows above assume the worst case, in which
+            every lost disk is in the write quorum.
           </EstimateRow>
-          <EstimateRow method="drawn" title="Simulation" chance={summary?.simulated}>
-            {PAIRS} random quorum pairs
-            {summary && (
-              <small>
-                95% interval: {formatChartNumber(summary.simulatedLow ?? 0)} to{' '}
-                {formatChartNumber(summary.simulatedHigh ?? 0)}
-              </small>
-            )}
-          </EstimateRow>
-          <EstimateRow method="stepwise" title="Stepwise" chance={summary?.stepwise}>
-            Simulates adding one replica at a time to the read quorum, with {PAIRS} samples per replica
-            {summary && <small>95% interval: ± {formatChartNumber(1.96 * (summary.stepwiseError ?? 0))}</small>}
-          </EstimateRow>
-          {lost > 0 && (
-            <EstimateRow method="mean" title="Average" chance={averageStaleReadProbability(n, w, r, lost)}>
-              Disks are lost at random, on {lost} of the {n} replicas. The rows above assume the worst case, in which
-              every lost disk is in the write quorum.
-            </EstimateRow>
-          )}
-        </tbody>
-      </table>
+        )}
+      </Table>
       <div className={styles.actions}>
         <Button disabled={isRunning} onClick={start}>
           Simulate {PAIRS} pairs

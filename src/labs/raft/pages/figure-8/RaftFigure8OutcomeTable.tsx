@@ -1,4 +1,5 @@
 import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
+import { Table } from '../../../../ui/table/Table.tsx'
 import { buildRaftFigure8Panel } from './panelModel.ts'
 import styles from './RaftFigure8OutcomeTable.module.css'
 import { RAFT_FIGURE8_ENDINGS, type RaftFigure8RunsByCommitRule } from './runs.ts'
@@ -26,49 +27,49 @@ export function RaftFigure8OutcomeTable({ runsByRule, state }: Figure8OutcomesPr
       <h2 data-aside>
         In panel (c), {FIGURE8_TRACKED_ENTRY_LABEL} is on {formatFigure8ReplicaCount(c)} servers. Is it committed?
       </h2>
-      <table aria-label="The four outcomes">
-        <thead>
-          <tr>
-            <td />
-            <th scope="col">
-              <b>d</b> {c.leader} crashes first
+      <Table
+        aria-label="The four outcomes"
+        isCompact
+        titles={[
+          '',
+          ...RAFT_FIGURE8_ENDINGS.map((ending) => ({
+            title: (
+              <>
+                <b>{ending}</b> {c.leader} {ending === 'd' ? 'crashes' : 'replicates'} first
+              </>
+            ),
+          })),
+        ]}
+      >
+        {(['in', 'out'] as const).map((line) => (
+          <tr key={line}>
+            <th scope="row">
+              <b>{line === 'in' ? 'With' : 'Without'} the rule</b>{' '}
+              <span data-aside>
+                {buildRaftFigure8Panel(runsByRule[line], 'c').wasCommitted
+                  ? 'committed in (c)'
+                  : 'not committed in (c)'}
+              </span>
             </th>
-            <th scope="col">
-              <b>e</b> {c.leader} replicates first
-            </th>
+            {RAFT_FIGURE8_ENDINGS.map((ending) => {
+              const panel = buildRaftFigure8Panel(runsByRule[line], ending)
+              return (
+                <td key={ending}>
+                  <a
+                    href={runsByRule[line][ending].link}
+                    data-lost={panel.isLost}
+                    aria-current={line === state.line && ending === state.part}
+                  >
+                    <InvariantStatusIcon state={panel.isLost ? 'violated' : 'holds'} />
+                    <b>{describeFigure8EntryStatus(panel)}</b>{' '}
+                    <span>{describeFigure8EndingResult(runsByRule[line], ending)}</span>
+                  </a>
+                </td>
+              )
+            })}
           </tr>
-        </thead>
-        <tbody>
-          {(['in', 'out'] as const).map((line) => (
-            <tr key={line}>
-              <th scope="row">
-                <b>{line === 'in' ? 'With' : 'Without'} the rule</b>{' '}
-                <span data-aside>
-                  {buildRaftFigure8Panel(runsByRule[line], 'c').wasCommitted
-                    ? 'committed in (c)'
-                    : 'not committed in (c)'}
-                </span>
-              </th>
-              {RAFT_FIGURE8_ENDINGS.map((ending) => {
-                const panel = buildRaftFigure8Panel(runsByRule[line], ending)
-                return (
-                  <td key={ending}>
-                    <a
-                      href={runsByRule[line][ending].link}
-                      data-lost={panel.isLost}
-                      aria-current={line === state.line && ending === state.part}
-                    >
-                      <InvariantStatusIcon state={panel.isLost ? 'violated' : 'holds'} />
-                      <b>{describeFigure8EntryStatus(panel)}</b>{' '}
-                      <span>{describeFigure8EndingResult(runsByRule[line], ending)}</span>
-                    </a>
-                  </td>
-                )
-              })}
-            </tr>
-          ))}
-        </tbody>
-      </table>
+        ))}
+      </Table>
       <p data-aside>Select an outcome to step through it, starting from panel (c).</p>
     </div>
   )

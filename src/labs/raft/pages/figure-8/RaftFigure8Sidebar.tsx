@@ -3,7 +3,7 @@ import { namesOfItems } from '../../../../engine/text/collections.ts'
 import { narratedRaftProtocol } from '../../../../narration/raft/protocol.ts'
 import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
 import { CalculatorSection, LabeledValueList } from '../../../../ui/page/CalculatorPage.tsx'
-import { TableWithColumnTitles } from '../../../../ui/page/tableRows.tsx'
+import { Table } from '../../../../ui/table/Table.tsx'
 import { findLastElection } from './panelModel.ts'
 import styles from './RaftFigure8Sidebar.module.css'
 import {
@@ -71,7 +71,7 @@ function Votes({ runs }: { runs: RaftFigure8RunsByEnding }) {
         A server refuses its vote if its last log entry has a higher term than the last log entry of candidate{' '}
         {candidate}.
       </p>
-      <TableWithColumnTitles className={styles.votes} titles={['Last term', ...namesOfItems(all), 'Votes']}>
+      <Table className={styles.votes} titles={['Last term', ...namesOfItems(all), 'Votes']}>
         {RAFT_FIGURE8_ENDINGS.map((ending) => {
           const { wins, voters } = findLastElection(runs[ending])
           return (
@@ -100,7 +100,7 @@ function Votes({ runs }: { runs: RaftFigure8RunsByEnding }) {
             </tr>
           )
         })}
-      </TableWithColumnTitles>
+      </Table>
     </CalculatorSection>
   )
 }

@@ -4,6 +4,7 @@ import {
   QUERIES_PER_MEASUREMENT,
 } from '../../../../../page-models/chord/directory/measureLookupSystem.ts'
 import { ValueDiff } from '../../../../../ui/panes/ValueDiff.tsx'
+import { Table } from '../../../../../ui/table/Table.tsx'
 import { formatHopOrEntryCount, formatQueryPercentage } from './designSteps.ts'
 import styles from './LookupMethodTable.module.css'
 import type { LookupMeasurementWithBaseline, MeasurementsByLookupMethod } from './useLookupMeasurements.ts'
@@ -74,38 +75,23 @@ interface LookupMethodTableProps {
 /** Shows the measurements of the three designs side by side. */
 export function LookupMethodTable({ pairs, selected }: LookupMethodTableProps) {
   return (
-    <table className={styles.table}>
-      <caption className="visually-hidden">Measured cost of each design</caption>
-      <colgroup>
-        <col className={styles.heads} />
-      </colgroup>
-      <thead className={styles.head}>
-        <tr>
-          <td />
+    <Table
+      className={styles.table}
+      caption="Measured cost of each design"
+      visuallyHidden="caption"
+      titles={['', ...LOOKUP_METHODS.map((design) => LOOKUP_METHOD_TITLES[design])]}
+    >
+      {ROWS.map((row) => (
+        <tr key={row.id}>
+          <th scope="row">{row.label}</th>
           {LOOKUP_METHODS.map((design) => (
-            <th key={design} scope="col">
-              {LOOKUP_METHOD_TITLES[design]}
-            </th>
+            <td key={design} className={design === selected ? styles.selected : ''} data-figure={`${design} ${row.id}`}>
+              {pairs[design] && <Cell row={row} pair={pairs[design]} />}
+            </td>
           ))}
         </tr>
-      </thead>
-      <tbody>
-        {ROWS.map((row) => (
-          <tr key={row.id}>
-            <th scope="row">{row.label}</th>
-            {LOOKUP_METHODS.map((design) => (
-              <td
-                key={design}
-                className={design === selected ? styles.selected : ''}
-                data-figure={`${design} ${row.id}`}
-              >
-                {pairs[design] && <Cell row={row} pair={pairs[design]} />}
-              </td>
-            ))}
-          </tr>
-        ))}
-      </tbody>
-    </table>
+      ))}
+    </Table>
   )
 }
 
