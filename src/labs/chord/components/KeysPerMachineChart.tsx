@@ -5,6 +5,7 @@ import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { mapVirtualNodesToMachines } from '../../../protocols/chord/virtualNodes.ts'
 import { sumOfField } from '../../../protocols/collections.ts'
 import { getSvgFillForCategory } from '../../../scene/graphics/categoryStyle.ts'
+import { paintLine } from '../../../scene/graphics/tones.ts'
 import {
   formatMachineKeyCount,
   listPhysicalMachinesOnRing,
@@ -49,7 +50,7 @@ export function KeysPerMachineChart({ world, scenario, className }: KeysPerMachi
             <b>{machine.letter}</b>
             <svg aria-hidden="true">
               <rect width={widthOf(machine.keys)} height="100%" fill={getSvgFillForCategory(machine.colorIndex)} />
-              <line className={styles.mean} x1={widthOf(mean)} x2={widthOf(mean)} y2="100%" />
+              <line {...paintLine('strong', 1.5)} x1={widthOf(mean)} x2={widthOf(mean)} y2="100%" />
             </svg>
             <span>{formatMachineKeyCount(machine)}</span>
           </li>

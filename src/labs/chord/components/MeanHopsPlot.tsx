@@ -1,20 +1,24 @@
 import { range } from 'd3-array'
-import { scaleLinear, scaleLog } from 'd3-scale'
-import { line } from 'd3-shape'
 import { maxOverItems } from '../../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { paintLine, paintShape, TONES } from '../../../scene/graphics/tones.ts'
+import { ChartSvg } from '../../../ui/chart/ChartSvg.tsx'
+import type { ChartModel } from '../../../ui/chart/chartModel.ts'
+import { layOutChart } from '../../../ui/chart/layOutChart.ts'
+import { CURRENT_THEME_CHART_PALETTE } from '../../../ui/chart/palette.ts'
 import { getLookupStatistics } from '../model/lookupStatistics.ts'
 import { countNodesWithStatus } from '../model/ringSnapshot.ts'
 import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 import styles from './MeanHopsPlot.module.css'
 
-/** The size of the plot, in pixels before zoom. */
-const WIDTH = 246
-const HEIGHT = 132
-const MARGIN = { right: 18, top: 8, bottom: 22 } as const
-const DIGIT_WIDTH = 7.8
-/** The distance between a tick's label and its axis, in pixels. */
-const GAP = 6
+const SIZE = {
+  width: 246,
+  height: 132,
+  fontSize: 13,
+  small: true,
+  measure: (text: string) => estimateTextWidth(text, 13),
+}
 const AXIS_MAX_NODES = 1000
 const SAMPLES = 40
 
@@ -45,52 +49,46 @@ export function MeanHopsPlot({ frame, scenario }: { frame: ChordFrame; scenario:
     { name: 'fingers', hops: fingers.meanForwardings },
   ]
   const maxHops = Math.max(24, 12 * Math.ceil((1.4 * maxOverItems(measured, ({ hops }) => hops)) / 12))
-  const left = GAP + Math.max(2.5, String(maxHops).length) * DIGIT_WIDTH
-  const [right, bottom] = [WIDTH - MARGIN.right, HEIGHT - MARGIN.bottom]
   const maxNodes = Math.max(AXIS_MAX_NODES, n)
-  const x = scaleLog([1, maxNodes], [left, right])
-  const y = scaleLinear([0, maxHops], [bottom, MARGIN.top])
-  const curve = (expectedHops: (n: number) => number) => {
-    const sizes = range(SAMPLES + 1)
-      .map((i) => maxNodes ** (i / SAMPLES))
-      .filter((size) => expectedHops(size) <= maxHops)
-    return line<number>(x, (size) => y(expectedHops(size)))(sizes) ?? ''
+  const sizes = range(SAMPLES + 1).map((i) => maxNodes ** (i / SAMPLES))
+  const pointsOf = (expectedHops: (n: number) => number) =>
+    sizes.map((size) => [size, expectedHops(size)] as const).filter(([, hops]) => hops <= maxHops)
+  const chart: ChartModel = {
+    title: 'Mean hops in a ring of N nodes',
+    x: { label: 'Nodes', scale: 'log10', from: 1, to: maxNodes },
+    y: { label: 'Hops', scale: 'linear', to: maxHops, written: [0, maxHops / 2, maxHops] },
+    curves: [
+      {
+        name: 'Successors: ½ N',
+        points: pointsOf(expectedSuccessorHops),
+        shape: 'line',
+        tone: 'reference',
+        mark: 0,
+        labelAt: 1.6 * maxHops,
+        before: true,
+      },
+      { name: 'Fingers: ½ log₂ N', points: pointsOf(expectedFingerHops), shape: 'line', tone: 'now', mark: 1 },
+    ],
   }
+  const layout = layOutChart(chart, SIZE)
+  const { x, y, area } = layout
   const exactText = measured.map(({ name, hops }) => `${hops.toFixed(2)} hops with ${name}`).join(', ')
   const methodText = fingers.complete ? 'measured over all nodes and keys' : 'measured on a sample of lookups'
   const description = `In this ring of ${n} nodes, an average lookup takes ${exactText} (${methodText}).`
   const roundedText = measured.map(({ name, hops }) => `${hops.toFixed(1)} with ${name}`).join(', ')
   return (
     <figure className={styles.plot}>
-      <figcaption>Mean hops in a ring of N nodes</figcaption>
-      <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} role="img" aria-label={description}>
+      <figcaption>{chart.title}</figcaption>
+      <svg viewBox={`0 0 ${SIZE.width} ${SIZE.height}`} role="img" aria-label={description}>
         <title>{description}</title>
-        <path className={styles.axis} d={`M${left} ${MARGIN.top}V${bottom}H${right}`} />
-        {[0, maxHops / 2, maxHops].map((tick) => (
-          <text key={tick} className={styles.tick} x={left - 6} y={y(tick)} dy="0.36em" textAnchor="end">
-            {tick}
-          </text>
-        ))}
-        {[1, 10, 100, 1000].map((tick) => (
-          <text key={tick} className={styles.tick} x={x(tick)} y={HEIGHT - 6} textAnchor="middle">
-            {tick}
-          </text>
-        ))}
-        <path className={styles.here} d={`M${x(n)} ${MARGIN.top}V${bottom}`} />
-        <path className={styles.successors} d={curve(expectedSuccessorHops)} />
-        <path className={styles.fingers} d={curve(expectedFingerHops)} />
-        <text className={styles.successorsLabel} x={WIDTH} y={y(maxHops) + 12} dy="0.72em" textAnchor="end">
-          Successors: ½ N
-        </text>
-        <text className={styles.fingersLabel} x={WIDTH} y={y(expectedFingerHops(AXIS_MAX_NODES)) - 12} textAnchor="end">
-          Fingers: ½ log₂ N
-        </text>
+        <path d={`M${x.at(n)} ${area.top}V${area.bottom}`} {...paintLine('muted')} strokeDasharray="2 3" />
+        <ChartSvg chart={chart} layout={layout} palette={CURRENT_THEME_CHART_PALETTE} />
         {measured.map(({ name, hops }) => (
           <circle
             key={name}
-            className={name === 'fingers' ? styles.fingersPoint : styles.successorsPoint}
-            cx={x(n)}
-            cy={y(hops)}
+            {...(name === 'fingers' ? { fill: TONES.message.line } : paintShape('strong', 1.75))}
+            cx={x.at(n)}
+            cy={y.at(hops)}
             r={4}
             data-measured={name}
             data-hops={hops.toFixed(2)}

@@ -1,10 +1,12 @@
 import { scaleLinear } from 'd3-scale'
-import { area, curveStepAfter, stack } from 'd3-shape'
-import { useId, useMemo } from 'react'
+import { useMemo } from 'react'
 import type { Recording } from '../../../engine/record/recording.ts'
 import { formatResourceShare, type ResourceKind } from '../../../protocols/mesos/resources.ts'
 import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
+import { paintLine } from '../../../scene/graphics/tones.ts'
+import { ChartPlayhead, StackedAreas } from '../../../ui/chart/timeSeriesMarks.tsx'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { type FrameworkStylesByName, getFrameworkFill } from '../model/frameworkStyle.ts'
 import type { ClusterUsageSample } from '../model/usage.ts'
 import styles from './ClusterUsageChart.module.css'
@@ -30,16 +32,26 @@ interface ClusterUsageChartProps {
 
 /** Charts each framework's use of one resource over the steps. The part after the current step is pale. */
 export function ClusterUsageChart({ title, kind, points, places, length, cursor, identities }: ClusterUsageChartProps) {
-  const id = useId()
-  const names = useMemo(() => [...identities.keys()], [identities])
   const x = useMemo(() => xScale(places, length), [places, length])
-  const paths = useMemo(() => buildAreas(points, kind, names, length, x), [points, kind, names, length, x])
+  const areas = useMemo(() => {
+    const last = points.at(-1)
+    return (
+      <StackedAreas
+        samples={last ? [...onePerPixel(points, x), { ...last, step: length }] : []}
+        layers={[...identities].map(([name, style]) => ({
+          name,
+          ...paintLine('inverse', 0.5),
+          fill: getFrameworkFill(style),
+        }))}
+        amountOf={({ shares }, name) => shares[kind][name] ?? 0}
+        x={({ step }) => x(step)}
+        y={y}
+      />
+    )
+  }, [points, kind, identities, length, x])
   const now = x(Math.min(cursor, length))
-  const areas = paths.map(({ name, path }) => (
-    <path key={name} className={styles.area} d={path} fill={getFrameworkFill(identities.get(name))} />
-  ))
   const current = points.findLast(({ step }) => step <= cursor)?.shares[kind] ?? {}
-  const summary = names.map((name) => `${name} ${formatResourceShare(current[name] ?? 0)}`).join(', ')
+  const summary = [...identities.keys()].map((name) => `${name} ${formatResourceShare(current[name] ?? 0)}`).join(', ')
   return (
     <figure className={styles.chart}>
       <figcaption>{title}</figcaption>
@@ -50,21 +62,28 @@ export function ClusterUsageChart({ title, kind, points, places, length, cursor,
       >
         {[0, 0.5, 1].map((share) => (
           <g key={share}>
-            <line className={styles.grid} x1={SIZE.left} x2={SIZE.width - SIZE.right} y1={y(share)} y2={y(share)} />
-            <text className={styles.tick} x={SIZE.left - 5} y={y(share)} dy="0.34em">
-              {formatResourceShare(share)}
-            </text>
+            <path d={`M${SIZE.left} ${y(share)}H${SIZE.width - SIZE.right}`} {...paintLine('background')} />
+            <FigureText
+              x={SIZE.left - 5}
+              y={y(share)}
+              text={formatResourceShare(share)}
+              size={13}
+              tone="muted"
+              anchor="end"
+            />
           </g>
         ))}
-        <clipPath id={id}>
-          <rect width={Math.max(0, now)} height={SIZE.height} />
-        </clipPath>
-        <g className={styles.future}>{areas}</g>
-        <g clipPath={`url(#${CSS.escape(id)})`}>{areas}</g>
-        <line className={styles.now} x1={now} x2={now} y1={SIZE.top - 4} y2={SIZE.height - SIZE.bottom} />
-        <text className={styles.nowText} x={clamp(now, SIZE.left + 14, SIZE.width - 18)} y={SIZE.height - 4}>
-          now
-        </text>
+        {areas}
+        <ChartPlayhead x={now} right={SIZE.width} bottom={y(0)} />
+        <FigureText
+          x={clamp(now, SIZE.left + 14, SIZE.width - 18)}
+          y={SIZE.height - 8.5}
+          text="now"
+          size={13}
+          weight={600}
+          tone="strong"
+          anchor="middle"
+        />
       </svg>
     </figure>
   )
@@ -75,27 +94,6 @@ const y = scaleLinear([0, 1], [SIZE.height - SIZE.bottom, SIZE.top])
 function xScale(places: StepPositions, length: number): (step: number) => number {
   const scale = scaleLinear([0, Math.max(1, places.timelinePositionOf(length))], [SIZE.left, SIZE.width - SIZE.right])
   return (step) => scale(places.timelinePositionOf(step))
-}
-
-/** Returns one stacked area for each framework. An area keeps its height until the next change. */
-function buildAreas(
-  points: readonly ClusterUsageSample[],
-  kind: ResourceKind,
-  names: readonly string[],
-  length: number,
-  x: (step: number) => number,
-) {
-  const last = points.at(-1)
-  const all = last === undefined ? [] : [...onePerPixel(points, x), { ...last, step: length }]
-  const series = stack<ClusterUsageSample>()
-    .keys([...names])
-    .value(({ shares }, name) => shares[kind][name] ?? 0)(all)
-  const shape = area<(typeof series)[number][number]>()
-    .x(({ data }) => x(data.step))
-    .y0(([low]) => y(low))
-    .y1(([, high]) => y(high))
-    .curve(curveStepAfter)
-  return series.map((item) => ({ name: item.key, path: shape(item) ?? '' }))
 }
 
 /** Keeps only the last point in each pixel column, because a long run has more points than pixels. */

@@ -5,6 +5,7 @@ import { maxOverItems } from '../../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { sumOfField } from '../../../protocols/collections.ts'
 import { createCrossMarkSvgPath } from '../../../scene/graphics/geometry.ts'
+import { paintLine, TONES } from '../../../scene/graphics/tones.ts'
 import styles from './InterleavingList.module.css'
 
 const [WIDTH, HEIGHT, MARGIN, PITCH] = [340, 170, 10, 6]
@@ -22,11 +23,11 @@ export const ReachableStatesChart = memo(function StateDots({ all: { levels, sta
   return (
     <figure className={styles.dots}>
       <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
-        <path className={styles.states} d={dots.join('')} />
+        <path {...paintLine('muted', 3.5)} strokeLinecap="round" d={dots.join('')} />
         {levels.map(
           (level, i) =>
             level.wrong > 0 && (
-              <g key={i} className={styles.end}>
+              <g key={i} {...paintLine('inverse', 1.75)} fill={TONES.failed.line}>
                 <circle cx={xOf(i)} cy={HEIGHT / 2} r={8} />
                 <path d={createCrossMarkSvgPath({ x: xOf(i), y: HEIGHT / 2 }, 3)} />
               </g>

@@ -1,8 +1,7 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { Button } from '../../../../ui/controls/Button.tsx'
-import { createPageNavigationHandlers } from '../../../../ui/page/timelineMoves.ts'
-import { useTimelineKeyboardShortcuts } from '../../../../ui/page/useTimelineKeyboardShortcuts.ts'
+import { usePagePlayback } from '../../../../ui/page/usePagePlayback.ts'
 import styles from './DirectoryPageStepBar.module.css'
 
 interface DirectoryStepBarProps {
@@ -18,8 +17,7 @@ interface DirectoryStepBarProps {
  * stepping.
  */
 export function DirectoryPageStepBar({ label, steps, current, onGo }: DirectoryStepBarProps) {
-  const moves = createPageNavigationHandlers(steps.length - 1, [], current, onGo)
-  useTimelineKeyboardShortcuts(moves)
+  const { moves } = usePagePlayback({ now: current, last: steps.length - 1, onGo })
   const row = useRef<HTMLOListElement>(null)
   useEffect(() => {
     const chip = row.current?.children[current] as HTMLElement | undefined

@@ -1,26 +1,15 @@
-import { useMemo } from 'react'
 import { ascendingBy } from '../../../../engine/text/collections.ts'
-import { formatWithSeparators } from '../../../../engine/text/plural.ts'
-import { placeMilestones } from '../../../../scene/timeline/milestoneLayout.ts'
-import { createStepAxis } from '../../../../scene/timeline/stepAxis.ts'
-import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
-import { measureTextWidth } from '../../../../ui/dom/measureText.ts'
-import { useMeasuredWidth } from '../../../../ui/hooks/useElementSize.ts'
-import { useFontsLoaded } from '../../../../ui/hooks/useFontsLoaded.ts'
-import { LabPageTimeline } from '../../../../ui/page/LabPageFrame.tsx'
-import { createPageNavigationHandlers } from '../../../../ui/page/timelineMoves.ts'
-import { useTimelineKeyboardShortcuts } from '../../../../ui/page/useTimelineKeyboardShortcuts.ts'
-import styles from './ChordVariantsTimeline.module.css'
-import { VariantTimelineLanes, yBelowLastVariantLane } from './VariantTimelineLanes.tsx'
+import { createCrossMarkSvgPath } from '../../../../scene/graphics/geometry.ts'
+import { paintLine, TONES } from '../../../../scene/graphics/tones.ts'
+import type { StepAxis } from '../../../../scene/timeline/stepAxis.ts'
+import { PageTimeline, TIMELINE_LANE_HEIGHT } from '../../../../ui/page/PageTimeline.tsx'
+import { usePagePlayback } from '../../../../ui/page/usePagePlayback.ts'
 import { type ChordVariantComparison, findTimelinePositionsOfActions } from './variantComparison.ts'
 import { describeActionAtTimelinePosition } from './variantText.ts'
 
-/**
- * The font size of milestone labels. It is larger on a wide screen, so that the back row of a lecture hall can read
- * them.
- */
-const labelSize = (width: number) => (width > 1300 ? 17 : 13.5)
-const LABEL_GAP = 10
+const BAR_THICKNESS = 7
+/** Ticks that are closer than this many pixels would merge into a gray band. */
+const MIN_TICK_GAP = 4
 
 interface VariantsTimelineProps {
   comparison: ChordVariantComparison
@@ -30,87 +19,71 @@ interface VariantsTimelineProps {
 
 /** One timeline for the three runs, with the current position in the script and the step controls. */
 export function ChordVariantsTimeline({ comparison, position, onGo }: VariantsTimelineProps) {
-  const { alignment, columns } = comparison
-  const moves = createPageNavigationHandlers(
-    alignment.length,
-    findTimelinePositionsOfActions(comparison),
-    position,
-    onGo,
-  )
-  useTimelineKeyboardShortcuts(moves)
-  const [box, width] = useMeasuredWidth()
-  const fonts = useFontsLoaded()
-  const axis = useMemo(() => createStepAxis({ first: 0, last: alignment.length }, width), [alignment.length, width])
-  const labels = useMemo(
-    () =>
-      placeMilestones(findMilestones(comparison), axis, {
-        left: -8,
-        right: axis.width + 8,
-        gap: LABEL_GAP,
-        dotGap: 0,
-        width: (text) =>
-          measureTextWidth(text, `500 ${labelSize(axis.width)}px Inter, system-ui, sans-serif`, fonts) + 2,
-      }),
-    [comparison, axis, fonts],
-  )
-  const positionText = describeActionAtTimelinePosition(comparison, position)
-  const bottom = yBelowLastVariantLane(columns.length)
+  const milestones = findTimelinePositionsOfActions(comparison)
+  const playback = usePagePlayback({ now: position, last: comparison.alignment.length, milestones, onGo })
   return (
-    <LabPageTimeline className={styles.timeline}>
-      <div className={styles.left}>
-        <p className={styles.position}>
-          {/* This is the position on the shared timeline. Each run has its own step numbers. */}
-          Position <b>{formatWithSeparators(position)}</b> of {formatWithSeparators(alignment.length)}
-          <span className={styles.action}>{positionText}</span>
-        </p>
-        <div data-aside>
-          <TimelineNavigationButtons moves={moves} milestone="action" />
-        </div>
-      </div>
-      <ul className={styles.names} aria-hidden="true">
-        {columns.map(({ variant }) => (
-          <li key={variant}>{variant}</li>
-        ))}
-      </ul>
-      <div ref={box} className={styles.plot}>
-        {width > 0 && (
-          <svg className={styles.drawing} width="100%" height="100%" aria-hidden="true">
-            <VariantTimelineLanes comparison={comparison} axis={axis} />
-            <g transform={`translate(${axis.x(position).toFixed(1)} 0)`}>
-              <rect className={styles.future} x={8} width={Math.max(0, width - axis.x(position))} height={bottom} />
-              <path className={styles.playhead} d={`M0 0V${bottom}`} />
-              <circle className={styles.focus} cy={bottom} r={11} />
-              <circle className={styles.thumb} cy={bottom} r={7} />
-            </g>
-            {labels.map(
-              ({ step, text, labelX, labelWidth }) =>
-                labelX !== undefined && (
-                  <text
-                    key={step}
-                    className={styles.label}
-                    x={labelX + labelWidth / 2}
-                    y={bottom + 28}
-                    fontSize={labelSize(width)}
-                    data-tense={step <= position ? 'past' : 'future'}
-                  >
-                    {text}
-                  </text>
-                ),
-            )}
-          </svg>
-        )}
-        <input
-          type="range"
-          className={styles.input}
-          aria-label="Position"
-          aria-valuetext={`${formatWithSeparators(position)} of ${formatWithSeparators(alignment.length)}: ${positionText}`}
-          min={0}
-          max={alignment.length}
-          value={position}
-          onChange={(event) => onGo(event.currentTarget.valueAsNumber)}
+    <PageTimeline
+      playback={playback}
+      quantity="Position"
+      milestone="action"
+      detail={describeActionAtTimelinePosition(comparison, position)}
+      marks={findMilestones(comparison)}
+      lanes={comparison.columns.map(({ variant }, index) => ({
+        name: variant,
+        draw: (axis) => <VariantLane {...{ comparison, index, axis }} />,
+      }))}
+    />
+  )
+}
+
+/**
+ * A thick bar while the variant works on an action, and a dotted line while it waits for the other variants. The bar is
+ * red while an invariant is violated.
+ */
+function VariantLane({
+  comparison,
+  index,
+  axis,
+}: {
+  comparison: ChordVariantComparison
+  index: number
+  axis: StepAxis
+}) {
+  const { alignment, columns } = comparison
+  const { broken = [] } = columns[index] ?? {}
+  const span = (from: number, to: number) => `M${axis.x(from).toFixed(1)} 0H${axis.x(to).toFixed(1)}`
+  let [busy, waiting, ticks, lastTickX] = ['', '', '', -Infinity]
+  alignment.starts.forEach((start, part) => {
+    const worked = start + alignment.stopsIn(index, part)
+    busy += span(start, worked)
+    waiting += span(worked, start + alignment.widthOf(part))
+  })
+  for (const position of findTimelinePositionsOfActions(comparison)) {
+    const x = axis.x(position - 1)
+    if (x - lastTickX < MIN_TICK_GAP) continue
+    ticks += `M${x.toFixed(1)} ${-TIMELINE_LANE_HEIGHT / 2}v${TIMELINE_LANE_HEIGHT}`
+    lastTickX = x
+  }
+  return (
+    <>
+      <path d={ticks} {...paintLine('faint')} />
+      <path d={waiting} {...paintLine('muted', 1.5)} strokeDasharray="1 4" />
+      <path d={busy} stroke="var(--band-b)" strokeWidth={BAR_THICKNESS} />
+      <path
+        d={broken.map(({ from, to }) => span(Math.max(0, from - 1), to)).join('')}
+        stroke={TONES.failed.tint}
+        strokeWidth={BAR_THICKNESS}
+      />
+      {broken.map(({ from }) => (
+        <path
+          key={from}
+          data-broken={from}
+          d={createCrossMarkSvgPath({ x: axis.x(from), y: 0 }, 4)}
+          {...paintLine('failed', 2.25)}
+          strokeLinecap="round"
         />
-      </div>
-    </LabPageTimeline>
+      ))}
+    </>
   )
 }
 

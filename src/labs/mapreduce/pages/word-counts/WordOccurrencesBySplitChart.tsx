@@ -1,6 +1,7 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { formatCount, formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
+import { paintLine } from '../../../../scene/graphics/tones.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { useMeasuredWidth } from '../../../../ui/hooks/useElementSize.ts'
 import type { TextPreparedForCounting, WordCountInputSplit } from './counting/openText.ts'
@@ -9,6 +10,7 @@ import type { SelectedWordOccurrence } from './WordDetailsPane.tsx'
 import styles from './WordOccurrencesBySplitChart.module.css'
 
 const [HEIGHT, CORNER, GAP, MIN_WIDTH] = [48, 10, 4, 40]
+const SELECTED_LINE = paintLine('strong', 2.5)
 
 /** At most five digits fit, so larger counts are abbreviated. */
 const COMPACT = new Intl.NumberFormat('en', { notation: 'compact' })
@@ -75,13 +77,17 @@ export function WordOccurrencesBySplitChart({ selection, reducer, text: { splits
               >
                 <span>m{i}</span>
                 <svg width={width} height={HEIGHT} aria-hidden="true">
-                  <path className={styles.box} d={`M1,1H${width - CORNER}L${width - 1},${CORNER}V${HEIGHT - 1}H1Z`} />
                   <path
-                    className={styles.ticks}
+                    {...(i === split ? SELECTED_LINE : paintLine(has?.count === 0 ? 'faint' : 'muted', 1.25))}
+                    d={`M1,1H${width - CORNER}L${width - 1},${CORNER}V${HEIGHT - 1}H1Z`}
+                  />
+                  <path
+                    {...paintLine('key', 1.5)}
+                    opacity={0.75}
                     d={has?.places.map((place) => `M${xInSplit(one, place * step)},12v28`).join('') ?? ''}
                   />
                   {i === split && line !== undefined && (
-                    <path className={styles.now} d={`M${xInSplit(one, offset)},4V${HEIGHT}`} />
+                    <path {...SELECTED_LINE} d={`M${xInSplit(one, offset)},4V${HEIGHT}`} />
                   )}
                 </svg>
                 <b>{has === undefined ? '…' : formatShortCount(has.count)}</b>

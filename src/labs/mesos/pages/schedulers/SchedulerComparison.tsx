@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react'
+import type { ComponentProps, ReactNode } from 'react'
 import { WORKLOAD_FRAMEWORK_NAMES } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import type { ComparedSchedulerResults } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { NarrationOrLectureHeadline } from '../../../../ui/narration/Narration.tsx'
@@ -9,8 +9,7 @@ import { explainSchedulerWorkload, narrateSchedulerRuns } from './narration.ts'
 import styles from './SchedulerComparison.module.css'
 import { SchedulerComparisonRow } from './SchedulerComparisonRow.tsx'
 import { SchedulerComparisonTimeline } from './SchedulerComparisonTimeline.tsx'
-import marks from './SchedulerGanttChart.module.css'
-import { getLongestMakespan_us } from './SchedulerGanttChart.tsx'
+import { GANTT_MARKS, getLongestMakespan_us } from './SchedulerGanttChart.tsx'
 
 interface SchedulerComparisonProps {
   title: string
@@ -75,12 +74,12 @@ function SchedulerGanttLegend({ outcomes }: { outcomes: ComparedSchedulerResults
       {WORKLOAD_FRAMEWORK_NAMES.map((name) => (
         <LegendItem key={name} label={name} fill={getFillOfExampleFramework(name)} />
       ))}
-      <LegendItem label="Idle while tasks wait" className={marks.hole} />
-      {hasLocked && <LegendItem label="Locked by an offer" className={marks.locked} />}
+      <LegendItem label="Idle while tasks wait" {...GANTT_MARKS.idle} />
+      {hasLocked && <LegendItem label="Locked by an offer" {...GANTT_MARKS.locked} />}
       {hasConflicts && (
         <li>
           <svg width="12" height="12" aria-hidden="true">
-            <path className={marks.conflict} d="M2 2l8 8m0 -8l-8 8" />
+            <path {...GANTT_MARKS.conflict} d="M2 2l8 8m0 -8l-8 8" />
           </svg>
           Conflict
         </li>
@@ -91,11 +90,11 @@ function SchedulerGanttLegend({ outcomes }: { outcomes: ComparedSchedulerResults
   )
 }
 
-function LegendItem({ label, className, fill }: { label: string; className?: string; fill?: string }) {
+function LegendItem({ label, ...paint }: { label: string } & ComponentProps<'rect'>) {
   return (
     <li>
       <svg width="24" height="12" aria-hidden="true">
-        <rect className={className} x="1" y="1" width="22" height="10" rx="1.5" fill={fill} />
+        <rect x="1" y="1" width="22" height="10" rx="1.5" {...paint} />
       </svg>
       {label}
     </li>

@@ -8,12 +8,21 @@ import {
   getClusterStatusAt,
   getSchedulerEventTimes,
 } from '../../../../page-models/mesos/schedulers/snapshot.ts'
+import { createCrossMarkSvgPath } from '../../../../scene/graphics/geometry.ts'
+import { paintLine, paintShape } from '../../../../scene/graphics/tones.ts'
+import { ChartPlayhead } from '../../../../ui/chart/timeSeriesMarks.tsx'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { getFillOfExampleFramework } from '../../model/frameworkStyle.ts'
-import styles from './SchedulerGanttChart.module.css'
 
 /** The scale of a Gantt chart. Machines are drawn above the baseline and queued tasks below it. */
 type SchedulerGanttScale = ReturnType<typeof getSchedulerGanttScale>
+
+/** The SVG attributes of the marks that the legend explains. */
+export const GANTT_MARKS = {
+  idle: paintShape('strong', 1.5),
+  locked: { ...paintShape('message'), strokeDasharray: '3 2' },
+  conflict: { ...paintLine('failed', 2.25), strokeLinecap: 'round' },
+} as const
 
 const TOP = 8
 /** The gap between two machines, and between two bars of one machine, in pixels. */
@@ -50,12 +59,10 @@ interface SchedulerGanttProps {
 
 /** Draws a run over time. The part after the playhead is pale. */
 export function SchedulerGanttChart({ outcome, scale, now_us, size }: SchedulerGanttProps) {
-  const x = scale.x(now_us)
   return (
-    <svg className={styles.gantt} width={size.width} height={size.height} aria-hidden="true">
+    <svg display="block" overflow="visible" width={size.width} height={size.height} aria-hidden="true">
       <Bars outcome={outcome} scale={scale} />
-      <rect className={styles.future} x={x} y={0} width={Math.max(0, size.width - x) + 2} height={size.height} />
-      <path className={styles.playhead} d={`M${x} 0V${size.height}`} />
+      <ChartPlayhead x={scale.x(now_us)} right={size.width + 2} bottom={size.height} />
     </svg>
   )
 }
@@ -81,7 +88,7 @@ const Bars = memo(({ outcome, scale }: BarsProps) => {
   })
   return (
     <>
-      <rect className={styles.ground} x={0} y={TOP} width={end} height={line - TOP} />
+      <rect fill="var(--sunken)" y={TOP} width={end} height={line - TOP} />
       {tasks.map((task) => (
         <rect
           key={`${task.machine} ${task.from_us}`}
@@ -90,26 +97,26 @@ const Bars = memo(({ outcome, scale }: BarsProps) => {
         />
       ))}
       {locked.map((span) => (
-        <rect key={`${span.machine} ${span.from_us}`} className={styles.locked} {...box(span, y(span.machine))} />
+        <rect key={`${span.machine} ${span.from_us}`} {...GANTT_MARKS.locked} {...box(span, y(span.machine))} />
       ))}
       {idleSpans.map(({ row, rows, ...span }) => (
         <rect
           key={`${row} ${span.from_us}`}
-          className={styles.hole}
-          data-narrow={x(span.to_us) - x(span.from_us) < MIN_OUTLINED_WIDTH || undefined}
+          {...GANTT_MARKS.idle}
+          {...(x(span.to_us) - x(span.from_us) < MIN_OUTLINED_WIDTH && { stroke: 'none' })}
           {...box(span, TOP + row * rowHeight, rows)}
         />
       ))}
       {scheduler === 'static' && (
-        <path className={styles.border} d={`M0 ${TOP + (machines.length / 2) * rowHeight}H${end}`} />
+        <path {...paintLine('strong', 2.5)} d={`M0 ${TOP + (machines.length / 2) * rowHeight}H${end}`} />
       )}
       <QueuedTasks outcome={outcome} scale={scale} top={line + 2} />
-      <path className={styles.line} d={`M0 ${line + 1}H${end}M${end} ${TOP - 6}V${line + 5}`} />
+      <path {...paintLine('strong', 1.5)} d={`M0 ${line + 1}H${end}M${end} ${TOP - 6}V${line + 5}`} />
       {conflicts.map(({ machine, at_us }, i) => (
         <path
           key={i}
-          className={styles.conflict}
-          d={`M${x(at_us) - 3.5} ${y(machine) + rowHeight / 2 - 3.5}l7 7m0 -7l-7 7`}
+          {...GANTT_MARKS.conflict}
+          d={createCrossMarkSvgPath({ x: x(at_us), y: y(machine) + rowHeight / 2 }, 3.5)}
         />
       ))}
     </>
@@ -129,7 +136,7 @@ function QueuedTasks({ outcome, scale, top }: BarsProps & { top: number }) {
       return height === 0 ? undefined : (
         <rect
           key={`${name} ${from_us}`}
-          className={styles.waiting}
+          opacity={0.5}
           x={scale.x(from_us)}
           y={y - height}
           width={scale.x(to_us) - scale.x(from_us)}

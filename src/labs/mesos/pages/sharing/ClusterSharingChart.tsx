@@ -1,18 +1,17 @@
-import { sum } from 'd3-array'
-import {
-  AGENT_USAGE_CATEGORIES,
-  type AgentUsageCategory,
-  type ClusterSharingHistory,
-} from '../../../../page-models/mesos/sharing/history.ts'
+import { AGENT_USAGE_CATEGORIES, type ClusterSharingHistory } from '../../../../page-models/mesos/sharing/history.ts'
 import {
   CLUSTER_SHARING_DURATION_s,
   SHARED_CLUSTER_AGENT_COUNT,
 } from '../../../../page-models/mesos/sharing/workload.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
+import { paintLine } from '../../../../scene/graphics/tones.ts'
+import { ChartPlayhead, StackedAreas } from '../../../../ui/chart/timeSeriesMarks.tsx'
 import { getPointerPosition } from '../../../../ui/dom/pointerPosition.ts'
 import { useMeasuredSize } from '../../../../ui/hooks/useElementSize.ts'
 import styles from './ClusterSharingChart.module.css'
 import { getAgentUsageFill } from './styles.ts'
+
+export const FORECAST_LINE = { ...paintLine('joining', 3), strokeDasharray: '7 4' }
 
 interface ClusterSharingChartProps {
   history: ClusterSharingHistory
@@ -32,7 +31,6 @@ export function ClusterSharingChart({ history, forecast, now_s, onGo }: ClusterS
   const timeAt = (left: number) =>
     clamp(Math.round((left / width) * CLUSTER_SHARING_DURATION_s), 0, CLUSTER_SHARING_DURATION_s)
   const y = (agents: number) => height - (agents / SHARED_CLUSTER_AGENT_COUNT) * height
-  const middle = y(SHARED_CLUSTER_AGENT_COUNT / 2)
   return (
     <div className={styles.frame}>
       <p className={styles.axis} aria-hidden="true">
@@ -45,13 +43,14 @@ export function ClusterSharingChart({ history, forecast, now_s, onGo }: ClusterS
       <div ref={box} className={styles.plot} onClick={(event) => onGo(timeAt(getPointerPosition(event).x))}>
         {size && (
           <svg width={width} height={height} aria-hidden="true">
-            {AGENT_USAGE_CATEGORIES.map((use) => (
-              <path key={use} d={getStackedAreaPath(history, use, x, y)} fill={getAgentUsageFill(use)} data-use={use} />
-            ))}
-            <rect className={styles.later} x={x(now_s)} y={0} width={width - x(now_s)} height={height} />
-            <line className={styles.half} x1={0} x2={width} y1={middle} y2={middle} />
-            {forecast && <path className={styles.future} d={getForecastPath(forecast, now_s, x, y)} data-future />}
-            <line className={styles.now} x1={x(now_s)} x2={x(now_s)} y1={0} y2={height} />
+            <AgentUsageAreas history={history} x={x} y={y} />
+            <ChartPlayhead x={x(now_s)} right={width} bottom={height} />
+            <path
+              d={`M0 ${y(SHARED_CLUSTER_AGENT_COUNT / 2)}H${width}`}
+              {...paintLine('muted')}
+              strokeDasharray="2 4"
+            />
+            {forecast && <path d={getForecastPath(forecast, now_s, x, y)} {...FORECAST_LINE} data-future />}
           </svg>
         )}
       </div>
@@ -61,21 +60,20 @@ export function ClusterSharingChart({ history, forecast, now_s, onGo }: ClusterS
 
 type Scale = (value: number) => number
 
-/**
- * Returns the SVG path of one category, stacked on the categories before it. Agent counts change instantly, so the
- * edges are steps.
- */
-export function getStackedAreaPath(
-  history: ClusterSharingHistory,
-  use: AgentUsageCategory,
-  x: Scale,
-  y: Scale,
-): string {
-  const below = AGENT_USAGE_CATEGORIES.slice(0, AGENT_USAGE_CATEGORIES.indexOf(use))
-  const floors = history.map(({ counts }) => sum(below, (category) => counts[category]))
-  const top = history.map(({ counts }, i) => `V${y((floors[i] as number) + counts[use])}H${x(i + 1)}`)
-  const back = floors.map((floor, i) => `V${y(floor)}H${x(i)}`).reverse()
-  return `M0 ${y(floors[0] as number)}${top.join('')}${back.join('')}Z`
+export function AgentUsageAreas({ history, x, y }: { history: ClusterSharingHistory; x: Scale; y: Scale }) {
+  return (
+    <StackedAreas
+      samples={history}
+      layers={AGENT_USAGE_CATEGORIES.map((use) => ({
+        name: use,
+        fill: getAgentUsageFill(use),
+        'data-use': use,
+      }))}
+      amountOf={({ counts }, use) => counts[use]}
+      x={(_, at_s) => x(at_s)}
+      y={y}
+    />
+  )
 }
 
 /**

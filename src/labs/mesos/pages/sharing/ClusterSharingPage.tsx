@@ -9,20 +9,20 @@ import {
 import {
   CLUSTER_SHARING_DURATION_s,
   SHARED_CLUSTER_AGENT_COUNT,
+  SHARED_CLUSTER_FRAMEWORK_ARRIVALS,
 } from '../../../../page-models/mesos/sharing/workload.ts'
 import { useMeasuredSize } from '../../../../ui/hooks/useElementSize.ts'
 import { NarrationOrLectureHeadline } from '../../../../ui/narration/Narration.tsx'
 import { LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
-import { useAutoplay } from '../../../../ui/page/useAutoplay.ts'
+import { PageTimeline } from '../../../../ui/page/PageTimeline.tsx'
+import { usePagePlayback } from '../../../../ui/page/usePagePlayback.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { AgentUsageGrid } from '../../components/agent-map/AgentUsageGrid.tsx'
 import { type AgentCellViewModel, describeAgentCell } from '../../model/agentUsage.ts'
 import playbackStyles from '../playback.module.css'
-import chartStyles from './ClusterSharingChart.module.css'
-import { ClusterSharingChart } from './ClusterSharingChart.tsx'
+import { ClusterSharingChart, FORECAST_LINE } from './ClusterSharingChart.tsx'
 import styles from './ClusterSharingPage.module.css'
-import { ClusterSharingTimeline } from './ClusterSharingTimeline.tsx'
 import { StarvationRemedyPicker } from './StarvationRemedyPicker.tsx'
 import { getAgentUsageFill, SHARED_CLUSTER_FRAMEWORK_STYLES } from './styles.ts'
 import { AGENT_USAGE_LABELS, narrateClusterSharing } from './text.ts'
@@ -30,6 +30,9 @@ import { useClusterSharingHistory, useStarvationRemedyForecasts } from './useHis
 
 /** The real time for which playback shows each simulated second. */
 const SECOND_ms = 120
+/** The simulated time by which a step moves the playhead. */
+const STEP_s = 5
+const ARRIVAL_MARKS = SHARED_CLUSTER_FRAMEWORK_ARRIVALS.map(({ at_s, words }) => ({ step: at_s, label: words }))
 
 /**
  * Shows how Hadoop, MPI and Spark share 100 agents over time (CS162 slide 62). Hadoop gets too few agents. The user can
@@ -39,18 +42,19 @@ export function ClusterSharingPage(props: LabPageProps) {
   const [state, set] = usePageState(props, clusterSharingUrlCodec)
   const { now_s, tried, applied } = state
   const history = useClusterSharingHistory(applied)
-  const [playing, play] = useAutoplay(SECOND_ms, () => {
-    set((old) => ({ now_s: Math.min(CLUSTER_SHARING_DURATION_s, old.now_s + 1) }))
-    return now_s + 1 < CLUSTER_SHARING_DURATION_s
+  const playback = usePagePlayback({
+    now: now_s,
+    last: CLUSTER_SHARING_DURATION_s,
+    milestones: [...SHARED_CLUSTER_FRAMEWORK_ARRIVALS, ...applied].map(({ at_s }) => at_s),
+    stride: STEP_s,
+    interval_ms: SECOND_ms,
+    onGo: (to_s) => set({ now_s: to_s }),
   })
+  const { playing, goTo } = playback
   // The user cannot apply a new remedy at a time before the last remedy that was applied.
   const earliest_s = Math.max(EARLIEST_STARVATION_REMEDY_TIME_s, applied.at(-1)?.at_s ?? 0)
   const canTry = !playing && now_s >= earliest_s && now_s < CLUSTER_SHARING_DURATION_s
   const forecasts = useStarvationRemedyForecasts(applied, now_s, tried, canTry && history !== undefined)
-  const go = (to_s: number) => {
-    play(false)
-    set({ now_s: to_s })
-  }
 
   const snapshot = history?.[now_s]
 
@@ -67,16 +71,7 @@ export function ClusterSharingPage(props: LabPageProps) {
       }
       footer={
         snapshot && (
-          <ClusterSharingTimeline
-            now_s={now_s}
-            playing={playing}
-            applied_s={applied.map(({ at_s }) => at_s)}
-            onGo={go}
-            onPlay={() => {
-              if (now_s === CLUSTER_SHARING_DURATION_s) set({ now_s: 0 })
-              play(!playing)
-            }}
-          />
+          <PageTimeline playback={playback} quantity="Time" milestone="event" marks={ARRIVAL_MARKS} isChartAxis />
         )
       }
       data-computed={(history && done) || undefined}
@@ -109,13 +104,13 @@ export function ClusterSharingPage(props: LabPageProps) {
               {tried && forecasts[tried] && (
                 <li>
                   <svg width="26" height="14" aria-hidden="true">
-                    <path className={chartStyles.future} d="M0 7H26" />
+                    <path {...FORECAST_LINE} d="M0 7H26" />
                   </svg>
                   Hadoop with the selected change
                 </li>
               )}
             </ul>
-            <ClusterSharingChart history={history} forecast={tried && forecasts[tried]} now_s={now_s} onGo={go} />
+            <ClusterSharingChart history={history} forecast={tried && forecasts[tried]} now_s={now_s} onGo={goTo} />
           </div>
         </div>
       )}

@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import { AGENT_USAGE_CATEGORIES } from '../../../../page-models/mesos/sharing/history.ts'
 import { loadClusterSharingHistory } from '../../../../page-models/mesos/sharing/historyCache.ts'
 import { clusterSharingUrlCodec } from '../../../../page-models/mesos/sharing/urlState.ts'
 import {
@@ -7,8 +6,7 @@ import {
   SHARED_CLUSTER_AGENT_COUNT,
 } from '../../../../page-models/mesos/sharing/workload.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { getStackedAreaPath } from './ClusterSharingChart.tsx'
-import { getAgentUsageFill } from './styles.ts'
+import { AgentUsageAreas } from './ClusterSharingChart.tsx'
 
 /** Draws each framework's number of agents over the whole run. */
 export async function drawClusterSharingThumbnail(rest: string, { width, height }: ElementSize): Promise<ReactNode> {
@@ -16,7 +14,5 @@ export async function drawClusterSharingThumbnail(rest: string, { width, height 
   const x = (at_s: number) =>
     Math.round((Math.min(at_s, CLUSTER_SHARING_DURATION_s) / CLUSTER_SHARING_DURATION_s) * width)
   const y = (agents: number) => Math.round(height * (1 - agents / SHARED_CLUSTER_AGENT_COUNT))
-  return AGENT_USAGE_CATEGORIES.map((use) => (
-    <path key={use} d={getStackedAreaPath(history, use, x, y)} fill={getAgentUsageFill(use)} />
-  ))
+  return <AgentUsageAreas history={history} x={x} y={y} />
 }
