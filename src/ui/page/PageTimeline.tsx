@@ -52,7 +52,11 @@ export function PageTimeline(props: PageTimelineProps) {
   const [track, width] = useMeasuredWidth()
   const axis = useMemo(() => createStepAxis({ first: 0, last: playback.last }, width), [playback.last, width])
   return (
-    <LabPageTimeline className={`${styles.timeline} ${isChartAxis ? styles.chartAxis : ''} ${className}`} {...rest}>
+    <LabPageTimeline
+      className={`${styles.timeline} ${isChartAxis ? styles.chartAxis : ''} ${className}`}
+      data-many-lanes={(lanes && lanes.length > MAX_LANES_ON_SMALL_SCREEN) || undefined}
+      {...rest}
+    >
       <div className={styles.controls} data-aside={isChartAxis}>
         <p>
           {!isTime && `${quantity} `}
@@ -65,7 +69,7 @@ export function PageTimeline(props: PageTimelineProps) {
           </TimelineNavigationButtons>
         </div>
       </div>
-      <div className={styles.track} data-many-lanes={(lanes && lanes.length > MAX_LANES_ON_SMALL_SCREEN) || undefined}>
+      <div className={styles.track}>
         {lanes && (
           <ul className={styles.names} style={{ lineHeight: `${TIMELINE_LANE_HEIGHT}px` }} aria-hidden="true">
             {lanes.map(({ name }) => (

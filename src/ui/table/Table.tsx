@@ -24,6 +24,8 @@ export interface TableProps extends ComponentProps<'table'> {
   sections?: ReactNode
   /** The part that only screen readers get. */
   visuallyHidden?: 'caption' | 'titles'
+  /** A CSS length. In a fixed layout, it also applies while the titles are hidden. */
+  firstColumnWidth?: string
   /** Low rows without lines between them. */
   isCompact?: boolean
   /** Aligns all values to the right, or only the last column, which is then emphasized as the result. */
@@ -33,13 +35,18 @@ export interface TableProps extends ComponentProps<'table'> {
 /** A table in the app's style. Any rule of `className` overrides that style. */
 export function Table(props: TableProps) {
   const { caption, titles, head, rows, children, sections, ...others } = props
-  const { visuallyHidden, isCompact, alignRight, className, ...attributes } = others
+  const { visuallyHidden, firstColumnWidth, isCompact, alignRight, className, ...attributes } = others
   const columns = titles?.map((title) => (typeof title === 'string' ? { title, field: undefined } : title))
   const classOf = (part: typeof visuallyHidden) => (part === visuallyHidden ? 'visually-hidden' : undefined)
   const classes = [styles.table, isCompact && styles.compact, alignRight && styles[alignRight], className]
   return (
     <table className={classes.filter(Boolean).join(' ')} {...attributes}>
       {caption && <caption className={classOf('caption')}>{caption}</caption>}
+      {firstColumnWidth && (
+        <colgroup>
+          <col style={{ width: firstColumnWidth }} />
+        </colgroup>
+      )}
       {(head || columns) && <thead className={classOf('titles')}>{head ?? <tr>{columns?.map(renderTitle)}</tr>}</thead>}
       {(rows || children) && (
         <tbody>

@@ -79,6 +79,7 @@ export function LookupMethodTable({ pairs, selected }: LookupMethodTableProps) {
       className={styles.table}
       caption="Measured cost of each design"
       visuallyHidden="caption"
+      firstColumnWidth="var(--row-heads)"
       titles={['', ...LOOKUP_METHODS.map((design) => LOOKUP_METHOD_TITLES[design])]}
     >
       {ROWS.map((row) => (
