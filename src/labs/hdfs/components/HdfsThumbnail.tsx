@@ -6,7 +6,8 @@ import type { LabThumbnailProps } from '../../lab.ts'
 import { buildHdfsScene, type HdfsRacksScene } from '../scene.ts'
 import { HdfsFigure } from './HdfsFigure.tsx'
 
-const HEIGHT = 340
+/** In a smaller box, the client's card has no space for its file. */
+const HEIGHT = 370
 const PARTS = ['client', 'files', 'namenode', 'metadata', 'racks', 'highlight', 'pipeline', 'readPath']
 const TOGGLES = Object.fromEntries(PARTS.map((name) => [name, true]))
 

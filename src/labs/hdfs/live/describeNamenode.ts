@@ -2,7 +2,7 @@ import { idsOfItems, namesOfItems } from '../../../engine/text/collections.ts'
 import { formatCount, LIST_WITHOUT_SERIAL_COMMA } from '../../../engine/text/plural.ts'
 import type { LiveHdfsFigureState } from '../../../page-models/hdfs/live/liveCluster.ts'
 
-/** More names would not fit on a phone. */
+/** More names would not fit into a narrow box. */
 const MAX_NAMES = 3
 
 const list = (names: readonly string[], noun: string) =>
