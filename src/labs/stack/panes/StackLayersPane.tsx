@@ -1,8 +1,9 @@
 import { maxOverItems } from '../../../engine/text/collections.ts'
 import { COMBINED_SYSTEMS_LAYERS } from '../../../protocols/stack/layers.ts'
 import { jumpToStep } from '../../../store/player/player.ts'
-import { useView } from '../../../store/view.ts'
+import { useIsNodeSelected } from '../../../store/view.ts'
 import { useStepNumberFormatter } from '../../../ui/hooks/useStepNumberFormatter.ts'
+import { usePermissions } from '../../../ui/page/usePermissions.ts'
 import { Table } from '../../../ui/table/Table.tsx'
 import { type CrashEffectOnLayer, formatSecondsSince, getCrashEffectsOnLayers } from '../model/crashEffects.ts'
 import { STACK_LAYER_TITLES } from '../model/layerNodes.ts'
@@ -19,7 +20,8 @@ import { StackStatePane } from './StackStatePane.tsx'
  */
 export function StackLayersPane() {
   const model = useStackViewModel()
-  const showsNode = useView(({ selected, presenting }) => selected !== undefined && !presenting)
+  const { canInspect } = usePermissions()
+  const showsNode = useIsNodeSelected() && canInspect
   if (model === undefined) return null
   const { failure, frame, config, active } = model
   const effects = getCrashEffectsOnLayers(model)

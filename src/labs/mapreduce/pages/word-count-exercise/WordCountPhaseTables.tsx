@@ -5,8 +5,9 @@ import type {
   WordCountExercise,
 } from '../../../../page-models/mapreduce/word-count-exercise/wordCountExercise.ts'
 import { formatReducerLetterRange, HASH_FUNCTION_NAMES } from '../../../../protocols/mapreduce/data/partitioners.ts'
-import { useIsStudying, useLectureTask } from '../../../../store/presentedStop.ts'
+import { useLectureTask } from '../../../../store/presentedStop.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
+import { usePermissions } from '../../../../ui/page/usePermissions.ts'
 import { Table } from '../../../../ui/table/Table.tsx'
 import styles from './WordCountPhaseTables.module.css'
 
@@ -51,7 +52,7 @@ export function WordCountPhaseTables({
   const { emitted, shuffled } = answer.totals
   // A task needs the space of the rules for its own text and the output. So does a chapter, which has taught the rules.
   const isTask = useLectureTask() !== undefined
-  const hasRules = !useIsStudying() && !isTask
+  const hasRules = usePermissions().canExplore && !isTask
   const letters = (reducer: number) =>
     partitioner === 'firstLetter' ? ` (${formatReducerLetterRange(reducer, reducers)})` : ''
   const partitionTitle = (reducer: number) => `Partition ${reducer}${letters(reducer)}`
