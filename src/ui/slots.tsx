@@ -27,7 +27,7 @@ export interface FeaturePropsBySlotName {
   /** SVG on top of the timeline. `trackY` is the y coordinate for a node that has no lane. */
   TimelineOverlay: { axis: StepAxis; layout: SpaceTimeLayout; trackY: number }
   /** SVG that moves with a message in the figure. `x` and `y` are relative to the message's center. */
-  MessageBadge: { message: MessageId; x: number; y: number; zoom: number }
+  MessageBadge: { message: MessageId; x: number; y: number }
   /** Appears after the list of messages in flight. */
   InFlightAction: { opened: LoadedRun; className: string | undefined }
   /**

@@ -188,6 +188,8 @@ export function readSource(path: string, text: string): Source {
     const narrationField = narrationFieldIn(node)
     if (narrationField) source.narrationFields.push(narrationField)
     if (node.type === 'TSAnyKeyword') source.escapes.push('any')
+    // `Object(x)` has the type `any`.
+    if (node.type === 'CallExpression' && (node.callee as Node).name === 'Object') source.escapes.push('Object(…)')
     const castName = node.type === 'TSAsExpression' && lastNameIn(node.expression)
     if (castName) source.castNames.push(castName)
   }

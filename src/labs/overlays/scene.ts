@@ -43,7 +43,7 @@ export function buildOverlayScene(input: SceneInput<OverlayNodeState>) {
   const isKeyStep =
     frame.featuredMessages !== undefined || (keyStep && (input.isOutcome || keyStep.step === frame.cursor))
   const messages = toggles.messages ? layOutOverlayMessages(picture, plan, hops, isKeyStep) : []
-  const covered = [...listRectsOfNodesAndHops(plan, hops), ...messages.map((one) => getMessageRectBetweenSteps(one, 1))]
+  const covered = [...listRectsOfNodesAndHops(plan, hops), ...messages.map((one) => getMessageRectBetweenSteps(one))]
   return {
     space,
     picture,

@@ -5,23 +5,16 @@ import { estimateTextWidth, truncateLabel } from './fitText.ts'
 import {
   type BezierCurve,
   distance,
-  ORIGIN_POINT,
   overlapArea,
   type PixelRect,
   type Point,
   rectCenteredAt,
   rectsOverlap,
 } from './geometry.ts'
-import {
-  type MessageTravelPath,
-  pointOnTravelPath,
-  polylineLength,
-  type RoundedPolyline,
-  transformTravelPath,
-} from './travelPath.ts'
+import { type MessageTravelPath, pointOnTravelPath, polylineLength, type RoundedPolyline } from './travelPath.ts'
 
 /**
- * The sizes of a drawn message, in pixels before zoom. A message is drawn as a capsule (a rounded box with a label) or
+ * The sizes of a drawn message, in figure units. A message is drawn as a capsule (a rounded box with a label) or
  * as a dot. `cross` is the width of the ✕ before the label of a lost message, and `diamond` is the width of the diamond
  * before a label.
  */
@@ -108,7 +101,6 @@ export interface MessageWithCandidatePositions<Path extends MessageTravelPath = 
 }
 
 export interface MessagePlacementConstraints {
-  readonly zoom?: number
   readonly obstacles?: readonly MessageObstacle[]
   /** The area within which message labels must stay. */
   readonly area?: Partial<PixelBounds>
@@ -171,7 +163,7 @@ export function placeMessages<Path extends MessageTravelPath>(
   routes: readonly MessageWithCandidatePositions<Path>[],
   constraints: MessagePlacementConstraints = {},
 ): MessageDrawingModel<Path>[] {
-  const { zoom = 1, obstacles = [], area = {}, maxLabels = routes.length, maxLabelLength = Infinity } = constraints
+  const { obstacles = [], area = {}, maxLabels = routes.length, maxLabelLength = Infinity } = constraints
   const placed: MessageObstacle[] = []
 
   function place(route: MessageWithCandidatePositions<Path>, message: UnplacedMessage) {
@@ -182,7 +174,6 @@ export function placeMessages<Path extends MessageTravelPath>(
     for (const position of route.candidates(message.small === true)) {
       const box = messageRect(
         message,
-        zoom,
         MESSAGE_LABEL_DIMENSIONS.margin,
         pointOnTravelPath(position.curve, position.rest),
       )
@@ -225,7 +216,7 @@ export function placeMessages<Path extends MessageTravelPath>(
         ...content,
         id: record.id,
         label,
-        width: (messageLabelWidth(label) + (content.hasDiamond ? MESSAGE_LABEL_DIMENSIONS.diamond : 0)) * zoom,
+        width: messageLabelWidth(label) + (content.hasDiamond ? MESSAGE_LABEL_DIMENSIONS.diamond : 0),
         small: false,
       })
       const message = withLabel(truncateLabel(content.label, maxLabelLength).replace(/\s+…$/, '…'))
@@ -247,7 +238,7 @@ export function placeMessages<Path extends MessageTravelPath>(
     .reverse()
 }
 
-/** Returns the width of the capsule around a label, in pixels before zoom. */
+/** Returns the width of the capsule around a label, in figure units. */
 export const messageLabelWidth = (label: string): number =>
   estimateTextWidth(label, MESSAGE_LABEL_DIMENSIONS.fontSize, 'code') + MESSAGE_LABEL_DIMENSIONS.padding
 
@@ -262,30 +253,16 @@ export const showsLostIconBeforeLabel = ({ tone, lostAtReceiver }: MessageAppear
  * Returns the rectangle that a message's label or dot covers when it is centered on `center`. The rectangle is extended
  * by `margin` on each side.
  */
-export function messageRect(message: UnplacedMessage, zoom: number, margin: number, center: Point): PixelRect {
+export function messageRect(message: UnplacedMessage, margin: number, center: Point): PixelRect {
   const { height, cross, dot } = MESSAGE_LABEL_DIMENSIONS
-  if (message.small) return rectCenteredAt(center, (dot + 2 * margin) * zoom)
-  const width = message.width + ((showsLostIconBeforeLabel(message) ? cross : 0) + 2 * margin) * zoom
-  return rectCenteredAt(center, width, (height + 2 * margin) * zoom)
+  if (message.small) return rectCenteredAt(center, dot + 2 * margin)
+  const width = message.width + ((showsLostIconBeforeLabel(message) ? cross : 0) + 2 * margin)
+  return rectCenteredAt(center, width, height + 2 * margin)
 }
 
 /** Returns the rectangle that a message covers between steps, with its margin. */
-export const getMessageRectBetweenSteps = (message: MessageDrawingModel<MessageTravelPath>, zoom: number): PixelRect =>
-  messageRect(message, zoom, MESSAGE_LABEL_DIMENSIONS.margin, pointOnTravelPath(message.curve, message.rest))
-
-/** Converts messages from the units of a figure to screen pixels. `origin` is the figure's corner on screen. */
-export function convertMessagesToScreenPixels(
-  messages: readonly MessageDrawingModel<MessageTravelPath>[],
-  zoom: number,
-  origin: Point = ORIGIN_POINT,
-): MessageDrawingModel<MessageTravelPath>[] {
-  const toScreen = ({ x, y }: Point) => ({ x: origin.x + x * zoom, y: origin.y + y * zoom })
-  return messages.map((message) => ({
-    ...message,
-    width: message.width * zoom,
-    curve: transformTravelPath(message.curve, toScreen),
-  }))
-}
+export const getMessageRectBetweenSteps = (message: MessageDrawingModel<MessageTravelPath>): PixelRect =>
+  messageRect(message, MESSAGE_LABEL_DIMENSIONS.margin, pointOnTravelPath(message.curve, message.rest))
 
 function areaOutside({ x, y, width, height }: PixelRect, area: Partial<PixelBounds>): number {
   const { left = -Infinity, top = -Infinity, right = Infinity, bottom = Infinity } = area

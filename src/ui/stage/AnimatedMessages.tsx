@@ -13,11 +13,10 @@ import { useView } from '../../store/view.ts'
 import { useAnimatedNumber, useStepAnimation } from '../hooks/useStepAnimation.ts'
 import { FeatureSlot } from '../slots.tsx'
 import styles from './AnimatedMessages.module.css'
-import { EnlargedArrowHeads, getArrowHeadUrl } from './SharedSvgDefs.tsx'
+import { getArrowHeadUrl } from './SharedSvgDefs.tsx'
 
 interface AnimatedMessagesProps {
   messages: readonly MessageDrawingModel<MessageTravelPath>[]
-  zoom: number
   /** Called when the user opens a message's menu. */
   onOpen(id: MessageId, at: Point): void
 }
@@ -26,22 +25,21 @@ interface AnimatedMessagesProps {
  * Draws and animates the messages in flight. On every animation frame, each message's position is computed from the
  * animation's progress and written directly to the DOM, without a React render.
  */
-export function AnimatedMessages({ messages, zoom, onOpen }: AnimatedMessagesProps) {
+export function AnimatedMessages({ messages, onOpen }: AnimatedMessagesProps) {
   useEffect(() => {
     // Otherwise the first label would load its font during an animation, and the whole page would be laid out again.
     document.fonts?.load('600 1em "JetBrains Mono"').catch(() => undefined)
   }, [])
   return (
     <g>
-      <EnlargedArrowHeads zoom={zoom} />
       {/* Draw all paths first, so that no path crosses the label of another message. */}
       {messages.map((message) => (
         // The key changes when the message is lost, so React creates a new path without the remaining route and the
         // arrowhead.
-        <MessagePath key={`${keyOf(message)} ${message.tone === 'lost'}`} message={message} zoom={zoom} />
+        <MessagePath key={`${keyOf(message)} ${message.tone === 'lost'}`} message={message} />
       ))}
       {messages.map((message) => (
-        <MessageCapsule key={keyOf(message)} message={message} zoom={zoom} onOpen={onOpen} />
+        <MessageCapsule key={keyOf(message)} message={message} onOpen={onOpen} />
       ))}
     </g>
   )
@@ -50,7 +48,7 @@ export function AnimatedMessages({ messages, zoom, onOpen }: AnimatedMessagesPro
 const keyOf = ({ id, variant }: MessageDrawingModel<MessageTravelPath>) => `${id} ${variant}`
 
 /**
- * The stroke width of a message's path, in pixels before zoom. `told` is the message that the narration describes, and
+ * The stroke width of a message's path, in figure units. `told` is the message that the narration describes, and
  * `next` is the one that arrives next.
  */
 const PATH_WIDTH = { told: 3.5, next: 2.25, waiting: 1.5, lost: 2 } as const
@@ -61,7 +59,7 @@ const DATA_WIDTH_FACTOR = 1.7
  * Draws a message's path: solid behind the message and dotted ahead of it. A lost message leaves a dashed path up to
  * the point where it was lost.
  */
-function MessagePath({ message, zoom }: { message: MessageDrawingModel<MessageTravelPath>; zoom: number }) {
+function MessagePath({ message }: { message: MessageDrawingModel<MessageTravelPath> }) {
   const group = useRef<SVGGElement>(null)
   const tail = useRef<SVGPathElement>(null)
   const ahead = useRef<SVGPathElement>(null)
@@ -70,8 +68,8 @@ function MessagePath({ message, zoom }: { message: MessageDrawingModel<MessageTr
     tail.current?.setAttribute('d', travelPathToSvg(curve, 0, lostAtReceiver ? 1 : t))
     ahead.current?.setAttribute('d', travelPathToSvg(curve, t, 1))
   })
-  const width = PATH_WIDTH[tone] * zoom * (isData ? DATA_WIDTH_FACTOR : 1)
-  const head = getArrowHeadUrl(tone === 'waiting' ? 'waiting' : 'message', zoom)
+  const width = PATH_WIDTH[tone] * (isData ? DATA_WIDTH_FACTOR : 1)
+  const head = getArrowHeadUrl(tone === 'waiting' ? 'waiting' : 'message')
   return (
     <g
       ref={group}
@@ -81,7 +79,7 @@ function MessagePath({ message, zoom }: { message: MessageDrawingModel<MessageTr
       data-variant={message.variant}
     >
       {message.hasCasing && (
-        <path d={travelPathToSvg(curve, 0.05, 0.9)} fill="none" stroke="var(--paper)" strokeWidth={10 * zoom} />
+        <path d={travelPathToSvg(curve, 0.05, 0.9)} fill="none" stroke="var(--paper)" strokeWidth={10} />
       )}
       <path ref={tail} className={styles.tail} strokeWidth={width} />
       <path
@@ -91,11 +89,7 @@ function MessagePath({ message, zoom }: { message: MessageDrawingModel<MessageTr
         markerEnd={tone === 'lost' || small ? undefined : head}
       />
       {lostAtReceiver && (
-        <path
-          className={styles.cross}
-          strokeWidth={2.5 * zoom}
-          d={createCrossMarkSvgPath(pointOnTravelPath(curve, 1), 6 * zoom)}
-        />
+        <path className={styles.cross} strokeWidth={2.5} d={createCrossMarkSvgPath(pointOnTravelPath(curve, 1), 6)} />
       )}
     </g>
   )
@@ -105,7 +99,7 @@ interface MessageCapsuleProps extends Omit<AnimatedMessagesProps, 'messages'> {
   message: MessageDrawingModel<MessageTravelPath>
 }
 
-function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
+function MessageCapsule({ message, onOpen }: MessageCapsuleProps) {
   const capsule = useRef<SVGGElement>(null)
   const hovered = useView((view) => view.hoveredMessage === message.id || view.markedMessages.has(message.id))
   const hoverMessage = useView((view) => view.hoverMessage)
@@ -115,9 +109,9 @@ function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
     const center = pointOnTravelPath(curve, t)
     capsule.current?.setAttribute('transform', `translate(${center.x} ${center.y})`)
   })
-  const box = messageRect(message, zoom, 0, ORIGIN_POINT)
+  const box = messageRect(message, 0, ORIGIN_POINT)
   const { x, y, width, height } = box
-  const diamondWidth = message.hasDiamond && !small ? MESSAGE_LABEL_DIMENSIONS.diamond * zoom : 0
+  const diamondWidth = message.hasDiamond && !small ? MESSAGE_LABEL_DIMENSIONS.diamond : 0
   const open = (event: MouseEvent) => {
     event.preventDefault()
     event.stopPropagation()
@@ -154,23 +148,18 @@ function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
       {small ? (
         <title>{label}</title>
       ) : (
-        <text
-          className={styles.label}
-          x={diamondWidth / 2}
-          fontSize={MESSAGE_LABEL_DIMENSIONS.fontSize * zoom}
-          dy="0.34em"
-        >
+        <text className={styles.label} x={diamondWidth / 2} fontSize={MESSAGE_LABEL_DIMENSIONS.fontSize} dy="0.34em">
           {label}
         </text>
       )}
       {diamondWidth > 0 && (
         <polygon
           points="-5,0 0,-5 5,0 0,5"
-          transform={`translate(${x + diamondWidth} 0) scale(${zoom})`}
+          transform={`translate(${x + diamondWidth} 0)`}
           fill={message.delay_ms ? 'var(--ink)' : 'var(--on-ink)'}
         />
       )}
-      <FeatureSlot name="MessageBadge" message={message.id} x={x - 8 * zoom} y={y} zoom={zoom} />
+      <FeatureSlot name="MessageBadge" message={message.id} x={x - 8} y={y} />
     </g>
   )
 }

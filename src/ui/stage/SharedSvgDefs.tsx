@@ -51,7 +51,7 @@ const ARROW_HEADS = {
 const getArrowHeadId = (name: string, zoom: number) => `head-${name}${zoom > 1 ? `-${Math.round(100 * zoom)}` : ''}`
 
 /** Returns the `markerEnd` of a line that is drawn at this zoom. The figure must render `EnlargedArrowHeads`. */
-export const getArrowHeadUrl = (name: keyof typeof ARROW_HEADS, zoom: number): string =>
+export const getArrowHeadUrl = (name: keyof typeof ARROW_HEADS, zoom = 1): string =>
   `url(#${getArrowHeadId(name, zoom)})`
 
 /** A marker has a fixed size, so a figure with thicker lines needs its own arrowheads. */

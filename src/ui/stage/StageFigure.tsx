@@ -17,7 +17,7 @@ import type { Point } from '../../scene/graphics/geometry.ts'
 import type { MessageDrawingModel } from '../../scene/graphics/messagePlacement.ts'
 import type { MessageTravelPath } from '../../scene/graphics/travelPath.ts'
 import { isEmbedded } from '../../store/embedded.ts'
-import { useView } from '../../store/view.ts'
+import { useIsPresenting, useView } from '../../store/view.ts'
 import { getElementRectInViewport } from '../dom/cssZoom.ts'
 import { getPointerPosition } from '../dom/pointerPosition.ts'
 import { FigureSpaceContext } from '../marks/FigureHtmlBox.tsx'
@@ -73,7 +73,6 @@ export function StageFigure({
   staticShapes,
   messages = [],
   space = SCREEN_SPACE,
-  zoom = space === SCREEN_SPACE ? stage.zoom : 1,
   tableView,
   emptyText,
   actions,
@@ -103,8 +102,6 @@ export function StageFigure({
   messages: readonly MessageDrawingModel<MessageTravelPath>[] | undefined
   /** The coordinates of the shapes, the messages and all points that are passed to the lab. */
   space?: FigureSpace
-  /** The scale of the messages. Defaults to the stage's zoom. */
-  zoom?: number
   /** The table that replaces the figure while the table view is on. */
   tableView: ReactNode
   /** The text to show when there is nothing to draw. */
@@ -126,7 +123,8 @@ export function StageFigure({
   children?: ReactNode
 }) {
   const select = useView((view) => view.select)
-  const { box, size, chosen, selected, presenting, toggles } = stage
+  const { box, size, chosen, selected, toggles } = stage
+  const presenting = useIsPresenting()
   useHighlightSubject(box, subject)
   const layer = use(NodeMenusInStackLayerContext)
   const { target, opensMenuOnFirstClick } = use(RunPageActionsContext)
@@ -220,7 +218,7 @@ export function StageFigure({
               </svg>
               <svg data-moving className={styles.moving} width={size.width} height={size.height} aria-hidden="true">
                 <g transform={transform}>
-                  <AnimatedMessages messages={messages} zoom={zoom} onOpen={openMessage} />
+                  <AnimatedMessages messages={messages} onOpen={openMessage} />
                 </g>
               </svg>
             </>
@@ -235,7 +233,6 @@ export function StageFigure({
           <FigureDragController
             box={box}
             messages={toggles.table ? [] : messages}
-            zoom={zoom}
             getDragBehavior={layer ? undefined : getDragBehavior}
             nodeAt={nodeAt}
             onDragStart={closeMenu}

@@ -1,7 +1,7 @@
 import { type RefObject, useMemo, useRef } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { FigureArea } from '../../scene/graphics/figureSpace.ts'
-import { useChosenNode, useIsPresenting, useView } from '../../store/view.ts'
+import { useChosenNode, useView } from '../../store/view.ts'
 import { type ElementSize, useElementSize } from '../hooks/useElementSize.ts'
 import { useSelectedNode } from '../hooks/useSelectedNode.ts'
 import { type FigureToggle, TABLE_VIEW_TOGGLE } from './ViewMenu.tsx'
@@ -14,9 +14,6 @@ export interface StageState<ToggleName extends string = never> {
   /** The size of the container, or undefined before the first layout. */
   readonly size: ElementSize | undefined
   readonly area: FigureArea
-  /** The factor by which the figure is enlarged: 1 normally, and more in presenter mode. */
-  readonly zoom: number
-  readonly presenting: boolean
   /** The node that the user has selected. */
   readonly chosen: Address | undefined
   /** The node in the inspector: the user's selection, or else the first node of the current event. */
@@ -43,8 +40,6 @@ export function useStage<ToggleName extends string>(
     box,
     size,
     area,
-    zoom: area.textScale,
-    presenting: useIsPresenting(),
     chosen: useChosenNode(),
     selected: useSelectedNode(),
     toggleOptions,

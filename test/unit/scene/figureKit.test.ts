@@ -33,6 +33,11 @@ describe('the space of a figure', () => {
     expect(toFigurePoint(space, { x: 1060, y: 900 })).toEqual({ x: space.width, y: space.height })
   })
 
+  test('a low box keeps the minimum height', () => {
+    const area = { box: { width: 700, height: 90 }, textScale: 1, maxTextScale: 1 }
+    expect(fitFigureIntoBox(area, { ...design, minSize: { height: 100 } })).toMatchObject({ width: 660, height: 100 })
+  })
+
   test('without margins, the space is the whole box', () => {
     expect(createFigureSpace({ width: 600, height: 300 }, 1.5)).toMatchObject({ width: 400, height: 200 })
   })

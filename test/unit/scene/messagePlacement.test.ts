@@ -36,7 +36,7 @@ describe('placeMessages', () => {
   it('draws messages beyond the label limit as dots beside the capsules', () => {
     const messages = placeMessages([route(1, 'told'), route(2, 'next')], { maxLabels: 1 })
     expect(messages.map(({ small }) => small)).toEqual([true, false])
-    const [dot, capsule] = messages.map((message) => getMessageRectBetweenSteps(message, 1))
+    const [dot, capsule] = messages.map((message) => getMessageRectBetweenSteps(message))
     expect(dot && capsule && rectsOverlap(dot, capsule)).toBe(false)
   })
 

@@ -19,7 +19,7 @@ const wrapper = ({ children }: { children: ReactNode }) => (
 )
 
 test('a slot renders only its own components, with its props, in the order of the features', () => {
-  const { container } = render(<FeatureSlot name="MessageBadge" message={1} x={2} y={3} zoom={1} />, { wrapper })
+  const { container } = render(<FeatureSlot name="MessageBadge" message={1} x={2} y={3} />, { wrapper })
   expect(container.textContent).toBe('x=2;y=3;')
 })
 

@@ -5,26 +5,8 @@ import { createConfigInputPropsFactory } from '../../../src/store/session/editCo
 import { ActionForm } from '../../../src/ui/controls/ActionForm.tsx'
 import { choiceField, integerField, textField, toActionArguments } from '../../../src/ui/controls/actionFields.ts'
 import { ActionBar } from '../../../src/ui/stage/ActionBar.tsx'
-import { type FigureSizingRule, fitFigureIntoStage } from '../../../src/ui/stage/fitFigureIntoStage.ts'
 import { buildNodeMenu, createActionMenuItem } from '../../../src/ui/stage/nodeMenu.ts'
 import { DataTable } from '../../../src/ui/stage/TableView.tsx'
-
-describe('fitFigureIntoStage', () => {
-  const sizing: FigureSizingRule = ({ pageZoom }) => ({
-    normal: { maxZoom: 1.5, width: 800, height: 400 },
-    presenter: { maxZoom: pageZoom, width: 400, height: 200 },
-    minHeight: 100,
-  })
-
-  test.each([
-    ['a phone keeps zoom 1', 400, 300, false, { zoom: 1, width: 376, height: 294 }],
-    ['a large stage stops at the maximum zoom', 1564, 916, false, { zoom: 1.5, width: 1000, height: 600 }],
-    ['a low stage keeps the minimum height', 700, 90, false, { zoom: 1, width: 660, height: 100 }],
-    ['presenter mode has its own limits', 1064, 606, true, { zoom: 2, width: 500, height: 300 }],
-  ])('%s', (_title, width, height, presenting, expected) => {
-    expect(fitFigureIntoStage({ width, height }, presenting, 2, sizing)).toMatchObject(expected)
-  })
-})
 
 test.each([
   ['up', ['Stall', 'Crash']],

@@ -7,7 +7,7 @@ import type { StageState } from '../../../src/ui/stage/useStage.ts'
 const ITEMS = { datanode: ['Crash'], complete: ['Read'], unfinished: [], departed: [] }
 
 function renderFigure(chosen?: string) {
-  const stage = { box: { current: null }, size: { width: 9, height: 9 }, zoom: 1, toggles: {}, chosen }
+  const stage = { box: { current: null }, size: { width: 9, height: 9 }, toggles: {}, chosen }
   render(
     <StageFigure
       stage={stage as unknown as StageState}

@@ -114,7 +114,7 @@ export function layOutRingCaptions(shapes: ChordRingShapes, runChanges?: RecentP
   ]
   const rects = [
     ...listNodeObstacles(shapes),
-    ...messages.map((message) => getMessageRectBetweenSteps(message, 1)),
+    ...messages.map((message) => getMessageRectBetweenSteps(message)),
     ...keys.map(({ at }) => rectCenteredAt(at, 10)),
     // The caption of another finger must not seem to belong to the new one.
     ...fingers.flatMap(({ tone, curve }) => (tone === 'new' ? rectsAlongCurve(curve, 8) : [])),

@@ -195,7 +195,7 @@ export function withComparedLookupPaths(
   const { layout } = shapes.viewport
   const radiusOf = createRingNodeRadiusGetter(shapes.nodes)
   const messages = shapes.messages.map((message) => ({ ...message, hop: undefined }))
-  const labels = messages.map((message) => getMessageRectBetweenSteps(message, 1))
+  const labels = messages.map((message) => getMessageRectBetweenSteps(message))
   const paths = layOutLookupPaths(comparison, layout, radiusOf, mode, shown).map((path) => ({
     ...path,
     isNumberCovered:

@@ -91,7 +91,7 @@ export function layOutHdfsFigureAtStep(
   const messages = layOutHdfsMessages(frame, layout, hops, clientHost, showsHeartbeats, shadedBlocks).filter(
     ({ isData }) => !(isData && toggles.packets),
   )
-  const messageBoxes = messages.map((message) => getMessageRectBetweenSteps(message, 1))
+  const messageBoxes = messages.map((message) => getMessageRectBetweenSteps(message))
 
   // While nothing else crosses the corridor, it shows the heartbeats, or where the namenode's entries point.
   const isIdle =

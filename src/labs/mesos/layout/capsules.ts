@@ -175,9 +175,9 @@ export function layOutMesosMessages(
     area: { left: -MESSAGE_OVERHANG, right: area.width + MESSAGE_OVERHANG },
   })
   // In a crowded gap, a dot may find no free place. It is then left out, so that every label stays readable.
-  const labelBoxes = placed.filter(({ small }) => !small).map((message) => getMessageRectBetweenSteps(message, 1))
+  const labelBoxes = placed.filter(({ small }) => !small).map((message) => getMessageRectBetweenSteps(message))
   return placed.filter(
-    (message) => !message.small || isRectClearOfObstacles(getMessageRectBetweenSteps(message, 1), labelBoxes),
+    (message) => !message.small || isRectClearOfObstacles(getMessageRectBetweenSteps(message), labelBoxes),
   )
 }
 

@@ -55,9 +55,9 @@ export function createReadQuorumDragBehavior(
     preview(set) {
       const ghost = (
         <>
-          {card && <DragPreviewLine path={quorumRegionPath(card, set, layout)} zoom={1} />}
+          {card && <DragPreviewLine path={quorumRegionPath(card, set, layout)} />}
           {set.map((name) => (
-            <DropTargetOutline key={name} at={at(name)} width={2 * radius + 8} zoom={1} />
+            <DropTargetOutline key={name} at={at(name)} width={2 * radius + 8} />
           ))}
         </>
       )

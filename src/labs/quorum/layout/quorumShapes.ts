@@ -42,7 +42,7 @@ export function layOutQuorumShapes(scene: QuorumDrawingContext) {
   ]
   const labelOf = (message: QuorumMessage) => formatShortQuorumMessageLabel(message, read, toggles.timestamps)
   const messages = toggles.messages ? layOutQuorumMessages(frame, layout, obstacles, labelOf) : []
-  const messageBounds = messages.map((message) => getMessageRectBetweenSteps(message, 1))
+  const messageBounds = messages.map((message) => getMessageRectBetweenSteps(message))
   const outsideBracket = toggles.outside ? layOutOutsideBracket(scene) : undefined
   // The bracket and the write-back quorum take the place of the put's arrows.
   const withArrows = outsideBracket || (toggles.sets && shown.put?.writeBack) ? { ...shown, put: undefined } : shown

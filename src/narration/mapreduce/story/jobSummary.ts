@@ -75,8 +75,7 @@ export const summarizeJobRun = cacheByIdentity(({ end, changes, scenario: { conf
   const rank = ({ key, values }: ReducedKey) =>
     wrongKey && decodeUtf8(key) === wrongKey ? 2 : Number(values.length > 1)
   // After an action in the middle of a lesson, the story stays with the lesson's word.
-  const quoted =
-    changes.length > 0 ? beats?.map(({ claim }) => /“(.+?)”/.exec(claim)?.[1]).findLast(Boolean) : undefined
+  const quoted = changes.length > 0 ? beats?.map(({ subjects }) => subjects?.keys?.[0]).findLast(Boolean) : undefined
   const isQuoted = ({ key }: ReducedKey) => Number(key === quoted)
   // Unless a result is wrong, a key with several values shows best why the shuffle is needed. Of equal keys, a long
   // word is easiest to spot.

@@ -43,19 +43,18 @@ function useDragKeys(move: (side: -1 | 1) => void, drop: () => void): void {
 interface DragSurfaceProps {
   box: HtmlElementRef
   messages: readonly MessageDrawingModel<MessageTravelPath>[]
-  zoom: number
   getDragBehavior: DragBehaviorFactory | undefined
   nodeAt(event: PointerEvent): Address | undefined
   onDragStart(): void
 }
 
 /** Lets the user drag the messages of a figure and any other items that the lab makes draggable. */
-export function FigureDragController({ box, messages, zoom, getDragBehavior, nodeAt, onDragStart }: DragSurfaceProps) {
+export function FigureDragController({ box, messages, getDragBehavior, nodeAt, onDragStart }: DragSurfaceProps) {
   const dragged = useDragStore((drag) => drag.item)
   const findBehavior: DragBehaviorFactory = (item) => {
     const opened = getVisibleRun()
     return 'message' in item
-      ? opened && createMessageDragBehavior(opened, item.message, messages, zoom)
+      ? opened && createMessageDragBehavior(opened, item.message, messages)
       : getDragBehavior?.(item)
   }
   useFigureDrag(

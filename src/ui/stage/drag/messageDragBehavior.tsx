@@ -16,11 +16,11 @@ import {
 
 type Drawn = MessageDrawingModel<MessageTravelPath>
 
-/** The pointer hits a message within this distance, in pixels before zoom. */
+/** The pointer hits a message within this distance, in figure units. */
 const SNAP_DISTANCE = 20
-/** A message can be dragged this far past another message and still swap order with it, in pixels before zoom. */
+/** A message can be dragged this far past another message and still swap order with it, in figure units. */
 const MAX_OVERSHOOT = 48
-/** A message that is released farther than this from its path is lost, in pixels before zoom. */
+/** A message that is released farther than this from its path is lost, in figure units. */
 const MIN_LOSS_DISTANCE = 52
 /** The number of points at which a path is sampled to measure the distance from it. */
 const PATH_SAMPLES = 40
@@ -35,7 +35,6 @@ export function createMessageDragBehavior(
   opened: LoadedRun,
   id: MessageId,
   messages: readonly Drawn[],
-  zoom: number,
 ): DragBehavior<MessageDragDestination> | undefined {
   const record = findById(opened.frame.inFlight, id)
   if (record === undefined) return undefined
@@ -44,7 +43,7 @@ export function createMessageDragBehavior(
   return {
     title: `Move ${opened.protocol.label(record.message, opened.frame)}`,
     start: id,
-    targetAt: (pull) => (drawn ? findDropTarget(drawn, others, pull, zoom) : id),
+    targetAt: (pull) => (drawn ? findDropTarget(drawn, others, pull) : id),
     adjacentTarget(target, side) {
       const targets = listMessageDragDestinations(opened)
       return targets[targets.indexOf(target) + side] ?? target
@@ -52,22 +51,16 @@ export function createMessageDragBehavior(
     preview(target, pointer) {
       const passed = findById(others, target)
       const there = passed && getRestPosition(passed)
-      const above = there && { x: there.x, y: there.y - 36 * zoom }
+      const above = there && { x: there.x, y: there.y - 36 }
       const ghost = drawn && (
         <>
           {passed && (
-            <DropTargetOutline
-              at={getRestPosition(passed)}
-              width={Math.max(28 * zoom, widthOf(passed)) + 8 * zoom}
-              height={36 * zoom}
-              zoom={zoom}
-            />
+            <DropTargetOutline at={getRestPosition(passed)} width={Math.max(28, widthOf(passed)) + 8} height={36} />
           )}
           <DragPreviewLabel
             at={above ?? pointer ?? pointOnTravelPath(drawn.curve, target === 'now' ? 1 : drawn.rest)}
             text={target === 'lost' ? `✕ ${drawn.label}` : drawn.label}
             isLost={target === 'lost'}
-            zoom={zoom}
           />
         </>
       )
@@ -76,32 +69,27 @@ export function createMessageDragBehavior(
   }
 }
 
-function findDropTarget(
-  dragged: Drawn,
-  others: readonly Drawn[],
-  { from, to }: DragGesture,
-  zoom: number,
-): MessageDragDestination {
+function findDropTarget(dragged: Drawn, others: readonly Drawn[], { from, to }: DragGesture): MessageDragDestination {
   const length = distance(from, to)
-  if (length < SNAP_DISTANCE * zoom) return dragged.id
+  if (length < SNAP_DISTANCE) return dragged.id
   const findMessageAt = (point: Point) => {
-    const nearest = least(others, (one) => distanceToCapsule(one, point, zoom))
-    return nearest && distanceToCapsule(nearest, point, zoom) <= SNAP_DISTANCE * zoom ? nearest.id : undefined
+    const nearest = least(others, (one) => distanceToCapsule(one, point))
+    return nearest && distanceToCapsule(nearest, point) <= SNAP_DISTANCE ? nearest.id : undefined
   }
   const on = findMessageAt(to)
   if (on !== undefined) return on
-  if (distance(to, pointOnTravelPath(dragged.curve, 1)) <= 2 * SNAP_DISTANCE * zoom) return 'now'
-  for (const back of range(0, Math.min(MAX_OVERSHOOT * zoom, length - SNAP_DISTANCE * zoom), SNAP_DISTANCE / 2)) {
+  if (distance(to, pointOnTravelPath(dragged.curve, 1)) <= 2 * SNAP_DISTANCE) return 'now'
+  for (const back of range(0, Math.min(MAX_OVERSHOOT, length - SNAP_DISTANCE), SNAP_DISTANCE / 2)) {
     const passed = findMessageAt(pointBeforeEndOfLine(from, to, back))
     if (passed !== undefined) return passed
   }
   const pathPoints = [from, ...range(PATH_SAMPLES + 1).map((i) => pointOnTravelPath(dragged.curve, i / PATH_SAMPLES))]
-  return pathPoints.every((point) => distance(point, to) > MIN_LOSS_DISTANCE * zoom) ? 'lost' : dragged.id
+  return pathPoints.every((point) => distance(point, to) > MIN_LOSS_DISTANCE) ? 'lost' : dragged.id
 }
 
 /** Returns the distance from a point to the horizontal center line of a message capsule. */
-function distanceToCapsule(message: Drawn, { x, y }: Point, zoom: number): number {
+function distanceToCapsule(message: Drawn, { x, y }: Point): number {
   const at = getRestPosition(message)
-  const half = Math.max(0, widthOf(message) / 2 - 14 * zoom)
+  const half = Math.max(0, widthOf(message) / 2 - 14)
   return Math.hypot(Math.max(0, Math.abs(x - at.x) - half), y - at.y)
 }

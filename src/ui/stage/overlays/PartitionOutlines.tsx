@@ -4,7 +4,6 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { NetworkPartition } from '../../../engine/network/partition.ts'
 import { areSeparatedByPartition, groupMembershipsOfNodes } from '../../../engine/network/partition.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { SCREEN_SPACE } from '../../../scene/graphics/figureSpace.ts'
 import { clamp, type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
 import { getCssZoom, getElementRectInViewport } from '../../dom/cssZoom.ts'
 import { FigureSpaceContext } from '../../marks/FigureHtmlBox.tsx'
@@ -18,7 +17,7 @@ const LABEL_SIZE = { width: 80, height: 16 } as const
 const MAX_LABELS = 12
 
 interface PartitionOutlinesProps {
-  stage: Pick<StageState, 'box' | 'zoom'>
+  stage: Pick<StageState, 'box'>
   frame: Frame
 }
 
@@ -32,8 +31,7 @@ function Outlines({
   frame: { addresses: ids },
   partition,
 }: PartitionOutlinesProps & { partition: NetworkPartition }) {
-  const space = use(FigureSpaceContext)
-  const zoom = Math.max(1, space === SCREEN_SPACE ? stage.zoom : space.zoom)
+  const zoom = Math.max(1, use(FigureSpaceContext).zoom)
   const measure = useCallback((drawn: Element) => layOutOutlines(drawn, partition, ids, zoom), [partition, ids, zoom])
   const { outlines = [], labels = [] } = useFigureMeasurement(stage.box, measure) ?? {}
   return (

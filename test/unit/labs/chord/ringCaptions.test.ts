@@ -205,7 +205,7 @@ describe.each(Object.entries(BOXES))('in the %s box', (_, box) => {
     const [message] = shapesAt(3).messages
     expect(message.to).toBe(56)
     const arrowhead = rectCenteredAt(message.curve.to, 10)
-    expect(isRectClearOfObstacles(arrowhead, [getMessageRectBetweenSteps(message, 1)])).toBe(true)
+    expect(isRectClearOfObstacles(arrowhead, [getMessageRectBetweenSteps(message)])).toBe(true)
   })
 
   test('C1: the key of a lookup has its number beside it', () => {
@@ -223,7 +223,7 @@ describe.each(Object.entries(BOXES))('in the %s box', (_, box) => {
 test('the label of a short hop stays off the hop that brought the lookup', () => {
   const { route, messages } = openChordStage('chord-lookup-42').shapesAt(2)
   expect([...route, ...messages].map(({ hop }) => hop)).toEqual([1, 2])
-  const label = getMessageRectBetweenSteps(messages[0], 1)
+  const label = getMessageRectBetweenSteps(messages[0])
   expect(isRectClearOfObstacles(label, rectsAlongCurve(route[0].curve, 4))).toBe(true)
 })
 

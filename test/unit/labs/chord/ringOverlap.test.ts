@@ -34,7 +34,7 @@ describe.each(Object.entries(BOXES))('in the %s box', (boxName, box) => {
         .filter(({ small }) => !small)
         .map((message) => ({
           text: message.label,
-          rect: messageRect(message, 1, 0, pointOnCurve(message.curve, message.rest)),
+          rect: messageRect(message, 0, pointOnCurve(message.curve, message.rest)),
         }))
       const texts = [...capsules, ...captions]
       for (const [i, { text, rect }] of texts.entries()) {

@@ -113,7 +113,7 @@ test.each(['custom-paxos', 'custom-snapshot', 'custom-two-phase-commit-blocking'
       const frames = run.steps.map(({ index }) =>
         layOutCustomProtocolMessages(run.frame(index), layout, describerOf(scenario))
           .filter(({ small }) => !small)
-          .map((message) => getMessageRectBetweenSteps(message, 1)),
+          .map((message) => getMessageRectBetweenSteps(message)),
       )
       expect(frames.flat().length).toBeGreaterThan(run.length / 2)
       for (const labels of frames)

@@ -560,9 +560,6 @@ describe('a crash while the first block travels to its last datanode', () => {
 test('on a phone, the namenode’s reply does not cover the pipeline that it announces', () => {
   const write = runOf('mapreduce-hdfs-write')
   const { messages, hops } = drawingAt(write, arrivalStep(write, 'allocated') - 1, { width: 390, height: 420 })
-  const reply = getMessageRectBetweenSteps(
-    messages.find(({ small }) => !small),
-    1,
-  )
+  const reply = getMessageRectBetweenSteps(messages.find(({ small }) => !small))
   expect(hops.flatMap(pointsOfHop).filter((point) => overlaps(point, reply))).toEqual([])
 })

@@ -122,7 +122,7 @@ describe('the layout', () => {
             check('output', file.index, (box) => tokensOf(layOutOutputRows(file, box, layout)))
           const labels = messages
             .filter(({ small }) => !small)
-            .map((message) => messageRect(message, 1, 0, pointOnTravelPath(message.curve, message.rest)))
+            .map((message) => messageRect(message, 0, pointOnTravelPath(message.curve, message.rest)))
           const { origin } = layout.space
           expectInsideAndApart(
             [...labels, ...chips, ...boxesOf(layout)],
@@ -223,7 +223,7 @@ describe('messages on the figure', () => {
     const recorded = runOf('mapreduce-word-count')
     const cursor = arrivalStep(recorded, 'blocks')
     const { messages } = jobLayoutAt(recorded, cursor)
-    const boxes = messages.map((message) => getMessageRectBetweenSteps(message, 1))
+    const boxes = messages.map((message) => getMessageRectBetweenSteps(message))
     expect(boxes).toHaveLength(4)
     boxes.forEach((box, i) => {
       for (const other of boxes.slice(i + 1)) expect(overlaps(box, other)).toBe(false)
@@ -300,7 +300,7 @@ describe('messages between the nodes and the columns', () => {
       for (let cursor = 0; cursor <= wordCount.recording.length; cursor++) {
         const { messages, titles } = jobLayoutAt(wordCount, cursor, size)
         for (const message of messages) {
-          const box = messageRect(message, 1, 0, pointOnTravelPath(message.curve, message.rest))
+          const box = messageRect(message, 0, pointOnTravelPath(message.curve, message.rest))
           const covered = titles.filter((title) => overlaps(box, title)).map(({ name }) => name)
           expect(covered, `${message.label} at step ${cursor} on ${size.width} x ${size.height}`).toEqual([])
         }

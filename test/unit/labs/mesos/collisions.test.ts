@@ -84,7 +84,7 @@ function findCollisions(run, cursor: number, size): string[] {
       ]
   const squares = marks.map?.cells.map(({ name }, i) => ({ ...getAgentCellBox(marks.map.grid, i), name })) ?? []
   const messages = marks.messages.map((message) => ({
-    ...padRect(getMessageRectBetweenSteps(message, 1), -2),
+    ...padRect(getMessageRectBetweenSteps(message), -2),
     name: message.label,
     isDot: message.small,
   }))

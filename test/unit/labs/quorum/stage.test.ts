@@ -228,7 +228,7 @@ function listOccupiedAreas({ layout, regions, pastMessages, partitionLines, mess
     ),
     ...messages
       .filter(({ small }) => !small)
-      .map((message) => [message.label, messageRect(message, 1, 0, pointOnTravelPath(message.curve, message.rest))]),
+      .map((message) => [message.label, messageRect(message, 0, pointOnTravelPath(message.curve, message.rest))]),
   ] as [string, PixelRect][]
 }
 

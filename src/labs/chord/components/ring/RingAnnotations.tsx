@@ -127,7 +127,7 @@ export function ComparedLookupPaths({
     <g strokeLinecap="round" pointerEvents="none">
       {paths.map(({ name, side, routing, path }) => {
         const { tone, width, head, dashes } = ROUTING_STYLES[routing]
-        const line = { ...paintLine(tone, width), strokeDasharray: dashes, markerEnd: getArrowHeadUrl(head, 1) }
+        const line = { ...paintLine(tone, width), strokeDasharray: dashes, markerEnd: getArrowHeadUrl(head) }
         return <path key={name} {...line} d={path} data-path={name} data-side={side} />
       })}
       {paths.map(({ name, number, numberAt, routing, isNumberCovered }) => {

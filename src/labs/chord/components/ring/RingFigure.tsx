@@ -213,7 +213,7 @@ function Pointer({ kind, tone, from, to, path, swing }: RingPointerArrow) {
         draw={swing}
         strokeDasharray={isPredecessor ? '5 4' : undefined}
         {...(tone === 'plain' && !isPredecessor ? paintLine('strong', 1.75) : line)}
-        markerEnd={getArrowHeadUrl(tone === 'plain' ? kind : tone === 'new' && isPredecessor ? 'new' : head, 1)}
+        markerEnd={getArrowHeadUrl(tone === 'plain' ? kind : tone === 'new' && isPredecessor ? 'new' : head)}
         data-pointer={`${kind} ${from} ${to}`}
         data-tone={tone}
       />
@@ -236,7 +236,7 @@ function Finger({ finger: { from, to, range, curve, tone }, isJump, onPoint }: F
         {...line}
         d={d}
         draw={tone === 'new' ? (t) => curveToSvgPath(curveSection(curve, 0, t)) : undefined}
-        markerEnd={getArrowHeadUrl(isJump && tone === 'new' ? 'jump' : head, 1)}
+        markerEnd={getArrowHeadUrl(isJump && tone === 'new' ? 'jump' : head)}
         data-finger={`${from} ${to}`}
         data-tone={tone}
       />

@@ -37,7 +37,7 @@ export function createRingNodeDragBehavior(
       Math.abs(distance(to, centre) - radius) > SNAP_BACK_DISTANCE ? id : Math.round(ringIdAtPoint(layout, to)) % size,
     adjacentTarget: (newId, direction) => (newId + direction * step + size) % size,
     preview(newId) {
-      const tag = <DragPreviewLabel at={ringPointAtId(layout, newId)} text={String(newId)} height={38} zoom={1} />
+      const tag = <DragPreviewLabel at={ringPointAtId(layout, newId)} text={String(newId)} height={38} />
       if (findRingNodeIndex(snapshot, newId) !== undefined) {
         const says =
           newId === id
@@ -56,7 +56,6 @@ export function createRingNodeDragBehavior(
                 key={key}
                 at={keys.find((shape) => shape.key === key)?.at ?? ringPointAtId(layout, key)}
                 width={24}
-                zoom={1}
               />
             ))}
             {tag}

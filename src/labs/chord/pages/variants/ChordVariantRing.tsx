@@ -49,7 +49,7 @@ export function ChordVariantRing({ frame, bits, label, faint }: VariantRingProps
         >
           <g transform={toSvgTransform(scene.space)}>
             <RingFigure marks={scene.shapes} />
-            <AnimatedMessages messages={scene.shapes.messages} zoom={1} onOpen={noop} />
+            <AnimatedMessages messages={scene.shapes.messages} onOpen={noop} />
           </g>
         </svg>
       )}

@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 import type { FileTextsByName } from '../../../../engine/scenario/scenario.ts'
+import { fieldsOf } from '../../../../engine/text/fields.ts'
 import { type MapReduceConfig, mapReduceConfigSchema } from '../../../../protocols/mapreduce/config.ts'
 import { getRunOfMainSession } from '../../../../store/session/session.ts'
 import { compressForUrl, decompressFromUrl } from '../../../../store/url/urlCompression.ts'
@@ -101,10 +102,10 @@ export function parseWordCountInput(segment: string): WordCountInput | JobOutput
     return inMemoryInputs.get(segment) ?? 'The link does not contain the text itself. Open the text file again.'
   }
   const unpacked = decompressFromUrl(packed, 4 * MAX_PACKED_CHARS)
-  const { v: version, name, job, pairs } = Object(unpacked.ok ? unpacked.value : {}) as Record<string, unknown>
+  const { v: version, name, job, pairs } = fieldsOf(unpacked.ok && unpacked.value)
   if (version === 1 && typeof name === 'string') {
     if (v.is(writtenPairs, pairs)) return { kind: 'written', name, pairs }
-    const config = v.safeParse(mapReduceConfigSchema, { ...Object(job), workers: 1 })
+    const config = v.safeParse(mapReduceConfigSchema, { ...fieldsOf(job), workers: 1 })
     if (config.success) return { kind: 'job', name, job: config.output }
   }
   return 'The link is incomplete or damaged. Copy it again, or ask the sender for the text file.'

@@ -1,4 +1,5 @@
 import { looksLikeHistory } from '../../../../engine/linearizability/readHistory.ts'
+import { fieldsOf } from '../../../../engine/text/fields.ts'
 import { showInfoNotice } from '../../../../store/notices.ts'
 import { compressForUrl, decompressFromUrl } from '../../../../store/url/urlCompression.ts'
 import type { LinearizabilityCheckInput } from './checkUserHistory.ts'
@@ -45,7 +46,7 @@ export function decodeHistoryUrlState(rest: string): UserSuppliedOperationHistor
     return inMemoryHistories.get(rest) ?? 'The history was too large to store in the link. Open its file again.'
   }
   const unpacked = decompressFromUrl(rest.replace(/^(?:~|%7E)/i, ''), 4 * MAX_LENGTH.characters)
-  const { v, name, text, initial } = Object(unpacked.ok ? unpacked.value : {}) as Record<string, unknown>
+  const { v, name, text, initial } = fieldsOf(unpacked.ok && unpacked.value)
   const isValid = v === 1 && [name, text, initial].every((item) => typeof item === 'string')
   return isValid
     ? ({ name, text, initial } as UserSuppliedOperationHistory)
