@@ -37,7 +37,7 @@ describe('the page owns the modes', () => {
     ['self-study mode', /[sS]tudying|useCurrentLectureStopStore|data-guided|data-controls-hidden/],
     ['an embed', /store\/embedded|data-embed/],
     ['a comparison', /ComparedRunLetterContext/],
-    ['the window, in a script', /useMediaQuery|matchMedia|BREAKPOINTS|inner(Width|Height)/],
+    ['the window, in a script', /useMediaQuery|matchMedia|BREAKPOINTS|window\.inner/],
   ])('no lab can test for %s', (_mode, pattern) => {
     expect(findLines(labFiles, pattern)).toEqual([])
   })
