@@ -3,7 +3,7 @@ import { toModulePath } from './modulePath.ts'
 
 /** The modules that may join the chunk `page`. The others belong to one lab or to a page that is loaded on demand. */
 const SHARED_SOURCE =
-  /src\/(?!(?:labs|protocols|narration|upgrade)\/(?!story\/)\w+\/|narration\/story\/jobFaults|sandbox\/(?!lazy)|experiments|ui\/(?:chart|exercise|page\/use(?:Url|Page)State|code-editor)|store\/drafts\/CodeDraftStore|labs\/ProblemFigureView|page-models|problems|cli|app\/(?!run-page\/LabRunPage))/
+  /src\/(?!(?:labs|protocols|narration|upgrade)\/(?!story\/)\w+\/|narration\/story\/jobFaults|sandbox\/(?!lazy)|experiments|ui\/(?:chart|exercise|page\/(?:use(?:Url|Page)State|PageTimeline)|code-editor)|store\/drafts\/CodeDraftStore|labs\/ProblemFigureView|page-models|problems|cli|app\/(?!run-page\/LabRunPage))/
 /** Several pages share the readers of lectures and of pasted input, but a lesson needs none of them. */
 const READERS =
   /src\/(?:upgrade\/releasedLecture|engine\/lecture\/|loading\/(?:readLecture|lectureKeyStep)|engine\/text\/(?:pastedTable|ednJson))/
@@ -46,8 +46,8 @@ const CHUNK_GROUPS: readonly ChunkGroup[] = [
     minShareCount: 2,
     priority: 2,
   },
-  // Few lessons show a chart.
-  { name: 'charts', test: /src\/ui\/chart\//, priority: 2 },
+  // Few lessons show a chart, and none has the timeline of a lab page.
+  { name: 'charts', test: /src\/ui\/(?:chart\/|page\/PageTimeline)/, priority: 2 },
   // One chunk for each lab and its protocol, because they are always used together.
   { name: (path) => path.match(/(\w+)\/(?:protocol|views)\.ts$/)?.[1] ?? null, priority: 1 },
 ]
