@@ -16,7 +16,13 @@ test.each([
   const { space, ring, aside, panel, slots, subject, shapes } = buildChordScene(inputs[index])
   const { viewport: _, pointers, nodes, ...marks } = shapes
   const scene = {
-    ...{ space, ring, aside, panel, slots, subject, ...marks },
+    space,
+    ring,
+    aside,
+    panel,
+    slots,
+    subject,
+    ...marks,
     nodes: nodes.filter(({ active }) => active),
     pointers: pointers.map(({ kind, from, to, tone }) => `${kind} ${from} ${to} ${tone}`),
   }

@@ -85,7 +85,10 @@ function* listChangedValues(value: unknown, before: unknown, path: readonly stri
 /** Returns the entries of an object or array. As in a check's path, an array item is keyed by its id, name or index. */
 function listFields(value: unknown): [string, unknown][] {
   if (!Array.isArray(value)) return Object.entries(fieldsOf(value))
-  return value.slice(0, MAX_LIST_ITEMS).map((item, i) => [String(fieldsOf(item).id ?? fieldsOf(item).name ?? i), item])
+  return value.slice(0, MAX_LIST_ITEMS).map((item, i) => {
+    const { id, name } = fieldsOf<{ id: string | number; name: string }>(item)
+    return [String(id ?? name ?? i), item]
+  })
 }
 
 /**

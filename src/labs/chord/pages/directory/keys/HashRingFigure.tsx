@@ -66,7 +66,8 @@ export function HashRingFigure({
   const { keys, after, hashing } = placement
   const [busiest, load] = (showsLoad && greatest(countKeysByOwner(keys, after), ([, count]) => count)) || []
   const owner = selected === undefined ? busiest : findKeyOwner(selected, after)
-  const { space, layout } = useMemo(() => size && layOutHashRing(size), [size]) ?? {}
+  const ring = useMemo(() => size && layOutHashRing(size), [size])
+  const [space, layout] = [ring?.space, ring?.layout]
   const shapes = useMemo(
     () => layout && buildHashRingShapes(placement, layout, owner, next),
     [placement, layout, owner, next],
