@@ -33,7 +33,7 @@ const findLines = (files: string[], pattern: RegExp) =>
 
 describe('the page owns the modes', () => {
   test.each([
-    ['presenter mode', /[pP]resenting|presenterZoom|useFigureZoom|data-mode|data-projected/],
+    ['presenter mode', /[pP]resenting|presenterZoom|FigureZoomContext|data-mode|data-projected/],
     ['self-study mode', /[sS]tudying|useCurrentLectureStopStore|data-guided|data-controls-hidden/],
     ['an embed', /store\/embedded|data-embed/],
     ['a comparison', /ComparedRunLetterContext/],

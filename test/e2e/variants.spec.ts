@@ -45,9 +45,17 @@ async function cursors(page: Page): Promise<number[]> {
 function framesWhilePressing(page: Page, key: string, count: number) {
   return recordedPage(page).evaluate(
     async (root: HTMLElement, [pressed, times]) => {
+      // The order of a tag's attributes depends on the earlier steps, and is not part of the picture.
+      const sortAttributes = (html) =>
+        html.replace(/( [\w:-]+="[^"]*")+/g, (all) =>
+          all
+            .match(/ \S+="[^"]*"/g)
+            .sort()
+            .join(''),
+        )
       const frame = () => ({
         position: Number(root.dataset.position),
-        columns: [...root.querySelectorAll('[data-variant]')].map((item) => item.innerHTML).join('\n'),
+        columns: [...root.querySelectorAll('[data-variant]')].map((item) => sortAttributes(item.innerHTML)).join('\n'),
       })
       const frames = [frame()]
       for (let i = 0; i < times; i++) {

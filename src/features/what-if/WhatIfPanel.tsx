@@ -1,17 +1,13 @@
 import { use, useEffect, useMemo, useRef } from 'react'
-import type { MessageId } from '../../engine/kernel/instruction.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
-import { withEventNames } from '../../engine/run/realignActions.ts'
-import { stableNameOfMessage } from '../../engine/run/stableNamesOfSteps.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import type { BranchDefinition } from '../../store/session/branchTree.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { mainSession, useLoadedRun } from '../../store/session/session.ts'
 import { useIsPresenting, useView } from '../../store/view.ts'
 import { useFocusPanelUntilClosed } from '../../ui/hooks/useFocusPanelUntilClosed.ts'
 import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
 import { PanelCloseButton } from '../PanelCloseButton.tsx'
+import { defineBranchWithDeliveryOrder } from './deliveryOrderBranch.ts'
 import type { DeliveryOrderOutcome } from './deliveryOrders.ts'
 import { WhatIfOutcomeCard } from './OutcomeCard.tsx'
 import { WhatIfOutcomeTable } from './OutcomeTable.tsx'
@@ -21,25 +17,6 @@ import { useWhatIfSimulation } from './useWhatIfSimulation.ts'
 import styles from './WhatIfPanel.module.css'
 import { WhatIfProgressIndicator } from './WhatIfProgressIndicator.tsx'
 import { previewDeliveryOrder } from './whatIfStore.ts'
-
-/**
- * Describes a new branch that forks at the current step and delivers the in-flight messages in the given order, one per
- * step.
- */
-export function defineBranchWithDeliveryOrder(
-  { branch, cursor, recording }: Pick<LoadedRun, 'branch' | 'cursor' | 'recording'>,
-  order: readonly MessageId[],
-): BranchDefinition {
-  const [action, ...later] = order.map((message, i): ScenarioAction => {
-    const first = withEventNames({ do: 'deliver', message, at_step: cursor }, recording)
-    const before = order[i - 1]
-    if (before === undefined) return first
-    // `at_event` names the event after which this action runs. That event is the arrival of the previous message, and
-    // it has the same name as that message.
-    return { ...first, at_step: cursor + i, at_event: stableNameOfMessage(recording, before) as string }
-  })
-  return { parent: branch, action: action as ScenarioAction, later }
-}
 
 /** Shows the outcomes of all orders in which the messages in flight after the current step can arrive. */
 export function WhatIfPanel() {

@@ -15,8 +15,6 @@ const MAX_LATEST_CHANGES = 2
 export const listChangesWithKeySteps = ({ changes }: Pick<FinishedRun, 'changes'>): UserChange[] =>
   changes.filter((_, i) => i === 0 || i >= changes.length - MAX_LATEST_CHANGES)
 
-export const OUTCOME_LABEL = 'Outcome'
-
 /**
  * Returns the key steps of a run. An author's key steps are kept up to the user's first change, and the lab's story
  * takes over from there.
@@ -48,7 +46,7 @@ export function tellStoryOfRun(
   if (conclusion !== undefined && !conclusion.awaitsUser && recording.length > 0)
     byStep.set(recording.length, {
       step: recording.length,
-      label: OUTCOME_LABEL,
+      label: 'Outcome',
       headline: conclusion.says,
       ...(conclusion.subjects && { subjects: conclusion.subjects }),
       ...(conclusion.show && { show: conclusion.show }),

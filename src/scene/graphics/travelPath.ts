@@ -8,7 +8,6 @@ import {
   type Point,
   pointBeforeEndOfLine,
   pointOnCurve,
-  transformCurve,
 } from './geometry.ts'
 
 /** A path of straight segments that is drawn with rounded corners. */
@@ -79,12 +78,4 @@ function polylineToSvg(corners: readonly Point[]): string {
 
 export function polylineLength(corners: readonly Point[]): number {
   return corners.reduce((sum, corner, i) => sum + distance(corners[i - 1] ?? corner, corner), 0)
-}
-
-/** Applies `move` to every point that defines a path. */
-export function transformTravelPath(path: MessageTravelPath, move: (point: Point) => Point): MessageTravelPath {
-  if ('corners' in path) return { corners: path.corners.map(move) }
-  if ('pieces' in path)
-    return { pieces: path.pieces.map((piece) => ({ ...piece, curve: transformCurve(piece.curve, move) })) }
-  return transformCurve(path, move)
 }

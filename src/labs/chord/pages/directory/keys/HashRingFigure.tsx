@@ -67,7 +67,8 @@ export function HashRingFigure({
   const [busiest, load] = (showsLoad && greatest(countKeysByOwner(keys, after), ([, count]) => count)) || []
   const owner = selected === undefined ? busiest : findKeyOwner(selected, after)
   const ring = useMemo(() => size && layOutHashRing(size), [size])
-  const [space, layout] = [ring?.space, ring?.layout]
+  const space = ring?.space
+  const layout = ring?.layout
   const shapes = useMemo(
     () => layout && buildHashRingShapes(placement, layout, owner, next),
     [placement, layout, owner, next],

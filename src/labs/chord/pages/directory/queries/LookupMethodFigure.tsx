@@ -9,7 +9,7 @@ import {
 } from '../../../../../scene/graphics/geometry.ts'
 import { createDiamondSvgPath } from '../../../../../scene/graphics/ringGeometry.ts'
 import { useMeasuredSize } from '../../../../../ui/hooks/useElementSize.ts'
-import { CircleAtPoint } from '../../../../dht/svgAtPoint.tsx'
+import { CircleAtPoint } from '../../../../dht/CircleAtPoint.tsx'
 import { CENTRAL_DIRECTORY_BOX_SIZE, layOutLookupMethodFigure } from './designLayout.ts'
 import { formatQueryPercentage } from './designSteps.ts'
 import styles from './LookupMethodFigure.module.css'
