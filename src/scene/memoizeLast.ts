@@ -1,11 +1,15 @@
-/** Reuses the last result while the arguments are the same objects. A scene uses it for parts that outlast a step. */
+/** Two runs can be on the page at once. */
+const MAX_RESULTS = 2
+
+/** Reuses a recent result while the arguments are the same objects. A scene uses it for parts that outlast a step. */
 export function memoizeLast<Args extends readonly unknown[], Result>(
   compute: (...args: Args) => Result,
 ): (...args: Args) => Result {
-  let last: { readonly args: Args; readonly result: Result } | undefined
+  let recent: readonly { readonly args: Args; readonly result: Result }[] = []
   return (...args) => {
-    if (last?.args.length !== args.length || last.args.some((arg, i) => !Object.is(arg, args[i])))
-      last = { args, result: compute(...args) }
-    return last.result
+    const known = recent.find((one) => one.args.length === args.length && one.args.every((arg, i) => arg === args[i]))
+    const entry = known ?? { args, result: compute(...args) }
+    recent = [entry, ...recent.filter((other) => other !== entry)].slice(0, MAX_RESULTS)
+    return entry.result
   }
 }

@@ -1,7 +1,7 @@
 // Key steps without `subjects` are from earlier releases, or were written by hand. Their figure follows their headline.
 
 import type { Address } from '../engine/kernel/role.ts'
-import type { KeyStepSubjects } from '../engine/scenario/scenario.ts'
+import type { KeyStepSubjects, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 import { parseKeyStepHeadline, stripHeadlineMarkup } from '../narration/story/keyStepClaims.ts'
 
 const listNodeChips = (claim: string): Address[] =>
@@ -59,4 +59,16 @@ const SUBJECT_FINDERS: Readonly<Record<string, (claim: string) => KeyStepSubject
 export function findSubjectsOfHeadline(lab: string, claim: string): KeyStepSubjects | undefined {
   const subjects = SUBJECT_FINDERS[lab]?.(claim)
   return subjects && Object.fromEntries(Object.entries(subjects).filter(([, items]) => items.length > 0))
+}
+
+const MAX_KEY_LENGTH = 200
+
+/** Returns the subjects to store when a story's key step goes into a file, where it counts as an author's key step. */
+export function completeSubjectsForFile(
+  lab: string,
+  { claim, subjects }: ScenarioKeyStep,
+): KeyStepSubjects | undefined {
+  const named = findSubjectsOfHeadline(lab, claim)
+  const keys = subjects?.keys?.filter(({ length }) => length <= MAX_KEY_LENGTH)
+  return named && { ...named, ...subjects, ...(keys && { keys }) }
 }

@@ -37,6 +37,7 @@ export async function listSceneInputs(
       canEdit: true,
       canInspect: area.maxTextScale === 1,
       canExplore: true,
+      hasSummary: false,
       chosen: undefined,
       selected: getDisplayedStepDetails(run.frame).nodes[0],
       toggles: { ...defaults, ...definition.show },

@@ -2,6 +2,7 @@ import { stableNamesOfSteps } from '../../engine/run/stableNamesOfSteps.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
+import { completeSubjectsForFile } from '../../upgrade/subjectsOfHeadline.ts'
 
 /** The longest headline that the scenario format allows. */
 const MAX_CLAIM_LENGTH = 200
@@ -30,7 +31,9 @@ export function prepareScenarioForExport(opened: LoadedRun): Scenario {
     // The scenario format requires a `check` that verifies each key step's headline. A generated headline was
     // derived from this very run, so it is enough to check the kind of the event.
     const check = [{ path: 'event.kind', equals: opened.recording.step(step)?.kind ?? null }]
-    return { ...definition, at: names[step] ?? 'end', claim: truncateClaim(definition.claim), check }
+    const claim = truncateClaim(definition.claim)
+    const subjects = completeSubjectsForFile(scenario.lab, { ...definition, claim })
+    return { ...definition, at: names[step] ?? 'end', claim, subjects, check }
   })
   const { changed_at_step: _, ...rest } = scenario
   return { ...rest, beats: keySteps }

@@ -1,8 +1,9 @@
+import { sum } from 'd3-array'
 import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { inapplicableOutputInvariantNames } from '../../protocols/mapreduce/recorded/recordedOutput.ts'
-import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
+import type { MapReduceState, ValueOfPair } from '../../protocols/mapreduce/state.ts'
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
 import { hdfsGlossaryTerms } from '../../scene/glossary/hdfs.ts'
 import { mapReduceGlossaryTerms } from '../../scene/glossary/mapReduce.ts'
@@ -21,7 +22,6 @@ import {
 import { MapReduceStage } from './components/MapReduceStage.tsx'
 import { MapReduceParameterControls } from './controls/MapReduceParameterControls.tsx'
 import { listMapReduceToggles } from './controls/useMapReduceToggles.ts'
-import { countOccurrencesFromValues } from './follow-word/countOccurrencesFromValues.ts'
 import { FollowedWordPane } from './follow-word/FollowedWordPane.tsx'
 import { findEventsOfWord } from './follow-word/wordEvents.ts'
 import { followedWordExplainer } from './follow-word/wordExplainer.ts'
@@ -35,6 +35,12 @@ import { mapReduceLegend } from './text/legend.tsx'
 import { createScenarioFromDroppedText } from './textScenario.ts'
 import { buildTaskTimelineBars, formatMapReduceLaneLabel, listMapReduceTimelineLanes } from './timeline/taskBars.ts'
 import type { MapReduceScenario } from './typedRun.ts'
+
+/** Returns how often a word occurs: the sum of its values if they are counts, and otherwise the number of values. */
+function countOccurrencesFromValues(values: readonly ValueOfPair[]): number {
+  const areCounts = values.every((value) => typeof value === 'number' && value > 0)
+  return areCounts ? sum(values, Number) : values.length
+}
 
 /** The maximum stroke width of a line between two lanes. */
 const MAX_STROKE_PX = 5

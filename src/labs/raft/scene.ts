@@ -41,7 +41,7 @@ function findStepToCompareWith({ frame, keySteps, isOutcome, userChanges }: Raft
 
 /** Lays out each server beside its log. */
 export function buildRaftScene(input: RaftSceneInput) {
-  const { frame, recording, config, box, toggles, chosen, selected, isOutcome } = input
+  const { frame, recording, config, box, toggles, chosen, selected, isOutcome, hasSummary } = input
   const space = fitFigureIntoBox(input, {
     size: { width: 900, height: 500 },
     maxZoom: 1.4,
@@ -52,7 +52,6 @@ export function buildRaftScene(input: RaftSceneInput) {
   const model = buildRaftViewModel(frame, config, findStepToCompareWith(input))
   const isByKeySteps = input.keySteps !== undefined
   // A summary is about the whole run, whose last event is usually just a heartbeat.
-  const hasSummary = input.isAtEnd && input.canInspect && input.canExplore
   const isQuiet =
     (isOutcome || hasSummary) &&
     visibleMessages(frame).every(({ record }) => isRaftHeartbeat(record.message as RaftMessage))

@@ -6,6 +6,7 @@ import { placeMilestones } from '../../scene/timeline/milestoneLayout.ts'
 import { createStepAxis, type StepAxis } from '../../scene/timeline/stepAxis.ts'
 import { PlayButton } from '../controls/PlayButton.tsx'
 import { TimelineNavigationButtons } from '../controls/TimelineNavigationButtons.tsx'
+import { getElementRectInViewport } from '../dom/cssZoom.ts'
 import { useMeasuredWidth } from '../hooks/useElementSize.ts'
 import { FigureText } from '../marks/FigureText.tsx'
 import { LabPageTimeline } from './LabPageFrame.tsx'
@@ -101,7 +102,9 @@ function Lanes(props: { lanes: readonly PageTimelineLane[]; axis: StepAxis; play
   const drag = (event: PointerEvent<SVGSVGElement>) => {
     if (event.type === 'pointerdown') event.currentTarget.setPointerCapture(event.pointerId)
     else if (!event.currentTarget.hasPointerCapture(event.pointerId)) return
-    playback.goTo(axis.stepAt(event.clientX - event.currentTarget.getBoundingClientRect().left))
+    // In presenter mode, the page is zoomed, so the lanes are wider on screen than their axis.
+    const { left, width } = getElementRectInViewport(event.currentTarget)
+    playback.goTo(axis.stepAt(((event.clientX - left) * axis.width) / width))
   }
   return (
     <svg className={styles.lanes} height={height} onPointerDown={drag} onPointerMove={drag} aria-hidden="true">

@@ -4,6 +4,7 @@ import { useSteppingMode, useTargetKeyStep } from '../../store/player/player.ts'
 import { describeRunForScene } from '../../store/player/sceneOfRun.ts'
 import { useLectureTask } from '../../store/presentedStop.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
+import { useRunSummaryAvailability } from '../../store/summary.ts'
 import { usePermissions } from '../page/usePermissions.ts'
 import type { StageState } from './useStage.ts'
 
@@ -21,8 +22,9 @@ export function useSceneInput<State, Config, Toggle extends string>(
   const targetKeyStep = useTargetKeyStep()
   const task = useLectureTask()
   const permissions = usePermissions()
+  const hasSummary = useRunSummaryAvailability(({ isAvailable }) => isAvailable) && permissions.canInspect
   return useMemo(() => {
     const run = describeRunForScene(opened, { steppingMode, targetKeyStep }, task)
-    return { ...run, ...area, ...permissions, frame, chosen, selected, toggles }
-  }, [opened, steppingMode, targetKeyStep, task, area, permissions, frame, chosen, selected, toggles])
+    return { ...run, ...area, ...permissions, hasSummary, frame, chosen, selected, toggles }
+  }, [opened, steppingMode, targetKeyStep, task, area, permissions, hasSummary, frame, chosen, selected, toggles])
 }

@@ -72,8 +72,9 @@ test('a shape and a line of one tone have the same stroke', () => {
   expect(paintLine('changed', 2)).toEqual({ ...paintShape('changed', 2), fill: 'none' })
 })
 
-test('a memoized function computes again only for other arguments', () => {
+test('a memoized function keeps the results of two alternating runs, and no more', () => {
   const wrap = memoizeLast((value) => ({ value }))
   const first = wrap(1)
-  expect([wrap(1) === first, wrap(2).value]).toEqual([true, 2])
+  expect([wrap(2).value, wrap(1) === first]).toEqual([2, true])
+  expect([wrap(2).value, wrap(3).value, wrap(1) === first]).toEqual([2, 3, false])
 })

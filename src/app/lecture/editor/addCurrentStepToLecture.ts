@@ -21,7 +21,7 @@ import { testCausesOfMainRun } from '../../../store/session/testCauses.ts'
 import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView } from '../../../store/view.ts'
 import { flushUrlState } from '../../../ui/page/useUrlState.ts'
 import { TABLE_VIEW_TOGGLE } from '../../../ui/stage/ViewMenu.tsx'
-import { findSubjectsOfHeadline } from '../../../upgrade/subjectsOfHeadline.ts'
+import { completeSubjectsForFile } from '../../../upgrade/subjectsOfHeadline.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
 import { loadLabsWithContents } from '../../shell/labLoaders.ts'
 import { parseLectureFileText } from '../loadLecture.ts'
@@ -75,8 +75,7 @@ function captureKeyStep(run: LoadedRun, step: number, shown?: KeyStepWithStepNum
   const created = createKeyStepOfRun({ ...run, scenario: scenarioOfCurrentBranch(run) }, step)
   if (created === undefined || shown?.headline === undefined) return created
   const claim = narrationToHeadline(shown.headline)
-  const named = findSubjectsOfHeadline(run.scenario.lab, claim)
-  return { ...created, claim, ...(named && { subjects: { ...named, ...shown.definition.subjects } }) }
+  return { ...created, claim, subjects: completeSubjectsForFile(run.scenario.lab, { ...shown.definition, claim }) }
 }
 
 function captureKeySteps(run: LoadedRun, steps: StepsToAdd): ScenarioKeyStep[] {

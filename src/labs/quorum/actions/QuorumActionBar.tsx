@@ -1,11 +1,17 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatErrorSentences } from '../../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import { mapRecordValues } from '../../../protocols/collections.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import { validateQuorumRequest } from '../../../protocols/quorum/validation/validateRequest.ts'
+import {
+  QUORUM_LEVEL_NAMES,
+  type QuorumLevel,
+  resolveQuorumLevel,
+  totalReplicaVotes,
+} from '../../../protocols/quorum/votes.ts'
 import { showErrorNotice } from '../../../store/notices.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
@@ -25,8 +31,28 @@ import { getLabeledPartitionSides } from '../model/partitionSides.ts'
 import { isQuorumPut, quorumClientsOf, quorumOperationsOf } from '../model/typedFrame.ts'
 import type { QuorumRun } from '../typedRun.ts'
 import { useQuorumRun } from '../typedRun.ts'
-import { createQuorumSizeFormFields, parseQuorumSizeFormField } from './levelField.ts'
 import { useIsDrawingPartition } from './useIsDrawingPartition.ts'
+
+const DEFAULT_LEVEL = 'default'
+
+/** Returns the form field for the W or R of a single request. The leader scheme has no such field. */
+function createQuorumSizeFormFields(name: 'w' | 'r', config: QuorumConfig): ActionFormField[] {
+  if (config.scheme === 'leader') return []
+  const total = totalReplicaVotes(config)
+  return [
+    choiceField(name, name === 'w' ? 'Write quorum' : 'Read quorum', [
+      { value: DEFAULT_LEVEL, text: `Default (${config[name]})` },
+      ...QUORUM_LEVEL_NAMES.map((value) => ({ value, text: `${value} (${resolveQuorumLevel(value, total)})` })),
+      ...inclusiveIntegerRange(1, total).map(String),
+    ]),
+  ]
+}
+
+/** Converts the option chosen in the form to the `w` or `r` field of an action. The option "Default" adds no field. */
+function parseQuorumSizeFormField(name: 'w' | 'r', option = DEFAULT_LEVEL): Record<string, QuorumLevel> {
+  if (option === DEFAULT_LEVEL) return {}
+  return { [name]: QUORUM_LEVEL_NAMES.find((level) => level === option) ?? Number(option) }
+}
 
 /** The label of a partition's side lists this many replicas by name, and only counts the rest. */
 const MAX_LISTED_NAMES = 4

@@ -78,7 +78,7 @@ test('an executor is drawn from the step in which its agent starts it until the 
 test('300 tasks sent to 200 agents are counted instead of drawn', { tags: ['slow'] }, () => {
   const recording = publicRun('mesos-200-agents')
   const marks = keyStepsOf('mesos-200-agents', recording).map((step) => layOutMesosFrame(recording, step).marks)
-  expect(marks[2].undrawnMessages).toBe(300)
+  expect(marks[2].agentSummary[0]).toMatch(/ 300 \D+$/)
   expect(Math.max(...marks.map(({ messages }) => messages.length))).toBeLessThan(5)
 })
 

@@ -4,6 +4,7 @@ import { flushSync } from 'react-dom'
 import { HEADLINE_HIGHLIGHT_MARKUP_REGEX } from '../../../../narration/story/keyStepClaims.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { TextTooLongWarning } from '../../../../ui/controls/TextTooLongWarning.tsx'
+import { findSubjectsOfHeadline } from '../../../../upgrade/subjectsOfHeadline.ts'
 import { editKeyStep } from '../editorStore.ts'
 import { MAX_HEADLINE_LENGTH, rewordKeyStep, toggleHeadlineHighlight } from '../model/headlineMarkup.ts'
 import type { DraftKeyStep } from '../model/lectureDraft.ts'
@@ -17,7 +18,15 @@ export function HeadlineField({ keyStep, lab = '' }: { keyStep: DraftKeyStep; la
   const input = useRef<HTMLTextAreaElement>(null)
   const { claim, originalClaim } = keyStep
   // Half-typed names must not accumulate, so each edit starts from the key step as it was opened.
-  const [opened] = useState(keyStep)
+  const [opened, setOpened] = useState(keyStep)
+  const named = findSubjectsOfHeadline(lab, claim)
+  const unnamed = Object.entries((named && keyStep.subjects) ?? {}).flatMap(([kind, items]) =>
+    named && kind in named ? [] : items,
+  )
+  const clearUnnamed = () => {
+    editKeyStep(keyStep.id, { subjects: named })
+    setOpened({ ...keyStep, subjects: named })
+  }
   const setHeadline = (text: string, typedField?: string) =>
     text !== claim && editKeyStep(keyStep.id, rewordKeyStep(lab, opened, text), typedField)
   const toggleHighlight = () => {
@@ -63,6 +72,14 @@ export function HeadlineField({ keyStep, lab = '' }: { keyStep: DraftKeyStep; la
           </Button>
         </div>
       </div>
+      {unnamed.length > 0 && (
+        <p className={styles.keptSubjects}>
+          The figure still emphasizes: {unnamed.join(', ')}.{' '}
+          <Button weight="quiet" onClick={clearUnnamed}>
+            Remove emphasis
+          </Button>
+        </p>
+      )}
       <TextTooLongWarning text={claim} maxLength={MAX_HEADLINE_LENGTH} />
     </div>
   )

@@ -48,6 +48,7 @@ export function toggleHeadlineHighlight(headline: string, selectionStart: number
  */
 export function rewordKeyStep(lab: string, { claim, subjects }: ScenarioKeyStep, newClaim: string) {
   const named = findSubjectsOfHeadline(lab, newClaim)
-  if (named === undefined || newClaim === claim) return { claim: newClaim, subjects }
-  return { claim: newClaim, subjects: { ...(subjects ?? findSubjectsOfHeadline(lab, claim)), ...named } }
+  if (newClaim === claim) return { claim, subjects }
+  // While the lab is unknown, the figure must guess the subjects, because the old subjects may be wrong.
+  return { claim: newClaim, subjects: named && { ...(subjects ?? findSubjectsOfHeadline(lab, claim)), ...named } }
 }
