@@ -38,6 +38,14 @@ export async function findLayoutShifts({ steps, smallest }: { steps: number; sma
       if (size < smallest - 0.05) problems.add(`words of ${size.toFixed(1)} px: “${words.slice(0, 40)}”`)
     }
   }
+  /** The line box of an SVG text is rounded before the figure is enlarged, so this measures its capital letters. */
+  const boxOf = (element: Element) => {
+    const box = element.getBoundingClientRect()
+    if (!(element instanceof SVGTextElement)) return box
+    const baseline = element.getStartPositionOfChar(0).matrixTransform(element.getScreenCTM()).y
+    const height = 0.7 * sizeOf(element)
+    return new DOMRect(box.x, baseline - height, box.width, height)
+  }
   /** Returns the box of each tracked element, by name. Elements with a duplicate name are not tracked. */
   const measureBoxes = () => {
     const found = new Map<string, DOMRect | undefined>()
@@ -45,7 +53,7 @@ export async function findLayoutShifts({ steps, smallest }: { steps: number; sma
       // A figure that folds its phases on purpose names each arrangement. Nothing may move within one arrangement.
       const arrangement = element.closest<SVGElement>('[data-arrangement]')?.dataset.arrangement
       const name = arrangement === undefined ? baseName : `${baseName} in ${arrangement}`
-      found.set(name, found.has(name) ? undefined : element.getBoundingClientRect())
+      found.set(name, found.has(name) ? undefined : boxOf(element))
     }
     for (const element of main.querySelectorAll<HTMLElement>(NAMED_ATTRIBUTES.map((key) => `[data-${key}]`).join())) {
       if (!isVisible(element)) continue

@@ -14,6 +14,7 @@ import { NumberStepper } from '../../../../ui/controls/NumberStepper.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
 import { CalculatorPage } from '../../../../ui/page/CalculatorPage.tsx'
+import { usePageBox } from '../../../../ui/page/pageBox.ts'
 import { usePermissions } from '../../../../ui/page/usePermissions.ts'
 import { useScreenToggles } from '../../../../ui/page/useScreenToggles.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
@@ -86,11 +87,11 @@ export function MesosDesignPage(props: LabPageProps) {
       set({ offer: offer > offerCount ? MAX_EXAMPLE_OFFERS + 1 : offer })
     },
   }
-  const { textScale, maxTextScale } = useFigureArea()
+  const { textScale } = useFigureArea()
+  // Stacked panels need scrolling, so only a narrow page stacks them, and not a wide page beside a question.
+  const isNarrow = usePageBox(isNarrowBox)
   const hasSlider = setting === 'split' || setting === 'length_s' || setting === 'timeout_s' || setting === 'memory_gb'
   const drawFigure = (box: Size) => {
-    // Stacked panels need scrolling, so a figure that is meant to be read from a distance keeps them side by side.
-    const isNarrow = isNarrowBox(box) && maxTextScale === 1
     const maxHeight = (isNarrow && isTask && setting && MAX_TASK_CHART_HEIGHTS[setting]) || Infinity
     const space = createFigureSpace({ ...box, height: Math.min(box.height, maxHeight) }, textScale)
     return (
