@@ -2,7 +2,7 @@ import type { Address } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import type { KeyStepSubjects, ScenarioAction } from '../engine/scenario/scenario.ts'
-import type { UserChange } from '../narration/story/labStory.ts'
+import type { AnyProtocol, UserChange } from '../narration/story/labStory.ts'
 import type { FigureArea, Size } from './graphics/figureSpace.ts'
 
 /** A key step without its wording. */
@@ -36,6 +36,8 @@ export interface SceneInput<State = unknown, Config = unknown, Toggle extends st
   readonly frame: Frame<State>
   /** The whole run, so that a layout can reserve space for later steps. */
   readonly recording: Recording<State>
+  /** The protocol that was recorded. For one layer of a larger system, it is not the lab's own protocol. */
+  readonly protocol?: AnyProtocol
   readonly config: Config
   /** The script, including the user's actions. */
   readonly actions: readonly ScenarioAction[]

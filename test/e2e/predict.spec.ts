@@ -76,7 +76,7 @@ for (const [name, step] of [
       SPOILERS[name].exec(await page.evaluate(() => document.body.innerHTML + document.body.textContent))?.[0]
     expect(await findSpoiler()).toBeUndefined()
     await expect(page.locator('[data-tense="future"]')).toHaveCount(0)
-    await expect(predict.eventTable(page).locator('td:first-child').last()).toHaveText(
+    await expect(predict.eventTable(page).getByRole('rowheader').last()).toHaveText(
       formatStepNumber(model.recording, step),
     )
     await answer.click()

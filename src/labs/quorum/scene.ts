@@ -2,9 +2,9 @@ import { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { AnyProtocol } from '../../narration/story/labStory.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import type { QuorumNodeName } from '../../protocols/quorum/messages.ts'
-import { quorumProtocol } from '../../protocols/quorum/protocol.ts'
 import { createFigureSpace, isNarrowBox } from '../../scene/graphics/figureSpace.ts'
 import { memoizeLast } from '../../scene/memoizeLast.ts'
 import type { SceneInput } from '../../scene/sceneInput.ts'
@@ -33,12 +33,14 @@ const lengthOf = (anomaly: ReturnType<typeof consistencyAnomalyAt>): number =>
   anomaly ? anomaly.label.length + anomaly.why.length : 0
 
 /** Returns the length of the explanation at the run's last step, or undefined if no step violates an invariant. */
-const measureFinalExplanation = memoizeLast((recording: Recording, last: number, config: QuorumConfig) => {
-  const { properties } = propertySuiteOf(quorumProtocol, { config })
-  if (findViolationRanges(recording, properties, { first: 0, last }, config).length === 0) return undefined
-  const frame = new Frame(recording, last)
-  return lengthOf(consistencyAnomalyAt(recording, frame, displayedOperationsAt(frame)))
-})
+const measureFinalExplanation = memoizeLast(
+  (protocol: AnyProtocol, recording: Recording, last: number, config: QuorumConfig) => {
+    const { properties } = propertySuiteOf(protocol, { config })
+    if (findViolationRanges(recording, properties, { first: 0, last }, config).length === 0) return undefined
+    const frame = new Frame(recording, last)
+    return lengthOf(consistencyAnomalyAt(recording, frame, displayedOperationsAt(frame)))
+  },
+)
 
 const findOperationsToShow = memoizeLast((frame: Frame, config: QuorumConfig, actions: readonly ScenarioAction[]) => {
   const found = displayedOperationsAt(frame)
@@ -83,7 +85,7 @@ export function buildQuorumScene(input: QuorumSceneInput) {
   const shown = findOperationsToShow(frame, config, actions)
 
   // If possible, the space for an explanation or for the trees is reserved at every step, so that no node moves.
-  const reservedLength = measureFinalExplanation(recording, recording.length, config)
+  const reservedLength = input.protocol && measureFinalExplanation(input.protocol, recording, recording.length, config)
   // Written key steps already explain a wrong result, and a narrow box has no space to explain an outcome again.
   const isExplained = keySteps?.every(({ isDerived }) => !isDerived) || (input.isOutcome && isNarrowBox(box))
   const hasExplanations = reservedLength !== undefined && toggles.captions && !isExplained

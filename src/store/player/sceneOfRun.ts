@@ -36,6 +36,7 @@ export function describeRunForScene<State, Config>(
   return {
     frame,
     recording,
+    protocol: opened.protocol,
     config: scenario.config,
     actions: scenarioOfCurrentBranch(opened).actions,
     userChanges: isAtEnd ? finishedRunOf(opened).changes.filter(({ action }) => action.do !== 'advance') : [],
