@@ -38,6 +38,7 @@ export function buildCustomProtocolScene(
     size: { width: 830, height: 480 },
     maxZoom: 1.4,
     compactSize: { width: 820, height: 340 },
+    largeTextZoom: 2.2,
     margins: { top: 14, bottom: 4 },
     minSize: { height: 150 },
   })

@@ -12,29 +12,24 @@ export type StackScene = ReturnType<typeof buildStackScene>
 
 export const STACK_VIEW_TOGGLES = [{ name: 'upkeep', label: 'Heartbeats', on: false }] as const
 
-/** This enlarges the smallest text from 13 px to 27 px. Larger text would crowd the cells. */
-const MAX_TEXT_SCALE = 2.08
-
 const measureRun = memoizeLast(({ steps }: Recording, length: number) =>
   findMaxTasksAndBlocksPerMachine(steps.slice(0, length)),
 )
 
 /** Lays out the machines as columns and the layers as rows. */
 export function buildStackScene(input: SceneInput<unknown, CombinedSystemsConfig, 'upkeep'>) {
-  const { recording, config, box, toggles, chosen } = input
+  const { recording, config, box, maxTextScale, toggles, chosen } = input
   const left = isNarrowBox(box) ? 10 : getDefaultMargin(box)
-  const maxTextScale = Math.min(input.maxTextScale, MAX_TEXT_SCALE)
-  const space = fitFigureIntoBox(
-    { ...input, maxTextScale },
-    {
-      size: { width: 1010, height: 570 },
-      maxZoom: 1.4,
-      compactSize: { width: 570, height: 345 },
-      // The band of the active layer reaches into the margin, and grows with the text.
-      margins: { left, right: maxTextScale > 1 && !isNarrowBox(box) ? 2 * left : left, top: 2 },
-      minSize: { width: 280, height: 132 },
-    },
-  )
+  const space = fitFigureIntoBox(input, {
+    size: { width: 1010, height: 570 },
+    maxZoom: 1.4,
+    compactSize: { width: 570, height: 345 },
+    // This enlarges the smallest text from 13 px to 27 px. Larger text would crowd the cells.
+    largeTextZoom: 2.08,
+    // The band of the active layer reaches into the margin, and grows with the text.
+    margins: { left, right: maxTextScale > 1 && !isNarrowBox(box) ? 2 * left : left, top: 2 },
+    minSize: { width: 280, height: 132 },
+  })
   const picture = buildStackViewModelForKeyStep(input)
   const plan = layOutCombinedSystems(config, space.width, space.height)
   const messages = layOutCombinedSystemsMessages(picture, plan, toggles.upkeep)

@@ -49,6 +49,8 @@ export interface FigureDesign {
   readonly maxZoom: number
   /** Large text may reduce the figure's space to this size. */
   readonly compactSize: Size
+  /** If the page asks for large text, this limit replaces `maxTextScale`, so that the figure fills a small screen too. */
+  readonly largeTextZoom?: number
   readonly margins?: Margins
   /** The figure overflows a box that is smaller than this. */
   readonly minSize?: Partial<Size>
@@ -57,7 +59,8 @@ export interface FigureDesign {
 /** Chooses the zoom of a figure, and returns the space inside its margins. */
 export function fitFigureIntoBox({ box, maxTextScale }: FigureArea, design: FigureDesign): FigureSpace {
   const limit = (maxZoom: number, { width, height }: Size) => Math.min(maxZoom, box.width / width, box.height / height)
-  const zoom = Math.max(1, limit(design.maxZoom, design.size), limit(maxTextScale, design.compactSize))
+  const largeTextZoom = maxTextScale > 1 ? (design.largeTextZoom ?? maxTextScale) : 1
+  const zoom = Math.max(1, limit(design.maxZoom, design.size), limit(largeTextZoom, design.compactSize))
   const bottom = maxTextScale > 1 || isNarrowBox(box) ? 6 : 16
   const space = createFigureSpace(box, zoom, { left: getDefaultMargin(box), bottom, ...design.margins })
   const { width = 0, height = 0 } = design.minSize ?? {}

@@ -33,6 +33,15 @@ describe('the space of a figure', () => {
     expect(toFigurePoint(space, { x: 1060, y: 900 })).toEqual({ x: space.width, y: space.height })
   })
 
+  test('a design can have its own limit for large text, which has no effect otherwise', () => {
+    const zoomAt = (maxTextScale) =>
+      fitFigureIntoBox(
+        { box: { width: 900, height: 500 }, textScale: 1, maxTextScale },
+        { ...design, largeTextZoom: 1.8 },
+      ).zoom
+    expect([1, 1.1, 3].map(zoomAt)).toEqual([1, 1.8, 1.8])
+  })
+
   test('a low box keeps the minimum height', () => {
     const area = { box: { width: 700, height: 90 }, textScale: 1, maxTextScale: 1 }
     expect(fitFigureIntoBox(area, { ...design, minSize: { height: 100 } })).toMatchObject({ width: 660, height: 100 })
