@@ -75,7 +75,8 @@ export function layOutChordStage(box: Size, textScale: number, content: ChordSta
 
   const free = { ...viewportBounds(textSpace) }
   if (aside?.isBelowRing) free.bottom = aside.y
-  else if (aside && content.aside === 'panel') Object.assign(free, { left: MARGIN.narrow, right: aside.x })
+  else if (aside && content.aside === 'panel')
+    Object.assign(free, { left: MARGIN.narrow / textSpace.zoom, right: aside.x })
   else if (aside) free.left = aside.x + aside.width
   const isSmall = textSpace.zoom === 1 && Math.min(free.right - free.left, free.bottom) < SMALL_RING.area
   const space = isSmall ? createFigureSpace(box, SMALL_RING.zoom) : textSpace
@@ -122,11 +123,12 @@ export function layOutChordStage(box: Size, textScale: number, content: ChordSta
 }
 
 function layOutAside(
-  { width, height }: Size,
+  { width, height, zoom }: FigureSpace,
   { aside, config, isAtEnd }: ChordStageContent,
 ): RingAsideLayout | undefined {
   if (aside === 'none' || (aside === 'cards' && height < MIN_BOX_FOR_CARDS.compact)) return undefined
-  const margin = width < MIN_BOX_FOR_CARDS.width ? MARGIN.narrow : MARGIN.wide
+  // The margins do not grow with the text, because the labels beside the ring need that space.
+  const margin = (width < MIN_BOX_FOR_CARDS.width ? MARGIN.narrow : MARGIN.wide) / zoom
   const wraps = aside === 'panel' && config.bits > HEIGHT_BELOW_RING.maxBitsInOneLine
   // At the end, the summary takes height, and the ring matters more than a table that no step uses anymore.
   const minHeight = MIN_NARROW_BOX.height[wraps ? 'wrapped' : isAtEnd && aside === 'panel' ? 'panelAtEnd' : aside]
