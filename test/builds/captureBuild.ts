@@ -34,7 +34,12 @@ async function waitUntilSettled(page: Page): Promise<void> {
   await waitUntilReady(page)
 }
 
-async function captureSubject(page: Page, { paths, isLesson }: Subject, size: Size, folder: string): Promise<void> {
+async function captureSubject(
+  page: Page,
+  { paths, isLesson, hasPanel }: Subject,
+  size: Size,
+  folder: string,
+): Promise<void> {
   const capture = async (name: string | number) => {
     await waitUntilSettled(page)
     await page.screenshot({ path: join(folder, `${name}.png`), animations: 'disabled' })
@@ -45,6 +50,8 @@ async function captureSubject(page: Page, { paths, isLesson }: Subject, size: Si
     await openAsUser(page, `#${path}`)
     const isPresenting = (await page.locator('[data-mode="presenter"]').count()) > 0
     if (size === 'presenter' && !isPresenting) await enterPresenterMode(page)
+    // The panel loads on demand, after the figure is ready.
+    if (hasPanel?.[i]) await page.locator('[data-activity]').waitFor({ state: 'attached' })
     if (!isLesson) await capture(i + 1)
   }
   if (!isLesson) return

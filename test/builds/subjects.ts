@@ -6,6 +6,8 @@ export interface Subject {
   readonly name: string
   readonly paths: readonly string[]
   readonly isLesson: boolean
+  /** For each path, whether a question, a task or a text appears beside the figure. */
+  readonly hasPanel?: readonly boolean[]
 }
 
 export async function listSubjects(): Promise<Subject[]> {
@@ -16,10 +18,13 @@ export async function listSubjects(): Promise<Subject[]> {
   const stops = LECTURE_AND_CHAPTER_IDS.flatMap((lectureId, i) =>
     lectures[i].sections
       .flatMap(({ stops }) => stops)
-      .map(({ id, beats }) => ({
+      .map(({ id, beats, text, practice }) => ({
         name: `${lectureId}-${id}`,
         paths: beats.map((_, screen) => `/${lectureId}/screen/${id}/${screen + 1}`),
         isLesson: false,
+        hasPanel: beats.map(
+          ({ choices, answer, task, body }) => !text && !practice && Boolean(choices || answer || task || body),
+        ),
       })),
   )
   return [...lessons, ...stops]
