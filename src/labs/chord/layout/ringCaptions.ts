@@ -84,7 +84,8 @@ export function layOutRingCaptions(shapes: ChordRingShapes, runChanges?: RecentP
   const pinned = measurements?.markers.filter(({ isPinned }) => isPinned) ?? []
   const unpinned = measurements?.markers.filter(({ isPinned }) => !isPinned) ?? []
   const sector = interval?.tone === 'failed' ? undefined : interval
-  const unmarkedKeys = keys.filter(({ key }) => !pinned.some(({ id, tone }) => tone === 'key' && id === key))
+  // Among several markers, the key's marker names a distance, so the key still needs its own label.
+  const unmarkedKeys = keys.filter(({ key }) => !(pinned[0]?.tone === 'key' && pinned[0].id === key))
   const hasScale = areRingNodesDrawnAsDots(viewport.snapshot.ids.length) && layout.radius >= MIN_RADIUS_FOR_SCALE
 
   const captions = [
