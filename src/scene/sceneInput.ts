@@ -49,7 +49,7 @@ export interface SceneInput<State = unknown, Config = unknown, Toggle extends st
   readonly keyStep: SceneKeyStep | undefined
   /** The subjects of the user's task. They outlast the user's changes to the run. */
   readonly taskSubjects: KeyStepSubjects | undefined
-  /** Whether the figure is on its way to a key step. */
+  /** Whether the figure is animating toward a key step. */
   readonly isAnimating: boolean
   /** Whether the cursor is at the last step of a complete run. */
   readonly isAtEnd: boolean

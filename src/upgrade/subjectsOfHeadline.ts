@@ -1,4 +1,4 @@
-// Key steps without `subjects` are from earlier releases, or were written by hand. Their figure follows their headline.
+// Key steps without `subjects` are from earlier releases, or were written manually. Their figure follows their headline.
 
 import type { Address } from '../engine/kernel/role.ts'
 import type { KeyStepSubjects, ScenarioKeyStep } from '../engine/scenario/scenario.ts'

@@ -111,7 +111,7 @@ function buildSchedule(input: JobSceneInput, marked: MarkedJobKey | undefined, {
 export function buildJobScene(input: JobSceneInput, extras: JobSceneExtras = {}) {
   const { frame, recording, config, box, keyStep, toggles } = input
   const model = describeFrame(frame, config)
-  // On the way to a key step, the columns and highlights already match that key step, so that only the data moves.
+  // During the animation to a key step, the columns and highlights already match it, so that only the data moves.
   const destination = input.isAnimating && keyStep ? describeDestination(recording, keyStep.step, config) : undefined
   const { last, model: shown } = destination ?? { last: frame.last, model }
   const subjects = findSubjects(input)

@@ -73,7 +73,7 @@ export function layOutHdfsFigureAtStep(
   const shadedBlocks = new Set(selectedBlock === undefined ? viewModel.currentBlocks : [selectedBlock])
   const [block] = shadedBlocks
   const user = lastRequest?.user
-  // If the latest request comes from a worker, the client's card stands for that user.
+  // If the latest request comes from a worker, the client's card represents that user.
   const clientHost = user !== MAPREDUCE_CLIENT && up.has(MAPREDUCE_CLIENT) ? user : undefined
   const transfers = findBlockTransfers(frame, block, clientHost)
   const rackIndexOf = (node: Address) => viewModel.racks.findIndex((rack) => findByName(rack.datanodes, node))
