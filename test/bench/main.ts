@@ -31,8 +31,9 @@ import { compareWithBaseline, heapUsed, median, type Ratio } from './measure.ts'
 import { benchmarkTimeToVerdict } from './modelChecker.ts'
 import { benchProtocol, benchScenario, createSimulationLoop, type Model } from './models.ts'
 import { operationGrowth } from './operationGrowth.ts'
-import { measurePage, measurePhone } from './page.ts'
+import { measurePage } from './page.ts'
 import { comparePbs } from './pbs.ts'
+import { benchmarkPhone } from './phone.ts'
 import { BASELINE_EVENTS_PER_PROBLEM, measureProblemGeneration } from './problems.ts'
 import { benchmarkTimeToFindBugs } from './seededBugs.ts'
 import { benchmarkSparkPageRank } from './spark.ts'
@@ -329,22 +330,6 @@ async function page(): Promise<void> {
   })
 }
 
-/** Targets: a key press reaches the screen within 100 ms, and a lesson plays at 55 frames per second. */
-async function phone(): Promise<void> {
-  console.log('\nThe core lessons on a phone, with the CPU slowed four times')
-  await measurePhone((figures) => {
-    const { lesson, keyPresses_ms, framesPerSecond, idleFramesPerSecond } = figures
-    const row = [
-      lesson.padEnd(24),
-      `key press: median ${median(keyPresses_ms).toFixed(0)} ms, slowest ${Math.max(...keyPresses_ms).toFixed(0)} ms`.padEnd(
-        44,
-      ),
-      `${framesPerSecond.toFixed(0)} frames per second, ${(framesPerSecond / idleFramesPerSecond).toFixed(2)} × the idle rate`,
-    ]
-    note({ part: 'phone', ...figures }, row.join('  '))
-  })
-}
-
 const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   simulation,
   recorder: recording,
@@ -364,10 +349,13 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   streaming,
   trace,
   page,
-  phone,
+  phone: () => benchmarkPhone(note, values.baseline),
   live: () => benchmarkLiveSystems(note),
 }
-const { values, positionals } = parseArgs({ options: { json: { type: 'string' } }, allowPositionals: true })
+const { values, positionals } = parseArgs({
+  options: { json: { type: 'string' }, baseline: { type: 'string' } },
+  allowPositionals: true,
+})
 for (const name of positionals.length > 0 ? positionals : Object.keys(parts)) {
   const part = parts[name]
   if (part === undefined)

@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { join } from 'node:path'
 import { type Browser, chromium, type Page } from '@playwright/test'
 import { findChromium } from '../../scripts/ensure-chromium.mjs'
 import { builtWebAppFolder } from '../../src/cli/installation.ts'
@@ -85,23 +86,26 @@ export interface PageFigures {
   readonly framesPlaying: number
 }
 
-/** Serves the built page and starts Chromium for the duration of `measure`. */
-export async function withBuiltPage(measure: (browser: Browser, url: string) => Promise<void>): Promise<void> {
-  if (!existsSync(builtWebAppFolder)) throw new Error('The app is not built. Run npm run build first.')
-  const handleRequest = createStaticFileHandler(builtWebAppFolder)
+export const PHONE_CPU_SLOWDOWN = 4
+
+/** Serves a built site for the duration of `use`. */
+export async function withServedSite(folder: string, use: (url: string) => Promise<void>): Promise<void> {
+  if (!existsSync(join(folder, 'sw.js'))) throw new Error(`${folder} is not a built site. Run npm run build first.`)
+  const handleRequest = createStaticFileHandler(folder)
   const server = createServer((request, response) => void handleRequest(request, response)).listen(0, '127.0.0.1')
   await once(server, 'listening')
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
-  const browser = await chromium.launch({
-    executablePath: findChromium(),
-    args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking'],
+  await use(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`).finally(() => server.close())
+}
+
+/** Serves the built page and starts Chromium for the duration of `measure`. */
+export function withBuiltPage(measure: (browser: Browser, url: string) => Promise<void>): Promise<void> {
+  return withServedSite(builtWebAppFolder, async (url) => {
+    const browser = await chromium.launch({
+      executablePath: findChromium(),
+      args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking'],
+    })
+    await measure(browser, url).finally(() => browser.close())
   })
-  try {
-    await measure(browser, url)
-  } finally {
-    await browser.close()
-    server.close()
-  }
 }
 
 /** Measures the built page in Chromium, with each lab in three sizes. */
@@ -118,62 +122,6 @@ export async function measurePage(report: (figures: PageFigures) => void): Promi
         report({ lab, size, unit, ...(await measureScenario(page, url, text)) })
         await page.close()
       }
-    }
-  })
-}
-
-const CORE_LESSONS = [
-  'chord-join-50',
-  'chord-lookup-42',
-  'quorum-put-k14',
-  'mesos-two-frameworks',
-  'mapreduce-word-count',
-  'mapreduce-hdfs-write',
-]
-export const PHONE_CPU_SLOWDOWN = 4
-
-/** The player's animation to a key step takes 1.5 seconds, and longer on a slow device. */
-const KEY_STEP_ANIMATION_ms = 1800
-
-export interface PhoneFigures {
-  readonly lesson: string
-  /** For each press of → and then of ←, the time until the page has painted its response. */
-  readonly keyPresses_ms: readonly number[]
-  /** The frame rate while something moves. */
-  readonly framesPerSecond: number
-  /** The frame rate of the same page while nothing moves, which is the baseline. */
-  readonly idleFramesPerSecond: number
-}
-
-/** Steps through the core lessons and back on a phone's screen, with the CPU slowed down. */
-export function measurePhone(report: (figures: PhoneFigures) => void): Promise<void> {
-  return withBuiltPage(async (browser, url) => {
-    for (const lesson of CORE_LESSONS) {
-      const page = await browser.newPage({ viewport: { width: 390, height: 844 }, serviceWorkers: 'block' })
-      await page.addInitScript('globalThis.__name = (named) => named')
-      // A visitor with stored preferences does not get the tour.
-      await page.addInitScript(() => localStorage.setItem('clusterscope.preferences', '{"state":{}}'))
-      await page.goto(`${url}#/${lesson.split('-')[0]}/${lesson}`)
-      await page.locator('main[data-ready="true"][data-recording="false"]').focus()
-      const devTools = await page.context().newCDPSession(page)
-      await devTools.send('Emulation.setCPUThrottlingRate', { rate: PHONE_CPU_SLOWDOWN })
-      const idleFramesPerSecond = await measureFrameRate(page)
-      const presses: KeyResponse[] = []
-      for (const [key, watch_ms] of [
-        ['ArrowRight', KEY_STEP_ANIMATION_ms],
-        ['ArrowLeft', 400],
-      ] as const) {
-        const press = () => page.evaluate(pressAndWatch, { key, watch_ms })
-        for (let response = await press(); response.hasMoved; response = await press()) presses.push(response)
-      }
-      const frames_ms = presses.flatMap((press) => press.frames_ms)
-      report({
-        lesson,
-        keyPresses_ms: presses.map(({ paint_ms }) => paint_ms),
-        framesPerSecond: (1000 * frames_ms.length) / frames_ms.reduce((sum, frame_ms) => sum + frame_ms, 0),
-        idleFramesPerSecond,
-      })
-      await page.close()
     }
   })
 }
@@ -288,32 +236,4 @@ async function pressAndPaint(): Promise<number> {
   // The next frame begins only after this frame has been painted.
   await frame()
   return performance.now() - start
-}
-
-interface KeyResponse {
-  /** The time from the key press until the first frame after it has been painted. */
-  readonly paint_ms: number
-  /** The duration of each later frame in which something moved. */
-  readonly frames_ms: readonly number[]
-  readonly hasMoved: boolean
-}
-
-/** Presses a key, and times the frames for at least `watch_ms` and until the step's animation has ended. */
-async function pressAndWatch({ key, watch_ms }: { key: string; watch_ms: number }): Promise<KeyResponse> {
-  const frame = () => new Promise<number>((begun) => requestAnimationFrame(() => begun(performance.now())))
-  const step = () => document.querySelector('main')?.getAttribute('data-step')
-  const isAnimating = () => (document.documentElement.dataset.motion ?? 'rest') !== 'rest'
-  const start = await frame()
-  const before = step()
-  document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))
-  // The next frame begins only after this frame has been painted.
-  let now = await frame()
-  const paint_ms = now - start
-  const frames_ms: number[] = []
-  while (now - start < watch_ms || isAnimating()) {
-    const previous = { now, step: step(), wasAnimating: isAnimating() }
-    now = await frame()
-    if (previous.wasAnimating || isAnimating() || step() !== previous.step) frames_ms.push(now - previous.now)
-  }
-  return { paint_ms, frames_ms, hasMoved: step() !== before }
 }

@@ -1,3 +1,4 @@
+import { resultOfRecorder } from '../../src/engine/record/recordedResult.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol, loadAllProtocols } from '../../src/narration/registry.ts'
@@ -27,7 +28,7 @@ function measureRecording(links: number, round: number): number {
   const recorder = new Recorder(getLoadedProtocol('spark'), pageRankScenario(links, round))
   recorder.advance(Number.POSITIVE_INFINITY)
   const time_ms = (cpu_ns() - start) / 1e6
-  const { results } = recorder.result() as unknown as { results: unknown[][] }
+  const { results } = resultOfRecorder(recorder) as unknown as { results: unknown[][] }
   if (results[0]?.length !== links / LINKS_PER_PAGE) throw new Error(`PageRank over ${links} links did not finish`)
   return time_ms
 }
