@@ -4,11 +4,12 @@ import { toModulePath } from './modulePath.ts'
 /** The modules that may join the chunk `page`. The others belong to one lab or to a page that is loaded on demand. */
 const SHARED_SOURCE =
   /src\/(?!(?:labs|protocols|narration|upgrade)\/(?!story\/)\w+\/|narration\/story\/jobFaults|sandbox\/(?!lazy)|experiments|ui\/(?:chart|exercise|page\/(?:use(?:Url|Page)State|PageTimeline)|code-editor)|store\/drafts\/CodeDraftStore|labs\/ProblemFigureView|page-models|problems|cli|app\/(?!run-page\/LabRunPage))/
-/** Several pages share the readers of lectures and of pasted input, but a lesson needs none of them. */
+/** Several pages share the readers of lectures and of pasted input, and the results of whole runs, but a lesson needs none of them. */
 const READERS =
-  /src\/(?:upgrade\/releasedLecture|engine\/lecture\/|loading\/(?:readLecture|lectureKeyStep)|engine\/text\/(?:pastedTable|ednJson))/
+  /src\/(?:upgrade\/releasedLecture|engine\/lecture\/|loading\/(?:readLecture|lectureKeyStep)|engine\/text\/(?:pastedTable|ednJson)|engine\/run\/(?:traceHash|simulation|result)\.)/
 /** Only exports and the user's own code need these packages, so a lesson must not load them. */
-const LARGE_PACKAGES = /pdf-lib|pako|acorn|quickjs|codemirror|lezer|style-mod|w3c-keyname|crelt|find-cluster-break/
+const LARGE_PACKAGES =
+  /hashes\/(?:sha2|_u64)|pdf-lib|pako|acorn|quickjs|codemirror|lezer|style-mod|w3c-keyname|crelt|find-cluster-break/
 
 /** A group whose `name` and `test` receive the result of `toModulePath` instead of the module id. */
 interface ChunkGroup extends Omit<Rolldown.CodeSplittingGroup, 'name' | 'test'> {

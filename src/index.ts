@@ -7,6 +7,7 @@ import { modelCheckScenario } from './cli/portable/modelCheckScenario.ts'
 import { warnOfSkippedActions } from './cli/skippedActionWarnings.ts'
 import { createTraceStepFormatter } from './cli/traceStep.ts'
 import { messagesSentBy } from './engine/logical-time/eventHistory.ts'
+import { resultOfRecorder } from './engine/record/recordedResult.ts'
 import { Recorder } from './engine/record/recorder.ts'
 import { simulate } from './engine/run/simulation.ts'
 import type { Scenario } from './engine/scenario/scenario.ts'
@@ -98,7 +99,7 @@ function recordScenario(scenario: Scenario, { violations }: RunOptions): Recorde
   const { recording } = recorder
   return {
     steps: recording.steps.map((step) => toTraceStep(step, messagesSentBy(recording, step))),
-    result: recorder.result({ violations }),
+    result: resultOfRecorder(recorder, { violations }),
     nodesAfter(step) {
       const frame = recording.frame(step)
       return frame.addresses.map((node) => ({

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
+import { resultOfRecorder } from '../../src/engine/record/recordedResult.ts'
 import { isRoutineStep, lastPseudocodeLineId } from '../../src/engine/record/step.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { stableNamesOfSteps } from '../../src/engine/run/stableNamesOfSteps.ts'
@@ -20,7 +21,7 @@ function record(name: string) {
   const { recording } = recorder
   // When many nodes crash at once, only the last crash is listed.
   const steps = recording.steps.filter((step) => step.kind !== 'crash' || !isRoutineStep(step))
-  return { scenario, protocol, recording, steps, result: recorder.result() }
+  return { scenario, protocol, recording, steps, result: resultOfRecorder(recorder) }
 }
 
 function formatBehavior({ scenario, recording, steps, result }) {

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { scenarioJsonSchema } from '../../src/cli/jsonSchema.ts'
 import type { Address, HandlerContext, ProtocolBehavior, Role } from '../../src/engine/kernel/role.ts'
 import type { UserOperation, World } from '../../src/engine/kernel/world.ts'
+import { resultOfRecorder } from '../../src/engine/record/recordedResult.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Recording } from '../../src/engine/record/recording.ts'
 import type { MessageRecord, TimerRecord } from '../../src/engine/record/step.ts'
@@ -119,7 +120,7 @@ export function engineLaws<S, M, T, C>(
       (scenario) => {
         const recorder = new Recorder(protocol, scenario)
         recorder.advance(Number.POSITIVE_INFINITY)
-        demandEqual(recorder.result(), simulate(protocol, scenario), 'the results')
+        demandEqual(resultOfRecorder(recorder), simulate(protocol, scenario), 'the results')
         const run = new ScenarioRun(protocol, scenario)
         const { recording } = recorder
         const texts = new Map<unknown, string>()
@@ -194,8 +195,8 @@ export function engineLaws<S, M, T, C>(
           serializeRecording(fromZero.recording),
           'the branch and a new run',
         )
-        demandEqual(fork.result(), fromZero.result(), 'their results')
-        demandEqual(fork.result(), simulate(protocol, branched), 'branch and simulation')
+        demandEqual(resultOfRecorder(fork), resultOfRecorder(fromZero), 'their results')
+        demandEqual(resultOfRecorder(fork), simulate(protocol, branched), 'branch and simulation')
         demand(serializeRecording(whole) === before, () => 'the branch has modified its parent recording')
         demand(fork.recording.step(cursor) === whole.step(cursor), () => 'the branch does not share the earlier steps')
       },

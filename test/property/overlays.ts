@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { outcomeOfVerdict } from '../../src/engine/checker/property.ts'
+import { resultOfRecorder } from '../../src/engine/record/recordedResult.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import { lastPseudocodeLineId } from '../../src/engine/record/step.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
@@ -137,7 +138,7 @@ const commonLaws = OVERLAY_NAMES.flatMap((overlay) => [
       })
       const recorder = new Recorder(narratedOverlayProtocol, scenario)
       assert.ok(recorder.advance(50_000))
-      assert.deepEqual(recorder.result(), simulate(narratedOverlayProtocol, scenario))
+      assert.deepEqual(resultOfRecorder(recorder), simulate(narratedOverlayProtocol, scenario))
       const { recording } = recorder
       for (const step of recording.steps) {
         assert.deepEqual(

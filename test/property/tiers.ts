@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
+import { resultOfRecorder } from '../../src/engine/record/recordedResult.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { narratedWebTiersProtocol } from '../../src/narration/tiers/protocol.ts'
@@ -53,7 +54,7 @@ export const tiersLaws: readonly Law[] = [
       const recorder = new Recorder(narratedWebTiersProtocol, scenario)
       assert.ok(recorder.advance(50_000))
       const result = simulate(narratedWebTiersProtocol, scenario)
-      assert.deepEqual(recorder.result(), result)
+      assert.deepEqual(resultOfRecorder(recorder), result)
       assert.ok(result.copies.every(({ cached }) => cached <= config.cacheSize))
     },
   ),

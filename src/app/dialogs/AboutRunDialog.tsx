@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import { resultOfRecorder } from '../../engine/record/recordedResult.ts'
 import { formatWithSeparators } from '../../engine/text/plural.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
 import styles from './AboutRunDialog.module.css'
@@ -9,7 +10,7 @@ export function AboutRunDialog() {
   const opened = useLoadedRun()
   const complete = opened?.recording.complete === true
   const result = useMemo(
-    () => (opened !== undefined && complete ? opened.tree.recorder(opened.branch).result() : undefined),
+    () => (opened !== undefined && complete ? resultOfRecorder(opened.tree.recorder(opened.branch)) : undefined),
     [opened, complete],
   )
   if (opened === undefined) return null

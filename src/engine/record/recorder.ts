@@ -11,17 +11,8 @@ import type { Address } from '../kernel/role.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { UserOperation } from '../kernel/world.ts'
 import { type Protocol, propertySuiteOf } from '../run/protocol.ts'
-import { buildRunResult, type SimulationResult } from '../run/result.ts'
 import { ScenarioRun } from '../run/run.ts'
 import type { SkippedAction } from '../run/skippedActions.ts'
-import { TraceHash } from '../run/traceHash.ts'
-import {
-  type InvariantViolation,
-  isViolation,
-  listViolations,
-  shouldTrackViolations,
-  type ViolationTrackingOptions,
-} from '../run/violations.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { haveSameItemsInOrder } from '../text/collections.ts'
 import { produceNextState } from './draft.ts'
@@ -49,10 +40,10 @@ export interface RecordingBranchPoint<S> {
  */
 export class Recorder<S, M, T, C> {
   readonly recording: Recording<S>
-  readonly #protocol: Protocol<S, M, T, C>
-  readonly #scenario: Scenario
+  readonly protocol: Protocol<S, M, T, C>
+  readonly scenario: Scenario
   readonly #suite: PropertySuite<S>
-  readonly #run: ScenarioRun<S, M, T, C>
+  readonly run: ScenarioRun<S, M, T, C>
   readonly #explainer: StepExplainer<S>
   /** The step that is being recorded. */
   #step: RecordedStep<S> | undefined
@@ -85,12 +76,12 @@ export class Recorder<S, M, T, C> {
   readonly #incrementalChecker: IncrementalPropertyChecker | undefined
 
   constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario, fork?: RecordingBranchPoint<S>) {
-    this.#protocol = protocol
-    this.#scenario = scenario
+    this.protocol = protocol
+    this.scenario = scenario
     this.#suite = propertySuiteOf(protocol, scenario)
-    this.#run = new ScenarioRun(protocol, scenario)
-    this.#explainer = new HandlerRerunner(protocol, scenario, this.#run.kernel)
-    const { kernel } = this.#run
+    this.run = new ScenarioRun(protocol, scenario)
+    this.#explainer = new HandlerRerunner(protocol, scenario, this.run.kernel)
+    const { kernel } = this.run
     if (fork === undefined) {
       this.recording = new Recording(protocol.display?.bookkeeping)
       this.recording.config = scenario.config
@@ -102,7 +93,7 @@ export class Recorder<S, M, T, C> {
       if (this.#suite.createIncrementalChecker !== undefined) this.recording.check = this.#suite.check
     } else {
       this.recording = fork.recording.prefix(fork.cursor)
-      this.#run.toEnd(fork.cursor)
+      this.run.toEnd(fork.cursor)
       if (kernel.steps !== fork.cursor)
         throw new RangeError(`Cannot branch at step ${fork.cursor}, because the run has no such step`)
       const past = this.recording.frame(fork.cursor)
@@ -120,40 +111,24 @@ export class Recorder<S, M, T, C> {
     if (this.#failure !== undefined) throw this.#failure
     try {
       for (let i = 0; i < count && !this.recording.complete; i++) {
-        if (!this.#run.step()) this.recording.complete = true
+        if (!this.run.step()) this.recording.complete = true
       }
     } catch (error) {
       this.#failure = error
       throw error
     }
-    this.recording.isCutOff = this.#run.kernel.isCutOff
+    this.recording.isCutOff = this.run.kernel.isCutOff
     return this.recording.complete
-  }
-
-  /** Returns the result of the recorded run. It equals the result of `simulate` for the same scenario. */
-  result(options: ViolationTrackingOptions = {}): SimulationResult {
-    const hash = new TraceHash()
-    for (const step of this.recording.steps) hash.add(step.time_us, step)
-    return buildRunResult(this.#protocol, this.#scenario, this.#run, hash.end(this.#run.kernel), () =>
-      shouldTrackViolations(options, this.recording.frame(0).addresses.length) ? this.#violations() : null,
-    )
   }
 
   /** Returns the actions that have had no effect on the steps recorded so far. */
   skippedActions(): SkippedAction[] {
-    return this.#run.skippedActions(this.recording.complete)
-  }
-
-  #violations(): InvariantViolation[] {
-    const { initialVerdicts, steps } = this.recording
-    return listViolations(this.#suite.properties, (_, i) =>
-      isViolation(initialVerdicts[i]) ? 0 : steps.find(({ verdicts }) => isViolation(verdicts[i]))?.index,
-    )
+    return this.run.skippedActions(this.recording.complete)
   }
 
   #createObserver(): KernelObserver<S> {
     const { recording } = this
-    const { kernel } = this.#run
+    const { kernel } = this.run
     const current = () => kernel.steps + 1
     const step = () => this.#step as RecordedStep<S>
     return {
@@ -161,18 +136,18 @@ export class Recorder<S, M, T, C> {
         this.#message = event.messageId === null ? undefined : recording.message(event.messageId)
         this.#step = new RecordedStep(event, current(), kernel.now_us, this.#causeOf(event), this.#explainer)
         if (event.kind !== 'crash') return
-        this.#crashReport = new StepFactCollector(this.#protocol.narration?.facts)
-        this.#defaultCrashNote = createDefaultCrashNote(this.#protocol.narration, event, kernel)
+        this.#crashReport = new StepFactCollector(this.protocol.narration?.facts)
+        this.#defaultCrashNote = createDefaultCrashNote(this.protocol.narration, event, kernel)
       },
       handle: (node, state, handler) => {
-        const next = produceNextState(state, handler, this.#protocol.tableFields)
+        const next = produceNextState(state, handler, this.protocol.tableFields)
         this.#touched = node
         step().before = state
         step().after = next
         return next
       },
       note: (fact, node) => {
-        const mark = this.#protocol.narration?.facts?.mark(fact, node)
+        const mark = this.protocol.narration?.facts?.mark(fact, node)
         this.#milestoneOfFacts ??= mark?.milestone
         if (mark?.routine) step().isRoutine = true
         this.#crashReport?.add(fact, node)
@@ -227,7 +202,7 @@ export class Recorder<S, M, T, C> {
     if (event.timerSeq === null) return null
     const timer = this.recording.timer(event.timerSeq)
     if (timer === undefined) return null
-    timer.endStep = this.#run.kernel.steps + 1
+    timer.endStep = this.run.kernel.steps + 1
     return timer.setStep
   }
 
@@ -242,14 +217,14 @@ export class Recorder<S, M, T, C> {
   ): void {
     assertMessageSharesNoState(message)
     if (dueAt_us !== undefined) this.#incrementalChecker?.sent(message)
-    const step = this.#run.kernel.steps + 1
+    const step = this.run.kernel.steps + 1
     this.recording.addMessage({
       id,
       from,
       to,
       message,
       sentStep: step,
-      sentAt_us: this.#run.kernel.now_us,
+      sentAt_us: this.run.kernel.now_us,
       dueAt_us,
       endStep: dueAt_us === undefined ? step : Number.POSITIVE_INFINITY,
       lost,
@@ -260,16 +235,16 @@ export class Recorder<S, M, T, C> {
   }
 
   #endStep(): void {
-    const { kernel, mark, action } = this.#run
+    const { kernel, mark, action } = this.run
     const step = this.#step as RecordedStep<S>
     const { before, after, statusAfter, lost } = step
     const isChanged = this.#touched >= 0 && (before !== after || statusAfter !== undefined)
     if (isChanged) this.recording.changeNode(this.#touched, step)
-    step.isRoutine ||= step.kind === 'lost' && this.#protocol.narration?.isLossRoutine?.(step.input as M) === true
+    step.isRoutine ||= step.kind === 'lost' && this.protocol.narration?.isLossRoutine?.(step.input as M) === true
     // If several nodes crash at once, check the properties only after the last crash. Otherwise, check them if a node
     // changed, a message was lost, or an operation started or returned.
     const verdictsBefore = this.#lastChecked
-    if (this.#run.hasMoreSimultaneousCrashes) this.#verdicts = this.#verdictsDuringCrashes
+    if (this.run.hasMoreSimultaneousCrashes) this.#verdicts = this.#verdictsDuringCrashes
     else if (isChanged || lost !== undefined || this.#hasStartedOperation || this.#answered !== undefined)
       this.#checkProperties()
     step.verdicts = this.#verdicts
@@ -277,10 +252,10 @@ export class Recorder<S, M, T, C> {
     if (changesTopology(step)) this.#topologyChange = step
     const milestone =
       mark ??
-      milestoneOfStep(this.#suite.properties, this.#protocol.narration, {
+      milestoneOfStep(this.#suite.properties, this.protocol.narration, {
         event: step,
         topologyChange: this.#topologyChange,
-        config: this.#scenario.config,
+        config: this.scenario.config,
         before: verdictsBefore,
         after: this.#lastChecked,
         ofFacts: this.#milestoneOfFacts,
@@ -289,7 +264,7 @@ export class Recorder<S, M, T, C> {
     if (action !== undefined) step.action = action
     if (kernel.networkPartition !== undefined) step.networkPartition = kernel.networkPartition
     if (this.#answered !== undefined) {
-      const remark = this.#protocol.narration?.remark?.(this.#answered, kernel)
+      const remark = this.protocol.narration?.remark?.(this.#answered, kernel)
       if (remark !== undefined) step.remark = remark
     }
     this.recording.endStep(step)
@@ -307,7 +282,7 @@ export class Recorder<S, M, T, C> {
   }
 
   #checkProperties(): void {
-    const verdicts = this.#incrementalChecker?.verdicts() ?? this.#suite.check(this.#run.kernel)
+    const verdicts = this.#incrementalChecker?.verdicts() ?? this.#suite.check(this.run.kernel)
     if (!sameVerdicts(verdicts, this.#lastChecked)) this.#lastChecked = verdicts
     this.#verdicts = this.#lastChecked
   }

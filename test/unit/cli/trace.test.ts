@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { createTraceStepFormatter } from '../../../src/cli/traceStep.ts'
+import { resultOfRecorder } from '../../../src/engine/record/recordedResult.ts'
 import { StepStream } from '../../../src/engine/record/stepStream.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { chordScenario, finishedRecorder, publicScenario, read, shortScenarioNames } from '../../support/scenarios.ts'
@@ -31,7 +32,7 @@ function recorded(scenario) {
       ),
     ),
   )
-  return { steps, result: recorder.result() }
+  return { steps, result: resultOfRecorder(recorder) }
 }
 
 testScenarios(shortScenarioNames, '%s: the trace has what a recording has, and its fields are whole', (name) => {

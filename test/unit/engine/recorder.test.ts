@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { resultOfRecorder } from '../../../src/engine/record/recordedResult.ts'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { Recording } from '../../../src/engine/record/recording.ts'
 import { lastPseudocodeLineId, type Step, stateChangesOf } from '../../../src/engine/record/step.ts'
@@ -333,8 +334,8 @@ describe('incremental recording', () => {
     const scenario = relayScenario(actions, { expect: [{ property: 'EvenlyHeard', outcome: 'holds' }] })
     const recorder = new Recorder(relay, scenario)
     recorder.advance(Number.POSITIVE_INFINITY)
-    expect(recorder.result()).toEqual(simulate(relay, scenario))
-    expect(recorder.result().expect).toEqual([
+    expect(resultOfRecorder(recorder)).toEqual(simulate(relay, scenario))
+    expect(resultOfRecorder(recorder).expect).toEqual([
       { property: 'EvenlyHeard', outcome: 'holds', actual: 'violated', met: false },
     ])
   })
@@ -384,7 +385,7 @@ describe('branches', () => {
     expect(recorder.recording.frame(recorder.recording.length).state('B')?.heard).toEqual([])
     expect(whole.frame(whole.length).state('B')?.heard).toEqual(['one'])
     expect(JSON.stringify([whole.steps, whole.messages, whole.timers, whole.milestones])).toBe(before)
-    expect(recorder.result()).toEqual(simulate(relay, branched))
+    expect(resultOfRecorder(recorder)).toEqual(simulate(relay, branched))
   })
 
   test('branching from a step beyond the recording or the run is rejected', () => {

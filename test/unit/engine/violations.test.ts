@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { resultOfRecorder } from '../../../src/engine/record/recordedResult.ts'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { StepStream } from '../../../src/engine/record/stepStream.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
@@ -16,7 +17,7 @@ function violationsOf(scenario, options = {}, protocol = getLoadedProtocol(scena
   recorder.advance(Number.POSITIVE_INFINITY)
   const { violations } = simulate(protocol, scenario, options)
   expect(stream.result().violations).toEqual(violations)
-  expect(recorder.result(options).violations).toEqual(violations)
+  expect(resultOfRecorder(recorder, options).violations).toEqual(violations)
   return violations
 }
 

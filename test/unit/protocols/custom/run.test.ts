@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { CauseAnalyzer } from '../../../../src/engine/causes/causeAnalyzer.ts'
+import { resultOfRecorder } from '../../../../src/engine/record/recordedResult.ts'
 import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import { lastPseudocodeLineId } from '../../../../src/engine/record/step.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
@@ -19,7 +20,7 @@ function run(members, fields) {
   const recorder = new Recorder(protocol, scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   const result = simulate(protocol, scenario)
-  expect(recorder.result()).toEqual(result)
+  expect(resultOfRecorder(recorder)).toEqual(result)
   return { ...result, recording: recorder.recording, scenario }
 }
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { resultOfRecorder } from '../../../../src/engine/record/recordedResult.ts'
 import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import { lastPseudocodeLineId } from '../../../../src/engine/record/step.ts'
 import { buildOverlayViewModel } from '../../../../src/labs/overlays/model/overlayViewModel.ts'
@@ -27,7 +28,7 @@ function record(config, actions, network) {
   const { recording } = recorder
   const deliveries = recording.steps.filter(({ kind }) => kind === 'message')
   const discarded = deliveries.filter((step) => lastPseudocodeLineId(step) === 'receive.duplicate')
-  const { nodes, operations, properties } = recorder.result()
+  const { nodes, operations, properties } = resultOfRecorder(recorder)
   return {
     recording,
     discarded,

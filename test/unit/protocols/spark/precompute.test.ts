@@ -1,4 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest'
+import { resultOfRecorder } from '../../../../src/engine/record/recordedResult.ts'
 import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
@@ -31,7 +32,7 @@ function receiveFromWorker(scenario) {
 function record(scenario) {
   const recorder = new Recorder(protocol, scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
-  return [recorder.result(), recorder.recording.steps.map((step) => narrateStepAsText(step, protocol))]
+  return [resultOfRecorder(recorder), recorder.recording.steps.map((step) => narrateStepAsText(step, protocol))]
 }
 
 test('after the worker, a run with a crash, its narration and its invariants need no interpreter', () => {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { runModelCheck } from '../../../../src/engine/checker/runModelCheck.ts'
+import { resultOfRecorder } from '../../../../src/engine/record/recordedResult.ts'
 import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
@@ -50,7 +51,7 @@ function run(...arguments_) {
   const recorder = new Recorder(protocol, scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   const result = simulate(protocol, scenario)
-  expect(recorder.result()).toEqual(result)
+  expect(resultOfRecorder(recorder)).toEqual(result)
   expect(Object.values(result.properties)).not.toContain('violated')
   const { recording } = recorder
   const end = recording.frame(recording.length)
