@@ -6,6 +6,7 @@ import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
 import { currentConclusion, currentKeyStepHeadline } from '../../store/player/keySteps.ts'
 import { useIsSteppingByKeySteps } from '../../store/player/player.ts'
+import { BackgroundRenderer } from '../../store/player/shownRun.tsx'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { usePresenterZoom } from '../../store/presenterZoom.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -47,6 +48,7 @@ import { TryItList } from '../try-it/TryItList.tsx'
 import { BackToExerciseLink } from './BackToExerciseLink.tsx'
 import styles from './LabRunPage.module.css'
 import { LabContext } from './labContext.ts'
+import { NextStepsPreparer } from './NextStepsPreparer.tsx'
 import { PresenterBar } from './PresenterBar.tsx'
 import { RunFailureNotice } from './RunFailureNotice.tsx'
 import { TopicBreadcrumb } from './TopicBreadcrumb.tsx'
@@ -77,6 +79,12 @@ interface Props {
 
 /** The page for a run of any lab: narration, figure and step controls. The panels open on demand. */
 export function LabRunPage(props: Props) {
+  const page = <RunPageOfShownStep {...props} />
+  const isLayer = props.WholeRunScope !== undefined
+  return <BackgroundRenderer>{isLayer ? page : <NextStepsPreparer>{page}</NextStepsPreparer>}</BackgroundRenderer>
+}
+
+function RunPageOfShownStep(props: Props) {
   const opened = useLoadedRun()
   if (opened === undefined) return <main className={styles.page} />
   return (
@@ -248,7 +256,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
               )}
               {closedInvariants && (
                 <div className={styles.printedInvariants}>
-                  <HoldStillDuringAnimation>
+                  <HoldStillDuringAnimation isHidden>
                     <closedInvariants.Content />
                   </HoldStillDuringAnimation>
                 </div>

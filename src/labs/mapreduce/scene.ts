@@ -29,8 +29,8 @@ interface JobSceneExtras {
   readonly followed?: MarkedJobKey | undefined
   /** The columns that the user has opened. */
   readonly chosenFocus?: JobFocus | undefined
-  /** Returns the run without the user's changes. Recording it takes time, so only an outcome's schedule calls this. */
-  findOriginalRun?(): FinishedJobRun['original']
+  /** Set for an outcome. Recording the original run takes time, so only the outcome's schedule reads it. */
+  readonly finishedRun?: Pick<FinishedJobRun, 'original'> | undefined
 }
 
 /** A job with more pairs than this fills its boxes anyway, so measuring its content would only take time. */
@@ -97,13 +97,13 @@ function findSubjects({ keyStep, taskSubjects }: JobSceneInput): KeyStepSubjects
 }
 
 /** Returns the schedule if it replaces the columns. A sentence about a key needs the columns. */
-function buildSchedule(input: JobSceneInput, marked: MarkedJobKey | undefined, { findOriginalRun }: JobSceneExtras) {
+function buildSchedule(input: JobSceneInput, marked: MarkedJobKey | undefined, { finishedRun }: JobSceneExtras) {
   const { frame, recording, box, toggles } = input
   // A task compares runs on one scale, and its questions are about the disks.
   const isOutcome = input.isOutcome && input.canExplore && !input.taskSubjects && !findJobOnMaster(frame)?.chain
   if (!toggles.schedule || (marked && (marked.isNarrated || isOutcome))) return undefined
   return isOutcome
-    ? buildOutcomeScheduleChart({ end: frame, recording, original: findOriginalRun?.() }, box.width)
+    ? buildOutcomeScheduleChart({ end: frame, recording, original: finishedRun?.original }, box.width)
     : buildTaskScheduleChart(input, box.width)
 }
 

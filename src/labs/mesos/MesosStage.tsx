@@ -11,6 +11,7 @@ import { PartitionOutlines } from '../../ui/stage/overlays/PartitionOutlines.tsx
 import { StageFigure } from '../../ui/stage/StageFigure.tsx'
 import { SummaryCardContainer } from '../../ui/stage/SummaryCardContainer.tsx'
 import { useMainMoveSelector } from '../../ui/stage/useMainMoveSelector.ts'
+import { useScene } from '../../ui/stage/useScene.ts'
 import { useSceneInput } from '../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../ui/stage/useStage.ts'
 import { findOfferAnsweredByDraft, openOfferAnswerEditor, useUnsentOfferAnswer } from './answer/draft.ts'
@@ -72,7 +73,7 @@ function ClusterStage({ opened }: { opened: MesosRun }) {
   const input = useSceneInput(opened, stage)
   const needsSchedule = input.toggles.schedule && opened.recording.complete
   const finishedRun = needsSchedule ? (finishedRunOf(opened) as FinishedMesosRun) : undefined
-  const scene = useMemo(() => buildMesosScene(input, { finishedRun }), [input, finishedRun])
+  const scene = useScene(buildMesosScene, input, { finishedRun })
   const { space, box, layout, chart, map, agentNames, awaitedAnswer } = scene
   useMainMoveSelector(scene.diagram ? selectMovesOfShareDiagram : selectMovesOfCluster(layout.hasRows))
   return (

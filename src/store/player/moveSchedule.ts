@@ -32,6 +32,6 @@ export function scheduleMoves(
     )
     if (phase !== 'changing') departedUpTo = step
     const duration_ms = Math.min(maxMove_ms, move.isShort ? SHORT_MOVE_ms : LONG_MOVE_ms)
-    return { phase, step, reachedStep, departing, arriving, duration_ms }
+    return { phase, step, cursor: step, reachedStep, departing, arriving, duration_ms }
   })
 }

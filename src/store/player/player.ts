@@ -1,41 +1,40 @@
 import { create } from 'zustand'
-import { areEqualAsJson } from '../../engine/record/difference.ts'
 import { getVisibleRun } from '../activeLayer.ts'
 import { isEmbeddedWithAllMessages, isEmbeddedWithKeySteps } from '../embedded.ts'
 import type { LoadedRun } from '../session/openRun.ts'
 import { getRunOfMainSession, mainSession } from '../session/session.ts'
-import { findMessageDeliveredOrLostAtStep } from './keyStepDisplay.ts'
+import { finishBackgroundRender, renderInBackground } from './backgroundRender.ts'
 import { hasKeySteps, keyStepsOfRun } from './keySteps.ts'
-import { type MainMove, selectMainMoves, selectMovesOfStep } from './mainMoves.ts'
-import { scheduleMoves } from './moveSchedule.ts'
-import { currentStepAnimation, endStepAnimation, playMoves } from './stepAnimation.ts'
+import { currentStepAnimation, endStepAnimation, playMoves, type ScheduledMove } from './stepAnimation.ts'
 import {
-  getEarliestStepToRewindTo,
-  getNextStepForPlayback,
-  listStepsVisitedInKeyStepMode,
-  type SteppingMode,
-} from './stops.ts'
+  endsWithResultMove,
+  findAdjacentKeyStep,
+  findDrawnStep,
+  findPreviousStop,
+  planMovesToKeyStep,
+  planMovesToStep,
+} from './stepPlan.ts'
+import { getEarliestStepToRewindTo, getNextStepForPlayback, type SteppingMode } from './stops.ts'
 
-/** The duration of each of the three phases of a single step, at speed 1. */
-const STEP_PHASE_ms = 370
 /** The pause after each step during playback, to give time to read the narration. */
 const READING_ms = 700
 /** The pause after a key step during playback. It is longer, because a key step's headline takes longer to read. */
 const KEY_STEP_READING_ms = 4000
 export const PLAYBACK_SPEEDS = [0.5, 1, 2, 4] as const
-/** The longest duration of all moves from one key step to the next, at speed 1. */
-const BETWEEN_KEY_STEPS_ms = 1800
 
-interface Player {
-  readonly playing: boolean
-  readonly speed: number
-  readonly steppingMode: SteppingMode
+export interface AnimationTarget {
   /** The key step that the current animation is moving to. */
   readonly targetKeyStep: number | undefined
   /** The step that was on screen before that animation. A replay ends at the same step. */
   readonly startOfAnimation: number
   /** Whether that animation ends by moving the result into place, which the headline must wait for. */
   readonly endsWithResult: boolean
+}
+
+interface Player extends AnimationTarget {
+  readonly playing: boolean
+  readonly speed: number
+  readonly steppingMode: SteppingMode
   play: () => void
   /** Like `play`, but stays at the end of the run instead of starting over. */
   resume: () => void
@@ -83,12 +82,12 @@ function stopMotion(): void {
   endStepAnimation()
 }
 
-/** Returns the step that the figure draws at `step`. A key step can show its message just before the arrival. */
-export function drawnStepAt(opened: LoadedRun, step: number): number {
-  const isInFlight =
-    isSteppingByKeySteps() && keyStepsOfRun(opened).find((keyStep) => keyStep.step === step)?.definition.in_flight
-  return isInFlight && findMessageDeliveredOrLostAtStep(opened, step) ? step - 1 : step
-}
+/** Returns the step that the figure draws at `step`, in the current stepping mode. */
+export const drawnStepAt = (opened: LoadedRun, step: number): number =>
+  findDrawnStep(opened, step, usePlayer.getState().steppingMode)
+
+const formatMoves = (moves: readonly ScheduledMove[]): string =>
+  moves.map(({ step, phase, duration_ms }) => `${step} ${phase} ${duration_ms}`).join()
 
 /** The playback state and controls for the session's run. */
 export const usePlayer = create<Player>()((set, get) => {
@@ -112,32 +111,34 @@ export const usePlayer = create<Player>()((set, get) => {
     if (opened === undefined || atEnd()) return set({ playing: false })
     const next = getNextStepForPlayback(opened)
     if (get().playing ? reducedMotion() : shouldSkipAnimation()) return arriveAt(next)
-    const { recording, cursor: from } = opened
-    const moves = selectMovesOfStep(recording, from, next)
-    const schedule = scheduleMoves(recording, moves, { from, to: next, maxMove_ms: STEP_PHASE_ms })
-    playMoves(schedule, get().speed, commit, () => arriveAt(next))
+    playMovesTo(next, planMovesToStep(opened, next))
+  }
+
+  function playMovesTo(step: number, moves: readonly ScheduledMove[]): void {
+    if (moves.length === 0) return arriveAt(step)
+    const showArrival = () => {
+      commit(step)
+      set({ targetKeyStep: undefined })
+    }
+    playMoves(moves, get().speed, commit, () => renderInBackground(showArrival, () => arriveAt(step)))
   }
 
   /** Animates the main moves from the cursor to a key step. */
   function animateToKeyStep(opened: LoadedRun, keyStep: number, startOfAnimation = opened.cursor): void {
     if (shouldSkipAnimation()) return arriveAt(keyStep)
-    const { recording } = opened
-    const [from, to] = [drawnStepAt(opened, opened.cursor), drawnStepAt(opened, keyStep)]
-    // The key step's own frame decides where its messages come to rest.
-    const show = (step: number) => commit(step === to ? keyStep : step)
-    const play = (moves: readonly MainMove[]) => {
-      const schedule = scheduleMoves(recording, moves, { from, to, maxMove_ms: BETWEEN_KEY_STEPS_ms / moves.length })
-      set({ targetKeyStep: keyStep, startOfAnimation, endsWithResult: moves.at(-1)?.phase === 'changing' })
-      playMoves(schedule, get().speed, show, () => arriveAt(keyStep))
+    const plan = () => planMovesToKeyStep(opened, keyStep, get().steppingMode)
+    const play = (moves: readonly ScheduledMove[]) => {
+      set({ targetKeyStep: keyStep, startOfAnimation, endsWithResult: endsWithResultMove(moves) })
+      playMovesTo(keyStep, moves)
     }
-    const moves = selectMainMoves(recording, from, to)
+    const moves = plan()
     play(moves)
     // The key step may switch to another figure, such as a chart. React renders that figure before this microtask runs.
     const { move } = currentStepAnimation()
     queueMicrotask(() => {
       if (move === undefined || move !== currentStepAnimation().move) return
-      const movesOfNewFigure = selectMainMoves(recording, from, to)
-      if (areEqualAsJson(moves, movesOfNewFigure)) return
+      const movesOfNewFigure = plan()
+      if (formatMoves(moves) === formatMoves(movesOfNewFigure)) return
       endStepAnimation()
       play(movesOfNewFigure)
     })
@@ -154,12 +155,9 @@ export const usePlayer = create<Player>()((set, get) => {
     return moves
   }
 
-  /** Returns the key step before or after the cursor. Returns undefined if there is none, and in All messages mode. */
-  function adjacentKeyStep(direction: -1 | 1, mode: SteppingMode): number | undefined {
+  function nextKeyStep(mode: SteppingMode): number | undefined {
     const opened = getVisibleRun()
-    if (opened === undefined || mode === 'events') return undefined
-    const steps = listStepsVisitedInKeyStepMode(opened)
-    return direction > 0 ? steps.find((step) => step > opened.cursor) : steps.findLast((step) => step < opened.cursor)
+    return opened && findAdjacentKeyStep(opened, 1, mode)
   }
 
   function arriveAt(step: number): void {
@@ -173,7 +171,7 @@ export const usePlayer = create<Player>()((set, get) => {
     }
   }
 
-  const nextKeyStepToPlay = () => (isEmbeddedWithAllMessages ? undefined : adjacentKeyStep(1, get().steppingMode))
+  const nextKeyStepToPlay = () => (isEmbeddedWithAllMessages ? undefined : nextKeyStep(get().steppingMode))
 
   /** Animates to a key step, or to the next step if `keyStep` is undefined. */
   function animateForward(keyStep: number | undefined): void {
@@ -188,6 +186,7 @@ export const usePlayer = create<Player>()((set, get) => {
 
   /** Finishes the current animation immediately. */
   function finishAnimation(): void {
+    finishBackgroundRender()
     const step = get().targetKeyStep ?? currentStepAnimation().move?.reachedStep
     stopMotion()
     if (step !== undefined) commit(step)
@@ -197,7 +196,7 @@ export const usePlayer = create<Player>()((set, get) => {
     finishAnimation()
     set({ playing: false })
     if (get().isWaitingForRecording()) return forwardWhenRecorded(mode)
-    animateForward(adjacentKeyStep(1, mode))
+    animateForward(nextKeyStep(mode))
   }
 
   /** Moves forward as soon as the next step or key step has been recorded. */
@@ -216,8 +215,7 @@ export const usePlayer = create<Player>()((set, get) => {
     if (opened === undefined) return
     // The cursor may not have left the previous key step yet.
     if (mode === 'keySteps' && get().targetKeyStep !== undefined) return get().seek(get().startOfAnimation)
-    const stop = Math.max(getEarliestStepToRewindTo(opened, mode), opened.recording.stopBefore(opened.cursor))
-    get().seek(adjacentKeyStep(-1, mode) ?? stop)
+    get().seek(findPreviousStop(opened, mode))
   }
 
   return {
@@ -272,7 +270,7 @@ export const usePlayer = create<Player>()((set, get) => {
       const opened = getVisibleRun()
       if (opened?.isRecording !== true) return false
       const usesKeySteps = get().steppingMode === 'keySteps' && hasKeySteps(opened)
-      return usesKeySteps ? adjacentKeyStep(1, 'keySteps') === undefined : atEnd()
+      return usesKeySteps ? nextKeyStep('keySteps') === undefined : atEnd()
     },
     isAtStart: () => (get().targetKeyStep ?? cursor()) <= start(),
     toStart: () => get().seek(start()),
@@ -304,8 +302,6 @@ export const useSteppingMode = (): SteppingMode => usePlayer((player) => player.
 export const useIsSteppingByKeySteps = () => usePlayer((player) => player.steppingMode === 'keySteps')
 
 export const isSteppingByKeySteps = (): boolean => usePlayer.getState().steppingMode === 'keySteps'
-
-export const useTargetKeyStep = () => usePlayer((player) => player.targetKeyStep)
 
 export const pausePlayback = () => usePlayer.getState().pause()
 

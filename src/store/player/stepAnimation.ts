@@ -1,4 +1,5 @@
 import type { MessageId } from '../../engine/kernel/instruction.ts'
+import { cancelBackgroundRender, renderInBackground } from './backgroundRender.ts'
 
 /**
  * The phase of a step's animation: a message arrives (`landing`), the node's state changes (`changing`), and new
@@ -11,6 +12,8 @@ export interface ScheduledMove {
   readonly phase: Exclude<StepAnimationPhase, 'rest'>
   /** The step that is on screen during the move. */
   readonly step: number
+  /** The session's cursor during the move. It is after `step` if a key step shows its message in flight. */
+  readonly cursor: number
   /** The step by which all `arriving` messages have arrived. */
   readonly reachedStep: number
   /** The messages that start at their senders. They are hidden in the phase `changing`. */
@@ -45,6 +48,18 @@ export function currentStepAnimation(): StepAnimation {
   return motion
 }
 
+/** Resolves as soon as nothing moves. */
+export function whenAnimationEnds(): Promise<void> {
+  return new Promise((resolve) => {
+    if (motion === REST) return resolve()
+    const stop = onStepAnimation(({ phase }) => {
+      if (phase !== 'rest') return
+      stop()
+      resolve()
+    })
+  })
+}
+
 function publish(next: StepAnimation): void {
   // Expose the phase to CSS animations.
   if (next.phase !== motion.phase) document.documentElement.dataset.motion = next.phase
@@ -60,18 +75,23 @@ function setDurationOfValueChanges(duration: number): void {
 
 let frameRequest = 0
 
-/** Animates the moves in order, then calls `after`. `show` must display a step at once. */
+/** Shows the first move at once, and starts each later move when React has rendered it. Then calls `after`. */
 export function playMoves(
-  [move, ...laterMoves]: readonly ScheduledMove[],
+  moves: readonly ScheduledMove[],
   speed: number,
-  show: (step: number) => void,
+  goTo: (cursor: number) => void,
   after: () => void,
 ): void {
-  if (move === undefined) after()
-  else {
-    show(move.step)
-    playMove(move, move.duration_ms / speed, () => playMoves(laterMoves, speed, show, after))
+  function play(index: number): void {
+    const [move, next] = moves.slice(index)
+    if (move === undefined) return
+    const playNext = () => play(index + 1)
+    playMove(move, move.duration_ms / speed, () =>
+      next ? renderInBackground(() => goTo(next.cursor), playNext) : after(),
+    )
   }
+  if (moves[0] !== undefined) goTo(moves[0].cursor)
+  play(0)
 }
 
 function playMove(move: ScheduledMove, duration: number, after: () => void): void {
@@ -81,12 +101,12 @@ function playMove(move: ScheduledMove, duration: number, after: () => void): voi
   let needsDuration = phase === 'changing'
   const tick = (now: number) => {
     const progress = Math.min(1, Math.max(0, (now - start) / duration))
-    if (progress >= 1) return after()
     // React has rendered the step by the first frame, so the changed values now exist.
     if (needsDuration) setDurationOfValueChanges(duration)
     needsDuration = false
     publish({ phase, progress, move })
-    frameRequest = requestAnimationFrame(tick)
+    if (progress >= 1) after()
+    else frameRequest = requestAnimationFrame(tick)
   }
   frameRequest = requestAnimationFrame(tick)
 }
@@ -94,5 +114,6 @@ function playMove(move: ScheduledMove, duration: number, after: () => void): voi
 /** Stops the animation and jumps to its final state. */
 export function endStepAnimation(): void {
   cancelAnimationFrame(frameRequest)
+  cancelBackgroundRender()
   publish(REST)
 }

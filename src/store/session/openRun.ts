@@ -43,3 +43,10 @@ export const builtInScenarioNameOf = ({ source, scenario }: SessionSnapshot): st
 
 export const scenarioOfCurrentBranch = <Config>({ tree, branch }: LoadedRun<unknown, Config>) =>
   tree.branch(branch).scenario as Scenario<Config>
+
+/** Returns the run as it would be at another step, without changing the session. */
+export const runAtStep = (opened: LoadedRun, cursor: number): LoadedRun => ({
+  ...opened,
+  cursor,
+  frame: opened.recording.frame(cursor, opened.frame.revealsFuture),
+})

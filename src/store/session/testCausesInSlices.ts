@@ -1,7 +1,7 @@
 import { listRunChanges } from '../../narration/causes/listRunChanges.ts'
 import { testCausesOfRun } from '../../narration/causes/runExperiments.ts'
 import type { AnyProtocol, FinishedRun } from '../../narration/story/labStory.ts'
-import { currentStepAnimation, onStepAnimation } from '../player/stepAnimation.ts'
+import { whenAnimationEnds } from '../player/stepAnimation.ts'
 import type { TestedRun } from './finishedRunOf.ts'
 import { SLICE_ms, yieldThen } from './recordInSlices.ts'
 
@@ -14,8 +14,8 @@ export async function testCausesInSlices(
   const testing = testCausesOfRun(protocol, run)
   try {
     for (;;) {
+      await whenAnimationEnds()
       await new Promise<void>(yieldThen)
-      while (currentStepAnimation().phase !== 'rest') await waitForAnimationFrame()
       if (!isWanted()) return undefined
       for (const end = performance.now() + SLICE_ms; performance.now() < end; ) {
         const { done, value } = testing.next()
@@ -29,14 +29,4 @@ export async function testCausesInSlices(
     })
     return { run, isTooLarge: false }
   }
-}
-
-/** Also resolves when the animation ends. */
-function waitForAnimationFrame(): Promise<void> {
-  return new Promise((resolve) => {
-    const unsubscribe = onStepAnimation(() => {
-      unsubscribe()
-      yieldThen(resolve)
-    })
-  })
 }

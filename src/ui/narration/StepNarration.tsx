@@ -8,9 +8,10 @@ import {
   finalKeyStepHeadline,
   getHeadlineForUserCodeError,
 } from '../../store/player/keySteps.ts'
-import { usePlayer, useSteppingMode } from '../../store/player/player.ts'
+import { useSteppingMode } from '../../store/player/player.ts'
+import { useAnimationTarget } from '../../store/player/shownRun.tsx'
 import { useLectureTask } from '../../store/presentedStop.ts'
-import type { LoadedRun } from '../../store/session/openRun.ts'
+import { type LoadedRun, runAtStep } from '../../store/session/openRun.ts'
 import { useView } from '../../store/view.ts'
 import { Narration } from './Narration.tsx'
 
@@ -32,11 +33,10 @@ export function StepNarration({ opened, headline, shortConclusion }: StepNarrati
   const task = useLectureTask()
   const isKeyStepMode = useSteppingMode() === 'keySteps'
   // The earlier sentence stays until the figure reaches the key step, so that no result is announced before it shows.
-  const heldStep = usePlayer(({ targetKeyStep, startOfAnimation, endsWithResult }) => {
-    const isWaiting = targetKeyStep !== undefined && (targetKeyStep > opened.cursor || endsWithResult)
-    return isWaiting && startOfAnimation <= opened.length ? startOfAnimation : undefined
-  })
-  const shown = heldStep === undefined ? opened : atStep(opened, heldStep)
+  const { targetKeyStep, startOfAnimation, endsWithResult } = useAnimationTarget()
+  const isWaiting = targetKeyStep !== undefined && (targetKeyStep > opened.cursor || endsWithResult)
+  const heldStep = isWaiting && startOfAnimation <= opened.length ? startOfAnimation : undefined
+  const shown = heldStep === undefined ? opened : runAtStep(opened, heldStep)
   const claim = isKeyStepMode
     ? (getHeadlineForUserCodeError(shown) ??
       (headline ? [headline] : undefined) ??
@@ -58,8 +58,4 @@ export function StepNarration({ opened, headline, shortConclusion }: StepNarrati
       spoken={sentence}
     />
   )
-}
-
-function atStep(opened: LoadedRun, cursor: number): LoadedRun {
-  return { ...opened, cursor, frame: opened.recording.frame(cursor, opened.frame.revealsFuture) }
 }

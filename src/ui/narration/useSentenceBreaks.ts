@@ -10,12 +10,13 @@ export function useSentenceBreaks(text: string): RefObject<HTMLParagraphElement 
   const ref = useRef<HTMLParagraphElement>(null)
   const fontsLoaded = useFontsLoaded()
   const isPresenting = useIsPresenting()
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the text and its font determine the line breaks
   useLayoutEffect(() => {
     const paragraph = ref.current
     if (!paragraph || !(isPresenting || paragraph.querySelector('br'))) return
-    chooseBreaks(paragraph, isPresenting)
-    let knownSize = sizeOf(paragraph)
+    const key = `${fontsLoaded} ${isPresenting} ${innerWidth} ${text}`
+    const choose = () => rememberBreaks(key, chooseBreaks(paragraph, isPresenting))
+    // Choosing lays out the page several times. If a remembered choice no longer fits, the observer corrects it.
+    let knownSize = applyBreaks(paragraph, recentBreaks.get(key) ?? choose())
     let frame = 0
     // A resize inside the observer's callback would be reported as an error, so wait for the next frame.
     const observer = new ResizeObserver(() => {
@@ -23,7 +24,7 @@ export function useSentenceBreaks(text: string): RefObject<HTMLParagraphElement 
       if (sizeOf(paragraph) === knownSize) return
       knownSize = sizeOf(paragraph)
       cancelAnimationFrame(frame)
-      frame = requestAnimationFrame(() => chooseBreaks(paragraph, isPresenting))
+      frame = requestAnimationFrame(choose)
     })
     observer.observe(paragraph)
     return () => {
@@ -39,7 +40,30 @@ const sizeOf = ({ clientWidth, clientHeight }: HTMLElement): string => `${client
 /** Chips and highlights can change the height of a line by a few pixels, which is not an extra line. */
 const HEIGHT_TOLERANCE_PX = 6
 
-function chooseBreaks(paragraph: HTMLElement, isPresenting: boolean): void {
+interface SentenceBreaks {
+  readonly hidden: readonly boolean[]
+  readonly exceedsTwoLines: boolean
+  /** The size of the paragraph with these breaks. */
+  readonly size: string
+}
+
+const MAX_REMEMBERED_PARAGRAPHS = 50
+const recentBreaks = new Map<string, SentenceBreaks>()
+
+function rememberBreaks(key: string, breaks: SentenceBreaks): SentenceBreaks {
+  if (recentBreaks.size >= MAX_REMEMBERED_PARAGRAPHS) recentBreaks.clear()
+  recentBreaks.set(key, breaks)
+  return breaks
+}
+
+function applyBreaks(paragraph: HTMLElement, { hidden, exceedsTwoLines, size }: SentenceBreaks): string {
+  for (const [i, lineBreak] of paragraph.querySelectorAll('br').entries())
+    lineBreak.toggleAttribute('hidden', hidden[i])
+  paragraph.toggleAttribute('data-exceeds-two-lines', exceedsTwoLines)
+  return size
+}
+
+function chooseBreaks(paragraph: HTMLElement, isPresenting: boolean): SentenceBreaks {
   const breaks = paragraph.querySelectorAll('br')
   for (const lineBreak of breaks) lineBreak.hidden = true
   // Presenter mode has space for two lines, so a longer headline gets a smaller font.
@@ -51,4 +75,6 @@ function chooseBreaks(paragraph: HTMLElement, isPresenting: boolean): void {
     lineBreak.hidden = false
     lineBreak.hidden = paragraph.scrollHeight > maxHeight
   }
+  const hidden = [...breaks].map((lineBreak) => lineBreak.hasAttribute('hidden'))
+  return { hidden, exceedsTwoLines: paragraph.hasAttribute('data-exceeds-two-lines'), size: sizeOf(paragraph) }
 }

@@ -1,9 +1,10 @@
-import { type RefObject, useMemo, useRef } from 'react'
+import { type RefObject, use, useEffect, useMemo, useRef } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { FigureArea } from '../../scene/graphics/figureSpace.ts'
 import { useChosenNode, useView } from '../../store/view.ts'
 import { type ElementSize, useElementSize } from '../hooks/useElementSize.ts'
 import { useSelectedNode } from '../hooks/useSelectedNode.ts'
+import { PreparedScenesContext, UnseenStageSizeContext } from './useScene.ts'
 import { type FigureToggle, TABLE_VIEW_TOGGLE } from './ViewMenu.tsx'
 import { useFigureArea } from './zoom/figureZoom.ts'
 
@@ -34,7 +35,12 @@ export function useStage<ToggleName extends string>(
     () => Object.fromEntries([...toggleOptions, TABLE_VIEW_TOGGLE].map(({ name, on }) => [name, switches[name] ?? on])),
     [toggleOptions, switches],
   ) as StageState<ToggleName>['toggles']
-  const size = useElementSize(box)
+  const prepared = use(PreparedScenesContext)
+  const measured = useElementSize(box)
+  useEffect(() => {
+    if (prepared) prepared.size = measured
+  }, [prepared, measured])
+  const size = use(UnseenStageSizeContext) ?? measured
   const area = useFigureArea(size)
   return {
     box,

@@ -12,6 +12,7 @@ import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { SummaryCardContainer } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { useOutcomeMoment } from '../../../ui/stage/useOutcomeMoment.ts'
+import { useScene } from '../../../ui/stage/useScene.ts'
 import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { ZoomButtons } from '../../../ui/stage/zoom/ZoomButtons.tsx'
@@ -58,19 +59,15 @@ function Stage({ opened }: { opened: ChordRun }) {
   const pointAtFingers = (range: FingerIndexRange | undefined) => setPointed(range && { frame, chosen, range })
   const { without, instead } = scenarioOfCurrentBranch(opened)
   const [isMutated, isMomentShown] = [(without ?? instead) !== undefined, moment?.isShown === true]
-  const scene = useMemo(
-    () =>
-      buildChordScene(input, {
-        camera,
-        hovered,
-        pointedFingers,
-        shownPaths,
-        isStatePaneOpen,
-        isMomentShown,
-        isMutated,
-      }),
-    [input, camera, hovered, pointedFingers, shownPaths, isStatePaneOpen, isMomentShown, isMutated],
-  )
+  const scene = useScene(buildChordScene, input, {
+    camera,
+    hovered,
+    pointedFingers,
+    shownPaths,
+    isStatePaneOpen,
+    isMomentShown,
+    isMutated,
+  })
   useRingCamera(stage, scene)
   const isTask = useLectureTask() !== undefined
   const inspected = stage.selected as DhtId | undefined

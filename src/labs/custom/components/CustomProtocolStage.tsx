@@ -1,5 +1,5 @@
-import { useMemo } from 'react'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
+import { useScene } from '../../../ui/stage/useScene.ts'
 import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { type CustomProtocolViewModel, useCustomProtocolViewModel } from '../model/useCustomProtocolViewModel.ts'
@@ -22,7 +22,7 @@ function Stage({ model }: { model: CustomProtocolViewModel }) {
   const { module, violatedInvariants } = model
   const stage = useStage(NO_TOGGLES)
   const input = useSceneInput(model, stage)
-  const scene = useMemo(() => buildCustomProtocolScene(input, violatedInvariants), [input, violatedInvariants])
+  const scene = useScene(buildCustomProtocolScene, input, violatedInvariants)
   return (
     <StageFigure
       stage={stage}

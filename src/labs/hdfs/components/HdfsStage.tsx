@@ -1,4 +1,3 @@
-import { useMemo } from 'react'
 import { namesOfItems } from '../../../engine/text/collections.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { selectStatesWithoutMessages } from '../../../store/player/mainMoves.ts'
@@ -7,6 +6,7 @@ import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useMainMoveSelector } from '../../../ui/stage/useMainMoveSelector.ts'
 import { useOutcomeMoment } from '../../../ui/stage/useOutcomeMoment.ts'
+import { useScene } from '../../../ui/stage/useScene.ts'
 import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../../mapreduce/controls/JobActionBar.tsx'
@@ -33,7 +33,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const stage = useStage(useMapReduceToggles().toggles)
   const input = useSceneInput(opened, stage, frame)
   const followedBlock = useIsRaceAgainstRepair(opened.scenario) ? RACING_BLOCK : undefined
-  const scene = useMemo(() => buildHdfsScene(input, followedBlock), [input, followedBlock])
+  const scene = useScene(buildHdfsScene, input, followedBlock)
   const { config, chosen } = input
   const { viewModel, blocks, space } = scene
   const task = useLectureTask()

@@ -10,6 +10,7 @@ import { TimeChart } from '../../../ui/diagram/TimeChart.tsx'
 import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useMainMoveSelector } from '../../../ui/stage/useMainMoveSelector.ts'
+import { useScene } from '../../../ui/stage/useScene.ts'
 import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
@@ -58,11 +59,11 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   const [chosen, setChosen] = useState<{ cursor: number; focus: JobFocus }>()
   const chooseFocus = useCallback((focus: JobFocus) => setChosen({ cursor, focus }), [cursor])
   const chosenFocus = chosen?.cursor === cursor ? chosen.focus : undefined
-  const { space, model, focus, columns, schedule, hasOverview, isMoving, isAboutKey } = useMemo(() => {
-    const followed = word === undefined ? undefined : { word, isNarrated }
-    const findOriginalRun = () => (finishedRunOf(opened) as FinishedJobRun).original
-    return buildJobScene(input, { followed, chosenFocus, findOriginalRun })
-  }, [input, opened, word, isNarrated, chosenFocus])
+  const { space, model, focus, columns, schedule, hasOverview, isMoving, isAboutKey } = useScene(buildJobScene, input, {
+    followed: word === undefined ? undefined : { word, isNarrated },
+    chosenFocus,
+    finishedRun: input.isOutcome ? (finishedRunOf(opened) as FinishedJobRun) : undefined,
+  })
   const showsWords = columns?.layout.scale === 'boxes' && !stage.toggles.table
   useNarrateFollowedWord(showsWords ? wordEvents : [])
   useMainMoveSelector(columns ? selectMovesOfJob(opened, toggles) : selectStatesWithoutMessages)

@@ -1,4 +1,3 @@
-import { useMemo } from 'react'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { OverlayConfig } from '../../../protocols/overlays/config.ts'
@@ -8,6 +7,7 @@ import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useOutcomeMoment } from '../../../ui/stage/useOutcomeMoment.ts'
+import { useScene } from '../../../ui/stage/useScene.ts'
 import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { findOverlayNodeAt } from '../layout/overlayLayout.ts'
@@ -30,7 +30,7 @@ function Stage({ opened }: { opened: LoadedRun<OverlayNodeState, OverlayConfig> 
   const [frame, moment] = useOutcomeMoment(opened)
   const stage = useStage(FIGURE_TOGGLES_BY_DHT[overlay])
   const input = useSceneInput(opened, stage, frame)
-  const scene = useMemo(() => buildOverlayScene(input), [input])
+  const scene = useScene(buildOverlayScene, input)
   const { picture } = scene
   const { ids, focusedNode } = picture
   return (

@@ -1,10 +1,11 @@
-import { Suspense, useMemo } from 'react'
+import { Suspense } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { lazyComponent } from '../../../ui/lazyComponent.ts'
 import { FigureHtmlBox } from '../../../ui/marks/FigureHtmlBox.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useOutcomeMoment } from '../../../ui/stage/useOutcomeMoment.ts'
+import { useScene } from '../../../ui/stage/useScene.ts'
 import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { buildQuorumNodeMenu } from '../actions/nodeActions.ts'
@@ -31,7 +32,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
   const [frame, moment] = useOutcomeMoment(opened)
   const stage = useStage(QUORUM_TOGGLES)
   const input = useSceneInput(opened, stage, frame)
-  const scene = useMemo(() => buildQuorumScene(input), [input])
+  const scene = useScene(buildQuorumScene, input)
   const { shapes, shown, comparison, aside } = scene
   const { config, toggles } = input
   const ids = frame.addresses

@@ -1,9 +1,9 @@
-import { useMemo } from 'react'
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
 import type { RaftNodeState } from '../../../protocols/raft/state.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
+import { useScene } from '../../../ui/stage/useScene.ts'
 import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { RAFT_TOGGLES } from '../model/toggles.ts'
@@ -23,7 +23,7 @@ export function RaftStage() {
 function Stage({ opened }: { opened: LoadedRun<RaftNodeState, RaftConfig> }) {
   const stage = useStage(RAFT_TOGGLES)
   const input = useSceneInput(opened, stage)
-  const scene = useMemo(() => buildRaftScene(input), [input])
+  const scene = useScene(buildRaftScene, input)
   const { frame, config } = input
   return (
     <StageFigure

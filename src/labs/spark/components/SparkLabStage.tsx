@@ -1,10 +1,11 @@
-import { useMemo, useState } from 'react'
+import { useState } from 'react'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { SPARK_DRIVER_ADDRESS } from '../../../protocols/spark/state.ts'
 import { selectMessageRounds, selectStatesWithoutMessages } from '../../../store/player/mainMoves.ts'
 import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useMainMoveSelector } from '../../../ui/stage/useMainMoveSelector.ts'
+import { useScene } from '../../../ui/stage/useScene.ts'
 import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { SparkActionBar } from '../controls/SparkActionBar.tsx'
@@ -42,7 +43,7 @@ function Stage({ run }: { run: SparkRun }) {
   // Hidden columns that the user has brought into view stay in view until the user moves to another step.
   const [opened, setOpened] = useState<{ frame: unknown; rdd: number }>()
   const focusRdd = opened?.frame === frame ? opened.rdd : undefined
-  const scene = useMemo(() => buildSparkScene(input, focusRdd), [input, focusRdd])
+  const scene = useScene(buildSparkScene, input, focusRdd)
   const { model, layout, messages } = scene
   useMainMoveSelector(messages ? selectMessageRounds : selectStatesWithoutMessages)
   const isEmpty = scene.outline.rdds.length === 0

@@ -1,5 +1,4 @@
 import { ZoomIn } from 'lucide-react'
-import { useMemo } from 'react'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import type { CombinedSystemsConfig } from '../../../protocols/stack/config.ts'
 import { COMBINED_SYSTEMS_LAYERS } from '../../../protocols/stack/layers.ts'
@@ -8,6 +7,7 @@ import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { FigureHtmlBox } from '../../../ui/marks/FigureHtmlBox.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
+import { useScene } from '../../../ui/stage/useScene.ts'
 import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import type { CombinedSystemsLayout } from '../layout/stackLayout.ts'
@@ -33,7 +33,7 @@ export function StackStage() {
 function Stage({ opened }: { opened: LoadedRun<unknown, CombinedSystemsConfig> }) {
   const stage = useStage(STACK_VIEW_TOGGLES)
   const input = useSceneInput(opened, stage)
-  const scene = useMemo(() => buildStackScene(input), [input])
+  const scene = useScene(buildStackScene, input)
   const model = scene.picture
   const { config, frame, machines } = model
   return (

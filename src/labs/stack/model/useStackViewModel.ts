@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
-import { useSteppingMode, useTargetKeyStep } from '../../../store/player/player.ts'
+import { useSteppingMode } from '../../../store/player/player.ts'
 import { describeRunForScene } from '../../../store/player/sceneOfRun.ts'
+import { useTargetKeyStep } from '../../../store/player/shownRun.tsx'
 import { useChosenNode } from '../../../store/view.ts'
 import { useCombinedSystemsRun } from '../typedRun.ts'
 import { buildStackViewModelForKeyStep, type CombinedSystemsViewModel } from './stackViewModel.ts'

@@ -10,6 +10,7 @@ import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { isAtEndOfRun } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
+import { useScene } from '../../../ui/stage/useScene.ts'
 import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { InterleavingList } from '../interleavings/InterleavingList.tsx'
@@ -48,7 +49,7 @@ function Stage({ opened }: { opened: LoadedRun<ThreadsNodeState, unknown> }) {
   )
   const stage = useStage(switches)
   const input = useSceneInput(opened, stage)
-  const scene = useMemo(() => buildThreadsScene(input), [input])
+  const scene = useScene(buildThreadsScene, input)
   const showsInterleavings = stage.toggles.orders
   const panel = stage.size && !stage.toggles.table ? scene.panel : undefined
   const { survey } = scene.picture

@@ -1,10 +1,11 @@
-import { useEffect, useMemo } from 'react'
+import { useEffect } from 'react'
 import { LOAD_BALANCER_NODE, WEB_SERVER_NODES } from '../../../protocols/tiers/names.ts'
 import { paintLine } from '../../../scene/graphics/tones.ts'
 import { useDisplayedRunId } from '../../../ui/page/useDisplayedRunId.ts'
 import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useOutcomeMoment } from '../../../ui/stage/useOutcomeMoment.ts'
+import { useScene } from '../../../ui/stage/useScene.ts'
 import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { createLoadTestConfigs } from '../load-test/loadTestConfigs.ts'
@@ -31,7 +32,7 @@ function Stage({ run }: { run: WebTiersRun }) {
   const [frame, moment] = useOutcomeMoment(run)
   const stage = useStage(WEB_TIERS_TOGGLES)
   const input = useSceneInput(run, stage, frame)
-  const scene = useMemo(() => buildWebTiersScene(input), [input])
+  const scene = useScene(buildWebTiersScene, input)
   const slot = useDisplayedRunId()
   const loadTests = JSON.stringify(createLoadTestConfigs(run.scenario, frame))
   useEffect(() => {
