@@ -5,6 +5,7 @@ import { defineConfig, type Plugin } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
 import { breakpointsPlugin } from './scripts/breakpointsPlugin.ts'
 import { createChunkGroups } from './scripts/chunkGroups.ts'
+import { firstLoadPlugin } from './scripts/firstLoadPlugin.ts'
 import { lectureOutlinesPlugin } from './scripts/lectureOutlinesPlugin.ts'
 import { manual } from './scripts/manual/plugin.ts'
 import { omitModalMenusPlugin } from './scripts/omitModalMenusPlugin.ts'
@@ -13,6 +14,7 @@ import { PYTHON_RUNTIME_FOLDER, pythonRuntimePlugin } from './scripts/python/plu
 import { scenarioTextsPlugin } from './scripts/scenarioTextsPlugin.ts'
 import { sourcesHashPlugin } from './scripts/site-sources.mjs'
 import { thumbnailsPlugin } from './scripts/thumbnailsPlugin.ts'
+import { STILL_PICTURES_FOLDER } from './src/app/first-load/routeFiles.ts'
 
 const LICENSES_FILE = 'licenses.txt'
 
@@ -76,6 +78,7 @@ export default defineConfig({
     strictContentSecurityPolicy(),
     scenarioTextsPlugin(),
     thumbnailsPlugin(),
+    firstLoadPlugin(),
     lectureOutlinesPlugin(),
     omitModalMenusPlugin(),
     manual(),
@@ -106,8 +109,15 @@ export default defineConfig({
         // An open tab can keep only the files that are cached (see keep-open-tabs.js).
         globPatterns: ['**/*'],
         maximumFileSizeToCacheInBytes: 8 * 1024 * 1024,
-        // The plugin adds the manifest itself, and no page loads the schemas.
-        globIgnores: ['keep-open-tabs.js', 'manifest.webmanifest', '*.schema.json', `${PYTHON_RUNTIME_FOLDER}/*`],
+        // The plugin adds the manifest itself, no page loads the schemas, and a cached app needs no still picture.
+        globIgnores: [
+          'keep-open-tabs.js',
+          'cache-opened-files.js',
+          'manifest.webmanifest',
+          '*.schema.json',
+          `${PYTHON_RUNTIME_FOLDER}/*`,
+          `${STILL_PICTURES_FOLDER}/*`,
+        ],
         importScripts: ['keep-open-tabs.js'],
         // Lazily loaded chunks then come from the cache even during the first visit.
         clientsClaim: true,

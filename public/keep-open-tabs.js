@@ -36,6 +36,8 @@ async function archiveActiveVersion() {
   const precache = await caches.open(PRECACHE)
   // List the files at once, because Workbox is about to add those of the new version.
   const precached = await precache.keys()
+  // The active worker is cache-opened-files.js, and its tabs need the new precache.
+  if (precached.length === 0) return
   const archive = await caches.open(ARCHIVE_PREFIX + Date.now())
   async function copy(cache, requests) {
     for (const request of requests) {
@@ -95,8 +97,9 @@ async function respond({ request, clientId, resultingClientId }) {
 // A failed copy, for example on a full disk, must not prevent the update.
 self.addEventListener('install', (event) => event.waitUntil(archiveActiveVersion().catch(() => {})))
 self.addEventListener('activate', (event) => {
-  // Earlier releases kept the player in the runtime cache.
-  event.waitUntil(Promise.all([assignOpenTabs(), caches.delete(`workbox-runtime-${scope}`)]))
+  // Earlier releases kept the player in the runtime cache. The other cache belongs to cache-opened-files.js.
+  const replaced = [`workbox-runtime-${scope}`, `opened-files-${scope}`]
+  event.waitUntil(Promise.all([assignOpenTabs(), ...replaced.map((name) => caches.delete(name))]))
 })
 self.addEventListener('fetch', (event) => {
   const { method, url, destination } = event.request

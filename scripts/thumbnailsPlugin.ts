@@ -11,24 +11,29 @@ const RENDERER_PATH = '/src/app/home/renderThumbnails.tsx'
  * load any lab. Each virtual module exports its thumbnails by name and imports the styles that they use.
  */
 export function thumbnailsPlugin(): Plugin {
-  let drawn: ReturnType<typeof renderModules> | undefined
   return {
     name: 'home-pictures',
     resolveId: (id) => (Object.hasOwn(MODULES, id) ? `\0${id}` : undefined),
     async load(id) {
       const draw = MODULES[id.slice(1) as keyof typeof MODULES]
       if (!id.startsWith('\0') || draw === undefined) return undefined
-      drawn ??= renderModules()
-      return (await drawn)[draw]
+      return (await renderThumbnailsOnce())[draw]
     },
   }
 }
 
+let drawn: ReturnType<typeof renderModules> | undefined
+
+export function renderThumbnailsOnce(): ReturnType<typeof renderModules> {
+  drawn ??= renderModules()
+  return drawn
+}
+
 /**
- * Generates the code of both virtual modules in one pass, so that the labs are loaded only once. Loading them is the
+ * Generates both virtual modules and the still pictures in one pass, so that the labs are loaded only once. Loading them is the
  * slow part.
  */
-async function renderModules(): Promise<Record<'drawPictures' | 'drawStops', string>> {
+async function renderModules() {
   // This server only transforms modules. It opens no port and does not read the site's configuration.
   const server = await createServer({
     configFile: false,
@@ -43,6 +48,8 @@ async function renderModules(): Promise<Record<'drawPictures' | 'drawStops', str
     const drawPictures = generateModuleCode(await drawing.renderHomeThumbnails(), [])
     return {
       drawPictures,
+      stillPictures: await drawing.renderStillPictures(),
+      firstScenarios: drawing.FIRST_SCENARIOS,
       drawStops: generateModuleCode(await drawing.renderRunAndPageThumbnails(), await loadCssModules(server)),
     }
   } finally {

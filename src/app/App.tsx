@@ -15,12 +15,12 @@ import { useCurrentProtocolLayer } from './layer/useCurrentProtocolLayer.ts'
 import { useIsChoosingLectureStep } from './lecture/editor/choosingStep.ts'
 import { LECTURE_URL_HANDLERS } from './lecture/routing/lectureRouting.ts'
 import { useSpeakerViewSync } from './lecture/speaker/useSpeakerViewSync.ts'
+import { useOfflinePreparation } from './offline/useOfflinePreparation.ts'
 import { BlankScreen } from './presenter/BlankScreen.tsx'
 import { useFullScreenSync } from './presenter/presenterMode.ts'
 import { FileDropZone } from './routing/FileDropZone.tsx'
 import { useUrlSync } from './routing/links.ts'
 import { usePageTitle } from './routing/usePageTitle.ts'
-import { AppUpdatePrompt } from './shell/AppUpdatePrompt.tsx'
 import { ErrorBoundary } from './shell/ErrorBoundary.tsx'
 import { LoadingIndicator } from './shell/LoadingIndicator.tsx'
 import { loadLabRunPage, useLabViews, useLabWithContents } from './shell/labLoaders.ts'
@@ -79,6 +79,7 @@ function AppShell() {
   useSpeakerViewSync()
   useApplyTheme()
   useFullScreenSync()
+  useOfflinePreparation(!isLecturePreviewIframe)
   const presenting = useIsPresenting()
   const page = useView((view) => view.page)
   const runLabId = useSession((session) => session.opened?.scenario.lab)
@@ -147,7 +148,6 @@ function AppShell() {
         {dialog === 'export-lecture' && <LectureExportDialog />}
         {dialog === 'export-problems' && <ProblemExportDialog />}
       </Suspense>
-      {!isLecturePreviewIframe && <AppUpdatePrompt />}
       <BlankScreen />
     </div>
   )

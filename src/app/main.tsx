@@ -4,6 +4,7 @@ import { connectStores } from '../store/connectStores.ts'
 import { App } from './App.tsx'
 import './styles/tokens.css'
 import './styles/base.css'
+import './first-load/stillPicture.css'
 
 const root = document.getElementById('root')
 if (root === null) throw new Error('index.html has no element #root')

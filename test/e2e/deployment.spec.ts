@@ -14,12 +14,14 @@ import { lastStep, pressTo } from './support/stepping.ts'
 
 const NEXT_VERSION_MARK = '\n\t \t \t\n'
 
-/** The text files that have the same name in every version. Pages never load the service worker or the schemas. */
+/** The text files that have the same name in every version. A cached page loads no worker, schema or still picture. */
 const listUnhashedFiles = (): string[] =>
   readdirSync(builtWebAppFolder, { recursive: true, encoding: 'utf8' }).filter(
     (file) =>
       /\.(html|js|css|json|txt|svg)$/.test(file) &&
-      !/^(\.|assets\/|python\/runtime\/|sw\.js|workbox-|keep-open-tabs)|\.schema\.json$/.test(file),
+      !/^(\.|assets\/|python\/runtime\/|sw\.js|workbox-|keep-open-tabs|cache-opened|still-pictures)|\.schema\.json$/.test(
+        file,
+      ),
   )
 
 /** Returns the files that a tab or an iframe gets in the newer version. */

@@ -7,6 +7,7 @@ import { common } from './locators/common.ts'
 import { exporting } from './locators/exporting.ts'
 import { labPages } from './locators/labPages.ts'
 import { question } from './locators/study.ts'
+import { offline, updates } from './locators/updates.ts'
 import { downloadExport } from './support/downloadExport.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { OWN_LECTURE, OWN_SCREENS, openLectureFile } from './support/lectures.ts'
@@ -46,8 +47,8 @@ test('after one visit, the parts that load on demand work without a network', as
     await open(page, '#/chord/chord-join-50')
     await common.moreMenu(page).click()
     await exporting.openItem(page).click()
-    for (const offline of [false, true]) {
-      await context.setOffline(offline)
+    for (const isOffline of [false, true]) {
+      await context.setOffline(isOffline)
       const download = page.waitForEvent('download')
       await exporting.htmlFile(page).click()
       await download
@@ -68,6 +69,7 @@ test('after one visit, lessons, lectures and chapters work without a network', a
   await test.step('a built-in lecture opens', async () => {
     await open(page, '#/lecture-2')
     await expect(page.locator('main')).toHaveAttribute('data-lecture', 'lecture-2')
+    await expect(offline.status(page, 'ready')).toBeVisible()
   })
 
   await test.step('a chapter’s question and live system work', async () => {
@@ -93,5 +95,42 @@ test('after one visit, lessons, lectures and chapters work without a network', a
       await page.keyboard.press('ArrowRight')
     }
     await expect(page.locator('#picture > svg')).toBeVisible()
+  })
+})
+
+test('on a metered connection, only the opened files are saved until the user asks for all', async ({
+  page,
+  context,
+}) => {
+  test.slow()
+  await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }))
+  const listSavedFiles = () =>
+    page.evaluate(async () => {
+      const requests = (await caches.keys()).map(async (name) => (await caches.open(name)).keys())
+      return (await Promise.all(requests)).flat().map(({ url }) => url)
+    })
+  await open(page, '#/chord/chord-join-50')
+  await page.keyboard.press('?')
+  await expect(offline.status(page, 'metered')).toBeVisible()
+  expect((await listSavedFiles()).length).toBeLessThan(60)
+
+  await test.step('the opened lesson works offline', async () => {
+    await context.setOffline(true)
+    await page.reload()
+    await waitUntilReady(page)
+    await pressTo(page, 'ArrowRight', 1)
+    await page.keyboard.press('?')
+    await expect(offline.status(page, 'metered')).toBeVisible()
+    await context.setOffline(false)
+  })
+
+  await test.step('after the download, another lab works offline in the same tab', async () => {
+    await offline.download(page).click()
+    await expect(offline.status(page, 'ready')).toBeVisible({ timeout: 300_000 })
+    await expect(updates.reload(page)).toHaveCount(0)
+    await page.keyboard.press('Escape')
+    await context.setOffline(true)
+    await open(page, '#/raft/raft-request')
+    await pressTo(page, 'ArrowRight', 1)
   })
 })

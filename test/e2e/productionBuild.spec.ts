@@ -74,6 +74,26 @@ test.describe('on a first visit', () => {
     })
   }
 
+  test('a lesson’s files are requested before the app starts, and its first figure shows meanwhile', async ({
+    page,
+  }) => {
+    const requested = new Set<string>()
+    page.on('request', (request) => requested.add(request.url().replace(/.*\/|#.*/g, '')))
+    const release = await delayRequests(page, /\/index-[\w-]+\.js$/)
+    await page.goto('./#/chord/chord-join-50', { waitUntil: 'commit' })
+    await expect(page.locator('#still-picture [data-node="50"]')).toBeVisible()
+    const early = [...requested]
+    expect(early.filter((file) => file.endsWith('.woff2'))).toEqual([])
+    // If the lesson needed any other script, style sheet or scenario, it would never appear.
+    await page.route(/\.(js|css|json)$/, (route) => {
+      if (early.some((file) => route.request().url().endsWith(`/${file}`))) return route.fallback()
+    })
+    release()
+    await expect(common.figure(page).locator('[data-node="50"]').first()).toBeVisible()
+    await expect(page.locator('#still-picture')).toHaveCount(0)
+    await expect(page.locator('body')).toHaveCSS('font-family', /^Inter/)
+  })
+
   test('a menu that is clicked before its code has loaded opens afterward', async ({ page }) => {
     const release = await delayRequests(page, /\/menus-[\w-]+\.js$/)
     await page.goto('./')

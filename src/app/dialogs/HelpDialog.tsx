@@ -6,6 +6,7 @@ import { KeyCaps } from '../commands/KeyCaps.tsx'
 import { commandsWithShortcuts } from '../commands/keyCommands.ts'
 import { listKeysOfCommand } from '../commands/keyEvents.ts'
 import { useCurrentTopic } from '../header/useCurrentTopic.ts'
+import { OfflineStatus } from '../offline/OfflineStatus.tsx'
 import { userManualUrlForTopic } from '../topicManualUrl.ts'
 import { Dialog } from './Dialog.tsx'
 import { FigureLegend } from './FigureLegend.tsx'
@@ -19,6 +20,7 @@ export function HelpDialog({ legend }: { legend: readonly LegendEntry[] }) {
   return (
     <Dialog title="Shortcuts and legend" className={styles.dialog}>
       <ManualLinks />
+      <OfflineStatus />
       <div className={styles.columns}>
         <div>
           {Object.entries(GROUP_TITLES).map(([group, title]) => (

@@ -6,6 +6,7 @@ import { userManualUrl } from '../../ui/manualUrl.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
 import { CHAPTER_TITLES, LECTURE_1, LECTURE_2 } from '../lecture/lectureTitles.ts'
+import { OfflineStatus } from '../offline/OfflineStatus.tsx'
 import { practiceProgressStore, usePracticeProgress } from '../practice/practiceStore.ts'
 import { isProgressUnsaved } from '../progress/progressFile.ts'
 import { studyProgressStore, useStudyProgress } from '../progress/studyProgress.ts'
@@ -78,6 +79,7 @@ export function HomePage() {
       </Band>
       <footer className={styles.footer}>
         <span>Clusterscope</span>
+        <OfflineStatus />
         <a href={userManualUrl('tutorial')}>Tutorial</a>
         <a href={userManualUrl()}>Manual</a>
         <button type="button" onClick={createDialogOpener('help')}>

@@ -1,13 +1,16 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import type { LectureFile } from '../../engine/lecture/lectureSchema.ts'
 import { Recorder } from '../../engine/record/recorder.ts'
-import { distinctItems, findById } from '../../engine/text/collections.ts'
+import { distinctItems, findById, findByName } from '../../engine/text/collections.ts'
 import type { LabThumbnail, LabWithContents } from '../../labs/lab.ts'
 import { LABS } from '../../labs/registry.ts'
 import { COURSE_TOPICS } from '../../labs/topics.ts'
 import { readScenario } from '../../loading/readScenario.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { locateKeySteps } from '../../narration/story/keyStepClaims.ts'
+import { KEY_STEPS_MODE_THRESHOLD_STEPS } from '../../store/player/keySteps.ts'
+import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
+import { IsLargeThumbnailContext } from '../../ui/stage/ThumbnailParts.tsx'
 import { buildScenarioPickerSections, MAX_PICKER_THUMBNAILS } from '../header/pickerSections.ts'
 import { loadLabsWithContents } from '../shell/labLoaders.ts'
 import { chordTopicThumbnail } from './covers/chordCover.tsx'
@@ -73,8 +76,8 @@ function listStopPaths(labs: readonly LabWithContents[]): string[] {
 }
 
 /** Returns the entries that the scenario picker shows with a thumbnail. */
-function listFirstLessonPaths(labs: readonly LabWithContents[]): string[] {
-  return COURSE_TOPICS.flatMap((topic) => {
+function listFirstLessonPaths(labs: readonly LabWithContents[], topics = COURSE_TOPICS): string[] {
+  return topics.flatMap((topic) => {
     const lab = findById(labs, topic.lab)
     const entries = (lab && buildScenarioPickerSections(lab, topic)[0]?.entries) ?? []
     return entries.slice(0, MAX_PICKER_THUMBNAILS).map(({ name }) => `/${topic.lab}/${name}`)
@@ -112,6 +115,39 @@ async function renderRunThumbnail({ Drawing }: LabThumbnail, name: string): Prom
   const placed = locateKeySteps(recording, beats, true)
   const frame = recording.frame(placed[placed.length >> 1]?.step ?? 0)
   return renderToStaticMarkup(<Drawing frame={frame} config={config} {...RUN_THUMBNAIL_SIZE} />)
+}
+
+export const FIRST_SCENARIOS = Object.fromEntries(LABS.map(({ id, firstScenario }) => [id, firstScenario]))
+
+const STILL_PICTURE_SIZE = { width: 360, height: 300 } as const
+
+/** Renders the screen that stands in for the first lessons of each core topic while the app loads, by the lesson's name. */
+export async function renderStillPictures(): Promise<Record<string, string>> {
+  const labs = await loadLabsWithContents(LABS)
+  const coreTopics = COURSE_TOPICS.filter(({ id }) => id in COVERS)
+  const drawn = listFirstLessonPaths(labs, coreTopics).map(async (path) => {
+    const [, lab, name = ''] = path.split('/')
+    const Drawing = thumbnails.find((candidate) => candidate.lab === lab)?.Drawing
+    const lesson = findByName(findById(labs, lab)?.scenarios ?? [], name)
+    if (Drawing === undefined || lesson === undefined) return []
+    const { scenario, recording } = await record(name)
+    const opensInKeySteps = lesson.opensInKeySteps || recording.length > KEY_STEPS_MODE_THRESHOLD_STEPS
+    const [first] = opensInKeySteps ? locateKeySteps(recording, scenario.beats ?? [], true) : []
+    const markup = renderToStaticMarkup(
+      <figure>
+        <SharedSvgDefs />
+        <figcaption>{scenario.title}</figcaption>
+        <svg viewBox={`0 0 ${STILL_PICTURE_SIZE.width} ${STILL_PICTURE_SIZE.height}`} aria-hidden="true">
+          <IsLargeThumbnailContext value={true}>
+            <Drawing frame={recording.frame(first?.step ?? 0)} config={scenario.config} {...STILL_PICTURE_SIZE} />
+          </IsLargeThumbnailContext>
+        </svg>
+        <p role="status">Loading the lesson…</p>
+      </figure>,
+    )
+    return [[name, assertNoInlineStyles(markup, name)] as const]
+  })
+  return Object.fromEntries((await Promise.all(drawn)).flat())
 }
 
 /** Renders the thumbnails of the home page. Only the build calls this. */

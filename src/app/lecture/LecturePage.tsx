@@ -11,6 +11,7 @@ import { Button } from '../../ui/controls/Button.tsx'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { openLectureExport } from '../export/openLectureExport.ts'
+import { OfflineStatus } from '../offline/OfflineStatus.tsx'
 import { addHistoryEntry } from '../routing/links.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 import { editLecture } from './editor/openDraft.ts'
@@ -68,6 +69,7 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
             {formatCount(countNonOptionalLectureStops(lecture), 'stop')}, {formatCount(screens.length, 'screen')}. A
             stop covers one idea. Each press of → shows the next screen.
           </p>
+          <OfflineStatus />
           {progress && (
             <p className={styles.result}>
               You have finished {finishedCount} of {formatCount(stops.length, 'stop')}.

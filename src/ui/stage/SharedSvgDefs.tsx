@@ -4,7 +4,7 @@ import { FillPattern, StripePattern } from './FillPattern.tsx'
 /** The arrowheads and fill patterns of all figures. The page renders them once, and figures refer to them by id. */
 export const SharedSvgDefs = memo(function SharedSvgDefs() {
   return (
-    <svg width="0" height="0" aria-hidden="true" style={{ position: 'absolute' }}>
+    <svg width="0" height="0" aria-hidden="true" className="visually-hidden">
       <defs>
         {drawArrowHeads(1)}
         {['cat-1', 'cat-2', 'cat-3', 'cat-4', 'cat-5'].map((color) => (

@@ -1,12 +1,16 @@
-import type { ReactNode } from 'react'
+import { createContext, type ReactNode, use } from 'react'
 import { type FigureSpace, type Size, toSvgTransform } from '../../scene/graphics/figureSpace.ts'
 import type { MessageDrawingModel } from '../../scene/graphics/messagePlacement.ts'
 import { type MessageTravelPath, pointOnTravelPath, travelPathToSvg } from '../../scene/graphics/travelPath.ts'
 import { IsFigureTextVisibleContext } from '../marks/FigureText.tsx'
 import styles from './ThumbnailParts.module.css'
 
+/** Set for a thumbnail that fills the screen. */
+export const IsLargeThumbnailContext = createContext(false)
+
 /** Hides the text of a figure, which would be unreadable at thumbnail size. */
 export function SvgGroupWithHiddenText({ children }: { children: ReactNode }) {
+  if (use(IsLargeThumbnailContext)) return children
   return (
     <g className={styles.wordless}>
       <IsFigureTextVisibleContext value={false}>{children}</IsFigureTextVisibleContext>
