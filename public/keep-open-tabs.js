@@ -32,12 +32,12 @@ async function archiveOfTab(clientId) {
 
 /** Copies every file of the active version: the precache, and the caches that pages fill themselves, such as Python's. */
 async function archiveActiveVersion() {
-  if (!self.registration.active) return
+  const { active } = self.registration
+  // The tabs of cache-opened-files.js need the new precache.
+  if (!active || active.scriptURL.endsWith('cache-opened-files.js')) return
   const precache = await caches.open(PRECACHE)
   // List the files at once, because Workbox is about to add those of the new version.
   const precached = await precache.keys()
-  // The active worker is cache-opened-files.js, and its tabs need the new precache.
-  if (precached.length === 0) return
   const archive = await caches.open(ARCHIVE_PREFIX + Date.now())
   async function copy(cache, requests) {
     for (const request of requests) {

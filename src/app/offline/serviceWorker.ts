@@ -28,7 +28,20 @@ interface Connection {
 
 function isSlowOrMetered(): boolean {
   const { saveData, type, effectiveType = '4g' } = (navigator as { connection?: Connection }).connection ?? {}
-  return saveData === true || type === 'cellular' || effectiveType !== '4g'
+  return saveData === true || type === 'cellular' || effectiveType !== '4g' || hasLoadedSlowly()
+}
+
+const SLOW_BITS_PER_MS = 2000
+/** A smaller file arrives in one burst, which says nothing about the bandwidth. */
+const MIN_TIMED_BYTES = 30_000
+
+/** Whether even the fastest large file arrived at less than 2 Mbit/s. Every browser reports these times. */
+function hasLoadedSlowly(): boolean {
+  const files = performance.getEntriesByType('resource') as PerformanceResourceTiming[]
+  const rates = files
+    .filter(({ transferSize }) => transferSize >= MIN_TIMED_BYTES)
+    .map(({ transferSize, responseStart, responseEnd }) => (8 * transferSize) / (responseEnd - responseStart))
+  return rates.length > 0 && Math.max(...rates) < SLOW_BITS_PER_MS
 }
 
 const isMeteredWorker = (worker: ServiceWorker | null | undefined) =>
@@ -48,6 +61,8 @@ export async function prepareOfflineUse(): Promise<void> {
     const hasWholeSite = [active, installing].some((worker) => worker && !isMeteredWorker(worker))
     if (hasWholeSite || !isSlowOrMetered()) return downloadForOfflineUse()
     await navigator.serviceWorker.register(METERED_WORKER)
+    // A later step of the opened lesson may need another font.
+    await Promise.allSettled([...document.fonts].map((font) => font.load()))
     const loadedFiles = performance.getEntriesByType('resource').map(({ name }) => name)
     ;(await navigator.serviceWorker.ready).active?.postMessage([location.href, ...loadedFiles])
     setState('metered')

@@ -1,6 +1,6 @@
 import { Plus } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
-import { EXERCISE_PAGES } from '../../../../labs/exercisePages.ts'
+import { EXERCISE_PAGES } from '../../../../labs/topics.ts'
 import { showLoadErrorNotice } from '../../../../store/notices.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { combineCleanups, listenToWindow } from '../../../../ui/dom/listenToWindow.ts'
@@ -35,7 +35,7 @@ export function LectureEditorPage() {
     return combineCleanups(listenToWindow({ keydown: handleUndoKeys }), () => clearTimeout(timer))
   }, [isBackFromChoosing])
   return (
-    <main className={styles.page} tabIndex={-1} data-page="editor">
+    <main className={styles.page} tabIndex={-1} data-page="editor" data-ready="true">
       <h1 className="visually-hidden">Lecture editor</h1>
       <LectureEditorToolbar placement="page" />
       {draft && <EditorColumns key={draftId} draft={draft} />}
