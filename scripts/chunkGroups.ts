@@ -7,6 +7,9 @@ const SHARED_SOURCE =
 /** Several pages share the readers of lectures and of pasted input, and the results of whole runs, but a lesson needs none of them. */
 const READERS =
   /src\/(?:upgrade\/releasedLecture|engine\/lecture\/|loading\/(?:readLecture|lectureKeyStep)|engine\/text\/(?:pastedTable|ednJson)|engine\/run\/(?:traceHash|simulation|result)\.)/
+/** The search for states. Of all lessons, only those about threads run it without being asked. */
+const CHECKER =
+  /src\/engine\/checker\/(?:storage\/(?!plainData)|state(?:Space|Vector)|interleavings|successor|symmetry|actionExecutor|node(?:Transitions|Inputs)|operationHistories|trackedWorld|earlyTimeouts|memoryBudget)/
 /** Only exports and the user's own code need these packages, so a lesson must not load them. */
 const LARGE_PACKAGES =
   /hashes\/(?:sha2|_u64)|pdf-lib|pako|acorn|quickjs|codemirror|lezer|style-mod|w3c-keyname|crelt|find-cluster-break/
@@ -26,7 +29,7 @@ const CHUNK_GROUPS: readonly ChunkGroup[] = [
   // The home page shares these modules with the run page. This group keeps them out of the large `page`.
   {
     name: 'common',
-    test: /\/(?:SharedSvgDefs|exercisePages|useTimelineKeyboardShortcuts|readTextFile|studyProgress|fnv1aHash)\.|lucide-react/,
+    test: /\/(?:SharedSvgDefs|useTimelineKeyboardShortcuts|readTextFile|studyProgress|manualUrl|fnv1aHash)\.|lucide-react/,
     minShareCount: 2,
     priority: 3,
   },
@@ -36,7 +39,9 @@ const CHUNK_GROUPS: readonly ChunkGroup[] = [
   {
     name: 'page',
     test: (path) =>
-      path.includes('node_modules') ? !LARGE_PACKAGES.test(path) : SHARED_SOURCE.test(path) && !READERS.test(path),
+      path.includes('node_modules')
+        ? !LARGE_PACKAGES.test(path)
+        : SHARED_SOURCE.test(path) && !READERS.test(path) && !CHECKER.test(path),
     minShareCount: 2,
     priority: 2,
   },
@@ -47,6 +52,7 @@ const CHUNK_GROUPS: readonly ChunkGroup[] = [
     minShareCount: 2,
     priority: 2,
   },
+  { name: 'checker', test: CHECKER, priority: 2 },
   // Few lessons show a chart, and none has the timeline of a lab page.
   { name: 'charts', test: /src\/ui\/(?:chart\/|page\/PageTimeline)/, priority: 2 },
   // One chunk for each lab and its protocol, because they are always used together.

@@ -5,7 +5,8 @@ import { renderThumbnailsOnce } from './thumbnailsPlugin.ts'
 
 /** The modules that the app imports on demand before it can show a route. */
 const HOME_MODULES = /\/app\/home\/HomePage\.tsx$/
-const RUN_MODULES = /\/app\/(run-page\/LabRunPage\.tsx|routing\/showLinkTarget\.ts)$|virtual:scenario-titles$/
+const RUN_MODULES =
+  /\/app\/(run-page\/LabRunPage\.tsx|routing\/showLinkTarget\.ts|header\/menuItems\.tsx)$|virtual:scenario-titles$/
 const modulesOfLab = (id: string) => new RegExp(`/src/(labs/${id}/(views|contents)|narration/${id}/protocol)\\.ts$`)
 
 /** A Vite plugin that adds the script src/app/first-load/main.ts to the page, with the files that it refers to. */

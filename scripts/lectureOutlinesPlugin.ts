@@ -1,5 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import type { Plugin } from 'vite'
+import type { LectureDocument } from '../src/engine/lecture/lecture.ts'
+import { estimateStudyMinutes } from '../src/engine/lecture/studyTime.ts'
 
 const MODULE_ID = 'virtual:lecture-outlines'
 const FOLDER = 'public/lectures'
@@ -14,7 +16,11 @@ export function lectureOutlinesPlugin(): Plugin {
       const outlines = readdirSync(FOLDER)
         .filter((file) => file.endsWith('.json'))
         .sort()
-        .map((file) => JSON.parse(readFileSync(`${FOLDER}/${file}`, 'utf8')))
+        .map((file) => JSON.parse(readFileSync(`${FOLDER}/${file}`, 'utf8')) as LectureDocument)
+        .map((lecture) => ({
+          ...lecture,
+          minutes: estimateStudyMinutes(lecture.sections.flatMap(({ stops }) => stops)),
+        }))
       const isLarge = (key: string, value: unknown) =>
         key === 'beats' || (key === 'scenario' && typeof value === 'object')
       return `export default ${JSON.stringify(outlines, (key, value) => (isLarge(key, value) ? undefined : value))}`

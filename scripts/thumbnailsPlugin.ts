@@ -2,22 +2,20 @@ import { createServer, type Plugin, type ViteDevServer } from 'vite'
 import { breakpointsPlugin } from './breakpointsPlugin.ts'
 import { scenarioTextsPlugin } from './scenarioTextsPlugin.ts'
 
-/** Maps each virtual module to its key in the result of `renderModules`. */
-const MODULES = { 'virtual:home-pictures': 'drawPictures', 'virtual:lecture-pictures': 'drawStops' } as const
+const MODULE_ID = /^virtual:(home|lecture|topic)-pictures\b/
 const RENDERER_PATH = '/src/app/home/renderThumbnails.tsx'
 
 /**
- * A Vite plugin that renders the thumbnails for the home and lecture pages at build time, so that these pages need not
+ * A Vite plugin that renders the thumbnails for the home, topic and lecture pages at build time, so that these pages need not
  * load any lab. Each virtual module exports its thumbnails by name and imports the styles that they use.
  */
 export function thumbnailsPlugin(): Plugin {
   return {
     name: 'home-pictures',
-    resolveId: (id) => (Object.hasOwn(MODULES, id) ? `\0${id}` : undefined),
+    resolveId: (id) => (MODULE_ID.test(id) ? `\0${id}` : undefined),
     async load(id) {
-      const draw = MODULES[id.slice(1) as keyof typeof MODULES]
-      if (!id.startsWith('\0') || draw === undefined) return undefined
-      return (await renderThumbnailsOnce())[draw]
+      const isOwn = id.startsWith('\0') && MODULE_ID.test(id.slice(1))
+      return isOwn ? (await renderThumbnailsOnce()).modules[id.slice(1)] : undefined
     },
   }
 }
@@ -30,7 +28,7 @@ export function renderThumbnailsOnce(): ReturnType<typeof renderModules> {
 }
 
 /**
- * Generates both virtual modules and the still pictures in one pass, so that the labs are loaded only once. Loading them is the
+ * Generates all virtual modules and the still pictures in one pass, so that the labs are loaded only once. Loading them is the
  * slow part.
  */
 async function renderModules() {
@@ -45,13 +43,17 @@ async function renderModules() {
   })
   try {
     const drawing = (await server.ssrLoadModule(RENDERER_PATH)) as typeof import('../src/app/home/renderThumbnails.tsx')
-    const drawPictures = generateModuleCode(await drawing.renderHomeThumbnails(), [])
-    return {
-      drawPictures,
-      stillPictures: await drawing.renderStillPictures(),
-      firstScenarios: drawing.FIRST_SCENARIOS,
-      drawStops: generateModuleCode(await drawing.renderRunAndPageThumbnails(), await loadCssModules(server)),
+    const [stops, lessons] = [await drawing.renderRunAndPageThumbnails(), await drawing.renderLessonThumbnails()]
+    const styles = await loadCssModules(server)
+    const loaders = Object.keys(lessons).map((id) => `'${id}': () => import('virtual:topic-pictures/${id}')`)
+    const modules: Record<string, string> = {
+      'virtual:home-pictures': generateModuleCode(await drawing.renderHomeThumbnails(), []),
+      'virtual:lecture-pictures': generateModuleCode(stops, styles),
+      'virtual:topic-pictures': `export default {${loaders.join()}}`,
     }
+    for (const [id, pictures] of Object.entries(lessons))
+      modules[`virtual:topic-pictures/${id}`] = generateModuleCode(pictures, styles)
+    return { modules, stillPictures: await drawing.renderStillPictures(), firstScenarios: drawing.FIRST_SCENARIOS }
   } finally {
     await server.close()
   }

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { formatActionTable } from './actionTable.ts'
 import { fieldRows, formatFieldTable } from './fieldTable.ts'
 import { code, codeList, formatProse, formatTable } from './markdown.ts'
+import { listScenarioRegions } from './scenarioTables.ts'
 import {
   actionName,
   actionsOf,
@@ -44,7 +45,12 @@ export function generateRegions(root: Schema): Map<string, string> {
     [`config ${topic}`, configRegion(root, topic)],
     [`actions ${topic}`, actionsRegion(root, topic)],
   ])
-  return new Map([...Object.entries(commonRegions(root, labs)), ...topics, ...lectureRegions()])
+  return new Map([
+    ...Object.entries(commonRegions(root, labs)),
+    ...topics,
+    ...lectureRegions(),
+    ...listScenarioRegions(),
+  ])
 }
 
 /** One table for each level of a lecture file, because the full paths would be too long to read. */

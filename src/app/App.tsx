@@ -1,4 +1,6 @@
 import { Suspense } from 'react'
+import { findById } from '../engine/text/collections.ts'
+import { COURSE_TOPICS } from '../labs/catalog.ts'
 import { findLabById, LABS } from '../labs/registry.ts'
 import { isEmbedded, isLecturePreviewIframe } from '../store/embedded.ts'
 import { useCurrentLectureStopStore } from '../store/presentedStop.ts'
@@ -43,6 +45,9 @@ export function App() {
 
 // Pages are loaded lazily, because only one of them is shown at a time.
 const HomePage = lazyComponent(async () => (await import('./home/HomePage.tsx')).HomePage)
+const TopicPage = lazyComponent(async () => (await import('./topic/TopicPage.tsx')).TopicPage)
+const SummaryPage = lazyComponent(async () => (await import('./topic/TopicSummaryPage.tsx')).TopicSummaryPage)
+const TeachPage = lazyComponent(async () => (await import('./teach/TeachPage.tsx')).TeachPage)
 const LecturePage = lazyComponent(async () => (await import('./lecture/LecturePage.tsx')).LecturePage)
 const SectionPage = lazyComponent(async () => (await import('./lecture/SectionTitlePage.tsx')).SectionTitlePage)
 const EditorPage = lazyComponent(
@@ -72,7 +77,20 @@ const ProblemExportDialog = lazyComponent(
 )
 
 const CommonDialogs = lazyComponent(async () => (await import('./dialogs/CommonDialogs.tsx')).CommonDialogs)
-const COMMON_DIALOG_NAMES: readonly DialogName[] = ['help', 'glossary', 'run', 'qr', 'rename']
+const COMMON_DIALOG_NAMES: readonly DialogName[] = [
+  'help',
+  'glossary',
+  'run',
+  'qr',
+  'rename',
+  'embed',
+  'add-to-lecture',
+]
+
+function PageOfTopic({ id, isSummary }: { id: string; isSummary: boolean }) {
+  const topic = findById(COURSE_TOPICS, id)
+  return topic && (isSummary ? <SummaryPage topic={topic} /> : <TopicPage topic={topic} />)
+}
 
 function AppShell() {
   useUrlSync(LABS, LECTURE_URL_HANDLERS)
@@ -105,6 +123,8 @@ function AppShell() {
       {/* The key unmounts the previous page at once. Without it, that page would only be hidden while the next one loads. */}
       <Suspense key={page?.kind}>
         {page?.kind === 'home' && <HomePage />}
+        {page?.kind === 'topic' && <PageOfTopic key={page.id} {...page} />}
+        {page?.kind === 'teach' && <TeachPage />}
         {page?.kind === 'lecture' && <LecturePage key={page.id} page={page} />}
         {page?.kind === 'editor' && <EditorPage />}
         {page?.kind === 'practice' && <PracticePage rest={page.rest} />}

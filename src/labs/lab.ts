@@ -8,7 +8,7 @@ import type { StackLayerView } from '../store/layerLens.ts'
 import type { LoadedRun } from '../store/session/openRun.ts'
 import type { ElementSize } from '../ui/hooks/useElementSize.ts'
 import type { SidebarPane } from '../ui/panes/sidebarPane.ts'
-import type { FigureToggle } from '../ui/stage/ViewMenu.tsx'
+import type { FigureToggle } from '../ui/stage/figureViews.tsx'
 import type { TryItTabOptions } from '../ui/tryIt.ts'
 import type { LabLessons } from './lesson.ts'
 
@@ -21,7 +21,7 @@ export interface TaskCodeEditorProps {
 export interface BuiltInScenario {
   readonly name: string
   readonly title: string
-  /** The heading in the scenario picker. Consecutive scenarios with the same group share one heading. */
+  /** The heading under "More lessons" on the topic's page, if the scenario is listed there. */
   readonly group?: string
   /** Extra search terms for the command palette, separated by spaces. */
   readonly keywords?: string
@@ -49,7 +49,7 @@ export interface LabPageEntry {
   /** The page's segment in the URL. It must differ from every scenario name. */
   readonly id: string
   readonly title: string
-  /** A short description for the scenario picker. */
+  /** A short description for the topic's page. */
   readonly hint: string
   /** Whether the page is a live system. Other pages cannot be embedded. */
   readonly isLive?: true
@@ -100,7 +100,7 @@ export interface Lab {
 /** The scenarios and pages of a lab. */
 export interface LabContents {
   readonly scenarios: readonly Pick<BuiltInScenario, 'name' | 'group'>[]
-  /** The pages that are not runs, in the order of the scenario picker. */
+  /** The pages that are not runs. */
   readonly pages: readonly LabPageEntry[]
   /** The file in `public/scenarios` that is the template for a user's new scenario. */
   readonly blankScenario: string
@@ -116,11 +116,9 @@ export interface LabContents {
   readonly readsText?: true
 }
 
-/** The short form of `LabContents` that a lab's `contents.ts` exports. */
+/** The part of `LabContents` that a lab's `contents.ts` exports. The scenarios come from `catalog.ts`. */
 export interface LabContentsDefinition extends Omit<LabContents, 'scenarios'> {
-  /** The scenario names under each heading of the scenario picker, in order. `''` means the default heading. */
-  readonly scenarioGroups: Readonly<Record<string, readonly string[]>>
-  /** The description of the lab's Experiments page in the scenario picker. Omit it if the lab has no experiments. */
+  /** The description of the lab's Experiments page. Omit it if the lab has no experiments. */
   readonly experimentsHint?: string
 }
 
@@ -158,7 +156,7 @@ export interface LabViews<State = unknown, Config = unknown>
   extends LabContentForWhyPanel<State, Config>,
     LabQuizQuestionLoader<Config>,
     TimelineLaneProvider<State, Config> {
-  /** The figure. It also provides the actions beside the narration, and the View options. */
+  /** The figure. It also provides the actions beside the narration. */
   readonly Stage: ComponentType
   /** Lists the toggles of the figure that a key step's `show` can switch on or off. */
   listToggles?(scenario: Scenario<Config>): readonly FigureToggle[]
@@ -166,7 +164,7 @@ export interface LabViews<State = unknown, Config = unknown>
   readonly Parameters: ComponentType
   /** Settings for the side-by-side comparison, where a run has half the space and no sidebar. */
   readonly compareView?: {
-    /** The View options that differ from their defaults, by name. */
+    /** The layers that differ from their defaults, by name. */
     readonly toggles?: Readonly<Record<string, boolean>>
     /** Controls for the parameters that the user would otherwise set in the side panel. */
     readonly Sliders?: ComponentType
@@ -181,7 +179,7 @@ export interface LabViews<State = unknown, Config = unknown>
   readonly TaskCodeEditor?: ComponentType<TaskCodeEditorProps>
   /** Further controls in the panel of a lecture's task. */
   readonly TaskControls?: ComponentType<{ readonly opened: LoadedRun<State, Config> }>
-  readonly tryIt?: TryItTabOptions<LoadedRun<State, Config>>
+  readonly tryIt?: TryItTabOptions
   /**
    * Returns a button that fixes a stuck run by changing the scenario's settings. If it returns one, this button is
    * shown instead of the fix that the protocol suggests.
@@ -255,7 +253,7 @@ export interface LabThumbnailProps<State = unknown, Config = unknown> extends El
   readonly config: Config
 }
 
-/** A small drawing of a frame without text, for lecture pages and the scenario picker.  */
+/** A small drawing of a frame without text, for lecture pages and topic pages. */
 export interface LabThumbnail<State = unknown, Config = unknown> {
   readonly lab: string
   /**

@@ -1,5 +1,7 @@
 import { findById } from '../engine/text/collections.ts'
+import { COURSE_TOPICS } from './catalog.ts'
 import type { Lab, LabContents, LabContentsDefinition } from './lab.ts'
+import { isScenarioEntry, listEntriesOfTopic } from './topics.ts'
 
 const EXPERIMENTS_PAGE = {
   id: 'experiments',
@@ -7,12 +9,19 @@ const EXPERIMENTS_PAGE = {
   load: async () => (await import('./experiments/ExperimentsPage.tsx')).ExperimentsPage,
 }
 
-function expandContents({ scenarioGroups, experimentsHint: hint, pages, ...rest }: LabContentsDefinition): LabContents {
+function listScenariosOfLab(lab: string): LabContents['scenarios'] {
+  return COURSE_TOPICS.filter((topic) => topic.lab === lab).flatMap((topic) => {
+    const groups = Object.entries({ ...topic.more, Challenges: topic.challenges ?? [] })
+    return listEntriesOfTopic(topic)
+      .filter((name) => isScenarioEntry(lab, name))
+      .map((name) => ({ name, group: groups.find(([, names]) => names.includes(name))?.[0] }))
+  })
+}
+
+function expandContents(lab: string, { experimentsHint: hint, pages, ...rest }: LabContentsDefinition): LabContents {
   return {
     ...rest,
-    scenarios: Object.entries(scenarioGroups).flatMap(([group, names]) =>
-      names.map((name) => ({ name, group: group || undefined })),
-    ),
+    scenarios: listScenariosOfLab(lab),
     pages: hint === undefined ? pages : [...pages, { ...EXPERIMENTS_PAGE, hint }],
   }
 }
@@ -26,70 +35,70 @@ export const LABS: readonly Lab[] = [
     id: 'chord',
     title: 'Chord',
     firstScenario: 'chord-join-50',
-    loadContents: async () => expandContents((await import('./chord/contents.ts')).chordTableOfContents),
+    loadContents: async () => expandContents('chord', (await import('./chord/contents.ts')).chordTableOfContents),
     load: async () => (await import('./chord/views.ts')).chordViews,
   },
   {
     id: 'overlays',
     title: 'Other DHTs',
     firstScenario: 'overlays-can-lookup',
-    loadContents: async () => expandContents((await import('./overlays/contents.ts')).overlayContents),
+    loadContents: async () => expandContents('overlays', (await import('./overlays/contents.ts')).overlayContents),
     load: async () => (await import('./overlays/views.ts')).overlayViews,
   },
   {
     id: 'quorum',
     title: 'Quorums',
     firstScenario: 'quorum-sliders',
-    loadContents: async () => expandContents((await import('./quorum/contents.ts')).quorumContents),
+    loadContents: async () => expandContents('quorum', (await import('./quorum/contents.ts')).quorumContents),
     load: async () => (await import('./quorum/views.ts')).quorumViews,
   },
   {
     id: 'raft',
     title: 'Raft',
     firstScenario: 'raft-election',
-    loadContents: async () => expandContents((await import('./raft/contents.ts')).raftContents),
+    loadContents: async () => expandContents('raft', (await import('./raft/contents.ts')).raftContents),
     load: async () => (await import('./raft/views.ts')).raftViews,
   },
   {
     id: 'mesos',
     title: 'Mesos',
     firstScenario: 'mesos-two-frameworks',
-    loadContents: async () => expandContents((await import('./mesos/contents.ts')).mesosContents),
+    loadContents: async () => expandContents('mesos', (await import('./mesos/contents.ts')).mesosContents),
     load: async () => (await import('./mesos/views.ts')).mesosViews,
   },
   {
     id: 'mapreduce',
     title: 'MapReduce',
     firstScenario: 'mapreduce-word-count',
-    loadContents: async () => expandContents((await import('./mapreduce/contents.ts')).mapReduceContents),
+    loadContents: async () => expandContents('mapreduce', (await import('./mapreduce/contents.ts')).mapReduceContents),
     load: async () => (await import('./mapreduce/views.ts')).mapReduceViews,
   },
   {
     id: 'spark',
     title: 'Spark',
     firstScenario: 'spark-lazy',
-    loadContents: async () => expandContents((await import('./spark/contents.ts')).sparkContents),
+    loadContents: async () => expandContents('spark', (await import('./spark/contents.ts')).sparkContents),
     load: async () => (await import('./spark/views.ts')).sparkViews,
   },
   {
     id: 'tiers',
     title: 'Cloud tiers',
     firstScenario: 'tiers-fan-out',
-    loadContents: async () => expandContents((await import('./tiers/contents.ts')).webTiersContents),
+    loadContents: async () => expandContents('tiers', (await import('./tiers/contents.ts')).webTiersContents),
     load: async () => (await import('./tiers/views.ts')).webTiersViews,
   },
   {
     id: 'threads',
     title: 'Concurrency',
     firstScenario: 'threads-counter',
-    loadContents: async () => expandContents((await import('./threads/contents.ts')).threadsContents),
+    loadContents: async () => expandContents('threads', (await import('./threads/contents.ts')).threadsContents),
     load: async () => (await import('./threads/views.ts')).threadsViews,
   },
   {
     id: 'stack',
     title: 'Whole stack',
     firstScenario: 'stack-word-count',
-    loadContents: async () => expandContents((await import('./stack/contents.ts')).combinedSystemsContents),
+    loadContents: async () => expandContents('stack', (await import('./stack/contents.ts')).combinedSystemsContents),
     load: async () => (await import('./stack/views.ts')).combinedSystemsViews,
     loadLenses: async () => (await import('./stack/zoom/lenses.ts')).SINGLE_LAYER_VIEWS,
   },
@@ -97,7 +106,8 @@ export const LABS: readonly Lab[] = [
     id: 'custom',
     title: 'Write a protocol',
     firstScenario: 'custom-new',
-    loadContents: async () => expandContents((await import('./custom/contents.ts')).customProtocolLabContents),
+    loadContents: async () =>
+      expandContents('custom', (await import('./custom/contents.ts')).customProtocolLabContents),
     load: async () => (await import('./custom/views.ts')).customProtocolViews,
   },
 ]

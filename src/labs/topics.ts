@@ -1,74 +1,34 @@
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { findById } from '../engine/text/collections.ts'
+import { COURSE_TOPICS, type CourseTopic } from './catalog.ts'
 
-/**
- * An entry of the Topics menu and the home page. Most labs are one topic. HDFS shares the MapReduce lab, and the lab
- * `custom` has several topics.
- */
-export interface CourseTopic {
-  readonly id: string
-  readonly title: string
-  /** The id of the topic's lab. */
-  readonly lab: string
-  /** The URL after `#` that opens the topic's first lesson. */
-  readonly path: string
-  /** Whether the lectures cover the topic in depth. */
-  readonly isCore: boolean
+export const CORE_TOPICS = COURSE_TOPICS.filter(({ chapter }) => chapter !== undefined)
+
+/** The core topics in the order of self-study. Chord is first, because the home page starts with it. */
+export const TOPICS_IN_STUDY_ORDER = CORE_TOPICS.toSorted((a, b) => Number(b.id === 'chord') - Number(a.id === 'chord'))
+
+export const findTopicOfChapter = (id: string) => CORE_TOPICS.find(({ chapter }) => chapter?.id === id)
+
+export const findTopicOfNextChapter = (id: string): CourseTopic | undefined =>
+  TOPICS_IN_STUDY_ORDER[TOPICS_IN_STUDY_ORDER.findIndex(({ chapter }) => chapter?.id === id) + 1]
+
+export const formatTopicPath = ({ id }: Pick<CourseTopic, 'id'>): string => `/topics/${id}`
+
+/** Returns the names of a topic's scenarios and the IDs of its pages, in the order of the topic's page. */
+export function listEntriesOfTopic({ lessons, live, more = {}, exercises = {}, challenges = [] }: CourseTopic) {
+  return [...lessons, ...(live ? [live] : []), ...Object.values(more).flat(), ...Object.keys(exercises), ...challenges]
 }
 
-const topic = (id: string, title: string, isCore = false, path = `/${id}`, lab = id): CourseTopic => ({
-  id,
-  title,
-  lab,
-  path,
-  isCore,
-})
+/** The name of a built-in scenario starts with its lab, and the ID of a page does not. */
+export const isScenarioEntry = (lab: string, entry: string): boolean => entry.startsWith(`${lab}-`)
 
 /**
- * Creates a topic that is taught with example protocols in the lab named `custom`. The names of the topic's scenarios
- * begin with `custom-<id>`.
- */
-const exampleTopic = (id: string, title: string): CourseTopic =>
-  topic(id, title, false, `/custom/custom-${id}`, 'custom')
-
-/** All topics, in teaching order. */
-export const COURSE_TOPICS: readonly CourseTopic[] = [
-  topic('quorum', 'Quorums', true),
-  topic('chord', 'Chord', true),
-  topic('mesos', 'Mesos', true),
-  topic('mapreduce', 'MapReduce', true),
-  topic('hdfs', 'HDFS', true, '/mapreduce/mapreduce-hdfs-write', 'mapreduce'),
-  topic('spark', 'Spark'),
-  topic('overlays', 'Other DHTs', false, '/overlays/compare'),
-  exampleTopic('logical-clocks', 'Logical clocks'),
-  exampleTopic('two-phase-commit', 'Two-phase commit'),
-  exampleTopic('paxos', 'Paxos'),
-  topic('raft', 'Raft'),
-  topic('threads', 'Concurrency'),
-  topic('tiers', 'Cloud tiers', false, '/tiers/slowest'),
-  topic('stack', 'The whole stack'),
-  topic('systems', 'Other systems', false, '/custom/custom-pregel', 'custom'),
-  topic('custom', 'Write a protocol', false, '/custom/custom-new'),
-]
-
-/** The scenarios and pages of the MapReduce lab that teach HDFS. */
-const HDFS_NAMES = /^mapreduce-(hdfs-|challenge-lost-block)|^(scan|blocks|hdfs-.+)$/
-/** The example protocols of the topic "Other systems". */
-const OTHER_SYSTEM_NAMES = /^custom-(pregel|bigtable|yarn|mpi)/
-
-/**
- * Returns the topic of a built-in scenario or page. Without a name, returns the lab's main topic.
+ * Returns the topic of a built-in scenario or page. For any other name, returns the lab's main topic.
  * @returns undefined for an unknown lab.
  */
-export function findCourseTopic(lab: string, scenarioName = ''): CourseTopic | undefined {
-  const id =
-    lab === 'mapreduce' && HDFS_NAMES.test(scenarioName)
-      ? 'hdfs'
-      : OTHER_SYSTEM_NAMES.test(scenarioName)
-        ? 'systems'
-        : lab
-  const topics = COURSE_TOPICS.filter((candidate) => candidate.lab === lab)
-  return topics.find((candidate) => scenarioName.startsWith(`custom-${candidate.id}`)) ?? findById(topics, id)
+export function findCourseTopic(lab: string, entry = ''): CourseTopic | undefined {
+  const topics = COURSE_TOPICS.filter((topic) => topic.lab === lab)
+  return topics.find((topic) => listEntriesOfTopic(topic).includes(entry)) ?? findById(topics, lab)
 }
 
 /** Returns the topic of a run. A user's own scenario in the MapReduce lab teaches HDFS if it has no job. */
@@ -84,3 +44,11 @@ export function findCourseTopicOfScenario(
   const isOwnHdfsRun = lab === 'mapreduce' && builtInName === undefined && !config.input
   return isOwnHdfsRun ? findById(COURSE_TOPICS, 'hdfs') : findCourseTopic(lab, builtInName)
 }
+
+/** The pages on which users enter their own exercise. */
+export const EXERCISE_PAGES = COURSE_TOPICS.flatMap(({ lab, exercises = {} }) =>
+  Object.entries(exercises).map(([page, subject]) => ({ subject, lab, page })),
+)
+
+export const findExercisePage = (lab: string, page: string) =>
+  EXERCISE_PAGES.find((exercise) => exercise.lab === lab && exercise.page === page)

@@ -19,7 +19,7 @@ interface PresentedStop {
   readonly page: PresentedPageKeySteps | undefined
   /** The key step on screen, if it sets a task. Its headline stays while the student changes the run. */
   readonly task: LectureKeyStep | undefined
-  /** The View options of the screen, if they must outlast the student's changes, as in self-study mode or a task. */
+  /** The layers of the screen, if they must outlast the student's changes, as in self-study mode or a task. */
   readonly fixedToggles: LectureKeyStep['show']
   /** Whether a text, a question or a task is shown beside the run or page. */
   readonly hasActivity: boolean

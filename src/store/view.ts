@@ -12,6 +12,10 @@ import { type ReadOnlyStore, useStoreSelector } from './runStore.ts'
 /** A page without a timeline that is shown instead of the open run: the home page, a lecture, or a page of a lab. */
 export type PageRoute =
   | { readonly kind: 'home' }
+  /** The page of a topic, or its one-page summary. */
+  | { readonly kind: 'topic'; readonly id: string; readonly isSummary: boolean }
+  /** The page for instructors. */
+  | { readonly kind: 'teach' }
   /** The lecture editor. */
   | { readonly kind: 'editor' }
   /** The Practice page. `rest` is the rest of the URL, such as `/chord-fingers/4821`. */
@@ -71,7 +75,7 @@ export interface ViewState {
   readonly narrationPrompt: Sentence | undefined
   /** The word that the user selected to highlight throughout the run, such as a key in a word count job. */
   readonly followedWord: string | undefined
-  /** The View options that the user has turned on or off, by name. */
+  /** The layers that the user has turned on or off, by name. */
   readonly toggles: Readonly<Record<string, boolean>>
   /**
    * The names of the toggles (and `pseudocode`) that the user has changed at this step. A key step cannot override

@@ -22,8 +22,6 @@ export interface FeaturePropsBySlotName {
   PageOverlay: { opened: LoadedRun; figure: HtmlElementRef; sidebarClass: string | undefined }
   /** Appears at the bottom of the State panel. */
   SidebarFooter: object
-  /** The last row of the View options in the More menu. */
-  ViewMenuItem: object
   /** SVG on top of the timeline. `trackY` is the y coordinate for a node that has no lane. */
   TimelineOverlay: { axis: StepAxis; layout: SpaceTimeLayout; trackY: number }
   /** SVG that moves with a message in the figure. `x` and `y` are relative to the message's center. */

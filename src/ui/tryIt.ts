@@ -1,9 +1,8 @@
-import type { LucideIcon } from 'lucide-react'
 import type { TimelineLaneProvider } from '../scene/timeline/spaceTimeLayout.ts'
 import type { LoadedRun } from '../store/session/openRun.ts'
-/** Adapts the Try it list to a lab. */
-export interface TryItTabOptions<Run = LoadedRun> {
-  /** The menu item that crashes a node, if it is not called "Crash". */
+/** Adapts the shared entries of the More menu to a lab. */
+export interface TryItTabOptions {
+  /** The item of a node's menu that crashes it. Set it only if the lab's action bar cannot crash a node. */
   readonly crashLabel?: string
   /**
    * Set if the lab uses messages only internally, as the threads lab does. The list then does not offer to drop or
@@ -11,19 +10,16 @@ export interface TryItTabOptions<Run = LoadedRun> {
    */
   readonly hasNoNetwork?: true
   /**
-   * For each entry of the Try it list, the built-in scenario to open if the entry's feature does not work in the
+   * For each entry of the More menu, the built-in scenario to open if the entry's feature does not work in the
    * current run.
    */
   readonly examples?: Readonly<Partial<Record<'disable', string>>>
-  /** Returns how the Try it list opens the lab's job editor in this run, or why it cannot. */
-  planJobEditor?(opened: Run): TryItActionOrUnavailableReason
 }
 
-/** The current run and the parts of its lab that the entries of the Try it list read. */
+/** The current run and the parts of its lab that the entries of the More menu read. */
 export interface TryItTabInputs {
   readonly opened: LoadedRun
   readonly views: TimelineLaneProvider & { readonly tryIt?: TryItTabOptions }
-  readonly scenarios: readonly { readonly name: string }[]
 }
 
 /**
@@ -32,7 +28,7 @@ export interface TryItTabInputs {
  */
 export type TryItActionOrUnavailableReason = { start(): void } | { readonly obstacle: string } | undefined
 
-/** A built-in scenario that an entry of the Try it list opens if it cannot be tried in the current run. */
+/** A built-in scenario that an entry of the More menu opens if it cannot be tried in the current run. */
 export interface TryItExampleScenario {
   readonly lab: string
   readonly name: string
@@ -41,12 +37,13 @@ export interface TryItExampleScenario {
   readonly notice: string
 }
 
-/** An entry of the Try it list. */
+/** An entry of the More menu. */
 export interface TryItEntryDefinition {
   readonly id: string
   readonly title: string
   readonly description: string
-  readonly Icon: LucideIcon
+  /** An entry that changes the run is in the More menu itself. The others are in its submenu Tools. */
+  readonly changesRun?: true
   /** The scenario to open if the entry cannot be tried in the current run and the lab names no example for it. */
   readonly example?: TryItExampleScenario
   plan(context: TryItTabInputs): TryItActionOrUnavailableReason

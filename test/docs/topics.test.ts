@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { COURSE_TOPICS, findCourseTopic } from '../../src/labs/topics.ts'
+import { COURSE_TOPICS } from '../../src/labs/catalog.ts'
+import { findCourseTopic } from '../../src/labs/topics.ts'
 import { getLoadedProtocol } from '../../src/narration/registry.ts'
 import { publicScenario, publicScenarioNames, publicText } from '../support/scenarios.ts'
 import { appPathsOf } from './support/appUrls.ts'

@@ -2,9 +2,9 @@ import { describeAllowedChallengeActions } from '../../src/store/session/allowed
 import { common } from './locators/common.ts'
 import { challenge } from './locators/exercises.ts'
 import { actions } from './locators/manualActions.ts'
-import { scenarios } from './locators/scenarios.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, test, waitForPaint } from './support/fixtures.ts'
+import { openFromTopicPage } from './support/header.ts'
 import { modelOf } from './support/model.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 import { expectStep } from './support/stepping.ts'
@@ -16,8 +16,7 @@ test('the first challenge is played by keyboard: a failed attempt, hints, and a 
   const { scenario, protocol, recording } = await modelOf('chord-challenge-unheard')
   const messageAt = (step: number) => protocol.label(recording.inFlightAt(step)[0].message)
   const allowed = describeAllowedChallengeActions(scenario.allowed)
-  await scenarios.picker(page, (await modelOf('chord-join-50')).scenario.title).click()
-  await scenarios.pickerItem(page, scenario.title).click()
+  await openFromTopicPage(page, '/chord/chord-challenge-unheard')
   const pane = challenge.pane(page)
   await expect(pane.getByRole('heading', { level: 2 })).toHaveText(scenario.goal.says)
   await expect(pane).toContainText(allowed)

@@ -1,9 +1,10 @@
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
+import { menus, TABLE_VIEW } from './locators/topics.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { openSettingsFromMainMenu } from './support/header.ts'
 import { expectNarration, modelOf } from './support/model.ts'
-import { setViewOption } from './support/stageMenus.ts'
+import { setLayer } from './support/stageMenus.ts'
 import { frameOf, pressTo } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
@@ -21,7 +22,7 @@ test('C4 (CS162 slide 29): node 80 builds its finger table entry by entry', asyn
   await expectNarration(page, model, 15)
   await page.keyboard.press('End')
   await expect(chord.fingerRow(page, 6)).toContainText('144 mod 128 = 16')
-  await setViewOption(page, chord.fingerIntervalsToggle(page))
+  await setLayer(page, chord.fingerIntervalsToggle)
   await expect(chord.fingerRow(page, 6)).toContainText('[16, 80)')
   await expect(chord.fingerRow(page, 6).locator('[data-field="node"] b')).toHaveText('20')
   const nodes = page.locator('[data-finger-row] [data-field="node"] b').filter({ visible: true })
@@ -91,13 +92,13 @@ test('successor lists, the menu of a node, the protocol settings and the finger 
     await open(page, '#/chord/chord-lookup-54')
     await dht.node(page, 8).click()
     await expect(page.locator('[data-finger]')).toHaveCount(4)
-    await setViewOption(page, chord.fingerToggle(page), false)
+    await setLayer(page, chord.fingerToggle, false)
     await expect(page.locator('[data-finger]')).toHaveCount(0)
     await open(page, '#/chord/chord-lookup-37')
     await dht.node(page, 8).click()
-    await common.moreActions(page).click()
-    await expect(common.tableViewToggle(page)).toBeVisible()
-    await expect(chord.fingerToggle(page)).toHaveCount(0)
+    await page.keyboard.press('ControlOrMeta+k')
+    await expect(menus.layer(page, TABLE_VIEW)).toBeVisible()
+    await expect(menus.layer(page, chord.fingerToggle, false)).toHaveCount(0)
     await page.keyboard.press('Escape')
     await expect(page.locator('[data-fingers]')).toHaveCount(0)
   })

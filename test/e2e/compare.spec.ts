@@ -5,6 +5,7 @@ import { parameters } from './locators/scenarios.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { labelOf, modelOf } from './support/model.ts'
+import { startTool } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -62,8 +63,7 @@ test.describe('on a phone with the dark theme', () => {
 
   test('by touch, one side gets a larger R, and its get returns a fresh value', async ({ page }) => {
     await open(page, '#/quorum/quorum-n3-alone-nil')
-    await common.moreMenu(page).tap()
-    await comparison.openItem(page).tap()
+    await startTool(page, 'compare')
     await expect(comparison.differences(page)).toContainText(comparisonSummary.identical)
     await comparison.settings(page, 'B').tap()
     await parameters.readQuorum(page).tap()

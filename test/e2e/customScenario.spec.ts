@@ -4,6 +4,7 @@ import { common } from './locators/common.ts'
 import { actions, forms } from './locators/manualActions.ts'
 import { scenarios } from './locators/scenarios.ts'
 import { expect, open, test } from './support/fixtures.ts'
+import { openNewScenario } from './support/header.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 import { expectStep, lastStep } from './support/stepping.ts'
 
@@ -13,8 +14,7 @@ test('a user builds a new ring on the page, renames it and reloads it', async ({
   await loadProtocol('chord')
   const { title } = publicScenario('chord-new')
   await open(page, '#/chord/chord-join-50')
-  await scenarios.picker(page, publicScenario('chord-join-50').title).click()
-  await common.newScenarioItem(page).click()
+  await openNewScenario(page)
   await expect(scenarios.emptyRing(page)).toBeVisible()
   await expect(scenarios.picker(page, title)).toHaveText(title)
   await actions.addNode(page).click()

@@ -4,8 +4,9 @@ import { modelChecker } from './locators/analysis.ts'
 import { common } from './locators/common.ts'
 import { customStage } from './locators/customStage.ts'
 import { protocolEditor } from './locators/protocolEditor.ts'
+import { TABLE_VIEW } from './locators/topics.ts'
 import { expect, open, showPanel, test } from './support/fixtures.ts'
-import { clickMoreAction, setViewOption } from './support/stageMenus.ts'
+import { clickMoreAction, setLayer } from './support/stageMenus.ts'
 
 test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
 
@@ -79,7 +80,7 @@ test('a long value stays text, is shortened on the card, and is whole in the tab
   const note = customStage.field(page, 'A', 'note')
   await expect(note.locator('text').last()).toHaveText(/…$/)
   await expect(note.locator('title')).toContainText(NOTE)
-  await setViewOption(page, common.tableViewToggle(page))
+  await setLayer(page, TABLE_VIEW)
   await expect(page.locator('td[data-field=note]').first()).toContainText(NOTE)
   await expect(page.locator('main img')).toHaveCount(0)
 })

@@ -73,7 +73,7 @@ const test = base.extend<{ site: { url: string; deploy(createHandler?: typeof cr
 
 test.use({ serviceWorkers: 'allow', fresh: true })
 
-const nextVersionScript = (page: Page | Frame) => page.locator('script[src*="assets/next-"]')
+const nextVersionScript = (page: Page | Frame) => page.locator('script[type="module"][src*="assets/next-"]')
 
 test('a tab keeps its version of every file after another tab accepts an update, and can then reload', async ({
   page,

@@ -34,7 +34,8 @@ async function copyEmbedCode(page: Page, step: number, item = exporting.copyEmbe
   })
 
   await open(page, `#/chord/chord-join-50/${step}`)
-  await common.moreMenu(page).click()
+  await common.shareMenu(page).click()
+  await exporting.embedItem(page).click()
   await item(page).click()
   await expect(exporting.embedCodeCopied(page)).toBeVisible()
   return page.evaluate('copied')

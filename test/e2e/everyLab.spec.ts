@@ -196,7 +196,7 @@ for (const [lab, { scenario, node }] of runs) {
     expect(await frameOf(page)).toBe(frame)
 
     const download = page.waitForEvent('download')
-    await common.moreMenu(page).click()
+    await common.shareMenu(page).click()
     await scenarios.exportItem(page).click()
     const file = await (await download).path()
     await page.locator('input[type="file"]').setInputFiles({

@@ -7,6 +7,7 @@ import { runExperiment } from '../support/experiments.ts'
 import { common } from './locators/common.ts'
 import { experiments as ui } from './locators/experiments.ts'
 import { enterPresenterMode, expect, open, test, waitUntilReady } from './support/fixtures.ts'
+import { openFromTopicPage } from './support/header.ts'
 
 const route = '#/chord/experiments/path-length'
 const SMALL_VALUES = { nodes: 64, lookups: 500, bits: 32, seed: 3 }
@@ -80,8 +81,7 @@ test('a small experiment runs in a worker and produces numbers, a chart and down
 test('the picker opens the experiments of a lab, and Back returns to the run', async ({ page }) => {
   const [first, churn] = await Promise.all(['chord/path-length', 'chord/churn'].map(loadExperiment))
   await open(page, '#/chord/chord-join-50')
-  await ui.scenarioMenu(page).click()
-  await ui.menuItem(page).click()
+  await openFromTopicPage(page, '/chord/experiments')
   await expect(page.getByRole('heading', { level: 1, name: first.title })).toBeVisible()
   await page.getByRole('button', { name: churn.title }).click()
   await expect(ui.field(page, 'stabilizeMin_s')).toHaveValue('15')

@@ -14,7 +14,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 async function openExportDialog(page: Page) {
   await open(page, '#/chord/chord-join-50/10')
-  await common.moreMenu(page).click()
+  await common.shareMenu(page).click()
   await exporting.openItem(page).click()
   await expect(page.getByRole('dialog')).toBeVisible()
 }
@@ -130,7 +130,7 @@ test('a page that is not a run is exported as an image and as one slide', async 
   const label = await page.locator('main svg text').first().textContent()
   const chartDescription = await page.locator('main svg[role="img"]').getAttribute('aria-label')
   const url = page.url()
-  await common.moreMenu(page).click()
+  await common.shareMenu(page).click()
   await exporting.openItem(page).click()
   await expect(exporting.svg(page.getByRole('dialog'))).toBeVisible()
   await expectNoViolations(page, 'the dialog')

@@ -1,10 +1,11 @@
 import type { Locator, Page } from '@playwright/test'
-import { COURSE_TOPICS, type CourseTopic } from '../../src/labs/topics.ts'
+import { COURSE_TOPICS, type CourseTopic } from '../../src/labs/catalog.ts'
 import { common } from './locators/common.ts'
 import { home } from './locators/home.ts'
 import { sliderScreen } from './locators/quorum.ts'
 import { findClippedPanes, keyObjectVisibility, listControls } from './support/firstScreen.ts'
 import { expect, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
+import { openFirstLesson } from './support/header.ts'
 import { lastStep, pressTo } from './support/stepping.ts'
 
 test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } })
@@ -27,9 +28,9 @@ async function lessonReady(page: Page) {
   await waitUntilReady(page)
 }
 
-async function openTopic(page: Page, { id }: CourseTopic) {
+async function openTopic(page: Page, topic: CourseTopic) {
   await openAsUser(page, '')
-  await home.topic(page, id).click()
+  await openFirstLesson(page, topic)
   await lessonReady(page)
 }
 
@@ -110,7 +111,7 @@ test.describe('from the home page', () => {
 
   test('the whole finger table of node 80 takes at most 3 actions', async ({ page }) => {
     await openAsUser(page, '')
-    await home.secondLesson(page, 'chord').click()
+    await home.lesson(page, 'chord', 1).click()
     await lessonReady(page)
     await pressTo(page, 'End', await lastStep(page))
     const entries = page.locator('[data-fingers="80"]:visible [data-field=node] b')
@@ -120,7 +121,7 @@ test.describe('from the home page', () => {
 
   test('a stale read with its reason takes at most 3 actions', async ({ page }) => {
     await openAsUser(page, '')
-    await home.topic(page, 'quorum').click()
+    await home.lesson(page, 'quorum', 0).click()
     await lessonReady(page)
     await expect(home.staleReadWithReason(page)).toBeHidden()
     await sliderScreen.slider(page, 'R').fill('1')
@@ -132,13 +133,13 @@ test.describe('from the home page', () => {
     // One word of each reducer.
     const isGrouped = async (word: string) => (await page.locator(`[data-word="${word}"] [data-pill] text`).count()) > 0
     const isReached = async () => (await Promise.all(['a', 'rose', 'to'].map(isGrouped))).every(Boolean)
-    expect(await countActions(page, home.topic(page, 'mapreduce'), isReached)).toBeLessThanOrEqual(8)
+    expect(await countActions(page, home.lesson(page, 'mapreduce', 0), isReached)).toBeLessThanOrEqual(8)
   })
 
   test('equal dominant shares take at most 10 actions', async ({ page }) => {
     const equalShares = page.locator('[data-dominant-shares][data-equal=true]').filter({ hasText: '67%' })
-    expect(
-      await countActions(page, home.secondLesson(page, 'mesos'), () => equalShares.isVisible()),
-    ).toBeLessThanOrEqual(10)
+    expect(await countActions(page, home.lesson(page, 'mesos', 1), () => equalShares.isVisible())).toBeLessThanOrEqual(
+      10,
+    )
   })
 })

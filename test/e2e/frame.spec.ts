@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test'
-import { COURSE_TOPICS } from '../../src/labs/topics.ts'
+import { COURSE_TOPICS } from '../../src/labs/catalog.ts'
 import { common } from './locators/common.ts'
-import { home } from './locators/home.ts'
+import { topicPage } from './locators/topics.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, openAsUser, showPanel, test, waitUntilReady } from './support/fixtures.ts'
-import { openSettingsFromMainMenu } from './support/header.ts'
+import { openFirstLesson, openSettingsFromMainMenu } from './support/header.ts'
 
 const LAPTOP = { width: 1366, height: 768 }
 test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: 'reduce' } })
@@ -45,9 +45,10 @@ test('the panels start closed, share one place, and are remembered in other less
 
 test('the figure of each topic’s first run has 65% of the window, or 50% beside a panel', async ({ page }) => {
   const measured = []
-  for (const { id } of COURSE_TOPICS) {
+  for (const topic of COURSE_TOPICS) {
+    const { id } = topic
     await openAsUser(page, '')
-    await home.topic(page, id).click()
+    await openFirstLesson(page, topic)
     await page.locator('main[data-recording=false], main [data-computed]').waitFor()
     await waitUntilReady(page)
     // Some topics begin with a page or an editor, which have no panels.
@@ -101,6 +102,6 @@ test('on a phone, the figure comes first, Next and the whole title stay in view,
 
   await common.moreMenu(page).click()
   await common.topicsItem(page).click()
-  await page.locator('[role="menuitem"][href^="#/quorum"]').first().click()
-  await expect(page.locator('main')).toHaveAttribute('data-lab', 'quorum')
+  await page.locator('[role="menuitem"][href="#/topics/quorum"]').click()
+  await expect(topicPage.page(page, 'quorum')).toBeVisible()
 })

@@ -1,6 +1,6 @@
 import { diagramToggles, job } from './locators/mapreduce.ts'
 import { expect, open, test } from './support/fixtures.ts'
-import { setViewOption } from './support/stageMenus.ts'
+import { setLayer } from './support/stageMenus.ts'
 import { lastStep, pressTo } from './support/stepping.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -11,10 +11,10 @@ test('the View menu keeps the shuffle large in every phase', async ({ page }) =>
   await pressTo(page, 'End', await lastStep(page))
   await expect(job.reducerRow(page, 'c')).toHaveText(['c', '2', '3', '6', '8', '19'])
   const folded = await laneWidth()
-  await setViewOption(page, diagramToggles.shuffle(page))
+  await setLayer(page, diagramToggles.shuffle)
   await expect.poll(laneWidth).toBeGreaterThan(1.5 * folded)
   await expect(job.reducerRow(page, 'c')).toHaveText(['c', '2', '3', '6', '8', '19'])
-  await setViewOption(page, diagramToggles.shuffle(page), false)
+  await setLayer(page, diagramToggles.shuffle, false)
   await expect.poll(laneWidth).toBeCloseTo(folded)
 })
 

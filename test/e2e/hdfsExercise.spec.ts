@@ -1,16 +1,16 @@
 import { common } from './locators/common.ts'
 import { home } from './locators/home.ts'
 import { hdfsExercise as exercise, job } from './locators/mapreduce.ts'
+import { topicPage } from './locators/topics.ts'
 import { expect, open, test } from './support/fixtures.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test('300 MB in blocks of 128 MB takes at most 8 actions from the home page', async ({ page }) => {
   await open(page, '')
-  // Seven actions: three clicks, and a click and an entry for each of the two fields.
+  // Six actions: two clicks, and a click and an entry for each of the two fields.
   await home.topic(page, 'hdfs').click()
-  await job.scenarioPicker(page).click()
-  await exercise.menuItem(page).click()
+  await topicPage.exercise(page).click()
   await exercise.fileSize(page).fill('300 MB')
   await exercise.blockSize(page).fill('128 MB')
   await expect(exercise.blockSizes(page)).toHaveText(['128 MB', '128 MB', '44 MB'])

@@ -5,6 +5,7 @@ import { common } from './locators/common.ts'
 import { FAILED_RING_NOTES, labPages } from './locators/labPages.ts'
 import { actions } from './locators/manualActions.ts'
 import { showStaleness } from './locators/quorum.ts'
+import { TABLE_VIEW } from './locators/topics.ts'
 import {
   enterPresenterMode,
   expect,
@@ -19,7 +20,7 @@ import { labContents, samplesByLab, unlistedPages } from './support/labContents.
 import { findLayoutProblems } from './support/layoutProblems.ts'
 import { longTextScenarios } from './support/longTextScenarios.ts'
 import { withoutPainting } from './support/painting.ts'
-import { setViewOption } from './support/stageMenus.ts'
+import { setLayer } from './support/stageMenus.ts'
 import { lastStep } from './support/stepping.ts'
 import { findTranslationProblems } from './support/translation.ts'
 
@@ -170,7 +171,7 @@ for (const { lab, at, steps } of longTextScenarios) {
       found.push(...(await problemsAt(page, LONG_TEXT_SIZES, `step ${step}`)))
     }
     await page.setViewportSize({ width: 1440, height: 900 })
-    await setViewOption(page, common.tableViewToggle(page))
+    await setLayer(page, TABLE_VIEW)
     found.push(...(await problemsAt(page, LONG_TEXT_SIZES, 'table view')))
     expect(found).toEqual([])
   })

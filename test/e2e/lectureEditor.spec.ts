@@ -8,6 +8,7 @@ import { common } from './locators/common.ts'
 import { exporting } from './locators/exporting.ts'
 import { EDITED_STOP_SUFFIX, editor } from './locators/lectureEditor.ts'
 import { keySteps, lecture } from './locators/presenting.ts'
+import { teachPage } from './locators/topics.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { chooseByKeyboard } from './support/keyboard.ts'
@@ -72,8 +73,8 @@ async function download(page: Page, start: () => Promise<void>): Promise<Buffer>
 const savedLecture = async (page: Page) => JSON.parse(String(await download(page, () => editor.save(page).click())))
 
 async function openLectureFile(page: Page, content: string | Buffer, input = mouse) {
-  await input.press(common.lecturesMenu(page))
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), input.choose(editor.openFileItem(page))])
+  await input.press(teachPage.open(page))
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), input.press(editor.openFileItem(page))])
   await chooser.setFiles({ name: 'week.json', mimeType: 'application/json', buffer: Buffer.from(content) })
 }
 
@@ -104,8 +105,8 @@ for (const [name, input] of Object.entries({ mouse, keyboard })) {
   }) => {
     test.slow()
     await page.goto('./')
-    await input.press(common.lecturesMenu(page))
-    await input.choose(editor.newLectureItem(page))
+    await input.press(teachPage.open(page))
+    await input.press(editor.newLectureItem(page))
     await input.type(editor.lectureTitle(page), 'Week 5')
 
     await test.step('add a built-in page and a built-in scenario', async () => {
@@ -149,6 +150,7 @@ for (const [name, input] of Object.entries({ mouse, keyboard })) {
     const other = await profile.newPage()
     await other.goto('./')
     await openLectureFile(other, file, input)
+    await expect(editor.lectureTitle(other)).toBeVisible()
 
     await test.step('present to the end with one key', async () => {
       await input.press(editor.present(other))
@@ -236,6 +238,7 @@ test('the Share menu adds a step of a branch and the settings of a page', async 
     }
     await expect(editor.openEditor(page)).toBeHidden()
     await common.shareMenu(page).click()
+    if (await page.locator('main[data-lab]').isVisible()) await editor.addToLectureItem(page).click()
     await editor.addStepItem(page).click()
     await expect(editor.openEditor(page)).toBeVisible()
   }
@@ -257,13 +260,14 @@ test('a bad or oversized file changes nothing, and another lecture keeps the dra
   await expect(common.errorNotices(page)).toContainText('sections[1].stops[0].beats[0].claim')
   await openLectureFile(page, JSON.stringify({ ...SAMPLE, title: 'x'.repeat(LECTURE_LIMITS.characters) }))
   await expect(common.errorNotices(page)).toContainText('5.0')
+  await page.goBack()
   await expect(editor.lectureTitle(page)).toHaveValue('Mine')
 
   await page.goto('./#/lecture-1')
   await editor.editButton(page).click()
   await expect(editor.lectureTitle(page)).not.toHaveValue('Mine')
-  await common.lecturesMenu(page).click()
-  await editor.continueItem(page, 'Mine').click()
+  await teachPage.open(page).click()
+  await teachPage.edit(teachPage.draft(page, 'Mine')).click()
   await expect(editor.outline(page)).toHaveText(['One', 'Alpha', 'Beta', 'Two', 'Gamma'])
 })
 

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
 import { LECTURE_SCREEN_LIMITS } from '../../src/engine/lecture/keyStepSchema.ts'
 import { LECTURE_SCHEMA_VERSION } from '../../src/engine/lecture/lecture.ts'
-import { EXERCISE_PAGES } from '../../src/labs/exercisePages.ts'
+import { EXERCISE_PAGES } from '../../src/labs/topics.ts'
 import { checkLectureClaims } from '../../src/page-models/checkLecture.ts'
 import { publicText } from '../support/scenarios.ts'
 import { chordExercise, dht } from './locators/chord.ts'
@@ -12,6 +12,7 @@ import { editor } from './locators/lectureEditor.ts'
 import { hdfsExercise } from './locators/mapreduce.ts'
 import { drfExercise } from './locators/mesos.ts'
 import { quorumExercise } from './locators/quorum.ts'
+import { teachPage } from './locators/topics.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { delayRequests, expect, open, test } from './support/fixtures.ts'
 import { plainNarration } from './support/model.ts'
@@ -45,7 +46,7 @@ async function chooseFile(control: Locator, name: string, mimeType: string, buff
 
 async function openStops(page: Page, ...stops: object[]) {
   await page.goto('./#/editor')
-  await common.lecturesMenu(page).click()
+  await teachPage.open(page).click()
   const file = { schema: LECTURE_SCHEMA_VERSION, title: 'Sample', sections: [{ title: 'One', stops }] }
   await chooseFile(editor.openFileItem(page), 'a.json', 'application/json', Buffer.from(JSON.stringify(file)))
   await expect(editor.lectureTitle(page)).toHaveValue(file.title)
@@ -59,12 +60,12 @@ test(`six stops with one's own numbers, a text screen and a question take at mos
   const click = (control: Locator) => control.click().then(() => actions++)
   const fill = (field: Locator, text: string) => field.fill(text).then(() => actions++)
   const numbers: (readonly [Locator, string])[][] = [
+    [[quorumExercise.replicas(page), '7']],
     [
       [chordExercise.nodes(page), '2, 9, 17, 28'],
       [chordExercise.joiningNode(page), '13'],
     ],
     [[exercisePages.servers(page), 'A: 15; B: 50; C: 85']],
-    [[quorumExercise.replicas(page), '7']],
     [
       [drfExercise.totalCpus(page), '12'],
       [drfExercise.totalMemory(page), '36'],
@@ -76,7 +77,7 @@ test(`six stops with one's own numbers, a text screen and a question take at mos
     ],
   ]
   await page.goto('./')
-  await click(common.lecturesMenu(page))
+  await click(teachPage.open(page))
   await click(editor.newLectureItem(page))
   await fill(editor.lectureTitle(page), 'Week 5')
   const sentences: string[] = []
@@ -224,6 +225,7 @@ test('all key steps of a run are added at once, and an edited run gets its own t
   const releaseBar = await delayRequests(page, /AddStepToLectureBar/)
   await open(page, '#/chord/chord-join-50/4')
   await common.shareMenu(page).click()
+  await editor.addToLectureItem(page).click()
   await editor.addAllKeyStepsItem(page).click()
   await editor.openEditor(page).click()
   await editor.chooseStep(page).click()

@@ -2,6 +2,7 @@ import { common } from './locators/common.ts'
 import { logicalTime } from './locators/logicalTime.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, setHash, test, waitForPaint, waitUntilReady } from './support/fixtures.ts'
+import { startTool } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -33,10 +34,9 @@ test('each key step of the lesson sets up the diagram, also after the user has c
   await expect(page.locator('[data-stage] [data-node="P1"]').first()).toBeVisible()
 })
 
-test('the View menu opens the diagram in another lab, and a reload restores it', async ({ page }) => {
+test('the Tools menu opens the diagram in another lab, and a reload restores it', async ({ page }) => {
   await open(page, '#/chord/chord-join-50/8')
-  await common.moreActions(page).click()
-  await logicalTime.open(page).click()
+  await startTool(page, 'logical-time')
   await expect(page.locator('[data-diagram]')).toHaveCount(0)
   await event(page, 'c').click()
   await event(page, 'a').click()
@@ -89,10 +89,10 @@ test('the keyboard chooses events and moves the cut without stepping', async ({ 
   await expect(page.locator('main')).toHaveAttribute('data-step', '18')
 })
 
-test('"Crash a node" in the Try it tab returns to the nodes and opens a menu', async ({ page }) => {
+test('"Drop or delay a message" in the More menu returns to the nodes and opens a menu', async ({ page }) => {
   await open(page, `${LESSON}/4/key-steps`)
   await common.moreActions(page).click()
-  await page.locator('[data-try="crash"]').click()
+  await page.locator('[data-try="drop"]').click()
   await expect(page.getByRole('menu')).toBeVisible()
 })
 

@@ -10,11 +10,12 @@ import { mapReduceSettingsOf } from '../../src/protocols/mapreduce/settings.ts'
 import { EXAMPLE_JOBS, exampleJobFunctions } from '../../src/protocols/mapreduce/user-functions/exampleJobs.ts'
 import { common } from './locators/common.ts'
 import { job, jobActions, result } from './locators/mapreduce.ts'
+import { TABLE_VIEW } from './locators/topics.ts'
 import { expect, open, openAsUser, showInvariants, test, waitUntilReady } from './support/fixtures.ts'
-import { changeSettings, openSettingsFromMainMenu } from './support/header.ts'
+import { changeSettings, openNewScenario, openSettingsFromMainMenu } from './support/header.ts'
 import { expectOutput, openFunctions, seek, stepOnLine } from './support/mapreduce.ts'
 import { expectNarration, modelOf, plainNarration, type RunModel } from './support/model.ts'
-import { setViewOption } from './support/stageMenus.ts'
+import { setLayer } from './support/stageMenus.ts'
 import { expectStep, frameOf, lastStep, pressTo } from './support/stepping.ts'
 
 // Without motion, each step is drawn in its final state at once.
@@ -142,7 +143,7 @@ test('a student follows "rose" from the text to the output', async ({ page }) =>
     await job.wordField(pane).fill('nam')
     await page.keyboard.press('Enter')
     await expectStage('name', 'output')
-    await setViewOption(page, common.tableViewToggle(page))
+    await setLayer(page, TABLE_VIEW)
     await job.pairInTable(page.locator('[data-row="m2"]'), 'let', 2).click()
     await expectStage('let', 'combine')
     await job.wordField(pane).fill('tulip')
@@ -200,12 +201,12 @@ test('a finished job shows its bytes, counters and table, and the combiner can b
   await expect(counter('REDUCE_SHUFFLE_BYTES')).toHaveText('226')
   await page.keyboard.press('Escape')
 
-  await setViewOption(page, common.tableViewToggle(page))
+  await setLayer(page, TABLE_VIEW)
   await expect(page.locator('[data-row="m2"]')).toContainText(/0: \("be", 2\), \("it", 2\);.* 1: \("let", 2\);/)
   await expect(page.locator('[data-row="r1"]')).toContainText(
     '("let", 2), ("name", 1), ("not", 1), ("or", 1), ("other", 1)',
   )
-  await setViewOption(page, common.tableViewToggle(page), false)
+  await setLayer(page, TABLE_VIEW, false)
 
   await job.combinerSwitch(page).click()
   await page.keyboard.press('End')
@@ -297,8 +298,7 @@ test('texts and sizes: a typed text, a file, reducers, mappers and workers', asy
   })
 
   await test.step('a new scenario counts a typed text', async () => {
-    await job.scenarioPicker(page).click()
-    await common.newScenarioItem(page).click()
+    await openNewScenario(page)
     await expect(page.locator('[data-output]')).toHaveCount(2)
     await job.textMenu(page).click()
     await job.textField(page).fill('tick tock tick tock tick\nboom')

@@ -1,8 +1,9 @@
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { common } from './locators/common.ts'
+import { TABLE_VIEW } from './locators/topics.ts'
 import { expect, open, openAsUser, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
-import { setViewOption } from './support/stageMenus.ts'
+import { setLayer } from './support/stageMenus.ts'
 import { pressTo } from './support/stepping.ts'
 
 test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
@@ -26,7 +27,7 @@ test('built-in jobs: the execution overview, an index, a search, and a combiner 
   ]) {
     await open(page, `#/mapreduce/mapreduce-${name}`)
     await page.keyboard.press('End')
-    await setViewOption(page, common.tableViewToggle(page))
+    await setLayer(page, TABLE_VIEW)
     await expect(page.getByText(output).first()).toBeVisible()
   }
   const { protocol, scenario } = await modelOf('mapreduce-average')

@@ -23,7 +23,7 @@ import {
   waitForPaint,
   waitUntilReady,
 } from './support/fixtures.ts'
-import { openSettingsFromMainMenu } from './support/header.ts'
+import { openNewScenario, openSettingsFromMainMenu } from './support/header.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 import { expectStep, frameOf, lastStep, pressTo, setTableView } from './support/stepping.ts'
@@ -384,8 +384,7 @@ test('the table view matches the figure, and changing a parameter reruns the sce
 
 test('a user builds a new cluster on the page by adding an agent, a framework and tasks', async ({ page }) => {
   await open(page, `#/mesos/${LECTURE}`)
-  await ui.scenarioMenu(page).click()
-  await common.newScenarioItem(page).click()
+  await openNewScenario(page)
   await expect(ui.scenarioMenu(page)).toContainText(JSON.parse(publicText('mesos-new')).title)
   await page.keyboard.press('End')
   await submitForm(page, ui.addAgent)

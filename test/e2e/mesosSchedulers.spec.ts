@@ -1,7 +1,8 @@
 import { runSchedulerWorkload, SCHEDULER_ARCHITECTURES } from '../../src/experiments/mesos/runScheduler.ts'
 import { explainSchedulerWorkload, narrateSchedulerRuns } from '../../src/labs/mesos/pages/schedulers/narration.ts'
-import { design, mesos, comparison as ui } from './locators/mesos.ts'
+import { design, comparison as ui } from './locators/mesos.ts'
 import { expect, open, test } from './support/fixtures.ts'
+import { openFromTopicPage } from './support/header.ts'
 import { plainNarration } from './support/model.ts'
 
 const outcomeFor = (scheduler, load) => runSchedulerWorkload(scheduler, { load, nodes: 8, seed: 1 })
@@ -17,8 +18,7 @@ test('M1, M2, M5 and M6 (CS162 slides 48 to 57): one playhead controls four arch
 
   await test.step('the page opens from the scenario menu and steps by keyboard', async () => {
     await open(page, '#/mesos/mesos-two-frameworks')
-    await mesos.scenarioMenu(page).click()
-    await ui.architecturesItem(page).click()
+    await openFromTopicPage(page, '/mesos/four')
     await expect(page.locator('[data-seconds="0"][data-computed]')).toBeVisible()
     await expect(ui.figure(ui.row(page, 'static'), 'wait')).toHaveText('8')
     // Go to the second burst, then to the moment at which static partitioning wastes the most resources.

@@ -64,7 +64,7 @@ test('between key steps, the sentence changes only when the figure reaches the k
   await page.clock.pauseAt(await page.evaluate(() => Date.now() + 3_600_000))
   await page.keyboard.press('ArrowRight')
   const steps = new Set()
-  for (let time_ms = 0; time_ms < 2000; time_ms += 100) {
+  for (let time_ms = 0; time_ms < 3000; time_ms += 100) {
     await page.clock.runFor(100)
     const step = Number(await page.locator('main').getAttribute('data-step'))
     steps.add(step)

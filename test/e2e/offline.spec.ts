@@ -11,7 +11,7 @@ import { offline, updates } from './locators/updates.ts'
 import { downloadExport } from './support/downloadExport.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { OWN_LECTURE, OWN_SCREENS, openLectureFile } from './support/lectures.ts'
-import { pressTo } from './support/stepping.ts'
+import { lastStep, pressTo } from './support/stepping.ts'
 
 test.use({ serviceWorkers: 'allow', fresh: true })
 
@@ -45,7 +45,7 @@ test('after one visit, the parts that load on demand work without a network', as
 
   await test.step('a run can be saved as one HTML file offline, after it has been saved once online', async () => {
     await open(page, '#/chord/chord-join-50')
-    await common.moreMenu(page).click()
+    await common.shareMenu(page).click()
     await exporting.openItem(page).click()
     for (const isOffline of [false, true]) {
       await context.setOffline(isOffline)
@@ -131,6 +131,6 @@ test('on a metered connection, only the opened files are saved until the user as
     await page.keyboard.press('Escape')
     await context.setOffline(true)
     await open(page, '#/raft/raft-request')
-    await pressTo(page, 'ArrowRight', 1)
+    await pressTo(page, 'End', await lastStep(page))
   })
 })

@@ -196,7 +196,8 @@ test('a reload keeps the unsent answer and the marks, and a reset can be undone'
   await submit(page, problem, [1])
   await openAsUser(page, '')
   await page.reload()
-  await practice.headerButton(page).click()
+  await common.topicsMenu(page).click()
+  await practice.topicsItem(page).click()
   await expect(practice.parts(page).nth(1)).toHaveAttribute('data-correct', 'false')
   await expect(page).toHaveURL(/4821$/)
 
@@ -242,17 +243,12 @@ test('a link with an unknown type or an invalid seed names the mistake', async (
   expect((await openNewProblem(page)).type).toBe(FINGERS)
 })
 
-test('a problem can be shared, presented and exported', async ({ page, context }) => {
+test('a problem can be shared and presented', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   const problem = await openProblem(page)
   await common.shareMenu(page).click()
   await practice.copyLinkItem(page).click()
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(page.url())
-
-  await practice.instructors(page).click()
-  await practice.moodleItem(page).click()
-  await expect(page.getByRole('dialog')).toBeVisible()
-  await page.keyboard.press('Escape')
 
   await practice.present(page).click()
   await submit(page, problem)
@@ -275,9 +271,10 @@ for (const [path, typeId] of [
   ['#/custom/custom-logical-clocks', 'clocks-timestamps'],
   ['#/spark/spark-lazy', 'spark-stages'],
 ]) {
-  test(`Practice in the header of ${path} opens the topic's problem type`, async ({ page }) => {
+  test(`the breadcrumb of ${path} leads to the topic's problem type`, async ({ page }) => {
     await openAsUser(page, path)
-    await practice.headerButton(page).click()
+    await common.topicLine(page).getByRole('link').click()
+    await practice.typeLink(page, typeId).click()
     await expect(page.locator(`[data-problem^="${typeId}/"]`)).toBeVisible()
   })
 }

@@ -3,12 +3,12 @@ import type { Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { explainCorrectAnswer } from '../../src/features/predict/answers.ts'
 import { formatStepNumber } from '../../src/scene/stepNumber.ts'
-import { common } from './locators/common.ts'
 import { predict, SPOILERS } from './locators/exercises.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { enterPresenterMode, expect, open, showPanel, test } from './support/fixtures.ts'
 import { modelOf, plainNarration } from './support/model.ts'
 import { questionBefore } from './support/questions.ts'
+import { startTool } from './support/stageMenus.ts'
 import { expectStep, pressTo } from './support/stepping.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -23,7 +23,7 @@ test('a wrong guess is shown beside the right answer, and the quiz continues by 
   page,
 }) => {
   await open(page, '#/chord/chord-join-50/10')
-  await predict.start(page).click()
+  await startTool(page, 'predict')
   const model = await modelOf('chord-join-50')
   const question = await questionBefore(model, 11)
   const { right } = question
@@ -94,8 +94,7 @@ test.describe('on a phone', () => {
 
   test('the user answers by tapping a replica', async ({ page }) => {
     await open(page, '#/quorum/quorum-put-at-3-get-at-3/22')
-    await common.moreMenu(page).tap()
-    await predict.startItem(page).tap()
+    await startTool(page, 'predict')
     await page.locator('[data-choice="N3"] rect').tap()
     await expectStep(page, 23)
     await expectRightAnswer(page, 'N3')

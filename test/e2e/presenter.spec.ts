@@ -177,8 +177,8 @@ test('a setting makes the period blank the screen instead of stepping, also in t
 
 test('a page that is not a run has Share, Export and Present', async ({ page }) => {
   await open(page, '#/tiers/rent')
-  await expect(presenter.exportPage(page)).toBeVisible()
   await common.shareMenu(page).click()
+  await expect(presenter.exportPage(page)).toBeVisible()
   await expect(presenter.copyPageLink(page)).toBeVisible()
   await presenter.qrCodeItem(page).click()
   await expect(page.locator('dialog[open]')).toBeVisible()

@@ -2,7 +2,9 @@ import type { Page } from '@playwright/test'
 import { QUIZ_FORMATS, type QuizFormatName } from '../../src/problems/export/quizFormats.ts'
 import { generateProblemVariants, maxVariantsPerProblemType } from '../../src/problems/export/variants.ts'
 import { PROBLEM_TYPES } from '../../src/problems/problemTypes.ts'
+import { common } from './locators/common.ts'
 import { exporting, problemExport } from './locators/exporting.ts'
+import { teachPage } from './locators/topics.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { downloadExport } from './support/downloadExport.ts'
 import { delayRequests, expect, test, waitUntilReady } from './support/fixtures.ts'
@@ -11,9 +13,10 @@ import { delayRequests, expect, test, waitUntilReady } from './support/fixtures.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 async function openDialog(page: Page, format: QuizFormatName) {
-  await page.goto('./#/practice/chord-fingers/7')
-  await problemExport.menu(page).click()
-  await problemExport.items[format](page).click()
+  await page.goto('./#/teach')
+  await teachPage.exportProblems(page).click()
+  await problemExport.formats[format](page).click()
+  await problemExport.type(page).selectOption('chord-fingers')
 }
 
 for (const [menuItem, formats] of [
@@ -23,7 +26,7 @@ for (const [menuItem, formats] of [
 ] as const) {
   test(`each ${menuItem} download has the same bytes as an export in Node.js`, async ({ page }) => {
     await openDialog(page, menuItem)
-    await problemExport.allTypes(page).click()
+    await problemExport.type(page).selectOption('all')
     await problemExport.count(page).fill('3')
     await problemExport.firstSeed(page).fill('4821')
     const groups = await generateProblemVariants({ types: PROBLEM_TYPES, count: 3, firstSeed: 4821 })
@@ -39,16 +42,14 @@ for (const [menuItem, formats] of [
 test.describe('on a slow connection', () => {
   test.use({ fresh: true })
 
-  test('the export menu stays open when the problem arrives', async ({ page }) => {
+  test('the Share menu stays open when the problem arrives', async ({ page }) => {
     const release = await delayRequests(page, /fingerProblem-/)
     await page.goto('./#/practice/chord-fingers/7')
-    await problemExport.menu(page).click()
+    await common.shareMenu(page).click()
     await expect(page.getByRole('menu')).toBeFocused()
     release()
     await waitUntilReady(page)
     await expect(page.getByRole('menu')).toBeFocused()
-    await problemExport.items.html(page).click()
-    await expect(problemExport.count(page)).toBeVisible()
   })
 })
 

@@ -81,7 +81,7 @@ test.describe('on a first visit', () => {
     page.on('request', (request) => requested.add(request.url().replace(/.*\/|#.*/g, '')))
     const release = await delayRequests(page, /\/index-[\w-]+\.js$/)
     await page.goto('./#/chord/chord-join-50', { waitUntil: 'commit' })
-    await expect(page.locator('#still-picture [data-node="50"]')).toBeVisible()
+    await expect(page.locator('#still-picture [data-node="58"]')).toBeVisible()
     const early = [...requested]
     expect(early.filter((file) => file.endsWith('.woff2'))).toEqual([])
     // If the lesson needed any other script, style sheet or scenario, it would never appear.
@@ -89,7 +89,7 @@ test.describe('on a first visit', () => {
       if (early.some((file) => route.request().url().endsWith(`/${file}`))) return route.fallback()
     })
     release()
-    await expect(common.figure(page).locator('[data-node="50"]').first()).toBeVisible()
+    await expect(common.figure(page).locator('[data-node="58"]').first()).toBeVisible()
     await expect(page.locator('#still-picture')).toHaveCount(0)
     await expect(page.locator('body')).toHaveCSS('font-family', /^Inter/)
   })

@@ -49,8 +49,8 @@ test('a lesson gets its tick at its end, and keeps it after a reload', async ({ 
   await expectTicksInPicker(page, ['chord-join-50'])
   await common.homeLink(page).click()
   await page.reload()
-  await expect(home.topic(page, 'chord').locator('[data-finished]')).toBeVisible()
-  await expect(home.secondLesson(page, 'chord').locator('[data-finished]')).toHaveCount(0)
+  await expect(home.lesson(page, 'chord', 0).locator('[data-finished]')).toBeVisible()
+  await expect(home.lesson(page, 'chord', 1).locator('[data-finished]')).toHaveCount(0)
 })
 
 test('imported progress leads to Continue and the weakest topic, and a reset can be undone', async ({ page }) => {
@@ -93,7 +93,7 @@ test('the home page shows a lesson that is finished in another tab', async ({ br
   await open(page, '')
   await open(otherTab, '#/chord/chord-join-50')
   await otherTab.keyboard.press('End')
-  await expect(home.topic(page, 'chord').locator('[data-finished]')).toBeVisible()
+  await expect(home.lesson(page, 'chord', 0).locator('[data-finished]')).toBeVisible()
   await context.close()
 })
 

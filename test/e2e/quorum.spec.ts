@@ -19,6 +19,7 @@ import {
   test,
   waitUntilReady,
 } from './support/fixtures.ts'
+import { openNewScenario } from './support/header.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { expectStep, frameOf, pressTo, setTableView } from './support/stepping.ts'
 
@@ -209,8 +210,7 @@ test('manual actions: an invalid get, a crash, a refusal, and a new scenario', a
   })
 
   await test.step('a new scenario: a put, then a get from two replicas', async () => {
-    await quorum.scenarioMenu(page, scenario.title).click()
-    await common.newScenarioItem(page).click()
+    await openNewScenario(page)
     await expect(quorum.scenarioMenu(page, (await modelOf('quorum-new')).scenario.title)).toBeVisible()
     await quorum.put(page).click()
     await quorum.valueField(page).fill('mine')

@@ -1,18 +1,16 @@
 import { common } from './locators/common.ts'
 import { home } from './locators/home.ts'
 import { quorumExercise as exercise, quorum, showSizes } from './locators/quorum.ts'
+import { topicPage } from './locators/topics.ts'
 import { expect, open, test } from './support/fixtures.ts'
-import { modelOf } from './support/model.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test('the 26 legal pairs for N = 8 take at most 8 actions from the home page', async ({ page }) => {
   await open(page, '')
-  const { title } = (await modelOf('quorum-sliders')).scenario
   const actions = [
     () => home.topic(page, 'quorum').click(),
-    () => quorum.scenarioMenu(page, title).click(),
-    () => exercise.menuItem(page).click(),
+    () => topicPage.exercise(page).click(),
     () => exercise.replicas(page).click(),
     () => page.keyboard.type('8'),
   ]

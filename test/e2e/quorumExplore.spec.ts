@@ -7,7 +7,7 @@ import {
 } from '../../src/labs/quorum/pages/explore/quorumPair.ts'
 import { explorePage, quorum, showStaleness } from './locators/quorum.ts'
 import { enterPresenterMode, expect, open, test, waitUntilReady } from './support/fixtures.ts'
-import { modelOf } from './support/model.ts'
+import { openFromTopicPage } from './support/header.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -38,8 +38,7 @@ test('the Explore page opens from the menu, and its sliders change the chance of
 
   await test.step('CS162 slide 3: with W + R > N, every read quorum overlaps every write quorum', async () => {
     await open(page, '#/quorum/quorum-put-k14')
-    await quorum.scenarioMenu(page, (await modelOf('quorum-put-k14')).scenario.title).click()
-    await explorePage.menuItem(page).click()
+    await openFromTopicPage(page, '/quorum/explore')
     await expect(explorePage.heading(page)).toBeVisible()
     await expect(explorePage.overlapHeading(page)).toContainText('W + R − N = 1')
     await expect(explorePage.leastOverlapFigure(page)).toHaveAccessibleName(

@@ -39,8 +39,7 @@ test('manual actions on servers, timers, rules and partitions', async ({ page })
 
   await test.step('toolbar and menu: a paused leader resumes as the leader, a restarted one as a follower', async () => {
     const useToolbar = async (action) => {
-      const opener = raft.serverButton(page, action)
-      await (action === 'crash' ? opener.click() : clickMoreAction(page, opener))
+      await raft.serverButton(page, action).click()
       await raft.serverSubmit(page, action).click()
     }
     const useMenu = async (action) => {
@@ -48,14 +47,12 @@ test('manual actions on servers, timers, rules and partitions', async ({ page })
       await raft.serverItem(page, action).click()
     }
     for (const [perform, action, role] of [
-      [useToolbar, 'pause', 'stopped'],
-      [useToolbar, 'resume', 'leader'],
       [useMenu, 'pause', 'stopped'],
       [useMenu, 'resume', 'leader'],
       [useMenu, 'restart', 'follower'],
       [useMenu, 'timeout', 'candidate'],
       [useToolbar, 'crash', 'crashed'],
-      [useToolbar, 'recover', 'follower'],
+      [useMenu, 'recover', 'follower'],
     ] as const) {
       await perform(action)
       await expect(server).toHaveAttribute('data-role', role)

@@ -1,7 +1,8 @@
 import { common } from './locators/common.ts'
 import { sparkFigure } from './locators/sparkFigure.ts'
+import { TABLE_VIEW } from './locators/topics.ts'
 import { expect, open, test } from './support/fixtures.ts'
-import { setViewOption } from './support/stageMenus.ts'
+import { setLayer } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -40,6 +41,6 @@ test('a long lineage follows the current stage, a fold opens, and the table view
   await sparkFigure.fold(page, 'earlier').last().press('Enter')
   await expect(sparkFigure.fold(page, 'later')).toBeVisible()
 
-  await setViewOption(page, common.tableViewToggle(page))
+  await setLayer(page, TABLE_VIEW)
   await expect(page.locator('[data-figure] tr', { hasText: 'reduceByKey' })).toHaveCount(10)
 })

@@ -2,9 +2,10 @@ import { formatPercentOneDecimal } from '../../src/labs/tiers/model/text.ts'
 import { FAN_OUT_SLIDER_VALUES } from '../../src/labs/tiers/pages/slowest/urlState.ts'
 import { common } from './locators/common.ts'
 import { tiers as ui } from './locators/tiers.ts'
+import { TABLE_VIEW } from './locators/topics.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { changeSettings } from './support/header.ts'
-import { setViewOption } from './support/stageMenus.ts'
+import { setLayer } from './support/stageMenus.ts'
 
 test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
 
@@ -19,7 +20,7 @@ test('K4, Extreme Computing: a page waits for its slowest service, and hedging r
   await expect(page.locator('[data-tail="1"]')).toContainText(ui.hedgedSlowShare)
   await common.stepForward(page).click()
   await expect(page.locator('[data-wait="3b"]')).toHaveAttribute('data-outcome', 'waiting')
-  await setViewOption(page, common.tableViewToggle(page))
+  await setLayer(page, TABLE_VIEW)
   await expect(ui.waitsTable(page).getByRole('row')).toHaveCount(10)
 })
 

@@ -7,6 +7,7 @@ import { editor } from './locators/lectureEditor.ts'
 import { live } from './locators/live.ts'
 import { practice } from './locators/practice.ts'
 import { question, study, task } from './locators/study.ts'
+import { teachPage } from './locators/topics.ts'
 import {
   expect,
   openAsUser,
@@ -146,7 +147,7 @@ test('a translated practice problem gives feedback, and is replaced by a new pro
 
 test('the translated lecture editor adds and edits stops', async ({ page }) => {
   await openTranslated(page, '#/')
-  await click(common.lecturesMenu(page))
+  await click(teachPage.open(page))
   await click(editor.newLectureItem(page))
   await click(editor.add(page))
   await click(editor.addStopItem(page))

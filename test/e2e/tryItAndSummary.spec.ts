@@ -2,10 +2,11 @@ import { common } from './locators/common.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { enterPresenterMode, expect, open, openAsUser, showPanel, test } from './support/fixtures.ts'
 import { openTopic } from './support/header.ts'
+import { startTool } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('Try it opens the menu of a message, a node or a line, and switches to another run if necessary', async ({
+test('More opens the menu of a message, a node or a line, and switches to another run if necessary', async ({
   page,
 }) => {
   const start = async (feature: string) => {
@@ -19,10 +20,10 @@ test('Try it opens the menu of a message, a node or a line, and switches to anot
   await expect(common.branchMenu(page, 2, 2)).toBeVisible()
   await expectNoViolations(page, 'Try it')
 
-  await open(page, '#/chord/chord-join-50/5')
+  await open(page, '#/quorum/quorum-overlap/5')
   await start('crash')
   await common.crashItem(page).click()
-  await expect(page.locator('svg [data-standing="down"]')).toHaveCount(1)
+  await expect(common.branchMenu(page, 2, 2)).toBeVisible()
 
   await open(page, '#/chord/chord-join-50/3')
   await start('disable')
@@ -30,7 +31,7 @@ test('Try it opens the menu of a message, a node or a line, and switches to anot
   await expect(common.pseudocode(page).locator('s')).toHaveCount(1)
 
   await open(page, '#/chord/chord-join-50/2')
-  await start('orders')
+  await startTool(page, 'orders')
   await expect(page.locator('[data-futures="done"] [data-outcome]')).toHaveCount(2)
 })
 

@@ -11,6 +11,7 @@ import { comparisonOf } from '../unit/labs/chord/compare/support.ts'
 import { dht, variants } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { expect, open, test } from './support/fixtures.ts'
+import { openFromTopicPage } from './support/header.ts'
 import { modelOf } from './support/model.ts'
 import { expectStep } from './support/stepping.ts'
 
@@ -220,8 +221,7 @@ test('the picker opens the page, which compares the open branch and keeps it in 
   await page.locator('svg [data-node="20"]').click({ button: 'right' })
   await common.crashItem(page).click()
   await expectStep(page, 17)
-  await dht.scenarioPicker(page).click()
-  await variants.pickerItem(page).click()
+  await openFromTopicPage(page, '/chord/variants')
   await expect(recordedPage(page)).toBeAttached()
   await expect(page.getByRole('heading', { level: 2 })).toHaveText([...VARIANTS])
   await expectSummary(page, 0)

@@ -8,7 +8,7 @@ import { rewindRunToShowMessageInFlight } from '../../src/store/player/keyStepDi
 import { keyStepsOfRun } from '../../src/store/player/keySteps.ts'
 import { describeRunForScene } from '../../src/store/player/sceneOfRun.ts'
 import { createSessionStore } from '../../src/store/session/session.ts'
-import type { FigureToggle } from '../../src/ui/stage/ViewMenu.tsx'
+import type { FigureToggle } from '../../src/ui/stage/figureViews.tsx'
 
 /** The stage on a laptop, on a phone, and on a full HD projector. */
 export const AREAS = {

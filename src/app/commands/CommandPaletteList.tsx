@@ -1,6 +1,6 @@
 import { CommandEmpty, CommandGroup, CommandInput, CommandItem, CommandList, CommandRoot } from 'cmdk'
 import { Search } from 'lucide-react'
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { distinctItems, typedObjectKeys } from '../../engine/text/collections.ts'
 import type { LabCommand, LabWithContents } from '../../labs/lab.ts'
 import { FinishedLessonTick } from '../progress/FinishedLessonTick.tsx'
@@ -25,8 +25,10 @@ export function CommandPaletteList({ labs, labCommands, onDone }: CommandPalette
   const input = useRef<HTMLInputElement>(null)
   // `autoFocus` would have no effect, because it runs before the dialog is shown.
   useEffect(() => input.current?.focus(), [])
-  const commands = useMemo(
-    () => listCommands(labs, labCommands).filter(({ id }) => id !== 'palette'),
+  // The closed menus render their entries together with this list, so the entries can be read only afterward.
+  const [commands, setCommands] = useState<readonly AppCommand[]>([])
+  useLayoutEffect(
+    () => setCommands(listCommands(labs, labCommands).filter(({ id }) => id !== 'palette')),
     [labs, labCommands],
   )
   const found = searchCommands(commands, query)
@@ -46,7 +48,7 @@ export function CommandPaletteList({ labs, labCommands, onDone }: CommandPalette
         <CommandInput
           ref={input}
           className={styles.input}
-          placeholder="Search commands, or type a step number"
+          placeholder="Search pages, actions and layers, or type a step number"
           value={query}
           onValueChange={setQuery}
         />

@@ -9,6 +9,7 @@ export const COMMAND_GROUP_LABELS = {
   challenges: 'Challenges',
   share: 'Share',
   view: 'View',
+  layers: 'Layers of the figure',
 } as const
 
 export type CommandGroup = keyof typeof COMMAND_GROUP_LABELS

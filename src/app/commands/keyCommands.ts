@@ -13,8 +13,7 @@ import { entryToRedo, entryToUndo } from '../../store/session/undoHistory.ts'
 import { mainView, type ViewState } from '../../store/view.ts'
 import { redoLastAction, undoLastAction } from '../../ui/timeline/controls/undoRedo.ts'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
-import { openSpeakerView } from '../lecture/speaker/openSpeakerView.ts'
-import { exitFullScreen, setScreenBlank, togglePresenterMode } from '../presenter/presenterMode.ts'
+import { openSpeakerViewBesidePresentation, setScreenBlank, togglePresenterMode } from '../presenter/presenterMode.ts'
 import { isNavigationPending } from '../routing/pendingNavigation.ts'
 import { endTour, isTourActive } from '../tour/tourStore.ts'
 import {
@@ -108,12 +107,7 @@ export const commandsWithShortcuts: readonly AppCommand[] = [
       title: 'Open the speaker view (notes, next step, timer)',
       keys: ['s'],
       keywords: 'presenter view second screen',
-      run() {
-        // Opening a window makes the browser leave full screen, which would also end presenter mode. Calling
-        // `exitFullScreen` first keeps presenter mode on.
-        exitFullScreen()
-        openSpeakerView()
-      },
+      run: openSpeakerViewBesidePresentation,
     },
     'whole-page': onEscape('End the tour', endTour, isTourActive),
     'follow-nothing': onEscape(

@@ -1,30 +1,27 @@
-import { findExercisePage } from '../../labs/exercisePages.ts'
+import { indexItemsBy } from '../../engine/text/collections.ts'
+import { COURSE_TOPICS } from '../../labs/catalog.ts'
 import type { LabCommand, LabWithContents } from '../../labs/lab.ts'
-import { COURSE_TOPICS, findCourseTopic } from '../../labs/topics.ts'
+import { CORE_TOPICS, findCourseTopic, findExercisePage, formatTopicPath } from '../../labs/topics.ts'
+import { PROBLEM_TYPES } from '../../problems/problemTypes.ts'
 import { stopPlayback } from '../../store/player/player.ts'
 import { usePreferences } from '../../store/preferences.ts'
+import { listSearchableCommands } from '../../store/searchableCommands.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 import { describeBranchOrigin } from '../../ui/timeline/timelineText.ts'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
-import {
-  ADD_KEY_STEPS_TO_LECTURE_COMMAND,
-  ADD_TO_LECTURE_COMMAND,
-  listLectureEditorCommands,
-} from '../lecture/editor/editorCommands.ts'
+import { listLectureEditorCommands } from '../lecture/editor/draftCommands.ts'
+import { ADD_KEY_STEPS_TO_LECTURE_COMMAND, ADD_TO_LECTURE_COMMAND } from '../lecture/editor/editorCommands.ts'
 import { lectureCommands } from '../lecture/lectureCommands.ts'
-import {
-  copyEmbedCode,
-  copyLinkToCurrentStep,
-  openBuiltInScenario,
-  openLabPage,
-  openPracticePage,
-} from '../routing/links.ts'
+import { downloadScenario } from '../routing/downloadScenario.ts'
+import { openBuiltInScenario, openLabPage } from '../routing/links.ts'
 import { openNewScenario } from '../routing/newScenario.ts'
 import { navigateToPath } from '../routing/openPath.ts'
-import { downloadScenario, openFilePicker } from '../routing/scenarioFiles.ts'
+import { openFilePicker } from '../routing/scenarioFiles.ts'
+import { copyEmbedCode, copyLinkToCurrentStep } from '../routing/shareLinks.ts'
 import { toggleTheme } from '../shell/useTheme.ts'
+import { OWN_CODE_TOOLS } from '../topic/ownCodeTools.ts'
 import { startTour } from '../tour/tourStore.ts'
 import {
   type AppCommand,
@@ -95,9 +92,35 @@ const otherCommands: readonly AppCommand[] = [
   }),
 ]
 
-const topicCommands = COURSE_TOPICS.map(({ id, title, path }) =>
-  defineCommand('topics', `topic-${id}`, { title, run: () => navigateToPath(path) }),
-)
+const createPageCommand = (title: string, path: string, keywords: string) =>
+  defineCommand('topics', `page${path.replaceAll('/', '-')}`, { title, keywords, run: () => navigateToPath(path) })
+
+const topicCommands = [
+  ...COURSE_TOPICS.map((topic) => createPageCommand(topic.title, formatTopicPath(topic), topic.description)),
+  ...CORE_TOPICS.map((topic) =>
+    createPageCommand(`${topic.title}: one-page summary`, `${formatTopicPath(topic)}/summary`, 'print sheet'),
+  ),
+  createPageCommand('Teach', '/teach', 'instructors lectures present'),
+  createPageCommand('Practice', '/practice', 'problems exercises quiz'),
+  createPageCommand('Mock exam', '/practice/exam', 'practice test'),
+  ...PROBLEM_TYPES.map(({ id, topic, title }) => createPageCommand(`Practice: ${title}`, `/practice/${id}`, topic)),
+  ...Object.entries(OWN_CODE_TOOLS).map(([id, { title, note, open }]) =>
+    defineCommand('topics', `own-code-${id}`, { title, keywords: note, run: open }),
+  ),
+  defineCommand('topics', 'export-problems', {
+    title: 'Export problems',
+    keywords: 'worksheet quiz Moodle QTI',
+    run: createDialogOpener('export-problems'),
+  }),
+]
+
+/** The actions and layers of the run on screen. A title that another command has is listed only once. */
+function listCommandsOfFigure(known: readonly AppCommand[]): AppCommand[] {
+  const byTitle = indexItemsBy(listSearchableCommands(), ({ title }) => title)
+  return [...byTitle.values()]
+    .filter(({ title }) => !known.some((command) => command.title === title))
+    .map(({ group, ...spec }) => defineCommand(group, `figure-${spec.title}`, spec))
+}
 
 /**
  * Returns all enabled commands, in the order of the palette.
@@ -109,16 +132,11 @@ export function listCommands(
   labCommands: readonly LabCommand[] = [],
 ): readonly AppCommand[] {
   const run = getActiveRun()
-  return [
+  const commands = [
     ...commandsWithShortcuts,
     ...labCommands.map((command) => defineCommand('actions', command.id, command)),
     ...(run === undefined ? [] : branchCommands(run)),
     ...topicCommands,
-    defineCommand('topics', 'practice', {
-      title: 'Practice',
-      keywords: 'problems exercises quiz worksheet',
-      run: () => openPracticePage(),
-    }),
     ...lectureCommands,
     ...listLectureEditorCommands().map(({ id, label, run }) =>
       defineCommand('lectures', id, { title: label, keywords: 'editor draft', run }),
@@ -126,6 +144,7 @@ export function listCommands(
     ...labs.flatMap(createOpenCommands),
     ...otherCommands,
   ].filter((command) => command.enabled())
+  return [...commands, ...listCommandsOfFigure(commands)]
 }
 
 /** Creates a command such as "Go to step 12". It is enabled only if the run has that step. */

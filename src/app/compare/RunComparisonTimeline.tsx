@@ -5,7 +5,7 @@ import { Button } from '../../ui/controls/Button.tsx'
 import { PlayButton } from '../../ui/controls/PlayButton.tsx'
 import { TimelineNavigationButtons } from '../../ui/controls/TimelineNavigationButtons.tsx'
 import { usePagePlayback } from '../../ui/page/usePagePlayback.ts'
-import { copyPageLink } from '../routing/links.ts'
+import { copyPageLink } from '../routing/shareLinks.ts'
 import styles from './RunComparisonTimeline.module.css'
 import { type ComparisonTimelineProps, RunDivergenceTrack } from './RunDivergenceTrack.tsx'
 

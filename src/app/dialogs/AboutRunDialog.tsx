@@ -1,7 +1,10 @@
 import { useMemo } from 'react'
 import { resultOfRecorder } from '../../engine/record/recordedResult.ts'
 import { formatWithSeparators } from '../../engine/text/plural.ts'
+import { findLabById } from '../../labs/registry.ts'
+import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
+import { useLabViews } from '../shell/labLoaders.ts'
 import styles from './AboutRunDialog.module.css'
 import { Dialog } from './Dialog.tsx'
 
@@ -13,7 +16,9 @@ export function AboutRunDialog() {
     () => (opened !== undefined && complete ? resultOfRecorder(opened.tree.recorder(opened.branch)) : undefined),
     [opened, complete],
   )
+  const views = useLabViews(findLabById(opened?.scenario.lab))
   if (opened === undefined) return null
+  const source = views?.lessons?.byScenario[builtInScenarioNameOf(opened) ?? '']?.source
   return (
     <Dialog title="About this run">
       {opened.scenario.summary !== '' && <p className={styles.description}>{opened.scenario.summary}</p>}
@@ -25,6 +30,12 @@ export function AboutRunDialog() {
       <dl className={styles.facts}>
         <dt>Scenario</dt>
         <dd>{opened.scenario.title}</dd>
+        {source && (
+          <>
+            <dt>Source</dt>
+            <dd>{source}</dd>
+          </>
+        )}
         <dt>Seed</dt>
         <dd>{opened.scenario.seed}</dd>
         <dt>Steps</dt>

@@ -6,6 +6,7 @@ import { GlossaryDialog } from './GlossaryDialog.tsx'
 import { HelpDialog } from './HelpDialog.tsx'
 import { QrDialog } from './QrDialog.tsx'
 import { RenameDialog } from './RenameDialog.tsx'
+import { AddToLectureDialog, EmbedDialog } from './ShareScopeDialogs.tsx'
 
 const DIALOGS: Partial<Record<DialogName, ComponentType<{ legend: readonly LegendEntry[] }>>> = {
   help: HelpDialog,
@@ -13,6 +14,8 @@ const DIALOGS: Partial<Record<DialogName, ComponentType<{ legend: readonly Legen
   run: AboutRunDialog,
   qr: QrDialog,
   rename: RenameDialog,
+  embed: EmbedDialog,
+  'add-to-lecture': AddToLectureDialog,
 }
 
 /** Shows the open dialog. These dialogs share one lazily loaded chunk, which keeps them out of the initial bundle. */

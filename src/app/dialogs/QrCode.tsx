@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useState } from 'react'
-import { isLocalOnlyLink } from '../routing/links.ts'
+import { isLocalOnlyLink } from '../routing/shareLinks.ts'
 import styles from './QrCode.module.css'
 
 /** With a longer link, the squares of the QR code are too small to scan from the back of a lecture hall. */

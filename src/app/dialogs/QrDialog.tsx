@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { Button } from '../../ui/controls/Button.tsx'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
-import { getCurrentLink } from '../routing/links.ts'
+import { getCurrentLink } from '../routing/shareLinks.ts'
 import { Dialog } from './Dialog.tsx'
 import { useDialogs } from './dialogStore.ts'
 import { explainWhyNoQrCode, formatReadableUrl, QrCode } from './QrCode.tsx'

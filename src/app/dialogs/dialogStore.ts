@@ -1,5 +1,6 @@
 import { create } from 'zustand'
 import { pausePlayback } from '../../store/player/player.ts'
+import { useIsSearchOpen } from '../../store/searchableCommands.ts'
 
 /** Identifies a dialog. At most one dialog is open at a time. */
 export type DialogName =
@@ -9,6 +10,8 @@ export type DialogName =
   | 'run'
   | 'rename'
   | 'qr'
+  | 'embed'
+  | 'add-to-lecture'
   | 'take-along'
   | 'export-lecture'
   | 'export-problems'
@@ -28,6 +31,8 @@ export const useDialogs = create<DialogState>()((set) => ({
   },
   close: () => set({ open: undefined }),
 }))
+
+useDialogs.subscribe(({ open }) => useIsSearchOpen.setState(open === 'palette', true))
 
 /** Returns a callback that opens a dialog, for a command or a menu item. */
 export const createDialogOpener = (name: DialogName) => () => useDialogs.getState().show(name)

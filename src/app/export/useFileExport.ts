@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import { downloadFile } from '../../ui/dom/download.ts'
-import { formatFileName } from '../routing/scenarioFiles.ts'
+import { formatFileName } from '../routing/downloadScenario.ts'
 import type { ExportFormat } from './exportFormats.ts'
 import { createProgressReporter } from './progressReporter.ts'
 

@@ -37,7 +37,7 @@ export function ScenarioPicker({ lab, page }: { lab: LabWithContents; page: Page
       ({ ScenarioMenu }) => setMenu(() => ScenarioMenu),
       () => {
         setOpen(false)
-        showLoadErrorNotice('the list of scenarios')
+        showLoadErrorNotice('the list of lessons')
       },
     )
   }
@@ -46,14 +46,14 @@ export function ScenarioPicker({ lab, page }: { lab: LabWithContents; page: Page
       open={isOpen}
       onOpenChange={onOpenChange}
       trigger={
-        <Button weight="quiet" className={styles.picker} title="Scenarios" data-scenario-picker>
-          <span className={styles.title}>{title ?? 'Scenarios'}</span>
+        <Button weight="quiet" className={styles.picker} title="Lessons" data-scenario-picker>
+          <span className={styles.title}>{title ?? 'Lessons'}</span>
           {isEdited && <small>edited</small>}
           <ChevronDown size={16} />
         </Button>
       }
     >
-      {isOpen && Menu && <Menu lab={lab} topic={topic} current={source} isRun={entry === undefined} />}
+      {isOpen && Menu && topic && <Menu lab={lab} topic={topic} current={source} />}
     </AppMenuRoot>
   )
 }

@@ -1,15 +1,18 @@
-import { type CourseTopic, findCourseTopic, findCourseTopicOfScenario } from '../../labs/topics.ts'
+import { findById } from '../../engine/text/collections.ts'
+import { COURSE_TOPICS, type CourseTopic } from '../../labs/catalog.ts'
+import { findCourseTopic, findCourseTopicOfScenario } from '../../labs/topics.ts'
 import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 
-/** Returns the topic of the run or lab page that is shown. Returns undefined outside a lab. */
+/** Returns the topic of the run or page that is shown, if it has one. */
 export function useCurrentTopic(): CourseTopic | undefined {
   const page = useView((view) => view.page)
   const topicOfRun = useSession(
     ({ opened }) => opened && findCourseTopicOfScenario(opened.scenario, builtInScenarioNameOf(opened)),
   )
   if (page === undefined) return topicOfRun
+  if (page.kind === 'topic') return findById(COURSE_TOPICS, page.id)
   return page.kind === 'lab' ? findCourseTopic(page.lab, page.id) : undefined
 }
 

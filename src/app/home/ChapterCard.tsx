@@ -1,10 +1,10 @@
 import pictures from 'virtual:home-pictures'
 import { Check, ChevronDown, ChevronUp, Play } from 'lucide-react'
 import { useState } from 'react'
-import type { CourseTopic } from '../../labs/topics.ts'
+import type { CourseTopic } from '../../labs/catalog.ts'
+import { formatTopicPath } from '../../labs/topics.ts'
 import { FinishedLessonTick } from '../progress/FinishedLessonTick.tsx'
 import styles from './HomeCards.module.css'
-import type { TopicCardText } from './homeContent.ts'
 import type { LectureStudyStatus } from './lectureStudyStatus.ts'
 import { PrerenderedSvg } from './PrerenderedSvg.tsx'
 import { StudyProgressBar } from './StudyProgressBar.tsx'
@@ -15,15 +15,14 @@ const LISTED_STOPS = 7
 
 interface Props {
   readonly topic: CourseTopic
-  readonly text: TopicCardText
-  /** Undefined if the topic has no chapter. The card then opens the topic's first lesson. */
+  /** Undefined if the topic has no chapter. */
   readonly status: LectureStudyStatus | undefined
   /** The card of the current chapter is wide and lists the stops. */
   readonly isCurrent: boolean
 }
 
-/** A core topic on the home page: its chapter, and two lessons that can be opened on their own. */
-export function ChapterCard({ topic, text: { description, firstLesson, secondLesson }, status, isCurrent }: Props) {
+/** A core topic on the home page: the card opens the topic's page, and its links lead to the chapter and a few lessons. */
+export function ChapterCard({ topic, status, isCurrent }: Props) {
   return (
     <li className={`${styles.card} ${isCurrent ? styles.wide : ''}`} data-topic-card={topic.id}>
       <div className={styles.chapter}>
@@ -31,28 +30,29 @@ export function ChapterCard({ topic, text: { description, firstLesson, secondLes
           <PrerenderedSvg size={TOPIC_THUMBNAIL_SIZE} markup={pictures.covers[topic.id] ?? ''} />
         </div>
         <div className={styles.body}>
-          <h3>{topic.title}</h3>
-          <p>{description}</p>
+          <h3>
+            <a className={styles.cardLink} href={`#${formatTopicPath(topic)}`} data-topic={topic.id}>
+              {topic.title}
+            </a>
+          </h3>
+          <p>{topic.description}</p>
           {status && (
             <StudyProgressBar
               status={status}
               title={topic.title}
-              unit="Stop"
+              unit="Step"
               segments={status.stops.map(({ isFinished }) => isFinished)}
               current={status.current}
             />
           )}
         </div>
         <p className={styles.lessons}>
-          Also:
-          <a className={status ? undefined : styles.cardLink} href={`#${topic.path}`} data-topic={topic.id}>
-            {firstLesson.title}
-            <FinishedLessonTick name={firstLesson.name} />
-          </a>
-          <a href={`#/${topic.lab}/${secondLesson.name}`} data-second-lesson={topic.id}>
-            {secondLesson.title}
-            <FinishedLessonTick name={secondLesson.name} />
-          </a>
+          {Object.entries({ ...topic.highlights, [topic.live ?? '']: 'Live system' }).map(([name, title]) => (
+            <a key={name} href={`#/${topic.lab}/${name}`}>
+              {title}
+              <FinishedLessonTick name={name} />
+            </a>
+          ))}
         </p>
       </div>
       {isCurrent && status && <StopList title={topic.title} status={status} />}
@@ -66,8 +66,8 @@ function StopList({ title, status: { lecture, stops, current } }: { title: strin
   const first = Math.min(Math.max(0, current - (LISTED_STOPS >> 1)), stops.length - LISTED_STOPS)
   const Chevron = isExpanded ? ChevronUp : ChevronDown
   return (
-    <nav className={styles.stops} aria-label={`Stops of the ${title} chapter`}>
-      <small>Stops in this chapter</small>
+    <nav className={styles.stops} aria-label={`Steps of the ${title} chapter`}>
+      <small>Steps in this chapter</small>
       <ol>
         {stops.map((stop, i) => (
           <li key={i} hidden={!isExpanded && (i < first || i >= first + LISTED_STOPS)}>
@@ -84,7 +84,7 @@ function StopList({ title, status: { lecture, stops, current } }: { title: strin
         ))}
       </ol>
       <button type="button" className={styles.more} aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
-        {isExpanded ? 'Show fewer stops' : `Show all ${stops.length} stops`}
+        {isExpanded ? 'Show fewer steps' : `Show all ${stops.length} steps`}
         <Chevron size={15} />
       </button>
     </nav>

@@ -1,17 +1,15 @@
 import pictures from 'virtual:home-pictures'
 import { Play } from 'lucide-react'
 import { useMemo } from 'react'
-import { findById } from '../../engine/text/collections.ts'
+import { findTopicOfChapter } from '../../labs/topics.ts'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
-import { CHAPTER_TITLES } from '../lecture/lectureTitles.ts'
 import styles from './HomePage.module.css'
-import { START_BUTTON_SCENARIO_NAME } from './homeContent.ts'
 import type { LectureStudyStatus } from './lectureStudyStatus.ts'
 import { PrerenderedSvg } from './PrerenderedSvg.tsx'
 import { HERO_FIGURE_SIZE } from './thumbnailData.ts'
 
 const FIRST_VISIT = {
-  url: `#/chord/${START_BUTTON_SCENARIO_NAME}/0`,
+  url: '#/chord/chord-join-50/0',
   label: (
     <>
       Start with <code>join(50)</code>
@@ -29,12 +27,12 @@ const ALL_FINISHED = {
 }
 
 function describeNextStop({ lecture, stops, current, action, url }: LectureStudyStatus) {
-  const name = findById(CHAPTER_TITLES, lecture.id)?.title ?? lecture.title
+  const name = findTopicOfChapter(lecture.id)?.title ?? lecture.title
   const isStarted = action === 'Continue'
   return {
     url,
     label: isStarted ? `Continue: ${name}, ${current + 1} of ${stops.length}` : `Next chapter: ${name}`,
-    caption: isStarted ? 'Next stop' : 'First stop',
+    caption: isStarted ? 'Next step' : 'First step',
     title: stops[current]?.title,
   }
 }
@@ -49,6 +47,10 @@ export function HomeHero({ isFirstVisit, next }: { isFirstVisit: boolean; next: 
         <h1>
           Step through distributed systems, <span>one message at a time.</span>
         </h1>
+        <p className={styles.about}>
+          Interactive lessons for a course on distributed systems. Crash a node or drop a message, and see what happens
+          and why.
+        </p>
         <div className={styles.start}>
           <a href={url} data-primary-action>
             <Play size={14} fill="currentColor" />

@@ -1,15 +1,15 @@
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { setPredictMode } from '../../features/predict/quizControls.ts'
-import { EXERCISE_PAGES } from '../../labs/exercisePages.ts'
-import { COURSE_TOPICS } from '../../labs/topics.ts'
+import { COURSE_TOPICS } from '../../labs/catalog.ts'
+import { EXERCISE_PAGES, formatTopicPath } from '../../labs/topics.ts'
 import { readTextFile } from '../../store/loading/readTextFile.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, useNotices } from '../../store/notices.ts'
 import { exportProgress, importProgress, MAX_PROGRESS_FILE_SIZE, resetAllProgress } from '../progress/progressFile.ts'
 import { openBuiltInScenario } from '../routing/links.ts'
 import { openNewScenario } from '../routing/newScenario.ts'
 import { openFilePicker } from '../routing/scenarioFiles.ts'
+import { OWN_CODE_TOOLS } from '../topic/ownCodeTools.ts'
 import styles from './HomePage.module.css'
-import { TOPIC_SUBTITLES } from './homeContent.ts'
 
 interface EntryProps {
   readonly title: string
@@ -35,9 +35,9 @@ function Entry({ title, note, ...attributes }: EntryProps) {
 const TOOL_TOPIC_ID = 'custom'
 
 const listTopicEntries = (areTools: boolean) =>
-  COURSE_TOPICS.filter(({ id, isCore }) => !isCore && (id === TOOL_TOPIC_ID) === areTools).map(
-    ({ id, title, path }) => (
-      <Entry key={id} title={title} note={TOPIC_SUBTITLES[id]} href={`#${path}`} data-topic={id} />
+  COURSE_TOPICS.filter(({ id, chapter }) => !chapter && (id === TOOL_TOPIC_ID) === areTools).map(
+    ({ id, title, description }) => (
+      <Entry key={id} title={title} note={description} href={`#${formatTopicPath({ id })}`} data-topic={id} />
     ),
   )
 
@@ -78,20 +78,15 @@ export function ToolLinks() {
         onClick={() => void openNewScenario({ blankScenario: 'chord-new' })}
         data-activity="build"
       />
-      <Entry
-        title="Run your Python job"
-        note="Paste a mapper and a reducer"
-        onClick={() => void import('../routing/openPythonJob.ts').then(({ openPythonJob }) => openPythonJob())}
-        data-activity="python"
-      />
-      <Entry
-        title="Run PySpark"
-        note="Paste an RDD program"
-        onClick={() =>
-          void import('../routing/openPysparkProgram.ts').then(({ openPysparkProgram }) => openPysparkProgram())
-        }
-        data-activity="pyspark"
-      />
+      {Object.entries(OWN_CODE_TOOLS).map(([id, { title, note, open }]) => (
+        <Entry
+          key={id}
+          title={title}
+          note={note}
+          onClick={open}
+          data-activity={id === 'spark' ? 'pyspark' : 'python'}
+        />
+      ))}
       {listTopicEntries(true)}
       <Entry title="Open a file" note="Run a scenario or count words" onClick={openFilePicker} data-activity="open" />
     </ul>

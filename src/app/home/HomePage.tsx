@@ -1,11 +1,11 @@
 import outlines from 'virtual:lecture-outlines'
 import { type ReactNode, useEffect } from 'react'
 import { findById, idsOfItems } from '../../engine/text/collections.ts'
-import { COURSE_TOPICS } from '../../labs/topics.ts'
+import { TOPICS_IN_STUDY_ORDER } from '../../labs/topics.ts'
 import { userManualUrl } from '../../ui/manualUrl.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
-import { CHAPTER_TITLES, LECTURE_1, LECTURE_2 } from '../lecture/lectureTitles.ts'
+import { PREPARED_LECTURES } from '../lecture/lectureTitles.ts'
 import { OfflineStatus } from '../offline/OfflineStatus.tsx'
 import { practiceProgressStore, usePracticeProgress } from '../practice/practiceStore.ts'
 import { isProgressUnsaved } from '../progress/progressFile.ts'
@@ -14,7 +14,6 @@ import { ChapterCard } from './ChapterCard.tsx'
 import { HomeHero } from './HomeHero.tsx'
 import { MoreTopicLinks, ProgressCommands, ToolLinks } from './HomeLinkLists.tsx'
 import styles from './HomePage.module.css'
-import { TOPIC_CARDS } from './homeContent.ts'
 import { LectureCard } from './LectureCard.tsx'
 import { chooseLectureToStudy, computeLectureStudyStatus } from './lectureStudyStatus.ts'
 import { PracticeCards } from './PracticeCards.tsx'
@@ -29,15 +28,16 @@ export function HomePage() {
   const study = useStudyProgress()
   const practice = usePracticeProgress()
   const hasProgress = [study.lectures, study.lessons, practice.answers].some(({ length }) => length > 0)
-  const chapters = findOutlines(CHAPTER_TITLES).map((outline) => computeLectureStudyStatus(outline, study))
-  const lectures = findOutlines([LECTURE_1, LECTURE_2]).map((outline) => computeLectureStudyStatus(outline, study))
+  const chapters = findOutlines(TOPICS_IN_STUDY_ORDER.flatMap(({ chapter }) => chapter ?? [])).map((outline) =>
+    computeLectureStudyStatus(outline, study),
+  )
+  const lectures = findOutlines(PREPARED_LECTURES).map((outline) => computeLectureStudyStatus(outline, study))
   const next = chooseLectureToStudy([...chapters, ...lectures.filter(({ action }) => action === 'Continue')])
   const currentChapter = chooseLectureToStudy(chapters) ?? chapters[0]
-  const cards = Object.entries(TOPIC_CARDS)
-    .map(([id, text]) => {
-      const status = chapters.find(({ lecture }) => lecture.id === text.chapter)
-      return { id, text, status, isCurrent: status !== undefined && status === currentChapter }
-    })
+  const cards = TOPICS_IN_STUDY_ORDER.map((topic) => {
+    const status = chapters.find(({ lecture }) => lecture.id === topic.chapter?.id)
+    return { topic, status, isCurrent: status !== undefined && status === currentChapter }
+  })
     // The wide card comes first, because in other positions it could leave a gap in the grid.
     .sort((a, b) => Number(b.isCurrent) - Number(a.isCurrent))
   return (
@@ -45,14 +45,16 @@ export function HomePage() {
       <SharedSvgDefs />
       <HomeHero isFirstVisit={!hasProgress || (next === undefined && chapters.length === 0)} next={next} />
       <section className={styles.chapters}>
-        <h2>Core chapters</h2>
+        <h2>Core topics</h2>
         <ul>
-          {cards.map(({ id, ...card }) => {
-            const topic = findById(COURSE_TOPICS, id)
-            return topic && <ChapterCard key={id} topic={topic} {...card} />
-          })}
+          {cards.map((card) => (
+            <ChapterCard key={card.topic.id} {...card} />
+          ))}
         </ul>
       </section>
+      <Band title="More topics" intro="Study these topics in any order.">
+        <MoreTopicLinks />
+      </Band>
       <Band title="Lectures" intro="Follow the same material in the order of the lecture slides.">
         {lectures.map((status) => (
           <LectureCard key={status.lecture.id} status={status} />
@@ -60,9 +62,6 @@ export function HomePage() {
       </Band>
       <Band title="Practice" intro="Solve exam-style problems with new numbers each time.">
         <PracticeCards progress={practice} />
-      </Band>
-      <Band title="More topics" intro="Study these topics in any order.">
-        <MoreTopicLinks />
       </Band>
       <Band title="Tools" intro="Use your own numbers, files and code.">
         <ToolLinks />

@@ -6,16 +6,20 @@ interface Props {
   readonly status: LectureStudyStatus
   /** The title of the card, for screen readers. */
   readonly title: string
-  readonly unit: 'Stop' | 'Part'
+  readonly unit: 'Step' | 'Part'
   /** For each stop or part, whether it is finished. */
   readonly segments: readonly boolean[]
   readonly current: number
 }
 
-/** The progress on the card of a chapter or lecture, with the link that a click on the card follows. */
+/** The progress on the card of a chapter or lecture, with the link that starts or continues it. */
 export function StudyProgressBar({ status: { lecture, action, url }, title, unit, segments, current }: Props) {
   const total = `${segments.length} ${unit.toLowerCase()}s`
-  const labels = { Start: total, Continue: `${unit} ${current + 1} of ${segments.length}`, Review: `All ${total} done` }
+  const labels = {
+    Start: `About ${lecture.minutes} minutes`,
+    Continue: `${unit} ${current + 1} of ${segments.length}`,
+    Review: `All ${total} done`,
+  }
   return (
     <div className={styles.progress}>
       <div className={styles.segments}>
@@ -24,8 +28,14 @@ export function StudyProgressBar({ status: { lecture, action, url }, title, unit
         ))}
       </div>
       {labels[action]}
-      <a className={styles.cardLink} href={url} aria-label={`${action} ${title}`} data-study={lecture.id}>
+      <a
+        className={unit === 'Part' ? styles.cardLink : styles.chapterLink}
+        href={url}
+        aria-label={`${action} ${unit === 'Step' ? 'chapter: ' : ''}${title}`}
+        data-study={lecture.id}
+      >
         {action}
+        {unit === 'Step' && ' chapter'}
         <ArrowRight size={15} />
       </a>
     </div>

@@ -1,5 +1,5 @@
 import { distinctItems } from '../../engine/text/collections.ts'
-import { COURSE_TOPICS } from '../../labs/topics.ts'
+import { CORE_TOPICS } from '../../labs/topics.ts'
 import { PROBLEM_TYPES } from '../../problems/problemTypes.ts'
 import {
   countCorrectResults,
@@ -26,12 +26,10 @@ export function computePracticeScores(progress: PracticeProgress) {
       const ownTypes = types.filter(({ topic }) => topic === title).sort(weakestFirst)
       return { title, weakestType: ownTypes[0], results: ownTypes.flatMap(({ results }) => results) }
     })
-    .filter(({ title, results }) => results.length > 0 || isCoreTopic(title))
+    .filter(({ weakestType, results }) => results.length > 0 || isCoreType(weakestType?.id ?? ''))
     .sort(weakestFirst)
   const weakest = topics.find(({ results }) => results.some(({ isCorrect }) => !isCorrect))?.weakestType
   return { topics, weakest, next: weakest ?? types.find(({ results }) => results.length === 0) ?? types[0] }
 }
 
-/** A practice topic can cover two topics of the course, as in "MapReduce and HDFS". */
-const isCoreTopic = (practiceTopic: string) =>
-  COURSE_TOPICS.some(({ isCore, title }) => isCore && practiceTopic.includes(title))
+const isCoreType = (id: string) => CORE_TOPICS.some(({ problems }) => problems?.includes(id))

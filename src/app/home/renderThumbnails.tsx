@@ -2,16 +2,17 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import type { LectureFile } from '../../engine/lecture/lectureSchema.ts'
 import { Recorder } from '../../engine/record/recorder.ts'
 import { distinctItems, findById, findByName } from '../../engine/text/collections.ts'
+import { COURSE_TOPICS, type CourseTopic } from '../../labs/catalog.ts'
 import type { LabThumbnail, LabWithContents } from '../../labs/lab.ts'
 import { LABS } from '../../labs/registry.ts'
-import { COURSE_TOPICS } from '../../labs/topics.ts'
+import { CORE_TOPICS } from '../../labs/topics.ts'
 import { readScenario } from '../../loading/readScenario.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { locateKeySteps } from '../../narration/story/keyStepClaims.ts'
+import type { Size } from '../../scene/graphics/figureSpace.ts'
 import { KEY_STEPS_MODE_THRESHOLD_STEPS } from '../../store/player/keySteps.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { IsLargeThumbnailContext } from '../../ui/stage/ThumbnailParts.tsx'
-import { buildScenarioPickerSections, MAX_PICKER_THUMBNAILS } from '../header/pickerSections.ts'
 import { loadLabsWithContents } from '../shell/labLoaders.ts'
 import { chordTopicThumbnail } from './covers/chordCover.tsx'
 import { hdfsTopicThumbnail } from './covers/hdfsCover.tsx'
@@ -23,6 +24,7 @@ import type { TopicThumbnail } from './covers/topicCover.ts'
 import {
   formatUrlPathAtMiddleKeyStep,
   type HomeThumbnails,
+  LESSON_THUMBNAIL_SIZE,
   RUN_THUMBNAIL_SIZE,
   type ThumbnailsByPath,
 } from './thumbnailData.ts'
@@ -48,18 +50,29 @@ const lectureTexts = import.meta.glob<string>('/public/lectures/*.json', {
 
 const scenarioLoaders = import.meta.glob<string>('/public/scenarios/*.json', { query: '?raw', import: 'default' })
 
-/**
- * Renders a thumbnail for each run or page in the lectures, and for the first lessons of each topic. The result is
- * keyed by URL path. The thumbnail of a run shows its middle key step.
- */
+/** Renders a thumbnail for each run or page in the lectures, by URL path. A run shows its middle key step. */
 export async function renderRunAndPageThumbnails(): Promise<ThumbnailsByPath> {
   const labs = await loadLabsWithContents(LABS)
-  const stopPaths = listStopPaths(labs)
-  const lessonPaths = listFirstLessonPaths(labs).filter(
-    (path) => !stopPaths.some((stop) => stop.startsWith(`${path}/`)),
-  )
-  const drawn = distinctItems([...stopPaths, ...lessonPaths]).map(async (path) => {
-    const svg = await renderThumbnail(path, labs)
+  return renderThumbnails(listStopPaths(labs), labs, RUN_THUMBNAIL_SIZE)
+}
+
+/** Renders the thumbnails of each topic's main lessons, by topic ID. */
+export async function renderLessonThumbnails(): Promise<Record<string, ThumbnailsByPath>> {
+  const labs = await loadLabsWithContents(LABS)
+  const drawn = COURSE_TOPICS.map(async (topic) => [
+    topic.id,
+    await renderThumbnails(listLessonPaths(topic), labs, LESSON_THUMBNAIL_SIZE),
+  ])
+  return Object.fromEntries(await Promise.all(drawn))
+}
+
+async function renderThumbnails(
+  paths: readonly string[],
+  labs: readonly LabWithContents[],
+  size: Size,
+): Promise<ThumbnailsByPath> {
+  const drawn = distinctItems(paths).map(async (path) => {
+    const svg = await renderThumbnail(path, labs, size)
     return svg === undefined ? [] : [[path, assertNoInlineStyles(svg, path)] as const]
   })
   return Object.fromEntries((await Promise.all(drawn)).flat())
@@ -75,28 +88,25 @@ function listStopPaths(labs: readonly LabWithContents[]): string[] {
   })
 }
 
-/** Returns the entries that the scenario picker shows with a thumbnail. */
-function listFirstLessonPaths(labs: readonly LabWithContents[], topics = COURSE_TOPICS): string[] {
-  return topics.flatMap((topic) => {
-    const lab = findById(labs, topic.lab)
-    const entries = (lab && buildScenarioPickerSections(lab, topic)[0]?.entries) ?? []
-    return entries.slice(0, MAX_PICKER_THUMBNAILS).map(({ name }) => `/${topic.lab}/${name}`)
-  })
-}
+const listLessonPaths = ({ lab, lessons }: CourseTopic): string[] => lessons.map((name) => `/${lab}/${name}`)
 
-async function renderThumbnail(path: string, labs: readonly LabWithContents[]): Promise<string | undefined> {
+async function renderThumbnail(
+  path: string,
+  labs: readonly LabWithContents[],
+  size: Size,
+): Promise<string | undefined> {
   const [, lab, name = '', ...urlState] = path.split('/')
   const page = findById(findById(labs, lab)?.pages, name)
   // A comparison of two runs uses the thumbnail of the first run.
-  if (page?.runs !== undefined) return renderThumbnail(page.runs[0], labs)
+  if (page?.runs !== undefined) return renderThumbnail(page.runs[0], labs, size)
   if (page !== undefined) {
     const draw = await page.loadThumbnail?.()
-    const drawing = await draw?.(urlState.join('/'), RUN_THUMBNAIL_SIZE)
+    const drawing = await draw?.(urlState.join('/'), size)
     return drawing === undefined ? undefined : renderToStaticMarkup(drawing)
   }
   const thumbnail = thumbnails.find((candidate) => candidate.lab === lab)
   return thumbnail && `/public/scenarios/${name}.json` in scenarioLoaders
-    ? renderRunThumbnail(thumbnail, name)
+    ? renderRunThumbnail(thumbnail, name, size)
     : undefined
 }
 
@@ -109,23 +119,22 @@ async function record(name: string) {
   return { scenario: read.scenario, recording: recorder.recording }
 }
 
-async function renderRunThumbnail({ Drawing }: LabThumbnail, name: string): Promise<string> {
+async function renderRunThumbnail({ Drawing }: LabThumbnail, name: string, size: Size): Promise<string> {
   const { scenario, recording } = await record(name)
   const { config, beats = [] } = scenario
   const placed = locateKeySteps(recording, beats, true)
   const frame = recording.frame(placed[placed.length >> 1]?.step ?? 0)
-  return renderToStaticMarkup(<Drawing frame={frame} config={config} {...RUN_THUMBNAIL_SIZE} />)
+  return renderToStaticMarkup(<Drawing frame={frame} config={config} {...size} />)
 }
 
 export const FIRST_SCENARIOS = Object.fromEntries(LABS.map(({ id, firstScenario }) => [id, firstScenario]))
 
 const STILL_PICTURE_SIZE = { width: 360, height: 300 } as const
 
-/** Renders the screen that stands in for the first lessons of each core topic while the app loads, by the lesson's name. */
+/** Renders the screen that stands in for the main lessons of each core topic while the app loads, by the lesson's name. */
 export async function renderStillPictures(): Promise<Record<string, string>> {
   const labs = await loadLabsWithContents(LABS)
-  const coreTopics = COURSE_TOPICS.filter(({ id }) => id in COVERS)
-  const drawn = listFirstLessonPaths(labs, coreTopics).map(async (path) => {
+  const drawn = CORE_TOPICS.flatMap(listLessonPaths).map(async (path) => {
     const [, lab, name = ''] = path.split('/')
     const Drawing = thumbnails.find((candidate) => candidate.lab === lab)?.Drawing
     const lesson = findByName(findById(labs, lab)?.scenarios ?? [], name)

@@ -4,6 +4,8 @@ import type { LectureDocument, LectureSection, LectureStop } from '../../engine/
  * The sections and stops of a built-in lecture, without the key steps. The build copies them from the lecture's file.
  */
 export interface LectureOutline extends Omit<LectureDocument, 'sections'> {
+  /** The estimated time that a student needs. */
+  readonly minutes: number
   readonly sections: readonly (Omit<LectureSection, 'stops'> & {
     readonly stops: readonly Omit<LectureStop, 'beats'>[]
   })[]
@@ -16,6 +18,7 @@ export interface HomeThumbnails {
 }
 
 export const TOPIC_THUMBNAIL_SIZE = { width: 210, height: 128 } as const
+export const LESSON_THUMBNAIL_SIZE = { width: 264, height: 195 } as const
 export const HERO_FIGURE_SIZE = { width: 368, height: 368 } as const
 
 /** The SVG markup of the thumbnails of runs and pages, keyed by URL path. The build draws them. */

@@ -12,3 +12,9 @@ declare module 'virtual:lecture-outlines' {
   const outlines: readonly import('./thumbnailData.ts').LectureOutline[]
   export default outlines
 }
+
+declare module 'virtual:topic-pictures' {
+  /** Loads the thumbnails of a topic's main lessons, by topic ID. */
+  const loaders: Readonly<Record<string, () => Promise<{ default: import('./thumbnailData.ts').ThumbnailsByPath }>>>
+  export default loaders
+}

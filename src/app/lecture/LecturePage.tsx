@@ -1,11 +1,8 @@
 import { BookOpen, Download, Link, Pencil, Play } from 'lucide-react'
-import {
-  countNonOptionalLectureStops,
-  type LectureDocument,
-  type LectureScreen,
-  listLectureScreens,
-} from '../../engine/lecture/lecture.ts'
+import { type LectureDocument, type LectureScreen, listLectureScreens } from '../../engine/lecture/lecture.ts'
+import { estimateStudyMinutes } from '../../engine/lecture/studyTime.ts'
 import { formatCount } from '../../engine/text/plural.ts'
+import { findTopicOfNextChapter } from '../../labs/topics.ts'
 import { mainView, type PageRoute, setPresenterMode } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
@@ -19,7 +16,6 @@ import styles from './LecturePage.module.css'
 import { LectureSectionOverview } from './LectureSectionOverview.tsx'
 import { countScreensBefore, findAdjacentScreen, withLectureStopIncluded } from './lectureScreens.ts'
 import { useLecture } from './lectureStore.ts'
-import { CHAPTER_TITLES } from './lectureTitles.ts'
 import { openLectureAt, presentLecture } from './presentLecture.ts'
 import { copyLectureLink } from './routing/lectureLink.ts'
 import { MistakeReview } from './study/MistakeReview.tsx'
@@ -36,6 +32,8 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
   const screens = listLectureScreens(lecture)
   const isStarted = current !== undefined && countScreensBefore(lecture, current) > 0
   const isChapter = id.startsWith('chapter-')
+  // Students see the overview of a chapter, and authors call its steps stops.
+  const noun = isChapter ? 'step' : 'stop'
   const stops = listStudyStops(lecture)
   const progress = useLectureProgress(id, lecture)
   const finished = new Set(stops.map(({ stop }) => stop).filter((stop) => progress?.finished.includes(stop.id)))
@@ -43,7 +41,7 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
   const answers = listStudiedAnswers(stops, progress)
   const mistakes = answers.filter(({ chosen }) => !chosen.correct)
   const isAtEnd = isChapter && current !== undefined && findAdjacentScreen(lecture, current, 1) === undefined
-  const nextChapter = CHAPTER_TITLES[CHAPTER_TITLES.findIndex((chapter) => chapter.id === id) + 1]
+  const nextTopic = findTopicOfNextChapter(id)
   const study = (screen?: LectureScreen) => {
     addHistoryEntry()
     studyLecture(id, lecture, screen)
@@ -66,15 +64,16 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
           <h1>{lecture.title}</h1>
           {lecture.summary && <p className={styles.summary}>{lecture.summary}</p>}
           <p className={styles.count} role="status">
-            {formatCount(countNonOptionalLectureStops(lecture), 'stop')}, {formatCount(screens.length, 'screen')}. A
-            stop covers one idea. Each press of → shows the next screen.
+            {formatCount(stops.length, noun)} with {formatCount(screens.length, 'screen')}, about{' '}
+            {formatCount(estimateStudyMinutes(stops.map(({ stop }) => stop)), 'minute')} to study. A {noun} covers one
+            idea. Each press of → shows the next screen.
           </p>
           <OfflineStatus />
           {progress && (
             <p className={styles.result}>
-              You have finished {finishedCount} of {formatCount(stops.length, 'stop')}.
+              You have finished {finishedCount} of {formatCount(stops.length, noun)}.
               {progress.removedStopCount > 0 &&
-                ` This version of the lecture lacks ${formatCount(progress.removedStopCount, 'stop')} that you finished earlier.`}
+                ` This version of the lecture lacks ${formatCount(progress.removedStopCount, noun)} that you finished earlier.`}
               {answers.length > 0 &&
                 ` Your first answer was correct in ${answers.length - mistakes.length} of ${formatCount(answers.length, 'question')}.`}{' '}
               <a href="#/">All chapters</a>
@@ -85,9 +84,9 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
           {isAtEnd && (
             <Button
               weight="solid"
-              onClick={() => navigateToPath(nextChapter ? `/${nextChapter.id}/study` : '/practice')}
+              onClick={() => navigateToPath(nextTopic ? `/${nextTopic.chapter?.id}/study` : '/practice')}
             >
-              {nextChapter ? `Next chapter: ${nextChapter.title}` : 'Practice for the exam'}
+              {nextTopic ? `Next chapter: ${nextTopic.title}` : 'Practice for the exam'}
             </Button>
           )}
           <Button weight={isChapter && !isAtEnd ? 'solid' : 'plain'} onClick={() => study()}>

@@ -1,13 +1,13 @@
 import outlines from 'virtual:lecture-outlines'
 import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
-import { createArray, findById } from '../../engine/text/collections.ts'
+import { createArray } from '../../engine/text/collections.ts'
+import { findTopicOfChapter } from '../../labs/topics.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { type AppCommand, defineCommand } from '../commands/appCommand.ts'
 import { openLectureExport } from '../export/openLectureExport.ts'
 import type { LectureOutline } from '../home/thumbnailData.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 import { useLecture } from './lectureStore.ts'
-import { CHAPTER_TITLES } from './lectureTitles.ts'
 import { loadBuiltInLecture } from './loadLecture.ts'
 import { openLectureAt } from './presentLecture.ts'
 
@@ -29,7 +29,7 @@ export const lectureCommands: readonly AppCommand[] = outlines.flatMap(({ id, ti
     keywords: 'PowerPoint pptx PDF HTML export download',
     run: () => withLecture(id, openLectureExport),
   }),
-  ...(findById(CHAPTER_TITLES, id) ? [createStudyCommand(id, title)] : createStopCommands(id, title, sections)),
+  ...(findTopicOfChapter(id) ? [createStudyCommand(id, title)] : createStopCommands(id, title, sections)),
 ])
 
 function createStopCommands(id: string, title: string, sections: LectureOutline['sections']): AppCommand[] {

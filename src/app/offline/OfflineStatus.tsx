@@ -10,7 +10,7 @@ const TEXTS: Readonly<Record<OfflineState, string>> = {
   metered: 'To save data, only the pages that you have opened work offline.',
   downloading: 'Downloading for offline use…',
   failed: 'The download for offline use failed. Check your connection and your free storage.',
-  ready: 'Ready for offline use.',
+  ready: 'Ready for offline use. Python works offline after its first use.',
 }
 
 /** Says whether the app works without a network, and offers the download if the app does not start it itself. */

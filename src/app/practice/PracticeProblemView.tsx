@@ -4,6 +4,7 @@ import type { ExerciseType } from '../../problems/definition.ts'
 import { gradeProblemAnswers, parseStudentAnswers } from '../../problems/marking.ts'
 import type { PracticeProblem } from '../../problems/problem.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
+import { useIsPresenting } from '../../store/view.ts'
 import { AnswerWithSecondTry } from './AnswerWithSecondTry.tsx'
 import { NewProblemButton } from './NewProblemButton.tsx'
 import { ProblemSetScore } from './ProblemSetScore.tsx'
@@ -33,10 +34,16 @@ export function PracticeProblemView({ type, problem }: { type: ExerciseType; pro
     )
   }
 
+  // A class can type the seed from the projector.
+  const isPresenting = useIsPresenting()
   return (
     <ProblemSheet
       problem={problem}
-      title={lectureHeadline ? stripHeadlineMarkup(lectureHeadline) : `Practice · ${type.title} · seed ${problem.seed}`}
+      title={
+        lectureHeadline
+          ? stripHeadlineMarkup(lectureHeadline)
+          : `Practice · ${type.title}${isPresenting ? ` · seed ${problem.seed}` : ''}`
+      }
       gradedEntries={final?.entries}
       draftEntries={(tries?.secondTry ?? tries)?.entries}
       // A stop of a lecture or chapter is one problem, and Next leaves it.

@@ -9,7 +9,6 @@ import { PROBLEM_TYPES } from '../../problems/problemTypes.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { SegmentedControl } from '../../ui/controls/SegmentedControl.tsx'
 import { navigateToPath } from '../routing/openPath.ts'
-import { InstructorMenu } from './InstructorMenu.tsx'
 import styles from './ProblemTypeList.module.css'
 import { countCorrectResults, findProblemTypeProgress } from './practiceProgress.ts'
 import { resetPracticeProgress, usePracticeProgress } from './practiceStore.ts'
@@ -86,7 +85,6 @@ export function ProblemTypeList({
           <Button weight="quiet" onClick={resetPracticeProgress}>
             Reset progress
           </Button>
-          {current?.load && <InstructorMenu typeId={current.id} />}
         </div>
       </div>
     </nav>

@@ -1,8 +1,9 @@
-import { ChevronLeft, ChevronRight, X } from 'lucide-react'
+import { ChevronLeft, ChevronRight, NotebookText, X } from 'lucide-react'
 import type { ComponentProps, ReactNode } from 'react'
 import { setPresenterMode, useIsPresenting } from '../../store/view.ts'
 import { stepCommands } from '../commands/stepCommands.ts'
 import styles from './PresenterFooter.module.css'
+import { openSpeakerViewBesidePresentation } from './presenterMode.ts'
 
 interface PresenterFooterProps extends ComponentProps<'section'> {
   /** The question to the class. */
@@ -65,6 +66,17 @@ export function PresenterFooter({
       >
         <ChevronRight />
       </button>
+      {presenting && (
+        <button
+          type="button"
+          className={`${styles.button} ${styles.speaker}`}
+          aria-label="Speaker view"
+          title="Speaker view (S)"
+          onClick={openSpeakerViewBesidePresentation}
+        >
+          <NotebookText />
+        </button>
+      )}
       {presenting && (
         <button
           type="button"

@@ -4,6 +4,7 @@ import { useCurrentPanel } from '../../store/panel.ts'
 import { mainView, setPresenterMode } from '../../store/view.ts'
 import { combineCleanups } from '../../ui/dom/listenToWindow.ts'
 import { useDialogs } from '../dialogs/dialogStore.ts'
+import { openSpeakerView } from '../lecture/speaker/openSpeakerView.ts'
 
 /** Whether the projected screen is black, so that the class looks at the lecturer. */
 export const useBlankScreen = create(() => ({ isBlank: false }))
@@ -49,7 +50,7 @@ export function enterPresenterMode(): void {
 }
 
 /** Leaves full screen, but stays in presenter mode. */
-export function exitFullScreen(): void {
+function exitFullScreen(): void {
   if (!hasRequestedFullScreen || !document.fullscreenElement) return
   hasRequestedFullScreen = false
   document.exitFullscreen().catch(() => undefined)
@@ -80,4 +81,10 @@ export function useFullScreenSync(): void {
       }),
     )
   }, [])
+}
+
+/** Opening a window makes the browser leave full screen, which would also end presenter mode if it came first. */
+export function openSpeakerViewBesidePresentation(): void {
+  exitFullScreen()
+  openSpeakerView()
 }

@@ -69,7 +69,7 @@ export function importProgress(text: string): readonly string[] {
     return ['The file has more progress than the browser can store.']
   addProgress(parsed.output)
   requestPersistentStorage()
-  const stops = formatCount(study.lectures.flatMap(({ finished }) => finished).length, 'finished stop')
+  const stops = formatCount(study.lectures.flatMap(({ finished }) => finished).length, 'finished step')
   const lessons = formatCount(study.lessons.length, 'finished lesson')
   const answers = formatCount(practice.answers.length, 'practice answer')
   showInfoNotice('Your progress was imported', [

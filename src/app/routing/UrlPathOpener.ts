@@ -9,7 +9,7 @@ import { isRunPageOpen, mainView, type PageRoute, showPageInMainView } from '../
 import { loadLabRunPage, loadLabWithContents } from '../shell/labLoaders.ts'
 import { type LinkOpeningError, type LinkTarget, loadLinkTarget } from './linkTarget.ts'
 import { takePathRequestedByApp } from './openPath.ts'
-import { formatPagePath } from './pagePath.ts'
+import { formatPagePath, parseFixedPagePath } from './pagePath.ts'
 import { startNavigation } from './pendingNavigation.ts'
 import { getPathFromUrl, HOME_PATH, type UrlWriter } from './UrlWriter.ts'
 
@@ -115,9 +115,8 @@ export class UrlPathOpener {
     const hasTypedText = /^\/practice\/.*\/exercise\/\w+=|\/exercise\/.*%0A/.test(found)
     const path = found.length > MAX_LINK_LENGTH || hasTypedText ? found : repairLinkPath(found)
     if (path === HOME_PATH) return this.#openHome()
-    if (path === '/editor') return this.#openPage({ kind: 'editor' }, path)
-    const rest = /^\/practice(\/.*|)$/.exec(path)?.[1]
-    if (rest !== undefined) return this.#openPage({ kind: 'practice', rest }, path)
+    const fixedPage = parseFixedPagePath(path)
+    if (fixedPage !== undefined) return this.#openPage(fixedPage, formatPagePath(fixedPage))
     if (this.#restoreUnlinkedRun(path)) return
     this.isLoading = true
     const page = await (this.#lectures?.isLecturePath(path)

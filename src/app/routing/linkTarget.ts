@@ -72,6 +72,8 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<LinkTarget |
   } catch {
     return LAB_LOAD_ERROR
   }
+  if (path.split('/')[1] === 'topics')
+    return { title: 'There is no such topic', lines: ['The Topics menu at the top lists all topics.'] }
   const parsed = parseLink(path)
   if (!parsed.ok) return parsed.problem
   const { link } = parsed
@@ -121,10 +123,6 @@ function unknownScenarioError(lab: LabWithContents, name: string): LinkOpeningEr
   const titles = lab.scenarios.flatMap((scenario) => (names.includes(scenario.name) ? [`“${scenario.title}”`] : []))
   return {
     title: `There is no scenario named “${name}”`,
-    lines: [
-      titles.length > 0
-        ? formatSuggestions(titles)
-        : `The scenario menu at the top lists all scenarios of the lab “${lab.title}”.`,
-    ],
+    lines: [titles.length > 0 ? formatSuggestions(titles) : 'The Topics menu at the top leads to all lessons.'],
   }
 }

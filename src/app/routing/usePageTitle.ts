@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react'
 import { findById } from '../../engine/text/collections.ts'
+import { COURSE_TOPICS } from '../../labs/catalog.ts'
 import type { LabWithContents } from '../../labs/lab.ts'
 import { useSession } from '../../store/session/session.ts'
 import { type PageRoute, useView } from '../../store/view.ts'
@@ -34,6 +35,9 @@ function formatDocumentTitle(
   scenario: string | undefined,
 ): string | undefined {
   if (shown?.kind === 'editor') return 'Lecture editor · Clusterscope'
+  if (shown?.kind === 'teach') return 'Teach · Clusterscope'
+  if (shown?.kind === 'topic')
+    return `${shown.isSummary ? 'Summary · ' : ''}${findById(COURSE_TOPICS, shown.id)?.title} · Clusterscope`
   // The Practice page sets its own title, because the problem types are loaded with that page.
   if (shown?.kind === 'practice') return undefined
   if (shown?.kind === 'lecture') return `${shown.lecture.title} · Clusterscope`

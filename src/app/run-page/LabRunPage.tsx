@@ -2,7 +2,7 @@ import { type ComponentType, type CSSProperties, Fragment, type ReactNode, useMe
 import { createPortal } from 'react-dom'
 import { LogicalTimeDiagramOrChildren } from '../../features/logical-time/logicalTimeFeature.tsx'
 import { useHeadlineIfSelectionChanged, useLogicalTimeSettings } from '../../features/logical-time/settings.ts'
-import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
+import type { Lab, LabViews } from '../../labs/lab.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
 import { currentConclusion, currentKeyStepHeadline } from '../../store/player/keySteps.ts'
 import { useIsSteppingByKeySteps } from '../../store/player/player.ts'
@@ -66,7 +66,7 @@ const FULL_WIDTH_ZOOM = 1.433
 const ZOOM_BESIDE_PANEL = 1.29
 
 interface Props {
-  readonly lab: Pick<Lab, 'id' | 'title'> & Partial<Pick<LabWithContents, 'scenarios'>>
+  readonly lab: Pick<Lab, 'id' | 'title'>
   readonly views: LabViews
   /**
    * Set when the page shows only one layer of a run. The open panel, such as "What if?", is wrapped in this component
@@ -118,12 +118,12 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   const isGuided = isStudying || hasActivity
   const showsControls = useView((view) => !(isStudying || presenting) || view.toggles.controls === true)
   const summaryTarget = useSummaryCardContainer(isLayer || isGuided ? undefined : opened)
-  const currentLab = useMemo(() => ({ views, scenarios: lab.scenarios ?? [] }), [views, lab.scenarios])
+  const currentLab = useMemo(() => ({ views }), [views])
   const { scenario } = opened
   const { panes, open } = useSidePanes(views, scenario)
   const [target, setTarget] = useState<HTMLElement | null>(null)
   const actions = useMemo(
-    () => ({ target, TryIt: isLayer ? undefined : TryItList, opensMenuOnFirstClick: hasActivity }),
+    () => ({ target, SharedEntries: isLayer ? undefined : TryItList, opensMenuOnFirstClick: hasActivity }),
     [target, isLayer, hasActivity],
   )
   const [badge, setBadge] = useState<HTMLElement | null>(null)

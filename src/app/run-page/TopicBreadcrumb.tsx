@@ -1,12 +1,13 @@
 import type { LabLessons } from '../../labs/lesson.ts'
-import { findCourseTopicOfScenario } from '../../labs/topics.ts'
+import { findCourseTopicOfScenario, formatTopicPath } from '../../labs/topics.ts'
 import { hasEditedCode } from '../../narration/story/editDescription.ts'
 import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
+import { TopicLink } from '../../ui/page/TopicLink.tsx'
 import styles from './TopicBreadcrumb.module.css'
 
-/** The line above the narration, such as "Chord · Finger tables · slide 29". */
+/** The line above the narration, such as "Chord · Finger tables". */
 export function TopicBreadcrumb({ opened, lessons }: { opened: LoadedRun; lessons: LabLessons | undefined }) {
   const lectureTopic = useCurrentLectureStopStore((stop) => stop.topic)
   if (lectureTopic !== undefined)
@@ -18,12 +19,12 @@ export function TopicBreadcrumb({ opened, lessons }: { opened: LoadedRun; lesson
   const { title } = opened.scenario
   const name = findLessonName(opened)
   const lesson = name === undefined ? undefined : lessons?.byScenario[name]
+  const topic = findCourseTopicOfScenario(opened.scenario, name)
   const subject = lesson?.subject ?? title
   return (
     <p className={styles.topic} data-topic-line>
-      <b>{findCourseTopicOfScenario(opened.scenario, name)?.title}</b>
+      {topic && <TopicLink title={topic.title} path={formatTopicPath(topic)} />}
       {subject && <bdi> · {subject}</bdi>}
-      {lesson?.source && <span className={styles.source}> · {lesson.source}</span>}
     </p>
   )
 }

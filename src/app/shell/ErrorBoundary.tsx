@@ -1,7 +1,7 @@
 import { Component, type ReactNode } from 'react'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { Button } from '../../ui/controls/Button.tsx'
-import { getCurrentLink } from '../routing/links.ts'
+import { getCurrentLink } from '../routing/shareLinks.ts'
 import styles from './ErrorBoundary.module.css'
 
 interface State {

@@ -5,7 +5,7 @@ import { doAllResultChecksPass } from '../../engine/run/resultSnapshot.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { findById } from '../../engine/text/collections.ts'
 import type { LabPageProps, LabWithContents } from '../../labs/lab.ts'
-import { findCourseTopic } from '../../labs/topics.ts'
+import { findCourseTopic, formatTopicPath } from '../../labs/topics.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { useCurrentLectureStopStore, useIsStudying } from '../../store/presentedStop.ts'
@@ -50,7 +50,7 @@ export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPage
   const presenting = useIsPresenting()
   const main = useRef<HTMLElement>(null)
   usePageBoxMeasurement(main, presenting)
-  const topic = findCourseTopic(lab.id, page.id)?.title ?? lab.title
+  const topic = findCourseTopic(lab.id, page.id)
   return (
     <main
       ref={main}
@@ -64,10 +64,10 @@ export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPage
     >
       <SharedSvgDefs />
       {!presenting && <WhatIfStrip />}
-      {presenting && <TopicLine topic={`${topic} · ${entry?.title ?? ''}`} />}
+      {presenting && <TopicLine topic={`${topic?.title} · ${entry?.title ?? ''}`} />}
       {Content && (
         <LectureHeadlineContext value={claim}>
-          <LabPageTopicContext value={topic}>
+          <LabPageTopicContext value={topic && { title: topic.title, path: formatTopicPath(topic) }}>
             <Content
               runs={entry?.runs}
               lab={lab.id}

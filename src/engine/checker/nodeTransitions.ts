@@ -3,6 +3,7 @@ import type { NodeStatus } from '../kernel/world.ts'
 import { compareNumbers, createMap } from '../text/collections.ts'
 import { ESTIMATED_HEAP_BYTES_PER_ITEM, type MemoryBudget } from './memoryBudget.ts'
 import type { ModelCheckSpec } from './modelCheckSpec.ts'
+import { modelCheckerOperationId } from './operationIds.ts'
 import { ValueInterningTable } from './storage/internTable.ts'
 import { IntegerPairInterningTable } from './storage/pairIndex.ts'
 import { copyData, isEqualData } from './storage/plainData.ts'
@@ -63,21 +64,6 @@ export interface NodeTransition {
 
 /** Timers that are set during a search get ids from this number upward. */
 const FIRST_TIMER_ID = 2 ** 32
-/**
- * The ids of operations that start during a search are above this number. No other number in a state is this large, so
- * an operation id can be recognized by its value.
- */
-const FIRST_OPERATION_ID = 2 ** 40
-const OPERATION_IDS_PER_NODE = 2 ** 20
-/**
- * Returns the id of the `count`th operation that a node starts during a search. The id does not depend on events at
- * other nodes.
- */
-export const modelCheckerOperationId = (index: number, count: number): OperationId =>
-  FIRST_OPERATION_ID + index * OPERATION_IDS_PER_NODE + count
-
-export const isModelCheckerOperationId = (value: unknown): boolean =>
-  typeof value === 'number' && value > FIRST_OPERATION_ID
 
 /**
  * If a random choice has more outcomes than this, only the first outcome is tried. In practice, a choice with so many

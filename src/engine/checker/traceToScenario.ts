@@ -9,7 +9,7 @@ import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { UserCodeError } from '../scenario/userCodeError.ts'
 import { addToCount, isObjectOrArray } from '../text/collections.ts'
 import type { ModelCheckTrace, ModelCheckTransition } from './modelCheckResult.ts'
-import { isModelCheckerOperationId, modelCheckerOperationId } from './nodeTransitions.ts'
+import { isModelCheckerOperationId, modelCheckerOperationId } from './operationIds.ts'
 import { type ModelCheckQuery, resolveModelCheckSpec } from './stateSpace.ts'
 import { isEqualData } from './storage/plainData.ts'
 

@@ -68,7 +68,7 @@ export interface ScenarioKeyStep {
   /** Speaker notes, which the audience does not see. */
   readonly notes?: string
   /**
-   * The parts of the screen to switch on or off: `pseudocode`, `table`, or the name of one of the lab's View options.
+   * The parts of the screen to switch on or off: `pseudocode`, `table`, or the name of one of the figure's layers.
    */
   readonly show?: Readonly<Record<string, boolean>>
   /** Whether to stop halfway through the step, while its message is still in flight. */

@@ -365,9 +365,9 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     $schema: optionalField('The JSON Schema of this format, for editors.', v.string()),
     schema: withDescription('The version of the file format.', v.literal(SCENARIO_SCHEMA_VERSION)),
     lab: withDescription('The lab that runs this scenario.', v.literal(lab)),
-    title: withDescription('The title shown in the scenario picker.', textSchema(120)),
+    title: withDescription('The title shown in menus.', textSchema(120)),
     summary: optionalField(
-      'A one-paragraph description, shown in the scenario picker.',
+      'A one-paragraph description, shown in About this run.',
       textSchema(SCENARIO_LIMITS.text),
       '',
     ),

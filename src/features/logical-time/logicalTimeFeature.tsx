@@ -1,6 +1,4 @@
-import { Clock } from 'lucide-react'
 import { type ReactNode, Suspense } from 'react'
-import { LabeledCheckbox } from '../../ui/controls/LabeledCheckbox.tsx'
 import { lazyComponent } from '../../ui/lazyComponent.ts'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import type { RunPageFeature } from '../../ui/slots.tsx'
@@ -18,13 +16,9 @@ export const logicalTimeFeature: RunPageFeature = {
       id: 'logical-time',
       title: 'Show logical time',
       description: 'See timestamps, concurrent events and cuts.',
-      Icon: Clock,
       plan: ({ views }) => (views.tryIt?.hasNoNetwork ? undefined : { start: () => showLogicalTime() }),
     },
   ],
-  ViewMenuItem: () => (
-    <LabeledCheckbox label="Logical time diagram" checked={false} onChange={() => showLogicalTime()} />
-  ),
 }
 
 /** Fills the side panel while the user has chosen events in the diagram. */

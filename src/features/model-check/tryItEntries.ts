@@ -1,4 +1,3 @@
-import { ListX, Search } from 'lucide-react'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import { searchFramesFromCursor, suggestLineToDisable, suggestStepToInjectFault } from '../../scene/startingPoints.ts'
 import { sendRequestToOpenMenu } from '../../store/menuRequest.ts'
@@ -12,14 +11,13 @@ export const TRY_IT_ENTRIES_FOR_MODEL_CHECKER: readonly TryItEntryDefinition[] =
     id: 'disable',
     title: 'Disable a line of code',
     description: 'Run without a line to see why it is needed.',
-    Icon: ListX,
+    changesRun: true,
     plan: planDisableLine,
   },
   {
     id: 'break',
     title: 'Run the model checker',
     description: 'Search for a run that violates an invariant.',
-    Icon: Search,
     plan: planModelCheck,
   },
 ]

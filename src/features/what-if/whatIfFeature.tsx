@@ -21,7 +21,6 @@ export const whatIfFeature: RunPageFeature = {
       id: 'orders',
       title: 'Try all delivery orders',
       description: 'See whether the order changes the result.',
-      Icon: Split,
       example: { lab: 'quorum', name: 'quorum-new-then-old', step: 12, notice: 'Opens an example from Quorums.' },
       plan: planDeliveryOrders,
     },

@@ -1,25 +1,6 @@
 import type { LabContentsDefinition } from '../lab.ts'
 
 export const chordTableOfContents: LabContentsDefinition = {
-  scenarioGroups: {
-    '': ['chord-join-50', 'chord-key-mapping', 'chord-lookup-37', 'chord-lost-notify'],
-    'Finger tables': ['chord-fingers-80', 'chord-lookup-42', 'chord-lookup-54'],
-    'Fault tolerance and load balancing': ['chord-successor-lists', 'chord-replicas-15', 'chord-virtual-nodes'],
-    'Larger rings': ['chord-64-nodes', 'chord-half-fails', 'chord-4096-nodes'],
-    'Known bugs in the original Chord (Zave)': [
-      'chord-broken-two-rings',
-      'chord-broken-two-rings-corrected',
-      'chord-broken-no-ring',
-      'chord-broken-no-ring-corrected',
-    ],
-    // From easy to hard.
-    Challenges: [
-      'chord-challenge-unheard',
-      'chord-challenge-two-copies',
-      'chord-challenge-passed-over',
-      'chord-challenge-no-ring',
-    ],
-  },
   pages: [
     {
       id: 'exercise',

@@ -1,38 +1,6 @@
 import type { LabContentsDefinition } from '../lab.ts'
 
 export const mapReduceContents: LabContentsDefinition = {
-  scenarioGroups: {
-    '': [
-      'mapreduce-word-count',
-      'mapreduce-worker-crash',
-      'mapreduce-slow-worker',
-      'mapreduce-overview',
-      'mapreduce-pairs',
-      'mapreduce-pairs-combined',
-      'mapreduce-hello-world',
-      'mapreduce-block-boundary',
-      'mapreduce-hdfs-write',
-      'mapreduce-hdfs-read',
-      'mapreduce-hdfs-append',
-      'mapreduce-hdfs-silent',
-      'mapreduce-hdfs-rebalance',
-      'mapreduce-hdfs-cluster',
-      'mapreduce-inverted-index',
-      'mapreduce-grep',
-      'mapreduce-average',
-      'mapreduce-text-file',
-      'mapreduce-worker-fails',
-    ],
-    'Example jobs': [
-      'mapreduce-join',
-      'mapreduce-top-bigrams',
-      'mapreduce-secondary-sort',
-      'mapreduce-matrix',
-      'mapreduce-pagerank',
-    ],
-    // From easy to hard.
-    Challenges: ['mapreduce-challenge-backup', 'mapreduce-challenge-again', 'mapreduce-challenge-lost-block'],
-  },
   pages: [
     {
       id: 'scan',

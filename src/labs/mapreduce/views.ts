@@ -25,7 +25,6 @@ import { listMapReduceToggles } from './controls/useMapReduceToggles.ts'
 import { FollowedWordPane } from './follow-word/FollowedWordPane.tsx'
 import { findEventsOfWord } from './follow-word/wordEvents.ts'
 import { followedWordExplainer } from './follow-word/wordExplainer.ts'
-import { isJobEditable, openJobEditor } from './functions/OnDemandJobEditor.tsx'
 import { mapReduceLessons } from './lessons.ts'
 import { processingOptionsOfEachJob } from './model/displayedJob.ts'
 import { JobCodePane } from './panes/JobCodePane.tsx'
@@ -90,9 +89,6 @@ export const mapReduceViews = defineLabViews<MapReduceState, MapReduceConfig>({
   hiddenProperties: inapplicableOutputInvariantNames,
   TaskCodeEditor: lazyComponent(async () => (await import('./functions/TaskFunctionsEditor.tsx')).TaskFunctionsEditor),
   TaskControls: lazyComponent(async () => (await import('../hdfs/controls/HdfsWaitControl.tsx')).HdfsWaitControl),
-  tryIt: {
-    planJobEditor: ({ scenario }) => (isJobEditable(scenario) ? { start: () => openJobEditor('edit') } : undefined),
-  },
   lessons: mapReduceLessons,
   glossary: mapReduceGlossary,
   SentenceText: TextWithBlockColors,

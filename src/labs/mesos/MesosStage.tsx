@@ -79,6 +79,7 @@ function ClusterStage({ opened }: { opened: MesosRun }) {
   return (
     <StageFigure
       stage={stage}
+      views={['Cluster', ['Shares', 'drf']]}
       space={space}
       label={`Mesos cluster with ${agentNames.length} agents and ${layout.frameworks.size} frameworks`}
       ids={[...layout.frameworks.keys(), scene.master.name, ...layout.standbys.keys(), ...agentNames]}

@@ -1,23 +1,6 @@
 import type { LabContentsDefinition } from '../lab.ts'
 
 export const mesosContents: LabContentsDefinition = {
-  scenarioGroups: {
-    '': [
-      'mesos-two-frameworks',
-      'mesos-drf-contended',
-      'mesos-drf-priority',
-      'mesos-blue-file',
-      'mesos-jobs-and-tasks',
-      'mesos-remainder',
-      'mesos-three-masters',
-      'mesos-200-agents',
-      'mesos-gpus',
-      'mesos-place-tasks',
-    ],
-    'Without competition for resources': ['mesos-drf', 'mesos-answer-yourself'],
-    // From easy to hard.
-    Challenges: ['mesos-challenge-idle', 'mesos-challenge-starve'],
-  },
   pages: [
     {
       id: 'exercise',

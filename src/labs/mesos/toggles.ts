@@ -1,4 +1,4 @@
-import type { FigureToggle } from '../../ui/stage/ViewMenu.tsx'
+import type { FigureToggle } from '../../ui/stage/figureViews.tsx'
 
 type MesosToggleName =
   | 'drf'
@@ -44,7 +44,7 @@ export const doFrameworksTakeTurns = (frameworks: FrameworkLimits): boolean =>
   frameworks.length > 1 && frameworks.every(({ tasksPerOffer }) => tasksPerOffer === 1)
 
 /**
- * Returns the toggles of the View menu. The dominant share diagram is the default in the setting of the DRF paper:
+ * Returns the figure's toggles. The dominant share diagram is the default in the setting of the DRF paper:
  * several frameworks share one pool of resources, and launch one task at a time.
  */
 export function listMesosToggles(

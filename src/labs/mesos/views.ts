@@ -42,6 +42,7 @@ export const mesosViews = defineLabViews<MesosNodeState, MesosConfig>({
     createInvariantsPane(),
   ],
   glossary: mesosGlossary,
+  tryIt: { crashLabel: 'Crash' },
   legend: mesosLegend,
   lanes: getLanes,
   laneState(frame, address) {

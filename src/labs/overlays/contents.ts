@@ -1,12 +1,6 @@
 import type { LabContentsDefinition } from '../lab.ts'
 
 export const overlayContents: LabContentsDefinition = {
-  scenarioGroups: {
-    CAN: ['overlays-can-lookup', 'overlays-can-join', 'overlays-can-failure'],
-    Pastry: ['overlays-pastry-lookup', 'overlays-pastry-join', 'overlays-pastry-failure'],
-    Tapestry: ['overlays-tapestry-lookup', 'overlays-tapestry-join', 'overlays-tapestry-failure'],
-    Kademlia: ['overlays-kademlia-lookup', 'overlays-kademlia-join', 'overlays-kademlia-failure'],
-  },
   pages: [
     {
       id: 'compare',

@@ -1,24 +1,6 @@
 import type { LabContentsDefinition } from '../lab.ts'
 
 export const quorumContents: LabContentsDefinition = {
-  scenarioGroups: {
-    'Read and write quorums': [
-      'quorum-sliders',
-      'quorum-put-at-3-get-at-3',
-      'quorum-put-k14',
-      'quorum-n3-alone-nil',
-      'quorum-overlap',
-      'quorum-stale-read',
-      'quorum-lost-copy',
-      'quorum-lost-copy-overlap',
-    ],
-    'Read repair and linearizability': ['quorum-read-repair', 'quorum-new-then-old', 'quorum-write-back'],
-    'Techniques from Dynamo': ['quorum-lost-update', 'quorum-siblings', 'quorum-sloppy', 'quorum-merkle'],
-    'CAP theorem': ['quorum-cap-stock', 'quorum-cap-views'],
-    'Leaders and update order': ['quorum-order-lost', 'quorum-order-kept', 'quorum-leader-lost', 'quorum-leader-kept'],
-    // From easy to hard.
-    Challenges: ['quorum-challenge-stale', 'quorum-challenge-old-value', 'quorum-challenge-new-then-old'],
-  },
   pages: [
     {
       id: 'exercise',

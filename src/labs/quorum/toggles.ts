@@ -1,4 +1,4 @@
-/** The toggles of the View menu, each of which shows or hides a part of the figure. */
+/** The figure's toggles, each of which shows or hides a part of the figure. */
 export const QUORUM_TOGGLES = [
   { name: 'sets', label: 'Quorums', on: true },
   { name: 'overlap', label: 'Overlap of the quorums', on: true },

@@ -42,6 +42,7 @@ export const quorumViews = defineLabViews<QuorumNodeState, QuorumConfig>({
     createInvariantsPane(QuorumInvariantsPane),
   ],
   glossary: quorumGlossary,
+  tryIt: { crashLabel: 'Crash' },
   legend: quorumLegend,
   ...defaultTimelineLaneProvider,
 })

@@ -1,12 +1,6 @@
 import type { LabContentsDefinition } from '../lab.ts'
 
 export const raftContents: LabContentsDefinition = {
-  scenarioGroups: {
-    'Elections and logs': ['raft-election', 'raft-split-vote', 'raft-request', 'raft-leader-kept', 'raft-minority'],
-    'Figures from the paper': ['raft-figure-7', 'raft-figure-8', 'raft-figure-8-kept', 'raft-figure-8-lost'],
-    'Membership changes': ['raft-two-leaders', 'raft-joint', 'raft-one-at-a-time'],
-    'In practice': ['raft-retry', 'raft-snapshot', 'raft-pre-vote', 'raft-read-index'],
-  },
   pages: [
     {
       id: 'figure-8',

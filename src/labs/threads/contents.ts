@@ -1,24 +1,6 @@
 import type { LabContentsDefinition } from '../lab.ts'
 
 export const threadsContents: LabContentsDefinition = {
-  scenarioGroups: {
-    'Shared data': [
-      'threads-counter',
-      'threads-counter-lock',
-      'threads-semaphore',
-      'threads-condition',
-      'threads-barrier',
-    ],
-    'Classic problems': [
-      'threads-philosophers',
-      'threads-philosophers-right',
-      'threads-livelock',
-      'threads-barber',
-      'threads-smokers',
-    ],
-    'Design patterns': ['threads-buffer', 'threads-master', 'threads-queue'],
-    Challenges: ['threads-challenge-deadlock'],
-  },
   pages: [
     {
       id: 'divide',

@@ -1,11 +1,6 @@
 import type { LabContentsDefinition } from '../lab.ts'
 
 export const webTiersContents: LabContentsDefinition = {
-  scenarioGroups: {
-    'Fan-out': ['tiers-fan-out', 'tiers-hedged', 'tiers-hundred'],
-    Updates: ['tiers-update', 'tiers-stale'],
-    'Tiers and caches': ['tiers-request', 'tiers-cold-cache', 'tiers-hot-key', 'tiers-lost-shard'],
-  },
   pages: [
     {
       id: 'slowest',

@@ -21,7 +21,7 @@ export function findDisplayedKeyStep(opened: LoadedRun, player: PlayerPosition):
 }
 
 /**
- * Turns View options and the code on or off as a key step's `show` field asks. A toggle that the user has changed at
+ * Turns layers and the code on or off as a key step's `show` field asks. A toggle that the user has changed at
  * this step keeps the user's value.
  */
 export function applyViewTogglesOfKeyStep(

@@ -2,14 +2,15 @@ import { type ComponentProps, createContext, type ReactNode, useContext } from '
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { useIsPresenting } from '../../store/view.ts'
 import styles from './LabPageFrame.module.css'
+import { TopicLink } from './TopicLink.tsx'
 
-/** The title of the course topic that the open lab page belongs to. */
-export const LabPageTopicContext = createContext<string | undefined>(undefined)
+/** The course topic that the open lab page belongs to. */
+export const LabPageTopicContext = createContext<{ title: string; path: string } | undefined>(undefined)
 
 interface LabPageFrameProps extends ComponentProps<'div'> {
   /** The page's heading. It follows the topic in the topic line. */
   title: string
-  /** The end of the topic line, such as "slide 12". */
+  /** The end of the topic line. */
   subtitle?: string
   /** The sentence, usually a `NarrationOrLectureHeadline`. */
   narration: ReactNode
@@ -43,11 +44,7 @@ export function LabPageFrame(props: LabPageFrameProps) {
       <div className={styles.story} data-page-story>
         <div className={styles.narration}>
           <div className={isPresenting ? 'visually-hidden' : styles.topic}>
-            {studiedTopic === undefined && (
-              <>
-                <b>{topic}</b> ·{' '}
-              </>
-            )}
+            {studiedTopic === undefined && <>{topic && <TopicLink {...topic} />} · </>}
             <h1>{studiedTopic ?? title}</h1>
             {studiedTopic === undefined && subtitle && ` · ${subtitle}`}
           </div>

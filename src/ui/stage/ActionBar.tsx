@@ -1,14 +1,17 @@
-import { type ReactNode, use, useState } from 'react'
+import { type ReactNode, use, useEffect, useRef, useState } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { registerSearchableCommands } from '../../store/searchableCommands.ts'
 import { performNetworkPartition } from '../../store/session/partitionNodes.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { ActionForm, type ActionFormProps } from '../controls/ActionForm.tsx'
 import { checkboxesField } from '../controls/actionFields.ts'
 import { Button } from '../controls/Button.tsx'
 import { ExpandedActionFormContext } from '../controls/openActionForm.ts'
-import { MoreActionsMenu, useHasSingleActionsMenu } from '../menus/MoreActionsMenu.tsx'
+import { ActionsMenu, useHasSingleActionsMenu } from '../menus/MoreActionsMenu.tsx'
+import { findButtonsByLabel } from '../menus/useSearchableMenu.ts'
 import styles from './ActionBar.module.css'
+import { FigureViewSwitchContext } from './runPageActions.ts'
 import { NodeMenusInStackLayerContext } from './stackLayerContext.ts'
 
 interface ActionBarProps {
@@ -20,20 +23,45 @@ interface ActionBarProps {
 
 /**
  * A lab's action buttons and forms, which end with a `MoreActionsMenu`. If the figure shows one system of a run that
- * combines several systems, the lab's actions do not apply, and only `layerActions` and that menu are shown.
+ * combines several systems, the lab's actions do not apply, and only `layerActions` are shown.
  */
 export function ActionBar({ children, primaryActions, layerActions }: ActionBarProps) {
   const openForm = useState<string>()
   const isLayer = use(NodeMenusInStackLayerContext)
   const hasSingleMenu = useHasSingleActionsMenu()
-  const actions = isLayer ? layerActions : children
+  const viewSwitch = use(FigureViewSwitchContext)
+  const actions = (
+    <>
+      {viewSwitch && (
+        <div className={styles.views} data-views>
+          {viewSwitch}
+        </div>
+      )}
+      {isLayer ? layerActions : children}
+    </>
+  )
+  const bar = useRef<HTMLDivElement>(null)
+  useEffect(
+    () =>
+      registerSearchableCommands(() =>
+        [...findButtonsByLabel(bar.current, ':scope > button, :scope > * > [role="group"] > button')].map(
+          ([title, button]) => ({
+            title,
+            group: 'actions',
+            // The search must have closed and returned the focus first.
+            run: () => requestAnimationFrame(() => button.click()),
+          }),
+        ),
+      ),
+    [],
+  )
+  if (isLayer && !viewSwitch && !layerActions) return null
   return (
-    <div className={styles.bar}>
+    <div ref={bar} className={styles.bar}>
       {!isLayer && primaryActions}
       <ExpandedActionFormContext value={openForm}>
-        {hasSingleMenu ? <MoreActionsMenu>{actions}</MoreActionsMenu> : actions}
+        {hasSingleMenu ? <ActionsMenu label="Actions">{actions}</ActionsMenu> : actions}
       </ExpandedActionFormContext>
-      {isLayer && !hasSingleMenu && <MoreActionsMenu />}
     </div>
   )
 }

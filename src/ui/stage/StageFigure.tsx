@@ -27,15 +27,16 @@ import { VERTICAL_ARROW_DIRECTIONS } from '../verticalArrowKeys.ts'
 import { AnimatedMessages } from './AnimatedMessages.tsx'
 import type { DragBehaviorFactory } from './drag/dragBehavior.ts'
 import { FigureDragController } from './drag/FigureDragController.tsx'
+import { type FigureViews, ViewSwitch } from './figureViews.tsx'
 import { HoldStillDuringAnimation } from './HoldStillDuringAnimation.tsx'
 import { MessageMenu } from './MessageMenu.tsx'
-import { FigureViewOptionsContext, RunPageActionsContext } from './runPageActions.ts'
+import { FigureViewSwitchContext, RunPageActionsContext } from './runPageActions.ts'
 import styles from './StageFigure.module.css'
 import { NodeMenusInStackLayerContext } from './stackLayerContext.ts'
 import { type HighlightSubject, useHighlightSubject } from './useHighlightSubject.ts'
 import type { OutcomeMoment } from './useOutcomeMoment.ts'
+import { useSearchableFigure } from './useSearchableFigure.ts'
 import type { StageState } from './useStage.ts'
-import { ViewOptions } from './ViewMenu.tsx'
 
 const LONG_PRESS_ms = 500
 
@@ -76,6 +77,7 @@ export function StageFigure({
   tableView,
   emptyText,
   actions,
+  views,
   figureClass = '',
   subject,
   background,
@@ -108,6 +110,7 @@ export function StageFigure({
   emptyText?: string
   /** An `ActionBar`, which the run page shows beside the narration. */
   actions: ReactNode
+  views?: FigureViews | undefined
   /** An extra CSS class for the container element. */
   figureClass?: string
   subject?: HighlightSubject | false | undefined
@@ -132,6 +135,7 @@ export function StageFigure({
   // A click also focuses the figure, but only keyboard users need to see the focus ring.
   const [clicked, setClicked] = useState(false)
   const itemsOf = (nodes: NestedNodes) => nodes.flatMap((node) => layer?.menuOf(node) ?? menuOf(node))
+  useSearchableFigure(stage, ids, menuTitle, (node) => itemsOf([node]))
   const openNodes = (nodes: NestedNodes, at: Point) => {
     select(nodes.at(-1))
     if (!isEmbedded && (layer === undefined || itemsOf(nodes).length > 0)) setMenu({ nodes, at })
@@ -241,9 +245,11 @@ export function StageFigure({
         {target &&
           createPortal(
             <HoldStillDuringAnimation>
-              <FigureViewOptionsContext value={<ViewOptions toggles={stage.toggleOptions} />}>
+              <FigureViewSwitchContext
+                value={views && !opensMenuOnFirstClick && <ViewSwitch {...{ views, toggles }} />}
+              >
                 {actions}
-              </FigureViewOptionsContext>
+              </FigureViewSwitchContext>
             </HoldStillDuringAnimation>,
             target,
           )}

@@ -4,11 +4,11 @@ import { type ComponentType, createContext, type ReactNode } from 'react'
 export const RunPageActionsContext = createContext<{
   /** The element beside the narration, into which the figure renders its actions. */
   readonly target: HTMLElement | null
-  /** The right column of the More menu. */
-  readonly TryIt?: ComponentType
+  /** The entries at the end of every More menu. */
+  readonly SharedEntries?: ComponentType
   /** If true, the first click on a node opens its menu, because the page shows no other actions. */
   readonly opensMenuOnFirstClick?: boolean
 }>({ target: null })
 
-/** The figure's part of the More menu: the checkboxes that show or hide its marks. */
-export const FigureViewOptionsContext = createContext<ReactNode>(null)
+/** The switch between the figure's named views, which the action bar shows. */
+export const FigureViewSwitchContext = createContext<ReactNode>(null)

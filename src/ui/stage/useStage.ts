@@ -4,8 +4,8 @@ import type { FigureArea } from '../../scene/graphics/figureSpace.ts'
 import { useChosenNode, useView } from '../../store/view.ts'
 import { type ElementSize, useElementSize } from '../hooks/useElementSize.ts'
 import { useSelectedNode } from '../hooks/useSelectedNode.ts'
+import { type FigureToggle, TABLE_VIEW_TOGGLE } from './figureViews.tsx'
 import { PreparedScenesContext, UnseenStageSizeContext } from './useScene.ts'
-import { type FigureToggle, TABLE_VIEW_TOGGLE } from './ViewMenu.tsx'
 import { useFigureArea } from './zoom/figureZoom.ts'
 
 /** Everything that a lab needs to know about the stage (the area that holds the figure) to lay out its figure. */
@@ -19,9 +19,9 @@ export interface StageState<ToggleName extends string = never> {
   readonly chosen: Address | undefined
   /** The node in the inspector: the user's selection, or else the first node of the current event. */
   readonly selected: Address | undefined
-  /** The lab's View options in the More menu. */
+  /** The layers of the lab's figure. */
   readonly toggleOptions: readonly FigureToggle[]
-  /** Whether each View option is on: the user's setting, or else the option's default. */
+  /** Whether each layer is on: the user's setting, or else the layer's default. */
   readonly toggles: Readonly<Record<ToggleName | 'table', boolean>>
 }
 

@@ -25,7 +25,7 @@ import styles from './Timeline.module.css'
 import { TimelinePlot } from './TimelinePlot.tsx'
 import { formatInFlightCount, formatShortSimulatedTime } from './timelineText.ts'
 
-/** Shows the position in the run, such as "Key step 6 of 8" or "Step 8 of 16". */
+/** Shows the position in the run, such as "Step 8 of 16". */
 function StepCounter({ opened }: { opened: LoadedRun }) {
   const { cursor, frame } = opened
   const mode = useSteppingMode()

@@ -43,7 +43,6 @@ export const whyAnswers = {
 type Side = 'A' | 'B'
 
 export const comparison = {
-  openItem: menuItem(/^Compare/),
   differences: byRole('region', 'Differences'),
   run: (scope: Scope, side: Side) => byRole('region', `Run ${side}`)(scope),
   branchPicker: (scope: Scope, side: Side, branch: number) => button(new RegExp(`^${side} Branch ${branch}`))(scope),

@@ -21,7 +21,7 @@ export const dht = {
   keyField: (form: Scope) => form.getByLabel('Key'),
   startField: (form: Scope) => form.getByLabel('Start at'),
   nameList: byRole('list', 'Names'),
-  scenarioPicker: (scope: Scope) => scope.getByTitle('Scenarios', { exact: true }),
+  scenarioPicker: (scope: Scope) => scope.getByTitle('Lessons', { exact: true }),
 }
 
 export const chord = {
@@ -33,8 +33,8 @@ export const chord = {
   modeField: field('Lookup style'),
   lookupRoutingField: (form: Scope) => form.getByLabel('Routing'),
   longerSuccessorList: button(/^increase successor list$/i),
-  fingerIntervalsToggle: byRole('checkbox', 'Finger intervals'),
-  fingerToggle: byRole('checkbox', 'Finger table'),
+  fingerIntervalsToggle: 'Finger intervals',
+  fingerToggle: 'Finger table',
   nodeList: byRole('textbox', 'Nodes'),
   moreBits: button('increase m'),
   skipToFullTable: button('Skip to the full table'),
@@ -71,7 +71,6 @@ export const directory = {
 }
 
 export const variants = {
-  pickerItem: byRole('menuitemradio', /^Three versions of Chord compared/),
   scenarioChoice: (scope: Scope) => scope.getByTitle('Choose the scenario to compare'),
   openScenarioItem: menuItem(/^Current scenario/),
   positionSlider: byRole('slider', 'Position'),

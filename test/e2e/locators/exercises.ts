@@ -1,5 +1,5 @@
 // Controls of challenges and of predictions.
-import { button, byRole, byText, menuItem, type Scope } from './common.ts'
+import { button, byRole, byText, type Scope } from './common.ts'
 
 export const challenge = {
   pane: byRole('region', 'Challenge'),
@@ -19,8 +19,6 @@ export const challenge = {
 }
 
 export const predict = {
-  start: button('Predict'),
-  startItem: menuItem(/^Predict the next step/),
   answers: (scope: Scope) => scope.locator('[data-lettered] button'),
   verdict: (scope: Scope) => scope.getByTestId('verdict'),
   score: (scope: Scope, points: number, count: number) =>

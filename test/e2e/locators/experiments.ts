@@ -2,8 +2,6 @@
 import { button, byRole, type Scope } from './common.ts'
 
 export const experiments = {
-  scenarioMenu: (scope: Scope) => scope.getByTitle('Scenarios'),
-  menuItem: byRole('menuitemradio', /^Experiments/),
   form: byRole('form', 'Parameters'),
   field: (scope: Scope, parameter: string) => scope.locator(`[data-parameter="${parameter}"]`).locator('input, select'),
   increaseSeed: button('increase seed'),

@@ -21,20 +21,20 @@ export const exporting = {
   firstStep: byLabel(/From step/),
   lastStep: byLabel('to'),
   cancel: button('Cancel'),
-  copyEmbedCode: menuItem('Copy embed code'),
-  copyKeyStepEmbedCode: menuItem('Copy embed code with key steps'),
+  embedItem: menuItem('Copy embed code…'),
+  copyEmbedCode: button('Step through all messages'),
+  copyKeyStepEmbedCode: button('Step through the key steps'),
   embedCodeCopied: byText('Copied the embed code'),
   fullAppLink: byRole('link', /Clusterscope/),
 }
 
 export const problemExport = {
-  menu: button('For instructors'),
-  items: { html: menuItem(/^Worksheet/), moodle: menuItem(/^Moodle XML/), qti: menuItem(/^QTI/) },
-  allTypes: button(/^All \d+ types$/),
+  formats: { html: button('Worksheet'), moodle: button('Moodle XML'), qti: button('QTI') },
+  type: byRole('combobox', 'Problem type'),
   count: byLabel('Number of variants'),
   firstSeed: byLabel('First seed'),
-  download: (scope: Scope) => button(/^Download/)(scope).first(),
-  downloadKey: (scope: Scope) => button(/^Download/)(scope).last(),
+  download: (scope: Scope) => button(/^Download(?! for offline)/)(scope).first(),
+  downloadKey: (scope: Scope) => button(/^Download(?! for offline)/)(scope).last(),
   print: (scope: Scope) => button('Print or save as PDF')(scope).first(),
 }
 

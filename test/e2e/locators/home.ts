@@ -1,5 +1,5 @@
 // Controls of the home page.
-import { button, byRole, common, menuItem, type Scope } from './common.ts'
+import { button, byRole, common, type Scope } from './common.ts'
 
 export const home = {
   start: byRole('link', /^Start with/),
@@ -10,8 +10,9 @@ export const home = {
   resetProgress: button(/^Reset progress/),
   undoReset: button('Undo'),
   topic: (scope: Scope, id: string) => scope.locator(`main [data-topic="${id}"]`),
-  secondLesson: (scope: Scope, topic: string) => scope.locator(`[data-second-lesson="${topic}"]`),
+  /** The first or second lesson on the card of a core topic. */
+  lesson: (scope: Scope, topic: string, index: number) =>
+    scope.locator(`[data-topic-card="${topic}"] > div > p > a`).nth(index),
   staleReadWithReason: (scope: Scope) => common.narration(scope).filter({ hasText: /can be stale, because/ }),
-  labItem: (scope: Scope, title: string) => menuItem(new RegExp(title))(scope),
-  predictButton: (scope: Scope) => button('Predict')(scope.locator('header')),
+  stopPredicting: (scope: Scope) => button('Stop predicting')(scope.locator('header')),
 }

@@ -5,10 +5,11 @@ import { button, byRole, byText, menuItem, type Scope } from './common.ts'
 const field = (name: string) => byRole('textbox', name)
 
 export const editor = {
-  newLectureItem: menuItem('New lecture'),
-  openFileItem: menuItem('Open lecture file…'),
-  continueItem: (scope: Scope, title: string) => menuItem(`Continue editing “${title}”`)(scope),
-  addStepItem: menuItem('Add this step to my lecture'),
+  newLectureItem: button('New lecture'),
+  openFileItem: button('Open a lecture file…'),
+  addToLectureItem: menuItem('Add to my lecture…'),
+  addStepItem: (scope: Scope) =>
+    menuItem('Add this step to my lecture')(scope).or(button('Add this step to my lecture')(scope)),
   editButton: button('Edit'),
   lectureTitle: field('Lecture title'),
   headline: field('Headline'),
@@ -31,7 +32,7 @@ export const editor = {
   addExercise: (scope: Scope, subject: string) => button(subject)(scope),
   addAnswer: button('Add an answer screen'),
   addAllKeySteps: button('Add all key steps'),
-  addAllKeyStepsItem: menuItem('Add all key steps to my lecture'),
+  addAllKeyStepsItem: button('Add all key steps to my lecture'),
   paragraph: field('Paragraph'),
   list: field('List'),
   code: field('Code'),

@@ -2,7 +2,6 @@
 import { button, byRole, type Scope } from './common.ts'
 
 export const logicalTime = {
-  open: byRole('checkbox', 'Logical time diagram'),
   close: button('Show the nodes'),
   diagram: byRole('region', 'Logical time diagram'),
   vector: (scope: Scope) => button('Vector')(byRole('group', 'Timestamps')(scope)),

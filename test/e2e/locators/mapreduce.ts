@@ -1,5 +1,7 @@
 // The controls and figure elements of the MapReduce lab, including HDFS and the result and scan pages.
+
 import { button, byRole, common, type Scope } from './common.ts'
+import { menus } from './topics.ts'
 
 /** An action that asks for its arguments in a form. */
 export function actionForm(name: string, isInMoreActions = false) {
@@ -9,8 +11,8 @@ export function actionForm(name: string, isInMoreActions = false) {
     field: (scope: Scope, field: string) => form(scope).locator(`[name="${field}"]`),
     /** Opens the form, enters the values by field name, and submits it. */
     async perform(scope: Scope, values: Record<string, string> = {}) {
-      if (isInMoreActions || (await common.phoneActions(scope).isVisible()))
-        await common.moreActions(scope).first().click()
+      if (await common.phoneActions(scope).isVisible()) await common.phoneActions(scope).click()
+      if (isInMoreActions) await menus.more(scope).first().click()
       await this.opener(scope).click()
       for (const [field, value] of Object.entries(values)) {
         const control = this.field(scope, field)
@@ -45,8 +47,8 @@ export const job = {
   output: (scope: Scope, index: number) => scope.locator(`[data-output="${index}"]`),
   /** The key of a reducer's row, followed by its values and its result. */
   reducerRow: (scope: Scope, key: string) => scope.locator(`[data-task^="r"] [data-word="${key}"] text`),
-  scenarioPicker: (scope: Scope) => scope.getByTitle('Scenarios'),
-  scenarioItem: (scope: Scope, title: string) => scope.getByRole('menuitemradio', { name: title }),
+  scenarioPicker: (scope: Scope) => scope.getByTitle('Lessons', { exact: true }),
+  crashWorkerLabel: 'Crash a worker',
   submit: button('Run the job'),
   showResult: button('Show the result'),
   jobsSection: (scope: Scope) => scope.getByRole('button', { name: 'Jobs', exact: true }),
@@ -135,10 +137,9 @@ export const scan = {
   seekError: (scope: Scope) => scope.getByText('Enter a number from 0.001 to 1,000.'),
 }
 
-export const diagramToggles = { shuffle: byRole('checkbox', 'Always enlarge the shuffle') }
+export const diagramToggles = { shuffle: 'Always enlarge the shuffle' }
 
 export const hdfsExercise = {
-  menuItem: (scope: Scope) => scope.getByRole('menuitemradio', { name: /^Enter your own exercise/ }).first(),
   fileSize: (scope: Scope) => scope.getByLabel(/^File size/),
   blockSize: (scope: Scope) => scope.getByLabel(/^Block size/),
   blockSizes: (scope: Scope) => scope.getByRole('region', { name: 'Blocks and placement' }).locator('th + td'),

@@ -43,7 +43,7 @@ export const mesos = {
   undo: button(/^Undo/),
   recoverItem: menuItem(/^Recover/),
   originalBranchItem: byRole('menuitemradio', /original scenario/),
-  scenarioMenu: (scope: Scope) => scope.getByTitle('Scenarios'),
+  scenarioMenu: (scope: Scope) => scope.getByTitle('Lessons', { exact: true }),
 
   submitTasks: actionForm('Submit tasks'),
   addAgent: actionForm('Add an agent'),
@@ -87,7 +87,6 @@ export const drfExercise = {
 
 /** The pages that compare runs over time: four architectures, task granularity, and sharing. */
 export const comparison = {
-  architecturesItem: byRole('menuitemradio', /^Four scheduler architectures/),
   row: (scope: Scope, scheduler: string) => scope.locator(`[data-scheduler="${scheduler}"]`),
   grainRow: (scope: Scope, load: string) => scope.locator(`[data-load="${load}"]`),
   figure: (row: Scope, id: string) => row.locator(`[data-figure="${id}"] dd`),

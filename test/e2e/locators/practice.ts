@@ -2,8 +2,7 @@
 import { button, byRole, menuItem, type Scope } from './common.ts'
 
 export const practice = {
-  headerButton: (scope: Scope) => button('Practice')(scope.locator('header')),
-  topicsItem: menuItem('Practice'),
+  topicsItem: menuItem('Practice all topics'),
   typeToggle: button(/^Problem type:/),
   typeLink: (scope: Scope, id: string) => scope.locator(`[data-problem-type="${id}"]`),
   typeScore: (scope: Scope, id: string) => practice.typeLink(scope, id).locator('small'),
@@ -34,7 +33,5 @@ export const practice = {
   undoReset: button('Undo'),
   present: button('Present'),
   copyLinkItem: menuItem('Copy link to this problem'),
-  instructors: button('For instructors'),
-  moodleItem: menuItem(/^Moodle XML/),
   heading: byRole('heading', /^Practice/),
 }

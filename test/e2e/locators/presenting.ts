@@ -6,7 +6,7 @@ import { button, byRole, byText, type Scope } from './common.ts'
 export const keySteps = {
   switchOn: button('Key steps'),
   switchOff: button('All messages'),
-  goTo: (scope: Scope, number: number) => button(new RegExp(`^Go to key step ${number}\\b`))(scope),
+  goTo: (scope: Scope, number: number) => button(new RegExp(`^Go to step ${number}\\b`))(scope),
   /** The position counter, as in "4 of 6". */
   position: (scope: Scope, number: number | '', count: number) => scope.getByText(`${number} of ${count}`),
 }
@@ -19,7 +19,7 @@ export const presenter = {
   /** The keys that the shortcut help lists for blanking the screen. */
   blankKeys: (scope: Scope) => scope.locator('dt:text-is("Blank the screen in presenter mode") + dd kbd'),
   blankCover: button('Show the screen again'),
-  exportPage: button('Export'),
+  exportPage: byRole('menuitem', 'Export…'),
   copyPageLink: byRole('menuitem', 'Copy link to this page'),
   qrCodeItem: byRole('menuitem', /QR code/),
 }

@@ -61,7 +61,6 @@ export const showSizes = (page: Page) => showPanel(page, 'State', 'Sizes')
 export const showStaleness = (page: Page) => showPanel(page, 'State', 'Odds')
 
 export const quorumExercise = {
-  menuItem: byRole('menuitemradio', /^Enter your own exercise/),
   replicas: byRole('textbox', 'Replicas (N)'),
   votes: byRole('textbox', /^Votes/),
   readQuorum: byRole('textbox', 'Read quorum (R)'),
@@ -98,7 +97,6 @@ export const historyPane = {
 }
 
 export const explorePage = {
-  menuItem: byRole('menuitemradio', /^Explore N, W and R/),
   heading: byRole('heading', 'Explore N, W and R'),
   overlapHeading: byRole('heading', /^Minimum overlap: /),
   leastOverlapFigure: byRole('img', /^The quorums with the smallest overlap/),

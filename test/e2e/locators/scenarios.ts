@@ -4,7 +4,6 @@ import { button, byLabel, byRole, byText, menuItem, type Scope } from './common.
 export const scenarios = {
   /** The picker shows the title of the open scenario. */
   picker: (scope: Scope, title: string) => scope.getByRole('button', { name: title }).first(),
-  pickerItem: (scope: Scope, title: string) => scope.getByRole('menuitemradio', { name: title }),
   renameItem: menuItem('Rename…'),
   nameField: byLabel('Name'),
   rename: button('Rename'),

@@ -18,7 +18,7 @@ export const study = {
   finishedTick: byRole('img', 'Finished:'),
   mistakes: (scope: Scope) => scope.getByRole('region', { name: 'Questions that you missed' }).getByRole('listitem'),
   result: (scope: Scope, finished: number, stops: number) =>
-    scope.getByText(`You have finished ${finished} of ${stops} stops`),
+    scope.getByText(new RegExp(`You have finished ${finished} of ${stops} st[eo]ps`)),
 }
 
 export const question = {

@@ -43,5 +43,5 @@ export const stacks = {
   remove: button('Remove component'),
   restore: button('Restore component'),
   mapReduceLink: byRole('link', /Run MapReduce/),
-  scenarioMenu: (scope: Scope) => scope.getByTitle('Scenarios'),
+  scenarioMenu: (scope: Scope) => scope.getByTitle('Lessons', { exact: true }),
 }

@@ -4,6 +4,7 @@ import { publicText } from '../../support/scenarios.ts'
 import { common } from '../locators/common.ts'
 import { job } from '../locators/mapreduce.ts'
 import { expect } from './fixtures.ts'
+import { openFromTopicPage } from './header.ts'
 import type { RunModel } from './model.ts'
 import { clickMoreAction } from './stageMenus.ts'
 import { expectStep, lastStep } from './stepping.ts'
@@ -21,11 +22,10 @@ export async function seek(page: Page, step: number) {
 export const stepOnLine = (model: RunModel, line: string, node?: string) =>
   model.findStep((step) => (node === undefined || step.node === node) && step.notes.some((note) => note.line === line))
 
-/** Opens a scenario or page of the lab through the scenario picker, and returns its title. */
+/** Opens a scenario or page of the lab through the topic's page, and returns its title. */
 export async function openFromPicker(page: Page, name: string): Promise<string> {
   const { title } = mapReduceContents.pages.find(({ id }) => id === name) ?? JSON.parse(publicText(name))
-  await job.scenarioPicker(page).click()
-  await job.scenarioItem(page, title).click()
+  await openFromTopicPage(page, `/mapreduce/${name}`)
   return title
 }
 

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
-import { common } from '../locators/common.ts'
-import { setViewOption } from './stageMenus.ts'
+import { TABLE_VIEW } from '../locators/topics.ts'
+import { setLayer } from './stageMenus.ts'
 
 /** A node's pointers as the page shows them; `null` is nil. */
 export interface Pointers {
@@ -10,7 +10,7 @@ export interface Pointers {
 
 /** Switches between the table view and the figure. */
 export async function setTableView(page: Page, on = true) {
-  await setViewOption(page, common.tableViewToggle(page), on)
+  await setLayer(page, TABLE_VIEW, on)
 }
 
 /** Returns a node's current pointers from the table view of Chord. */

@@ -59,6 +59,7 @@ async function showEmbeddedRun(page: Page) {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await open(page, `${RUN}/11`)
   await common.shareMenu(page).click()
+  await exporting.embedItem(page).click()
   await exporting.copyEmbedCode(page).click()
   await expect(exporting.embedCodeCopied(page)).toBeVisible()
   const embedCode = await page.evaluate(() => navigator.clipboard.readText())

@@ -1,7 +1,9 @@
 // The states that a reader of docs/tutorial.md reaches. Each state builds on the previous state.
+
 import type { Page } from '@playwright/test'
 import { chord, dht } from '../../e2e/locators/chord.ts'
 import { common } from '../../e2e/locators/common.ts'
+import { topicPage } from '../../e2e/locators/topics.ts'
 import { expect, open, showInvariants } from '../../e2e/support/fixtures.ts'
 import { goToEnd } from './navigation.ts'
 import type { Picture } from './picture.ts'
@@ -40,10 +42,16 @@ async function openShareMenu(page: Page) {
   await expect(page.getByRole('menu')).toBeVisible()
 }
 
+async function openTopicPage(page: Page) {
+  await open(page, '#/topics/chord')
+  await expect(topicPage.lessons(page).locator('> svg:empty')).toHaveCount(0)
+}
+
 export const TUTORIAL_PICTURES: readonly Picture[] = [
   { name: 'tutorial-1', show: (page) => open(page, '#/chord/chord-join-50') },
   { name: 'tutorial-2', show: openNotifyMenu },
   { name: 'tutorial-3', show: dropNotify },
   { name: 'tutorial-4', show: repairRing },
   { name: 'tutorial-5', show: openShareMenu },
+  { name: 'tutorial-6', show: openTopicPage },
 ]

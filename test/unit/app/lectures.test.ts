@@ -4,7 +4,7 @@ import {
   findScreenOutsideCurrentStop,
   withLectureStopIncluded,
 } from '../../../src/app/lecture/lectureScreens.ts'
-import { LECTURE_1, LECTURE_2 } from '../../../src/app/lecture/lectureTitles.ts'
+import { PREPARED_LECTURES } from '../../../src/app/lecture/lectureTitles.ts'
 import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
 import { listLectureScreens } from '../../../src/engine/lecture/lecture.ts'
 import { LABS } from '../../../src/labs/registry.ts'
@@ -41,7 +41,7 @@ describe('the built-in lectures', () => {
   })
 
   test('the Lectures menu has the titles of the files', () => {
-    expect([LECTURE_1, LECTURE_2]).toEqual(lectures.map(({ id, title, summary }) => ({ id, title, about: summary })))
+    expect(PREPARED_LECTURES).toEqual(lectures.map(({ id, title }) => ({ id, title })))
   })
 
   test('every page that a lecture can show exists and has a thumbnail', () => {

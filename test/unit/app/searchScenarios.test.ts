@@ -8,11 +8,6 @@ import { removeAccents } from '../../reword/removeAccents.ts'
 const labs = await loadLabsWithContents(LABS)
 
 describe('the built-in scenarios', () => {
-  test.each(labs)('$title: scenarios with the same heading are adjacent', ({ scenarios }) => {
-    const headings = scenarios.map(({ group }) => group).filter((group, i, all) => i === 0 || group !== all[i - 1])
-    expect(new Set(headings).size).toBe(headings.length)
-  })
-
   // The queries are standard terms. They must find the scenario even if its title changes.
   test.each([
     ['vector', 'scenarios', 'quorum-siblings'],

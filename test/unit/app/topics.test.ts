@@ -1,11 +1,19 @@
 import { describe, expect, test } from 'vitest'
-import { buildScenarioPickerSections } from '../../../src/app/header/pickerSections.ts'
-import { TOPIC_CARDS, TOPIC_SUBTITLES } from '../../../src/app/home/homeContent.ts'
-import { CHAPTER_TITLES } from '../../../src/app/lecture/lectureTitles.ts'
 import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
+import { findScreenOfChapter, findSummaryOfChapter } from '../../../src/app/topic/captureSummary.ts'
+import { COURSE_TOPICS } from '../../../src/labs/catalog.ts'
 import { LABS } from '../../../src/labs/registry.ts'
-import { COURSE_TOPICS, findCourseTopic, findCourseTopicOfScenario } from '../../../src/labs/topics.ts'
+import {
+  CORE_TOPICS,
+  findCourseTopic,
+  findCourseTopicOfScenario,
+  listEntriesOfTopic,
+} from '../../../src/labs/topics.ts'
 import { DHT_DESCRIPTIONS } from '../../../src/page-models/overlays/compare/dhtDescriptions.ts'
+import { EXERCISE_TYPES } from '../../../src/problems/exerciseTypes.ts'
+import { COMPARISON_PAGE_ID } from '../../../src/store/compareSide.ts'
+import { publicLecture } from '../../support/lectures.ts'
+import { publicScenarioNames } from '../../support/scenarios.ts'
 
 const labs = await loadLabsWithContents(LABS)
 const labOf = (id: string) => labs.find((lab) => lab.id === id)
@@ -44,33 +52,37 @@ test('an example protocol belongs to the topic in its name, and any other protoc
   ])
 })
 
+test('the catalog lists each scenario file, page and problem type exactly once', () => {
+  const listed = COURSE_TOPICS.flatMap((topic) => listEntriesOfTopic(topic).map((name) => `${topic.lab}/${name}`))
+  // Every topic page offers the lab's blank scenario and the comparison of two runs.
+  const existing = labs.flatMap(({ id, pages, blankScenario }) =>
+    [
+      ...publicScenarioNames.filter((name) => name.startsWith(`${id}-`) && (name !== blankScenario || id === 'custom')),
+      ...pages.map((page) => page.id).filter((name) => name !== COMPARISON_PAGE_ID),
+    ].map((name) => `${id}/${name}`),
+  )
+  expect(listed.toSorted()).toEqual(existing.toSorted())
+  const problems = COURSE_TOPICS.flatMap(({ problems = [] }) => problems)
+  expect(problems.toSorted()).toEqual(EXERCISE_TYPES.map(({ id }) => id).toSorted())
+})
+
 describe.each(COURSE_TOPICS)('the topic $id', (topic) => {
-  test('opens one of its own lessons', () => {
-    expect(findCourseTopic(...resolve(topic.path))).toBe(topic)
+  test('has at most six main lessons, and refers only to its own entries', () => {
+    expect(topic.lessons.length).toBeLessThanOrEqual(6)
+    const referred = [...Object.keys(topic.highlights ?? {}), topic.predict].filter(Boolean)
+    expect(listEntriesOfTopic(topic)).toEqual(expect.arrayContaining(referred))
+    const live = labOf(topic.lab).pages.filter(({ id, isLive }) => isLive && findCourseTopic(topic.lab, id) === topic)
+    expect(live.map(({ id }) => id)).toEqual(topic.live ? [topic.live] : [])
   })
+})
 
-  test('has a card or a subtitle on the home page', () => {
-    if (!topic.isCore) return expect(TOPIC_SUBTITLES).toHaveProperty(topic.id)
-    const { chapter, firstLesson, secondLesson } = TOPIC_CARDS[topic.id]
-    expect(resolve(topic.path)).toEqual([topic.lab, firstLesson.name])
-    expect(findCourseTopic(...resolve(`/${topic.lab}/${secondLesson.name}`))).toBe(topic)
-    expect(CHAPTER_TITLES.find(({ id }) => id === chapter).title).toBe(topic.title)
-  })
-
-  test('comes first in the picker, which lists each of its scenarios and pages once', () => {
-    const sections = buildScenarioPickerSections(labOf(topic.lab), topic)
-    const names = sections.flatMap(({ entries }) => entries.map(({ name }) => name))
-    // MapReduce and HDFS also list each other's lessons.
-    const listed = namesIn(topic.lab).filter(
-      (name) => topic.lab === 'mapreduce' || findCourseTopic(topic.lab, name) === topic,
-    )
-    expect(names.toSorted()).toEqual(listed.toSorted())
-    expect(names[0]).toBe(resolve(topic.path)[1])
-    const isOwn = names.map((name) => findCourseTopic(topic.lab, name) === topic)
-    expect(isOwn.slice(isOwn.lastIndexOf(true) + 1)).toEqual(isOwn.filter((own) => !own))
-    for (const { entries } of sections)
-      expect(new Set(entries.map(({ name }) => findCourseTopic(topic.lab, name))).size).toBe(1)
-  })
+test.each(CORE_TOPICS)('the chapter of $id has a summary and the figures for its one-page summary', async (topic) => {
+  const chapter = await publicLecture(topic.chapter.id)
+  expect(chapter.title.split(':')[0]).toBe(topic.title)
+  // The summary of Mesos has its list in its figure.
+  const { body } = findSummaryOfChapter(chapter)
+  expect(body?.list.length > 2 || topic.chapter.figures.includes('summary/1')).toBe(true)
+  expect(topic.chapter.figures.filter((id) => !findScreenOfChapter(chapter, id))).toEqual([])
 })
 
 test('each DHT of the comparison links to a lookup lesson', () => {

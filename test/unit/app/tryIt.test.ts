@@ -23,7 +23,7 @@ const labNamed = (name: string) => LABS.find(({ id }) => name.startsWith(`${id}-
 async function entriesAtEnd(name: string) {
   const lab = await loadLabWithContents(labNamed(name))
   await mainSession.getState().open(publicScenario(name), { builtIn: name }, { cursor: Number.MAX_SAFE_INTEGER })
-  const context = { opened: opened(), views: await lab.load(), scenarios: lab.scenarios }
+  const context = { opened: opened(), views: await lab.load() }
   return {
     context,
     entries: Object.fromEntries(TRY_IT_FEATURES.map((feature) => [feature.id, buildTryItEntry(feature, context)])),
@@ -75,16 +75,9 @@ test('in the example of Try all delivery orders, the orders give different outco
   ).toEqual([0, 1])
 })
 
-test('a lab without a network or an exercise page does not offer those features', async () => {
+test('a lab without a network does not offer those features', async () => {
   const { entries } = await entriesAtEnd('threads-counter')
-  expect(Object.keys(entries).filter((id) => entries[id] === undefined)).toEqual([
-    'drop',
-    'job',
-    'orders',
-    'logical-time',
-    'exercise',
-    'hashing-exercise',
-  ])
+  expect(Object.keys(entries).filter((id) => entries[id] === undefined)).toEqual(['drop', 'orders', 'logical-time'])
 })
 
 test.each(LABS)('$id: each entry starts in the first run, or in its example', { tags: ['slow'] }, async (lab) => {

@@ -3,14 +3,9 @@ import '../../support/loadApp.ts'
 import { act, render, renderHook, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { isRunActive } from '../../../src/app/commands/appCommand.ts'
-import {
-  copyLinkToCurrentStep,
-  getCurrentLink,
-  openBuiltInScenario,
-  savePageStateInUrl,
-  useUrlSync,
-} from '../../../src/app/routing/links.ts'
+import { openBuiltInScenario, savePageStateInUrl, useUrlSync } from '../../../src/app/routing/links.ts'
 import { useInertWhileNavigating } from '../../../src/app/routing/pendingNavigation.ts'
+import { copyLinkToCurrentStep, getCurrentLink } from '../../../src/app/routing/shareLinks.ts'
 import type { LabContents } from '../../../src/labs/lab.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import { mainSession } from '../../../src/store/session/session.ts'

@@ -4,7 +4,7 @@ import { resolveLink } from '../../../scripts/manual/links.ts'
 import { renderArticle } from '../../../scripts/manual/markdown.ts'
 import { parseNavigation } from '../../../scripts/manual/navigation.ts'
 import { userManualUrlForTopic } from '../../../src/app/topicManualUrl.ts'
-import { COURSE_TOPICS } from '../../../src/labs/topics.ts'
+import { COURSE_TOPICS } from '../../../src/labs/catalog.ts'
 
 const published = new Set([
   'docs/README.md',

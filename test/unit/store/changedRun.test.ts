@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
 import { renameScenario } from '../../../src/app/routing/newScenario.ts'
 import { serializeScenario } from '../../../src/engine/scenario/parse.ts'
-import { COURSE_TOPICS } from '../../../src/labs/topics.ts'
+import { COURSE_TOPICS } from '../../../src/labs/catalog.ts'
 import { loadBuiltInScenario } from '../../../src/store/loading/builtInScenarios.ts'
 import { currentKeyStepHeadline, finalKeyStepHeadline, keyStepsOfRun } from '../../../src/store/player/keySteps.ts'
 import { setLectureKeySteps } from '../../../src/store/player/lectureKeySteps.ts'
@@ -188,7 +188,7 @@ function expectNoTextAfterAnyChange(written) {
 }
 
 describe('no written text follows a crash or a dropped message at any key step', { tags: ['slow'] }, async () => {
-  const coreLabs = COURSE_TOPICS.filter(({ isCore }) => isCore).map(({ lab }) => lab)
+  const coreLabs = COURSE_TOPICS.filter(({ chapter }) => chapter).map(({ lab }) => lab)
   const lessons = publicScenarioNames.filter((name) => {
     const { lab, beats } = JSON.parse(publicText(name))
     return coreLabs.includes(lab) && beats !== undefined

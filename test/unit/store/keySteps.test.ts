@@ -258,8 +258,8 @@ test('the counter labels key steps, the steps between them and the end', async (
     [7, 8, 16].map((step) => Object.values(getStepCounterText(opened(), 'keySteps', step)).join(' ')),
   ).toMatchInlineSnapshot(`
     [
-      "Key step 2 of 6",
-      "After key step 2",
+      "Step 2 of 6",
+      "After step 2",
       "End of run",
     ]
   `)

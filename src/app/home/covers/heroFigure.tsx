@@ -4,7 +4,6 @@ import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import { type ChordMessage, type ChordState, formatChordQueryLabel } from '../../../protocols/chord/messages.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { EnlargedArrowHeads, getArrowHeadUrl } from '../../../ui/stage/SharedSvgDefs.tsx'
-import { START_BUTTON_SCENARIO_NAME } from '../homeContent.ts'
 import { HERO_FIGURE_SIZE } from '../thumbnailData.ts'
 import { ThumbnailLabel } from './coverShapes.tsx'
 import type { TopicThumbnail } from './topicCover.ts'
@@ -116,6 +115,6 @@ function Drawing({ frame }: { frame: Frame }) {
 
 /** The figures at the top of the home page: a join on the first visit, and a lookup afterward. */
 export const HERO_FIGURES: Readonly<Record<string, TopicThumbnail>> = {
-  join: { scenario: START_BUTTON_SCENARIO_NAME, step: 1, Drawing },
+  join: { scenario: 'chord-join-50', step: 1, Drawing },
   lookup: { scenario: 'chord-lookup-54', step: 2, Drawing },
 }

@@ -20,7 +20,7 @@ import { getRunOfMainSession } from '../../../store/session/session.ts'
 import { testCausesOfMainRun } from '../../../store/session/testCauses.ts'
 import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView } from '../../../store/view.ts'
 import { flushUrlState } from '../../../ui/page/useUrlState.ts'
-import { TABLE_VIEW_TOGGLE } from '../../../ui/stage/ViewMenu.tsx'
+import { TABLE_VIEW_TOGGLE } from '../../../ui/stage/figureViews.tsx'
 import { completeSubjectsForFile } from '../../../upgrade/subjectsOfHeadline.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
 import { loadLabsWithContents } from '../../shell/labLoaders.ts'
@@ -99,7 +99,7 @@ async function captureRun(steps: StepsToAdd): Promise<LectureStopWithOptionalId>
   const { source, branch } = opened
   const scenario = scenarioOfCurrentBranch(opened)
   const builtIn = branch === 0 ? source.builtIn : undefined
-  // Keep the user's View options, so that the lecture shows the same picture.
+  // Keep the user's layers, so that the lecture shows the same picture.
   const { toggles, logicalTime } = mainView.getState()
   const switched = [...(await listFigureTogglesForScenario(scenario)), TABLE_VIEW_TOGGLE]
     .filter(({ name, on }) => (toggles[name] ?? on) !== on)

@@ -1,12 +1,11 @@
 import type { LectureStopWithOptionalId } from '../../../engine/lecture/lectureIds.ts'
-import { findExercisePage } from '../../../labs/exercisePages.ts'
 import type { LabPageEntry } from '../../../labs/lab.ts'
 import { LABS } from '../../../labs/registry.ts'
-import { findCourseTopic } from '../../../labs/topics.ts'
+import { findCourseTopic, findExercisePage } from '../../../labs/topics.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/resultCalculators.ts'
 import { narrationBeforeFirstStep } from '../../../scene/caption.ts'
 import { loadLabsWithContents } from '../../shell/labLoaders.ts'
-import { LECTURE_1, LECTURE_2 } from '../lectureTitles.ts'
+import { PREPARED_LECTURES } from '../lectureTitles.ts'
 import { loadBuiltInLecture } from '../loadLecture.ts'
 import { loadScenarioOfLectureStop } from '../loadScenarioOfLectureStop.ts'
 import { narrationToHeadline } from './model/headlineMarkup.ts'
@@ -63,7 +62,7 @@ async function loadScenarioStop(name: string, title: string): Promise<LectureSto
  * stop shows the page with its default settings.
  */
 async function loadPageStop(page: string, title: string, claim: string): Promise<LectureStopWithOptionalId> {
-  const lectures = await Promise.all([LECTURE_1, LECTURE_2].map(({ id }) => loadBuiltInLecture(id)))
+  const lectures = await Promise.all(PREPARED_LECTURES.map(({ id }) => loadBuiltInLecture(id)))
   const stops = lectures.flatMap(({ sections }) => sections).flatMap((section) => section.stops)
   return {
     title,

@@ -1,13 +1,15 @@
+import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import type { LectureWithOptionalIds } from '../../../engine/lecture/lectureIds.ts'
 import { LECTURE_LIMITS } from '../../../engine/lecture/lectureSchema.ts'
 import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { findById } from '../../../engine/text/collections.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
+import { findTopicOfChapter } from '../../../labs/topics.ts'
 import { readTextFile } from '../../../store/loading/readTextFile.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showLoadErrorNotice, useNotices } from '../../../store/notices.ts'
 import { downloadFile } from '../../../ui/dom/download.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
-import { CHAPTER_TITLES, LECTURE_1, LECTURE_2 } from '../lectureTitles.ts'
+import { PREPARED_LECTURES } from '../lectureTitles.ts'
 import { loadBuiltInLecture, parseLectureFileText, showLectureWarnings } from '../loadLecture.ts'
 import { formatTitleOrUntitled, lectureDraftStore, listLectureDrafts } from './draftList.ts'
 import { showDraftNotice } from './draftNotice.ts'
@@ -55,6 +57,14 @@ export async function ensureOpenDraft(): Promise<void> {
 const createDraftOfNewLecture = (template: LectureWithOptionalIds) =>
   createLectureDraft({ ...template, id: createRandomLectureId('lecture') })
 
+/** Returns a stored draft as a lecture. If the draft is invalid, reports the reason and returns undefined. */
+export async function readLectureOfDraft(id: string): Promise<LectureDocument | undefined> {
+  const read = await parseLectureFileText(readStoredDraft(id)?.fileText ?? '')
+  if (read.ok) return read.lecture
+  showErrorNotice('Could not open the draft', formatErrorLines(read.errors))
+  return undefined
+}
+
 export async function reopenDraftInEditor(id: string): Promise<void> {
   if (useLectureEditor.getState().draftId === id || (await loadStoredDraft(id))) navigateToPath('/editor')
 }
@@ -65,7 +75,8 @@ export function editLecture(lecture: LectureWithOptionalIds): void {
     ({ isEdited, title, originalTitle = title }) => isEdited && originalTitle === lecture.title,
   )
   const isTemplate =
-    lecture === EMPTY_LECTURE || findById([LECTURE_1, LECTURE_2, ...CHAPTER_TITLES], lecture.id) !== undefined
+    lecture === EMPTY_LECTURE ||
+    (findById(PREPARED_LECTURES, lecture.id) ?? findTopicOfChapter(lecture.id ?? '')) !== undefined
   startDraft(isTemplate ? createDraftOfNewLecture(lecture) : createLectureDraft(lecture))
   navigateToPath('/editor')
   if (earlier === undefined || lecture === EMPTY_LECTURE) return

@@ -2,7 +2,7 @@ import { type LectureDocument, lectureToJsonValue } from '../../../engine/lectur
 import { showErrorNotice } from '../../../store/notices.ts'
 import { MAX_LINK_LENGTH } from '../../../store/url/link.ts'
 import { compressForUrl } from '../../../store/url/urlCompression.ts'
-import { copyToClipboardAndNotify, toAbsoluteLink } from '../../routing/links.ts'
+import { copyToClipboardAndNotify, toAbsoluteLink } from '../../routing/shareLinks.ts'
 import { formatTitleOrUntitled } from '../editor/draftList.ts'
 import { USER_LECTURE_ID } from '../lectureStore.ts'
 import { findBuiltInLectureId } from '../loadLecture.ts'

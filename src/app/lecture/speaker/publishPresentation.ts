@@ -19,7 +19,7 @@ import { commandsWithShortcuts } from '../../commands/keyCommands.ts'
 import { useDialogs } from '../../dialogs/dialogStore.ts'
 import { useImageCaptureStatus } from '../../export/useImageCaptureStatus.ts'
 import { presentWithoutFullScreen, setScreenBlank, useBlankScreen } from '../../presenter/presenterMode.ts'
-import { getCurrentLink, toAbsoluteLink } from '../../routing/links.ts'
+import { getCurrentLink, toAbsoluteLink } from '../../routing/shareLinks.ts'
 import {
   findQuestionOfScreen,
   recordVoteCount,

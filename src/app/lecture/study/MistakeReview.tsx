@@ -23,7 +23,7 @@ export function MistakeReview({ mistakes, onOpen }: MistakeReviewProps) {
         {mistakes.map(({ stopNumber, screen, title, claim, choices, chosen }) => (
           <li key={`${stopNumber} ${claim}`}>
             <button type="button" onClick={() => onOpen(screen)}>
-              Stop {stopNumber}
+              Step {stopNumber}
               {title && `: ${title}`}
             </button>
             <h3>{stripHeadlineMarkup(claim)}</h3>

@@ -2,6 +2,7 @@ import { ArrowRight, ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react
 import { useEffect } from 'react'
 import type { LectureDocument, LectureScreen } from '../../../engine/lecture/lecture.ts'
 import { isFailureRoundUrl, isLiveSystemPage } from '../../../engine/lecture/lecture.ts'
+import { estimateStudyMinutes } from '../../../engine/lecture/studyTime.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { IconButton } from '../../../ui/controls/IconButton.tsx'
@@ -17,7 +18,7 @@ import { openStudiedStopInLab } from './leaveStudy.ts'
 import { warnBeforeRevealingAnswer } from './protectAnswers.ts'
 import { recordCurrentStop, useOpenLectureProgress, useSolvedTask } from './recordStudy.ts'
 import styles from './StudyFooter.module.css'
-import { estimateStudyMinutes, listStudyStops, type StudyStop } from './studyStops.ts'
+import { listStudyStops, type StudyStop } from './studyStops.ts'
 
 /** The footer of self-study mode: the step buttons, and the student's progress through the lecture. */
 export function StudyFooter() {
@@ -93,7 +94,9 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
         <b>{index + 1}</b> of {stops.length}
       </p>
       <StudyProgressBar lecture={lecture} stops={stops} current={stops[index]} />
-      <p className={styles.remaining}>About {estimateStudyMinutes(stops.slice(index))} min left</p>
+      <p className={styles.remaining}>
+        About {estimateStudyMinutes(stops.slice(index).map(({ stop }) => stop))} min left
+      </p>
       <Button weight="quiet" className={styles.lab} disabled={stop?.text} onClick={openStudiedStopInLab}>
         Open in the lab
         <ArrowRight size={15} />

@@ -1,9 +1,4 @@
-import {
-  isLiveSystemPage,
-  type LectureDocument,
-  type LectureScreen,
-  type LectureStop,
-} from '../../../engine/lecture/lecture.ts'
+import type { LectureDocument, LectureScreen, LectureStop } from '../../../engine/lecture/lecture.ts'
 import { findStudiedAnswer, type LectureStudyProgress } from '../../progress/lectureProgress.ts'
 
 export interface StudyStop {
@@ -30,17 +25,4 @@ export function listStudiedAnswers(stops: readonly StudyStop[], progress: Lectur
         .map((chosen) => ({ stopNumber: i + 1, screen, title: stop.title, claim, choices, chosen })),
     ),
   )
-}
-
-/** Rough allowances for reading and thinking. They are not measured. */
-const ALLOWANCE_s = { screen: 12, question: 30, task: 75, exploration: 120 } as const
-
-export function estimateStudyMinutes(stops: readonly StudyStop[]): number {
-  const times_s = stops.flatMap(({ stop }) =>
-    stop.beats.map(({ choices, task }) => {
-      if (stop.practice !== undefined || isLiveSystemPage(stop.page)) return ALLOWANCE_s.exploration
-      return task ? ALLOWANCE_s.task : choices ? ALLOWANCE_s.question : ALLOWANCE_s.screen
-    }),
-  )
-  return Math.ceil(times_s.reduce((sum, time_s) => sum + time_s, 0) / 60)
 }

@@ -8,21 +8,28 @@ import {
 } from '../../../problems/export/variants.ts'
 import { PROBLEM_TYPES } from '../../../problems/problemTypes.ts'
 import fieldStyles from '../../../ui/controls/Field.module.css'
+import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { SegmentedControl } from '../../../ui/controls/SegmentedControl.tsx'
 import { Dialog } from '../../dialogs/Dialog.tsx'
 import { ExportChoices } from '../../export/ExportChoices.tsx'
-import { useProblemsToExport } from './openProblemExport.ts'
 import styles from './ProblemExportDialog.module.css'
 import { createProblemExportChoices } from './problemExportChoices.ts'
 
-/** A dialog that exports variants of the problem type that was passed to `openProblemExport`. */
+const FORMAT_LABELS = { html: 'Worksheet', moodle: 'Moodle XML', qti: 'QTI' } as const
+
+const TYPE_LABELS = {
+  all: `All ${PROBLEM_TYPES.length} types`,
+  ...Object.fromEntries(PROBLEM_TYPES.map(({ id, topic, title }) => [id, `${topic}: ${title}`])),
+} as Readonly<Record<string, string>>
+
+/** A dialog that exports variants of one problem type, or of all types. */
 export function ProblemExportDialog(): ReactElement {
-  const { typeId, format } = useProblemsToExport()
-  const [scope, setScope] = useState<'one' | 'all'>('one')
+  const [format, setFormat] = useState<keyof typeof FORMAT_LABELS>('html')
+  const [typeId, setTypeId] = useState('all')
   const [countText, setCountText] = useState('10')
   const [seedText, setSeedText] = useState('1')
   const openType = findById(PROBLEM_TYPES, typeId)
-  const types = openType && scope === 'one' ? [openType] : PROBLEM_TYPES
+  const types = openType ? [openType] : PROBLEM_TYPES
   const count = parseInteger(countText, 1, maxVariantsPerProblemType(types.length))
   const firstSeed = parseInteger(seedText, 0, MAX_PROBLEM_EXPORT_SEED)
   return (
@@ -33,16 +40,15 @@ export function ProblemExportDialog(): ReactElement {
         isDisabled={count.error !== undefined || firstSeed.error !== undefined}
       >
         <div className={styles.fields}>
-          {openType && (
-            <div className={styles.types}>
-              <SegmentedControl<typeof scope>
-                label="Problem types"
-                options={{ one: openType.title, all: `All ${PROBLEM_TYPES.length} types` }}
-                value={scope}
-                onChange={setScope}
-              />
-            </div>
-          )}
+          <div className={styles.types}>
+            <SegmentedControl<typeof format>
+              label="Format"
+              options={FORMAT_LABELS}
+              value={format}
+              onChange={setFormat}
+            />
+          </div>
+          <LabeledSelect label="Problem type" options={TYPE_LABELS} value={typeId} onChange={setTypeId} />
           <IntegerField
             label="Number of variants"
             help="Variants ask the same question with different values."

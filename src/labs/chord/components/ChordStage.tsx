@@ -34,7 +34,7 @@ import { RingFigure } from './ring/RingFigure.tsx'
 import { useRingCamera } from './ring/useRingCamera.ts'
 import { useVisibleLookupPaths } from './useVisibleLookupPaths.ts'
 
-/** The Chord stage: the ring with its finger table or node cards, the action bar and the View menu. */
+/** The Chord stage: the ring with its finger table or node cards, the action bar and the chosen view. */
 export function ChordStage() {
   const opened = useChordRun()
   return opened === undefined ? null : <Stage opened={opened} />
@@ -85,6 +85,7 @@ function Stage({ opened }: { opened: ChordRun }) {
     <StageFigure
       stage={{ ...stage, selected: frame.status(selected as DhtId) === undefined ? undefined : selected }}
       space={space}
+      views={['Ring', ['Key ranges', 'ownership'], ['Successors', 'pointers']]}
       figureClass={`${isMovable ? styles.movable : ''} ${viewport.box ? styles.zoomed : ''} ${hasFingerRuler(shapes.measurements) ? styles.jump : ''}`}
       subject={scene.subject}
       label={`Ring of ${formatWithSeparators(ids.length)} nodes${newcomer ? `; node ${newcomer.id} has not joined yet` : ''}`}

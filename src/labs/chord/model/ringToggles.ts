@@ -1,7 +1,7 @@
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
+import type { FigureToggle } from '../../../ui/stage/figureViews.tsx'
 
-/** Says which toggles of the View menu are on. Each toggle shows an optional part of the ring figure. */
+/** Says which figure's toggles are on. Each toggle shows an optional part of the ring figure. */
 export interface ChordToggleValues {
   readonly keys: boolean
   readonly ownership: boolean
@@ -30,8 +30,8 @@ const toggle = <Name extends string>(name: Name, label: string, on: boolean): Fi
 })
 
 /**
- * Returns the toggles of the View menu in display order. The menu offers the finger table only if lookups use fingers.
- * It offers the successor lists only if each node keeps several successors.
+ * Returns the figure's toggles in display order. It has the finger table only if lookups use fingers.
+ * It has the successor lists only if each node keeps several successors.
  */
 export function listChordToggles({ routing, successors }: Pick<ChordConfig, 'routing' | 'successors'>) {
   return [

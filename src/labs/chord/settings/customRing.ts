@@ -11,7 +11,7 @@ import type { ChordScenario } from '../typedRun.ts'
 export const MAX_CUSTOM_RING_ID_BITS = 32
 /**
  * The maximum length of the node list in a title such as "Ring of nodes 1, 4, 7". A longer title would not fit in the
- * scenario picker.
+ * lesson menu.
  */
 const MAX_TITLE_LIST_LENGTH = 30
 

@@ -10,7 +10,7 @@ import { useScene } from '../../../ui/stage/useScene.ts'
 import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../../mapreduce/controls/JobActionBar.tsx'
-import { useMapReduceToggles } from '../../mapreduce/controls/useMapReduceToggles.ts'
+import { listViewsOfJob, useMapReduceToggles } from '../../mapreduce/controls/useMapReduceToggles.ts'
 import { findDiagramArea } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
 import { selectMovesOfHdfs } from '../../mapreduce/model/mainMoves.ts'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
@@ -62,6 +62,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
     <StageFigure
       stage={{ ...stage, selected: chosen }}
       space={space}
+      views={listViewsOfJob(opened.scenario, opened.source.builtIn)}
       subject={racks?.hops.some(({ transfer }) => transfer.isAcknowledging) && 'message'}
       label={`HDFS with ${datanodes.length} datanodes and ${blocks.length} blocks`}
       ids={[MAPREDUCE_CLIENT, NAMENODE, ...datanodes, ...blocks]}

@@ -15,7 +15,7 @@ import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
 import { buildMapReduceNodeMenu } from '../controls/nodeActions.ts'
-import { useMapReduceToggles } from '../controls/useMapReduceToggles.ts'
+import { listViewsOfJob, useMapReduceToggles } from '../controls/useMapReduceToggles.ts'
 import { ExecutionOverviewDiagram } from '../diagrams/ExecutionOverviewDiagram.tsx'
 import { useFollowedWordEvents, useNarrateFollowedWord } from '../follow-word/useFollowedWordEvents.ts'
 import { chainPositionOfDisplayedJob } from '../model/displayedJob.ts'
@@ -78,6 +78,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   return (
     <StageFigure
       stage={stage}
+      views={listViewsOfJob(opened.scenario, opened.source.builtIn)}
       space={space}
       figureClass={`${styles.figure} ${isMoving ? styles.moving : ''} ${isFolding ? styles.folding : ''} ${columns?.markedKey !== undefined ? styles.withMarkedKey : ''} ${isAboutKey ? styles.aboutKey : ''}`}
       subject={isAboutKey && 'key'}

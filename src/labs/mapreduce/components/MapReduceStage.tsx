@@ -5,7 +5,7 @@ import { useOfferToParseTextValues } from '../functions/useOfferToParseTextValue
 import { useMapReduceRun } from '../typedRun.ts'
 import { JobStage } from './JobStage.tsx'
 
-/** Shows either the job's columns or the HDFS machines, depending on the scenario and the View menu. */
+/** Shows either the job's columns or the HDFS machines, depending on the scenario and the chosen view. */
 export function MapReduceStage() {
   const opened = useMapReduceRun()
   const { showsMachines } = useMapReduceToggles()

@@ -7,7 +7,7 @@ import { subjectsOfKeyStep } from '../../../store/player/sceneOfRun.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
-import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
+import type { FigureToggle, FigureViews } from '../../../ui/stage/figureViews.tsx'
 import { type DiagramToggleName, listDiagramToggles } from '../diagrams/diagramToggles.ts'
 import { JOB_FIGURE_TOGGLES } from '../model/toggles.ts'
 import type { MapReduceScenario } from '../typedRun.ts'
@@ -48,11 +48,13 @@ interface ShownToggles {
 
 /** The built-in job that teaches the structure of the cluster. It opens with the machines view. */
 const CLUSTER_SCENARIO = 'mapreduce-hdfs-cluster'
+/** This scenario teaches the overview diagram of the MapReduce paper. */
+const OVERVIEW_SCENARIO = 'mapreduce-overview'
 
 /** Heartbeats explain something only in a run in which they stop, so only a fault turns them on by default. */
 const isFault = (action: ScenarioAction) => action.do === 'crash' || action.do === 'partition'
 
-/** The entries of the View menu. They depend on the figure that is shown: a job's columns, or the machines. */
+/** The figure's toggles. They depend on the figure that is shown: a job's columns, or the machines. */
 export function useMapReduceToggles(): ShownToggles {
   const scenario = useMapReduceScenario()
   const builtIn = useSession((session) => session.opened?.source.builtIn)
@@ -115,4 +117,14 @@ function selectToggles(
     ],
     showsMachines: false,
   }
+}
+
+/** Returns the named views of a job. A run without a job has only the machines. */
+export function listViewsOfJob(scenario: MapReduceScenario, builtIn: string | undefined): FigureViews | undefined {
+  if (scenario.config.input === undefined) return undefined
+  const diagrams = listDiagramToggles(scenario, false).map(({ name }) => name)
+  const machines = ['Machines', 'machines'] as const
+  if ((builtIn ?? scenario.basedOn) === OVERVIEW_SCENARIO && diagrams.includes('overview'))
+    return ['Data flow', ['Overview', 'overview'], machines]
+  return ['Data flow', machines, diagrams.includes('schedule') ? ['Schedule', 'schedule'] : undefined]
 }

@@ -1,6 +1,6 @@
 import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
-import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
+import type { FigureToggle } from '../../../ui/stage/figureViews.tsx'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { canDrawExecutionOverview } from './executionSteps.ts'
 
@@ -28,7 +28,7 @@ function startsWithLargeRemoteWrite({ config, actions: [first] }: MapReduceScena
 }
 
 /**
- * Returns the View menu's entries for the diagrams that apply to the scenario and can fit all its tasks or machines.
+ * Returns the toggles for the diagrams that apply to the scenario and can fit all its tasks or machines.
  */
 export function listDiagramToggles(
   scenario: MapReduceScenario,

@@ -79,7 +79,7 @@ const FOLDED_LANES_SHARE = 0.45
 /** Custom functions emit longer keys and values than word count, and a list of pairs has shorter ones. */
 const CONTENT_WIDTH_FACTORS: Readonly<Record<JobDataKind, number>> = { words: 1, pairs: 0.8, custom: 1.4 }
 
-/** Returns the columns that the View menu's toggles remove from the figure. */
+/** Returns the columns that the toggles remove from the figure. */
 export const listHiddenJobColumns = (showsMapOutput: boolean, showsReducers: boolean): JobColumn[] => [
   ...(showsMapOutput ? [] : (['combined', 'partition'] as const)),
   ...(showsReducers ? [] : (['lanes', 'reduce', 'result', 'output'] as const)),

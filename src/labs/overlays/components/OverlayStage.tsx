@@ -19,7 +19,7 @@ import { OverlayActionBar } from './OverlayActionBar.tsx'
 import { OverlayFigure, OverlayPanels } from './OverlayFigure.tsx'
 import { OverlayTableView } from './OverlayTableView.tsx'
 
-/** The figure of the current overlay, with its action bar and View options. */
+/** The figure of the current overlay, with its action bar. */
 export function OverlayStage() {
   const opened = useOverlayRun()
   return opened && <Stage opened={opened} />

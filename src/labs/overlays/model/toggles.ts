@@ -1,5 +1,5 @@
 import type { OverlayName } from '../../../protocols/overlays/config.ts'
-import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
+import type { FigureToggle } from '../../../ui/stage/figureViews.tsx'
 
 /** `contacts` shows the nodes that the focused node knows. */
 type DhtToggle = FigureToggle<'contacts' | 'keys' | 'route' | 'messages'>

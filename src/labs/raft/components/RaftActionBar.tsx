@@ -7,12 +7,7 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar, NetworkPartitionForm } from '../../../ui/stage/ActionBar.tsx'
 import type { RaftServerViewModel, RaftViewModel } from '../model/raftViewModel.ts'
-import {
-  getRaftPauseMenuItem,
-  getRaftRecoverMenuItem,
-  getRaftTimerMenuItems,
-  suggestValueToWrite,
-} from './menuItems.ts'
+import { getRaftTimerMenuItems, suggestValueToWrite } from './menuItems.ts'
 
 const MEMBERS_HINT =
   'Select the servers that will be voting members. The other servers keep running, but do not vote. To add servers, use the “Servers” setting.'
@@ -27,8 +22,6 @@ export function RaftActionBar({ model }: { model: RaftViewModel }) {
     findByName(servers, findRaftLeader(frame)?.[0]) ??
     servers.find(({ isUp }) => isUp) ??
     (servers[0] as RaftServerViewModel)
-  const down = servers.find(({ isUp }) => !isUp) ?? leader
-  const follower = servers.find(({ s, isUp }) => isUp && s.role !== 'leader')
   const requestFields = [choiceField('client', 'Client', config.clients), textField('key', 'Key', 'x')]
   const serverFields = (preferred: string | undefined) => [choiceField('node', 'Server', config.servers, preferred)]
   const { members } = leader.configuration
@@ -50,18 +43,6 @@ export function RaftActionBar({ model }: { model: RaftViewModel }) {
       />
       <MoreActionsMenu>
         <ActionForm label="Read a value" fields={requestFields} onSubmit={{ do: 'get' }} />
-        <ActionForm label="Start an election" fields={serverFields(follower?.name)} onSubmit={{ do: 'timeout' }} />
-        <ActionForm
-          label="Pause a server"
-          fields={serverFields(leader.name)}
-          onSubmit={({ node = '' }) => getRaftPauseMenuItem(node).run()}
-        />
-        <ActionForm
-          label={`${getRaftRecoverMenuItem(down.name, model).label} a server`}
-          fields={serverFields(down.name)}
-          onSubmit={({ node = '' }) => getRaftRecoverMenuItem(node, model).run()}
-          submitLabel={({ node = '' }) => `${getRaftRecoverMenuItem(node, model).label} ${node}`}
-        />
         <ActionForm
           label="Change the members"
           fields={[

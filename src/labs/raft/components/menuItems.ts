@@ -16,7 +16,7 @@ export const suggestValueToWrite = ({ frame, longestLogLength }: RaftViewModel):
  * Returns the action that starts a node again: Resume if it is paused, Recover if it has crashed, or Restart if it is
  * running.
  */
-export function getRaftRecoverMenuItem(node: Address, { frame }: RaftViewModel): ActionMenuItem {
+function getRaftRecoverMenuItem(node: Address, { frame }: RaftViewModel): ActionMenuItem {
   const s = frame.state(node) as RaftNodeState
   if (isNodeUp(frame, node))
     return {
@@ -31,7 +31,7 @@ export function getRaftRecoverMenuItem(node: Address, { frame }: RaftViewModel):
     : createActionMenuItem('Recover', 'Start again with the state saved on disk', { do: 'recover', node })
 }
 
-export const getRaftPauseMenuItem = (node: Address): ActionMenuItem =>
+const getRaftPauseMenuItem = (node: Address): ActionMenuItem =>
   createActionMenuItem('Pause', 'Stop the server but keep its whole state', { do: 'pause', node }, 2)
 
 /** Returns the actions currently available for a node, the most common first. */

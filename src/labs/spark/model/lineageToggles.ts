@@ -1,4 +1,4 @@
-/** The View options in the More menu. */
+/** The layers of the figure. */
 export const LINEAGE_TOGGLES = [
   { name: 'stages', label: 'Stages', on: true },
   { name: 'dependencies', label: 'Dependencies and shuffle files', on: true },

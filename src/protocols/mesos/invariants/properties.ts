@@ -29,8 +29,7 @@ const properties: readonly (Property & { readonly check: (found: MesosViolations
     name: 'OneOfferAtATime',
     label: 'No resource is offered twice',
     violationLabel: 'A resource is offered twice',
-    meaning:
-      'A resource that is allocated or offered to one framework is never offered to another at the same time (CS162 slide 60).',
+    meaning: 'A resource that is allocated or offered to one framework is never offered to another at the same time.',
     kind: 'always',
     check: (found) => agentVerdict(found, found.offeredTwice),
   },

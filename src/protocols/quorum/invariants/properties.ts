@@ -45,7 +45,7 @@ const properties: readonly (Property & { readonly check: (input: DataForQuorumIn
     name: 'EveryPutOnWReplicas',
     label: 'Writes are kept on W replicas',
     violationLabel: 'A write is on too few replicas',
-    meaning: 'The value of every successful write, or a newer value, is stored on at least W replicas (CS162 slide 3).',
+    meaning: 'The value of every successful write, or a newer value, is stored on at least W replicas.',
     kind: 'always',
     check: putsAreStored,
   },
@@ -54,7 +54,7 @@ const properties: readonly (Property & { readonly check: (input: DataForQuorumIn
     label: 'Quorums overlap',
     violationLabel: 'Quorums do not overlap',
     meaning:
-      'Every read quorum includes a replica that acknowledged the latest completed write. W + R > N guarantees this overlap (CS162 slide 3).',
+      'Every read quorum includes a replica that acknowledged the latest completed write. W + R > N guarantees this overlap.',
     kind: 'always',
     isViolationPermanent: true,
     check: (input) => checkAllGets(input, 'overlaps'),

@@ -1,5 +1,5 @@
 import type { AmpleSetContext, PendingMessage } from '../../../engine/checker/modelCheckSpec.ts'
-import { isModelCheckerOperationId } from '../../../engine/checker/nodeTransitions.ts'
+import { isModelCheckerOperationId } from '../../../engine/checker/operationIds.ts'
 import type { Address, OperationId } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'

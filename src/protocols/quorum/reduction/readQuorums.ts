@@ -1,5 +1,5 @@
 import type { AmpleSetContext, PendingMessage } from '../../../engine/checker/modelCheckSpec.ts'
-import { isModelCheckerOperationId } from '../../../engine/checker/nodeTransitions.ts'
+import { isModelCheckerOperationId } from '../../../engine/checker/operationIds.ts'
 import type { QuorumMessage, QuorumNodeState, QuorumTimer } from '../messages.ts'
 import { findGetIfSoleClientOperation } from './freshGets.ts'
 import type { QuorumScenarioTraits } from './scenarioTraits.ts'

@@ -1,4 +1,4 @@
-import { isModelCheckerOperationId } from '../../../engine/checker/nodeTransitions.ts'
+import { isModelCheckerOperationId } from '../../../engine/checker/operationIds.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import { isPutRequest } from '../invariants/checkOperation.ts'
 import type { QuorumScenarioTraits } from './scenarioTraits.ts'

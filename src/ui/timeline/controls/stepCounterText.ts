@@ -28,6 +28,6 @@ export function getStepCounterText(opened: LoadedRun, mode: SteppingMode, step: 
   // The summary at the end is a stop on the timeline too.
   const stops = new Set(recording.complete ? [...keySteps, length] : keySteps).size
   const total = Math.max(stops, isWaiting ? (opened.scenario.beats?.length ?? 0) : 0)
-  if (keySteps.includes(step)) return { position: `Key step ${reached}`, total: `of ${total}` }
-  return { position: reached === 0 ? 'Before key step 1' : `After key step ${reached}` }
+  if (keySteps.includes(step)) return { position: `Step ${reached}`, total: `of ${total}` }
+  return { position: reached === 0 ? 'Before step 1' : `After step ${reached}` }
 }

@@ -16,7 +16,7 @@ export function KeyStepProgressDots({ claims, currentIndex, onSelect }: KeyStepD
           <li key={i} data-tense={i < currentIndex ? 'past' : i === currentIndex ? 'now' : 'future'}>
             <button
               type="button"
-              aria-label={`Go to key step ${i + 1}${i <= currentIndex ? `: ${stripHeadlineMarkup(claim)}` : ''}`}
+              aria-label={`Go to step ${i + 1}${i <= currentIndex ? `: ${stripHeadlineMarkup(claim)}` : ''}`}
               aria-current={i === currentIndex ? 'step' : undefined}
               onClick={() => onSelect(i)}
             />

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { EXERCISE_PAGES } from '../../../../src/labs/exercisePages.ts'
+import { EXERCISE_PAGES } from '../../../../src/labs/topics.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../../src/page-models/resultCalculators.ts'
 
 test('a lecture can show every exercise page', () => {

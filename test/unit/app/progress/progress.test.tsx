@@ -1,10 +1,10 @@
 /** @module-tag slow */
+import { CORE_TOPICS } from '../../../../src/labs/topics.ts'
 import '../../../support/loadApp.ts'
 import { renderHook, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { chooseLectureToStudy, computeLectureStudyStatus } from '../../../../src/app/home/lectureStudyStatus.ts'
 import { computePracticeScores } from '../../../../src/app/home/practiceScores.ts'
-import { CHAPTER_TITLES } from '../../../../src/app/lecture/lectureTitles.ts'
 import { withMockExamProgress, withProblemTries } from '../../../../src/app/practice/practiceProgress.ts'
 import {
   practiceProgressStore,
@@ -227,10 +227,10 @@ describe('the home page', () => {
       import: 'default',
       eager: true,
     })
-    const titles = Object.entries(files)
+    const ids = Object.entries(files)
       .filter(([path]) => path.includes('/chapter-'))
-      .map(([, text]) => JSON.parse(text).title.toLowerCase())
-    const listed = CHAPTER_TITLES.map(({ title, about }) => `${title}: ${about}`.toLowerCase())
-    expect(listed).toEqual(expect.arrayContaining(titles))
+      .map(([, text]) => JSON.parse(text).id)
+    const listed = CORE_TOPICS.map(({ chapter }) => chapter.id)
+    expect(listed).toEqual(expect.arrayContaining(ids))
   })
 })

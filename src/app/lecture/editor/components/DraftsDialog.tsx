@@ -2,10 +2,10 @@ import { useRef, useState } from 'react'
 import { showLoadErrorNotice } from '../../../../store/notices.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { Dialog } from '../../../dialogs/Dialog.tsx'
-import { LECTURE_1, LECTURE_2 } from '../../lectureTitles.ts'
+import { PREPARED_LECTURES } from '../../lectureTitles.ts'
+import { chooseLectureFile } from '../draftCommands.ts'
 import { formatTitleOrUntitled, listLectureDrafts } from '../draftList.ts'
 import { deleteStoredDraft } from '../draftStorage.ts'
-import { chooseLectureFile } from '../editorCommands.ts'
 import { useLectureEditor } from '../editorStore.ts'
 import { editBuiltInLecture, editEmptyLecture, reopenDraftInEditor } from '../openDraft.ts'
 import styles from './EditorDialogs.module.css'
@@ -26,7 +26,7 @@ export function NewLectureDraftButtons({ onStart }: { onStart?(): void }) {
   return (
     <div className={styles.buttons}>
       {onStart && button('New lecture', editEmptyLecture)}
-      {[LECTURE_1, LECTURE_2].map(({ id, title }) => button(`Copy ${title}`, () => editBuiltInLecture(id)))}
+      {PREPARED_LECTURES.map(({ id, title }) => button(`Copy ${title}`, () => editBuiltInLecture(id)))}
       {button('Open lecture file…', chooseLectureFile)}
     </div>
   )

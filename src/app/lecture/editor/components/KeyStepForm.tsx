@@ -1,7 +1,7 @@
 import { Fragment } from 'react'
 import { LECTURE_LIMITS } from '../../../../engine/lecture/lectureSchema.ts'
 import { SCENARIO_LIMITS } from '../../../../engine/scenario/schema.ts'
-import { type FigureToggle, TABLE_VIEW_TOGGLE } from '../../../../ui/stage/ViewMenu.tsx'
+import { type FigureToggle, TABLE_VIEW_TOGGLE } from '../../../../ui/stage/figureViews.tsx'
 import { editDraft, editKeyStep } from '../editorStore.ts'
 import { updateDraftStop } from '../model/draftEdits.ts'
 import { MAX_HEADLINE_LENGTH } from '../model/headlineMarkup.ts'

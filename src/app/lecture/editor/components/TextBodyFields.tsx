@@ -3,7 +3,7 @@ import type { TextScreenBody } from '../../../../engine/lecture/lectureKeyStep.t
 import { thrownErrorMessage } from '../../../../engine/text/errorMessage.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../../../store/notices.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
-import { chooseLocalFile } from '../editorCommands.ts'
+import { chooseLocalFile } from '../draftCommands.ts'
 import { editKeyStep, useLectureEditor } from '../editorStore.ts'
 import { type DraftKeyStep, locateDraftItem } from '../model/lectureDraft.ts'
 import { readImageForLecture } from '../readImageForLecture.ts'

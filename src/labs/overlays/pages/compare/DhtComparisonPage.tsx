@@ -78,7 +78,6 @@ export function DhtComparisonPage(props: LabPageProps) {
     <LabPageFrame
       className={styles.page}
       title="Comparison with Chord"
-      subtitle="slide 12"
       narration={
         <NarrationOrLectureHeadline
           sentence={comparison ? narrateDhtComparison(comparison, step) : ['The routing tables are being computed.']}

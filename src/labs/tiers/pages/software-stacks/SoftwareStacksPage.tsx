@@ -90,8 +90,8 @@ export function SoftwareStacksPage(props: LabPageProps) {
           </CalculatorSection>
           <CalculatorSection title="Source">
             <p>
-              The components and layers come from slides 41 to 46 (2017). The dependencies are simplified and apply only
-              within these stacks: Spark, Storm and Impala can also run without Yarn or Mesos.
+              The components and layers come from the CS162 lecture of 2017. The dependencies are simplified and apply
+              only within these stacks: Spark, Storm and Impala can also run without Yarn or Mesos.
             </p>
           </CalculatorSection>
         </>

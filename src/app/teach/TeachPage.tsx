@@ -1,0 +1,160 @@
+import pictures from 'virtual:home-pictures'
+import outlines from 'virtual:lecture-outlines'
+import { BookOpen, Play, Plus, Printer } from 'lucide-react'
+import type { LectureDocument } from '../../engine/lecture/lecture.ts'
+import { findById } from '../../engine/text/collections.ts'
+import { formatCount } from '../../engine/text/plural.ts'
+import { CORE_TOPICS } from '../../labs/topics.ts'
+import { showLoadErrorNotice } from '../../store/notices.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import { userManualUrl } from '../../ui/manualUrl.ts'
+import { createDialogOpener } from '../dialogs/dialogStore.ts'
+import { openLectureExport } from '../export/openLectureExport.ts'
+import { PrerenderedSvg } from '../home/PrerenderedSvg.tsx'
+import { type LectureOutline, TOPIC_THUMBNAIL_SIZE } from '../home/thumbnailData.ts'
+import { chooseLectureFile } from '../lecture/editor/draftCommands.ts'
+import { formatTitleOrUntitled, listLectureDrafts } from '../lecture/editor/draftList.ts'
+import {
+  editBuiltInLecture,
+  editEmptyLecture,
+  readLectureOfDraft,
+  reopenDraftInEditor,
+} from '../lecture/editor/openDraft.ts'
+import { PREPARED_LECTURES } from '../lecture/lectureTitles.ts'
+import { loadBuiltInLecture } from '../lecture/loadLecture.ts'
+import { presentLecture } from '../lecture/presentLecture.ts'
+import { OfflineStatus } from '../offline/OfflineStatus.tsx'
+import guide from '../topic/GuidePage.module.css'
+import { GuidePage } from '../topic/GuidePage.tsx'
+import { LinkRow } from '../topic/LinkRow.tsx'
+import styles from './TeachPage.module.css'
+
+const formatStopCount = ({ sections }: LectureOutline) =>
+  formatCount(sections.flatMap(({ stops }) => stops).filter(({ optional }) => !optional).length, 'stop')
+
+function withLoaded(loading: Promise<LectureDocument | undefined>, use: (lecture: LectureDocument) => void): void {
+  loading.then(
+    (lecture) => lecture && use(lecture),
+    () => showLoadErrorNotice('the lecture'),
+  )
+}
+
+const presentBuiltInLecture = (id: string) => withLoaded(loadBuiltInLecture(id), presentLecture)
+
+/** Everything for instructors: the prepared lectures, the chapters, their own lectures, and exports of problems. */
+export function TeachPage() {
+  return (
+    <GuidePage id="teach" title="Teach" description="Present in class, build your own lecture and export problems.">
+      <div className={styles.columns}>
+        <div className={styles.lectures}>
+          <PreparedLectures />
+          <ChaptersToPresent />
+          <OwnLectures />
+        </div>
+        <aside className={`${guide.panel} ${styles.aside}`}>
+          <h2>For your course</h2>
+          <p>Students need no account, and no data leaves their browser.</p>
+          <LinkRow
+            Icon={Printer}
+            label="Export problems"
+            hint="Worksheet, Moodle XML or QTI"
+            onClick={createDialogOpener('export-problems')}
+          />
+          <LinkRow
+            Icon={BookOpen}
+            label="Guide for instructors"
+            hint="Presenting, class votes and hosting"
+            onClick={() => window.open(userManualUrl('teaching'))}
+          />
+          <OfflineStatus />
+        </aside>
+      </div>
+    </GuidePage>
+  )
+}
+
+function PreparedLectures() {
+  return (
+    <section>
+      <h2>Prepared lectures</h2>
+      <div className={styles.cards}>
+        {PREPARED_LECTURES.flatMap(({ id }) => findById(outlines, id) ?? []).map((lecture) => (
+          <article key={lecture.id} aria-label={lecture.title} data-lecture-card={lecture.id}>
+            <small>
+              {lecture.title} · {formatStopCount(lecture)}
+            </small>
+            <h3>{lecture.summary}</h3>
+            <div className={styles.actions}>
+              <button type="button" className={guide.primary} onClick={() => presentBuiltInLecture(lecture.id)}>
+                <Play size={13} fill="currentColor" />
+                Present
+              </button>
+              <a href={`#/${lecture.id}`}>Overview and slides</a>
+              <Button weight="quiet" onClick={() => editBuiltInLecture(lecture.id)}>
+                Edit a copy
+              </Button>
+            </div>
+          </article>
+        ))}
+      </div>
+    </section>
+  )
+}
+
+function ChaptersToPresent() {
+  return (
+    <section>
+      <h2>Chapters to present</h2>
+      <ul className={styles.chapters}>
+        {CORE_TOPICS.map(({ id, title, chapter }) => {
+          const outline = findById(outlines, chapter?.id)
+          return (
+            outline && (
+              <li key={id}>
+                <a className={guide.tile} href={`#/${outline.id}`}>
+                  <PrerenderedSvg size={TOPIC_THUMBNAIL_SIZE} markup={pictures.covers[id] ?? ''} />
+                  <b>{title}</b> <small>{formatStopCount(outline)}</small>
+                </a>
+              </li>
+            )
+          )
+        })}
+      </ul>
+    </section>
+  )
+}
+
+function OwnLectures() {
+  const drafts = listLectureDrafts()
+  return (
+    <section>
+      <div className={styles.heading}>
+        <h2>Your lectures</h2>
+        <Button weight="quiet" onClick={chooseLectureFile}>
+          Open a lecture file…
+        </Button>
+        <Button onClick={editEmptyLecture}>
+          <Plus size={16} />
+          New lecture
+        </Button>
+      </div>
+      {drafts.length === 0 && <small>The lectures that you create or edit in this browser appear here.</small>}
+      <ul className={styles.drafts}>
+        {drafts.map((draft) => (
+          <li key={draft.id} className={styles.actions} aria-label={formatTitleOrUntitled(draft)}>
+            <bdi>{formatTitleOrUntitled(draft)}</bdi>
+            <Button weight="quiet" onClick={() => withLoaded(readLectureOfDraft(draft.id), presentLecture)}>
+              Present
+            </Button>
+            <Button weight="quiet" onClick={() => void reopenDraftInEditor(draft.id)}>
+              Edit
+            </Button>
+            <Button weight="quiet" onClick={() => withLoaded(readLectureOfDraft(draft.id), openLectureExport)}>
+              Export…
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
