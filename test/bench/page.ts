@@ -88,13 +88,13 @@ export interface PageFigures {
 
 export const PHONE_CPU_SLOWDOWN = 4
 
-/** Serves a built site for the duration of `use`. */
-export async function withServedSite(folder: string, use: (url: string) => Promise<void>): Promise<void> {
+/** Serves a built site for the duration of `visit`. */
+export async function withServedSite(folder: string, visit: (url: string) => Promise<void>): Promise<void> {
   if (!existsSync(join(folder, 'sw.js'))) throw new Error(`${folder} is not a built site. Run npm run build first.`)
   const handleRequest = createStaticFileHandler(folder)
   const server = createServer((request, response) => void handleRequest(request, response)).listen(0, '127.0.0.1')
   await once(server, 'listening')
-  await use(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`).finally(() => server.close())
+  await visit(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`).finally(() => server.close())
 }
 
 /** Serves the built page and starts Chromium for the duration of `measure`. */
@@ -104,7 +104,11 @@ export function withBuiltPage(measure: (browser: Browser, url: string) => Promis
       executablePath: findChromium(),
       args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking'],
     })
-    await measure(browser, url).finally(() => browser.close())
+    try {
+      await measure(browser, url)
+    } finally {
+      await browser.close()
+    }
   })
 }
 

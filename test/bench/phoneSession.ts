@@ -14,16 +14,20 @@ export interface KeyResponse {
   readonly frames_ms: readonly number[]
 }
 
-/** Calls `use` with a phone's page in a new profile, which has cached nothing. */
+/** Calls `visit` with a phone's page in a new profile, which has cached nothing. */
 export async function withPhone<Result>(
   browser: Browser,
-  use: (page: Page, devTools: CDPSession) => Promise<Result>,
+  visit: (page: Page, devTools: CDPSession) => Promise<Result>,
 ): Promise<Result> {
   const page = await browser.newPage({ viewport: { width: 390, height: 844 }, serviceWorkers: 'block' })
   await page.addInitScript('globalThis.__name = (named) => named')
   // A visitor with stored preferences does not get the tour.
   await page.addInitScript(() => localStorage.setItem('clusterscope.preferences', '{"state":{}}'))
-  return use(page, await page.context().newCDPSession(page)).finally(() => page.close())
+  try {
+    return await visit(page, await page.context().newCDPSession(page))
+  } finally {
+    await page.close()
+  }
 }
 
 const slowDownCpu = (devTools: CDPSession) =>

@@ -1,4 +1,4 @@
-import { type ReactNode, Suspense, startTransition, use, useEffect, useMemo } from 'react'
+import { type ReactNode, Suspense, startTransition, use, useEffect, useEffectEvent, useMemo } from 'react'
 import { createRoot, type Root } from 'react-dom/client'
 import { SceneCache } from '../../scene/SceneCache.ts'
 import { useSteppingMode } from '../../store/player/player.ts'
@@ -74,7 +74,8 @@ async function renderUnseen(page: ReactNode, listRuns: () => readonly ShownRun[]
 
 /** Renders its children and then suspends, so React commits none of their elements and runs none of their effects. */
 function DiscardedRender(props: { children: ReactNode; never: Promise<ReactNode>; onDone: () => void }) {
-  useEffect(props.onDone, [])
+  const onDone = useEffectEvent(props.onDone)
+  useEffect(() => onDone(), [])
   return (
     <Suspense>
       {props.children}

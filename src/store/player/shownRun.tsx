@@ -48,6 +48,7 @@ export function ShownRunProvider({ run, children }: { run: ShownRun; children: R
 /** Returns `value`, unless `choose` prefers the value that is on screen. */
 export function useValueOnScreen<Value>(value: Value, choose: (onScreen: Value) => Value): Value {
   const onScreen = useRef(value)
+  // oxlint-disable-next-line react/refs -- only a commit writes this ref, and state would cost a second render
   const chosen = choose(onScreen.current)
   useLayoutEffect(() => {
     onScreen.current = chosen

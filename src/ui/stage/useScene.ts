@@ -9,6 +9,10 @@ export interface PreparedScenes {
   size?: Size | undefined
 }
 
+export function recordVisibleSize(prepared: PreparedScenes | undefined, size: Size | undefined): void {
+  if (prepared) prepared.size = size
+}
+
 export const PreparedScenesContext = createContext<PreparedScenes | undefined>(undefined)
 
 /** The size for a figure that is not on the page, and so cannot be measured. */
@@ -19,7 +23,8 @@ export function useScene<Args extends readonly [input: unknown, ...unknown[]], S
   build: (...args: Args) => Scene,
   ...args: Args
 ): Scene {
+  const [input] = args
   // biome-ignore lint/correctness/useExhaustiveDependencies: an equal input can have a recording that has grown
-  const ownCache = useMemo(() => new SceneCache(1), [args[0]])
+  const ownCache = useMemo(() => new SceneCache(1), [input]) // oxlint-disable-line react-hooks/exhaustive-deps
   return (use(PreparedScenesContext)?.cache ?? ownCache).get(build, ...args)
 }

@@ -5,7 +5,7 @@ import { useChosenNode, useView } from '../../store/view.ts'
 import { type ElementSize, useElementSize } from '../hooks/useElementSize.ts'
 import { useSelectedNode } from '../hooks/useSelectedNode.ts'
 import { type FigureToggle, TABLE_VIEW_TOGGLE } from './figureViews.tsx'
-import { PreparedScenesContext, UnseenStageSizeContext } from './useScene.ts'
+import { PreparedScenesContext, recordVisibleSize, UnseenStageSizeContext } from './useScene.ts'
 import { useFigureArea } from './zoom/figureZoom.ts'
 
 /** Everything that a lab needs to know about the stage (the area that holds the figure) to lay out its figure. */
@@ -37,9 +37,7 @@ export function useStage<ToggleName extends string>(
   ) as StageState<ToggleName>['toggles']
   const prepared = use(PreparedScenesContext)
   const measured = useElementSize(box)
-  useEffect(() => {
-    if (prepared) prepared.size = measured
-  }, [prepared, measured])
+  useEffect(() => recordVisibleSize(prepared, measured), [prepared, measured])
   const size = use(UnseenStageSizeContext) ?? measured
   const area = useFigureArea(size)
   return {

@@ -9,7 +9,7 @@ import { jumpToStep, switchSteppingMode, usePlayer } from '../../../src/store/pl
 import { BackgroundRenderer, useTargetKeyStep } from '../../../src/store/player/shownRun.tsx'
 import { listStepsVisitedInKeyStepMode } from '../../../src/store/player/stops.ts'
 import { mainSession, useLoadedRun } from '../../../src/store/session/session.ts'
-import { PreparedScenesContext, useScene } from '../../../src/ui/stage/useScene.ts'
+import { PreparedScenesContext, recordVisibleSize, useScene } from '../../../src/ui/stage/useScene.ts'
 import { opened, scenarioOf } from './testLab.ts'
 
 const buildScene = vi.fn(({ cursor, target }) => `${cursor} to ${target}`)
@@ -19,7 +19,7 @@ function Figure() {
   const scene = useScene(buildScene, { cursor: useLoadedRun().cursor, target: useTargetKeyStep() })
   const prepared = use(PreparedScenesContext)
   useEffect(() => {
-    if (prepared) prepared.size = { width: 390, height: 500 }
+    recordVisibleSize(prepared, { width: 390, height: 500 })
     committed.push(scene)
   }, [prepared, scene])
   return <p>{scene}</p>
