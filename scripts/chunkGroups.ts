@@ -29,7 +29,7 @@ const CHUNK_GROUPS: readonly ChunkGroup[] = [
   // The home page shares these modules with the run page. This group keeps them out of the large `page`.
   {
     name: 'common',
-    test: /\/(?:SharedSvgDefs|useTimelineKeyboardShortcuts|readTextFile|studyProgress|manualUrl|fnv1aHash)\.|lucide-react/,
+    test: /\/(?:SharedSvgDefs|useTimelineKeyboardShortcuts|readTextFile|studyProgress|manualUrl|fnv1aHash|download)\.|lucide-react/,
     minShareCount: 2,
     priority: 3,
   },

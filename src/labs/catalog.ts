@@ -88,7 +88,7 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
       'chord-successor-lists',
       'chord-replicas-15',
     ],
-    highlights: { 'chord-join-50': 'Node 50 joins', 'chord-fingers-80': 'Finger tables' },
+    highlights: { 'chord-join-50': 'Node 50 joins', 'chord-fingers-80': 'How fingers work' },
     live: 'live',
     more: {
       'Lookups and joins': [
@@ -148,7 +148,7 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
     title: 'MapReduce',
     description: 'Count words in parallel with map, shuffle and reduce.',
     lab: 'mapreduce',
-    chapter: { id: 'chapter-mapreduce', figures: ['three-reducers/4', 'backup-tasks/1'] },
+    chapter: { id: 'chapter-mapreduce', figures: ['three-reducers/4', 'a-worker-crashes/3'] },
     lessons: [
       'mapreduce-word-count',
       'mapreduce-pairs',

@@ -6,6 +6,7 @@ import { parseExperimentUrlState } from '../../src/labs/experiments/model/urlSta
 import { runExperiment } from '../support/experiments.ts'
 import { common } from './locators/common.ts'
 import { experiments as ui } from './locators/experiments.ts'
+import { topicPage } from './locators/topics.ts'
 import { enterPresenterMode, expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { openFromTopicPage } from './support/header.ts'
 
@@ -78,13 +79,15 @@ test('a small experiment runs in a worker and produces numbers, a chart and down
   })
 })
 
-test('the picker opens the experiments of a lab, and Back returns to the run', async ({ page }) => {
+test('the topic page opens the experiments of a lab, and Back returns to the run', async ({ page }) => {
   const [first, churn] = await Promise.all(['chord/path-length', 'chord/churn'].map(loadExperiment))
   await open(page, '#/chord/chord-join-50')
   await openFromTopicPage(page, '/chord/experiments')
   await expect(page.getByRole('heading', { level: 1, name: first.title })).toBeVisible()
   await page.getByRole('button', { name: churn.title }).click()
   await expect(ui.field(page, 'stabilizeMin_s')).toHaveValue('15')
+  await page.goBack()
+  await expect(topicPage.page(page, 'chord')).toBeVisible()
   await page.goBack()
   await expect(common.narration(page)).toBeVisible()
 })

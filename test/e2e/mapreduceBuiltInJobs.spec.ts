@@ -21,13 +21,14 @@ test('built-in jobs: the execution overview, an index, a search, and a combiner 
     await expect(common.narration(page)).toContainText(keySteps[5].claim)
   })
 
+  // The table view stays on in the next lessons.
+  await setLayer(page, TABLE_VIEW)
   for (const [name, output] of [
     ['inverted-index', '["d1","d3"]'],
     ['grep', 'But no such roses'],
   ]) {
     await open(page, `#/mapreduce/mapreduce-${name}`)
     await page.keyboard.press('End')
-    await setLayer(page, TABLE_VIEW)
     await expect(page.getByText(output).first()).toBeVisible()
   }
   const { protocol, scenario } = await modelOf('mapreduce-average')

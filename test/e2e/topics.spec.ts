@@ -5,6 +5,7 @@ import { PROBLEM_TYPES } from '../../src/problems/problemTypes.ts'
 import { common } from './locators/common.ts'
 import { home } from './locators/home.ts'
 import { job } from './locators/mapreduce.ts'
+import { raft } from './locators/raft.ts'
 import { menus, teachPage, topicPage } from './locators/topics.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
@@ -102,6 +103,14 @@ test('the views of word count switch the figure, and the search opens an action 
   await menus.searchResult(page, job.crashWorkerLabel).click()
   await page.locator('form [type="submit"]').click()
   await expect(common.branchMenu(page, 2, 2)).toBeVisible()
+})
+
+test('the search opens an action of a node that is not selected', async ({ page }) => {
+  await open(page, '#/raft/raft-request/8')
+  await page.keyboard.press('/')
+  await page.keyboard.type('S3')
+  await menus.searchResult(page, 'Node S3: Pause').click()
+  await expect(raft.server(page, 'S3')).toHaveAttribute('data-role', 'stopped')
 })
 
 for (const topic of CORE_TOPICS) {

@@ -28,6 +28,7 @@ export function CommandPaletteList({ labs, labCommands, onDone }: CommandPalette
   // The closed menus render their entries together with this list, so the entries can be read only afterward.
   const [commands, setCommands] = useState<readonly AppCommand[]>([])
   useLayoutEffect(
+    // oxlint-disable-next-line react/set-state-in-effect -- the commands are read from the DOM
     () => setCommands(listCommands(labs, labCommands).filter(({ id }) => id !== 'palette')),
     [labs, labCommands],
   )

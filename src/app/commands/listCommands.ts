@@ -108,7 +108,7 @@ const topicCommands = [
     defineCommand('topics', `own-code-${id}`, { title, keywords: note, run: open }),
   ),
   defineCommand('topics', 'export-problems', {
-    title: 'Export problems',
+    title: 'Teach: export problems',
     keywords: 'worksheet quiz Moodle QTI',
     run: createDialogOpener('export-problems'),
   }),

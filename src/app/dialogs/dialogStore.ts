@@ -27,12 +27,14 @@ export const useDialogs = create<DialogState>()((set) => ({
   show: (open) => {
     // Pause playback, because the dialog hides the run.
     pausePlayback()
+    useIsSearchOpen.setState(open === 'palette', true)
     set({ open })
   },
-  close: () => set({ open: undefined }),
+  close: () => {
+    useIsSearchOpen.setState(false, true)
+    set({ open: undefined })
+  },
 }))
-
-useDialogs.subscribe(({ open }) => useIsSearchOpen.setState(open === 'palette', true))
 
 /** Returns a callback that opens a dialog, for a command or a menu item. */
 export const createDialogOpener = (name: DialogName) => () => useDialogs.getState().show(name)

@@ -74,7 +74,7 @@ export function ToolLinks() {
       <Entry title="Predict" note="Guess the next step of a run" onClick={startPredicting} data-activity="predict" />
       <Entry
         title="Build your own ring"
-        note="Choose the nodes and keys"
+        note="Simulate a ring from scratch"
         onClick={() => void openNewScenario({ blankScenario: 'chord-new' })}
         data-activity="build"
       />

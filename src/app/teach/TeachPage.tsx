@@ -1,6 +1,6 @@
 import pictures from 'virtual:home-pictures'
 import outlines from 'virtual:lecture-outlines'
-import { BookOpen, Play, Plus, Printer } from 'lucide-react'
+import { BookOpen, ClipboardList, Play, Plus, Printer } from 'lucide-react'
 import type { LectureDocument } from '../../engine/lecture/lecture.ts'
 import { findById } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
@@ -60,6 +60,7 @@ export function TeachPage() {
             hint="Worksheet, Moodle XML or QTI"
             onClick={createDialogOpener('export-problems')}
           />
+          <LinkRow Icon={ClipboardList} label="Mock exam" hint="Share or export a whole exam" path="/practice/exam" />
           <LinkRow
             Icon={BookOpen}
             label="Guide for instructors"

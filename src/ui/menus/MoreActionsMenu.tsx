@@ -36,7 +36,7 @@ export function ActionsMenu({ label, name = label, children }: { label: string; 
   const [isOpen, setOpen] = useState(false)
   const closeParent = use(CloseMoreActionsMenuContext)
   const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
-  const search = useSearchableMenu(isOpen, setOpen)
+  const { isListing, hasRequest, listRef, clickRequestedEntry } = useSearchableMenu(isOpen, setOpen)
   if (use(IsMenuFlatContext)) return children
   const close = () => {
     setOpen(false)
@@ -76,13 +76,13 @@ export function ActionsMenu({ label, name = label, children }: { label: string; 
         className={styles.menu}
         aria-label={name}
         onClick={closeAfterAction}
-        onOpenAutoFocus={search.clickRequestedEntry}
+        onOpenAutoFocus={clickRequestedEntry}
         data-actions-menu
       >
-        {renderEntries(search.hasRequest)}
+        {renderEntries(hasRequest)}
       </Popup>
-      {search.isListing && (
-        <div hidden ref={search.listRef}>
+      {isListing && (
+        <div hidden ref={listRef}>
           {renderEntries(true)}
         </div>
       )}

@@ -2,6 +2,7 @@ import { findScreenOfPath, parseLecturePath } from '../../../src/app/lecture/rou
 import { parsePracticeRoute } from '../../../src/app/practice/practiceRoute.ts'
 import { loadLabWithContents } from '../../../src/app/shell/labLoaders.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
+import { COURSE_TOPICS } from '../../../src/labs/catalog.ts'
 import type { LabWithContents } from '../../../src/labs/lab.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { EXERCISE_TYPES } from '../../../src/problems/exerciseTypes.ts'
@@ -35,14 +36,18 @@ export async function checkAppUrls(page: Page): Promise<string[]> {
   return problems
 }
 
-/** Tries the routes in the app's order: the home page, a lecture, the Practice page, a page of a lab, and a run. */
+/** Tries the routes in the app's order: home, Teach, a lecture, a topic, Practice, a page of a lab, and a run. */
 async function checkAppPath(path: string): Promise<readonly string[]> {
-  if (path === '/') return []
+  if (path === '/' || path === '/teach') return []
   const [, labId, pageId = '', ...rest] = path.split('/')
   if (LECTURE_AND_CHAPTER_IDS.includes(labId)) {
     const parsed = parseLecturePath(path)
     const namesScreen = (parsed.target ?? parsed.position) !== undefined
     return !namesScreen || findScreenOfPath(await publicLecture(labId), parsed) ? [] : ['no such screen']
+  }
+  if (labId === 'topics') {
+    const topic = COURSE_TOPICS.find(({ id }) => id === pageId)
+    return topic && (rest.length === 0 || (rest.join('/') === 'summary' && topic.chapter)) ? [] : ['no such topic page']
   }
   if (labId === 'practice') {
     const route = parsePracticeRoute(path.slice('/practice'.length), EXERCISE_TYPES)
