@@ -151,8 +151,8 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
     chapter: { id: 'chapter-mapreduce', figures: ['three-reducers/4', 'a-worker-crashes/3'] },
     lessons: [
       'mapreduce-word-count',
+      'mapreduce-placement',
       'mapreduce-pairs',
-      'mapreduce-pairs-combined',
       'mapreduce-worker-crash',
       'mapreduce-slow-worker',
       'mapreduce-overview',
@@ -161,6 +161,8 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
     live: 'live',
     more: {
       'Word count in detail': [
+        'mapreduce-pairs-combined',
+        'mapreduce-placement-replicas',
         'mapreduce-hello-world',
         'mapreduce-block-boundary',
         'mapreduce-text-file',

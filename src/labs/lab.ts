@@ -251,6 +251,8 @@ export interface LegendEntry {
 export interface LabThumbnailProps<State = unknown, Config = unknown> extends ElementSize {
   readonly frame: Frame<State>
   readonly config: Config
+  /** The `show` field of the key step, if the frame belongs to one. */
+  readonly show?: Readonly<Record<string, boolean>> | undefined
 }
 
 /** A small drawing of a frame without text, for lecture pages and topic pages. */

@@ -10,7 +10,7 @@ import { mapReduceSettingsOf } from '../../src/protocols/mapreduce/settings.ts'
 import { EXAMPLE_JOBS, exampleJobFunctions } from '../../src/protocols/mapreduce/user-functions/exampleJobs.ts'
 import { common } from './locators/common.ts'
 import { job, jobActions, result } from './locators/mapreduce.ts'
-import { TABLE_VIEW } from './locators/topics.ts'
+import { menus, TABLE_VIEW } from './locators/topics.ts'
 import { expect, open, openAsUser, showInvariants, test, waitUntilReady } from './support/fixtures.ts'
 import { changeSettings, openNewScenario, openSettingsFromMainMenu } from './support/header.ts'
 import { expectOutput, openFunctions, seek, stepOnLine } from './support/mapreduce.ts'
@@ -375,4 +375,30 @@ test('with the user’s own text, the figure marks the word that the sentence fo
   await job.shuffleKeyStep(page).click()
   await expect(plainNarration(page)).toContainText('café')
   await expect(page.locator('[data-marked-row]')).toContainText('café')
+})
+
+test('Next shows where the tasks of the user’s text run, and the sentence follows the selected view', async ({
+  page,
+}) => {
+  await openAsUser(page, WORD_COUNT)
+  await job.textMenu(page).click()
+  await job.textField(page).fill('the quick brown fox jumps\nover the lazy dog and\nthe dog sleeps all day')
+  await job.runText(page).click()
+  await expect(page.locator('[data-task^=m]')).not.toHaveCount(0)
+  await waitUntilReady(page)
+  await common.stepForward(page).click()
+  const [dataFlow, machines, schedule] = [0, 1, 2].map((i) => menus.views(page).nth(i))
+  await expect(machines).toHaveAttribute('aria-pressed', 'true')
+  for (const i of [0, 1, 2]) await expect(page.locator(`[data-node=w${i + 1}] [data-attempt="m${i}.0"]`)).toBeVisible()
+  await expect(page.locator('[data-read=local]')).toHaveCount(3)
+  await expect(page.locator('[data-moving] [data-message]')).toHaveCount(3)
+
+  const sentences = [await common.narration(page).innerText()]
+  for (const view of [schedule, dataFlow]) {
+    await view.click()
+    await expect.poll(async () => sentences.includes(await common.narration(page).innerText())).toBe(false)
+    sentences.push(await common.narration(page).innerText())
+  }
+  await machines.click()
+  await expect(common.narration(page)).toHaveText(sentences[0], { useInnerText: true })
 })

@@ -4,9 +4,11 @@ import { narrationBeforeFirstStep, narrationForFrame } from '../../scene/caption
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { currentKeyStepHeadline, currentStoryHeadline, keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
+import { currentViewHeadline } from '../../store/player/viewHeadline.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
 import { testCausesOfMainRun } from '../../store/session/testCauses.ts'
+import { mainView } from '../../store/view.ts'
 import { captureShownScreen, waitForPaint, withLightThemeAndPresenterMode } from './captureScreen.ts'
 import type { ExportedScreen } from './exportedScreen.ts'
 import type { ProgressReporter } from './progressReporter.ts'
@@ -65,7 +67,9 @@ export async function captureKeyStepsForExport(
       const shownScreen = await captureShownScreen(title)
       const { picture, altText } = shownScreen
       const headline = sentenceToText(
-        claim ?? narrationForFrame(now.frame, now.protocol, narrationBeforeFirstStep(now.scenario)),
+        currentViewHeadline(now, mainView.getState()) ??
+          claim ??
+          narrationForFrame(now.frame, now.protocol, narrationBeforeFirstStep(now.scenario)),
       )
       screens.push({
         topic: title,

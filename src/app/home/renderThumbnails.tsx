@@ -123,8 +123,10 @@ async function renderRunThumbnail({ Drawing }: LabThumbnail, name: string, size:
   const { scenario, recording } = await record(name)
   const { config, beats = [] } = scenario
   const placed = locateKeySteps(recording, beats, true)
-  const frame = recording.frame(placed[placed.length >> 1]?.step ?? 0)
-  return renderToStaticMarkup(<Drawing frame={frame} config={config} {...size} />)
+  const { step = 0, definition } = placed[placed.length >> 1] ?? {}
+  return renderToStaticMarkup(
+    <Drawing frame={recording.frame(step)} config={config} show={definition?.show} {...size} />,
+  )
 }
 
 export const FIRST_SCENARIOS = Object.fromEntries(LABS.map(({ id, firstScenario }) => [id, firstScenario]))
@@ -148,7 +150,12 @@ export async function renderStillPictures(): Promise<Record<string, string>> {
         <figcaption>{scenario.title}</figcaption>
         <svg viewBox={`0 0 ${STILL_PICTURE_SIZE.width} ${STILL_PICTURE_SIZE.height}`} aria-hidden="true">
           <IsLargeThumbnailContext value={true}>
-            <Drawing frame={recording.frame(first?.step ?? 0)} config={scenario.config} {...STILL_PICTURE_SIZE} />
+            <Drawing
+              frame={recording.frame(first?.step ?? 0)}
+              config={scenario.config}
+              show={first?.definition.show}
+              {...STILL_PICTURE_SIZE}
+            />
           </IsLargeThumbnailContext>
         </svg>
         <p role="status">Loading the lesson…</p>

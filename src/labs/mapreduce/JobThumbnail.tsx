@@ -6,6 +6,7 @@ import { HdfsThumbnail } from '../hdfs/components/HdfsThumbnail.tsx'
 import type { LabThumbnail } from '../lab.ts'
 import { JobFigure } from './components/JobFigure.tsx'
 import styles from './components/JobStage.module.css'
+import { MachinesFigure } from './machines/MachinesFigure.tsx'
 import { JOB_FIGURE_TOGGLES, type JobToggleName } from './model/toggles.ts'
 import { buildJobScene } from './scene.ts'
 
@@ -22,13 +23,15 @@ const TOGGLES = {
 export default {
   lab: 'mapreduce',
   Drawing(props) {
-    const { frame, config, width, height } = props
+    const { frame, config, show, width, height } = props
     if (config.input === undefined) return <HdfsThumbnail {...props} />
     const box = { width: WIDTH, height: (height * WIDTH) / width }
-    const { space, columns } = buildJobScene(createStillSceneInput(frame, config, box, TOGGLES))
+    const toggles = { ...TOGGLES, workers: show?.workers === true }
+    const { space, columns, machines } = buildJobScene(createStillSceneInput(frame, config, box, toggles))
     return (
       <SceneThumbnail {...{ width, box }} scene={{ space }}>
         <g className={`${styles.figure} ${styles.thumbnail}`}>
+          {machines && <MachinesFigure scene={machines} />}
           {columns && <JobFigure drawing={columns} toggles={TOGGLES} />}
         </g>
       </SceneThumbnail>

@@ -2,6 +2,8 @@ import { sum } from 'd3-array'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { KeyStepSubjects } from '../../engine/scenario/scenario.ts'
+import { findViewOfJob } from '../../narration/mapreduce/placement/viewSentences.ts'
+import { CUT_LINES_PART } from '../../narration/mapreduce/story/jobCutLine.ts'
 import type { FinishedJobRun } from '../../narration/mapreduce/story/jobSummary.ts'
 import { plannedJobsOf } from '../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
@@ -16,6 +18,7 @@ import { type JobColumn, jobDataKindOf, listHiddenJobColumns } from './layout/co
 import { countLinesOfJobContent } from './layout/contentLines.ts'
 import { layOutJobFigureAtStep } from './layout/jobFrameLayout.ts'
 import { hasTooManyTasksForBoxes, layOutJobFigure } from './layout/jobLayout.ts'
+import { buildMachinesScene } from './machines/machinesScene.ts'
 import { findJobOnMaster, lastStepOfDisplayedJob } from './model/displayedJob.ts'
 import { currentJobFocus, currentJobPhase, type JobFocus, phaseOfMapStep } from './model/jobPhase.ts'
 import { buildJobViewModel, countJobTasks, type JobViewModel } from './model/jobViewModel.ts'
@@ -107,6 +110,13 @@ function buildSchedule(input: JobSceneInput, marked: MarkedJobKey | undefined, {
     : buildTaskScheduleChart(input, box.width)
 }
 
+/** The places where splits cut a line appear with the key step that explains them. */
+function hideUnexplainedCuts({ keySteps, keyStep, frame }: JobSceneInput, model: JobViewModel): JobViewModel {
+  const explanation = keySteps?.find(({ subjects }) => subjects.parts?.includes(CUT_LINES_PART))
+  if (explanation === undefined || (keyStep?.step ?? frame.cursor) >= explanation.step) return model
+  return { ...model, splits: model.splits.map((split) => ({ ...split, skipped: '', borrowed: undefined })) }
+}
+
 /** Lays out a job as columns from the input splits to the output files, or as one of the diagrams that replace them. */
 export function buildJobScene(input: JobSceneInput, extras: JobSceneExtras = {}) {
   const { frame, recording, config, box, keyStep, toggles } = input
@@ -130,24 +140,34 @@ export function buildJobScene(input: JobSceneInput, extras: JobSceneExtras = {})
   const hasOverview = !schedule && Boolean(toggles.overview) && !toggles.shuffle && !isNarrowBox(box)
   // A barrier that opens during the animation would only flash.
   const wouldFlash = !isAboutBarrier && destination?.model.maps.every(({ status }) => status === 'done')
+  // A followed word needs the columns.
+  const machines =
+    findViewOfJob(toggles) === 'workers' && !marked?.isNarrated ? buildMachinesScene(input, model) : undefined
   const columns =
-    schedule || hasOverview
+    schedule || hasOverview || machines
       ? undefined
-      : layOutJobFigureAtStep(frame, model, layOutDisplayedJob(input, model, focus), input.chosen, {
-          marked,
-          phase: mapPhase ?? currentJobPhase(shown, last),
-          // The sentence about a followed word replaces the key step's sentence.
-          subjects: marked?.isNarrated ? undefined : subjects,
-          hidesBarrier: wouldFlash || !toggles.progress,
-        })
+      : layOutJobFigureAtStep(
+          frame,
+          hideUnexplainedCuts(input, model),
+          layOutDisplayedJob(input, model, focus),
+          input.chosen,
+          {
+            marked,
+            phase: mapPhase ?? currentJobPhase(shown, last),
+            // The sentence about a followed word replaces the key step's sentence.
+            subjects: marked?.isNarrated ? undefined : subjects,
+            hidesBarrier: wouldFlash || !toggles.progress,
+          },
+        )
   return {
-    space: columns?.layout.space ?? SCREEN_SPACE,
+    space: columns?.layout.space ?? machines?.space ?? SCREEN_SPACE,
     model,
     focus,
     columns,
+    machines,
     schedule,
     hasOverview,
     isMoving: destination !== undefined,
-    isAboutKey: marked !== undefined && (marked.isNarrated || Boolean(key)),
+    isAboutKey: !machines && !schedule && marked !== undefined && (marked.isNarrated || Boolean(key)),
   }
 }

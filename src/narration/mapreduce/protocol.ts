@@ -8,10 +8,11 @@ import { namenodeSentences } from '../hdfs/namenodeSentences.ts'
 import { withCrashedSenderCaveat } from '../hdfs/story/crashedSender.ts'
 import { hdfsStory } from '../hdfs/story/hdfsStory.ts'
 import type { LabStory } from '../story/labStory.ts'
-
 import { jobClientSentences } from './clientSentences.ts'
 import { jobMasterSentences } from './masterSentences.ts'
 import { mapReduceTimelineMarks } from './milestones.ts'
+import { choosePlacementKeySteps } from './placement/placementKeySteps.ts'
+import { describeSelectedViewOfJob } from './placement/viewSentences.ts'
 import { mapReduceJobStory } from './story/jobStory.ts'
 import type { FinishedJobRun } from './story/jobSummary.ts'
 import { findStuckMapReduceWork, findUserFunctionFailure } from './stuckWork.ts'
@@ -23,6 +24,8 @@ const storyOf = ({ scenario }: FinishedJobRun): LabStory<FinishedJobRun> =>
 /** The lab has two topics: a scenario without input runs only HDFS. */
 const story: LabStory<FinishedJobRun> = {
   keySteps: (run) => storyOf(run).keySteps(run),
+  essentialKeySteps: choosePlacementKeySteps,
+  describeView: describeSelectedViewOfJob,
   conclude: (run) => withCrashedSenderCaveat(storyOf(run).conclude(run), run.recording),
   outcome: (run) => storyOf(run).outcome(run),
   measure: (run) => storyOf(run).measure(run),

@@ -9,7 +9,7 @@ import { findFirstOutdatedStep } from './editDescription.ts'
 import { createFinishedRun } from './finishedRun.ts'
 import { locateKeySteps, shortenKeyStepHeadline } from './keyStepClaims.ts'
 import type { AnyProtocol, FinishedRun } from './labStory.ts'
-import { concludeRun, findWrittenHeadline, tellStoryOfRun } from './tellStory.ts'
+import { concludeRun, findWrittenHeadline, tellStoryOfRun, withEssentialKeySteps } from './tellStory.ts'
 
 /** The key steps and the conclusion of a run, as the page shows them. */
 export interface ExplanationOfRun {
@@ -49,7 +49,7 @@ export function explainRecordedRun(
 
 export function explainFinishedRun(protocol: AnyProtocol, run: FinishedRun): ExplanationOfRun {
   const { scenario, recording, builtIn } = run
-  const written = locateKeySteps(recording, scenario.beats ?? [], true)
+  const written = withEssentialKeySteps(protocol, recording, locateKeySteps(recording, scenario.beats ?? [], true))
   const changedAtStep = scenario.beats?.length ? findFirstOutdatedStep(scenario, builtIn) : 0
   const keySteps = tellStoryOfRun(protocol, run, written, changedAtStep).map((keyStep) => {
     const { step, definition } = keyStep

@@ -3,10 +3,10 @@ import type { LabStory } from './labStory.ts'
 /** Keeps a bug in a story from taking the user's run off the screen. The error is still reported as uncaught. */
 export function guardStory(story: LabStory): LabStory {
   const guard =
-    <Run, Result>(method: ((run: Run) => Result) | undefined, fallback: Result) =>
-    (run: Run): Result => {
+    <Args extends unknown[], Result>(method: ((...args: Args) => Result) | undefined, fallback: Result) =>
+    (...args: Args): Result => {
       try {
-        return method ? method(run) : fallback
+        return method ? method(...args) : fallback
       } catch (error) {
         setTimeout(() => {
           throw error
@@ -16,6 +16,8 @@ export function guardStory(story: LabStory): LabStory {
     }
   return {
     keySteps: guard(story.keySteps, []),
+    essentialKeySteps: guard(story.essentialKeySteps, []),
+    describeView: guard(story.describeView, undefined),
     conclude: guard(story.conclude, {
       kind: 'internalError',
       says: ['An internal error prevents an explanation of this run.'],

@@ -146,6 +146,8 @@ export type SuggestedChange<Config = unknown> = { readonly question: string; rea
   | { readonly until_ms: number }
 )
 
+export type FigureToggles = Readonly<Record<string, boolean | undefined>>
+
 /** How a lab explains any run, from its facts and its final state. It never looks at the scenario's name. */
 export interface LabStory<Run extends Pick<FinishedRun, 'scenario'> = FinishedRun> {
   /**
@@ -154,6 +156,10 @@ export interface LabStory<Run extends Pick<FinishedRun, 'scenario'> = FinishedRu
    * on `run.experiments`, which arrive while the user is already stepping.
    */
   keySteps(run: Run): readonly StoryStep[]
+  /** Returns the steps that every run needs, which are also inserted between the key steps of a scenario file. */
+  essentialKeySteps?(recording: Recording, written: readonly ScenarioKeyStep[]): readonly StoryStep[]
+  /** Returns the sentence for the user's view, if it differs from the view of the key step. Both are given as toggles. */
+  describeView?(frame: Frame, selected: FigureToggles, ofKeyStep: FigureToggles): Sentence | undefined
   conclude(run: Run): Conclusion
   /**
    * Returns what the experiments compare, the most important part first: results of requests, completion times, stuck

@@ -2,7 +2,7 @@ import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep, type Step } from '../../engine/record/step.ts'
 import { type Sentence, sentenceToText } from '../../engine/record/stepNote.ts'
 import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../engine/run/resultSnapshot.ts'
-import { isNotUndefined } from '../../engine/text/collections.ts'
+import { ascendingBy, isNotUndefined } from '../../engine/text/collections.ts'
 import { capitalize } from '../../engine/text/plural.ts'
 import { changedValueInSentence, say } from '../sentence.ts'
 import { narrateStep, nodeNounPhrase } from '../stepSentence.ts'
@@ -56,14 +56,29 @@ export function tellStoryOfRun(
     byStep.set(last.index, { step: last.index, label: 'Your turn', headline: narrateStep(last, protocol) })
   const derived = [...byStep.values()]
     .filter(({ step }) => step >= changedAtStep)
-    .map(({ step, headline, ...rest }) => ({
-      step,
-      headline,
-      definition: { at: '', claim: sentenceToText(headline), check: [], subjects: {}, ...rest },
-      isDerived: true,
-      isConclusion: headline === conclusion?.says,
-    }))
-  return [...written.filter(({ step }) => step < changedAtStep), ...derived].sort((a, b) => a.step - b.step)
+    .map((chosen) => ({ ...toKeyStep(chosen), isConclusion: chosen.headline === conclusion?.says }))
+  return [...written.filter(({ step }) => step < changedAtStep), ...derived].sort(ascendingBy('step'))
+}
+
+const toKeyStep = ({ step, headline, ...rest }: StoryStep): KeyStepWithStepNumber => ({
+  step,
+  headline,
+  definition: { at: '', claim: sentenceToText(headline), check: [], subjects: {}, ...rest },
+  isDerived: true,
+})
+
+/** Inserts the lab's essential key steps between those of a scenario file. The author's key step wins a tie. */
+export function withEssentialKeySteps(
+  { story }: AnyProtocol,
+  recording: Recording,
+  written: readonly KeyStepWithStepNumber[],
+): KeyStepWithStepNumber[] {
+  const steps = written.map(({ step }) => step)
+  const definitions = written.map(({ definition }) => definition)
+  const added = (story?.essentialKeySteps?.(recording, definitions) ?? []).filter(
+    ({ step }) => step > Math.min(...steps) && step < Math.max(...steps) && !steps.includes(step),
+  )
+  return [...written, ...added.map(toKeyStep)].sort(ascendingBy('step'))
 }
 
 /** A lesson's own actions go on after the user's change. If one ends a fault, that fault must not just disappear. */

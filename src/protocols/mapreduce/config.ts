@@ -162,6 +162,10 @@ export const mapReduceConfigSchema = strictObjectSchema({
     'The worker machines. Each worker runs map and reduce tasks, and is also a datanode that stores HDFS blocks.',
     workers,
   ),
+  slots: optionalField(
+    'The number of slots of every worker. It replaces `workers[].slots`.',
+    integerSchema(1, MAPREDUCE_LIMITS.slots),
+  ),
   slowstart: optionalField(
     'The fraction of map tasks that must finish before the reducers start to fetch map output. With 1, they wait for all map tasks.',
     numberSchema(0, 1),
@@ -254,7 +258,10 @@ export type Partitioner = MapReduceConfig['partitioner']
 export type MapReduceWorkerConfig = Readonly<v.InferOutput<typeof worker>>
 
 /** Returns the workers of a scenario. A plain number gives `w1`, `w2`, … in one rack, each with two slots. */
-export function workerConfigsOf({ workers }: Pick<MapReduceConfig, 'workers'>): readonly MapReduceWorkerConfig[] {
-  if (typeof workers !== 'number') return workers
-  return createArray(workers, (i) => ({ name: `w${i + 1}`, rack: 'rack1', slots: 2, speed: 1 }))
+export function workerConfigsOf({
+  workers,
+  slots,
+}: Pick<MapReduceConfig, 'workers' | 'slots'>): readonly MapReduceWorkerConfig[] {
+  if (typeof workers !== 'number') return slots === undefined ? workers : workers.map((one) => ({ ...one, slots }))
+  return createArray(workers, (i) => ({ name: `w${i + 1}`, rack: 'rack1', slots: slots ?? 2, speed: 1 }))
 }

@@ -72,6 +72,7 @@ function describeMapReduceParameters({ config, files }: Scenario): Record<string
     reducers: formatCount(plannedJobsOf(job)[0].reducers, 'reducer'),
     workers: formatCount(workerConfigsOf(job).length, 'worker'),
     racks: formatCount(new Set(workerConfigsOf(job).map(({ rack }) => rack)).size, 'rack'),
+    slots: `${formatCount(Math.max(...workerConfigsOf(job).map(({ slots }) => slots)), 'slot')} per worker`,
     combiner: job.combiner ? 'a combiner' : 'no combiner',
     partitioner: PARTITIONERS[job.partitioner],
     speculative: job.speculative ? 'backup tasks' : 'no backup tasks',

@@ -37,6 +37,8 @@ export interface MessagePositionOnPath<Path extends MessageTravelPath = BezierCu
 
 interface MessageContent {
   readonly label: string
+  /** Why the message goes to its receiver. It turns the capsule into a card with a second line. */
+  readonly reason?: string
   /**
    * The words in the message that the user can select to highlight them throughout the run, such as the keys of a word
    * count job.
@@ -216,7 +218,9 @@ export function placeMessages<Path extends MessageTravelPath>(
         ...content,
         id: record.id,
         label,
-        width: messageLabelWidth(label) + (content.hasDiamond ? MESSAGE_LABEL_DIMENSIONS.diamond : 0),
+        width:
+          (content.reason ? measureCard(label, content.reason) : messageLabelWidth(label)) +
+          (content.hasDiamond ? MESSAGE_LABEL_DIMENSIONS.diamond : 0),
         small: false,
       })
       const message = withLabel(truncateLabel(content.label, maxLabelLength).replace(/\s+…$/, '…'))
@@ -242,6 +246,10 @@ export function placeMessages<Path extends MessageTravelPath>(
 export const messageLabelWidth = (label: string): number =>
   estimateTextWidth(label, MESSAGE_LABEL_DIMENSIONS.fontSize, 'code') + MESSAGE_LABEL_DIMENSIONS.padding
 
+const measureCard = (...lines: string[]): number =>
+  Math.max(...lines.map((line) => estimateTextWidth(line, MESSAGE_LABEL_DIMENSIONS.fontSize))) +
+  MESSAGE_LABEL_DIMENSIONS.padding
+
 /**
  * Whether a ✕ is drawn before the label to mark a lost message. If the message was lost because its receiver was down,
  * the ✕ is drawn at the receiver instead.
@@ -257,7 +265,7 @@ export function messageRect(message: UnplacedMessage, margin: number, center: Po
   const { height, cross, dot } = MESSAGE_LABEL_DIMENSIONS
   if (message.small) return rectCenteredAt(center, dot + 2 * margin)
   const width = message.width + ((showsLostIconBeforeLabel(message) ? cross : 0) + 2 * margin)
-  return rectCenteredAt(center, width, height + 2 * margin)
+  return rectCenteredAt(center, width, (message.reason ? 2 : 1) * height + 2 * margin)
 }
 
 /** Returns the rectangle that a message covers between steps, with its margin. */

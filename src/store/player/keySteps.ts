@@ -2,7 +2,12 @@ import type { Recording } from '../../engine/record/recording.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { type KeyStepWithStepNumber, locateKeySteps } from '../../narration/story/keyStepClaims.ts'
-import { describeUserCodeFailure, findWrittenHeadline, tellStoryOfRun } from '../../narration/story/tellStory.ts'
+import {
+  describeUserCodeFailure,
+  findWrittenHeadline,
+  tellStoryOfRun,
+  withEssentialKeySteps,
+} from '../../narration/story/tellStory.ts'
 import { getOrCompute } from '../../protocols/collections.ts'
 import { isEmbedded, isEmbeddedWithAllMessages } from '../embedded.ts'
 import { finishedRunOf, testedRuns } from '../session/finishedRunOf.ts'
@@ -64,7 +69,9 @@ export function keyStepsOfRun(opened: LoadedRun): readonly KeyStepWithStepNumber
   if (isSameRun && known.lecture === lecture) return known.keySteps
   const listed = lecture?.stop.beats ?? scenario.beats ?? []
   const located = keepEndBeforeAppendedActions(opened, locateKeySteps(recording, listed, !isRecording))
-  const written = lecture === undefined ? located : keepOnePerStep(located, lecture.current)
+  const written = lecture
+    ? keepOnePerStep(located, lecture.current)
+    : withEssentialKeySteps(opened.protocol, recording, located)
   const changedAtStep = listed.length === 0 ? 0 : firstStepWithOutdatedHeadlines(opened)
   // A story needs the whole run, and it would give away the solution of a challenge.
   const keySteps =

@@ -10,9 +10,11 @@ import {
 } from '../../store/player/keySteps.ts'
 import { useSteppingMode } from '../../store/player/player.ts'
 import { useAnimationTarget } from '../../store/player/shownRun.tsx'
+import { currentViewHeadline } from '../../store/player/viewHeadline.ts'
 import { useLectureTask } from '../../store/presentedStop.ts'
+import { useStoreSelector } from '../../store/runStore.ts'
 import { type LoadedRun, runAtStep } from '../../store/session/openRun.ts'
-import { useView } from '../../store/view.ts'
+import { mainView, useView } from '../../store/view.ts'
 import { Narration } from './Narration.tsx'
 
 interface StepNarrationProps {
@@ -37,9 +39,13 @@ export function StepNarration({ opened, headline, shortConclusion }: StepNarrati
   const isWaiting = targetKeyStep !== undefined && (targetKeyStep > opened.cursor || endsWithResult)
   const heldStep = isWaiting && startOfAnimation <= opened.length ? startOfAnimation : undefined
   const shown = heldStep === undefined ? opened : runAtStep(opened, heldStep)
+  const toggles = useStoreSelector(mainView, (view) => view.toggles)
+  const switchesChangedAtStep = useView((view) => view.switchesChangedAtStep)
+  const viewHeadline = currentViewHeadline(shown, { ...mainView.getState(), toggles, switchesChangedAtStep })
   const claim = isKeyStepMode
     ? (getHeadlineForUserCodeError(shown) ??
       (headline ? [headline] : undefined) ??
+      viewHeadline ??
       currentKeyStepHeadline(shown) ??
       // A story's headline may give away the answer to a Predict question.
       (shown.frame.revealsFuture ? currentStoryHeadline(shown) : undefined) ??

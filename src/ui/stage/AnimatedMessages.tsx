@@ -11,6 +11,7 @@ import { type MessageTravelPath, pointOnTravelPath, travelPathToSvg } from '../.
 import type { StepAnimation } from '../../store/player/stepAnimation.ts'
 import { useView } from '../../store/view.ts'
 import { useAnimatedNumber, useStepAnimation } from '../hooks/useStepAnimation.ts'
+import { LabeledBox } from '../marks/LabeledBox.tsx'
 import { FeatureSlot } from '../slots.tsx'
 import styles from './AnimatedMessages.module.css'
 import { getArrowHeadUrl } from './SharedSvgDefs.tsx'
@@ -112,6 +113,8 @@ function MessageCapsule({ message, onOpen }: MessageCapsuleProps) {
   const box = messageRect(message, 0, ORIGIN_POINT)
   const { x, y, width, height } = box
   const diamondWidth = message.hasDiamond && !small ? MESSAGE_LABEL_DIMENSIONS.diamond : 0
+  const reason = small ? undefined : message.reason
+  const line = MESSAGE_LABEL_DIMENSIONS.height
   const open = (event: MouseEvent) => {
     event.preventDefault()
     event.stopPropagation()
@@ -121,7 +124,7 @@ function MessageCapsule({ message, onOpen }: MessageCapsuleProps) {
     // biome-ignore lint/a11y/noStaticElementInteractions: keyboard users reach messages through the list beside the figure
     <g
       ref={capsule}
-      className={`${styles.message} ${styles[tone]} ${small ? styles.small : ''} ${hovered ? styles.hovered : ''}`}
+      className={`${styles.message} ${styles[tone]} ${small ? styles.small : ''} ${hovered ? styles.hovered : ''} ${reason ? styles.card : ''}`}
       data-message={message.id}
       data-tone={tone}
       data-small={small || undefined}
@@ -143,14 +146,31 @@ function MessageCapsule({ message, onOpen }: MessageCapsuleProps) {
       {message.isData && !small ? (
         <path className={styles.capsule} d={sheetPath(width, height)} />
       ) : (
-        <rect className={styles.capsule} {...box} rx={height / 2} />
+        <rect className={styles.capsule} {...box} rx={reason ? 10 : height / 2} />
       )}
       {small ? (
         <title>{label}</title>
       ) : (
-        <text className={styles.label} x={diamondWidth / 2} fontSize={MESSAGE_LABEL_DIMENSIONS.fontSize} dy="0.34em">
+        <text
+          className={styles.label}
+          x={diamondWidth / 2}
+          y={reason && -line / 2}
+          fontSize={MESSAGE_LABEL_DIMENSIONS.fontSize}
+          dy="0.34em"
+        >
           {label}
         </text>
+      )}
+      {reason && (
+        <LabeledBox
+          box={{ x: x + 2, y: 0, width: width - 4, height: line - 2 }}
+          radius={8}
+          shape={{ fill: 'var(--chg-tint)', stroke: 'none' }}
+          tone="strong"
+          size={MESSAGE_LABEL_DIMENSIONS.fontSize - 1}
+          weight={600}
+          text={reason}
+        />
       )}
       {diamondWidth > 0 && (
         <polygon

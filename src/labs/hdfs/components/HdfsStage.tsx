@@ -10,7 +10,7 @@ import { useScene } from '../../../ui/stage/useScene.ts'
 import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../../mapreduce/controls/JobActionBar.tsx'
-import { listViewsOfJob, useMapReduceToggles } from '../../mapreduce/controls/useMapReduceToggles.ts'
+import { useMapReduceToggles, useViewsOfJob } from '../../mapreduce/controls/useMapReduceToggles.ts'
 import { findDiagramArea } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
 import { selectMovesOfHdfs } from '../../mapreduce/model/mainMoves.ts'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
@@ -31,6 +31,7 @@ import { HdfsTable } from './HdfsTable.tsx'
 export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const [frame, moment] = useOutcomeMoment(opened)
   const stage = useStage(useMapReduceToggles().toggles)
+  const views = useViewsOfJob(opened)
   const input = useSceneInput(opened, stage, frame)
   const followedBlock = useIsRaceAgainstRepair(opened.scenario) ? RACING_BLOCK : undefined
   const scene = useScene(buildHdfsScene, input, followedBlock)
@@ -62,7 +63,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
     <StageFigure
       stage={{ ...stage, selected: chosen }}
       space={space}
-      views={listViewsOfJob(opened.scenario, opened.source.builtIn)}
+      views={views}
       subject={racks?.hops.some(({ transfer }) => transfer.isAcknowledging) && 'message'}
       label={`HDFS with ${datanodes.length} datanodes and ${blocks.length} blocks`}
       ids={[MAPREDUCE_CLIENT, NAMENODE, ...datanodes, ...blocks]}

@@ -3,9 +3,10 @@ import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { FinishedJobRun } from '../../../narration/mapreduce/story/jobSummary.ts'
 import { plannedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
+import { keyStepsOfRun } from '../../../store/player/keySteps.ts'
 import { selectStatesWithoutMessages } from '../../../store/player/mainMoves.ts'
 import { finishedRunOf } from '../../../store/session/finishedRunOf.ts'
-import { useFollowedWord, useView } from '../../../store/view.ts'
+import { mainView, useFollowedWord, useView } from '../../../store/view.ts'
 import { TimeChart } from '../../../ui/diagram/TimeChart.tsx'
 import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
@@ -15,13 +16,15 @@ import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
 import { buildMapReduceNodeMenu } from '../controls/nodeActions.ts'
-import { listViewsOfJob, useMapReduceToggles } from '../controls/useMapReduceToggles.ts'
+import { useMapReduceToggles, useViewsOfJob } from '../controls/useMapReduceToggles.ts'
 import { ExecutionOverviewDiagram } from '../diagrams/ExecutionOverviewDiagram.tsx'
 import { useFollowedWordEvents, useNarrateFollowedWord } from '../follow-word/useFollowedWordEvents.ts'
+import { MachinesFigure } from '../machines/MachinesFigure.tsx'
+import { PlacementTable } from '../machines/PlacementTable.tsx'
 import { chainPositionOfDisplayedJob } from '../model/displayedJob.ts'
 import type { JobFocus } from '../model/jobPhase.ts'
 import { listNonWorkerNodes, listWorkerNames } from '../model/jobViewModel.ts'
-import { selectMovesOfJob } from '../model/mainMoves.ts'
+import { selectMovesOfAssignments, selectMovesOfJob } from '../model/mainMoves.ts'
 import { buildJobScene } from '../scene.ts'
 import { formatChainedJobTitle } from '../text/chainText.ts'
 import type { MapReduceRun } from '../typedRun.ts'
@@ -48,6 +51,7 @@ function useIsFolding(focus: JobFocus): boolean {
 /** Shows a job as columns, from the input splits to the output files. */
 export function JobStage({ opened }: { opened: MapReduceRun }) {
   const stage = useStage(useMapReduceToggles().toggles)
+  const views = useViewsOfJob(opened)
   const input = useSceneInput(opened, stage)
   const { frame, config, box, selected, toggles } = input
   const { cursor } = frame
@@ -59,14 +63,24 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   const [chosen, setChosen] = useState<{ cursor: number; focus: JobFocus }>()
   const chooseFocus = useCallback((focus: JobFocus) => setChosen({ cursor, focus }), [cursor])
   const chosenFocus = chosen?.cursor === cursor ? chosen.focus : undefined
-  const { space, model, focus, columns, schedule, hasOverview, isMoving, isAboutKey } = useScene(buildJobScene, input, {
-    followed: word === undefined ? undefined : { word, isNarrated },
-    chosenFocus,
-    finishedRun: input.isOutcome ? (finishedRunOf(opened) as FinishedJobRun) : undefined,
-  })
+  const { space, model, focus, columns, machines, schedule, hasOverview, isMoving, isAboutKey } = useScene(
+    buildJobScene,
+    input,
+    {
+      followed: word === undefined ? undefined : { word, isNarrated },
+      chosenFocus,
+      finishedRun: input.isOutcome ? (finishedRunOf(opened) as FinishedJobRun) : undefined,
+    },
+  )
   const showsWords = columns?.layout.scale === 'boxes' && !stage.toggles.table
   useNarrateFollowedWord(showsWords ? wordEvents : [])
-  useMainMoveSelector(columns ? selectMovesOfJob(opened, toggles) : selectStatesWithoutMessages)
+  // The moves are planned before the key step switches the view, so they must suit the view of their last step.
+  useMainMoveSelector((steps, recording) => {
+    const { show } = keyStepsOfRun(opened).find(({ step }) => step === steps.at(-1)?.index)?.definition ?? {}
+    if (schedule || hasOverview) return selectStatesWithoutMessages(steps, recording)
+    const endsOnMachines = show?.workers ?? mainView.getState().toggles.workers
+    return (endsOnMachines ? selectMovesOfAssignments : selectMovesOfJob(opened, toggles))(steps, recording)
+  })
   const isFolding = useIsFolding(focus)
   const followClickedWord = (event: MouseEvent) => {
     const clicked = (event.target as Element).closest<SVGElement>('[data-key]')?.dataset.key
@@ -78,7 +92,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   return (
     <StageFigure
       stage={stage}
-      views={listViewsOfJob(opened.scenario, opened.source.builtIn)}
+      views={views}
       space={space}
       figureClass={`${styles.figure} ${isMoving ? styles.moving : ''} ${isFolding ? styles.folding : ''} ${columns?.markedKey !== undefined ? styles.withMarkedKey : ''} ${isAboutKey ? styles.aboutKey : ''}`}
       subject={isAboutKey && 'key'}
@@ -92,11 +106,12 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
         <g onClick={followClickedWord}>
           {schedule && <TimeChart name="schedule" size={box} {...schedule} />}
           {hasOverview && <ExecutionOverviewDiagram job={model} box={box} />}
+          {machines && <MachinesFigure scene={machines} />}
           {columns && <JobFigure drawing={columns} toggles={toggles} onFocus={chooseFocus} />}
         </g>
       }
-      messages={columns?.messages}
-      tableView={<JobTable model={model} />}
+      messages={(columns ?? machines)?.messages}
+      tableView={machines ? <PlacementTable placements={machines.placements} /> : <JobTable model={model} />}
       actions={<JobActionBar world={frame} selected={selected} />}
     >
       {showsWords && model.reduces.length > 0 && toggles.reducers && (

@@ -11,7 +11,7 @@ import type { MapTaskViewModel } from '../model/mapTasks.ts'
 import { listKeysReceivedByReducer, type ReduceTaskViewModel } from '../model/reduceTasks.ts'
 
 /** The maximum number of rows in a table. If there are more, the caption gives the total. */
-const MAX_ROWS = 200
+export const MAX_JOB_TABLE_ROWS = 200
 
 /** The table view of a job. It has the same content as the figure, for screen readers and for reading exact values. */
 export function JobTable({ model }: { model: JobViewModel }) {
@@ -21,7 +21,7 @@ export function JobTable({ model }: { model: JobViewModel }) {
       <DataTable
         caption={`Map tasks${formatTruncationNote(maps.length)}`}
         titles={['Map task', 'Split stored on', 'Status', 'Worker', 'Pairs emitted', 'Partitions']}
-        rows={maps.slice(0, MAX_ROWS).map((map) => ({
+        rows={maps.slice(0, MAX_JOB_TABLE_ROWS).map((map) => ({
           'data-row': `m${map.index}`,
           cells: [
             map.index,
@@ -36,7 +36,7 @@ export function JobTable({ model }: { model: JobViewModel }) {
       <DataTable
         caption={`Reducers${formatTruncationNote(reduces.length)}`}
         titles={['Reducer', 'Keys', 'Status', 'Worker', 'Values received', 'Output']}
-        rows={reduces.slice(0, MAX_ROWS).map((reduce) => ({
+        rows={reduces.slice(0, MAX_JOB_TABLE_ROWS).map((reduce) => ({
           'data-row': `r${reduce.index}`,
           cells: [
             reduce.index,
@@ -52,8 +52,8 @@ export function JobTable({ model }: { model: JobViewModel }) {
   )
 }
 
-function formatTruncationNote(count: number): string {
-  return count > MAX_ROWS ? ` (first ${MAX_ROWS} of ${formatWithSeparators(count)})` : ''
+export function formatTruncationNote(count: number): string {
+  return count > MAX_JOB_TABLE_ROWS ? ` (first ${MAX_JOB_TABLE_ROWS} of ${formatWithSeparators(count)})` : ''
 }
 
 /** Formats a task's workers, such as "w5, after a failed attempt on w3, backup on w6". */

@@ -5,15 +5,15 @@ import { useOfferToParseTextValues } from '../functions/useOfferToParseTextValue
 import { useMapReduceRun } from '../typedRun.ts'
 import { JobStage } from './JobStage.tsx'
 
-/** Shows either the job's columns or the HDFS machines, depending on the scenario and the chosen view. */
+/** Shows either the job or HDFS, depending on the scenario and the chosen view. */
 export function MapReduceStage() {
   const opened = useMapReduceRun()
-  const { showsMachines } = useMapReduceToggles()
+  const { showsHdfs } = useMapReduceToggles()
   useOfferToParseTextValues()
   if (opened === undefined) return null
   return (
     <>
-      {showsMachines ? <HdfsStage opened={opened} /> : <JobStage opened={opened} />}
+      {showsHdfs ? <HdfsStage opened={opened} /> : <JobStage opened={opened} />}
       <OnDemandJobEditor />
     </>
   )

@@ -1,5 +1,5 @@
 import { userDefinedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
-import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -68,6 +68,14 @@ export function JobSettingsMenu({ config }: { config: MapReduceConfig }) {
           max={100}
           step={25}
           onChange={(percent) => edit('slowstart', { slowstart: percent / 100 })}
+        />
+        <NumberStepper
+          label="Slots per worker"
+          title="The number of map tasks, and of reducers, that a worker can run at once"
+          value={Math.max(...workerConfigsOf(config).map(({ slots }) => slots))}
+          min={1}
+          max={MAPREDUCE_LIMITS.slots}
+          onChange={(slots) => edit('slots', { slots })}
         />
         <NumberStepper
           label="Replicas per block"

@@ -1,4 +1,4 @@
-import { useMemo } from 'react'
+import { use, useMemo } from 'react'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { indexItemsBy } from '../../../engine/text/collections.ts'
 import { MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
@@ -8,9 +8,10 @@ import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import type { FigureToggle, FigureViews } from '../../../ui/stage/figureViews.tsx'
+import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import { type DiagramToggleName, listDiagramToggles } from '../diagrams/diagramToggles.ts'
 import { JOB_FIGURE_TOGGLES } from '../model/toggles.ts'
-import type { MapReduceScenario } from '../typedRun.ts'
+import type { MapReduceRun, MapReduceScenario } from '../typedRun.ts'
 import { useMapReduceScenario } from '../typedRun.ts'
 
 const HDFS_FIGURE_TOGGLES = [
@@ -36,17 +37,20 @@ type StageToggle = FigureToggle<
   | (typeof JOB_FIGURE_TOGGLES)[number]['name']
   | 'nodes'
   | 'machines'
+  | 'workers'
   | 'heartbeats'
   | 'daemons'
   | DiagramToggleName
 >
 
+const MACHINES_TOGGLE: StageToggle = { name: 'workers', label: 'Machines', on: false }
+
 interface ShownToggles {
   readonly toggles: readonly StageToggle[]
-  readonly showsMachines: boolean
+  readonly showsHdfs: boolean
 }
 
-/** The built-in job that teaches the structure of the cluster. It opens with the machines view. */
+/** The built-in job that teaches the structure of the cluster. It opens with the HDFS figure. */
 const CLUSTER_SCENARIO = 'mapreduce-hdfs-cluster'
 /** This scenario teaches the overview diagram of the MapReduce paper. */
 const OVERVIEW_SCENARIO = 'mapreduce-overview'
@@ -54,7 +58,7 @@ const OVERVIEW_SCENARIO = 'mapreduce-overview'
 /** Heartbeats explain something only in a run in which they stop, so only a fault turns them on by default. */
 const isFault = (action: ScenarioAction) => action.do === 'crash' || action.do === 'partition'
 
-/** The figure's toggles. They depend on the figure that is shown: a job's columns, or the machines. */
+/** The figure's toggles. They depend on the figure that is shown: a view of the job, or HDFS. */
 export function useMapReduceToggles(): ShownToggles {
   const scenario = useMapReduceScenario()
   const builtIn = useSession((session) => session.opened?.source.builtIn)
@@ -70,7 +74,7 @@ export function useMapReduceToggles(): ShownToggles {
 }
 
 /**
- * Lists the toggles of both the job figure and the machines figure, because a key step can switch from one figure to
+ * Lists the toggles of both the job figure and the HDFS figure, because a key step can switch from one figure to
  * the other.
  */
 export function listMapReduceToggles(scenario: MapReduceScenario): readonly StageToggle[] {
@@ -78,7 +82,7 @@ export function listMapReduceToggles(scenario: MapReduceScenario): readonly Stag
   return [...indexItemsBy(all, (toggle) => toggle.name).values()]
 }
 
-/** @param chosen the state of the "Machines and racks" toggle, or undefined if the user has not changed it. */
+/** @param chosen the state of the toggle for the HDFS figure, or undefined if the user has not changed it. */
 function selectToggles(
   scenario: MapReduceScenario | undefined,
   builtIn: string | undefined,
@@ -87,21 +91,21 @@ function selectToggles(
   hasFault = scenario?.actions.some(isFault) ?? false,
 ): ShownToggles {
   const hasJob = scenario?.config?.input !== undefined
-  const diagrams = (showsMachines: boolean) => (scenario ? listDiagramToggles(scenario, showsMachines) : [])
+  const diagrams = (showsHdfs: boolean) => (scenario ? listDiagramToggles(scenario, showsHdfs) : [])
   const machines: StageToggle = {
     name: 'machines',
-    label: 'Machines and racks',
+    label: 'HDFS blocks',
     on: (builtIn ?? scenario?.basedOn) === CLUSTER_SCENARIO,
   }
   if (!hasJob || (chosen ?? machines.on)) {
     const toggles: StageToggle[] = [
-      ...(hasJob ? [machines] : []),
+      ...(hasJob ? [machines, MACHINES_TOGGLE] : []),
       ...HDFS_FIGURE_TOGGLES,
       { name: 'heartbeats', label: 'Heartbeats', on: !hasJob && hasFault },
       { name: 'daemons', label: 'Daemons', on: hasJob },
       ...diagrams(true),
     ]
-    return { toggles, showsMachines: true }
+    return { toggles, showsHdfs: true }
   }
   // In Key steps mode, the row of nodes is hidden by default, because the key steps are about the data. The row is
   // shown if any key step is about the master.
@@ -112,19 +116,25 @@ function selectToggles(
     toggles: [
       { name: 'nodes', label: 'Nodes and control messages', on },
       ...JOB_FIGURE_TOGGLES,
+      MACHINES_TOGGLE,
       machines,
       ...diagrams(false),
     ],
-    showsMachines: false,
+    showsHdfs: false,
   }
 }
 
-/** Returns the named views of a job. A run without a job has only the machines. */
-export function listViewsOfJob(scenario: MapReduceScenario, builtIn: string | undefined): FigureViews | undefined {
+/** Returns the named views of a job. A lesson about another figure offers that figure in place of the schedule. */
+export function useViewsOfJob({ scenario, source }: MapReduceRun): FigureViews | undefined {
+  const isStackLayer = use(NodeMenusInStackLayerContext) !== undefined
   if (scenario.config.input === undefined) return undefined
   const diagrams = listDiagramToggles(scenario, false).map(({ name }) => name)
-  const machines = ['Machines', 'machines'] as const
-  if ((builtIn ?? scenario.basedOn) === OVERVIEW_SCENARIO && diagrams.includes('overview'))
-    return ['Data flow', ['Overview', 'overview'], machines]
-  return ['Data flow', machines, diagrams.includes('schedule') ? ['Schedule', 'schedule'] : undefined]
+  const lesson = source.builtIn ?? scenario.basedOn
+  const schedule = diagrams.includes('schedule') ? (['Schedule', 'schedule'] as const) : undefined
+  // In the stack, Mesos decides where a task can run, so the master's reasons would be wrong.
+  if (isStackLayer) return schedule && ['Data flow', schedule]
+  const views = ['Data flow', ['Machines', 'workers']] as const
+  if (lesson === CLUSTER_SCENARIO) return [...views, ['HDFS', 'machines']]
+  if (lesson === OVERVIEW_SCENARIO && diagrams.includes('overview')) return [...views, ['Overview', 'overview']]
+  return [...views, schedule]
 }

@@ -30,18 +30,15 @@ function startsWithLargeRemoteWrite({ config, actions: [first] }: MapReduceScena
 /**
  * Returns the toggles for the diagrams that apply to the scenario and can fit all its tasks or machines.
  */
-export function listDiagramToggles(
-  scenario: MapReduceScenario,
-  showsMachines: boolean,
-): FigureToggle<DiagramToggleName>[] {
+export function listDiagramToggles(scenario: MapReduceScenario, showsHdfs: boolean): FigureToggle<DiagramToggleName>[] {
   const { config } = scenario
   const workers = workerConfigsOf(config)
   const hasJob = config.input !== undefined
   const hasFewMachines = workers.length <= MAX_MACHINES
   const isOffered: Record<DiagramToggleName, boolean> = {
-    overview: !showsMachines && canDrawExecutionOverview(config),
-    schedule: !showsMachines && workers.length <= MAX_SCHEDULE_ROWS,
-    cluster: showsMachines && hasJob && hasFewMachines,
+    overview: !showsHdfs && canDrawExecutionOverview(config),
+    schedule: !showsHdfs && workers.length <= MAX_SCHEDULE_ROWS,
+    cluster: showsHdfs && hasJob && hasFewMachines,
     repair: !hasJob && hasFewMachines,
     race: !hasJob && hasFewMachines && startsWithLargeRemoteWrite(scenario),
     blockSize: !hasJob && hasFewMachines && config.replication === 1,

@@ -33,6 +33,10 @@ export const selectMovesOfJob =
     return isFolding ? [{ step: from, phase: 'settingOut' }, ...moves] : moves
   }
 
+/** On the machines, only the tasks travel. */
+export const selectMovesOfAssignments: MainMoveSelector = (steps, recording) =>
+  selectMessageRounds(steps, recording, { isFollowed: (record) => kindOf(record).startsWith('assign'), maxStates: 1 })
+
 /** A block flows through its pipeline without a pause at each datanode, and the acknowledgments flow back. */
 export const selectMovesOfHdfs: MainMoveSelector = (steps, recording) => {
   const isFollowed = (record: MessageRecord) => kindOf(record) === 'stored' || !isRoutineMessage(record, recording)

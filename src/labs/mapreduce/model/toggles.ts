@@ -10,4 +10,4 @@ export const JOB_FIGURE_TOGGLES = [
   { name: 'allPhases', label: 'All pairs beside the results', on: false },
 ] as const
 
-export type JobToggleName = (typeof JOB_FIGURE_TOGGLES)[number]['name'] | 'nodes' | 'overview' | 'schedule'
+export type JobToggleName = (typeof JOB_FIGURE_TOGGLES)[number]['name'] | 'nodes' | 'overview' | 'schedule' | 'workers'

@@ -2,6 +2,7 @@ import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { namesOfItems } from '../../../engine/text/collections.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { keyAsText } from '../../../protocols/mapreduce/data/keys.ts'
 import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
@@ -24,7 +25,7 @@ import {
 import type { Conclusion } from '../../story/labStory.ts'
 import { classifyJobRun, findWeakestOutputBlock } from './jobOutcome.ts'
 import { explainEffectOfJobFault } from './jobRecovery.ts'
-import { describeEffectOfJobSetting, describeJobResult } from './jobResult.ts'
+import { compareLocalReads, describeEffectOfJobSetting, describeJobResult } from './jobResult.ts'
 import { explainStragglerOfJob } from './jobStraggler.ts'
 import { type FinishedJobRun, formatReducedKey, partsOfReducer, summarizeJobRun } from './jobSummary.ts'
 import { concludeUnfinishedJob } from './unfinishedJob.ts'
@@ -53,8 +54,27 @@ export function concludeJob(run: FinishedJobRun): Conclusion {
     ...(isQuoted && { subjects: { keys: [keyAsText(example.key)], parts: partsOfReducer(example.reducer.task) } }),
     ...conclusion,
     claims: [...(conclusion.claims ?? []), ...claimDefinitionOfJob(run, JOB_DEFINITION)],
-    show: kind === 'jobDone' && isAboutTime(run) ? { schedule: true } : undefined,
+    show:
+      kind !== 'jobDone'
+        ? undefined
+        : isAboutTime(run)
+          ? { schedule: true }
+          : isAboutLocality(run)
+            ? { workers: true }
+            : undefined,
   }
+}
+
+/** Whether more slots or replicas, and no action of the user, have changed where the map tasks read. */
+function isAboutLocality(run: FinishedJobRun): boolean {
+  const [now, before] = [run.scenario.config, run.originalScenario?.config as MapReduceConfig | undefined]
+  const isEdited = before !== undefined && (now.slots !== before.slots || now.replication > before.replication)
+  return (
+    isEdited &&
+    run.changes.length === 0 &&
+    run.original !== undefined &&
+    compareLocalReads(run, run.original) !== undefined
+  )
 }
 
 /** The schedule of a job with more attempts or workers has no space for labels. */

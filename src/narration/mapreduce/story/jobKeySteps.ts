@@ -1,15 +1,12 @@
 import type { RecordedMilestone } from '../../../engine/record/recording.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { descendingBy, filterByKind, findByName, idsOfItems } from '../../../engine/text/collections.ts'
+import { filterByKind, idsOfItems } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators as count } from '../../../engine/text/plural.ts'
-import { sumOverItems } from '../../../protocols/collections.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
-import { keyAsText } from '../../../protocols/mapreduce/data/keys.ts'
-import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { MapReduceFact } from '../../../protocols/mapreduce/facts.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { mapReduceProtocol } from '../../../protocols/mapreduce/protocol.ts'
-import { formatAttemptId, MAPREDUCE_MASTER, type MapTask, parseAttemptId } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_MASTER, parseAttemptId } from '../../../protocols/mapreduce/state.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import { formatMapReduceTask } from '../../../protocols/mapreduce/text/taskNames.ts'
 import {
@@ -23,16 +20,12 @@ import { explainSilenceOfNode } from '../../story/jobFaults.ts'
 import type { StoryStep, UserChange } from '../../story/labStory.ts'
 import { labelUserChange, listChangesWithKeySteps } from '../../story/tellStory.ts'
 import { formatMapReduceTasks } from '../jobPhrases.ts'
+import { choosePlacementKeySteps } from '../placement/placementKeySteps.ts'
+import { explainCutLine } from './jobCutLine.ts'
+import { followKeyThroughFirstJob, followKeyThroughJob } from './jobFollowedKey.ts'
 import { formatExampleOfOutput } from './jobResult.ts'
 import { explainStragglerOfJob } from './jobStraggler.ts'
-import {
-  type FinishedJobRun,
-  formatReducedKey,
-  formatReducedValues,
-  partsOfMapTask,
-  partsOfReducer,
-  summarizeJobRun,
-} from './jobSummary.ts'
+import { type FinishedJobRun, partsOfMapTask, summarizeJobRun } from './jobSummary.ts'
 
 /** More key steps than this leave no space for their labels on the timeline. */
 const MAX_CHAINED_JOB_STEPS = 4
@@ -40,7 +33,7 @@ const MAX_CRASH_STEPS = 6
 
 export function chooseKeyStepsOfJob(run: FinishedJobRun): StoryStep[] {
   const { milestones } = run.recording
-  const { jobs, client } = summarizeJobRun(run)
+  const { jobs } = summarizeJobRun(run)
   const firstOf = (kind: string) => filterByKind(milestones, kind).slice(0, 1)
   const ends = filterByKind(milestones, 'chainedJobDone')
   const stride = Math.ceil(ends.length / MAX_CHAINED_JOB_STEPS)
@@ -62,18 +55,12 @@ export function chooseKeyStepsOfJob(run: FinishedJobRun): StoryStep[] {
     ({ kind, input }) => kind === 'message' && (input as { kind: string }).kind === 'submit',
   )
   const splits = jobs[0]?.maps.length
-  const hasCutLine = jobs[0]?.maps.some(
-    ({ split: { file, offset } }) =>
-      offset > 0 && /^[^\r\n]{2}$/.test(findByName(client.input, file)?.data.slice(offset - 1, offset + 1) ?? ''),
-  )
   const start = {
     step: submission?.index ?? 0,
     label: 'Input',
     headline: !splits
       ? say`The client must write the input to HDFS and submit the job before any task can run.`
-      : hasCutLine && !run.scenario.without?.includes('map.finish')
-        ? say`The input is cut into ${mark(count(splits, 'input split'))} by bytes, not by lines. If a split ends inside a line, its map task finishes the line and the next task skips it.`
-        : say`The input is stored in HDFS as ${mark(count(splits, 'input split'))}. Each split gets its own map task, so that workers can process splits in parallel.`,
+      : say`The input is stored in HDFS as ${mark(count(splits, 'input split'))}. Each split gets its own map task, so that workers can process splits in parallel.`,
   }
   // Later sentences refer to these events, so none of them may be left out among the user's other actions.
   const crashes = run.recording.steps
@@ -93,6 +80,8 @@ export function chooseKeyStepsOfJob(run: FinishedJobRun): StoryStep[] {
     ...crashes,
     ...describeUserRead(run),
     ...listChangesWithKeySteps(run).flatMap((change) => describeMessageFault(run, change)),
+    ...choosePlacementKeySteps(run.recording),
+    ...[explainCutLine(run)?.keyStep ?? []].flat(),
   ]
 }
 
@@ -244,112 +233,4 @@ function describeMilestone(
       return at(say`${mark(`Job ${name} is done`)} and has written its pairs to HDFS${example}. ${reason}.`)
     }
   }
-}
-
-/** A chain has space on the timeline for only two steps of its first job, which ends at `endStep`. */
-const followKeyThroughFirstJob = (run: FinishedJobRun, endStep: number): StoryStep[] =>
-  followKeyThroughJob({ ...run, end: run.recording.frame(endStep) }).filter(
-    ({ label }) => label === 'Map' || label === 'Reduce',
-  )
-
-/** Says why an attempt is not the first of its map task. Returns undefined for the first attempt. */
-function explainMapRerun({ attempts, earlier }: MapTask, index: number): Sentence | undefined {
-  const [attempt, previous] = [attempts[index], attempts[index - 1]]
-  if (!attempt || !previous) return undefined
-  const [worker, other] = [nodeInSentence(attempt.worker), nodeInSentence(previous.worker)]
-  if (attempt.backup) return say`also runs on ${worker}, as a backup of the attempt on ${other}`
-  if (index === earlier) return say`runs again on ${worker}, because a restarted job keeps no map output`
-  const isLost = previous.state === 'lost' || previous.why?.kind === 'outputUnavailable'
-  return say`runs again on ${worker}, because its ${isLost ? say`work on ${other} is lost` : say`attempt on ${other} failed`}`
-}
-
-function listFinishedReducers({ recording }: FinishedJobRun, step: number): number[] {
-  const reduces = mapReduceClusterOf(recording.frame(step)).master.job?.reduces ?? []
-  return reduces.flatMap(({ state }, i) => (state === 'done' ? i : []))
-}
-
-/** While a map task runs again, an output file behind the closed barrier needs a reason. */
-function explainFinishedReducers(finished: readonly number[]): Sentence | undefined {
-  if (finished.length === 0) return undefined
-  const [noun, verb] = finished.length > 1 ? ['Reducers', 'are'] : ['Reducer', 'is']
-  return say`${noun} ${formatTruncatedList(finished.map(String))} had already ${mark('fetched the earlier output')} and ${verb} done`
-}
-
-/** Follows the most instructive key from its map task to its reducer. Returns no steps if no reducer has finished. */
-function followKeyThroughJob(run: FinishedJobRun): StoryStep[] {
-  const { keys, job, isSum, isWordCount } = summarizeJobRun(run)
-  const [followed] = keys
-  if (followed === undefined) return []
-  const { reducer, total } = followed
-  const sources = reducer.pieces
-    .map((piece) => {
-      const pairs = parsePairs(piece.data).filter(([key]) => key === followed.key)
-      return { ...piece, size: sumOverItems(pairs, ([, value]) => (isWordCount ? Number(value) : 1)) }
-    })
-    .filter(({ size }) => size > 0)
-    .sort(descendingBy('size'))
-  const [source] = sources
-  const map = source && job?.maps[source.map]
-  if (!source || !map?.report) return []
-  const findTimer = (name: string, attempt: string) =>
-    run.recording.steps.find(({ kind, input }) => {
-      const timer = input as { kind: string; attempt: string }
-      return kind === 'timer' && timer.kind === name && timer.attempt === attempt
-    })
-  const mapAttempt = formatAttemptId('map', source.map, source.attempt)
-  const reduced = findTimer('worked', reducer.id)
-  const [key, values] = [formatReducedKey(followed), formatReducedValues(followed)]
-  const task = `Map task ${source.map}`
-  const { outputRecords: emitted, combineInputRecords, combineOutputRecords: combined } = map.report
-  const hasCombiner = combineInputRecords > 0
-  const merge =
-    combined >= emitted
-      ? say`${task} ${mark('saves no pairs')} with its combiner, which can only merge pairs that have the same key.`
-      : isWordCount && source.size > 1
-        ? say`The combiner adds up counts within one map task, to save traffic. ${task} merges ${source.size} pairs into ${mark(`(${key}, ${source.size})`)}.`
-        : say`The combiner merges pairs with the same key, to save traffic. ${task} ${mark(`combines ${emitted} pairs into ${combined}`)}.`
-  const rerun = explainMapRerun(map, source.attempt)
-  const wordPair = say`${mark(`(${key}, 1)`)} ${['once', 'twice'][source.size - 1] ?? `${source.size} times`}`
-  const mapped = findTimer('mapped', mapAttempt)?.index
-  const finished = rerun && mapped ? listFinishedReducers(run, mapped) : []
-  const sequel =
-    explainFinishedReducers(finished) ??
-    say`It ${isWordCount ? say`emits ${wordPair}` : mark(`emits ${count(emitted, 'pair')}`)}`
-  const steps: [step: number | null | undefined, label: string, parts: string[], headline: Sentence][] = [
-    [
-      mapped,
-      'Map',
-      [...partsOfMapTask(source.map), ...finished.flatMap(partsOfReducer)],
-      rerun
-        ? say`${task} ${rerun}. ${sequel}.`
-        : isWordCount
-          ? say`Map emits one pair for every word of its split. ${task} emits ${wordPair}.`
-          : say`${task} ${mark(`emits ${count(emitted, 'pair')}`)} for its split. The key of a pair, such as ${key}, decides which reducer gets the pair.`,
-    ],
-    [
-      findTimer('worked', mapAttempt)?.index,
-      hasCombiner ? 'Combine' : 'No combiner',
-      partsOfMapTask(source.map),
-      hasCombiner
-        ? merge
-        : say`${task} has no combiner, so it ${mark(`writes ${count(emitted, 'pair')}`)} to its local disk for the reducers to fetch.`,
-    ],
-    [
-      reduced?.causedBy,
-      'Shuffle',
-      partsOfReducer(reducer.task),
-      say`The shuffle brings all pairs of a key to one reducer. Reducer ${reducer.task} holds ${mark(`${key} → ${values}`)} from ${count(sources.length, 'map task')}.`,
-    ],
-    [
-      reduced?.index,
-      'Reduce',
-      partsOfReducer(reducer.task),
-      isSum
-        ? say`Reduce sums the list of each key. Reducer ${reducer.task} turns ${key} → ${values} into ${mark(`(${key}, ${total})`)}.`
-        : say`Reducer ${reducer.task} has all its input, so it ${mark('calls reduce once for each key')}, such as ${key} with ${values}.`,
-    ],
-  ]
-  return steps.flatMap(([step, label, parts, headline]) =>
-    step ? { step, label, headline, subjects: { keys: [keyAsText(followed.key)], parts } } : [],
-  )
 }

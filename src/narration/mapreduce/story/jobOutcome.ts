@@ -7,6 +7,7 @@ import { formatJobFailure, type JobFailure, rootCauseOfFailure } from '../../../
 import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
 import { createJobOutcome, formatJobEnd } from '../../story/jobFaults.ts'
 import type { OutcomePart } from '../../story/labStory.ts'
+import { countLocalReads } from '../placement/taskPlacements.ts'
 import { type FinishedJobRun, summarizeJobRun } from './jobSummary.ts'
 
 const STATUS_TEXTS = {
@@ -70,6 +71,11 @@ export function describeOutcomeOfJob(run: FinishedJobRun): OutcomePart[] {
     createJobOutcome('files', 'the reducers write', count(job?.reduces.length ?? 0, 'file')),
     createJobOutcome('pairs', 'the reducers receive', count(counters.REDUCE_INPUT_RECORDS ?? 0, 'pair')),
     createJobOutcome('time', 'the job ends after', formatJobEnd(run)),
+    createJobOutcome(
+      'locality',
+      'the master places',
+      `${count(job ? countLocalReads(job).local : 0, 'map task')} beside the input`,
+    ),
     createJobOutcome('wasted', 'the job wastes', count(wasted.length, 'task attempt')),
     createJobOutcome('reads', 'the client has', count(failedReads, 'failed read')),
     ...(live === undefined

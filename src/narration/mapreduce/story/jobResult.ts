@@ -6,6 +6,7 @@ import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.t
 import { formatEmittedPairs } from '../../../protocols/mapreduce/text/phrases.ts'
 import { changedValueInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import { findJobEnd, formatJobDelay } from '../../story/jobFaults.ts'
+import { countLocalReads } from '../placement/taskPlacements.ts'
 import {
   type FinishedJobRun,
   formatReducedKey,
@@ -60,11 +61,20 @@ const PARAMETER_EFFECTS: Readonly<Record<string, string>> = {
   mappers: 'Each input split gets its own map task, and each line is read only by the task in whose split it starts',
   workers:
     'A task waits until a worker has a free slot, so the number of workers decides how many tasks run in parallel',
+  slots: 'A task waits until a worker has a free slot, so the slots decide how many tasks run in parallel',
   partitioner: 'The partitioner decides only which reducer gets a key, and all values of a key still meet there',
   replication: 'Each replica adds a hop to every HDFS write, and gives the master another worker with local input',
   racks: 'Racks affect only where replicas and tasks are placed',
   heartbeat: 'The heartbeat interval affects only how soon the master notices a failed or slow worker',
   delay: 'Every request and reply waits for the network, but the result does not depend on timing',
+}
+
+/** Returns a clause such as "4 of 4 map tasks read locally, instead of 3", if the same map tasks differ in this. */
+export function compareLocalReads(run: FinishedJobRun, original: FinishedJobRun): string | undefined {
+  const [now, before] = [run, original].map((one) => summarizeJobRun(one).job).map((job) => job && countLocalReads(job))
+  return now && before && now.placed === before.placed && now.local !== before.local
+    ? `${now.local} of ${count(now.placed, 'map task')} read locally, instead of ${before.local}`
+    : undefined
 }
 
 /** Compares a finished job with the same job on the same input, which has run without one of the user's settings. */
@@ -96,6 +106,13 @@ export function describeEffectOfJobSetting(run: FinishedJobRun, original: Finish
       return list === oldList ? [] : `, so ${formatReducedKey(key)} gets ${list} instead of ${oldList}`
     })
     return say`${outcome}. ${combiner ? 'The combiner merges the pairs of a key within each map task' : 'Without the combiner, each pair is sent separately'}${lists}.`
+  }
+  const locality = compareLocalReads(run, original)
+  if (locality && (changed.includes('slots') || scenario.config.replication > original.scenario.config.replication)) {
+    const [name, reason] = changed.includes('slots')
+      ? ['slots', 'A task can read locally only if a worker with its split has a free slot']
+      : ['replication', 'Each replica gives the master another worker on which the task can read locally']
+    return say`With ${now?.[name] ?? ''}, ${changedValueInSentence(locality)}. ${reason}.`
   }
   const { replication } = scenario.config
   if (replication < original.scenario.config.replication)

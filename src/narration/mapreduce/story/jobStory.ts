@@ -6,6 +6,7 @@ import { rootCauseOfFailure } from '../../../protocols/mapreduce/text/failures.t
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import { formatJobEnd, suggestRemedyForJob } from '../../story/jobFaults.ts'
 import type { LabStory, RunMeasure, SuggestedChange } from '../../story/labStory.ts'
+import { countLocalReads } from '../placement/taskPlacements.ts'
 import { findStuckMapReduceWork } from '../stuckWork.ts'
 import { concludeJob } from './jobConclusion.ts'
 import { chooseKeyStepsOfJob } from './jobKeySteps.ts'
@@ -20,8 +21,9 @@ const STATUS_BY_CONCLUSION: Readonly<Record<string, string>> = {
 }
 
 function measureJob(run: FinishedJobRun): RunMeasure[] {
-  const { isDone, wasted, counters } = summarizeJobRun(run)
+  const { isDone, wasted, counters, job } = summarizeJobRun(run)
   const output = STATUS_BY_CONCLUSION[classifyJobRun(run)] ?? 'Incomplete'
+  const reads = job && countLocalReads(job)
   const counter = (label: string, name: string) => ({ label, value: formatWithSeparators(counters[name] ?? 0) })
   return [
     { label: 'Output', value: output, isBad: output !== 'Correct' },
@@ -38,6 +40,7 @@ function measureJob(run: FinishedJobRun): RunMeasure[] {
           counter('Pairs shuffled', 'REDUCE_INPUT_RECORDS'),
           counter('Bytes shuffled', 'SHUFFLED_BYTES'),
           { label: 'Finished after', value: formatJobEnd(run) },
+          { label: 'Local reads', value: `${reads?.local} of ${reads?.placed}` },
         ]
       : []),
   ]

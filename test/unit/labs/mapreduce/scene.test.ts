@@ -11,11 +11,11 @@ const sceneOf = async (name: string, index: number, area: string, toggles = {}, 
 }
 
 test.each([
-  ['columns', 'hello-world', 2, 'desktop', { nodes: true }, {}],
+  ['columns', 'hello-world', 3, 'desktop', { nodes: true }, {}],
   ['narrow', 'hello-world', -1, 'phone', {}, {}],
-  ['tiles', 'hello-world', 2, 'desktop', {}, { box: { width: 600, height: 80 } }],
+  ['tiles', 'hello-world', 3, 'desktop', {}, { box: { width: 600, height: 80 } }],
   ['schedule', 'hello-world', -1, 'desktop', { schedule: true }, { isOutcome: false }],
-  ['overview', 'hello-world', 2, 'desktop', { overview: true }, {}],
+  ['overview', 'hello-world', 3, 'desktop', { overview: true }, {}],
 ])('the %s scene of a job', async (kind, ...options) => {
   const { model: _, columns, ...scene } = await sceneOf(...options)
   const marks = { ...scene, columns: columns && { ...columns, viewModel: undefined } }
@@ -24,7 +24,7 @@ test.each([
 
 test('a derived key step highlights its parts, or else the current event', async () => {
   const activeOf = async (subjects) => {
-    const { columns } = await sceneOf('hello-world', 2, 'desktop', {}, { keyStep: { isDerived: true, subjects } })
+    const { columns } = await sceneOf('hello-world', 3, 'desktop', {}, { keyStep: { isDerived: true, subjects } })
     return [columns.hasSubject, columns.markedKey, [...columns.active]]
   }
   expect(await activeOf({ keys: ['Hello'], parts: ['reduce 0'] })).toEqual([true, 'Hello', ['reduce 0']])

@@ -35,14 +35,16 @@ test('a user’s text keeps the phases of word count and follows its most instru
   expect(conclusion).toMatch(/13 words.*10 different.*most frequent word, "the".*\[1, 1, 2\] to reducer 2/)
   expect(keySteps.map(({ label }) => label)).toEqual([
     'Input',
+    'Placement',
     'Map',
     'Combine',
     'Barrier',
+    'Reducers',
     'Shuffle',
     'Reduce',
     'Outcome',
   ])
-  for (const { headline } of keySteps.slice(1).filter(({ label }) => label !== 'Barrier'))
+  for (const { headline } of keySteps.slice(1).filter(({ label }) => !/Placement|Barrier|Reducers/.test(label)))
     expect(headline).toContain('"the"')
 })
 
@@ -162,7 +164,10 @@ test('a slowdown affects only the work that starts afterward', { tags: ['slow'] 
 
 test('only an input with a split inside a line explains the byte boundaries', { tags: ['slow'] }, () => {
   const input = { files: [{ name: 'text', text: 'the cat\nthe dog\n' }] }
-  const withSplits = (split_bytes) => headlineOf(changeLesson(WORD_COUNT, { config: { input, split_bytes } }), 'Input')
+  const withSplits = (split_bytes) =>
+    changeLesson(WORD_COUNT, { config: { input, split_bytes } })
+      .keySteps.map(({ headline }) => headline)
+      .join()
   expect(withSplits(10)).toContain('by bytes, not by lines')
   expect(withSplits(8)).not.toContain('by bytes')
 })

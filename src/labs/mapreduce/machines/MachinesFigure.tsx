@@ -1,0 +1,128 @@
+import { memo } from 'react'
+import { formatCountWithSeparators as count } from '../../../engine/text/plural.ts'
+import { MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
+import { rowOfRect } from '../../../scene/graphics/evenDivision.ts'
+import { paintLine, paintShape, type Tone } from '../../../scene/graphics/tones.ts'
+import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
+import { BoxText } from '../../../ui/marks/LabeledBox.tsx'
+import { getArrowHeadUrl } from '../../../ui/stage/SharedSvgDefs.tsx'
+import { MachineContents, MachineFrame, TaskBox } from './MachineCard.tsx'
+import type { PlacedTask } from './machinesModel.ts'
+import type { MachinesScene } from './machinesScene.ts'
+import { RackSlots } from './RackSlots.tsx'
+
+/** Draws the Machines view of a job. The tasks that travel are messages, which the stage draws. */
+export const MachinesFigure = memo(function MachinesFigure({ scene }: { scene: MachinesScene }) {
+  const { space, cards, caption, isNarrow } = scene
+  return (
+    <g data-arrangement="machines">
+      <rect data-key-object fill="none" width={space.width} height={caption.y} />
+      <MasterQueue scene={scene} />
+      {scene.arrivals.map(({ task, path }) => (
+        <path
+          key={task.id}
+          {...paintLine(task.isCurrent ? 'message' : 'faint', task.isCurrent ? 2.5 : 1.5)}
+          d={travelPathToSvg(path)}
+          markerEnd={getArrowHeadUrl(task.isCurrent ? 'message' : 'pale')}
+        />
+      ))}
+      {cards.map((card) => (
+        <MachineFrame key={card.machine.name} card={card} scene={scene} />
+      ))}
+      {scene.reads.map((read, i) => (
+        <ReadArrow key={i} read={read} scene={scene} />
+      ))}
+      {cards.map((card) => (
+        <MachineContents key={card.machine.name} card={card} scene={scene} />
+      ))}
+      {scene.racks.map((rack) => (
+        <RackSlots key={rack.name} rack={rack} kind={scene.kind} />
+      ))}
+      <FigureText
+        {...caption}
+        width={space.width}
+        maxLines={isNarrow ? 2 : 1}
+        size={isNarrow ? 13 : 15}
+        anchor="middle"
+        hasBoldPrefix
+      />
+    </g>
+  )
+})
+
+function describeQueuedTask(task: PlacedTask | undefined): { texts: string[]; tone: Tone } {
+  if (task === undefined) return { texts: ['waiting'], tone: 'strong' }
+  const { state, worker, read, hasArrived, isCurrent } = task
+  if (state === 'lost' || state === 'failed') return { texts: [`${state} on ${worker}`, state], tone: 'failed' }
+  const verb = state === 'done' ? 'done on' : hasArrived ? 'placed on' : 'moving to'
+  const isRemote = read !== undefined && read !== 'local'
+  const texts = [`${verb} ${worker}`, `${verb.slice(-2)} ${worker}`]
+  return {
+    texts: isRemote ? [`${texts[0]}, remote`, ...texts] : texts,
+    tone: isRemote ? 'key' : isCurrent ? 'message' : 'faint',
+  }
+}
+
+function MasterQueue({ scene: { master, queueBox, queueItems, queue, kind, isNarrow } }: { scene: MachinesScene }) {
+  const noun = kind === 'map' ? 'map task' : 'reducer'
+  const title = { ...queueBox, x: master.x + (isNarrow ? 8 : 16), width: queueBox.x - master.x - (isNarrow ? 10 : 18) }
+  const countOf = (state: string) => queue.filter(({ latest }) => latest?.state === state).length
+  const [running, done] = [countOf('running'), countOf('done')]
+  const progress = `${queue.length - running - done} waiting, ${running} running, ${done} done`
+  return (
+    <g data-node={MAPREDUCE_MASTER}>
+      <rect {...master} rx={14} {...paintShape('faint', 1.5)} />
+      <BoxText
+        box={isNarrow ? title : rowOfRect(title, 2, 0, 0)}
+        anchor="start"
+        size={isNarrow ? 15 : 17}
+        tone="strong"
+        weight={650}
+        text="Master"
+      />
+      {!isNarrow && <BoxText box={rowOfRect(title, 2, 0, 1)} anchor="start" tone="muted" text={`Queue of ${noun}s`} />}
+      {queueItems.length === 0 && (
+        <BoxText box={queueBox} text={[`${count(queue.length, noun)}: ${progress}`, progress]} hasBoldPrefix />
+      )}
+      {queueItems.map(({ index, latest, box }) => {
+        const { texts, tone } = describeQueuedTask(latest)
+        const name = kind === 'map' ? [`Map task ${index}`, `Map ${index}`] : [`Reducer ${index}`]
+        return <TaskBox key={index} {...{ box, name, tone }} detail={texts} isDashed={latest !== undefined} isHollow />
+      })}
+    </g>
+  )
+}
+
+function ReadArrow({ read, scene }: { read: MachinesScene['reads'][number]; scene: MachinesScene }) {
+  const { task, isLocal, corners } = read
+  const isStressed = task.isCurrent || !isLocal
+  const end = corners.at(-1)
+  const card = scene.cards.find(({ machine }) => machine.name === task.worker)
+  // The label fits beside the arrow only if that arrow is the worker's only one.
+  const hasLabel = !scene.isNarrow && task.kind === 'map' && card?.tasks.length === 1
+  const label = isLocal ? 'local read' : task.read === 'sameRack' ? 'read in the rack' : 'remote read'
+  const isLeft = end && card && end.x > card.slotArea.x + card.slotArea.width / 2
+  return (
+    <g data-read={isLocal ? 'local' : 'remote'}>
+      <path
+        {...paintLine(isStressed ? 'key' : 'muted', isStressed ? 2 : 1.5)}
+        d={travelPathToSvg({ corners })}
+        strokeDasharray={isLocal ? undefined : '6 4'}
+        markerEnd={getArrowHeadUrl(isStressed ? 'stored' : 'route')}
+      />
+      {hasLabel && end && (
+        <FigureText
+          x={end.x + (isLeft ? -11 : 11)}
+          y={(end.y + card.disk.y) / 2}
+          width={(isLeft ? end.x - card.box.x : card.box.x + card.box.width - end.x) - 13}
+          anchor={isLeft ? 'end' : 'start'}
+          size={13}
+          tone={isStressed ? 'key' : 'muted'}
+          weight={isStressed ? 650 : 400}
+          text={[label, isLocal ? 'local' : 'remote']}
+        />
+      )}
+    </g>
+  )
+}

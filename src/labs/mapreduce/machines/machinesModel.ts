@@ -1,0 +1,132 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { Recording } from '../../../engine/record/recording.ts'
+import {
+  findAttempt,
+  listTaskPlacements,
+  type TaskPlacement,
+} from '../../../narration/mapreduce/placement/taskPlacements.ts'
+import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
+import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
+import {
+  attemptIdFromHdfsClientId,
+  type MapReduceState,
+  type MapReduceTaskKind,
+  type TrackedTaskAttempt,
+} from '../../../protocols/mapreduce/state.ts'
+import type { JobViewModel } from '../model/jobViewModel.ts'
+
+type JobRecording = Recording<MapReduceState>
+
+export interface PlacedTask extends TaskPlacement {
+  readonly state: TrackedTaskAttempt['state']
+  /** Whether the assignment has reached the worker. */
+  readonly hasArrived: boolean
+  /** Whether the step on screen is about this placement. */
+  readonly isCurrent: boolean
+}
+
+/** A file on a worker's disk: an input split, or the output of a map task. */
+export interface DiskFile {
+  readonly kind: 'split' | 'output'
+  readonly index: number
+  readonly text: string
+}
+
+export interface Machine {
+  readonly name: string
+  readonly rack: string
+  readonly status: 'up' | 'crashed' | 'markedDead'
+  readonly slots: number
+  readonly tasks: readonly PlacedTask[]
+  readonly files: readonly DiskFile[]
+}
+
+/** A running task reads `file` from the disk of worker `source`. */
+export interface FileRead {
+  readonly task: PlacedTask
+  readonly source: string
+  readonly file: DiskFile
+}
+
+export type MachinesModel = ReturnType<typeof buildMachinesModel>
+
+/**
+ * Describes where the tasks and their data are. It shows one phase at a time: that of the latest placement. A
+ * finished job shows where its map tasks ran.
+ *
+ * @param keyStep if an assignment arrives in this step, the later assignments are left in the queue.
+ */
+export function buildMachinesModel(frame: Frame<MapReduceState>, { job, splits }: JobViewModel, keyStep = -1) {
+  const { cursor } = frame
+  const recording = frame.recording as JobRecording
+  const known = listTaskPlacements(recording).filter(
+    ({ run, assignment }) => run === job?.run && assignment.sentStep <= cursor,
+  )
+  const subject = known.find(({ assignment }) => assignment.endStep === keyStep)
+  const placements = known.flatMap((placement): PlacedTask | [] => {
+    const { id, sentStep, endStep, lost } = placement.assignment
+    const attempt = job && findAttempt(job, placement.id)
+    if (!attempt || (subject && id > subject.assignment.id && endStep > cursor)) return []
+    const worker = frame.state(placement.worker)
+    // The master sends a lost assignment again, so the worker's state has the last word.
+    const isKnown = worker?.role === 'worker' && (placement.id in worker.maps || placement.id in worker.reduces)
+    const isCurrent = subject ? placement === subject : sentStep === cursor || endStep === cursor
+    return { ...placement, state: attempt.state, hasArrived: endStep <= cursor && (!lost || isKnown), isCurrent }
+  })
+  const isDone = job?.phase === 'done'
+  const shown = placements.filter(({ state, kind }) =>
+    isDone ? state === 'done' && kind === 'map' : state === 'running',
+  )
+  const kind: MapReduceTaskKind = (shown.at(-1) ?? placements.at(-1))?.kind ?? 'map'
+  const { master, workers } = mapReduceClusterOf(frame)
+  const machines = workers.map(({ name, isUp, state }): Machine => {
+    const stored =
+      kind === 'map' ? splits.filter(({ hosts, lostHosts }) => [...hosts, ...lostHosts].includes(name)) : []
+    const outputs = (job?.maps ?? []).flatMap(({ output }, index) =>
+      output?.worker === name && job?.reduces.length && !isDone ? index : [],
+    )
+    return {
+      name,
+      rack: state.rack,
+      status: !isUp ? 'crashed' : master.workers[name]?.alive === false ? 'markedDead' : 'up',
+      slots: master.workers[name]?.slots ?? 0,
+      tasks: shown.filter(({ worker }) => worker === name),
+      files: [
+        ...stored.map(({ index, text }): DiskFile => ({ kind: 'split', index, text })),
+        ...outputs.map((index): DiskFile => ({ kind: 'output', index, text: '' })),
+      ],
+    }
+  })
+  const queue = (kind === 'map' ? splits : (job?.reduces ?? [])).map((_, index) => ({
+    index,
+    latest: placements.findLast((one) => one.kind === kind && one.task === index && one.state !== 'killed'),
+  }))
+  return { job, kind, placements, machines, queue }
+}
+
+/** Lists the reads of the running map tasks, or the fetches of one reducer, because those of all would hide each other. */
+export function listFileReads({ job, kind, machines }: MachinesModel, recording: JobRecording): FileRead[] {
+  const live = machines.filter(({ status }) => status !== 'crashed')
+  const tasks = live.flatMap((machine) => machine.tasks).filter((task) => task.kind === kind)
+  const copies = live.flatMap(({ name, files }) => files.map((file) => ({ source: name, file })))
+  if (kind === 'reduce') {
+    const fetching = tasks.filter(({ id }) => job && !findAttempt(job, id)?.copied)
+    const task = fetching.find(({ isCurrent }) => isCurrent) ?? fetching[0]
+    // A reducer does not fetch an empty partition.
+    const hasPairs = ({ index }: DiskFile) => task && job?.maps[index]?.report?.partitions[task.task]?.records
+    return task ? copies.filter(({ file }) => hasPairs(file)).map((copy) => ({ ...copy, task })) : []
+  }
+  return tasks.flatMap((task) => {
+    const replicas = copies.filter(({ file }) => file.kind === 'split' && file.index === task.task)
+    const findOn = (worker: unknown) => replicas.find(({ source }) => source === worker)
+    const replica = findOn(task.worker) ?? findOn(findServingDatanode(recording, task))
+    return replica ? { ...replica, task } : []
+  })
+}
+
+function findServingDatanode({ messages }: JobRecording, { id, assignment }: TaskPlacement) {
+  return messages.find((record) => {
+    const message = record.message as MapReduceMessage
+    return record.id > assignment.id && message.kind === 'data' && attemptIdFromHdfsClientId(message.reader) === id
+  })?.from
+}

@@ -1,0 +1,110 @@
+import type { Recording } from '../../../engine/record/recording.ts'
+import type { MessageRecord } from '../../../engine/record/step.ts'
+import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
+import {
+  findTaskOfJob,
+  formatAttemptId,
+  type MapReduceJob,
+  type MapReduceMasterState,
+  type MapReduceState,
+  type MapReduceTaskKind,
+  parseAttemptId,
+  type TaskAttemptId,
+  type TrackedTaskAttempt,
+} from '../../../protocols/mapreduce/state.ts'
+
+/** Why the master could not use a worker with a replica. `tried` means that the task runs or has failed there. */
+export type SkipReason = 'dead' | 'busy' | 'tried'
+
+/** One decision of the scheduler. */
+export interface TaskPlacement {
+  readonly id: TaskAttemptId
+  readonly kind: MapReduceTaskKind
+  readonly task: number
+  readonly worker: string
+  /** The run number of the job, because the jobs of a chain use the same attempt IDs. */
+  readonly run: number
+  readonly assignment: MessageRecord
+  readonly purpose: 'first' | 'backup' | 'retry'
+  /** For a backup or a retry, the attempt before it. */
+  readonly previous: TrackedTaskAttempt | undefined
+  /** Undefined for a reducer. In a cluster with one rack, every other worker is `remote`. */
+  readonly read: 'local' | 'sameRack' | 'remote' | undefined
+  /** For a read that is not local, the workers with a replica. */
+  readonly skipped: readonly { readonly worker: string; readonly reason: SkipReason }[]
+}
+
+const cache = new WeakMap<object, { readonly length: number; readonly placements: readonly TaskPlacement[] }>()
+
+/** Returns every placement of a run, in the order of the scheduler's decisions. */
+export function listTaskPlacements(recording: Recording<MapReduceState>): readonly TaskPlacement[] {
+  const known = cache.get(recording)
+  if (known?.length === recording.length) return known.placements
+  const placements = recording.messages.flatMap((record) => describeAssignment(recording, record) ?? [])
+  cache.set(recording, { length: recording.length, placements })
+  return placements
+}
+
+function describeAssignment(
+  recording: Recording<MapReduceState>,
+  assignment: MessageRecord,
+): TaskPlacement | undefined {
+  const message = assignment.message as MapReduceMessage
+  if (message.kind !== 'assignMap' && message.kind !== 'assignReduce') return undefined
+  const { before, after } = recording.step(assignment.sentStep) ?? {}
+  if (before?.role !== 'master' || after?.role !== 'master' || after.job === null) return undefined
+  const { job } = after
+  const kind = message.kind === 'assignMap' ? 'map' : 'reduce'
+  const id = formatAttemptId(kind, message.task, message.attempt)
+  const attempt = findAttempt(job, id)
+  const isResent = before.job?.run === job.run && findAttempt(before.job, id) !== undefined
+  if (attempt === undefined || isResent) return undefined
+  const isRetry = message.attempt > (findTaskOfJob(job, kind, message.task)?.earlier ?? 0)
+  const hosts = message.kind === 'assignMap' && attempt.locality !== 'node' ? message.split.hosts : []
+  return {
+    id,
+    kind,
+    task: message.task,
+    worker: attempt.worker,
+    run: job.run,
+    assignment,
+    purpose: attempt.backup ? 'backup' : isRetry ? 'retry' : 'first',
+    previous: isRetry ? findAttempt(job, formatAttemptId(kind, message.task, message.attempt - 1)) : undefined,
+    read: classifyRead(after, attempt),
+    skipped: hosts.map((worker) => ({ worker, reason: findSkipReason(after, job, id, worker) })),
+  }
+}
+
+export function findAttempt(job: MapReduceJob, id: TaskAttemptId): TrackedTaskAttempt | undefined {
+  const { kind, task, attempt } = parseAttemptId(id)
+  return findTaskOfJob(job, kind, task)?.attempts[attempt]
+}
+
+function classifyRead({ workers }: MapReduceMasterState, { worker, locality }: TrackedTaskAttempt) {
+  if (locality === null) return undefined
+  if (locality === 'node') return 'local'
+  const hasOtherRack = Object.values(workers).some(({ rack }) => rack !== workers[worker]?.rack)
+  return locality === 'rack' && hasOtherRack ? 'sameRack' : 'remote'
+}
+
+function findSkipReason(
+  { workers }: MapReduceMasterState,
+  job: MapReduceJob,
+  id: TaskAttemptId,
+  host: string,
+): SkipReason {
+  const tracked = workers[host]
+  if (!tracked?.alive) return 'dead'
+  // One step can place many tasks. Operations are numbered in order, so this leaves out the later ones.
+  const operationOf = (attempt: TaskAttemptId) => findAttempt(job, attempt)?.operation ?? 0
+  const earlier = tracked.maps.filter((other) => operationOf(other) < operationOf(id))
+  return earlier.length >= tracked.slots ? 'busy' : 'tried'
+}
+
+/** Counts the map tasks of a job whose latest attempt was placed beside its split. */
+export function countLocalReads({ maps }: MapReduceJob): { local: number; placed: number } {
+  const latest = maps.flatMap(
+    ({ attempts, earlier, output }) => attempts[output?.attempt ?? -1] ?? attempts.slice(earlier).at(-1) ?? [],
+  )
+  return { local: latest.filter(({ locality }) => locality === 'node').length, placed: latest.length }
+}

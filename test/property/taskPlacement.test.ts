@@ -1,0 +1,101 @@
+/** @module-tag slow */
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { sentenceToText } from '../../src/engine/record/stepNote.ts'
+import { buildMachinesScene } from '../../src/labs/mapreduce/machines/machinesScene.ts'
+import { buildJobViewModel } from '../../src/labs/mapreduce/model/jobViewModel.ts'
+import { explainPlacements, formatPlacementReason } from '../../src/narration/mapreduce/placement/placementSentences.ts'
+import { listTaskPlacements } from '../../src/narration/mapreduce/placement/taskPlacements.ts'
+import { narratedMapReduceProtocol } from '../../src/narration/mapreduce/protocol.ts'
+import { createStillSceneInput } from '../../src/scene/sceneInput.ts'
+import { recorded } from '../support/scenarios.ts'
+import { AREAS } from '../support/scenes.ts'
+import { jobsWithUserActions, survivableJobs } from './mapreduceArbitraries.ts'
+
+/** Returns the scheduler's own reports, each with the tasks that the workers had just before it. */
+function listDecisions(recording) {
+  return recording.steps
+    .filter(({ node, after }) => node === 'master' && after?.job)
+    .flatMap((step) => {
+      const facts = step.facts.filter(({ kind }) => kind === 'attemptAssigned')
+      return facts.map((fact, i) => {
+        const later = facts.slice(i).map(({ task, attempt }) => `${task}.${attempt}`)
+        const tasksOf = (name, kind) => step.after.workers[name][kind].filter((id) => !later.includes(id))
+        return { ...fact, step: step.index, master: step.after, tasksOf }
+      })
+    })
+}
+
+const namesIn = (text) => text.match(/w\d+/g) ?? []
+
+function checkReason(placement, { task, attempt, worker, locality, backup, master, tasksOf }, seen) {
+  const { job, workers } = master
+  const { attempts, split } = [...job.maps, ...job.reduces].find(({ id }) => id === task)
+  const text = `${formatPlacementReason(placement)}. ${sentenceToText(explainPlacements([placement]))}`
+  const says = (phrase) => text.includes(phrase) && Boolean(seen.add(phrase))
+  const isFree = (name, kind) => workers[name].alive && tasksOf(name, kind).length < workers[name].slots
+  const hasTried = (name) =>
+    attempts.slice(0, attempt).some((one) => one.worker === name && /running|failed/.test(one.state))
+  expect([placement.id, placement.worker]).toEqual([`${task}.${attempt}`, worker])
+  expect(isFree(worker, split ? 'maps' : 'reduces')).toBe(true)
+  expect(says('sends a backup')).toBe(backup)
+  expect(says('sends a retry')).toBe(!backup && attempt > 0)
+  expect(says('least busy')).toBe(locality === null)
+  if (locality === null) {
+    const loadOf = (name) => tasksOf(name, 'maps').length + tasksOf(name, 'reduces').length
+    const others = Object.keys(workers).filter((name) => isFree(name, 'reduces') && !hasTried(name))
+    return expect(others.filter((name) => loadOf(name) < loadOf(worker))).toEqual([])
+  }
+  expect(says('stores split')).toBe(locality === 'node')
+  expect(split.hosts.includes(worker)).toBe(locality === 'node')
+  if (says('rack has split')) expect(split.hosts.map((host) => workers[host].rack)).toContain(workers[worker].rack)
+  if (locality === 'node') return
+  const [, place = '', clauses = ''] =
+    / on (w[^.]*?), (?:which|but) ([^.]*)\.$/.exec(text.slice(text.lastIndexOf('because'))) ?? []
+  expect(namesIn(place)).toEqual(split.hosts)
+  for (const clause of clauses.split(', and ').filter(Boolean))
+    for (const name of namesIn(namesIn(clause).length > 0 ? clause : place)) {
+      const [reason] = /no free slot|marked dead|already tried/.exec(clause)
+      seen.add(reason)
+      const truth = {
+        'no free slot': workers[name].alive && !isFree(name, 'maps'),
+        'marked dead': !workers[name].alive,
+        'already tried': hasTried(name),
+      }
+      expect(truth[reason], text).toBe(true)
+    }
+}
+
+test('every stated reason for a placement agrees with the facts of the scheduler, also after crashes', {
+  timeout: 0,
+}, () => {
+  const seen = new Set()
+  const check = (scenario) => {
+    const recording = recorded(narratedMapReduceProtocol, scenario)
+    const [placements, decisions] = [listTaskPlacements(recording), listDecisions(recording)]
+    expect(placements.map(({ assignment }) => assignment.sentStep)).toEqual(decisions.map(({ step }) => step))
+    for (const [i, placement] of placements.entries()) checkReason(placement, decisions[i], seen)
+    for (const step of [decisions[0]?.step ?? 0, decisions.at(-1)?.step ?? 0, recording.length])
+      for (const { box } of [AREAS.desktop, AREAS.phone]) {
+        const frame = recording.frame(step)
+        const scene = buildMachinesScene(
+          createStillSceneInput(frame, scenario.config, box, {}),
+          buildJobViewModel(frame, scenario.config),
+        )
+        expect([...scene.cards, ...scene.racks.flatMap(({ machines }) => machines)]).toHaveLength(
+          scenario.config.workers.length,
+        )
+      }
+  }
+  fc.assert(fc.property(fc.oneof(survivableJobs, jobsWithUserActions), check), { numRuns: 200 })
+  expect([...seen].sort()).toEqual([
+    'already tried',
+    'least busy',
+    'marked dead',
+    'no free slot',
+    'rack has split',
+    'sends a backup',
+    'sends a retry',
+    'stores split',
+  ])
+})
