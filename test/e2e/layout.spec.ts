@@ -354,6 +354,8 @@ const presentedRoutes = [
   '#/mapreduce/scan',
   '#/mapreduce/result/declaration/plain/people',
   '#/quorum/explore',
+  '#/quorum/explore/n=10&w=3&r=3',
+  '#/quorum/explore/n=100&w=30&r=80',
   '#/chord/variants/chord-broken-two-rings/40',
   // A page with one chart, a page with several charts, and a chart with long labels at the ends of its lines.
   '#/chord/experiments/path-length',

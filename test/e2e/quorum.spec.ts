@@ -37,12 +37,11 @@ test('from the home page, three actions lead to a stale read and its reason', as
   await sliderScreen.slider(page, 'R').click({ position: { x: 10, y: 24 } })
   await expect(sliderScreen.figure(page)).toHaveAttribute('data-worst-case', 'stale')
   await expect(common.narration(page)).toHaveText(
-    sentenceToText(formatLeastQuorumOverlapHeadline({ n: 3, w: 2, r: 1 })),
+    sentenceToText(formatLeastQuorumOverlapHeadline({ n: 3, w: 2, r: 1, lost: 0 })),
   )
-  await sliderScreen.details(page).click()
-  await expect(sliderScreen.chance(page)).toHaveText('33%')
-  await expect(sliderScreen.rule(page, 'overlap')).toHaveAttribute('data-holds', 'false')
-  await expect(sliderScreen.rule(page, 'majority')).toHaveAttribute('data-holds', 'true')
+  await expect(sliderScreen.question(page, 'stale')).toContainText('33%')
+  await expect(sliderScreen.answers(page)).toHaveText(['Yes', '1', '2', '2nd', '1st', 'No'])
+  await expect(sliderScreen.rule(page)).toHaveAttribute('data-holds', 'false')
   await sliderScreen.watch(page).click()
   await expect(page.locator('[data-trouble="stale"]')).toBeVisible({ timeout: 30_000 })
   await expect(quorum.node(page, 'N3')).toHaveAttribute('data-value', 'v1')
@@ -50,7 +49,6 @@ test('from the home page, three actions lead to a stale read and its reason', as
   await test.step('after returning to the sliders, the keyboard moves a clicked slider and the table selection', async () => {
     await showSizes(page)
     await sliderScreen.back(page).click()
-    await sliderScreen.details(page).click()
     await sliderScreen.slider(page, 'N').click()
     await page.keyboard.press('End')
     await expect(quorum.sizesCell(page, 12, 12)).toBeInViewport({ ratio: 1 })

@@ -5,7 +5,7 @@ import {
   formatReplicaNamesByIndex,
   quorumPairFromBitmasks,
 } from '../../src/labs/quorum/pages/explore/quorumPair.ts'
-import { explorePage, quorum, showStaleness } from './locators/quorum.ts'
+import { explorePage, quorum, showStaleness, sliderScreen } from './locators/quorum.ts'
 import { enterPresenterMode, expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { openFromTopicPage } from './support/header.ts'
 
@@ -40,22 +40,21 @@ test('the Explore page opens from the menu, and its sliders change the chance of
     await open(page, '#/quorum/quorum-put-k14')
     await openFromTopicPage(page, '/quorum/explore')
     await expect(explorePage.heading(page)).toBeVisible()
-    await expect(explorePage.overlapHeading(page)).toContainText('W + R − N = 1')
-    await expect(explorePage.leastOverlapFigure(page)).toHaveAccessibleName(
-      new RegExp(formatReplicaNamesByIndex([0, 1])),
-    )
+    await expect(sliderScreen.rule(page)).toHaveAttribute('data-holds', 'true')
+    await expect(sliderScreen.figure(page)).toHaveAccessibleName(new RegExp(formatReplicaNamesByIndex([0, 1])))
+    await sliderScreen.details(page).click()
     await expect(probability(page, 'counted')).toHaveText('0')
     await expect(page.locator('[data-cell]')).toHaveCount(9)
     await expect(staleCells(page)).toHaveCount(0)
   })
 
   await test.step('with W = R = 1, six of nine pairs are stale: counted, by formula, and simulated', async () => {
-    await quorum.wSlider(page).fill('1')
-    await quorum.rSlider(page).press('ArrowLeft')
+    await sliderScreen.slider(page, 'W').fill('1')
+    await sliderScreen.slider(page, 'R').press('ArrowLeft')
     await expect(methodRow(page, 'counted')).toContainText(/6\D+9\D*0\.6667/)
     await expect(methodRow(page, 'formula')).toContainText('C(2, 1) / C(3, 1)0.6667')
     await expect(staleCells(page)).toHaveCount(6)
-    await expect(quorum.guarantee(page)).toHaveAttribute('data-overlaps', 'false')
+    await expect(sliderScreen.rule(page)).toHaveAttribute('data-holds', 'false')
     await explorePage.simulate(page).click()
     await expect(explorePage.withinInterval(page)).toBeVisible()
     await expect(methodRow(page, 'drawn').locator('small')).toContainText(/0\.66\d+\D+0\.6[67]\d+/)
@@ -63,18 +62,19 @@ test('the Explore page opens from the menu, and its sliders change the chance of
   })
 
   await test.step('changing the sizes clears the simulation, and the sizes survive a reload', async () => {
-    await quorum.rSlider(page).fill('2')
+    await sliderScreen.slider(page, 'R').fill('2')
     await expect(probability(page, 'drawn')).toHaveText('–')
     await expect(page).toHaveURL(/n=3&w=1&r=2&p=0\.01&lost=0&show=stale$/)
     await page.reload()
     await waitUntilReady(page)
-    await expect(quorum.rSlider(page)).toHaveValue('2')
+    await expect(sliderScreen.slider(page, 'R')).toHaveValue('2')
   })
 })
 
 test('pairs and sizes by keyboard and pointer, lost replicas, links, and layout', async ({ page }) => {
   await test.step('the matrix selects a pair of quorums, and explains it', async () => {
     await open(page, '#/quorum/explore/n=3&w=2&r=1')
+    await sliderScreen.details(page).click()
     await explorePage.matrix(page).press('Home')
     await expect(pairSentence(page)).toHaveText(describeQuorumPair(quorumPairFromBitmasks(0b011, 0b001, 0)))
     expect(await explorePage.matrix(page).getAttribute('aria-valuetext')).toContain(
@@ -116,23 +116,24 @@ test('pairs and sizes by keyboard and pointer, lost replicas, links, and layout'
     await expect(quorum.node(page, 'reader')).toHaveAttribute('data-outcome', /v1/)
     await expect(quorum.node(page, 'N2')).toHaveAttribute('data-value', 'v2')
     await page.goBack()
+    await sliderScreen.details(page).click()
   })
 
   await test.step('a cell of the table sets W and R, and a radio button selects the metric', async () => {
     await expect(quorum.sizesCell(page, 2, 2)).toHaveText('30%')
-    await expect(quorum.wSlider(page)).toHaveValue('2')
+    await expect(sliderScreen.slider(page, 'W')).toHaveValue('2')
     await quorum.sizesGrid(page).press('ArrowDown')
     await page.keyboard.press('ArrowRight')
     await expect(quorum.sizesGrid(page)).toBeFocused()
     await expect(quorum.sizesCell(page, 3, 3)).toHaveAttribute('aria-selected', 'true')
-    await expect(quorum.wSlider(page)).toHaveValue('3')
+    await expect(sliderScreen.slider(page, 'W')).toHaveValue('3')
     await expect(metric(page, 'putAvailable')).toContainText('99.999015%')
     await metric(page, 'getTolerates').getByRole('radio').check()
     await expect(quorum.sizesCell(page, 1, 4)).toHaveText('1')
     await quorum.sizesCell(page, 1, 4).click()
-    await expect(quorum.rSlider(page)).toHaveValue('4')
+    await expect(sliderScreen.slider(page, 'R')).toHaveValue('4')
     await metric(page, 'putWaits').getByRole('radio').check()
-    await quorum.nSlider(page).fill('2')
+    await sliderScreen.slider(page, 'N').fill('3')
     await expect(page.locator('[data-choice]')).toHaveAttribute('data-choice', /^n=3&w=1&r=3/)
     await expect(page.locator('[data-sizes]')).toHaveText(
       ['0.963', '1.824', '3.213'].flatMap((wait) => [wait, wait, wait]),
@@ -148,8 +149,29 @@ test('pairs and sizes by keyboard and pointer, lost replicas, links, and layout'
   await test.step('an invalid value in a link is reported, and the valid values are used', async () => {
     await open(page, '#/quorum/explore/n=5&w=9&r=1')
     await expect(page.getByText(quorumCalculatorUrlCodec.parse('n=5&w=9&r=1').errors[0])).toBeVisible()
-    await expect(quorum.rSlider(page)).toHaveValue('1')
+    await expect(sliderScreen.slider(page, 'R')).toHaveValue('1')
   })
+})
+
+test('a click on the map shows what W = 2 and R = 4 gains and loses, and the simulator plays the case', async ({
+  page,
+}) => {
+  await open(page, '#/quorum/explore/n=5&w=3&r=3')
+  await expect(sliderScreen.answers(page)).toHaveText(['No', '2', '2', '3rd', '3rd', 'No'])
+  await quorum.sizesCell(page, 2, 4).click()
+  await expect(sliderScreen.answers(page)).toHaveText(['No', '3', '1', '2nd', '4th', 'Yes'])
+  await quorum.sizesCell(page, 2, 2).click()
+  await sliderScreen.watch(page).click()
+  await expect(quorum.node(page, 'reader')).toHaveAttribute('data-outcome', /v1/, { timeout: 40_000 })
+  await page.goBack()
+  await expect(page.locator('[data-choice]')).toHaveAttribute('data-choice', /^n=5&w=2&r=2/)
+})
+
+test('the chapter hides the costs, because its next question asks about them', async ({ page }) => {
+  await open(page, '#/chapter-quorums/study/try-any-sizes')
+  await sliderScreen.slider(page, 'R').fill('1')
+  await expect(sliderScreen.figure(page)).toHaveAttribute('data-worst-case', 'stale')
+  await expect(sliderScreen.answers(page)).toHaveCount(0)
 })
 
 test('with N = 7, the page fits a phone, and its table fits presenter mode', async ({ page }) => {
@@ -162,6 +184,8 @@ test('with N = 7, the page fits a phone, and its table fits presenter mode', asy
   )
   expect(wider).toEqual([])
   await page.locator('[data-cell="0 0"]').click()
+  await expect(sliderScreen.figure(page)).toBeInViewport({ ratio: 1 })
+  await expect(sliderScreen.slider(page, 'R')).toBeInViewport({ ratio: 1 })
   await expect(pairSentence(page)).toHaveText(describeQuorumPair(quorumPairFromBitmasks(0b0111, 0b1111, 1)))
 
   await open(page, '#/quorum/explore/n=7&w=2&r=2')

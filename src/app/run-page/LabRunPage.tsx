@@ -196,7 +196,8 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
             {editor && <editor.Panel />}
             {Intro ? (
               <div className={styles.intro}>
-                <Intro topicLine={topicLine} />
+                {presenting && <div className={styles.introTopic}>{topicLine}</div>}
+                <Intro topicLine={!presenting && topicLine} />
               </div>
             ) : (
               <section className={styles.stage} aria-label="Figure" data-stage>

@@ -12,6 +12,8 @@ interface LabPageFrameProps extends ComponentProps<'div'> {
   title: string
   /** The end of the topic line. */
   subtitle?: string
+  /** Replaces the topic line and the heading, if the frame is the first screen of a run. */
+  topicLine?: ReactNode
   /** The sentence, usually a `NarrationOrLectureHeadline`. */
   narration: ReactNode
   /** A few controls beside the sentence. Presenter mode hides them, unless one has `data-shown-to-audience`. */
@@ -34,7 +36,8 @@ interface LabPageFrameProps extends ComponentProps<'div'> {
  * frame sets `--min-figure-height`.
  */
 export function LabPageFrame(props: LabPageFrameProps) {
-  const { title, subtitle, narration, actions, settings, children, tools, sidebar, footer, className, ...rest } = props
+  const { title, subtitle, topicLine, narration, ...others } = props
+  const { actions, settings, children, tools, sidebar, footer, className, ...rest } = others
   const topic = useContext(LabPageTopicContext)
   // Presenter mode has its own topic line.
   const isPresenting = useIsPresenting()
@@ -43,11 +46,13 @@ export function LabPageFrame(props: LabPageFrameProps) {
     <div className={`${styles.frame} ${className ?? ''}`} data-projected {...rest}>
       <div className={styles.story} data-page-story>
         <div className={styles.narration}>
-          <div className={isPresenting ? 'visually-hidden' : styles.topic}>
-            {studiedTopic === undefined && <>{topic && <TopicLink {...topic} />} · </>}
-            <h1>{studiedTopic ?? title}</h1>
-            {studiedTopic === undefined && subtitle && ` · ${subtitle}`}
-          </div>
+          {topicLine ?? (
+            <div className={isPresenting ? 'visually-hidden' : styles.topic}>
+              {studiedTopic === undefined && <>{topic && <TopicLink {...topic} />} · </>}
+              <h1>{studiedTopic ?? title}</h1>
+              {studiedTopic === undefined && subtitle && ` · ${subtitle}`}
+            </div>
+          )}
           <div className={styles.sentence}>{narration}</div>
         </div>
         {actions && <div className={styles.actions}>{actions}</div>}

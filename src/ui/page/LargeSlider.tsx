@@ -1,6 +1,9 @@
 import type { CSSProperties, KeyboardEvent } from 'react'
 import styles from './LargeSlider.module.css'
 
+/** More ticks than this would touch each other. */
+const MAX_TICKS = 16
+
 const OWN_KEYS = /^(Arrow|Home$|End$)/
 
 /**
@@ -46,9 +49,10 @@ export function LargeSlider({ label, meaning, stops, limit = Infinity, value, on
           data-own-keys
         />
         <span className={styles.track} aria-hidden="true">
-          {available.map((stop, i) => (
-            <i key={stop} style={{ left: `${100 * positionOf(i)}%` }} data-filled={i <= index || undefined} />
-          ))}
+          {stops.length <= MAX_TICKS &&
+            available.map((stop, i) => (
+              <i key={stop} style={{ left: `${100 * positionOf(i)}%` }} data-filled={i <= index || undefined} />
+            ))}
           <span className={styles.thumb}>{value}</span>
         </span>
       </span>

@@ -78,9 +78,10 @@ export const quorumExercise = {
 export const sliderScreen = {
   slider: (scope: Scope, letter: 'N' | 'W' | 'R') => byRole('slider', new RegExp(`^${letter}, replicas `))(scope),
   figure: (scope: Scope) => scope.locator('[data-worst-case]'),
-  rule: (scope: Scope, id: 'overlap' | 'majority') => scope.locator(`[data-rule="${id}"]`),
-  chance: (scope: Scope) => scope.locator('[data-stale-chance] b'),
-  details: button('Show details'),
+  rule: (scope: Scope) => scope.locator('[data-rule="overlap"]'),
+  question: (scope: Scope, id: string) => scope.locator(`[data-tradeoff="${id}"]`),
+  answers: (scope: Scope) => scope.locator('[data-tradeoff] b'),
+  details: text('Disk loss, availability and all quorum pairs'),
   watch: button('Watch it happen'),
   back: button('Back to the overview'),
 }
@@ -98,8 +99,6 @@ export const historyPane = {
 
 export const explorePage = {
   heading: byRole('heading', 'Explore N, W and R'),
-  overlapHeading: byRole('heading', /^Minimum overlap: /),
-  leastOverlapFigure: byRole('img', /^The quorums with the smallest overlap/),
   chosenPairFigure: byRole('img', /^The selected pair/),
   matrix: byRole('slider', 'All pairs of a write quorum and a read quorum'),
   simulate: button(/^Simulate /),

@@ -41,8 +41,8 @@ export const QuorumFigure = memo(function QuorumFigure({
       {regions.map((region) => (
         <QuorumRegion key={region.kind} region={region} fontSize={layout.titleSize} />
       ))}
-      {overlaps.map((overlap) => (
-        <QuorumOverlap key={overlap.names[0]} {...overlap} />
+      {overlaps.map((overlap, i) => (
+        <QuorumOverlap key={overlap.names[0] ?? i} {...overlap} />
       ))}
       {draggable && <ReadQuorumDragHandles region={draggable} />}
       {partitionLines?.map(({ x, path, labels }) => (

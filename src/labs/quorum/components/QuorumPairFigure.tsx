@@ -1,6 +1,7 @@
 import { useRef } from 'react'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { layOutQuorumPair } from '../layout/pairShapes.ts'
+import { useSlidingNumber } from '../../../ui/hooks/useSlidingNumber.ts'
+import { layOutQuorumPair, withSlidingOutlines } from '../layout/pairShapes.ts'
 import { getIntactReplicasInOverlap, type WriteAndReadQuorumPair } from '../pages/explore/quorumPair.ts'
 import type { QuorumPairNames } from '../sliders/worstCase.ts'
 import { QuorumFigure } from './QuorumFigure.tsx'
@@ -11,8 +12,8 @@ interface QuorumPairFigureProps {
   pair: WriteAndReadQuorumPair
   /** The figure's accessible name. */
   description: string
-  /** The name of the read quorum in the figure. */
-  readTitle?: string
+  /** Whether the pair is the one that overlaps least. Its outlines slide when W or R changes. */
+  isWorstCase?: boolean
   names?: QuorumPairNames | undefined
   className?: string
 }
@@ -22,7 +23,7 @@ export function QuorumPairFigure({
   n,
   pair,
   description,
-  readTitle = 'Read quorum',
+  isWorstCase = false,
   names,
   className = '',
   ...attributes
@@ -30,11 +31,14 @@ export function QuorumPairFigure({
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const result = getIntactReplicasInOverlap(pair).length > 0 ? 'fresh' : 'stale'
+  const sizes = { write: useSlidingNumber(pair.write.length), read: useSlidingNumber(pair.read.length) }
+  const readTitle = isWorstCase ? 'Worst-case read quorum' : 'Read quorum'
+  const shapes = size && size.width > 0 && layOutQuorumPair(n, pair, readTitle, size, names)
   return (
     <div ref={box} className={`${styles.box} ${className}`} {...attributes}>
-      {size && size.width > 0 && (
-        <svg {...size} role="img" aria-label={description} data-worst-case={result}>
-          <QuorumFigure shapes={layOutQuorumPair(n, pair, readTitle, size, names)} />
+      {shapes && (
+        <svg {...size} role="img" aria-label={description} data-worst-case={isWorstCase ? result : undefined}>
+          <QuorumFigure shapes={isWorstCase ? withSlidingOutlines(shapes, sizes) : shapes} />
         </svg>
       )}
     </div>

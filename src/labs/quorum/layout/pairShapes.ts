@@ -1,5 +1,6 @@
 import { range } from 'd3-array'
 import type { Size } from '../../../scene/graphics/figureSpace.ts'
+import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
 import {
   getIntactReplicasInOverlap,
@@ -11,9 +12,9 @@ import { SLIDER_DEMO_NAMES } from '../sliders/worstCase.ts'
 import { fitClientCard } from './clientShapes.ts'
 import { routeBetweenCardAndReplica } from './messagePath.ts'
 import type { PastMessageArrowShape } from './pastMessages.ts'
-import { layOutQuorumOverlaps, layOutQuorumRegion } from './quorumRegions.ts'
+import { layOutQuorumOverlaps, layOutQuorumRegion, quorumRegionPath, roundedRectPath } from './quorumRegions.ts'
 import { fitReplica, SHARED_REPLICA_STATUSES } from './replicaShapes.ts'
-import { type ClientCardBounds, layOutQuorumStage } from './stageLayout.ts'
+import { type ClientCardBounds, layOutQuorumStage, type QuorumKind, replicaCellOf } from './stageLayout.ts'
 
 /** Returns the shapes of a completed write and a later read with the given quorums. No run is needed. */
 export function layOutQuorumPair(
@@ -80,4 +81,41 @@ export function layOutQuorumPair(
       }),
     ),
   }
+}
+
+type QuorumPairShapes = ReturnType<typeof layOutQuorumPair>
+
+/**
+ * Returns the shapes of the least overlapping quorums while their outlines slide to new sizes. `sizes` are then
+ * fractions. Replicas in several rows keep their final outlines.
+ */
+export function withSlidingOutlines(shapes: QuorumPairShapes, sizes: Record<QuorumKind, number>): QuorumPairShapes {
+  const { layout } = shapes
+  const { row, spacing, positions } = layout
+  if (layout.dense || shapes.regions.every(({ kind, members }) => members.length === sizes[kind])) return shapes
+
+  // The write quorum grows from the left end of the row, and the read quorum from the right end.
+  const [write, read] = layout.cards.map((card) => {
+    const size = Math.min(sizes[card.kind], row.length)
+    const count = Math.ceil(size)
+    const members = card.kind === 'write' ? row.slice(0, count) : row.slice(-count)
+    const innermost = members.at(card.kind === 'write' ? -1 : 0) as string
+    const { x, y } = positions.get(innermost) as Point
+    const shift = (count - size) * spacing * (card.kind === 'write' ? -1 : 1)
+    const shifted = { ...layout, positions: new Map(positions).set(innermost, { x: x + shift, y }) }
+    return { path: quorumRegionPath(card, members, shifted), cell: replicaCellOf(innermost, shifted) }
+  }) as [SlidingOutline, SlidingOutline]
+  const overlap = { ...read.cell, width: write.cell.x + write.cell.width - read.cell.x }
+  return {
+    ...shapes,
+    regions: shapes.regions.map((region) => ({ ...region, earlierPath: { write, read }[region.kind].path })),
+    overlaps:
+      overlap.width > 0 ? [{ ...overlap, names: [], isNew: false, path: roundedRectPath(overlap, layout) }] : [],
+  }
+}
+
+interface SlidingOutline {
+  readonly path: string
+  /** The area of the member at the moving edge. */
+  readonly cell: PixelRect
 }

@@ -167,7 +167,7 @@ function findRunsOfAdjacentReplicas(members: readonly QuorumNodeName[], layout: 
 
 type Corner = readonly [x: number, y: number]
 
-const roundedRectPath = ({ x, y, width, height }: PixelRect, layout: QuorumStageLayout): string =>
+export const roundedRectPath = ({ x, y, width, height }: PixelRect, layout: QuorumStageLayout): string =>
   roundedPolygonPath(
     [
       [x, y],

@@ -286,11 +286,14 @@ function layOutSingleRow(
 const GRID_NAME_HEIGHT = 16
 
 function layOutGrid(count: number, width: number, height: number): ReplicaGrid {
-  const rows = Math.ceil(count / Math.max(1, Math.floor(width / (MIN_SPACING - 4))))
+  const rowsForNames = Math.ceil(count / Math.max(1, Math.floor(width / (MIN_SPACING - 4))))
+  // If the rows would be too low for names, square cells give the largest circles.
+  const squareRows = Math.ceil(Math.sqrt((count * Math.max(1, height)) / width))
+  const rows = height / rowsForNames >= 2 * GRID_NAME_HEIGHT ? rowsForNames : Math.min(rowsForNames, squareRows)
   const columns = Math.ceil(count / rows)
   const spacing = width / columns
   const rowHeight = Math.min(height / rows, spacing + GRID_NAME_HEIGHT)
-  const nameHeight = rowHeight >= 2 * GRID_NAME_HEIGHT ? GRID_NAME_HEIGHT : 0
+  const nameHeight = rows === rowsForNames && rowHeight >= 2 * GRID_NAME_HEIGHT ? GRID_NAME_HEIGHT : 0
   const radius = clamp((rowHeight - nameHeight) / 2 - 3, 2, spacing * 0.38)
   return {
     columns,

@@ -1,6 +1,5 @@
 import { type CSSProperties, useId } from 'react'
 import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
-import { listQuorumSizesNearChosenSize } from '../actions/scenarioEdits.ts'
 import { createGridKeyHandler } from '../pages/explore/gridNavigation.ts'
 import styles from './QuorumSizesGrid.module.css'
 
@@ -12,15 +11,20 @@ export interface QuorumSizesGridCell {
   readonly risk: number
 }
 
-/** A grid with more columns than this omits "R = " from its headings and the unit from its cells, to save space. */
-export const MAX_COLUMNS_WITH_FULL_LABELS = 7
+/** A grid with more columns than this omits "R = " from its headings, to save space. */
+const MAX_COLUMNS_WITH_FULL_LABELS = 5
 
 export type QuorumSizesChangeHandler = (sizes: Pick<ReplicaCountAndQuorumSizes, 'w' | 'r'>) => void
 
 interface QuorumSizesGridProps {
   name: string
   sizes: ReplicaCountAndQuorumSizes
-  maxSize: number
+  /** Returns the values of W or R that get a row or a column. They must include the chosen value. */
+  listSizes(chosen: number): readonly number[]
+  /** A label beside the rows up to `lastW`. */
+  bracket?: { readonly lastW: number; readonly text: string } | undefined
+  /** Whether the chosen column is wider, because only the chosen cell has a number. */
+  widensChosenColumn?: boolean
   cellOf(w: number, r: number): QuorumSizesGridCell
   onChoose: QuorumSizesChangeHandler
 }
@@ -28,13 +32,13 @@ interface QuorumSizesGridProps {
 /**
  * Shows one value for each W (rows) and R (columns). The whole table is one control: a click or an arrow key sets both
  * sizes.
- *
- * @param maxSize A larger table shows only this many rows and columns around the chosen cell.
  */
-export function QuorumSizesGrid({ name, sizes: { n, w, r }, maxSize, cellOf, onChoose }: QuorumSizesGridProps) {
+export function QuorumSizesGrid(props: QuorumSizesGridProps) {
+  const { name, sizes, listSizes, bracket, widensChosenColumn, cellOf, onChoose } = props
+  const { n, w, r } = sizes
   const id = useId()
-  const rows = listQuorumSizesNearChosenSize(w, n, maxSize)
-  const columns = listQuorumSizesNearChosenSize(r, n, maxSize)
+  const [rows, columns] = [listSizes(w), listSizes(r)]
+  const bracketedRows = rows.filter((row) => bracket && row <= bracket.lastW).length
   const isDense = columns.length > MAX_COLUMNS_WITH_FULL_LABELS
   const move = createGridKeyHandler({ row: w - 1, column: r - 1 }, n, n, ({ row, column }) =>
     onChoose({ w: row + 1, r: column + 1 }),
@@ -45,7 +49,7 @@ export function QuorumSizesGrid({ name, sizes: { n, w, r }, maxSize, cellOf, onC
       role="grid"
       tabIndex={0}
       className={`${styles.grid} ${isDense ? styles.dense : ''}`}
-      style={{ '--rows': rows.length + 1 } as CSSProperties}
+      style={{ '--rows': rows.length + 1, '--digits': String(n).length } as CSSProperties}
       aria-label={`${name} for each W and R, with N = ${n}`}
       aria-activedescendant={`${id}-${w}-${r}`}
       onKeyDown={move}
@@ -54,14 +58,20 @@ export function QuorumSizesGrid({ name, sizes: { n, w, r }, maxSize, cellOf, onC
         <tr>
           <td>{isDense && 'R ='}</td>
           {columns.map((column) => (
-            <th key={column} scope="col" data-chosen={column === r || undefined}>
+            <th
+              key={column}
+              scope="col"
+              className={widensChosenColumn && column === r ? styles.wide : undefined}
+              data-chosen={column === r || undefined}
+            >
               {isDense ? column : `R = ${column}`}
             </th>
           ))}
+          {bracket && <td className={styles.margin} aria-hidden="true" />}
         </tr>
       </thead>
       <tbody>
-        {rows.map((row) => (
+        {rows.map((row, i) => (
           <tr key={row}>
             <th scope="row" data-chosen={row === w || undefined}>
               W = {row}
@@ -75,16 +85,21 @@ export function QuorumSizesGrid({ name, sizes: { n, w, r }, maxSize, cellOf, onC
                   key={column}
                   id={`${id}-${row}-${column}`}
                   aria-selected={row === w && column === r}
-                  aria-label={`W = ${row}, R = ${column}: ${label}`}
+                  aria-label={`W = ${row}, R = ${column}: ${label}${i < bracketedRows ? `. ${bracket?.text}` : ''}`}
                   className={risk > 0 ? styles.risky : undefined}
                   style={{ '--risk': risk } as CSSProperties}
                   data-sizes={`${row} ${column}`}
                   onClick={() => onChoose({ w: row, r: column })}
                 >
-                  {text}
+                  <span>{text}</span>
                 </td>
               )
             })}
+            {i === 0 && bracketedRows > 0 && (
+              <td className={styles.bracket} rowSpan={bracketedRows} aria-hidden="true">
+                <span>{bracket?.text}</span>
+              </td>
+            )}
           </tr>
         ))}
       </tbody>

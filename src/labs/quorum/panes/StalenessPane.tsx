@@ -3,10 +3,11 @@ import { countToleratedFailures } from '../../../protocols/quorum/combinatorics.
 import { editQuorumSizes } from '../actions/editSizes.ts'
 import { explainWhyNoStalenessTable } from '../model/guarantee.ts'
 import { explainStaleReadChance } from '../model/stalenessText.ts'
+import { quorumCalculatorUrlCodec } from '../pages/explore/exploreSettings.ts'
 import { useQuorumScenario } from '../typedRun.ts'
 import { LatencyAndFreshnessCharts } from './plots/LatencyAndFreshnessCharts.tsx'
+import { QuorumMetricMap } from './QuorumMetricMap.tsx'
 import styles from './StalenessPane.module.css'
-import { StaleReadChanceGrid } from './StaleReadChanceGrid.tsx'
 
 /** Shows the chance of a stale read for every W and R. */
 export function StalenessPane() {
@@ -24,7 +25,7 @@ export function StalenessPane() {
       {why === undefined ? (
         <>
           <div className={styles.table}>
-            <StaleReadChanceGrid sizes={config} onChoose={editQuorumSizes} />
+            <QuorumMetricMap settings={{ ...quorumCalculatorUrlCodec.defaults, n, w, r }} onChoose={editQuorumSizes} />
             <p className={styles.caption}>{explainStaleReadChance(n, w, r)}</p>
             <p className={styles.caption}>
               Writes tolerate {formatCount(countToleratedFailures(n, w), 'failure')}, and reads tolerate{' '}

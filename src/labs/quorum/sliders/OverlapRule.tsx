@@ -1,18 +1,25 @@
-import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
+import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
+import type { QuorumSizesAndLostDisks } from '../pages/explore/metrics.ts'
 import styles from './OverlapRule.module.css'
-import { QuorumInequalityWithVerdict } from './RuleVerdict.tsx'
 import { describeSizesWithOppositeOverlapResult } from './sliderText.ts'
-import { findLeastOverlappingQuorums } from './worstCase.ts'
 
 /** Shows whether W + R > N holds, and suggests similar sizes for which the rule has the opposite result. */
-export function QuorumOverlapRulePanel({ sizes }: { sizes: ReplicaCountAndQuorumSizes }) {
-  const { n, w, r } = sizes
-  const holds = !findLeastOverlappingQuorums(sizes).isStale
+export function QuorumOverlapRule({ system }: { system: QuorumSizesAndLostDisks }) {
+  const { n, w, r, lost } = system
+  const holds = w + r > n + lost
   return (
-    <section className={styles.rule}>
-      <h2>Overlap rule: W + R &gt; N</h2>
-      <QuorumInequalityWithVerdict id="overlap" inequality={`${w} + ${r} > ${n}`} holds={holds} />
-      <p className={styles.opposite}>{describeSizesWithOppositeOverlapResult(sizes)}</p>
-    </section>
+    <p className={styles.rule} data-rule="overlap" data-holds={holds}>
+      <span className={styles.name}>{lost > 0 ? 'With k lost disks: W + R > N + k' : 'Overlap rule: W + R > N'}</span>
+      <span className={styles.verdict}>
+        <b>{`${w} + ${r} > ${n}${lost > 0 ? ` + ${lost}` : ''}`}</b>
+        <InvariantStatusIcon state={holds ? 'holds' : 'violated'} />
+        {holds ? 'holds' : 'is false'}
+      </span>
+      {lost === 0 && (
+        <span className={styles.opposite} data-aside data-control>
+          {describeSizesWithOppositeOverlapResult(system)}
+        </span>
+      )}
+    </p>
   )
 }

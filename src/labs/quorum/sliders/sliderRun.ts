@@ -3,7 +3,12 @@ import { producesSameRun } from '../../../narration/story/editDescription.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../../store/player/steppingMode.ts'
 import { builtInScenarioNameOf } from '../../../store/session/openRun.ts'
+import { getRunOfMainSession, mainSession } from '../../../store/session/session.ts'
+import { flushUrlState } from '../../../ui/page/useUrlState.ts'
 import { formatChangedQuorumParameters, MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
+import type { QuorumSizesAndLostDisks } from '../pages/explore/metrics.ts'
+import { scenarioUrlForQuorumPair } from '../pages/explore/pairScenario.ts'
+import { quorumPairWithLeastOverlap } from '../pages/explore/quorumPair.ts'
 import type { QuorumRun, QuorumScenario } from '../typedRun.ts'
 import { editQuorumScenario } from '../typedRun.ts'
 import {
@@ -52,4 +57,20 @@ export function playWorstCaseQuorumRun(): void {
     seek(lastStepOfInitialWrite((scenario as QuorumScenario).config.n))
     play()
   })
+}
+
+/** Opens the worst case as a new run, and plays it. Does nothing if the simulator cannot run that many replicas. */
+export function openAndPlayWorstCase(system: QuorumSizesAndLostDisks): void {
+  const url = scenarioUrlForQuorumPair(system.n, quorumPairWithLeastOverlap(system))
+  if (url === undefined) return
+  const previous = getRunOfMainSession()
+  const unsubscribe = mainSession.subscribe(() => {
+    const opened = getRunOfMainSession()
+    if (opened === undefined || opened.tree === previous?.tree) return
+    unsubscribe()
+    // The link first sets its own step and stepping mode. If it failed to open, this run is a different one.
+    if (location.hash === url) setTimeout(playWorstCaseQuorumRun)
+  })
+  flushUrlState()
+  location.hash = url
 }

@@ -80,7 +80,7 @@ function keyStepsFor(sizes: ReplicaCountAndQuorumSizes): ScenarioKeyStep[] {
       label: 'Sliders',
       claim: `Key ${QUORUM_SLIDER_DEMO_KEY} has N = ${formatCount(n, 'replica')}. A write needs a *quorum* of W = ${w}, and a read needs a quorum of R = ${r}.`,
       check: [{ path: 'operations.length', equals: 0 }],
-      question: 'For which values of W and R can a read miss the latest write?',
+      question: 'Which W and R would you choose for data that is rarely written?',
     },
     {
       at: `ack ${replicaIndexToName(n - 1)}>writer`,

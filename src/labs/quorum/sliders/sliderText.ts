@@ -1,14 +1,19 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
+import { formatCount, formatWithSeparators } from '../../../engine/text/plural.ts'
 import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import { changedValueInSentence, say, wrongValueInSentence } from '../../../narration/sentence.ts'
-import { binomialCoefficient } from '../../../protocols/quorum/combinatorics.ts'
 import { FRESH_READ_ASSUMPTIONS } from '../model/stalenessText.ts'
-import { formatReplicaNamesByIndex } from '../pages/explore/quorumPair.ts'
-import { findLeastOverlappingQuorums, findSizesWithOppositeOverlapResult, SLIDER_DEMO_NAMES } from './worstCase.ts'
+import type { QuorumSizesAndLostDisks } from '../pages/explore/metrics.ts'
+import {
+  describeQuorumPair,
+  formatReplicaNamesByIndex,
+  quorumPairWithLeastOverlap,
+} from '../pages/explore/quorumPair.ts'
+import type { QuorumTradeoffs } from './tradeoffs.ts'
+import { findLeastOverlappingQuorums, findSizesWithOppositeOverlapResult } from './worstCase.ts'
 
-export function formatLeastQuorumOverlapHeadline(sizes: ReplicaCountAndQuorumSizes): Sentence {
-  const { n, w, r } = sizes
+export function formatLeastQuorumOverlapHeadline(sizes: QuorumSizesAndLostDisks): Sentence {
+  const { n, w, r, lost } = sizes
   const { isStale, overlap } = findLeastOverlappingQuorums(sizes)
   if (isStale) {
     const others = n - w
@@ -16,6 +21,10 @@ export function formatLeastQuorumOverlapHeadline(sizes: ReplicaCountAndQuorumSiz
     return say`${wrongValueInSentence('A read can be stale')}, because the quorums need not overlap. The write reaches ${w} of the ${n} replicas, and the read may ask only ${asked}.`
   }
   const shared = overlap.length === 1 ? `replica ${formatReplicaNamesByIndex(overlap)}` : `${overlap.length} replicas`
+  if (lost >= overlap.length)
+    return say`${wrongValueInSentence('A read can be stale')}, although the quorums overlap. In the worst case, they share only ${shared}, and ${overlap.length === 1 ? 'its disk is' : 'their disks are'} lost.`
+  if (lost > 0)
+    return say`${changedValueInSentence('A read cannot be stale')} if clocks are correct. The quorums overlap in at least ${shared}, and only ${formatCount(lost, 'disk')} ${lost === 1 ? 'is' : 'are'} lost.`
   return say`${changedValueInSentence('A read cannot be stale')} ${FRESH_READ_ASSUMPTIONS}. Even in the worst case, the quorums overlap in ${shared}.`
 }
 
@@ -35,33 +44,28 @@ export function describeSizesWithOppositeOverlapResult(sizes: ReplicaCountAndQuo
   const changes = formatChangedQuorumSizes(sizes, opposite)
   const { isStale, overlap } = findLeastOverlappingQuorums(opposite)
   return isStale
-    ? `With ${changes}, the read could miss the write. Try it on the sliders.`
+    ? `With ${changes}, the read could miss the write.`
     : `With ${changes}, the quorums would overlap at replica ${formatReplicaNamesByIndex(overlap)}.`
 }
 
-/**
- * Says how many of the possible read quorums miss the write. There are "N choose R" read quorums, and "N − W choose R"
- * of them miss it.
- */
-export function formatCountOfQuorumsThatMissWrite({ n, w, r }: ReplicaCountAndQuorumSizes): string {
-  const [misses, all] = [binomialCoefficient(n - w, r), binomialCoefficient(n, r)]
-  if (all === 1) return 'The read asks every replica, so it cannot miss the write.'
-  if (misses === 0) return `Each of the ${all} possible read quorums includes a replica with the new value.`
-  return `If replicas are picked at random, ${misses} of the ${all} possible read quorums ${misses === 1 ? 'misses' : 'miss'} the write.`
+/** A larger number of read quorums would not fit on one line. */
+const MAX_COUNTED_QUORUMS = 99_999
+
+export function formatCountOfQuorumsThatMissWrite({ all, stale }: QuorumTradeoffs['readQuorums']): string {
+  if (stale === 0) return 'Every possible read quorum has the new value.'
+  if (stale === all) return 'No replica has the new value anymore.'
+  if (all > MAX_COUNTED_QUORUMS) return 'Some possible read quorums miss the new value.'
+  return `${formatWithSeparators(stale)} of ${formatWithSeparators(all)} read quorums ${stale === 1 ? 'misses' : 'miss'} the new value.`
 }
 
-/** Whether any two write quorums overlap. */
-export const isWriteQuorumMajority = ({ n, w }: ReplicaCountAndQuorumSizes): boolean => w > n / 2
-
-export const describeWhetherWriteQuorumsOverlap = (sizes: ReplicaCountAndQuorumSizes): string =>
-  isWriteQuorumMajority(sizes)
-    ? 'Any two write quorums overlap, so only one side of a network partition can accept writes.'
-    : 'Two write quorums need not overlap, so both sides of a network partition may accept writes.'
+/** Completes the answer to "Can both sides of a partition accept writes?". */
+export function describeWritesDuringPartition(n: number, canBothSidesWrite: boolean): string {
+  if (n === 1) return 'there is only 1 replica'
+  return canBothSidesWrite ? 'writes can conflict' : 'at most one side can'
+}
 
 /** Describes the figure for screen readers. */
-export function describeLeastQuorumOverlapFigure(sizes: ReplicaCountAndQuorumSizes, names = SLIDER_DEMO_NAMES): string {
-  const { write, read, overlap, isStale } = findLeastOverlappingQuorums(sizes)
-  const result = isStale ? names.oldValue : names.newValue
-  const outcome = isStale ? 'They do not overlap' : `They overlap in ${formatReplicaNamesByIndex(overlap)}`
-  return `${formatCount(sizes.n, 'replica')}. The write quorum is ${formatReplicaNamesByIndex(write)}. The worst-case read quorum is ${formatReplicaNamesByIndex(read)}. ${outcome}, so the read returns ${result}.`
+export function describeLeastQuorumOverlapFigure(system: QuorumSizesAndLostDisks): string {
+  const pair = quorumPairWithLeastOverlap(system)
+  return `${formatCount(system.n, 'replica')}. The write quorum is ${formatReplicaNamesByIndex(pair.write)}. The worst-case read quorum is ${formatReplicaNamesByIndex(pair.read)}. ${describeQuorumPair(pair)}`
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../../../src/engine/run/resultSnapshot.ts'
 import { MAX_REPLICAS_ON_SLIDER } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
-import { layOutQuorumPair } from '../../../../src/labs/quorum/layout/pairShapes.ts'
+import { layOutQuorumPair, withSlidingOutlines } from '../../../../src/labs/quorum/layout/pairShapes.ts'
 import { replicaIndexToName } from '../../../../src/labs/quorum/pages/explore/quorumPair.ts'
 import {
   buildLeastQuorumOverlapScenario,
@@ -10,18 +10,16 @@ import {
 } from '../../../../src/labs/quorum/sliders/sliderScenario.ts'
 import {
   describeSizesWithOppositeOverlapResult,
-  describeWhetherWriteQuorumsOverlap,
   formatCountOfQuorumsThatMissWrite,
   formatLeastQuorumOverlapHeadline,
-  isWriteQuorumMajority,
 } from '../../../../src/labs/quorum/sliders/sliderText.ts'
+import { computeQuorumTradeoffs } from '../../../../src/labs/quorum/sliders/tradeoffs.ts'
 import {
   findLeastOverlappingQuorums,
   findSizesWithOppositeOverlapResult,
 } from '../../../../src/labs/quorum/sliders/worstCase.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { locateKeySteps } from '../../../../src/narration/story/keyStepClaims.ts'
-import { countQuorumPairs } from '../../../../src/protocols/quorum/combinatorics.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 import { isInsideRegion } from './support.ts'
 
@@ -68,11 +66,6 @@ test('the built-in file is the generated scenario for N = 3, W = 2 and R = 2', (
   expect(publicScenario('quorum-sliders')).toMatchObject({ config, network, actions, beats })
 })
 
-test('W > N/2 holds exactly when any two write quorums overlap', { tags: ['slow'] }, () => {
-  const sizes = upTo(7).flatMap(sizesFor)
-  expect(sizes.map(isWriteQuorumMajority)).toEqual(sizes.map(({ n, w }) => countQuorumPairs(n, w, w).apart === 0))
-})
-
 test('the suggested sizes are valid and have the opposite outcome', () => {
   const wrong = ALL_SIZES.filter((sizes) => {
     const { n, w, r } = findSizesWithOppositeOverlapResult(sizes)
@@ -99,6 +92,16 @@ test.each([
   }
 })
 
+test('while R slides from 3 to 4, the read quorum grows toward the write quorum, and the overlap grows with it', () => {
+  const pair = findLeastOverlappingQuorums({ n: 5, w: 2, r: 4 })
+  const shapes = layOutQuorumPair(5, pair, 'Read quorum', { width: 900, height: 400 })
+  const slides = [3, 3.4, 3.8, 4].map((read) => withSlidingOutlines(shapes, { write: 2, read }))
+  const coversN2 = slides.map(({ regions }) => isInsideRegion(shapes.replicas[1].at, regions[1].earlierPath))
+  expect(coversN2).toEqual([false, false, true, true])
+  const [none, narrow, wide, whole] = slides.map(({ overlaps }) => overlaps[0]?.width)
+  expect([none, narrow < wide, wide < whole]).toEqual([undefined, true, true])
+})
+
 test('the texts follow the sizes', () => {
   const texts = [
     [3, 2, 2],
@@ -107,13 +110,17 @@ test('the texts follow the sizes', () => {
     [5, 1, 2],
     [3, 3, 3],
     [1, 1, 1],
-  ].map(([n, w, r]) => {
-    const sizes = { n, w, r }
+    [3, 2, 2, 1],
+    [5, 4, 3, 1],
+    [5, 4, 3, 2],
+    [3, 2, 2, 2],
+    [100, 30, 30],
+  ].map(([n, w, r, lost = 0]) => {
+    const sizes = { n, w, r, lost }
     return [
       sentenceToText(formatLeastQuorumOverlapHeadline(sizes)),
       describeSizesWithOppositeOverlapResult(sizes),
-      formatCountOfQuorumsThatMissWrite(sizes),
-      describeWhetherWriteQuorumsOverlap(sizes),
+      formatCountOfQuorumsThatMissWrite(computeQuorumTradeoffs(sizes).readQuorums),
     ]
   })
   expect(texts).toMatchSnapshot()

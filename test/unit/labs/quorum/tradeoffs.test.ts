@@ -15,7 +15,6 @@ import {
   scenarioUrlForQuorumPair,
 } from '../../../../src/labs/quorum/pages/explore/pairScenario.ts'
 import {
-  describeOverlapGuarantee,
   describeQuorumPair,
   formatReplicaNamesByIndex,
   getIntactReplicasInOverlap,
@@ -23,6 +22,7 @@ import {
   quorumPairWithLeastOverlap,
   replicasInBothQuorums,
 } from '../../../../src/labs/quorum/pages/explore/quorumPair.ts'
+import { formatLeastQuorumOverlapHeadline } from '../../../../src/labs/quorum/sliders/sliderText.ts'
 import { computeQuorumOverlapMatrix } from '../../../../src/protocols/quorum/combinatorics.ts'
 import { parseLink } from '../../../../src/store/url/link.ts'
 import { read } from '../../../support/scenarios.ts'
@@ -184,19 +184,12 @@ describe('a pair of quorums', () => {
     `)
   })
 
-  test('Q4 (slide 3): the text states the guarantee of the quorum sizes, including lost replicas', () => {
+  test('Q4 (slide 3): the headline states the guarantee of the quorum sizes, including lost replicas', () => {
     const systems = [system(3, 2, 2), system(3, 2, 2, 1), system(5, 4, 3, 1), system(3, 1, 1)]
-    const texts = systems.map((system) => describeOverlapGuarantee(system, text('stale', system)))
-    // The share of stale gets is named only if some gets are stale.
-    expect(texts.map((text) => text.match(/[\d.]+%/)?.[0])).toEqual([undefined, '33.3%', undefined, '66.7%'])
-    expect(texts).toMatchInlineSnapshot(`
-      [
-        "W + R > N, so every read quorum overlaps every write quorum in at least 1 replica. A read sees every completed write if replicas keep their data and clocks are correct.",
-        "W + R > N, so every read quorum overlaps every write quorum in at least 1 replica. With 1 lost disk, this overlap is too small: the chance of a stale read is 33.3%.",
-        "W + R > N, so every read quorum overlaps every write quorum in at least 2 replicas. With 1 lost disk, the value survives on at least 1 of the shared replicas, so no read is stale if clocks are correct.",
-        "W + R ≤ N, so the quorums are not guaranteed to overlap. The chance of a stale read is 66.7%.",
-      ]
-    `)
+    const warnsOfStaleReads = systems.map((sizes) =>
+      formatLeastQuorumOverlapHeadline(sizes).some((segment) => typeof segment === 'object' && 'wrong' in segment),
+    )
+    expect(warnsOfStaleReads).toEqual([false, true, false, true])
   })
 
   for (const [maxN, tags] of [

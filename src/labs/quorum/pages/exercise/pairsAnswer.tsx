@@ -10,6 +10,7 @@ import type { QuorumExerciseSystem } from '../../../../page-models/quorum/exerci
 import { simulateWorstCaseQuorumOverlap } from '../../../../problems/quorum/exerciseRuns.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { Table } from '../../../../ui/table/Table.tsx'
+import { listQuorumSizesNearChosenSize } from '../../actions/scenarioEdits.ts'
 import { FRESH_READ_ASSUMPTIONS, MINORITY_WRITE_RISK } from '../../model/stalenessText.ts'
 import type { QuorumSizesChangeHandler } from '../../panes/QuorumSizesGrid.tsx'
 import { QuorumSizesGrid, type QuorumSizesGridCell } from '../../panes/QuorumSizesGrid.tsx'
@@ -52,7 +53,7 @@ export function buildAnswerForLegalQuorumSizes(
         <QuorumSizesGrid
           name="Legal pairs"
           sizes={{ n: total, w, r }}
-          maxSize={MAX_GRID_SIZE}
+          listSizes={(chosen) => listQuorumSizesNearChosenSize(chosen, total, MAX_GRID_SIZE)}
           cellOf={cellOf}
           onChoose={onChoose}
         />

@@ -18,7 +18,7 @@ const LOST_DISK_EXAMPLES = [
 /** Explains how lost disks and network partitions affect quorums, with examples and links to scenarios. */
 export function DiskLossAndPartitionExplanations({ onTry }: { onTry(sizes: Partial<QuorumSystemParameters>): void }) {
   return (
-    <div className={styles.why} data-aside>
+    <div className={styles.why}>
       <section aria-labelledby="why-more">
         <h2 id="why-more">Why use W + R &gt; N + 1?</h2>
         <p>

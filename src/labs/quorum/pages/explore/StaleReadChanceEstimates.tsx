@@ -69,7 +69,7 @@ export function StaleReadChanceEstimates({ system, sets }: StalenessEstimatesPro
   const pairs = sets === undefined ? 0 : sets.writeSets.length * sets.readSets.length
   const losses = lost === 0 ? 'N − W' : 'N − W + k'
   return (
-    <section data-aside className={styles.section} aria-label="Chance of a stale read, by formula and by simulation">
+    <section className={styles.section} aria-label="Chance of a stale read, by formula and by simulation">
       <h2>Chance of a stale read: formula and simulation</h2>
       <Table className={styles.table} alignRight="result">
         {sets && (

@@ -13,7 +13,7 @@ import { QUORUM_METRICS, type QuorumMetricId, type QuorumSystemParameters } from
  */
 export const QUORUM_CALCULATOR_N_LIMITS = { most: 100, listed: 7 } as const
 
-/** The state of the Explore page: a quorum system, and the metric shown in the table. */
+/** A quorum system, and the metric that the map shows. */
 export interface QuorumCalculatorSettings extends QuorumSystemParameters {
   readonly figure: QuorumMetricId
 }
@@ -23,7 +23,7 @@ export interface QuorumCalculatorSettings extends QuorumSystemParameters {
  */
 export function withQuorumParameters(
   settings: QuorumCalculatorSettings,
-  sizes: Partial<QuorumSystemParameters>,
+  sizes: Partial<QuorumCalculatorSettings>,
 ): QuorumCalculatorSettings {
   const changed = { ...settings, ...sizes }
   const { n, w, r, lost } = changed
@@ -63,3 +63,7 @@ export const quorumCalculatorUrlCodec = createUrlCodec(
   query.parse,
   ({ n, w, r, p, lost, figure }) => `n=${n}&w=${w}&r=${r}&p=${p}&lost=${lost}&show=${figure}`,
 )
+
+/** Whether any setting other than N, W and R differs from its default. */
+export const hasChangedDetails = (settings: QuorumCalculatorSettings): boolean =>
+  (['lost', 'p', 'figure'] as const).some((name) => settings[name] !== quorumCalculatorUrlCodec.defaults[name])

@@ -6,10 +6,12 @@ import { getOrCompute } from '../../../../protocols/collections.ts'
 import { countToleratedFailures, worstCaseStaleReadProbability } from '../../../../protocols/quorum/combinatorics.ts'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 
-/** The parameters of the quorum system on the Explore page. */
-export interface QuorumSystemParameters extends ReplicaCountAndQuorumSizes {
+export interface QuorumSizesAndLostDisks extends ReplicaCountAndQuorumSizes {
   /** The number of replicas that have lost the last write. At most W. */
   readonly lost: number
+}
+
+export interface QuorumSystemParameters extends QuorumSizesAndLostDisks {
   /** The probability that a replica is down. */
   readonly p: number
 }
@@ -40,7 +42,6 @@ export const QUORUM_METRICS = [
       'The chance that a random read quorum has no replica with the latest write, assuming that the write reached exactly W replicas.',
     of: ({ n, w, r, lost }) => worstCaseStaleReadProbability(n, w, r, Math.min(lost, w)),
     text: formatPreciseProbability,
-    short: (value) => (value === 0 ? '✓' : formatPreciseProbability(Number(value.toPrecision(2)))),
   },
   {
     id: 'putTolerates',

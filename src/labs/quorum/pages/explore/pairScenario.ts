@@ -3,14 +3,13 @@ import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../../../engine/scenario/scenario.ts'
 import { QUORUM_LIMITS } from '../../../../protocols/quorum/config.ts'
 import { formatLinkToScenarioStart } from '../../../../store/url/link.ts'
+import { QUORUM_SLIDER_DEMO_KEY as KEY } from '../../sliders/worstCase.ts'
 import {
   formatReplicaNamesByIndex,
   replicaIndexToName,
   replicasInBothQuorums,
   type WriteAndReadQuorumPair,
 } from './quorumPair.ts'
-
-const KEY = 'x'
 
 /**
  * Builds a scenario for one quorum pair. Every replica starts with v1. A put of v2 reaches exactly the write quorum,

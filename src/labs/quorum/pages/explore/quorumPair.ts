@@ -1,10 +1,8 @@
 import { range } from 'd3-array'
 import { withoutItems } from '../../../../engine/text/collections.ts'
-import { formatCount } from '../../../../engine/text/plural.ts'
 import { bitMaskToIndices, clearHighestBits } from '../../../../protocols/quorum/combinatorics.ts'
-import { FRESH_READ_ASSUMPTIONS } from '../../model/stalenessText.ts'
 import { formatReplicaNames } from '../../text.ts'
-import type { QuorumSystemParameters } from './metrics.ts'
+import type { QuorumSizesAndLostDisks } from './metrics.ts'
 
 /** One write quorum and one read quorum. Replicas are zero-based indices. */
 export interface WriteAndReadQuorumPair {
@@ -15,12 +13,7 @@ export interface WriteAndReadQuorumPair {
 }
 
 /** Returns the pair with the smallest overlap: the first W replicas and the last R replicas. */
-export function quorumPairWithLeastOverlap({
-  n,
-  w,
-  r,
-  lost,
-}: Omit<QuorumSystemParameters, 'p'>): WriteAndReadQuorumPair {
+export function quorumPairWithLeastOverlap({ n, w, r, lost }: QuorumSizesAndLostDisks): WriteAndReadQuorumPair {
   return { write: range(w), lost: range(w - lost, w), read: range(n - r, n) }
 }
 
@@ -57,19 +50,4 @@ export function describeQuorumPair(pair: WriteAndReadQuorumPair): string {
   if (surviving.length === both.length)
     return `The quorums overlap in ${formatReplicaNamesByIndex(both)}, so the read sees the write.`
   return `The quorums overlap in ${formatReplicaNamesByIndex(both)}. The value survives on ${formatReplicaNamesByIndex(surviving)}, so the read sees the write.`
-}
-
-/** Describes the guarantee that holds for all quorum pairs of a system. */
-export function describeOverlapGuarantee({ n, w, r, lost }: QuorumSystemParameters, staleChance: string): string {
-  const minOverlap = w + r - n
-  const lostDisks = formatCount(lost, 'lost disk')
-  if (minOverlap <= 0) {
-    const after = lost === 0 ? '' : ` with ${lostDisks}`
-    return `W + R ≤ N, so the quorums are not guaranteed to overlap. The chance of a stale read${after} is ${staleChance}.`
-  }
-  const all = `W + R > N, so every read quorum overlaps every write quorum in at least ${formatCount(minOverlap, 'replica')}`
-  if (lost === 0) return `${all}. A read sees every completed write ${FRESH_READ_ASSUMPTIONS}.`
-  if (lost < minOverlap)
-    return `${all}. With ${lostDisks}, the value survives on at least ${minOverlap - lost} of the shared replicas, so no read is stale if clocks are correct.`
-  return `${all}. With ${lostDisks}, this overlap is too small: the chance of a stale read is ${staleChance}.`
 }
