@@ -1,11 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { findChangedRecordKeys } from '../../src/engine/record/changedRecordKeys.ts'
 import { produceNextState, unwrapDraftForReading } from '../../src/engine/record/draft.ts'
-import {
-  copyRecordWithStructuralSharing,
-  fastObjectEntries,
-  findChangedRecordKeys,
-} from '../../src/engine/record/sharedTable.ts'
+import { copyRecordWithStructuralSharing, fastObjectEntries } from '../../src/engine/record/sharedTable.ts'
 
 const tableOf = (size) => Object.fromEntries(Array.from({ length: size }, (_, i) => [`k${i}`, { count: i }]))
 

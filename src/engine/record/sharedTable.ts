@@ -4,17 +4,17 @@
  */
 
 type Table<V = unknown> = Record<string, V>
-type TreeNode = readonly unknown[]
+export type TableTreeNode = readonly unknown[]
 
 /**
  * An object with fewer keys is copied normally, because that is cheaper than reading a shared table through a proxy.
  */
 const MIN_SHARED_TABLE_SIZE = 32
 
-const BITS_PER_LEVEL = 4
-const LEVEL_MASK = (1 << BITS_PER_LEVEL) - 1
+export const TABLE_BITS_PER_LEVEL = 4
+const LEVEL_MASK = (1 << TABLE_BITS_PER_LEVEL) - 1
 /** Stored in the tree in place of the value of a deleted key. */
-const DELETED = Symbol('deleted')
+export const DELETED_TABLE_ENTRY = Symbol('deleted')
 
 /** The contents of one shared table. */
 class TableVersion {
@@ -26,7 +26,7 @@ class TableVersion {
   positions = new Map<string, number>()
   size = 0
   deletedCount = 0
-  root: TreeNode = []
+  root: TableTreeNode = []
   /** Shifting a key's position right by this many bits gives the index of the root's child that contains the key. */
   shift = 0
 
@@ -34,13 +34,13 @@ class TableVersion {
   find(key: string): number {
     const position = this.positions.get(key)
     if (position === undefined || position >= this.size) return -1
-    return this.deletedCount > 0 && this.at(position) === DELETED ? -1 : position
+    return this.deletedCount > 0 && this.at(position) === DELETED_TABLE_ENTRY ? -1 : position
   }
 
   at(position: number): unknown {
     let node = this.root
-    for (let shift = this.shift; shift > 0; shift -= BITS_PER_LEVEL)
-      node = node[(position >> shift) & LEVEL_MASK] as TreeNode
+    for (let shift = this.shift; shift > 0; shift -= TABLE_BITS_PER_LEVEL)
+      node = node[(position >> shift) & LEVEL_MASK] as TableTreeNode
     return node[position & LEVEL_MASK]
   }
 
@@ -52,7 +52,7 @@ class TableVersion {
   delete(key: string): void {
     const position = this.find(key)
     if (position < 0) return
-    this.#store(position, DELETED)
+    this.#store(position, DELETED_TABLE_ENTRY)
     if (++this.deletedCount > this.size / 2) this.#rebuild()
   }
 
@@ -62,7 +62,7 @@ class TableVersion {
     for (let position = 0; position < this.size; position++) {
       const key = this.keys[position] as string
       const value = this.at(position)
-      if (value !== DELETED) entries.push([key, value])
+      if (value !== DELETED_TABLE_ENTRY) entries.push([key, value])
       hasNumericKey ||= key.charCodeAt(0) <= '9'.charCodeAt(0)
     }
     // Use the same order as a plain object, which lists integer keys first. The hash of a run depends on this order.
@@ -79,7 +79,7 @@ class TableVersion {
     }
     if (this.size >> this.shift > LEVEL_MASK) {
       this.root = [this.root]
-      this.shift += BITS_PER_LEVEL
+      this.shift += TABLE_BITS_PER_LEVEL
     }
     return this.size++
   }
@@ -96,11 +96,13 @@ class TableVersion {
   }
 }
 
-function withLeaf(node: TreeNode | undefined, shift: number, position: number, value: unknown): TreeNode {
+function withLeaf(node: TableTreeNode | undefined, shift: number, position: number, value: unknown): TableTreeNode {
   const copy = node === undefined ? [] : node.slice()
   const slot = (position >> shift) & LEVEL_MASK
   copy[slot] =
-    shift === 0 ? value : withLeaf(copy[slot] as TreeNode | undefined, shift - BITS_PER_LEVEL, position, value)
+    shift === 0
+      ? value
+      : withLeaf(copy[slot] as TableTreeNode | undefined, shift - TABLE_BITS_PER_LEVEL, position, value)
   return copy
 }
 
@@ -128,11 +130,11 @@ const tableProxyHandler: ProxyHandler<TableVersion> = {
 }
 
 const versionsByTable = new WeakMap<object, TableVersion>()
-const versionOf = (table: object) => versionsByTable.get(table)
+export const tableVersionOf = (table: object) => versionsByTable.get(table)
 
 /** Returns a shallow copy of a record. The copy of a large record is a shared table. */
 export function copyRecordWithStructuralSharing(table: Table): Table {
-  const original = versionOf(table)
+  const original = tableVersionOf(table)
   if (original === undefined && Object.keys(table).length < MIN_SHARED_TABLE_SIZE) return Object.assign({}, table)
   const version = Object.assign(new TableVersion(), original)
   if (original === undefined) for (const key in table) version.set(key, table[key])
@@ -143,33 +145,7 @@ export function copyRecordWithStructuralSharing(table: Table): Table {
 
 /** The same as `Object.entries`, but much faster for a shared table. */
 export function fastObjectEntries<V>(table: Readonly<Table<V>>): [string, V][] {
-  const entries = versionOf(table)?.entries() as [string, V][] | undefined
+  const entries = tableVersionOf(table)?.entries() as [string, V][] | undefined
   // In V8, `Object.entries` is slower than this for a record with hundreds of keys.
   return entries ?? Object.keys(table).map((key) => [key, table[key] as V])
 }
-
-/**
- * Returns the keys that were added, deleted or given another value between two versions of a record. For copies of one
- * shared table, it skips the subtrees that both versions share.
- */
-export function findChangedRecordKeys(before: Readonly<Table>, after: Readonly<Table>): string[] {
-  if (before === after) return []
-  const [old, now] = [versionOf(before), versionOf(after)]
-  if (old === undefined || now === undefined || old.keys !== now.keys || old.shift !== now.shift) {
-    const changed = Object.keys(after).filter((key) => before[key] !== after[key])
-    return changed.concat(Object.keys(before).filter((key) => before[key] !== undefined && !Object.hasOwn(after, key)))
-  }
-  const changed: string[] = []
-  const compare = (a: TreeNode, b: TreeNode, shift: number, start: number): void => {
-    for (let slot = 0; slot < Math.max(a.length, b.length); slot++) {
-      if (a[slot] === b[slot]) continue
-      const position = start + (slot << shift)
-      if (shift > 0) compare((a[slot] ?? []) as TreeNode, (b[slot] ?? []) as TreeNode, shift - BITS_PER_LEVEL, position)
-      else if (valueOfLeaf(a[slot]) !== valueOfLeaf(b[slot])) changed.push(now.keys[position] as string)
-    }
-  }
-  compare(old.root, now.root, now.shift, 0)
-  return changed
-}
-
-const valueOfLeaf = (leaf: unknown) => (leaf === DELETED ? undefined : leaf)

@@ -8,7 +8,7 @@ import {
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { createOperationSummarizer, upsertInInvocationOrder } from '../../../engine/kernel/operationChanges.ts'
 import { operationIdKnownToNodes, type UserOperation, type World } from '../../../engine/kernel/world.ts'
-import { findChangedRecordKeys } from '../../../engine/record/sharedTable.ts'
+import { findChangedRecordKeys } from '../../../engine/record/changedRecordKeys.ts'
 import { createRecord, distinctItems } from '../../../engine/text/collections.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
 import { cacheByIdentity, getOrCompute } from '../../collections.ts'

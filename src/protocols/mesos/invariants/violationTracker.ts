@@ -1,6 +1,6 @@
 import type { RunningWorld } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import { findChangedRecordKeys } from '../../../engine/record/sharedTable.ts'
+import { findChangedRecordKeys } from '../../../engine/record/changedRecordKeys.ts'
 import { updateSetMembership } from '../../collections.ts'
 import { leadingMasterState } from '../leader.ts'
 import type { Resources } from '../resources.ts'
