@@ -23,6 +23,7 @@ test('a user builds a new ring on the page, renames it and reloads it', async ({
   await expectStep(page, 1)
   await actions.join(page).click()
   await forms.newNode(page).fill('40')
+  await forms.stabilization(page).selectOption('manual')
   await forms.join(page).getByRole('button').click()
   await page.keyboard.press('End')
   // An action at the end of the user's own scenario extends it instead of creating a branch.

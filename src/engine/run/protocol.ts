@@ -130,6 +130,11 @@ interface ProtocolScript<S, C> {
    * recovers.
    */
   missedWhileDown?(node: Address, world: World<S>): readonly KernelInstruction<C>[]
+  /**
+   * Returns the instructions that finish an action, such as the stabilization after a join. Each one is requested only
+   * when the run has settled, even for a user action, and runs before the script's next action.
+   */
+  followUp?(action: ScenarioAction, world: World<S>, scenario: Scenario): Iterator<KernelInstruction<C>, void>
 }
 
 /**

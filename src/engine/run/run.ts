@@ -84,6 +84,8 @@ export class ScenarioRun<S, M, T, C> {
   #nextReady: QueuedInstruction<C> | undefined
   #urgent: readonly QueuedInstruction<C>[] = []
   #nextUrgent = 0
+  /** The unfinished follow-ups of the actions that have started, oldest first. */
+  readonly #followUps: [Iterator<KernelInstruction<C>, void> | undefined, ActionOrigin][] = []
   #isActionTimed = false
   #lastActed_us: Microseconds = 0
   /** The active waits, sorted by end time. */
@@ -224,9 +226,14 @@ export class ScenarioRun<S, M, T, C> {
   }
 
   #startMaintenance(): boolean {
-    const instruction = this.kernel.settled
-      ? this.#protocol.progress?.whenSettled?.(this.kernel, this.#scenario)
-      : undefined
+    if (!this.kernel.settled) return false
+    while (this.#followUps[0]) {
+      const [instructions, label] = this.#followUps[0]
+      const next = instructions?.next().value
+      if (!next) this.#followUps.shift()
+      else if (this.#execute(next, label)) return true
+    }
+    const instruction = this.#protocol.progress?.whenSettled?.(this.kernel, this.#scenario)
     return instruction !== undefined && this.kernel.execute(instruction)
   }
 
@@ -325,6 +332,7 @@ export class ScenarioRun<S, M, T, C> {
     const label = { mark, action: index, awaitsEffect: isSkipped === undefined }
     const instructions = instructionsForAction(action, this.#protocol, this.#scenario, this.kernel)
     for (const instruction of instructions) yield { instruction, label }
+    this.#followUps.push([this.#protocol.script?.followUp?.(action, this.kernel, this.#scenario), label])
     return undefined
   }
 }

@@ -1,9 +1,14 @@
-import { type ReactNode, useMemo } from 'react'
+import { type ReactNode, useMemo, useState } from 'react'
 import type { World } from '../../engine/kernel/world.ts'
 import { type DhtId, inHalfOpenInterval } from '../../protocols/dht/identifiers.ts'
 import type { DhtOperation } from '../../protocols/dht/lookupResults.ts'
 import { ActionForm } from '../../ui/controls/ActionForm.tsx'
-import { type ActionFormField, type ActionFormValues, integerField } from '../../ui/controls/actionFields.ts'
+import {
+  type ActionFormField,
+  type ActionFormValues,
+  choiceField,
+  integerField,
+} from '../../ui/controls/actionFields.ts'
 import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
 import { crashRandomNodes } from './crashRandomNodes.ts'
 import {
@@ -16,6 +21,11 @@ import {
 
 /** With more nodes than this, the form shows a text field instead of a list. */
 const MAX_NODE_OPTIONS = 256
+
+const STABILIZATION_OPTIONS = [
+  { value: 'automatic', text: 'Automatic' },
+  { value: 'manual', text: 'Manual' },
+] as const
 
 interface DhtActionFormsProps {
   bits: number
@@ -30,12 +40,24 @@ interface DhtActionFormsProps {
    * default.
    */
   routingChoice?: { readonly field: ActionFormField; readonly defaultValue: string }
+  /** Whether the user chooses between automatic and manual stabilization after a join. */
+  hasStabilizationChoice?: boolean
   /** The lab's own entries in the "More actions" menu. */
   children?: ReactNode
 }
 
 /** The action forms that every DHT lab offers while it has a live node: look up, join, read, write and crash. */
-export function DhtActionForms({ bits, world, live, selected, keys, routingChoice, children }: DhtActionFormsProps) {
+export function DhtActionForms({
+  bits,
+  world,
+  live,
+  selected,
+  keys,
+  routingChoice,
+  hasStabilizationChoice,
+  children,
+}: DhtActionFormsProps) {
+  const [lastStabilization, setLastStabilization] = useState<string>()
   const freeId = suggestFreeIdentifier(world, live, 2 ** bits)
   const first = selected !== undefined && live.includes(selected) ? selected : live[0]
   // Prefill the lookup form with the values of the previous lookup, because users usually repeat it with one change:
@@ -75,8 +97,14 @@ export function DhtActionForms({ bits, world, live, selected, keys, routingChoic
       }
       return performActionWithHashedNames(action, bits)
     }
-  const join = ({ node, via }: ActionFormValues) => {
-    const action = { do: 'join', node: parseIdentifierOrName(node), via: parseIdentifierOrName(via) }
+  const join = ({ node, via, stabilization }: ActionFormValues) => {
+    setLastStabilization(stabilization)
+    const action = {
+      do: 'join',
+      node: parseIdentifierOrName(node),
+      via: parseIdentifierOrName(via),
+      ...(stabilization === 'automatic' && { stabilize: true }),
+    }
     return performActionWithHashedNames(action, bits, node)
   }
   return (
@@ -92,7 +120,13 @@ export function DhtActionForms({ bits, world, live, selected, keys, routingChoic
       />
       <ActionForm
         label="Add a node"
-        fields={[idField('node', 'New node', freeId), liveNodeField('via', 'Join through node', first)]}
+        fields={[
+          idField('node', 'New node', freeId),
+          liveNodeField('via', 'Join through node', first),
+          ...(hasStabilizationChoice
+            ? [choiceField('stabilization', 'Stabilization', STABILIZATION_OPTIONS, lastStabilization)]
+            : []),
+        ]}
         onSubmit={join}
       />
 

@@ -11,9 +11,9 @@ import {
   addNamesFieldToActionSchemas,
   type CrashOrRecoverAllAction,
   crashRandomNodesActionSchema,
+  defineDhtJoinActionSchema,
   dhtGetActionSchema,
   dhtIdSchema,
-  dhtJoinActionSchema,
   dhtKeysSchema,
   dhtNodesSchema,
   dhtPutActionSchema,
@@ -147,7 +147,12 @@ export const chordConfigSchema = strictObjectSchema({
 const node = withDescription('The node that performs the action.', dhtIdSchema)
 const nodeOrAll = { node: nodeOrAllSchema }
 const ownActions = [
-  dhtJoinActionSchema,
+  defineDhtJoinActionSchema({
+    stabilize: optionalField(
+      'If true, the new node and the nodes before it then run stabilize(), which completes the join.',
+      v.boolean(),
+    ),
+  }),
   defineActionSchema('create', 'A new node creates a ring with itself as the only member.', { node }),
   defineActionSchema(
     'stabilize',

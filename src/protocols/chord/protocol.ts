@@ -36,6 +36,7 @@ import { withManualMaintenanceAwaited } from './node/awaitedMaintenance.ts'
 import { isMultiHopChordMessage, isPeriodicMaintenanceMessage } from './node/requests.ts'
 import { createChordNodeRole } from './node/role.ts'
 import { chordSettingsOf, phasesOfMaintenanceRound } from './settings.ts'
+import { stabilizeAfterJoin } from './stabilizeAfterJoin.ts'
 import { emptyChordState, successorListOf } from './state.ts'
 
 const VARIANTS = {
@@ -134,6 +135,8 @@ export const chordProtocol: LabProtocol<ChordState, ChordMessage, ChordTimer, Ch
       if (chordSettingsOf(scenario).periods === undefined) return
       for (const node of world.addresses) yield createCommandInstruction(node, { do: 'start' })
     },
+    followUp: (action, world, scenario) =>
+      stabilizeAfterJoin(action as unknown as ChordAction, world, scenario.config as ChordConfig),
     ...createDhtPreconditionChecks<ChordState>((n) => n.successor !== null, 'ring'),
   },
   checking: {

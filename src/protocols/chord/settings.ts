@@ -92,3 +92,10 @@ export function phasesOfMaintenanceRound({
       return [['stabilize', 'fixFingers']]
   }
 }
+
+/** Returns the procedures with which a node corrects its whole successor list. The paper's stabilize() alone does not. */
+export const proceduresToRebuildList = ({
+  variant,
+  successors,
+}: Pick<ChordConfig, 'variant' | 'successors'>): readonly ChordMaintenanceProcedure[] =>
+  variant === 'paper' && successors > 1 ? ['stabilize', 'reconcile'] : ['stabilize']

@@ -139,10 +139,13 @@ export const dhtRequestFieldSchemas = {
   key: withDescription('The key. It has the same range of identifiers as the nodes.', dhtIdSchema),
 }
 
-export const dhtJoinActionSchema = defineActionSchema('join', 'A new node joins by contacting an existing node.', {
-  node: withDescription('The identifier of the new node.', dhtIdSchema),
-  via: withDescription('The existing node that the new node contacts.', dhtIdSchema),
-})
+/** Returns the schema of a join, with the fields that only one lab has. */
+export const defineDhtJoinActionSchema = <Fields extends v.ObjectEntries>(ownFields: Fields) =>
+  defineActionSchema('join', 'A new node joins by contacting an existing node.', {
+    node: withDescription('The identifier of the new node.', dhtIdSchema),
+    via: withDescription('The existing node that the new node contacts.', dhtIdSchema),
+    ...ownFields,
+  })
 
 export const crashRandomNodesActionSchema = defineActionSchema(
   'failPart',

@@ -5,9 +5,9 @@ import {
   addNamesFieldToActionSchemas,
   type CrashOrRecoverAllAction,
   crashRandomNodesActionSchema,
+  defineDhtJoinActionSchema,
   dhtGetActionSchema,
   dhtIdSchema,
-  dhtJoinActionSchema,
   dhtKeysSchema,
   dhtNodesSchema,
   dhtPutActionSchema,
@@ -77,7 +77,7 @@ export const overlayConfigSchema = strictObjectSchema({
 })
 
 const ownActions = [
-  dhtJoinActionSchema,
+  defineDhtJoinActionSchema({}),
   defineActionSchema(
     'repair',
     'The node detects crashed nodes, repairs its routing table and sends keys to the nodes responsible for them.',

@@ -32,6 +32,7 @@ export const forms = {
   lookUp: byRole('form', 'Look up a key'),
   addNode: byRole('form', 'Add a node'),
   newNode: byLabel(/New node/),
+  stabilization: byLabel(/Stabilization/),
   identifier: byLabel(/Identifier/),
   key: byLabel(/key/i),
   value: byLabel(/Value/),

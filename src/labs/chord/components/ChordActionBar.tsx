@@ -1,5 +1,5 @@
-import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordOperation } from '../../../protocols/chord/messages.ts'
+import { chordSettingsOf } from '../../../protocols/chord/settings.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { useLectureTask } from '../../../store/presentedStop.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
@@ -17,7 +17,7 @@ import {
 import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
 import { defaultContactNode, listJoinedChordNodes } from '../model/contacts.ts'
 import { isShallowEqualList } from '../model/ringSnapshot.ts'
-import type { ChordFrame } from '../typedRun.ts'
+import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 import styles from './ChordActionBar.module.css'
 
 const ROUTING_OPTIONS = [
@@ -26,18 +26,22 @@ const ROUTING_OPTIONS = [
 ] as const
 
 interface ChordActionBarProps {
-  config: ChordConfig
+  scenario: ChordScenario
   frame: ChordFrame
   selected: DhtId | undefined
 }
 
 /** The actions that the user can perform on the ring at any step, such as a lookup or a join. */
-export function ChordActionBar({ config, frame, selected }: ChordActionBarProps) {
+export function ChordActionBar({ scenario, frame, selected }: ChordActionBarProps) {
+  const { config, goal, allowed } = scenario
+  const task = useLectureTask()
+  // In a task or a challenge, stabilization is the student's job. Periodic stabilization needs no help.
+  const hasStabilizationChoice = !(task || goal || allowed || chordSettingsOf(scenario).periods?.stabilize)
   const live = useStableValue(listJoinedChordNodes(frame), isShallowEqualList)
   const latest = findLatestLookup(frame) as ChordOperation | undefined
   const routing = latest?.routing ?? config.routing
   // A task about lookups can hide every choice except the key. Its field is always open, because a popup would cover the table.
-  const isLookupOnly = useLectureTask()?.show?.otherActions === false
+  const isLookupOnly = task?.show?.otherActions === false
   if (isLookupOnly && latest)
     return (
       <form
@@ -79,6 +83,7 @@ export function ChordActionBar({ config, frame, selected }: ChordActionBarProps)
           live={live}
           selected={defaultContactNode(frame, live, selected)}
           keys={DEFAULT_KEYS}
+          hasStabilizationChoice={hasStabilizationChoice}
           routingChoice={{
             field: choiceField('routing', 'Routing', ROUTING_OPTIONS, routing),
             defaultValue: config.routing,

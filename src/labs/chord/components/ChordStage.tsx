@@ -72,8 +72,8 @@ function Stage({ opened }: { opened: ChordRun }) {
   const isTask = useLectureTask() !== undefined
   const inspected = stage.selected as DhtId | undefined
   const actions = useMemo(
-    () => <ChordActionBar config={config} frame={opened.frame} selected={inspected} />,
-    [config, opened.frame, inspected],
+    () => <ChordActionBar scenario={scenario} frame={opened.frame} selected={inspected} />,
+    [scenario, opened.frame, inspected],
   )
 
   const { space, ring, shapes, selected, isMovable, summaryWidth } = scene

@@ -30,6 +30,7 @@ import { changedValueInSentence, say } from '../../sentence.ts'
 import type { Conclusion, LabStory, OutcomePart, RunMeasure, StoryStep, SuggestedChange } from '../../story/labStory.ts'
 import type { RunFinding } from '../../story/storyParts.ts'
 import { findChordProblemsAtEndOfRun } from '../stuckWork.ts'
+import { chooseJoinKeySteps } from './joinKeySteps.ts'
 import {
   explainCorrectChordRing,
   explainWrongChordPointers,
@@ -53,6 +54,13 @@ const KEY_STEP_LABELS = {
   predecessorDropped: 'Detect crash',
   fingersChanged: 'Set fingers',
 }
+
+/** The stages of a join already tell how its pointers and keys change. */
+const LABELS_BESIDE_JOIN_STAGES = Object.fromEntries(
+  Object.entries(KEY_STEP_LABELS).filter(
+    ([kind]) => !['successorFound', 'predecessorChanged', 'stabilized', 'keysReceived'].includes(kind),
+  ),
+)
 
 /** Waiting for periodic maintenance on a larger ring would add too many steps. */
 const MAX_NODES_TO_WAIT_FOR = 64
@@ -264,14 +272,20 @@ function describeChordOutcome(run: FinishedChordRun): OutcomePart[] {
   ]
 }
 
+function chooseChordKeySteps(run: FinishedChordRun): StoryStep[] {
+  const stages = chooseJoinKeySteps(run)
+  const labels = stages.length === 0 ? KEY_STEP_LABELS : LABELS_BESIDE_JOIN_STAGES
+  const others = chooseDhtKeySteps(
+    run,
+    rulesOf(run),
+    'Each key belongs to the first node at or after it on the ring',
+    labels,
+  )
+  return [...stages, ...others.map((keyStep) => explainDeadSuccessor(run, relabelKeptSuccessor(run, keyStep)))]
+}
+
 export const chordStory = {
-  keySteps: (run) =>
-    chooseDhtKeySteps(
-      run,
-      rulesOf(run),
-      'Each key belongs to the first node at or after it on the ring',
-      KEY_STEP_LABELS,
-    ).map((keyStep) => explainDeadSuccessor(run, relabelKeptSuccessor(run, keyStep))),
+  keySteps: chooseChordKeySteps,
   conclude: concludeChordRun,
   outcome: describeChordOutcome,
   measure: (run) => [
