@@ -1,7 +1,7 @@
 import { compressForUrl } from '../../src/store/url/urlCompression.ts'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
-import { actions } from './locators/manualActions.ts'
+import { actions, forms } from './locators/manualActions.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { expectStep, lastStep } from './support/stepping.ts'
 
@@ -64,4 +64,29 @@ test('after the crash that the tour suggests, one click repairs the ring', async
   await expect(dht.property(page, 'Ideal')).toHaveAttribute('data-holds', 'true')
   await expect(dht.node(page, 50)).toHaveAttribute('data-standing', 'down')
   await expect(page.locator('[data-pointer="successor 44 58"]')).toHaveAttribute('data-tone', 'new')
+  // The run ends with the step that repairs the ring.
+  await page.keyboard.press('ArrowLeft')
+  await expect(dht.property(page, 'Ideal')).toHaveAttribute('title', new RegExp(`\\b${await lastStep(page)}\\b`))
+})
+
+test('an added node finishes its join, also after a reload, and one Undo removes it', async ({ page }) => {
+  const addNode = async (id: number, stabilization?: string) => {
+    await actions.join(page).click()
+    await forms.newNode(page).fill(String(id))
+    if (stabilization) await forms.stabilization(page).selectOption(stabilization)
+    await actions.join(forms.join(page)).click()
+    await page.keyboard.press('End')
+  }
+  await open(page, '#/chord/chord-join-50/16')
+  await addNode(27)
+  await expect(dht.node(page, 27)).toHaveAttribute('data-standing', 'member')
+  await expect(dht.property(page, 'Ideal')).toHaveAttribute('data-holds', 'true')
+  await addNode(40, 'manual')
+  await expect(dht.node(page, 40)).toHaveAttribute('data-standing', 'joining')
+  await common.undo(page).click()
+  await expect(dht.node(page, 40)).toHaveCount(0)
+  await expect(page).toHaveURL(/chord-join-50\/33\//)
+  await page.reload()
+  await expect(page.locator('main')).toHaveAttribute('data-steps', '33')
+  await expect(dht.node(page, 27)).toHaveAttribute('data-standing', 'member')
 })

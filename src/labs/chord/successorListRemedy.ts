@@ -2,6 +2,8 @@ import { isNodeCrashed } from '../../engine/kernel/world.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
+import { proceduresToRebuildList } from '../../protocols/chord/settings.ts'
+import { successorListOf } from '../../protocols/chord/state.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
 import { performActionsAndPlay } from '../../store/session/performAction.ts'
@@ -49,21 +51,27 @@ function stabilizeAtEnd({ recording, length, scenario }: ChordRun): void {
 }
 
 /**
- * Returns the actions that repair the ring after a crash, mainly one stabilize() per node. The round starts at a
- * crashed node's predecessor. It goes counterclockwise, because each node builds its successor list from its
- * successor's list, which must be repaired first.
+ * Returns the actions that repair the ring after a crash. Only nodes with something to correct run stabilize(), so the
+ * run ends when the ring is repaired. They start at a crashed node's predecessor and go counterclockwise, because each
+ * node builds its successor list from its successor's list, which must be repaired first.
  */
-function repairActions(frame: ChordFrame, { variant }: ChordConfig): ScenarioAction[] {
-  const nodes = listJoinedChordNodes(frame).toReversed()
+function repairActions(frame: ChordFrame, config: ChordConfig): ScenarioAction[] {
+  const members = listJoinedChordNodes(frame)
+  const stateOf = (node: DhtId) => frame.state(node) as ChordState
+  const isOutdated = (node: DhtId, i: number) => {
+    const next = (distance: number) => members[(i + distance + 1) % members.length] as DhtId
+    return stateOf(next(0)).predecessor !== node || successorListOf(stateOf(node)).some((id, j) => id !== next(j))
+  }
+  const nodes = members.filter(isOutdated).toReversed()
   const first = nodes.findIndex((node) => pointsToCrashed(frame, node, 'successor'))
   const inOrder = [...nodes.slice(first), ...nodes.slice(0, first)]
   const atAffected = (pointer: ChordPointerName, verb: string): ScenarioAction[] =>
-    inOrder.filter((node) => pointsToCrashed(frame, node, pointer)).map((node) => ({ do: verb, node }))
+    members.filter((node) => pointsToCrashed(frame, node, pointer)).map((node) => ({ do: verb, node }))
   return [
     ...atAffected('predecessor', 'checkPredecessor'),
     // In the paper's version, stabilize() does not skip a dead successor.
-    ...(variant === 'paper' ? atAffected('successor', 'update') : []),
-    ...inOrder.map((node) => ({ do: 'stabilize', node })),
+    ...(config.variant === 'paper' ? atAffected('successor', 'update') : []),
+    ...inOrder.flatMap((node) => proceduresToRebuildList(config).map((verb) => ({ do: verb, node }))),
   ]
 }
 
