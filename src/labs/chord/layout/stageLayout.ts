@@ -48,7 +48,8 @@ const MARGIN = { wide: 32, narrow: 12, narrowText: 18 } as const
 const CARD_WIDTH = { full: 212, short: 212, compact: 132 } as const
 /** The smallest boxes in which three cards of each size fit beside a ring. */
 const MIN_BOX_FOR_CARDS = { width: 760, full: 490, short: 350, compact: 250 } as const
-const PANEL_WIDTH = { min: 280, max: 488, share: 0.42 } as const
+/** A panel narrower than `complete` omits the last column of a finger table. */
+const PANEL_WIDTH = { min: 280, complete: 340, max: 488, share: 0.42 } as const
 /** With long identifiers, the finger table below the ring wraps onto three lines. */
 const HEIGHT_BELOW_RING = { oneLine: 88, wrapped: 140, maxBitsInOneLine: 10 } as const
 /** The space around the ring: for pointers only, for arcs, for node labels, and for replicas or machine letters. */
@@ -141,7 +142,10 @@ function layOutAside(
   if (width < MIN_NARROW_BOX.width) return undefined
   const isCompact = width < MIN_BOX_FOR_CARDS.width || height < MIN_BOX_FOR_CARDS.short
   const cardSize = isCompact ? 'compact' : height < MIN_BOX_FOR_CARDS.full ? 'short' : 'full'
-  const panelWidth = clamp(PANEL_WIDTH.share * width, PANEL_WIDTH.min, PANEL_WIDTH.max)
+  // Beside a sidebar, the panel gives up its spare width before the ring shrinks.
+  const besideFullRing = width - margin - MARGIN.narrow - height - 2 * (OUTSIDE_RING.beside - OUTSIDE_RING.labels)
+  const wanted = Math.min(PANEL_WIDTH.share * width, Math.max(PANEL_WIDTH.complete, besideFullRing))
+  const panelWidth = clamp(wanted, PANEL_WIDTH.min, PANEL_WIDTH.max)
   const asideWidth = aside === 'panel' ? panelWidth : CARD_WIDTH[cardSize]
   const x = aside === 'panel' ? width - margin - asideWidth : margin
   const y = cardSize === 'full' ? 32 : 6
