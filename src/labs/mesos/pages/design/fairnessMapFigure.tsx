@@ -20,7 +20,7 @@ import { AllocatedResourceBar } from './AllocationDiagram.tsx'
 import styles from './MesosDesignPage.module.css'
 import { DESIGN_PANEL_SIZE, type MesosDesignFigure } from './panel.tsx'
 
-export const ALLOCATION_RULE_LABELS = { turns: 'Take turns', sum: 'Sum of shares', drf: 'Larger share' }
+export const ALLOCATION_RULE_LABELS = { turns: 'Take turns', sum: 'Sum of shares', drf: 'DRF' }
 const MEMORY_RANGE = `1 to ${EXAMPLE_TASK_LIMITS.mem_gb} GB`
 const LEGEND = [
   `Within each block, the tasks grow from ${MEMORY_RANGE}. Select a cell to see its cluster.`,

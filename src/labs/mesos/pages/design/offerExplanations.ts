@@ -13,7 +13,7 @@ import type { ExampleAllocationRule } from '../../../../page-models/mesos/design
 import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
 import { formatAmountInWords } from '../../text.ts'
 
-const RULE_MEASURE_NAMES = { sum: 'sum of shares', drf: 'larger share' }
+const RULE_MEASURE_NAMES = { sum: 'sum of shares', drf: 'dominant share' }
 
 /** Keeps half a percent, because 37.5% and 62.5% would both be rounded up and add up to 101%. */
 export const formatExampleShare = (share: number): string =>
@@ -77,7 +77,7 @@ export function explainSumCounterexample({ frameworks, offers }: ExampleAllocati
   }
 }
 
-/** Says how the larger share repairs a counterexample to the sum. Returns undefined for other task sizes. */
+/** Says how DRF repairs a counterexample to the sum. Returns undefined for other task sizes. */
 export function explainRepairedCounterexample({ frameworks: [hadoop, pregel], offers }: ExampleAllocation) {
   const withSum = hadoop && pregel && fillClusterByRule('sum', [hadoop.task, pregel.task])
   const loser = withSum?.counts.find(({ name }) => name === withSum.loser)
