@@ -138,7 +138,7 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
       'Without competition for resources': ['mesos-drf', 'mesos-answer-yourself'],
       'Comparisons and experiments': ['design', 'four', 'grain', 'sharing', 'experiments'],
     },
-    problems: ['mesos-drf'],
+    problems: ['mesos-drf', 'mesos-offers'],
     exercises: { exercise: 'Fair sharing (DRF)' },
     challenges: ['mesos-challenge-idle', 'mesos-challenge-starve'],
     predict: 'mesos-two-frameworks',

@@ -63,6 +63,10 @@ export const PROBLEM_TYPES: readonly ProblemTypeWithDefinition[] = [
     await loadProtocol('mesos')
     return (await import('./mesos/drfProblem.ts')).drfAllocationProblem
   }),
+  defineType('mesos-offers', 'Mesos', 'Accept or decline?', async () => {
+    await loadProtocol('mesos')
+    return (await import('./mesos/offerProblem.ts')).offerRepliesProblem
+  }),
   defineType(
     'hdfs-placement',
     'MapReduce and HDFS',

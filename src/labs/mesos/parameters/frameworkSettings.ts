@@ -11,9 +11,13 @@ export function findFrameworkSettings(scenario: MesosScenario, name: string): Fr
   return findByName(allSettings(scenario), name)
 }
 
-/** Whether the user answers the offers of at least one framework. */
+/** Whether the user answers the offers of at least one framework. The script may answer them instead. */
 export const hasUserControlledFramework = (scenario: MesosScenario): boolean =>
-  allSettings(scenario).some(({ policy }) => policy === 'manual')
+  allSettings(scenario).some(({ policy }) => policy === 'manual') && !scenario.actions.some(isScriptedAnswer)
+
+/** The page gives each answer of the user a step or a time. */
+const isScriptedAnswer = ({ do: verb, at_step, at_ms }: MesosScenario['actions'][number]): boolean =>
+  (verb === 'accept' || verb === 'decline') && at_step === undefined && at_ms === undefined
 
 function allSettings({ config, actions }: MesosScenario): FrameworkConfig[] {
   const added = actions.flatMap((action) => (action.do === 'addFramework' ? [action.framework as FrameworkConfig] : []))
