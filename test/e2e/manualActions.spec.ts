@@ -66,7 +66,8 @@ test('after the crash that the tour suggests, one click repairs the ring', async
   await expect(page.locator('[data-pointer="successor 44 58"]')).toHaveAttribute('data-tone', 'new')
   // The run ends with the step that repairs the ring.
   await page.keyboard.press('ArrowLeft')
-  await expect(dht.property(page, 'Ideal')).toHaveAttribute('title', new RegExp(`\\b${await lastStep(page)}\\b`))
+  await expectStep(page, (await lastStep(page)) - 1)
+  await expect(dht.property(page, 'Ideal')).toHaveAttribute('data-holds', 'false')
 })
 
 test('an added node finishes its join, also after a reload, and one Undo removes it', async ({ page }) => {
@@ -89,4 +90,16 @@ test('an added node finishes its join, also after a reload, and one Undo removes
   await page.reload()
   await expect(page.locator('main')).toHaveAttribute('data-steps', '33')
   await expect(dht.node(page, 27)).toHaveAttribute('data-standing', 'member')
+})
+
+test('the repair also corrects the lists that two crashes and an earlier join have outdated', async ({ page }) => {
+  await open(page, '#/chord/chord-join-50/16')
+  for (const id of [20, 32]) {
+    await dht.node(page, id).click()
+    await actions.crash(common.nodePanel(page, id)).click()
+    await page.keyboard.press('End')
+  }
+  await chord.repairWithLists(page).click()
+  await page.keyboard.press('End')
+  await expect(dht.property(page, 'Ideal')).toHaveAttribute('data-holds', 'true')
 })

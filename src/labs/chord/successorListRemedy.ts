@@ -52,8 +52,8 @@ function stabilizeAtEnd({ recording, length, scenario }: ChordRun): void {
 
 /**
  * Returns the actions that repair the ring after a crash. Only nodes with something to correct run stabilize(), so the
- * run ends when the ring is repaired. They start at a crashed node's predecessor and go counterclockwise, because each
- * node builds its successor list from its successor's list, which must be repaired first.
+ * run ends when the ring is repaired. They go counterclockwise, because each node builds its successor list from its
+ * successor's list, which must be repaired first.
  */
 function repairActions(frame: ChordFrame, config: ChordConfig): ScenarioAction[] {
   const members = listJoinedChordNodes(frame)
@@ -63,7 +63,11 @@ function repairActions(frame: ChordFrame, config: ChordConfig): ScenarioAction[]
     return stateOf(next(0)).predecessor !== node || successorListOf(stateOf(node)).some((id, j) => id !== next(j))
   }
   const nodes = members.filter(isOutdated).toReversed()
-  const first = nodes.findIndex((node) => pointsToCrashed(frame, node, 'successor'))
+  const precedesCorrectNode = (node: DhtId) =>
+    !nodes.includes(members[members.indexOf(node) + 1] ?? (members[0] as DhtId))
+  const first = nodes.findIndex(
+    nodes.length < members.length ? precedesCorrectNode : (node) => pointsToCrashed(frame, node, 'successor'),
+  )
   const inOrder = [...nodes.slice(first), ...nodes.slice(0, first)]
   const atAffected = (pointer: ChordPointerName, verb: string): ScenarioAction[] =>
     members.filter((node) => pointsToCrashed(frame, node, pointer)).map((node) => ({ do: verb, node }))
