@@ -57,7 +57,11 @@ export type ChordScene = ReturnType<typeof buildChordScene>
 const MAX_NODES_FOR_SPLIT_CHECK = 64
 
 /** Chooses the panel beside the ring. If `kind` is undefined, the node cards take its place. */
-function choosePanel({ frame, config, toggles, chosen }: ChordSceneInput, isAtEnd: boolean, isStatePaneOpen: boolean) {
+function choosePanel(
+  { frame, config, toggles, chosen, actions }: ChordSceneInput,
+  isAtEnd: boolean,
+  isStatePaneOpen: boolean,
+) {
   const comparison = toggles.comparison ? findVisibleSameKeyLookupPair(frame, config) : undefined
   const focus = getDisplayedStepDetails(frame)
   // The table of the node that a lookup is about to reach lets a student choose the next hop before the node does.
@@ -74,9 +78,10 @@ function choosePanel({ frame, config, toggles, chosen }: ChordSceneInput, isAtEn
     const hasMachines = config.virtualNodes > 1 && 'count' in config.nodes
     if (hasMachines && !isStatePaneOpen && !(frame.last && frame.next) && !isChosen) return 'load'
     const isSearching = table?.search !== undefined
-    // At the end, the cards explain an unfinished join better than the new node's empty table.
-    const isEmptyAtEnd = isAtEnd && !isChosen && table?.rows.every(({ after }) => after === undefined)
-    const showsFingers = config.routing === 'finger' ? toggles.fingers && !isEmptyAtEnd : isSearching
+    // The cards explain an unfinished join, or one that stabilizes by itself, better than the new node's empty table.
+    const isAboutJoin = isAtEnd || (!isSearching && actions.some(({ stabilize, node }) => stabilize && node === owner))
+    const isNeedless = isAboutJoin && !isChosen && table?.rows.every(({ after }) => after === undefined)
+    const showsFingers = config.routing === 'finger' ? toggles.fingers && !isNeedless : isSearching
     if (table && showsFingers && (!comparison || isSearching || isChosen)) return 'fingers'
     return comparison && 'comparison'
   }

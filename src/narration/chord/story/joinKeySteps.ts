@@ -54,8 +54,6 @@ function describeStages(steps: readonly ChordStep[], id: DhtId): StoryStep[] {
     step: step.index,
     label,
     headline,
-    // The new node's empty finger table would take the place of the pointers.
-    show: { fingers: false },
   })
   return [
     stage(
