@@ -36,7 +36,7 @@ export function ChallengePane() {
         outcome={attempt.met ? describeSolution(attempt, scenario) : failure}
         hints={scenario.hints}
         hasAttempted={attempts.length > 0}
-        how={!attempt.met && !attempt.isOver && <AllowedChallengeMoves allowed={scenario.allowed} />}
+        how={!attempt.isOver && <AllowedChallengeMoves allowed={scenario.allowed} />}
         onTryAgain={opened.branch === 0 ? undefined : tryAgain}
         onShowSolution={scenario.solution && (() => playSolution(scenario, attempts))}
       >

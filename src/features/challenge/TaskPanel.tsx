@@ -21,8 +21,12 @@ interface TaskPanelProps {
   readonly isOnTrack?: boolean
   readonly hints?: readonly string[]
   readonly hasAttempted: boolean
-  /** The controls and instructions, just above the buttons. */
+  /** The sliders and switches. They come first, so that no text can move them under the pointer. */
+  readonly controls?: ReactNode
+  /** The instruction, directly below the goals. */
   readonly how?: ReactNode
+  /** A code editor, just above the buttons. */
+  readonly editor?: ReactNode
   readonly children?: ReactNode
   /** Undefined while there is nothing to reset. */
   readonly onTryAgain: (() => void) | undefined
@@ -39,6 +43,9 @@ export function TaskPanel(props: TaskPanelProps) {
     <div className={styles.panel}>
       <div className={styles.body} tabIndex={-1}>
         {showsTask && <h2 className={styles.task}>{task}</h2>}
+        <div className={styles.controls} data-control>
+          {props.controls}
+        </div>
         <p className={styles.head}>
           <b>Task</b> {metCount} of {formatCount(goals.length, 'goal')}
         </p>
@@ -55,6 +62,11 @@ export function TaskPanel(props: TaskPanelProps) {
             ))}
           </ul>
         </div>
+        {how && !isSolved && (
+          <div className={styles.how} data-control data-instruction>
+            {how}
+          </div>
+        )}
         <p className={`${styles.prose} ${styles.outcome}`} role="status" data-solved={isSolved}>
           {outcome}
         </p>
@@ -70,9 +82,11 @@ export function TaskPanel(props: TaskPanelProps) {
         </div>
         {children && <div className={styles.part}>{children}</div>}
       </div>
-      <div className={styles.how} data-control>
-        {how}
-      </div>
+      {props.editor && (
+        <div className={styles.editor} data-control>
+          {props.editor}
+        </div>
+      )}
       <div className={styles.buttons} data-control>
         {/* A disabled button would lose the keyboard focus at the moment it is pressed. */}
         <Button

@@ -27,9 +27,10 @@ export function ActivityPanel() {
       ref={panel}
       className={styles.activity}
       aria-label={question ? 'Question' : keyStep?.task ? 'Task' : 'Text'}
-      data-activity={question?.isAnswerScreen === false ? 'question' : ''}
+      data-activity={question?.isAnswerScreen === false ? 'question' : keyStep?.task ? 'task' : ''}
+      data-has-code={keyStep?.task?.functions !== undefined}
     >
-      <div data-has-body={body !== undefined}>
+      <div>
         {body && (
           // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a long text
           <div className={`${text.content} ${text.beside}`} role="group" aria-label="Content" tabIndex={0}>

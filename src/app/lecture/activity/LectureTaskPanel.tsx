@@ -9,7 +9,6 @@ import {
 } from '../../../engine/lecture/task.ts'
 import { recordingStepLimit } from '../../../engine/record/recordingStepLimit.ts'
 import { AllowedChallengeMoves } from '../../../features/challenge/ChallengePane.tsx'
-import styles from '../../../features/challenge/TaskPanel.module.css'
 import { TaskPanel } from '../../../features/challenge/TaskPanel.tsx'
 import { findLabById } from '../../../labs/registry.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/resultCalculators.ts'
@@ -86,18 +85,17 @@ function TaskInRun({ stop, keyStep, task: written, opened }: TaskProps & { opene
       isOnTrack={hasLastingProgress(task, goals)}
       hints={task.hints}
       hasAttempted={isChanged || opened.tree.branches.length > 1}
-      how={
+      controls={
         <>
           {settings.map((setting) => (
             <TaskSettingControl key={setting.name} setting={setting} opened={opened} />
           ))}
-          <Suspense>{functions && TaskCodeEditor && <TaskCodeEditor opened={opened} functions={functions} />}</Suspense>
           <Suspense>{TaskControls && !isFinished && <TaskControls opened={opened} />}</Suspense>
-          {/* The instruction keeps its space, so that the controls above it hold still. */}
-          <div className={styles.instruction} data-done={goals.every(({ met }) => met)}>
-            <AllowedChallengeMoves allowed={isFinished ? [] : scenario.allowed} how={task.how} />
-          </div>
         </>
+      }
+      how={<AllowedChallengeMoves allowed={isFinished ? [] : scenario.allowed} how={task.how} />}
+      editor={
+        functions && <Suspense>{TaskCodeEditor && <TaskCodeEditor opened={opened} functions={functions} />}</Suspense>
       }
       onTryAgain={isChanged || hasMoved ? returnToLectureScreen : undefined}
       onShowSolution={solution && (() => void showTaskSolution(solution))}

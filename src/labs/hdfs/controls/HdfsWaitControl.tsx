@@ -18,7 +18,7 @@ export function HdfsWaitControl({ opened: { frame, recording, scenario, isRecord
   const { phase, text, progress, endStep } = raceAt(frame.cursor)
   const waitUntil = (end: number) => usePlayer.getState().animateTo((phase === 'waiting' && raceAt(end).endStep) || end)
   return (
-    <div className={styles.clock} data-phase={phase} data-task-control="">
+    <div className={styles.clock} data-phase={phase}>
       {/* The text depends on later steps. */}
       <output>{!isRecording && text}</output>
       <progress value={progress} aria-hidden="true" />

@@ -11,7 +11,7 @@ const PADDING = 6
 /** The space for the arrows between the rows, for the labels above, below and left of them, and for a line of keys. */
 const SPACE = {
   wide: { arrows: 190, outside: 30, left: 138, line: KEY_PITCH },
-  narrow: { arrows: 60, outside: 52, left: 0, line: 23 },
+  narrow: { arrows: 54, outside: 49, left: 0, line: 23 },
 } as const
 
 /**
