@@ -82,12 +82,12 @@ test('a closed Invariants panel counts the violations on its toggle', async ({ p
   await expect(common.panelToggle(page, 'Checks')).toContainText(/\d/)
 })
 
-test('on a phone, the figure comes first, Next and the whole title stay in view, and the menu opens Topics and Settings', async ({
+test('on a phone, the sentence comes first, Next and the whole title stay in view, and the menu opens Topics and Settings', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await open(page, '#/chord/chord-join-50/6')
-  expect((await figureBox(page)).y).toBeLessThan((await common.narration(page).boundingBox()).y)
+  expect((await figureBox(page)).y).toBeGreaterThan((await common.narration(page).boundingBox()).y)
   await expect(page.getByRole('banner').getByRole('button')).toHaveCount(2)
   const title = page.locator('[data-scenario-picker] > span')
   expect(await title.evaluate((text) => text.scrollHeight - text.clientHeight)).toBeLessThanOrEqual(1)
