@@ -1,5 +1,6 @@
 import { extent, nice } from 'd3-array'
 import { area, line } from 'd3-shape'
+import { ArrowDown } from 'lucide-react'
 import { type CSSProperties, memo } from 'react'
 import type { LiveSnapshot } from '../../page-models/live/LiveSession.ts'
 import {
@@ -86,6 +87,57 @@ export const LiveGauges = memo(function LiveGauges({ topic, snapshot }: Pick<Gau
   )
 })
 
+/** Keeps the current values in view while the charts are off the screen. A click scrolls to the charts. */
+export function LiveGaugeBar({ topic, snapshot }: Pick<GaugeProps, 'topic' | 'snapshot'>) {
+  return (
+    <button
+      type="button"
+      className={styles.bar}
+      aria-label="Scroll to the gauges"
+      onClick={({ currentTarget }) => currentTarget.nextElementSibling?.scrollIntoView({ block: 'end' })}
+    >
+      {topic.gauges.map((gauge) => (
+        <span key={gauge.name} className={styles.reading} data-gauge-value>
+          <GaugeValue gauge={gauge} limit={findGaugeLimit(topic, gauge)} value={snapshot?.series[gauge.name]?.at(-1)} />
+        </span>
+      ))}
+      <ArrowDown size={16} />
+    </button>
+  )
+}
+
+const findGaugeLimit = ({ goals }: LiveTopic, { name }: LiveGauge) =>
+  goals.find(({ limits }) => limits?.[name] !== undefined)?.limits?.[name]
+
+const unitAfter = (number: string, unit: string) => (number === '1' ? unit.replace('CPUs', 'CPU') : unit)
+
+interface GaugeValueProps {
+  readonly gauge: LiveGauge
+  readonly limit: number | undefined
+  readonly value: number | undefined
+}
+
+function GaugeValue({ gauge, limit, value }: GaugeValueProps) {
+  const fails = (point: number) => limit !== undefined && !isWithinGaugeLimit(gauge, point, limit)
+  const isFailing = value !== undefined && fails(value)
+  // Rounding must not move a value to the other side of a goal's limit.
+  const text =
+    value !== undefined && value >= 10 && fails(Math.round(value)) !== isFailing ? value.toFixed(1) : formatValue(value)
+  const [suffix, word] = gauge.unit === '%' ? ['%', ''] : ['', unitAfter(text, gauge.unit)]
+  return (
+    <>
+      <b>{gauge.label}</b>
+      <span className={styles.value}>
+        <strong data-failing={isFailing || undefined} translate="no">
+          {text}
+          {suffix}
+        </strong>
+        {word}
+      </span>
+    </>
+  )
+}
+
 /** The value of a goal that lies lower, in percent of the chart's height, would run into the axis's lowest value. */
 const MAX_GOAL_DEPTH = 95
 
@@ -109,31 +161,18 @@ function Gauge({ topic, gauge, row, snapshot, before }: GaugeProps) {
   // Only an axis that has grown is rounded, because its own end can be a real limit, such as the number of CPUs.
   const axis = low < gauge.axis[0] || high > gauge.axis[1] ? nice(low, high, 5) : gauge.axis
   const ideal = axis[isHigherBetter ? 1 : 0]
-  const limit = topic.goals.find(({ limits }) => limits?.[name] !== undefined)?.limits?.[name]
+  const limit = findGaugeLimit(topic, gauge)
   const goal = limit === ideal ? undefined : limit
-  const fails = (point: number) => limit !== undefined && !isWithinGaugeLimit(gauge, point, limit)
-  const isFailing = value !== undefined && fails(value)
-  // Rounding must not move a value to the other side of a goal's limit.
-  const text =
-    value !== undefined && value >= 10 && fails(Math.round(value)) !== isFailing ? value.toFixed(1) : formatValue(value)
   const yOf = (point: number | undefined) => 100 * (1 - (Math.min(point ?? 0, axis[1]) - axis[0]) / (axis[1] - axis[0]))
   const isDefined = (point: number | undefined) => point !== undefined
   const curve = line<number | undefined>((_, i) => i, yOf).defined(isDefined)
   const shade = area<number | undefined>((_, i) => i, yOf(ideal), yOf).defined(isDefined)
-  const unitAfter = (number: string) => (number === '1' ? unit.replace('CPUs', 'CPU') : unit)
-  const [suffix, word] = unit === '%' ? [unit, ''] : ['', unitAfter(text)]
+  const suffix = unit === '%' ? unit : ''
   return (
     <div className={styles.gauge} style={{ gridRow: row }} role="group" aria-label={label} data-gauge={name}>
       <div className={styles.reading}>
-        <b>{label}</b>
-        <p>
-          <strong data-failing={isFailing || undefined} translate="no">
-            {text}
-            {suffix}
-          </strong>
-          {word}
-        </p>
-        <small>{before !== undefined && `was ${formatValue(before)}${unitAfter(formatValue(before))}`}</small>
+        <GaugeValue gauge={gauge} limit={limit} value={value} />
+        <small>{before !== undefined && `was ${formatValue(before)}${unitAfter(formatValue(before), unit)}`}</small>
       </div>
       <div className={styles.chart}>
         {goal !== undefined && <small style={{ top: `${yOf(goal)}%` }} />}

@@ -21,7 +21,7 @@ import { flushUrlState } from '../../ui/page/useUrlState.ts'
 import type { LabPageProps } from '../lab.ts'
 import { LiveBoard } from './LiveBoard.tsx'
 import { LiveGoals, LiveSliders } from './LiveControls.tsx'
-import { formatLiveDuration, LiveGauges } from './LiveGauges.tsx'
+import { formatLiveDuration, LiveGaugeBar, LiveGauges } from './LiveGauges.tsx'
 import { LiveIncidentCard, LiveIncidentLabel } from './LiveIncident.tsx'
 import { type LiveNodeChangeHandler, LiveNodeGroup } from './LiveNodes.tsx'
 import styles from './LivePage.module.css'
@@ -220,6 +220,7 @@ export function LivePage<State>({
         <LiveNodeGroup className={styles.figure} noun={topic.nodeNoun} isPaused={!isPlaying} onChange={changeNode}>
           {figure}
         </LiveNodeGroup>
+        {hasGoals && <LiveGaugeBar topic={topic} snapshot={latest} />}
         {hasGoals && (
           <div className={styles.panel}>
             <section className={styles.gauges} aria-label="Gauges">
