@@ -134,10 +134,10 @@ function describeStep(input: ChordSceneInput, isStatePaneOpen: boolean, isMoment
   // In a narrow box, an outcome's sentence is long, and cards would leave the ring too small to show its cause.
   const content = panel.kind ? 'panel' : toggles.cards && !(isAboutOutcome && isNarrowBox(box)) ? 'cards' : 'none'
   const hasDots = areRingNodesDrawnAsDots(frame.addresses.length)
-  const layout = cache.layOut(box, textScale, config, recording.length, hasDots, content, isAtEnd)
+  const hasLists = panel.kind === 'lists'
+  const layout = cache.layOut(box, textScale, config, recording.length, hasDots, content, hasLists, isAtEnd)
   const showsEnd = isAtEnd && !isMomentShown && !panel.kind
   const { subject, ...highlights } = chooseFocus(input, layout.aside, !panel.kind, showsEnd)
-  const hasLists = panel.kind === 'lists'
   const listOwner = hasLists ? chooseNodeWhoseSuccessorsToShow(frame, clicked ?? subject) : undefined
   const isAboutOtherNodes =
     highlights.runChanges || (isOutcome && frame.featuredMessages) || (hasLists && subject !== undefined)
@@ -189,10 +189,11 @@ function createRunCache(recording: ChordSceneInput['recording']) {
         length: number,
         hasDots: boolean,
         aside: ChordStageContent['aside'],
+        hasLists: boolean,
         isAtEnd: boolean,
       ) => {
         const nodes = recording.addressesAt(length) as readonly DhtId[]
-        return layOutChordStage(box, textScale, { config, nodes, hasDots, aside, isAtEnd })
+        return layOutChordStage(box, textScale, { config, nodes, hasDots, aside, hasLists, isAtEnd })
       },
     ),
     keepIfSame(snapshot: RingSnapshot) {

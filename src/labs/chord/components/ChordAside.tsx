@@ -101,7 +101,7 @@ export function ChordAside({ scene, opened, onPointAtFingers }: ChordAsideProps)
             <ChordOutcomeNotes {...{ facts, scene, aside }} />
           ) : (
             <HeldChildren isHeld={holdsCards}>
-              <ChordNodeCards {...{ slots, frame, focus, bits }} size={cardSize} />
+              <ChordNodeCards {...{ slots, frame, focus, bits, aside }} />
             </HeldChildren>
           )}
           {notice && <div className={styles.notice}>{notice}</div>}

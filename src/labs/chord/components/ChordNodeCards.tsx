@@ -19,7 +19,7 @@ import styles from './ChordNodeCards.module.css'
 import { renderSuccessorOrPredecessor } from './renderPointer.tsx'
 
 /** A card has space for this many characters of a list of keys or successors. */
-const MAX_LIST_LENGTH = { keys: 14, successors: 12, compact: 7 } as const
+const MAX_LIST_LENGTH = { keys: 14, compactKeys: 11, successors: 12, compact: 7 } as const
 /** With longer identifiers, a card has no space for a pointer's old value or for the node's status. */
 const MAX_DIGITS = { full: 3, short: 3, compact: 2 } as const
 const POINTER_LABELS = { successor: ['Successor', 'succ'], predecessor: ['Predecessor', 'pred'] } as const
@@ -29,11 +29,12 @@ interface ChordNodeCardsProps {
   frame: ChordFrame
   focus: DisplayedStepDetails
   bits: number
-  size: RingAsideLayout['cardSize']
+  aside: RingAsideLayout
 }
 
 /** Shows the successor, the predecessor and the keys of up to three nodes, and highlights what the step changes. */
-export function ChordNodeCards({ slots, frame, focus, bits, size }: ChordNodeCardsProps) {
+export function ChordNodeCards({ slots, frame, focus, bits, aside }: ChordNodeCardsProps) {
+  const { cardSize: size, isBelowRing } = aside
   const select = useView((view) => view.select)
   const selected = useChosenNode()
   const isLong = String(2 ** bits - 1).length > MAX_DIGITS[size]
@@ -75,7 +76,7 @@ export function ChordNodeCards({ slots, frame, focus, bits, size }: ChordNodeCar
                 </b>
               </span>
             ))}
-            {size === 'full' && <KeyRow {...node} />}
+            {(size === 'full' || isBelowRing) && <KeyRow {...node} isCompact={size === 'compact'} />}
           </button>
         )
       })}
@@ -83,18 +84,22 @@ export function ChordNodeCards({ slots, frame, focus, bits, size }: ChordNodeCar
   )
 }
 
-function KeyRow({ id, state, focus }: ChordNodeAtDisplayedStep) {
+/** A compact card has space for four keys only without commas, and with the key's symbol as the label of a long list. */
+function KeyRow({ id, state, focus, isCompact }: ChordNodeAtDisplayedStep & { isCompact: boolean }) {
   const { before, after, all } = getOldAndNewStoredKeys(focus, id, state.keys)
   const count = Object.keys(after).length
+  const separator = isCompact ? ' ' : ', '
+  const { length } = all.join(separator)
+  const isCounted = length > MAX_LIST_LENGTH[isCompact ? 'compactKeys' : 'keys']
   const list = all.map((key, i) => {
-    const text = i < all.length - 1 ? `${key}, ` : key
+    const text = i < all.length - 1 ? `${key}${separator}` : key
     return key in after ? text : <s key={key}>{text}</s>
   })
   return (
     <span className={styles.row} data-field="keys">
-      Keys
+      {!isCompact ? 'Keys' : length > MAX_LIST_LENGTH.compact && !isCounted ? '◆' : 'keys'}
       <b className={before !== after ? styles.changed : count === 0 ? styles.nil : styles.keys}>
-        {all.length === 0 ? 'none' : all.join(', ').length > MAX_LIST_LENGTH.keys ? formatCount(count, 'key') : list}
+        {all.length === 0 ? 'none' : isCounted ? formatCount(count, 'key') : list}
       </b>
     </span>
   )

@@ -12,7 +12,7 @@ import { spreadCloseRingNodes } from '../../dht/ring/spreadCloseRingNodes.ts'
 /** The area for the node cards, the finger table, the successor lists or the compared lookups. */
 export interface RingAsideLayout extends PixelRect {
   readonly isBelowRing: boolean
-  /** A `short` card has no row for keys. A `compact` card also abbreviates its labels. */
+  /** Beside the ring, only a `full` card has a row for keys. A `compact` card abbreviates its labels. */
   readonly cardSize: 'full' | 'short' | 'compact'
 }
 
@@ -35,6 +35,8 @@ export interface ChordStageContent {
   readonly nodes?: readonly number[]
   /** Cards stand on the left of the ring, and a panel on its right. */
   readonly aside: 'cards' | 'panel' | 'none'
+  /** Whether the panel shows the successor lists of several nodes. */
+  readonly hasLists?: boolean
   /** At the end of a run, captions must stay clear of the summary card. */
   readonly isAtEnd?: boolean
 }
@@ -50,8 +52,8 @@ const CARD_WIDTH = { full: 212, short: 212, compact: 132 } as const
 const MIN_BOX_FOR_CARDS = { width: 760, full: 490, short: 350, compact: 250 } as const
 /** A panel narrower than `complete` omits the last column of a finger table. */
 const PANEL_WIDTH = { min: 280, complete: 340, max: 488, share: 0.42 } as const
-/** With long identifiers, the finger table below the ring wraps onto three lines. */
-const HEIGHT_BELOW_RING = { oneLine: 88, wrapped: 140, maxBitsInOneLine: 10 } as const
+/** Cards and successor lists have more rows than a finger table, which wraps if its identifiers are long. */
+const HEIGHT_BELOW_RING = { oneLine: 88, rows: 106, wrapped: 140, maxBitsInOneLine: 10 } as const
 /** The space around the ring: for pointers only, for arcs, for node labels, and for replicas or machine letters. */
 const OUTSIDE_RING = { pointers: 34, arcs: 46, labels: 54, stacks: 62, beside: 76, besideIfNarrow: 64 } as const
 /** In a lower area, the ring is too small to have arcs, so it takes their space. */
@@ -125,7 +127,7 @@ export function layOutChordStage(box: Size, textScale: number, content: ChordSta
 
 function layOutAside(
   { width, height, zoom }: FigureSpace,
-  { aside, config, isAtEnd }: ChordStageContent,
+  { aside, config, hasLists, isAtEnd }: ChordStageContent,
 ): RingAsideLayout | undefined {
   if (aside === 'none' || (aside === 'cards' && height < MIN_BOX_FOR_CARDS.compact)) return undefined
   // The margins do not grow with the text, because the labels beside the ring need that space.
@@ -134,7 +136,7 @@ function layOutAside(
   // At the end, the summary takes height, and the ring matters more than a table that no step uses anymore.
   const minHeight = MIN_NARROW_BOX.height[wraps ? 'wrapped' : isAtEnd && aside === 'panel' ? 'panelAtEnd' : aside]
   if (isNarrowBox({ width }) && height >= minHeight) {
-    const below = HEIGHT_BELOW_RING[wraps ? 'wrapped' : 'oneLine']
+    const below = HEIGHT_BELOW_RING[wraps ? 'wrapped' : aside === 'cards' || hasLists ? 'rows' : 'oneLine']
     const x = aside === 'cards' ? MARGIN.narrowText : margin
     const rect = { x, y: height - below, width: width - 2 * x, height: below }
     return { ...rect, isBelowRing: true, cardSize: 'compact' }

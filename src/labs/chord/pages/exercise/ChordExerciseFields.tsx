@@ -59,7 +59,7 @@ export function ChordExerciseFields({
         parse={parseExerciseNodes}
         {...bindList('nodes')}
       />
-      <ExerciseTextField label="Keys" width={170} parse={parseExerciseKeys} {...bindList('keys')} />
+      <ExerciseTextField label="Keys" width={200} parse={parseExerciseKeys} {...bindList('keys')} />
       <ExerciseChoiceField
         label="Fingers are numbered"
         options={FIRST_FINGERS}
