@@ -11,6 +11,7 @@ import { question, study, task } from './locators/study.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { downloadExport } from './support/downloadExport.ts'
 import { findCollisions } from './support/findCollisions.ts'
+import { findHiddenContent } from './support/findHiddenContent.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { headlinePattern } from './support/headlinePattern.ts'
 import { expectScreen, openLectureFile, pressToNextScreen } from './support/lectures.ts'
@@ -45,6 +46,13 @@ async function showSolution(page: Page) {
   const panel = task.panel(page)
   await expect(task.tryAgain(panel)).toBeVisible()
   await expectAboveFooter(page, task.tryAgain(panel).or(task.hint(panel)))
+  const distanceToInstruction = await panel.evaluate((element) => {
+    const [goals, instruction] = ['ul:has(> [data-met])', '[data-instruction]'].map((part) =>
+      element.querySelector(part),
+    )
+    return instruction ? instruction.getBoundingClientRect().top - goals.getBoundingClientRect().bottom : 0
+  })
+  expect(Math.abs(distanceToInstruction)).toBeLessThan(20)
   while (await task.showSolution(panel).isHidden()) await task.hint(panel).press('Enter')
   await expect(task.solved(panel)).toBeHidden()
   await task.showSolution(panel).press('Enter')
@@ -127,7 +135,7 @@ for (const id of CHAPTER_IDS) {
 
 for (const [device, viewport] of Object.entries(VIEWPORTS)) {
   for (const id of CHAPTER_IDS) {
-    test(`on a ${device}, ${id} can be studied by keyboard, each task is solved, and nothing collides`, async ({
+    test(`on a ${device}, ${id} can be studied by keyboard, each task is solved, and nothing collides or is hidden`, async ({
       page,
     }) => {
       test.slow()
@@ -148,6 +156,10 @@ for (const [device, viewport] of Object.entries(VIEWPORTS)) {
             if (!stop.practice && !isLiveSystemPage(stop.page)) {
               await waitUntilReady(page)
               collisions.push(...(await findCollisions(page, `stop ${i + 1}, screen ${j + 1}`)))
+            }
+            if (device === 'phone') {
+              await waitUntilReady(page)
+              collisions.push(...(await findHiddenContent(page, `stop ${i + 1}, screen ${j + 1}`)))
             }
             if (stop.page === 'mesos/live') await expectAboveFooter(page, study.liveSettings(page))
             if (keyStep.task) await showSolution(page)

@@ -8,6 +8,7 @@ export const study = {
   reveal: button('Reveal'),
   nextChapter: button(/^(Next chapter: |Practice for the exam)/),
   back: button('Back'),
+  scrollDownLabel: 'More below',
   openInLab: button('Open in the lab'),
   backToChapter: button('Back to the chapter'),
   pageControls: (scope: Scope) =>

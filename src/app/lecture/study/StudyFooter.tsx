@@ -17,6 +17,7 @@ import { showScreenOfOpenLecture } from '../showScreenOfOpenLecture.ts'
 import { openStudiedStopInLab } from './leaveStudy.ts'
 import { warnBeforeRevealingAnswer } from './protectAnswers.ts'
 import { recordCurrentStop, useOpenLectureProgress, useSolvedTask } from './recordStudy.ts'
+import { ScrollDownButton } from './ScrollDownButton.tsx'
 import styles from './StudyFooter.module.css'
 import { listStudyStops, type StudyStop } from './studyStops.ts'
 
@@ -94,6 +95,7 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
         <b>{index + 1}</b> of {stops.length}
       </p>
       <StudyProgressBar lecture={lecture} stops={stops} current={stops[index]} />
+      <ScrollDownButton />
       <p className={styles.remaining}>
         About {estimateStudyMinutes(stops.slice(index).map(({ stop }) => stop))} min left
       </p>
