@@ -152,4 +152,15 @@ test.describe('on a phone', () => {
     const overflow = await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)
     expect(overflow).toBe(false)
   })
+
+  test('the cards show the keys that move in a join, and a jump at the edge keeps its label', async ({ page }) => {
+    await open(page, '#/chord/chord-join-50/11')
+    const keys = page.locator('[data-card="58"] [data-field="keys"]')
+    await expect(keys).toBeInViewport({ ratio: 1 })
+    await expect(keys.locator('s')).toHaveText(['46', '48'])
+    for (const step of [13, 15]) {
+      await open(page, `#/chord/chord-fingers-80/${step}`)
+      await expect(page.locator('[data-stage] svg').getByText(/\+ ?16$/)).toBeVisible()
+    }
+  })
 })

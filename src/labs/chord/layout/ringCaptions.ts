@@ -164,14 +164,14 @@ function labelMarker(
   const at = ringPointAtId(layout, id, offset)
   // The shortest jumps end close together, so their labels may move back toward the node.
   const before = (shift: number) => ringPointAtAngle(layout, ringAngleAtId(layout, id) - shift / layout.radius, offset)
-  // At the edge of the figure, a label fits only closer to the ruler, where the ruler bends away.
+  // At the edge of the figure, a label fits only closer to the ruler, where the ruler curves inward.
   const atEdge = { text, tone, size: 'smallText', anchors: [-12, -20, -28, -36].map(before), gap: 4 } as const
   if (!isPinned) return [{ text, tone, anchors: [0, 6, 12].map(before), gap: 9 }, atEdge]
   return [
     { text, heading, tone, size: 'largeText', anchors: [at], gap: 9 },
     ...[7, 16].map((gap) => ({ text, tone, anchors: [at, ringPointAtId(layout, id)], gap })),
     // A node at the marker leaves space only farther inside the ring.
-    { text, heading, tone, anchors: [ringPointAtId(layout, id)], gap: 28, isInward: true },
+    { text, heading, tone, anchors: [ringPointAtId(layout, id)], gap: 36, isInward: true },
   ]
 }
 
