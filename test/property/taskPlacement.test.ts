@@ -1,4 +1,5 @@
 /** @module-tag slow */
+
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { sentenceToText } from '../../src/engine/record/stepNote.ts'
@@ -7,8 +8,9 @@ import { buildJobViewModel } from '../../src/labs/mapreduce/model/jobViewModel.t
 import { explainPlacements, formatPlacementReason } from '../../src/narration/mapreduce/placement/placementSentences.ts'
 import { listTaskPlacements } from '../../src/narration/mapreduce/placement/taskPlacements.ts'
 import { narratedMapReduceProtocol } from '../../src/narration/mapreduce/protocol.ts'
+import { workerConfigsOf } from '../../src/protocols/mapreduce/config.ts'
 import { createStillSceneInput } from '../../src/scene/sceneInput.ts'
-import { recorded } from '../support/scenarios.ts'
+import { publicScenario, recorded } from '../support/scenarios.ts'
 import { AREAS } from '../support/scenes.ts'
 import { jobsWithUserActions, survivableJobs } from './mapreduceArbitraries.ts'
 
@@ -21,14 +23,22 @@ function listDecisions(recording) {
       return facts.map((fact, i) => {
         const later = facts.slice(i).map(({ task, attempt }) => `${task}.${attempt}`)
         const tasksOf = (name, kind) => step.after.workers[name][kind].filter((id) => !later.includes(id))
-        return { ...fact, step: step.index, master: step.after, tasksOf }
+        return { ...fact, step: step.index, master: step.after, tasksOf, frame: recording.frame(step.index) }
       })
     })
 }
 
+/** Its map tasks wait so long that HDFS replaces the replicas of w1 first. Random jobs are too short for this. */
+const lesson = publicScenario('mapreduce-placement-replicas')
+const jobWithRepair = {
+  ...lesson,
+  config: { ...lesson.config, replication: 2, split_bytes: 9, timeout_s: 1 },
+  actions: [...lesson.actions, { do: 'crash', node: 'w1', at_ms: 1500 }],
+}
+
 const namesIn = (text) => text.match(/w\d+/g) ?? []
 
-function checkReason(placement, { task, attempt, worker, locality, backup, master, tasksOf }, seen) {
+function checkReason(placement, { task, attempt, worker, locality, backup, master, tasksOf, frame }, seen) {
   const { job, workers } = master
   const { attempts, split } = [...job.maps, ...job.reduces].find(({ id }) => id === task)
   const text = `${formatPlacementReason(placement)}. ${sentenceToText(explainPlacements([placement]))}`
@@ -40,6 +50,14 @@ function checkReason(placement, { task, attempt, worker, locality, backup, maste
   expect(isFree(worker, split ? 'maps' : 'reduces')).toBe(true)
   expect(says('sends a backup')).toBe(backup)
   expect(says('sends a retry')).toBe(!backup && attempt > 0)
+  if (!backup && attempt > 0) {
+    const [, lostOn, failedOn] = /on (w\d+) is lost|has failed on (w\d+)/.exec(text)
+    const isCause = ({ worker, state, why }) =>
+      state === 'lost' || why?.kind === 'outputUnavailable'
+        ? says('is lost') && worker === lostOn
+        : state === 'failed' && worker === failedOn
+    expect(attempts.slice(0, attempt).some(isCause), text).toBe(true)
+  }
   expect(says('least busy')).toBe(locality === null)
   if (locality === null) {
     const loadOf = (name) => tasksOf(name, 'maps').length + tasksOf(name, 'reduces').length
@@ -50,6 +68,10 @@ function checkReason(placement, { task, attempt, worker, locality, backup, maste
   expect(split.hosts.includes(worker)).toBe(locality === 'node')
   if (says('rack has split')) expect(split.hosts.map((host) => workers[host].rack)).toContain(workers[worker].rack)
   if (locality === 'node') return
+  const blocks = Object.entries(frame.state('namenode').files).find(([name]) => name === split.file)?.[1] ?? []
+  const block = blocks.find((_, i) => split.offset < blocks.slice(0, i + 1).reduce((sum, { bytes }) => sum + bytes, 0))
+  expect(says('new replica')).toBe(block?.replicas.includes(worker) ?? false)
+  if (says('new replica')) return
   const [, place = '', clauses = ''] =
     / on (w[^.]*?), (?:which|but) ([^.]*)\.$/.exec(text.slice(text.lastIndexOf('because'))) ?? []
   expect(namesIn(place)).toEqual(split.hosts)
@@ -83,19 +105,26 @@ test('every stated reason for a placement agrees with the facts of the scheduler
           buildJobViewModel(frame, scenario.config),
         )
         expect([...scene.cards, ...scene.racks.flatMap(({ machines }) => machines)]).toHaveLength(
-          scenario.config.workers.length,
+          workerConfigsOf(scenario.config).length,
         )
       }
   }
-  fc.assert(fc.property(fc.oneof(survivableJobs, jobsWithUserActions), check), { numRuns: 200 })
-  expect([...seen].sort()).toEqual([
-    'already tried',
-    'least busy',
-    'marked dead',
-    'no free slot',
-    'rack has split',
-    'sends a backup',
-    'sends a retry',
-    'stores split',
-  ])
+  fc.assert(fc.property(fc.oneof(survivableJobs, jobsWithUserActions), check), {
+    numRuns: 200,
+    examples: [[jobWithRepair]],
+  })
+  expect(seen).toEqual(
+    new Set([
+      'already tried',
+      'least busy',
+      'marked dead',
+      'no free slot',
+      'rack has split',
+      'sends a backup',
+      'sends a retry',
+      'stores split',
+      'new replica',
+      'is lost',
+    ]),
+  )
 })

@@ -63,6 +63,7 @@ const PARTITIONERS = {
 function describeMapReduceParameters({ config, files }: Scenario): Record<string, string> {
   const job = config as MapReduceConfig
   const bytes = job.split_bytes ?? job.block_bytes
+  const slots = workerConfigsOf(job).map((worker) => worker.slots)
   const mappers = sumOverItems(jobInputFiles(job, files), ({ data }) => countInputSplits(data.length, bytes))
   return {
     functions: job.job === 'wordcount' ? 'built-in functions' : 'custom functions',
@@ -72,7 +73,7 @@ function describeMapReduceParameters({ config, files }: Scenario): Record<string
     reducers: formatCount(plannedJobsOf(job)[0].reducers, 'reducer'),
     workers: formatCount(workerConfigsOf(job).length, 'worker'),
     racks: formatCount(new Set(workerConfigsOf(job).map(({ rack }) => rack)).size, 'rack'),
-    slots: `${formatCount(Math.max(...workerConfigsOf(job).map(({ slots }) => slots)), 'slot')} per worker`,
+    slots: `${new Set(slots).size > 1 ? 'up to ' : ''}${formatCount(Math.max(...slots), 'slot')} per worker`,
     combiner: job.combiner ? 'a combiner' : 'no combiner',
     partitioner: PARTITIONERS[job.partitioner],
     speculative: job.speculative ? 'backup tasks' : 'no backup tasks',

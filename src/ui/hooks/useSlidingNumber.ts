@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { usePrefersReducedMotion } from './usePrefersReducedMotion.ts'
 
 /** Equals the design token `--t-move`. */
@@ -8,13 +8,15 @@ const DURATION_ms = 420
 export function useSlidingNumber(target: number): number {
   const isStill = usePrefersReducedMotion()
   const [value, setValue] = useState(target)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a slide starts only when the target changes
+  const reached = useRef(target)
   useEffect(() => {
-    if (isStill || value === target) return setValue(target)
+    const from = reached.current
+    if (isStill || from === target) return
     const start = performance.now()
     let frame = requestAnimationFrame(function slide() {
       const remaining = Math.max(0, 1 - (performance.now() - start) / DURATION_ms)
-      setValue(target + (value - target) * remaining ** 3)
+      reached.current = target + (from - target) * remaining ** 3
+      setValue(reached.current)
       if (remaining > 0) frame = requestAnimationFrame(slide)
     })
     return () => cancelAnimationFrame(frame)

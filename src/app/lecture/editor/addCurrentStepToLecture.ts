@@ -75,7 +75,13 @@ function captureKeyStep(run: LoadedRun, step: number, shown?: KeyStepWithStepNum
   const created = createKeyStepOfRun({ ...run, scenario: scenarioOfCurrentBranch(run) }, step)
   if (created === undefined || shown?.headline === undefined) return created
   const claim = narrationToHeadline(shown.headline)
-  return { ...created, claim, subjects: completeSubjectsForFile(run.scenario.lab, { ...shown.definition, claim }) }
+  const { show } = shown.definition
+  return {
+    ...created,
+    ...(show && { show }),
+    claim,
+    subjects: completeSubjectsForFile(run.scenario.lab, { ...shown.definition, claim }),
+  }
 }
 
 function captureKeySteps(run: LoadedRun, steps: StepsToAdd): ScenarioKeyStep[] {

@@ -10,6 +10,7 @@ import {
 } from '../../../store/player/keySteps.ts'
 import { lectureKeyStepsOf } from '../../../store/player/lectureKeySteps.ts'
 import { usePlayer } from '../../../store/player/player.ts'
+import { currentViewHeadline } from '../../../store/player/viewHeadline.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { mainSession } from '../../../store/session/session.ts'
 import { formatLink } from '../../../store/url/link.ts'
@@ -127,7 +128,9 @@ function getPresentationState(): PresentationState {
     pace: usePlayer.getState().steppingMode,
     cursor: run?.cursor ?? 0,
     keySteps: run ? keyStepsOfRun(run) : [],
-    claim: run && (currentKeyStepHeadline(run) ?? currentStoryHeadline(run)),
+    claim:
+      run &&
+      (currentViewHeadline(run, mainView.getState()) ?? currentKeyStepHeadline(run) ?? currentStoryHeadline(run)),
     isChanged: run !== undefined && run.cursor >= firstStepWithOutdatedHeadlines(run),
     position: undefined,
     questions: useQuestionStates.getState(),

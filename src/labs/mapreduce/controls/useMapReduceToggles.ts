@@ -1,6 +1,6 @@
 import { use, useMemo } from 'react'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
-import { indexItemsBy } from '../../../engine/text/collections.ts'
+import { indexItemsBy, withoutItem } from '../../../engine/text/collections.ts'
 import { MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
 import { useIsSteppingByKeySteps } from '../../../store/player/player.ts'
 import { subjectsOfKeyStep } from '../../../store/player/sceneOfRun.ts'
@@ -67,10 +67,12 @@ export function useMapReduceToggles(): ShownToggles {
   const hasFault = useSession(
     ({ opened }) => opened !== undefined && scenarioOfCurrentBranch(opened).actions.some(isFault),
   )
-  return useMemo(
-    () => selectToggles(scenario, builtIn, isInKeySteps, chosen, hasFault),
-    [scenario, builtIn, isInKeySteps, chosen, hasFault],
-  )
+  // In the stack, Mesos decides where a task can run, so the reasons of the Machines view would be wrong.
+  const isStackLayer = use(NodeMenusInStackLayerContext) !== undefined
+  return useMemo(() => {
+    const shown = selectToggles(scenario, builtIn, isInKeySteps, chosen, hasFault)
+    return isStackLayer ? { ...shown, toggles: withoutItem(shown.toggles, MACHINES_TOGGLE) } : shown
+  }, [scenario, builtIn, isInKeySteps, chosen, hasFault, isStackLayer])
 }
 
 /**
@@ -126,13 +128,12 @@ function selectToggles(
 
 /** Returns the named views of a job. A lesson about another figure offers that figure in place of the schedule. */
 export function useViewsOfJob({ scenario, source }: MapReduceRun): FigureViews | undefined {
-  const isStackLayer = use(NodeMenusInStackLayerContext) !== undefined
+  const hasMachines = useMapReduceToggles().toggles.includes(MACHINES_TOGGLE)
   if (scenario.config.input === undefined) return undefined
   const diagrams = listDiagramToggles(scenario, false).map(({ name }) => name)
   const lesson = source.builtIn ?? scenario.basedOn
   const schedule = diagrams.includes('schedule') ? (['Schedule', 'schedule'] as const) : undefined
-  // In the stack, Mesos decides where a task can run, so the master's reasons would be wrong.
-  if (isStackLayer) return schedule && ['Data flow', schedule]
+  if (!hasMachines) return schedule && ['Data flow', schedule]
   const views = ['Data flow', ['Machines', 'workers']] as const
   if (lesson === CLUSTER_SCENARIO) return [...views, ['HDFS', 'machines']]
   if (lesson === OVERVIEW_SCENARIO && diagrams.includes('overview')) return [...views, ['Overview', 'overview']]

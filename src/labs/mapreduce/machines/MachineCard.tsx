@@ -1,5 +1,6 @@
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatPlacementReason } from '../../../narration/mapreduce/placement/placementSentences.ts'
+import { isRemoteRead } from '../../../narration/mapreduce/placement/taskPlacements.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { paintShape, TONES, type Tone } from '../../../scene/graphics/tones.ts'
@@ -25,7 +26,9 @@ export function MachineFrame({ card: { machine, box, title }, scene }: CardProps
     markedDead: ['marked dead', 'dead'],
     up:
       scene.job?.phase === 'done'
-        ? []
+        ? free < 0
+          ? [`${tasks.length} tasks in turn`, 'in turn']
+          : []
         : free > 0
           ? [formatCount(free, 'free slot'), `${free} free`]
           : ['no free slot', 'full'],
@@ -74,10 +77,7 @@ export function MachineContents({ card, scene }: CardProps) {
       {card.tasks.map(({ task, box }) => {
         const isPlanned = !task.hasArrived && !isCrashed
         const title = formatPlacedTask(task)
-        const reason = [
-          formatPlacementReason(task),
-          task.read === 'local' ? 'local' : task.read ? 'remote' : 'least busy',
-        ]
+        const reason = [formatPlacementReason(task), isRemoteRead(task) ? 'remote' : task.read ? 'local' : 'least busy']
         const hasCard = scene.messages.some(({ id, small }) => id === task.assignment.id && !small)
         return (
           <g key={task.id} data-attempt={task.id}>

@@ -1,5 +1,6 @@
 import { memo } from 'react'
 import { formatCountWithSeparators as count } from '../../../engine/text/plural.ts'
+import { isRemoteRead } from '../../../narration/mapreduce/placement/taskPlacements.ts'
 import { MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
 import { rowOfRect } from '../../../scene/graphics/evenDivision.ts'
 import { paintLine, paintShape, type Tone } from '../../../scene/graphics/tones.ts'
@@ -53,10 +54,10 @@ export const MachinesFigure = memo(function MachinesFigure({ scene }: { scene: M
 
 function describeQueuedTask(task: PlacedTask | undefined): { texts: string[]; tone: Tone } {
   if (task === undefined) return { texts: ['waiting'], tone: 'strong' }
-  const { state, worker, read, hasArrived, isCurrent } = task
+  const { state, worker, hasArrived, isCurrent } = task
   if (state === 'lost' || state === 'failed') return { texts: [`${state} on ${worker}`, state], tone: 'failed' }
   const verb = state === 'done' ? 'done on' : hasArrived ? 'placed on' : 'moving to'
-  const isRemote = read !== undefined && read !== 'local'
+  const isRemote = isRemoteRead(task)
   const texts = [`${verb} ${worker}`, `${verb.slice(-2)} ${worker}`]
   return {
     texts: isRemote ? [`${texts[0]}, remote`, ...texts] : texts,

@@ -1,5 +1,6 @@
 import { createArray } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
+import { isRemoteRead } from '../../../narration/mapreduce/placement/taskPlacements.ts'
 import type { MapReduceTaskKind } from '../../../protocols/mapreduce/state.ts'
 import { fitSquaresInArea } from '../../../scene/graphics/evenDivision.ts'
 import { createCrossMarkSvgPath, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
@@ -17,7 +18,7 @@ export function RackSlots({ rack, kind }: { rack: MachinesScene['racks'][number]
     return createArray(Math.max(machine.slots, tasks.length), (i) => ({ machine, task: tasks[i] }))
   })
   const tasks = slots.flatMap(({ task }) => task ?? [])
-  const local = tasks.filter(({ read }) => read === 'local').length
+  const local = tasks.filter((task) => !isRemoteRead(task)).length
   const counts =
     kind === 'map' ? `■ ${local} local, ● ${tasks.length - local} remote` : `■ ${formatCount(tasks.length, 'reducer')}`
   const inner = padRect(box, box.height > 80 ? -10 : -3)
@@ -41,7 +42,7 @@ export function RackSlots({ rack, kind }: { rack: MachinesScene['racks'][number]
         />
       )}
       {slots.map(({ machine, task }, i) => {
-        const isRemote = task?.read !== undefined && task.read !== 'local'
+        const isRemote = task !== undefined && isRemoteRead(task)
         return (
           <g key={i} data-node={machine.name}>
             <rect

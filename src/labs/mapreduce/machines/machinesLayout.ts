@@ -41,7 +41,7 @@ const bottomOf = ({ y, height }: PixelRect): number => y + height
 const rightOf = ({ x, width }: PixelRect): number => x + width
 
 /** Divides a disk among its files. Returns undefined if they do not fit. */
-function placeFiles(files: readonly DiskFile[], disk: PixelRect, weightOf = (_: DiskFile) => 1) {
+function placeFiles(files: readonly DiskFile[], disk: PixelRect, weightOf: (file: DiskFile) => number = () => 1) {
   const columns = Math.min(files.length, Math.floor((disk.width + GAP) / (MIN_FILE.width + GAP)))
   const rows = Math.ceil(files.length / Math.max(1, columns))
   if (rows * (MIN_FILE.height + GAP) > disk.height + GAP) return undefined
@@ -70,7 +70,7 @@ function createCard(
   return files && tasks.every(({ box }) => box.width >= MIN_FILE.width) ? { machine, ...parts, tasks, files } : []
 }
 
-export const curveDownward = (from: Point, to: Point): BezierCurve => {
+const curveDownward = (from: Point, to: Point): BezierCurve => {
   const y = (from.y + to.y) / 2
   return { from, control: { x: from.x, y }, control2: { x: to.x, y }, to }
 }

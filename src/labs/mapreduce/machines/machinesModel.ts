@@ -1,3 +1,4 @@
+import { group } from 'd3-array'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import {
@@ -27,6 +28,7 @@ export interface PlacedTask extends TaskPlacement {
 
 /** A file on a worker's disk: an input split, or the output of a map task. */
 export interface DiskFile {
+  readonly worker: string
   readonly kind: 'split' | 'output'
   readonly index: number
   readonly text: string
@@ -51,8 +53,8 @@ export interface FileRead {
 export type MachinesModel = ReturnType<typeof buildMachinesModel>
 
 /**
- * Describes where the tasks and their data are. It shows one phase at a time: that of the latest placement. A
- * finished job shows where its map tasks ran.
+ * Describes where the tasks and their data are. It shows one phase at a time: that of the current placement, or else
+ * the earliest that is running. A finished job shows where its map tasks ran.
  *
  * @param keyStep if an assignment arrives in this step, the later assignments are left in the queue.
  */
@@ -77,29 +79,33 @@ export function buildMachinesModel(frame: Frame<MapReduceState>, { job, splits }
   const shown = placements.filter(({ state, kind }) =>
     isDone ? state === 'done' && kind === 'map' : state === 'running',
   )
-  const kind: MapReduceTaskKind = (shown.at(-1) ?? placements.at(-1))?.kind ?? 'map'
+  const leader = shown.find(({ isCurrent }) => isCurrent) ?? shown.find(({ kind }) => kind === 'map') ?? shown[0]
+  const kind: MapReduceTaskKind = (leader ?? placements.at(-1))?.kind ?? 'map'
+  const replicas = (kind === 'map' ? splits : []).flatMap(({ hosts, lostHosts, index, text }) =>
+    [...hosts, ...lostHosts].map((worker): DiskFile => ({ worker, kind: 'split', index, text })),
+  )
+  const outputs = (job?.reduces.length && !isDone ? job.maps : []).flatMap(({ output }, index): DiskFile | [] =>
+    output ? { worker: output.worker, kind: 'output', index, text: '' } : [],
+  )
+  const files = group([...replicas, ...outputs], ({ worker }) => worker)
+  const tasks = group(shown, ({ worker }) => worker)
   const { master, workers } = mapReduceClusterOf(frame)
-  const machines = workers.map(({ name, isUp, state }): Machine => {
-    const stored =
-      kind === 'map' ? splits.filter(({ hosts, lostHosts }) => [...hosts, ...lostHosts].includes(name)) : []
-    const outputs = (job?.maps ?? []).flatMap(({ output }, index) =>
-      output?.worker === name && job?.reduces.length && !isDone ? index : [],
-    )
-    return {
+  const machines = workers.map(
+    ({ name, isUp, state }): Machine => ({
       name,
       rack: state.rack,
       status: !isUp ? 'crashed' : master.workers[name]?.alive === false ? 'markedDead' : 'up',
       slots: master.workers[name]?.slots ?? 0,
-      tasks: shown.filter(({ worker }) => worker === name),
-      files: [
-        ...stored.map(({ index, text }): DiskFile => ({ kind: 'split', index, text })),
-        ...outputs.map((index): DiskFile => ({ kind: 'output', index, text: '' })),
-      ],
-    }
-  })
+      tasks: tasks.get(name) ?? [],
+      files: files.get(name) ?? [],
+    }),
+  )
+  const latest = new Map(
+    placements.flatMap((one) => (one.kind === kind && one.state !== 'killed' ? [[one.task, one]] : [])),
+  )
   const queue = (kind === 'map' ? splits : (job?.reduces ?? [])).map((_, index) => ({
     index,
-    latest: placements.findLast((one) => one.kind === kind && one.task === index && one.state !== 'killed'),
+    latest: latest.get(index),
   }))
   return { job, kind, placements, machines, queue }
 }

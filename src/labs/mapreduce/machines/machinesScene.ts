@@ -1,6 +1,7 @@
 import { groups } from 'd3-array'
 import { capitalize, formatCountWithSeparators as count } from '../../../engine/text/plural.ts'
 import { explainRemoteRead, formatPlacementReason } from '../../../narration/mapreduce/placement/placementSentences.ts'
+import { isRemoteRead } from '../../../narration/mapreduce/placement/taskPlacements.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import { formatMapReduceTask } from '../../../protocols/mapreduce/text/taskNames.ts'
@@ -39,18 +40,20 @@ export const formatPlacedTask = ({ id, purpose }: PlacedTask): string =>
   capitalize(`${purpose === 'first' ? '' : `${purpose}: `}${formatMapReduceTask(id)}`)
 
 /** Returns the line below the workers. It is about the data that crosses the network. */
-function describeTraffic({ kind, queue }: MachinesModel, reads: readonly FileRead[]): string {
+function describeTraffic({ kind, queue, job }: MachinesModel, reads: readonly FileRead[]): string {
   const remote = reads.filter(({ task, source }) => source !== task.worker)
   const [first] = remote
   if (kind === 'reduce') {
     const sources = groups(remote, ({ source }) => source).map(([source]) => source)
-    return first ? `Reducer ${first.task.task} fetches from ${formatTruncatedList(sources, 4)} over the network.` : ''
+    if (first === undefined) return ''
+    const hasEmpty = job?.maps.some(({ report }) => report?.partitions[first.task.task]?.records === 0)
+    return `Reducer ${first.task.task} fetches from ${formatTruncatedList(sources, 4)} over the network.${hasEmpty ? ' Not every output has pairs for it.' : ''}`
   }
   // The sentence above the figure explains the current placement.
-  if (first && first.task.read !== 'local' && !first.task.isCurrent)
-    return `Split ${first.file.index} crosses the network, because ${explainRemoteRead(first.task)}.`
+  if (first && isRemoteRead(first.task) && !first.task.isCurrent)
+    return `Split ${first.file.index} crosses the network, because ${explainRemoteRead(first.task, true)}.`
   const placed = queue.flatMap(({ latest }) => latest ?? [])
-  const local = placed.filter(({ read }) => read === 'local').length
+  const local = placed.filter((task) => !isRemoteRead(task)).length
   return placed.length > 0 ? `Local reads: ${local} of ${count(placed.length, 'map task')}` : ''
 }
 

@@ -6,7 +6,7 @@ import type { QuorumScenario } from '../typedRun.ts'
 const MAX_ENUMERATED_N = 7
 
 /** A lost disk or a wrong clock makes a read stale although the quorums overlap. */
-export const FRESH_READ_ASSUMPTIONS = 'if replicas keep their data and clocks are correct'
+export const FRESH_READ_ASSUMPTIONS = 'if no disk is lost and the clocks are correct'
 
 /** The risk that the majority rule, W > N/2, removes. */
 export const MINORITY_WRITE_RISK = 'both sides of a network partition may accept conflicting writes'

@@ -44,8 +44,8 @@ export function describeSizesWithOppositeOverlapResult(sizes: ReplicaCountAndQuo
   const changes = formatChangedQuorumSizes(sizes, opposite)
   const { isStale, overlap } = findLeastOverlappingQuorums(opposite)
   return isStale
-    ? `With ${changes}, the read could miss the write.`
-    : `With ${changes}, the quorums would overlap at replica ${formatReplicaNamesByIndex(overlap)}.`
+    ? `A change to ${changes} would let the read miss the write.`
+    : `A change to ${changes} would make the quorums overlap at replica ${formatReplicaNamesByIndex(overlap)}.`
 }
 
 /** A larger number of read quorums would not fit on one line. */

@@ -5,43 +5,49 @@ import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import type { StoryStep } from '../../story/labStory.ts'
 import { explainPlacements } from './placementSentences.ts'
-import { listTaskPlacements, type TaskPlacement } from './taskPlacements.ts'
+import { isRemoteRead, listTaskPlacements, type TaskPlacement } from './taskPlacements.ts'
 
 type JobRecording = Recording<MapReduceState>
 
 /**
  * Returns the key steps that show where the tasks of the first job run: the first map tasks, the last of those that had
- * to wait, and the reducers. There are none if an author's key step turns the Machines view on or off.
+ * to wait, the reducers, and the first retry or backup. An author's key step that opens the Machines view replaces the
+ * first two, and one that closes it replaces all.
  */
 export function choosePlacementKeySteps(
   recording: JobRecording,
   written: readonly ScenarioKeyStep[] = [],
 ): StoryStep[] {
-  if (written.some(({ show }) => show?.workers !== undefined)) return []
-  const all = listTaskPlacements(recording)
-  const firstAttempts = all.filter(({ run, purpose }) => run === all[0]?.run && purpose === 'first')
-  const maps = firstAttempts.filter(({ kind }) => kind === 'map')
+  const choices = written.map(({ show }) => show?.workers)
+  if (choices.includes(false)) return []
+  const all = listTaskPlacements(recording).filter(({ run }, _, [first]) => run === first?.run)
+  const firstAttempts = all.filter(({ purpose }) => purpose === 'first')
+  const maps = choices.includes(true) ? [] : firstAttempts.filter(({ kind }) => kind === 'map')
   const late = maps.filter(({ assignment }) => assignment.sentStep > (maps[0]?.assignment.sentStep ?? 0))
+  const repeated = all.find(({ purpose }) => purpose !== 'first')
   const leaders = {
     Placement: maps[0],
-    'Free slot': late.findLast(({ read }) => read !== 'local') ?? late.at(-1),
+    'Later task': late.findLast(isRemoteRead) ?? late.at(-1),
     Reducers: firstAttempts.find(({ kind }) => kind === 'reduce'),
+    'New worker': repeated,
   }
   return Object.entries(leaders).flatMap(([label, leader]) =>
-    leader ? describeBatch(recording, firstAttempts, leader, label) : [],
+    leader ? describeBatch(recording, leader === repeated ? [leader] : firstAttempts, leader, label) : [],
   )
 }
 
 function describeBatch(
   recording: JobRecording,
   placements: readonly TaskPlacement[],
-  { kind, assignment: { sentStep } }: TaskPlacement,
+  { kind, purpose, assignment: { sentStep } }: TaskPlacement,
   label: string,
 ): StoryStep[] {
   const batch = placements.filter((one) => one.kind === kind && one.assignment.sentStep === sentStep)
   const { job } = mapReduceClusterOf(recording.frame(sentStep)).master
   const headline = explainPlacements(batch, (kind === 'map' ? job?.waitingMaps : job?.waitingReduces)?.length)
-  // The step that places the reducers is usually the barrier, which has its own key step.
-  const step = kind === 'map' ? sentStep : maxOverItems(batch, ({ assignment }) => assignment.endStep, sentStep)
+  // The barrier, a failure or a straggler leads to the other placements, and has its own key step. So they wait for
+  // their tasks to arrive.
+  const arrival = maxOverItems(batch, ({ assignment }) => assignment.endStep, sentStep)
+  const step = kind === 'map' && purpose === 'first' ? sentStep : arrival
   return headline && step <= recording.length ? [{ step, label, headline, show: { workers: true } }] : []
 }

@@ -4,35 +4,46 @@ import type { TrackedTaskAttempt } from '../../../protocols/mapreduce/state.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import { formatMapReduceTask } from '../../../protocols/mapreduce/text/taskNames.ts'
 import { changedValueInSentence as mark, nodeInSentence, say } from '../../sentence.ts'
-import type { SkipReason, TaskPlacement } from './taskPlacements.ts'
+import { isRemoteRead, type SkipReason, type TaskPlacement } from './taskPlacements.ts'
 
-const SKIP_PHRASES: Readonly<Record<SkipReason, readonly [singular: string, plural: string]>> = {
-  busy: ['has no free slot', 'have no free slot'],
-  dead: ['is marked dead', 'are marked dead'],
-  tried: ['has already tried this task', 'have already tried this task'],
+const SKIP_PHRASES: Readonly<Record<SkipReason, readonly [singular: string, plural: string, past: string]>> = {
+  busy: ['has no free slot', 'have no free slot', 'had no free slot then'],
+  dead: ['is marked dead', 'are marked dead', 'had been marked dead'],
+  tried: ['has already tried this task', 'have already tried this task', 'had already tried this task'],
 }
 
 /** Returns the few words that travel with a task. */
 export function formatPlacementReason({ read, task, worker }: TaskPlacement): string {
-  if (read === undefined) return 'least busy worker'
-  return { local: `${worker} stores split ${task}`, sameRack: `rack has split ${task}`, remote: 'no local replica' }[
-    read
-  ]
+  if (read === undefined) return 'was least busy'
+  return {
+    local: `${worker} stores split ${task}`,
+    newReplica: 'has a new replica',
+    sameRack: `rack has split ${task}`,
+    remote: 'no local replica',
+  }[read]
 }
 
 /** Returns a clause such as "its replicas are on w1 and w2, which have no free slot". */
-export function explainRemoteRead({ skipped }: TaskPlacement): string {
+export function explainRemoteRead({ skipped, hasNewReplicas }: TaskPlacement, isPast = false): string {
   const listWorkers = (some: typeof skipped) => formatTruncatedList(some.map(({ worker }) => worker))
   if (skipped.length === 0) return 'the master knows of no replica'
-  const place = `its ${skipped.length === 1 ? 'only replica is' : 'replicas are'} on ${listWorkers(skipped)}`
+  const replicas =
+    skipped.length === 1
+      ? `${hasNewReplicas ? 'original' : 'only'} replica is`
+      : `${hasNewReplicas ? 'original ' : ''}replicas are`
+  const place = `its ${replicas} on ${listWorkers(skipped)}`
   const groups = Object.entries(SKIP_PHRASES).flatMap(([name, phrases]) => {
     const group = skipped.filter(({ reason }) => reason === name)
-    return group.length > 0 ? { workers: listWorkers(group), phrase: phrases[Number(group.length > 1)] } : []
+    return group.length > 0
+      ? { workers: listWorkers(group), phrase: phrases[isPast ? 2 : Number(group.length > 1)] }
+      : []
   })
   return groups.length === 1
     ? `${place}, which ${groups[0]?.phrase}`
     : `${place}, but ${groups.map(({ workers, phrase }) => `${workers} ${phrase}`).join(', and ')}`
 }
+
+const NEW_REPLICA_CLAUSE = ', which has a free slot. By chance, HDFS has just copied the split there'
 
 function explainRepeatedPlacement(placement: TaskPlacement, previous: TrackedTaskAttempt): Sentence {
   const { id, task, purpose, read } = placement
@@ -48,13 +59,17 @@ function explainRepeatedPlacement(placement: TaskPlacement, previous: TrackedTas
       ? ', which has a free slot'
       : read === 'local'
         ? `, which stores split ${task}`
-        : `. Split ${task} must cross the network, because ${explainRemoteRead(placement)}`
+        : read === 'newReplica'
+          ? NEW_REPLICA_CLAUSE
+          : `. Split ${task} must cross the network, because ${explainRemoteRead(placement)}`
   return say`${cause}, so the master ${mark(`sends a ${purpose}`)} to worker ${nodeInSentence(placement.worker)}${reason}.`
 }
 
 function explainMapPlacement(placement: TaskPlacement): Sentence {
   const { task, read } = placement
   const worker = nodeInSentence(placement.worker)
+  if (read === 'newReplica')
+    return say`The master ${mark(`sends map task ${task}`)} to worker ${worker}${NEW_REPLICA_CLAUSE}.`
   return read === 'local'
     ? say`The master ${mark('moves the computation to the data')}: it sends map task ${task} to worker ${worker}, because ${placement.worker} stores split ${task} and has a free slot.`
     : say`Map task ${task} goes to worker ${worker}. Split ${task} ${mark(read === 'sameRack' ? 'must travel within the rack' : 'must cross the network')}, because ${explainRemoteRead(placement)}.`
@@ -67,11 +82,11 @@ export function explainPlacements(all: readonly TaskPlacement[], waiting = 0): S
   const placements = all.filter(({ kind }) => kind === first.kind)
   if (first.previous) return explainRepeatedPlacement(first, first.previous)
   if (first.kind === 'reduce')
-    return say`A reducer ${mark('cannot move to its data')}, because it fetches from every map task. So the master sends ${placements.length + waiting > 1 ? 'each' : 'the'} reducer to the least busy worker.`
+    return say`A reducer ${mark('cannot move to its data')}, because it fetches from every map task. So the master sends ${placements.length + waiting > 1 ? 'each' : 'the'} reducer to the least busy free worker.`
   if (placements.length === 1) return explainMapPlacement(first)
-  const remote = placements.filter(({ read }) => read !== 'local')
+  const remote = placements.filter(isRemoteRead)
   const local = placements.length - remote.length
   if (remote[0] === undefined)
-    return say`The master ${mark('moves the computation to the data')}: it sends ${count(local, 'map task')} to workers that store their splits.${waiting > 0 ? ` The other ${count(waiting, 'task')} must wait for a free slot.` : ''}`
+    return say`The master ${mark('moves the computation to the data')}: it sends ${count(local, 'map task')} to workers that store their splits.${waiting > 0 ? ` The other ${waiting === 1 ? 'task' : count(waiting, 'task')} must wait for a free slot.` : ''}`
   return say`The master ${mark(`moves ${local} of ${placements.length} map tasks to their data`)}. Split ${remote[0].task} must cross the network, because ${explainRemoteRead(remote[0])}.`
 }

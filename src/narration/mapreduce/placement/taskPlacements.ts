@@ -1,13 +1,16 @@
+import type { World } from '../../../engine/kernel/world.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import {
   findTaskOfJob,
   formatAttemptId,
+  type InputSplit,
   type MapReduceJob,
   type MapReduceMasterState,
   type MapReduceState,
   type MapReduceTaskKind,
+  NAMENODE,
   parseAttemptId,
   type TaskAttemptId,
   type TrackedTaskAttempt,
@@ -26,10 +29,12 @@ export interface TaskPlacement {
   readonly run: number
   readonly assignment: MessageRecord
   readonly purpose: 'first' | 'backup' | 'retry'
-  /** For a backup or a retry, the attempt before it. */
+  /** For a backup or a retry, the attempt that it replaces. */
   readonly previous: TrackedTaskAttempt | undefined
   /** Undefined for a reducer. In a cluster with one rack, every other worker is `remote`. */
-  readonly read: 'local' | 'sameRack' | 'remote' | undefined
+  readonly read: 'local' | 'newReplica' | 'sameRack' | 'remote' | undefined
+  /** Whether HDFS has copied the split since the job began. The master does not learn of such replicas. */
+  readonly hasNewReplicas: boolean
   /** For a read that is not local, the workers with a replica. */
   readonly skipped: readonly { readonly worker: string; readonly reason: SkipReason }[]
 }
@@ -59,8 +64,13 @@ function describeAssignment(
   const attempt = findAttempt(job, id)
   const isResent = before.job?.run === job.run && findAttempt(before.job, id) !== undefined
   if (attempt === undefined || isResent) return undefined
-  const isRetry = message.attempt > (findTaskOfJob(job, kind, message.task)?.earlier ?? 0)
-  const hosts = message.kind === 'assignMap' && attempt.locality !== 'node' ? message.split.hosts : []
+  const { attempts = [], earlier = 0 } = findTaskOfJob(job, kind, message.task) ?? {}
+  const older = attempts.slice(earlier, message.attempt)
+  const split = message.kind === 'assignMap' && attempt.locality !== 'node' ? message.split : undefined
+  const hosts = split?.hosts ?? []
+  const newReplicas = split
+    ? listReplicas(recording.frame(assignment.sentStep), split).filter((name) => !hosts.includes(name))
+    : []
   return {
     id,
     kind,
@@ -68,12 +78,22 @@ function describeAssignment(
     worker: attempt.worker,
     run: job.run,
     assignment,
-    purpose: attempt.backup ? 'backup' : isRetry ? 'retry' : 'first',
-    previous: isRetry ? findAttempt(job, formatAttemptId(kind, message.task, message.attempt - 1)) : undefined,
-    read: classifyRead(after, attempt),
+    purpose: attempt.backup ? 'backup' : older.length > 0 ? 'retry' : 'first',
+    previous: older.findLast(({ state }) => state !== 'killed') ?? older.at(-1),
+    read: newReplicas.includes(attempt.worker) ? 'newReplica' : classifyRead(after, attempt),
+    hasNewReplicas: newReplicas.length > 0,
     skipped: hosts.map((worker) => ({ worker, reason: findSkipReason(after, job, id, worker) })),
   }
 }
+
+/** Returns the workers that the namenode lists for the block in which a split starts. */
+function listReplicas(frame: World<MapReduceState>, { file, offset }: InputSplit): readonly string[] {
+  const namenode = frame.state(NAMENODE)
+  const blocks = (namenode?.role === 'namenode' && namenode.files[file]) || []
+  return blocks[Math.floor(offset / (blocks[0]?.bytes || 1))]?.replicas ?? []
+}
+
+export const isRemoteRead = ({ read }: TaskPlacement): boolean => read === 'sameRack' || read === 'remote'
 
 export function findAttempt(job: MapReduceJob, id: TaskAttemptId): TrackedTaskAttempt | undefined {
   const { kind, task, attempt } = parseAttemptId(id)

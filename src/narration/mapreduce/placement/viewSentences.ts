@@ -29,6 +29,7 @@ export function describeSelectedViewOfJob(
   const view = findViewOfJob(selected)
   if (view === findViewOfJob(ofKeyStep) || (last?.kind !== 'message' && last?.kind !== 'timer')) return undefined
   if (job?.phase !== 'running' && job?.phase !== 'splitting') return undefined
+  if (last.milestone?.kind === 'workerFailed' || last.milestone?.kind === 'backupTask') return undefined
   const placed = listTaskPlacements(recording as Recording<MapReduceState>).filter(
     ({ assignment }) => assignment.sentStep === cursor,
   )
@@ -36,7 +37,6 @@ export function describeSelectedViewOfJob(
     return say`Every map task is done, and its output is on its worker’s disk. So the master now ${mark('places the reducers')}.`
   if (view === 'workers' && placed.length > 0)
     return explainPlacements(placed, (placed[0]?.kind === 'map' ? job.waitingMaps : job.waitingReduces).length)
-  if (last.milestone?.kind === 'workerFailed' || last.milestone?.kind === 'backupTask') return undefined
   if (view === 'workers') return describeMachines(job)
   if (view === 'schedule') return describeSchedule(job)
   return view === 'dataFlow' && ofKeyStep.workers ? describeDataFlow(job) : undefined
@@ -56,7 +56,7 @@ function describeMachines(job: MapReduceJob): Sentence {
   const [mappers, reducers] = [listRunningWorkers(job.maps), listRunningWorkers(job.reduces)]
   if (mappers.length > 0 || reducers.length === 0) {
     const { local, placed } = countLocalReads(job)
-    return say`So far, ${mark(`${local} of ${count(placed, 'map task')} ${local === 1 ? 'reads' : 'read'} from the local disk`)}. Each task also writes its output to the disk of its own worker.`
+    return say`The master has placed ${mark(`${local} of ${count(placed, 'map task')} beside the input`)}. At this moment, ${formatProgress(job.maps, 'map task')}.`
   }
   return hasFetchedAll(job.reduces)
     ? say`Reduce now runs on ${formatTruncatedList(reducers)} and ${mark('needs no more map output')}. Each reducer writes its result to HDFS.`
@@ -78,7 +78,7 @@ function describeSchedule({ phase, maps, reduces, mapsDone }: MapReduceJob): Sen
   if (phase === 'splitting')
     return say`Each row is a worker, and ${mark('time runs from left to right')}. No task has started yet.`
   if (mapsDone < maps.length || !hasStarted(reduces))
-    return say`Each bar is one task on one worker. At this moment, ${mark(formatProgress(maps, 'map task'))}${reduces.length > 0 ? ', and reduce must wait for the last map task' : ''}.`
+    return say`Each bar is one task on one worker. At this moment, ${mark(formatProgress(maps, 'map task'))}${!hasStarted(reduces) && reduces.length > 0 ? ', and reduce must wait for the last map task' : ''}.`
   return say`${hasFetchedAll(reduces) ? 'The shuffle is over, and the job will end with its slowest reducer' : 'The map phase ended at the barrier, with its slowest task'}. At this moment, ${mark(formatProgress(reduces, 'reducer'))}.`
 }
 

@@ -111,7 +111,7 @@ export function describeEffectOfJobSetting(run: FinishedJobRun, original: Finish
   if (locality && (changed.includes('slots') || scenario.config.replication > original.scenario.config.replication)) {
     const [name, reason] = changed.includes('slots')
       ? ['slots', 'A task can read locally only if a worker with its split has a free slot']
-      : ['replication', 'Each replica gives the master another worker on which the task can read locally']
+      : ['replication', 'Each replica gives the master another local choice, but makes every write to HDFS slower']
     return say`With ${now?.[name] ?? ''}, ${changedValueInSentence(locality)}. ${reason}.`
   }
   const { replication } = scenario.config

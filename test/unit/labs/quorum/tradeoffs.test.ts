@@ -124,7 +124,7 @@ describe('the URL state of the page', () => {
         "R must be a whole number from 1 to 5.",
         "The number of lost disks must be a whole number from 0 to 2.",
         "The failure chance must be a number from 0 to 1.",
-        "The table has no metric named “all”.",
+        "The map has no metric named “all”.",
       ]
     `)
     for (const rest of ['n=', 'n=101', 'n=1e3', 'n=2.5', 'w=0', 'p=NaN', '%%%', '/'.repeat(5)]) {

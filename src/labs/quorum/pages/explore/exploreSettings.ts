@@ -54,7 +54,7 @@ const query = createUrlCodecFromFields<QuorumCalculatorSettings>({
   p: numberField('The failure chance', 0.01, 0, 1, false),
   figure: urlChoiceField(idsOfItems(QUORUM_METRICS), 'stale', {
     urlName: 'show',
-    error: (text) => `The table has no metric named “${text}”.`,
+    error: (text) => `The map has no metric named “${text}”.`,
   }),
 })
 
