@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { buildMachinesScene } from '../../src/labs/mapreduce/machines/machinesScene.ts'
 import { buildJobViewModel } from '../../src/labs/mapreduce/model/jobViewModel.ts'
-import { explainPlacements, formatPlacementReason } from '../../src/narration/mapreduce/placement/placementSentences.ts'
+import { explainPlacements, formatReasonForWorker } from '../../src/narration/mapreduce/placement/placementSentences.ts'
 import { listTaskPlacements } from '../../src/narration/mapreduce/placement/taskPlacements.ts'
 import { narratedMapReduceProtocol } from '../../src/narration/mapreduce/protocol.ts'
 import { workerConfigsOf } from '../../src/protocols/mapreduce/config.ts'
@@ -32,8 +32,15 @@ function listDecisions(recording) {
 const lesson = publicScenario('mapreduce-placement-replicas')
 const jobWithRepair = {
   ...lesson,
-  config: { ...lesson.config, replication: 2, split_bytes: 9, timeout_s: 1 },
-  actions: [...lesson.actions, { do: 'crash', node: 'w1', at_ms: 1500 }],
+  config: {
+    ...lesson.config,
+    replication: 2,
+    split_bytes: 9,
+    heartbeat_s: 10,
+    timeout_s: 20,
+    costs: { ...lesson.config.costs, task_start_s: 30 },
+  },
+  actions: [...lesson.actions, { do: 'crash', node: 'w1', at_ms: 5000 }],
 }
 
 const namesIn = (text) => text.match(/w\d+/g) ?? []
@@ -41,7 +48,7 @@ const namesIn = (text) => text.match(/w\d+/g) ?? []
 function checkReason(placement, { task, attempt, worker, locality, backup, master, tasksOf, frame }, seen) {
   const { job, workers } = master
   const { attempts, split } = [...job.maps, ...job.reduces].find(({ id }) => id === task)
-  const text = `${formatPlacementReason(placement)}. ${sentenceToText(explainPlacements([placement]))}`
+  const text = `${formatReasonForWorker(placement)}. ${sentenceToText(explainPlacements([placement]))}`
   const says = (phrase) => text.includes(phrase) && Boolean(seen.add(phrase))
   const isFree = (name, kind) => workers[name].alive && tasksOf(name, kind).length < workers[name].slots
   const hasTried = (name) =>

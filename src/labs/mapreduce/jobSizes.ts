@@ -76,7 +76,7 @@ export function configuredSplitBytes(config: MapReduceConfig): number {
  */
 export function withWorkerCount(config: MapReduceConfig, count: number): MapReduceConfig {
   if (typeof config.workers === 'number') return { ...config, workers: count }
-  const workers = workerConfigsOf(config).slice(0, count)
+  const workers = config.workers.slice(0, count)
   const names = new Set(namesOfItems(workers))
   const model = workers.at(-1) ?? { rack: 'rack1', slots: 2, speed: 1 }
   for (let i = 1; workers.length < count; i++) {

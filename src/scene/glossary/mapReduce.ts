@@ -10,7 +10,7 @@ export const mapReduceGlossaryTerms: Glossary = {
   'map output partition': 'The part of a map task’s output that goes to one reducer.',
   shuffle: 'The phase in which each reducer fetches its partition from every map task and groups the values by key.',
   'reducer|reduce task': 'A task that receives all values of its keys and computes the final output from them.',
-  'task slot|free slot': 'Room for one running task on a worker. Map tasks and reducers have separate slots.',
+  'task slot|free slot': 'The capacity of a worker to run one task. Map tasks and reducers have separate slots.',
   attempt: 'One execution of a task. A task is run again if an attempt fails or is too slow.',
   straggler: 'An unusually slow task or worker that delays the whole job.',
   'backup task|speculative execution':

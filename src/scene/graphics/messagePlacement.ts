@@ -37,8 +37,8 @@ export interface MessagePositionOnPath<Path extends MessageTravelPath = BezierCu
 
 interface MessageContent {
   readonly label: string
-  /** Why the message goes to its receiver. It turns the capsule into a card with a second line. */
-  readonly reason?: string
+  /** A short explanation below the label. It turns the capsule into a card. */
+  readonly secondLine?: string
   /**
    * The words in the message that the user can select to highlight them throughout the run, such as the keys of a word
    * count job.
@@ -219,7 +219,7 @@ export function placeMessages<Path extends MessageTravelPath>(
         id: record.id,
         label,
         width:
-          (content.reason ? measureCard(label, content.reason) : messageLabelWidth(label)) +
+          (content.secondLine ? measureCard(label, content.secondLine) : messageLabelWidth(label)) +
           (content.hasDiamond ? MESSAGE_LABEL_DIMENSIONS.diamond : 0),
         small: false,
       })
@@ -265,7 +265,7 @@ export function messageRect(message: UnplacedMessage, margin: number, center: Po
   const { height, cross, dot } = MESSAGE_LABEL_DIMENSIONS
   if (message.small) return rectCenteredAt(center, dot + 2 * margin)
   const width = message.width + ((showsLostIconBeforeLabel(message) ? cross : 0) + 2 * margin)
-  return rectCenteredAt(center, width, (message.reason ? 2 : 1) * height + 2 * margin)
+  return rectCenteredAt(center, width, (message.secondLine ? 2 : 1) * height + 2 * margin)
 }
 
 /** Returns the rectangle that a message covers between steps, with its margin. */

@@ -113,7 +113,7 @@ function MessageCapsule({ message, onOpen }: MessageCapsuleProps) {
   const box = messageRect(message, 0, ORIGIN_POINT)
   const { x, y, width, height } = box
   const diamondWidth = message.hasDiamond && !small ? MESSAGE_LABEL_DIMENSIONS.diamond : 0
-  const reason = small ? undefined : message.reason
+  const secondLine = small ? undefined : message.secondLine
   const line = MESSAGE_LABEL_DIMENSIONS.height
   const open = (event: MouseEvent) => {
     event.preventDefault()
@@ -124,7 +124,7 @@ function MessageCapsule({ message, onOpen }: MessageCapsuleProps) {
     // biome-ignore lint/a11y/noStaticElementInteractions: keyboard users reach messages through the list beside the figure
     <g
       ref={capsule}
-      className={`${styles.message} ${styles[tone]} ${small ? styles.small : ''} ${hovered ? styles.hovered : ''} ${reason ? styles.card : ''}`}
+      className={`${styles.message} ${styles[tone]} ${small ? styles.small : ''} ${hovered ? styles.hovered : ''} ${secondLine ? styles.card : ''}`}
       data-message={message.id}
       data-tone={tone}
       data-small={small || undefined}
@@ -146,7 +146,7 @@ function MessageCapsule({ message, onOpen }: MessageCapsuleProps) {
       {message.isData && !small ? (
         <path className={styles.capsule} d={sheetPath(width, height)} />
       ) : (
-        <rect className={styles.capsule} {...box} rx={reason ? 10 : height / 2} />
+        <rect className={styles.capsule} {...box} rx={secondLine ? 10 : height / 2} />
       )}
       {small ? (
         <title>{label}</title>
@@ -154,14 +154,14 @@ function MessageCapsule({ message, onOpen }: MessageCapsuleProps) {
         <text
           className={styles.label}
           x={diamondWidth / 2}
-          y={reason && -line / 2}
+          y={secondLine && -line / 2}
           fontSize={MESSAGE_LABEL_DIMENSIONS.fontSize}
           dy="0.34em"
         >
           {label}
         </text>
       )}
-      {reason && (
+      {secondLine && (
         <LabeledBox
           box={{ x: x + 2, y: 0, width: width - 4, height: line - 2 }}
           radius={8}
@@ -169,7 +169,7 @@ function MessageCapsule({ message, onOpen }: MessageCapsuleProps) {
           tone="strong"
           size={MESSAGE_LABEL_DIMENSIONS.fontSize - 1}
           weight={600}
-          text={reason}
+          text={secondLine}
         />
       )}
       {diamondWidth > 0 && (

@@ -15,11 +15,11 @@ function lecture(file, stops) {
 const claim = (at, path, equals) => ({ at, claim: `${path} is ${equals}`, check: [{ path, equals }] })
 
 describe('lecture', { tags: ['slow'] }, () => {
-  test.each(LECTURE_AND_CHAPTER_IDS)('%s has at most 85 screens, and every claim is checked and holds', (name) => {
+  test.each(LECTURE_AND_CHAPTER_IDS)('%s has at most 90 screens, and every claim is checked and holds', (name) => {
     const { status, result, stderr } = lecture(name)
     expect({ status, failures: result.failures }).toEqual({ status: 0, failures: [] })
     expect(stderr).not.toContain('Warning')
-    expect(result.screens).toBeLessThanOrEqual(85)
+    expect(result.screens).toBeLessThanOrEqual(90)
   })
 
   test('lists the false claims of runs, optional stops and pages, and exits with 1', () => {

@@ -61,7 +61,7 @@ test('the schedule of a job with a crashed worker ends at the time in the table'
   const changed = crash('mapreduce-word-count', 'w1', 2000)
   const chart = buildOutcomeScheduleChart(changed.run, 950)
   expect(showsSchedule(changed)).toBe(true)
-  expect(chart.now_s).toBeCloseTo(Number.parseFloat(changed.measures.at(-1).value), 1)
+  expect(chart.now_s).toBeCloseTo(Number.parseFloat(changed.measures.at(-2).value), 1)
   expect(barsOf(chart, 'w1')).toMatchObject([
     { look: 'failed', to_s: 2 },
     { from_s: 2, to_s: chart.now_s, labels: ['Crashed', '✕'] },

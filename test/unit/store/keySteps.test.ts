@@ -113,7 +113,17 @@ describe('the user’s own input', () => {
     expect(keySteps().length).toBeGreaterThanOrEqual(6)
     expect(keySteps().length).toBeLessThanOrEqual(10)
     const labels = keyStepsOfRun(opened()).map(({ definition }) => definition.label)
-    expect(labels).toEqual(['Input', 'Map', 'Combine', 'Barrier', 'Shuffle', 'Reduce', 'Outcome'])
+    expect(labels).toEqual([
+      'Input',
+      'Placement',
+      'Map',
+      'Combine',
+      'Barrier',
+      'Reducers',
+      'Shuffle',
+      'Reduce',
+      'Outcome',
+    ])
     expect(currentKeyStepHeadline(opened())).toBeUndefined()
   })
 

@@ -1,5 +1,5 @@
 import { formatCount } from '../../../engine/text/plural.ts'
-import { formatPlacementReason } from '../../../narration/mapreduce/placement/placementSentences.ts'
+import { formatReasonForWorker } from '../../../narration/mapreduce/placement/placementSentences.ts'
 import { isRemoteRead } from '../../../narration/mapreduce/placement/taskPlacements.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
@@ -77,7 +77,7 @@ export function MachineContents({ card, scene }: CardProps) {
       {card.tasks.map(({ task, box }) => {
         const isPlanned = !task.hasArrived && !isCrashed
         const title = formatPlacedTask(task)
-        const reason = [formatPlacementReason(task), isRemoteRead(task) ? 'remote' : task.read ? 'local' : 'least busy']
+        const reason = [formatReasonForWorker(task), isRemoteRead(task) ? 'remote' : task.read ? 'local' : 'least busy']
         const hasCard = scene.messages.some(({ id, small }) => id === task.assignment.id && !small)
         return (
           <g key={task.id} data-attempt={task.id}>

@@ -1,4 +1,4 @@
-import { explainRemoteRead, formatPlacementReason } from '../../../narration/mapreduce/placement/placementSentences.ts'
+import { explainRemoteRead, formatReasonForWorker } from '../../../narration/mapreduce/placement/placementSentences.ts'
 import { isRemoteRead } from '../../../narration/mapreduce/placement/taskPlacements.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { formatTruncationNote, MAX_JOB_TABLE_ROWS } from '../components/JobTable.tsx'
@@ -18,7 +18,7 @@ export function PlacementTable({ placements }: { placements: readonly PlacedTask
             formatPlacedTask(task),
             task.worker,
             task.state === 'running' && !task.hasArrived ? 'assigned' : task.state,
-            `${formatPlacementReason(task)}${isRemoteRead(task) ? `: ${explainRemoteRead(task, true)}` : ''}`,
+            `${formatReasonForWorker(task)}${isRemoteRead(task) ? `: ${explainRemoteRead(task, true)}` : ''}`,
           ],
         }))}
       />

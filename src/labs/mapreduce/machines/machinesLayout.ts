@@ -136,7 +136,7 @@ export function arrangeMachinesInRows(
     const title = { ...inner, x: inner.x + 2, width: 30 }
     const slotArea = { ...inner, x: rightOf(title) + 2, width: 0.38 * inner.width }
     const disk = { ...inner, x: rightOf(slotArea) + 26, width: rightOf(inner) - rightOf(slotArea) - 26 }
-    // An arrow leaves its file to the left, so no other file may be in its way.
+    // An arrow leaves its file to the left, and must not pass another file.
     const files = machine.files.toSorted((a, b) => rank(b) - rank(a))
     return createCard(
       machine,

@@ -1,6 +1,6 @@
 import { groups } from 'd3-array'
 import { capitalize, formatCountWithSeparators as count } from '../../../engine/text/plural.ts'
-import { explainRemoteRead, formatPlacementReason } from '../../../narration/mapreduce/placement/placementSentences.ts'
+import { explainRemoteRead, formatReasonForWorker } from '../../../narration/mapreduce/placement/placementSentences.ts'
 import { isRemoteRead } from '../../../narration/mapreduce/placement/taskPlacements.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
@@ -106,7 +106,7 @@ export function buildMachinesScene(input: SceneInput<MapReduceState>, job: JobVi
       record,
       look: { ...look, tone: look.tone === 'lost' ? look.tone : ('told' as const) },
       label: formatPlacedTask(task),
-      reason: formatPlacementReason(task),
+      secondLine: formatReasonForWorker(task),
       small: isNarrow || cards.some(({ box }) => box.width < MIN_WIDTH_FOR_TASK_CARDS),
       mayOverlap: isLeaving,
       candidates: () =>

@@ -13,7 +13,7 @@ const SKIP_PHRASES: Readonly<Record<SkipReason, readonly [singular: string, plur
 }
 
 /** Returns the few words that travel with a task. */
-export function formatPlacementReason({ read, task, worker }: TaskPlacement): string {
+export function formatReasonForWorker({ read, task, worker }: TaskPlacement): string {
   if (read === undefined) return 'was least busy'
   return {
     local: `${worker} stores split ${task}`,

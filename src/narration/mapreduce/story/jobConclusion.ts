@@ -165,7 +165,11 @@ function explainCorrectJob(run: FinishedJobRun): JobExplanation {
   })
   const isUndisturbed = run.changes.length === 0 ? summarizeJobRun(run).wasted.length === 0 : isRedefined && !fault
   const straggler = isUndisturbed ? explainStragglerOfJob(run)?.conclusion : undefined
-  const result = straggler ?? (isUndisturbed ? describeJobResult(run) : say`${outcome}.`)
+  const locality =
+    run.original && isAboutLocality(run)
+      ? say`${outcome}, and ${compareLocalReads(run, run.original) ?? ''}.`
+      : undefined
+  const result = straggler ?? locality ?? (isUndisturbed ? describeJobResult(run) : say`${outcome}.`)
   const harmless = listCauses(run)[0]?.change.isByUser
     ? undefined
     : describeHarmlessFault(run, 'job gives the correct output')

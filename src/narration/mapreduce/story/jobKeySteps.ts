@@ -71,9 +71,12 @@ export function chooseKeyStepsOfJob(run: FinishedJobRun): StoryStep[] {
       label: `${step.node} ${step.kind === 'crash' ? 'crashes' : 'recovers'}`,
       headline: narrateStep(step, mapReduceProtocol),
     }))
+  const cutLine = explainCutLine(run)?.keyStep
   const events = chosen.map((milestone) => describeMilestone(run, milestone))
   return [
     start,
+    // If the same task shows map, the cut lines take the next step, in which that task writes its output.
+    ...(cutLine ? [{ ...cutLine, step: cutLine.step + Number(phases[0]?.step === cutLine.step) }] : []),
     ...phases,
     ...events,
     ...findRepeatedFetch(run),
@@ -81,7 +84,6 @@ export function chooseKeyStepsOfJob(run: FinishedJobRun): StoryStep[] {
     ...describeUserRead(run),
     ...listChangesWithKeySteps(run).flatMap((change) => describeMessageFault(run, change)),
     ...choosePlacementKeySteps(run.recording),
-    ...[explainCutLine(run)?.keyStep ?? []].flat(),
   ]
 }
 

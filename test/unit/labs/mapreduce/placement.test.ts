@@ -28,7 +28,7 @@ test.each([
   expect(
     shown.map(({ cards }) => cards.flatMap(({ tasks }) => tasks.map(({ task }) => `${task.id} ${task.worker}`))),
   ).toEqual([maps, ['r0.0 w1', 'r1.0 w2', 'r2.0 w3']])
-  expect(shown[0].messages.filter(({ reason, small }) => reason && !small)).toHaveLength(maps.length)
+  expect(shown[0].messages.filter(({ secondLine, small }) => secondLine && !small)).toHaveLength(maps.length)
 })
 
 test('every lesson with a job has a key step on the machines, except the one about HDFS', {
