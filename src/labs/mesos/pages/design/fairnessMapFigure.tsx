@@ -12,6 +12,7 @@ import {
   type MesosDesignUrlState,
 } from '../../../../page-models/mesos/design/urlState.ts'
 import { resourcesEqual } from '../../../../protocols/mesos/resources.ts'
+import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
@@ -76,6 +77,7 @@ function FairnessMaps({ size: { width, height }, sizes: { hadoop, pregel }, onSe
   const left = (width + axisSpace - side - (count - 1) * pitch) / 2
   const verdictY = side + axisSpace + 2 * barPitch + 1.7 * textSize
   const toneOf = (isUnfair: boolean) => ({ size: textSize, weight: 600, tone: isUnfair ? 'failed' : 'strong' }) as const
+  const hasUnits = cell * EXAMPLE_TASK_LIMITS.mem_gb > estimateTextWidth('3 CPUs', 13)
   // The labels of an axis start at the origin and lie below it, or above it if `direction` is -1.
   const drawAxis = (name: string, direction: number) => (
     <>
@@ -84,7 +86,7 @@ function FairnessMaps({ size: { width, height }, sizes: { hadoop, pregel }, onSe
           key={i}
           x={offsetOf(i * EXAMPLE_TASK_LIMITS.mem_gb) + (cell * EXAMPLE_TASK_LIMITS.mem_gb) / 2}
           y={direction * 10}
-          text={formatCount(i + 1, 'CPU')}
+          text={hasUnits ? formatCount(i + 1, 'CPU') : i + 1}
           size={13}
           anchor="middle"
         />
