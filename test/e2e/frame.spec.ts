@@ -11,9 +11,14 @@ test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: 'reduce' } })
 
 const figureBox = (page: Page) => page.locator('[data-figure]').boundingBox()
 
+/** The pictograms and the map beside the quorum sliders are a part of their figure. */
 async function figureShare(page: Page) {
-  const { width, height } = await figureBox(page)
-  return (width * height) / (LAPTOP.width * LAPTOP.height)
+  const area = await page
+    .locator('[data-figure], aside:has([data-tradeoff])')
+    .evaluateAll((parts) =>
+      parts.map((part) => part.getBoundingClientRect()).reduce((sum, { width, height }) => sum + width * height, 0),
+    )
+  return area / (LAPTOP.width * LAPTOP.height)
 }
 
 const openPanels = (page: Page) =>

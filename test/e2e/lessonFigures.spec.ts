@@ -19,7 +19,7 @@ test('a lesson reports unfinished work in its summary, and the remedy there work
 })
 
 test('the bands of the shuffle are as wide as their partitions are large', async ({ page }) => {
-  await stepTo(page, 'mapreduce-secondary-sort', 3)
+  await stepTo(page, 'mapreduce-secondary-sort', 5)
   const bands = page.locator('[data-band]')
   await expect(bands).toHaveCount(4)
   const widths = await bands.evaluateAll((all) => all.map((band) => Number(band.getAttribute('stroke-width'))))
@@ -28,7 +28,7 @@ test('the bands of the shuffle are as wide as their partitions are large', async
 
 test('a phone draws the barrier that the sentence names', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
-  await stepTo(page, 'mapreduce-word-count', 3)
+  await stepTo(page, 'mapreduce-word-count', 4)
   await expect(page.locator('[data-barrier] text')).toBeInViewport({ ratio: 1 })
 })
 

@@ -64,13 +64,13 @@ test('R6: the word count goes from the stored input to its result', async ({ pag
   await expect(result.word(page, 'rose')).toHaveAccessibleName(/ 4$/)
 })
 
-test('five key presses show key → [values] at every reducer, also in presenter mode', async ({ page }) => {
+test('seven key presses show key → [values] at every reducer, also in presenter mode', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await openAsUser(page, WORD_COUNT)
   await expect(job.split(page, 3)).toHaveAttribute('data-stored', 'true')
   // While the next key step is still being recorded, several presses count as one.
   await lastStep(page)
-  for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowRight')
+  for (let i = 0; i < 7; i++) await page.keyboard.press('ArrowRight')
   const groups = page.locator('[data-task^="r"] [data-word]')
   const thirteenGroups = Array(13).fill(/^[a-z]+\d{1,2}$/)
   await expect(groups).toHaveText(thirteenGroups)
@@ -351,6 +351,7 @@ test.describe('on a phone', () => {
     await openSettingsFromMainMenu(page)
     await job.jobMenu(page).click()
     await expect(job.moreReplicas(page)).toBeInViewport({ ratio: 1 })
+    await page.keyboard.press('Escape')
     await page.keyboard.press('Escape')
     await openFunctions(page)
     await expect(job.runFunctions(page)).toBeInViewport()

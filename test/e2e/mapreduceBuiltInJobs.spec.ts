@@ -14,11 +14,14 @@ test('built-in jobs: the execution overview, an index, a search, and a combiner 
   await test.step('R6: the six key steps of the execution overview', async () => {
     const { keySteps } = await modelOf('mapreduce-overview')
     await openAsUser(page, '#/mapreduce/mapreduce-overview')
-    for (const [i, { step }] of keySteps.slice(0, 6).entries()) {
+    let number = 0
+    for (const [i, { step, definition }] of keySteps.slice(0, -1).entries()) {
       if (i > 0) await pressTo(page, 'ArrowRight', step)
-      await expect(common.narration(page)).toContainText(`(${i + 1})`)
+      // The placement of the reducers is not in the paper's figure, and has no number.
+      if (definition.at !== '') await expect(common.narration(page)).toContainText(`(${++number})`)
     }
-    await expect(common.narration(page)).toContainText(keySteps[5].claim)
+    expect(number).toBe(6)
+    await expect(common.narration(page)).toContainText(keySteps.at(-2).claim)
   })
 
   // The table view stays on in the next lessons.

@@ -64,7 +64,7 @@ test('the Explore page opens from the menu, and its sliders change the chance of
   await test.step('changing the sizes clears the simulation, and the sizes survive a reload', async () => {
     await sliderScreen.slider(page, 'R').fill('2')
     await expect(probability(page, 'drawn')).toHaveText('–')
-    await expect(page).toHaveURL(/n=3&w=1&r=2&p=0\.01&lost=0&show=stale$/)
+    await expect(page).toHaveURL(/n=3&w=1&r=2$/)
     await page.reload()
     await waitUntilReady(page)
     await expect(sliderScreen.slider(page, 'R')).toHaveValue('2')

@@ -6,7 +6,6 @@ import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { QuorumStage } from './components/QuorumStage.tsx'
 import { quorumGlossary } from './glossary.ts'
-import { QuorumHistoryPane } from './history/QuorumHistoryPane.tsx'
 import { quorumLegend } from './legend.tsx'
 import { quorumLessons } from './lessons.ts'
 import { QuorumCodePane } from './panes/QuorumCodePane.tsx'
@@ -18,6 +17,10 @@ import { QuorumSliderScreen } from './sliders/QuorumSliderScreen.tsx'
 import { isWorstCaseQuorumRun } from './sliders/sliderRun.ts'
 import { QUORUM_TOGGLES } from './toggles.ts'
 
+const QuorumHistoryPane = createOnDemandPanel(
+  'the History panel',
+  async () => (await import('./history/QuorumHistoryPane.tsx')).QuorumHistoryPane,
+)
 const StalenessPane = createOnDemandPanel(
   'the Staleness panel',
   async () => (await import('./panes/StalenessPane.tsx')).StalenessPane,

@@ -1,4 +1,4 @@
-import { formatChartNumber } from '../../ui/chart/chartModel.ts'
+import { formatChartNumber } from '../../ui/formatChartNumber.ts'
 
 export const formatMachineCount = (count: number): string =>
   `${formatChartNumber(count)} machine${count === 1 ? '' : 's'}`

@@ -1,7 +1,8 @@
 import { findByName, namesOfItems } from '../../engine/text/collections.ts'
+import { formatChartNumber } from '../formatChartNumber.ts'
 import { DataTable } from '../stage/TableView.tsx'
 import styles from './ChartPanel.module.css'
-import { type ChartModel, formatAxisValue, formatChartNumber, isVerticalLine } from './chartModel.ts'
+import { type ChartModel, formatAxisValue, isVerticalLine } from './chartModel.ts'
 import { getChartValuesByX } from './readings.ts'
 
 /** More rows would slow down the page, and nobody would read them. */

@@ -1,5 +1,6 @@
 import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 import { namesOfItems } from '../../engine/text/collections.ts'
+import { formatChartNumber } from '../formatChartNumber.ts'
 
 /** The definition of one axis of a chart. */
 export interface ChartAxis {
@@ -82,18 +83,7 @@ function isPlottable(value: number, axis: ChartAxis): boolean {
   return Number.isFinite(value) && (axis.scale === 'linear' || value >= MIN_LOG_VALUE)
 }
 
-const PLAIN = new Intl.NumberFormat('en', { maximumSignificantDigits: 4 })
-const WHOLE = new Intl.NumberFormat('en', { maximumFractionDigits: 0 })
 const COMPACT = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 4 })
-
-/** Formats a number for a sentence or a table: `16,384`, `0.2516`, `2e-6`. Integers are never rounded. */
-export function formatChartNumber(value: number): string {
-  const size = Math.abs(value)
-  if (!Number.isFinite(value)) return '–'
-  if (size === 0) return '0'
-  if (size < 1e-4) return value.toExponential(2).replace(/\.?0+e/, 'e')
-  return (size >= 1000 ? WHOLE : PLAIN).format(value)
-}
 
 /** Formats a value for a sentence or a table, using the axis's own formatter if it has one. */
 export const formatAxisValue = ({ text = formatChartNumber }: ChartAxis, value: number): string => text(value)

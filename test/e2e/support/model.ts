@@ -10,6 +10,7 @@ import { findFirstOutdatedStep } from '../../../src/narration/story/editDescript
 import { explainRecordedRun } from '../../../src/narration/story/explainRun.ts'
 import { createFinishedRun } from '../../../src/narration/story/finishedRun.ts'
 import { locateKeySteps, stripHeadlineMarkup } from '../../../src/narration/story/keyStepClaims.ts'
+import { withEssentialKeySteps } from '../../../src/narration/story/tellStory.ts'
 import { narrationBeforeFirstStep, narrationForFrame } from '../../../src/scene/caption.ts'
 import { milestonesInStepRange } from '../../../src/scene/timeline/milestoneLayout.ts'
 import { KEY_STEPS_MODE_THRESHOLD_STEPS } from '../../../src/store/player/keySteps.ts'
@@ -88,7 +89,8 @@ export class RunModel {
 
   /** The key steps in order, each with its claim as plain text. */
   get keySteps() {
-    return locateKeySteps(this.recording, this.scenario.beats ?? [], true).map(({ step, definition }) => ({
+    const written = locateKeySteps(this.recording, this.scenario.beats ?? [], true)
+    return withEssentialKeySteps(this.protocol, this.recording, written).map(({ step, definition }) => ({
       step,
       definition,
       claim: stripHeadlineMarkup(definition.claim),

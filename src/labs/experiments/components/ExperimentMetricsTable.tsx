@@ -1,5 +1,5 @@
 import { type Experiment, type ExperimentResult, seriesLabel } from '../../../experiments/experiment.ts'
-import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
+import { formatChartNumber } from '../../../ui/formatChartNumber.ts'
 import { Table } from '../../../ui/table/Table.tsx'
 import { findPublishedValues, formatRelativeDeviation, type PublishedMetricValue } from '../model/publishedValues.ts'
 import { formatParameterName } from '../model/text.ts'

@@ -14,7 +14,6 @@ import { usePermissions } from '../../../ui/page/usePermissions.ts'
 import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import { QuorumPairFigure } from '../components/QuorumPairFigure.tsx'
 import {
-  hasChangedDetails,
   type QuorumCalculatorSettings,
   quorumCalculatorUrlCodec,
   withQuorumParameters,
@@ -58,6 +57,8 @@ interface QuorumTradeoffViewProps {
   names?: QuorumPairNames | undefined
   /** Whether the four questions and the map appear beside the figure. */
   showsTradeoffs?: boolean
+  /** Whether the disclosure starts open. */
+  opensDetails?: boolean
   onChange(settings: QuorumCalculatorSettings): void
   /** Plays the drawn case in the simulator. */
   onWatch(): void
@@ -83,7 +84,11 @@ export function QuorumTradeoffView(props: QuorumTradeoffViewProps) {
       data-stage
       data-choice={quorumCalculatorUrlCodec.format(settings)}
       narration={<NarrationOrLectureHeadline sentence={headline ?? formatLeastQuorumOverlapHeadline(settings)} />}
-      sidebar={showsTradeoffs && <TradeoffPanel settings={settings} onChange={set} />}
+      sidebar={
+        showsTradeoffs && (
+          <TradeoffPanel settings={settings} opensDetails={props.opensDetails ?? false} onChange={set} />
+        )
+      }
       tools={
         <>
           <div className={styles.sliders} role="group" aria-label="Quorum sizes" data-key-object data-control>
@@ -136,12 +141,13 @@ export function QuorumTradeoffView(props: QuorumTradeoffViewProps) {
 }
 
 interface TradeoffPanelProps {
+  opensDetails: boolean
   settings: QuorumCalculatorSettings
   onChange(change: Partial<QuorumCalculatorSettings>): void
 }
 
-function TradeoffPanel({ settings, onChange }: TradeoffPanelProps) {
-  const [isOpen, setIsOpen] = useState(() => hasChangedDetails(settings))
+function TradeoffPanel({ settings, opensDetails, onChange }: TradeoffPanelProps) {
+  const [isOpen, setIsOpen] = useState(opensDetails)
   const metric = quorumMetricById(settings.figure)
   return (
     <aside className={styles.panel} aria-label="Benefits and costs">

@@ -6,7 +6,7 @@ import { type MultiTierLoadTestStats, slowRequestProbability } from '../../../ex
 import { SLOW_REPLY_THRESHOLD_ms } from '../../../protocols/tiers/latencies.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import { paintLine, TONES } from '../../../scene/graphics/tones.ts'
-import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
+import { formatChartNumber } from '../../../ui/formatChartNumber.ts'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { useDisplayedRunId } from '../../../ui/page/useDisplayedRunId.ts'
 import { useLoadTestProgressStore } from '../load-test/loadTestStore.ts'

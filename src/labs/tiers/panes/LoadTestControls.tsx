@@ -1,7 +1,7 @@
 import type { MultiTierLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
 import { sumOfField } from '../../../protocols/collections.ts'
-import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { formatChartNumber } from '../../../ui/formatChartNumber.ts'
 import {
   type LoadTestGroupId,
   startLoadTests,

@@ -1,5 +1,5 @@
 import type { MultiTierLoadTestStats } from '../../../experiments/tiers/loadTest.ts'
-import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
+import { formatChartNumber } from '../../../ui/formatChartNumber.ts'
 import { createLoadTestConfigs } from '../load-test/loadTestConfigs.ts'
 import { useLoadTestProgressStore } from '../load-test/loadTestStore.ts'
 import { formatPercentOneDecimal } from '../model/text.ts'

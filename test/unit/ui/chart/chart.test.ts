@@ -8,7 +8,6 @@ import {
   type ChartPoint,
   describeChart,
   formatChartCitations,
-  formatChartNumber,
   formatTickLabel,
   isVerticalLine,
 } from '../../../../src/ui/chart/chartModel.ts'
@@ -23,6 +22,7 @@ import {
   pointIndexAfterKeyPress,
 } from '../../../../src/ui/chart/readings.ts'
 import { createAxisScale } from '../../../../src/ui/chart/scales.ts'
+import { formatChartNumber } from '../../../../src/ui/formatChartNumber.ts'
 
 const LINEAR: ChartAxis = { label: 'share', scale: 'linear' }
 const LOG2: ChartAxis = { label: 'nodes', scale: 'log2' }

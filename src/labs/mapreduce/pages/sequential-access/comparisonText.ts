@@ -4,7 +4,7 @@ import {
   sequentialScanSeconds,
   totalRandomAccessSeconds,
 } from '../../../../page-models/mapreduce/scan/accessTimes.ts'
-import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
+import { formatChartNumber } from '../../../../ui/formatChartNumber.ts'
 import { formatReadableDuration, formatTwoSignificantDigits } from '../../../../ui/page/formatQuantities.ts'
 
 /** Returns a few sentences that compare random access with a sequential scan. */

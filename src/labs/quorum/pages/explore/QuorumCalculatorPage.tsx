@@ -2,7 +2,7 @@ import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { QuorumTradeoffView } from '../../sliders/QuorumTradeoffView.tsx'
 import { openAndPlayWorstCase } from '../../sliders/sliderRun.ts'
-import { QUORUM_CALCULATOR_N_LIMITS, quorumCalculatorUrlCodec } from './exploreSettings.ts'
+import { namesDetailSetting, QUORUM_CALCULATOR_N_LIMITS, quorumCalculatorUrlCodec } from './exploreSettings.ts'
 
 const INVALID_URL_NOTICE = { title: 'This link has invalid settings' }
 
@@ -13,6 +13,7 @@ export function QuorumCalculatorPage(props: LabPageProps) {
     <QuorumTradeoffView
       settings={settings}
       maxN={QUORUM_CALCULATOR_N_LIMITS.most}
+      opensDetails={namesDetailSetting(props.urlState)}
       onChange={change}
       onWatch={() => openAndPlayWorstCase(settings)}
     />

@@ -7,8 +7,8 @@ import {
   type QuorumOverlapMatrix,
   worstCaseStaleReadProbability,
 } from '../../../../protocols/quorum/combinatorics.ts'
-import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
+import { formatChartNumber } from '../../../../ui/formatChartNumber.ts'
 import { Table } from '../../../../ui/table/Table.tsx'
 import { startExperimentWorker } from '../../../startExperimentWorker.ts'
 import type { QuorumSystemParameters } from './metrics.ts'

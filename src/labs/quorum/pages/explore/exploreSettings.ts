@@ -58,12 +58,14 @@ const query = createUrlCodecFromFields<QuorumCalculatorSettings>({
   }),
 })
 
-/** Parses and formats the page's URL query, such as `n=3&w=2&r=2&p=0.01&lost=0&show=stale`. */
-export const quorumCalculatorUrlCodec = createUrlCodec(
-  query.parse,
-  ({ n, w, r, p, lost, figure }) => `n=${n}&w=${w}&r=${r}&p=${p}&lost=${lost}&show=${figure}`,
-)
+const hasChangedDetails = (settings: QuorumCalculatorSettings): boolean =>
+  (['lost', 'p', 'figure'] as const).some((name) => settings[name] !== query.defaults[name])
 
-/** Whether any setting other than N, W and R differs from its default. */
-export const hasChangedDetails = (settings: QuorumCalculatorSettings): boolean =>
-  (['lost', 'p', 'figure'] as const).some((name) => settings[name] !== quorumCalculatorUrlCodec.defaults[name])
+/** Parses and formats the page's URL query, such as `n=3&w=2&r=2` or `n=3&w=2&r=2&p=0.01&lost=1&show=stale`. */
+export const quorumCalculatorUrlCodec = createUrlCodec(query.parse, (settings) => {
+  const { n, w, r, p, lost, figure } = settings
+  return `n=${n}&w=${w}&r=${r}${hasChangedDetails(settings) ? `&p=${p}&lost=${lost}&show=${figure}` : ''}`
+})
+
+/** Whether a URL query names a setting other than N, W and R. All links of earlier releases do. */
+export const namesDetailSetting = (urlState: string): boolean => /\b(?:p|lost|show)=/.test(urlState)

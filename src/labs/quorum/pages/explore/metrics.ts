@@ -4,7 +4,7 @@ import { probabilityUnavailable } from '../../../../experiments/quorum/probabili
 import type { ReplicaCountAndQuorumSizes } from '../../../../experiments/quorum/wars.ts'
 import { getOrCompute } from '../../../../protocols/collections.ts'
 import { countToleratedFailures, worstCaseStaleReadProbability } from '../../../../protocols/quorum/combinatorics.ts'
-import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
+import { formatChartNumber } from '../../../../ui/formatChartNumber.ts'
 
 export interface QuorumSizesAndLostDisks extends ReplicaCountAndQuorumSizes {
   /** The number of replicas that have lost the last write. At most W. */

@@ -6,8 +6,8 @@ import {
   type DataGrowthSettings,
   type DataGrowthSliderName,
 } from '../../../../page-models/tiers/data-growth/urlState.ts'
-import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import { DiscreteValueSlider } from '../../../../ui/controls/DiscreteValueSlider.tsx'
+import { formatChartNumber } from '../../../../ui/formatChartNumber.ts'
 import { CalculatorSection, LabeledValueList } from '../../../../ui/page/CalculatorPage.tsx'
 import { formatByteSize, formatLargeNumber, formatReadableDuration } from '../../../../ui/page/formatQuantities.ts'
 import { usePermissions } from '../../../../ui/page/usePermissions.ts'

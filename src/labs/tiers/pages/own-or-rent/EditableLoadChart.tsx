@@ -7,7 +7,7 @@ import {
   type LoadProfile,
   periodOfLoadProfile,
 } from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
-import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
+import { formatChartNumber } from '../../../../ui/formatChartNumber.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
 import styles from './EditableLoadChart.module.css'
