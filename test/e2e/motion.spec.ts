@@ -89,7 +89,7 @@ test('the sentence announces equal shares only after the last task has landed', 
 })
 
 test('the pair that the sentence follows travels along its lane to the reducer', async ({ page }) => {
-  const [, , , , from] = (await modelOf('mapreduce-word-count')).keySteps
+  const from = (await modelOf('mapreduce-word-count')).keySteps[6]
   await page.clock.install()
   await openAsUser(page, `#/mapreduce/mapreduce-word-count/${from.step}`)
   const pair = page.locator('[data-stage] [data-message]', { hasText: 'be, 2' })
