@@ -110,7 +110,7 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
             <Pencil size={16} />
             Edit
           </Button>
-          <Button title="Copy a link to this lecture" onClick={() => copyLectureLink(lecture)}>
+          <Button title="Copy a link for students" onClick={() => copyLectureLink(lecture)}>
             <Link size={16} />
             Share
           </Button>

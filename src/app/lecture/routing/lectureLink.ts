@@ -1,4 +1,5 @@
-import { type LectureDocument, lectureToJsonValue } from '../../../engine/lecture/lecture.ts'
+import { type LectureDocument, type LectureStop, lectureToJsonValue } from '../../../engine/lecture/lecture.ts'
+import type { ScenarioKeyStep } from '../../../engine/scenario/scenario.ts'
 import { showErrorNotice } from '../../../store/notices.ts'
 import { MAX_LINK_LENGTH } from '../../../store/url/link.ts'
 import { compressForUrl } from '../../../store/url/urlCompression.ts'
@@ -15,13 +16,37 @@ export function formatLecturePath(lecture: LectureDocument): string {
   return `/${findBuiltInLectureId(lecture) ?? `${USER_LECTURE_ID}/~${compressForUrl(lectureToJsonValue(lecture))}`}`
 }
 
-/** Copies the link to a lecture, unless the link is so long that the app would refuse to open it. */
+const withoutNotes = <KeyStep extends ScenarioKeyStep>(beats: readonly KeyStep[]) =>
+  beats.map(({ notes: _, ...keyStep }) => keyStep)
+
+/** Removes the speaker notes, including those in the key steps of embedded scenarios. */
+function withoutSpeakerNotes(lecture: LectureDocument): LectureDocument {
+  const forStudents = ({ scenario, beats, ...stop }: LectureStop): LectureStop => ({
+    ...stop,
+    ...(scenario && {
+      scenario:
+        typeof scenario === 'object' && scenario.beats
+          ? { ...scenario, beats: withoutNotes(scenario.beats) }
+          : scenario,
+    }),
+    beats: withoutNotes(beats),
+  })
+  return {
+    ...lecture,
+    sections: lecture.sections.map((section) => ({ ...section, stops: section.stops.map(forStudents) })),
+  }
+}
+
+/** Copies the students' link to a lecture, unless the link is so long that the app would refuse to open it. */
 export function copyLectureLink(lecture: LectureDocument, suffix = ''): void {
-  const path = formatLecturePath(lecture) + suffix
+  // A built-in lecture is public, and its link has only its name.
+  const isBuiltIn = findBuiltInLectureId(lecture) !== undefined
+  const path = formatLecturePath(isBuiltIn ? lecture : withoutSpeakerNotes(lecture)) + suffix
   if (path.length > MAX_LINK_LENGTH) {
     showErrorNotice('This lecture is too large for a link', ['Save the lecture as a file and share the file instead.'])
     return
   }
-  const description = `a copy of “${formatTitleOrUntitled(lecture)}”, including the speaker notes`
+  const title = `“${formatTitleOrUntitled(lecture)}”`
+  const description = isBuiltIn ? title : `a copy of ${title} without the speaker notes`
   void copyToClipboardAndNotify('link', toAbsoluteLink(path), description)
 }

@@ -22,12 +22,15 @@ const TYPE_LABELS = {
   ...Object.fromEntries(PROBLEM_TYPES.map(({ id, topic, title }) => [id, `${topic}: ${title}`])),
 } as Readonly<Record<string, string>>
 
+/** Returns a seed with ten digits, which are too many to try on the Practice page. */
+const chooseSecretSeed = (): string => String(1e9 + (crypto.getRandomValues(new Uint32Array(1))[0] ?? 0))
+
 /** A dialog that exports variants of one problem type, or of all types. */
 export function ProblemExportDialog(): ReactElement {
   const [format, setFormat] = useState<keyof typeof FORMAT_LABELS>('html')
   const [typeId, setTypeId] = useState('all')
   const [countText, setCountText] = useState('10')
-  const [seedText, setSeedText] = useState('1')
+  const [seedText, setSeedText] = useState(chooseSecretSeed)
   const openType = findById(PROBLEM_TYPES, typeId)
   const types = openType ? [openType] : PROBLEM_TYPES
   const count = parseInteger(countText, 1, maxVariantsPerProblemType(types.length))
@@ -58,7 +61,7 @@ export function ProblemExportDialog(): ReactElement {
           />
           <IntegerField
             label="First seed"
-            help="The same seed always gives the same problem. For a graded quiz, choose a number that students cannot guess."
+            help="The same seed always gives the same problem. The default is random, so that students cannot guess it."
             text={seedText}
             error={firstSeed.error}
             onChange={setSeedText}
