@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url'
 import type { Page } from '@playwright/test'
 import { strFromU8, unzipSync } from 'fflate'
 import { PDFDocument } from 'pdf-lib'
+import { PNG } from 'pngjs'
 import { exportedLecture, exporting } from './locators/exporting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { downloadExport } from './support/downloadExport.ts'
@@ -48,9 +49,9 @@ const LECTURE = {
 }
 const HEADLINES = ['Rings', `First ${USER_TEXT}`, 'Node 50 has joined.', 'Clusters', 'Frameworks share nodes.']
 
-async function openLectureExportDialog(page: Page) {
+async function openLectureExportDialog(page: Page, lecture: object = LECTURE) {
   await open(page, '#/')
-  const buffer = Buffer.from(JSON.stringify(LECTURE))
+  const buffer = Buffer.from(JSON.stringify(lecture))
   await page.locator('input[type=file]').setInputFiles({ name: 'test.json', mimeType: 'application/json', buffer })
   await exporting.openButton(page).click()
   await expect(exporting.slides(page)).toBeVisible()
@@ -197,4 +198,53 @@ test('an export that waits for a scenario can be canceled, and the dialog still 
   expect(JSON.parse(content.toString()).title).toBe(
     JSON.parse(readFileSync('public/lectures/lecture-2.json', 'utf8')).title,
   )
+})
+
+test('in PowerPoint, lists and choices are text, an answer follows its question, and an image keeps its colors', async ({
+  page,
+}) => {
+  test.slow()
+  // This gradient has 4,096 colors, far more than the palette of a figure.
+  const png = new PNG({ width: 64, height: 64 })
+  for (let i = 0; i < 64 * 64; i++) png.data.set([4 * (i % 64), 4 * (i >> 6), 90, 255], 4 * i)
+  const gradient = PNG.sync.write(png)
+  const body = {
+    paragraph: USER_TEXT,
+    list: ['A *bold* item'],
+    image: { src: `data:image/png;base64,${gradient.toString('base64')}`, alt: 'A gradient' },
+  }
+  const choices = [
+    { text: 'Node 44', explanation: 'It comes first.' },
+    { text: 'Node 58', correct: true, explanation: 'It follows node 50.' },
+  ]
+  const stops = [
+    { title: 'Text', text: true, beats: [{ claim: 'A list', body }] },
+    {
+      title: 'Vote',
+      scenario: 'chord-join-50',
+      beats: [
+        { at: 'start', claim: 'Which successor?', choices },
+        { at: 'end', claim: 'Joined' },
+      ],
+    },
+  ]
+  await openLectureExportDialog(page, { ...LECTURE, sections: [{ title: 'S', stops }] })
+  const parts = unzipSync((await downloadExport(page, exporting.slides)).content)
+  const slides = await page.evaluate(
+    (files) =>
+      files.map((xml) =>
+        [...new DOMParser().parseFromString(xml, 'text/xml').getElementsByTagName('a:p')].map(
+          ({ textContent }) => textContent,
+        ),
+      ),
+    [2, 3, 4, 5].map((number) => strFromU8(parts[`ppt/slides/slide${number}.xml`])),
+  )
+  expect(slides).toEqual([
+    ['A list', 'S · Text', USER_TEXT, 'A bold item', '2'],
+    ['Which successor?', 'S · Vote', 'A. Node 44', 'B. Node 58', '3'],
+    ['Which successor?', 'S · Vote', 'A. Node 44', 'B. Node 58 ✓', 'It follows node 50.', '3'],
+    ['Joined', 'S · Vote', '4'],
+  ])
+  expect(strFromU8(parts['ppt/slides/slide2.xml'])).toMatch(/<a:buChar[^>]*><\/a:pPr>(?:(?!<a:pPr).)* item</)
+  expect(Object.values(parts).some((bytes) => gradient.equals(bytes))).toBe(true)
 })

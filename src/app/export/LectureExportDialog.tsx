@@ -35,7 +35,7 @@ function listChoices(lecture: LectureDocument, notesChoice: SpeakerNotesExportSe
   const { title } = lecture
   const documents = createSlideAndHandoutFormats(
     title,
-    (progress) => captureLecture(lecture, rasterizeForSlide, progress),
+    (progress, separatesText) => captureLecture(lecture, rasterizeForSlide, progress, separatesText),
     notesChoice,
   )
   const html: ExportFormat = {

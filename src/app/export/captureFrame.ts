@@ -1,7 +1,11 @@
 import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
 import type { CapturedScreen } from './captureScreen.ts'
 
-export type LectureScreenCapturer = (lecture: LectureDocument, screen: LectureScreen) => Promise<CapturedScreen>
+export type LectureScreenCapturer = (
+  lecture: LectureDocument,
+  screen: LectureScreen,
+  includesPanel?: boolean,
+) => Promise<CapturedScreen>
 
 /**
  * The copy of the app inside the iframe fires this event on the `<iframe>` element when it is ready. The event's
@@ -41,7 +45,7 @@ export function openScreenCaptureIframe(): { readonly capture: LectureScreenCapt
   })
   document.body.append(frame)
   return {
-    capture: async (lecture, screen) => (await started)(lecture, screen),
+    capture: async (...request) => (await started)(...request),
     close() {
       clearTimeout(timer)
       frame.remove()

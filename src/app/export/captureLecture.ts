@@ -1,20 +1,26 @@
 import { type LectureDocument, listLectureScreens } from '../../engine/lecture/lecture.ts'
+import { sentenceToText } from '../../engine/record/stepNote.ts'
+import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { listSolutionNotes } from '../lecture/activity/solutionNotes.ts'
 import { findKeyStepOfScreen, formatLectureBreadcrumb } from '../lecture/lectureScreens.ts'
+import { findLectureStopOfScreen } from '../lecture/lectureStore.ts'
 import { openScreenCaptureIframe } from './captureFrame.ts'
 import type { ExportedScreen } from './exportedScreen.ts'
 import type { ProgressReporter } from './progressReporter.ts'
+import { readSlideContent } from './slideContent.ts'
 import type { SvgImage } from './stageImage.ts'
 
 /**
  * Captures every screen of a lecture.
  *
  * @param convert turns each picture into the form that the file needs, so that only one large SVG image is in memory.
+ * @param separatesText whether paragraphs, lists, choices and images stay out of the pictures.
  */
 export async function captureLecture<Picture>(
   lecture: LectureDocument,
   convert: (image: SvgImage) => Promise<Picture>,
   progress: ProgressReporter,
+  separatesText = false,
 ): Promise<ExportedScreen<Picture>[]> {
   const screens = listLectureScreens(lecture)
   if (screens.length === 0) throw new Error('this lecture has no screens. Add a stop, or include an optional stop.')
@@ -30,13 +36,19 @@ export async function captureLecture<Picture>(
         exported.push({ topic, headline: title, summary })
         continue
       }
-      const captured = frame.capture(lecture, screen).catch((error: Error) => {
+      const { question } = keyStep
+      const notes = [keyStep.notes, ...listSolutionNotes(keyStep)].filter(Boolean).join(' ') || undefined
+      const content = separatesText ? await readSlideContent(lecture, screen) : undefined
+      if (separatesText && findLectureStopOfScreen(lecture, screen)?.text) {
+        const headline = sentenceToText(parseKeyStepHeadline(keyStep.claim, []))
+        exported.push({ topic, headline, question, notes, content: content ?? {} })
+        continue
+      }
+      const captured = frame.capture(lecture, screen, content === undefined).catch((error: Error) => {
         throw new Error(`screen ${i + 1} (“${topic}”) could not be drawn: ${error.message}`)
       })
       const { headline, highlights, picture, altText } = await progress.unlessCanceled(captured)
-      const { question } = keyStep
-      const notes = [keyStep.notes, ...listSolutionNotes(keyStep)].filter(Boolean).join(' ') || undefined
-      exported.push({ topic, headline, highlights, question, notes, picture: await convert(picture), altText })
+      exported.push({ topic, headline, highlights, question, notes, picture: await convert(picture), altText, content })
     }
   } finally {
     frame.close()

@@ -73,8 +73,10 @@ export async function withLightThemeAndPresenterMode<Result>(capture: () => Prom
 /**
  * Captures the run or page that this window shows in presenter mode. If it has no narration, `title` becomes the
  * headline.
+ *
+ * @param includesPanel whether the picture has the lecture's text, question or task beside the figure.
  */
-export async function captureShownScreen(title: string): Promise<CapturedScreen> {
+export async function captureShownScreen(title: string, includesPanel = true): Promise<CapturedScreen> {
   const main = document.querySelector('main')
   if (main === null) throw new Error('the page has not loaded yet.')
   finishAnimations()
@@ -83,7 +85,7 @@ export async function captureShownScreen(title: string): Promise<CapturedScreen>
   const headline = narration?.nextElementSibling?.textContent || title
   const highlights = findHeadlineHighlights(narration, headline)
   const parts = findContentParts(main, [...main.querySelectorAll(FRAME_SELECTOR), ...(narration ? [narration] : [])])
-  parts.push(...document.querySelectorAll('[data-activity] > div'))
+  if (includesPanel) parts.push(...document.querySelectorAll('[data-activity] > div'))
   if (parts.length === 0 && main.matches('[data-text-screen]')) parts.push(...main.querySelectorAll('[role="group"]'))
   if (parts.length === 0) throw new Error('this page has no figure.')
   const area = unionOfRects(

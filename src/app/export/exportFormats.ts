@@ -23,7 +23,8 @@ export interface SpeakerNotesExportSettings {
 /** By default the handout leaves out the notes, because students receive it and the notes contain the answers. */
 export const DEFAULT_SPEAKER_NOTES_EXPORT_SETTINGS: SpeakerNotesExportSettings = { inSlides: true, inHandout: false }
 
-type ScreenCapturer = (progress: ProgressReporter) => Promise<readonly ExportedScreen[]>
+/** With `separatesText`, the screens have their text as `content`, and not in their pictures. */
+type ScreenCapturer = (progress: ProgressReporter, separatesText?: boolean) => Promise<readonly ExportedScreen[]>
 
 /** Returns the formats that turn screens into slides or pages. Their libraries are large, so they load on demand. */
 export function createSlideAndHandoutFormats(
@@ -39,7 +40,7 @@ export function createSlideAndHandoutFormats(
       type: 'application/vnd.openxmlformats-officedocument.presentationml.presentation',
       make: async (progress) => {
         const { createSlideDeck } = await import('./slides.ts')
-        return [await createSlideDeck(title, keepSpeakerNotesIf(inSlides, await capture(progress)))]
+        return [await createSlideDeck(title, keepSpeakerNotesIf(inSlides, await capture(progress, true)))]
       },
     },
     pdfSlides: {

@@ -1,5 +1,6 @@
 import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
 import type { PaletteImage } from './paletteImage.ts'
+import type { SlideContent } from './slideContent.ts'
 
 /** A range of characters in a string. `end` is the index after its last character. */
 export type TextRange = readonly [start: number, end: number]
@@ -17,7 +18,12 @@ export interface ExportedScreen<Picture = PaletteImage> {
   readonly notes?: string
   readonly picture?: Picture
   readonly altText?: string
+  /** Only for PowerPoint. The picture then omits these parts, and a text screen has no picture. */
+  readonly content?: SlideContent | undefined
 }
+
+export const isTitleScreen = ({ picture, content }: ExportedScreen<unknown>): boolean =>
+  picture === undefined && content === undefined
 
 /** The name of the author and of the application in the metadata of exported files. */
 export const EXPORT_AUTHOR_NAME = 'Clusterscope'

@@ -11,11 +11,11 @@ export function exposeScreenCaptureToParent(): void {
   // Clone the lecture, which comes from the parent window. Each window has its own `Object.prototype`, so the engine
   // would not recognize the original's parts as plain objects.
   let copy: LectureDocument | undefined
-  const capture: LectureScreenCapturer = async (lecture, screen) => {
+  const capture: LectureScreenCapturer = async (lecture, screen, includesPanel) => {
     copy ??= structuredClone(lecture)
     await showLectureScreenAndWait(copy, screen)
     await waitForPaint()
-    return captureShownScreen(stripHeadlineMarkup(findKeyStepOfScreen(copy, screen)?.claim ?? ''))
+    return captureShownScreen(stripHeadlineMarkup(findKeyStepOfScreen(copy, screen)?.claim ?? ''), includesPanel)
   }
   window.frameElement?.dispatchEvent(new CustomEvent(CAPTURE_READY_EVENT, { detail: capture }))
 }

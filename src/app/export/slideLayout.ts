@@ -1,5 +1,5 @@
 import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
-import { type ExportedScreen, scaleToFit } from './exportedScreen.ts'
+import { type ExportedScreen, isTitleScreen, scaleToFit } from './exportedScreen.ts'
 
 /** A rectangle in points. The origin is the top left corner of the page. */
 export interface PageRectangle extends ElementSize {
@@ -38,21 +38,44 @@ export const SLIDE_LAYOUT_RECTANGLES = {
   sectionSummary: row(312, 150),
 } as const satisfies Record<string, PageRectangle>
 
-/** Centers a picture in the slide's picture area. */
-export function fitPictureOnSlide(picture: ElementSize): PageRectangle {
-  const box = SLIDE_LAYOUT_RECTANGLES.picture
+/** Divides the picture area between a figure on the left, a text, and an image beside or below that text. */
+export function divideSlideBody(
+  hasFigure: boolean,
+  hasText: boolean,
+  hasImage: boolean,
+): Record<'figure' | 'text' | 'image', PageRectangle> {
+  const { picture } = SLIDE_LAYOUT_RECTANGLES
+  // Unlike a figure, a text has no margin of its own.
+  const body = hasFigure ? picture : { ...picture, y: picture.y + 14, height: picture.height - 14 }
+  const left = { ...body, width: 0.58 * body.width }
+  const right = { ...body, x: body.x + 0.61 * body.width, width: 0.39 * body.width }
+  if (!hasFigure) return { figure: body, text: hasImage ? left : body, image: hasText ? right : body }
+  const height = hasText && hasImage ? body.height / 2 : body.height
+  return {
+    figure: hasText || hasImage ? left : body,
+    text: { ...right, height },
+    image: { ...right, y: body.y + body.height - height, height },
+  }
+}
+
+/** Centers a picture in a box, by default the slide's picture area. */
+export function fitPictureOnSlide(
+  picture: ElementSize,
+  box: PageRectangle = SLIDE_LAYOUT_RECTANGLES.picture,
+): PageRectangle {
   const size = scaleToFit(picture, box)
   return { x: box.x + (box.width - size.width) / 2, y: box.y + (box.height - size.height) / 2, ...size }
 }
 
 /** Returns the font sizes of a slide in points. Long text gets a smaller size, so that it stays inside its box. */
-export function chooseSlideFontSizes({ topic, headline, question = '', picture }: ExportedScreen) {
+export function chooseSlideFontSizes(screen: ExportedScreen) {
+  const { topic, headline, question = '' } = screen
   // These sizes leave space for the wider font that replaces Georgia on Linux.
   const keyStepSize = headline.length > 145 ? 17 : headline.length > 110 ? 22 : 26
   const sectionSize = headline.length > 60 ? 24 : 46
   return {
-    topic: topic.length > 120 ? 8 : picture === undefined ? 18 : 14,
-    headline: picture === undefined ? sectionSize : keyStepSize,
+    topic: topic.length > 120 ? 8 : isTitleScreen(screen) ? 18 : 14,
+    headline: isTitleScreen(screen) ? sectionSize : keyStepSize,
     question: question.length > 85 ? 14 : 18,
     summary: 22,
     number: 12,

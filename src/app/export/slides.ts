@@ -3,21 +3,26 @@ import PptxGenJS from 'pptxgenjs'
 import { filterRecord } from '../../engine/text/collections.ts'
 import { stripControlCharacters } from '../../ui/dom/xml.ts'
 import { encodeBase64 } from '../shell/base64.ts'
-import { EXPORT_AUTHOR_NAME, type ExportedScreen, formatSpeakerNotes } from './exportedScreen.ts'
+import { EXPORT_AUTHOR_NAME, type ExportedScreen, formatSpeakerNotes, isTitleScreen } from './exportedScreen.ts'
 import { encodePalettePng } from './paletteImage.ts'
 import {
   chooseSlideFontSizes,
+  divideSlideBody,
   EXPORT_COLORS,
   fitPictureOnSlide,
   type PageRectangle,
   SLIDE_LAYOUT_RECTANGLES,
 } from './slideLayout.ts'
+import { formatSlideText } from './slideText.ts'
 
 const POINTS_PER_INCH = 72
 const KEY_STEP_MASTER = 'Key step'
 const SECTION_MASTER = 'Section title'
 
-/** Creates a PowerPoint file with one slide for each screen. All text stays editable, except inside the pictures. */
+/**
+ * Creates a PowerPoint file with one slide for each screen, and one more for an answer that has no screen. All text
+ * stays editable, except inside the figures.
+ */
 export async function createSlideDeck(
   title: string,
   screens: readonly ExportedScreen[],
@@ -31,7 +36,11 @@ export async function createSlideDeck(
   file.theme = { headFontFace: 'Georgia', bodyFontFace: 'Arial' }
   defineMaster(file, KEY_STEP_MASTER, SLIDE_LAYOUT_RECTANGLES.headline, 'top')
   defineMaster(file, SECTION_MASTER, SLIDE_LAYOUT_RECTANGLES.sectionTitle, 'middle')
-  for (const screen of screens) addSlide(file, screen)
+  for (const [i, screen] of screens.entries()) {
+    const { content } = screen
+    addSlide(file, screen, i + 1)
+    if (content?.answer === 'next') addSlide(file, { ...screen, content: { ...content, answer: 'shown' } }, i + 1)
+  }
   return repairArchive((await file.write({ outputType: 'uint8array' })) as Uint8Array)
 }
 
@@ -47,35 +56,26 @@ function defineMaster(file: PptxGenJS, title: string, box: PageRectangle, valign
   file.defineSlideMaster({
     title,
     objects: [{ placeholder: { options: { name: 'headline', type: 'title', ...toInches(box), ...style }, text: '' } }],
-    slideNumber: {
-      ...toInches(SLIDE_LAYOUT_RECTANGLES.number),
-      align: 'right',
-      fontSize: 12,
-      color: EXPORT_COLORS.mutedText,
-    },
   })
 }
 
-function addSlide(file: PptxGenJS, screen: ExportedScreen): void {
-  const { topic, headline, summary, question, picture, altText = headline } = screen
+/** @param number the screen's running number. PowerPoint's own numbers would also count the added answers. */
+function addSlide(file: PptxGenJS, screen: ExportedScreen, number: number): void {
+  const { topic, headline, summary, question } = screen
+  const isTitle = isTitleScreen(screen)
   const sizes = chooseSlideFontSizes(screen)
-  const slide = file.addSlide({ masterName: picture ? KEY_STEP_MASTER : SECTION_MASTER })
+  const slide = file.addSlide({ masterName: isTitle ? SECTION_MASTER : KEY_STEP_MASTER })
   const addText = (text: string | undefined, box: PageRectangle, style: PptxGenJS.TextPropsOptions) =>
     text && slide.addText(stripControlCharacters(text), { ...toInches(box), margin: 0, ...style })
   const muted = { color: EXPORT_COLORS.mutedText }
   slide.addText(stripControlCharacters(headline), { placeholder: 'headline', fontSize: sizes.headline })
-  addText(topic, picture ? SLIDE_LAYOUT_RECTANGLES.topic : SLIDE_LAYOUT_RECTANGLES.sectionTopic, {
+  addText(topic, isTitle ? SLIDE_LAYOUT_RECTANGLES.sectionTopic : SLIDE_LAYOUT_RECTANGLES.topic, {
     ...muted,
     fontSize: sizes.topic,
   })
   addText(summary, SLIDE_LAYOUT_RECTANGLES.sectionSummary, { ...muted, fontSize: sizes.summary, valign: 'top' })
-  if (picture) {
-    slide.addImage({
-      data: `data:image/png;base64,${encodeBase64(encodePalettePng(picture))}`,
-      altText: stripControlCharacters(altText),
-      ...toInches(fitPictureOnSlide(picture)),
-    })
-  }
+  addBody(slide, screen)
+  addText(String(number), SLIDE_LAYOUT_RECTANGLES.number, { ...muted, fontSize: sizes.number, align: 'right' })
   addText(question, SLIDE_LAYOUT_RECTANGLES.question, {
     color: EXPORT_COLORS.text,
     fontSize: sizes.question,
@@ -84,9 +84,33 @@ function addSlide(file: PptxGenJS, screen: ExportedScreen): void {
   slide.addNotes(stripControlCharacters(formatSpeakerNotes(screen)))
 }
 
+function addBody(
+  slide: PptxGenJS.Slide,
+  { headline, picture, altText = headline, content = {} }: ExportedScreen,
+): void {
+  const { image, paragraph, list, code, choices } = content
+  const hasText = Boolean(paragraph || list?.length || code || choices)
+  const boxes = divideSlideBody(picture !== undefined, hasText, image !== undefined)
+  const addImage = (data: string, alt: string, box: PageRectangle) =>
+    slide.addImage({ data, altText: stripControlCharacters(alt), ...toInches(box) })
+  if (picture)
+    addImage(
+      `data:image/png;base64,${encodeBase64(encodePalettePng(picture))}`,
+      altText,
+      fitPictureOnSlide(picture, boxes.figure),
+    )
+  if (hasText)
+    slide.addText(formatSlideText(content, boxes.text), {
+      ...toInches(boxes.text),
+      margin: 0,
+      valign: picture ? 'middle' : 'top',
+    })
+  if (image) addImage(image.src, image.alt, fitPictureOnSlide(image, boxes.image))
+}
+
 /**
- * Corrects two mistakes that PptxGenJS makes in the file. It names PowerPoint as the application that created the file,
- * and it lists slide masters that do not exist.
+ * Corrects three mistakes that PptxGenJS makes in the file. It names PowerPoint as the application that created the
+ * file, it lists slide masters that do not exist, and it resets a paragraph's properties at every change of font.
  */
 function repairArchive(archive: Uint8Array): Uint8Array<ArrayBuffer> {
   const parts = filterRecord(unzipSync(archive), (name) => !name.endsWith('/'))
@@ -97,5 +121,7 @@ function repairArchive(archive: Uint8Array): Uint8Array<ArrayBuffer> {
   edit('[Content_Types].xml', (xml) =>
     xml.replace(/<Override [^>]*PartName="\/([^"]*)"[^>]*>/g, (entry, name: string) => (name in parts ? entry : '')),
   )
+  for (const name of Object.keys(parts).filter((part) => /^ppt\/slides\/\w+\.xml$/.test(part)))
+    edit(name, (xml) => xml.replace(/(?<=<\/a:r>)<a:pPr\b.*?<\/a:pPr>/g, ''))
   return zipSync(parts)
 }
