@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../src/page-models/resultCalculators.ts'
-import { compressForUrl } from '../../src/store/url/urlCompression.ts'
+import { compressForUrl, decompressFromUrl } from '../../src/store/url/urlCompression.ts'
 import { common } from './locators/common.ts'
 import { actions } from './locators/manualActions.ts'
 import { keySteps, lecture } from './locators/presenting.ts'
@@ -168,3 +168,56 @@ test('a position that an earlier version has stored is ignored', async ({ page }
   await page.keyboard.press('ArrowRight')
   await expect(page.locator('main')).toHaveAttribute('data-step', '1')
 })
+
+test('a link for students has no speaker notes, not even those of an embedded scenario', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  const beats = [{ at: 'start', claim: 'Public', check: [{ path: 'nodes.44.successor', equals: 58 }], notes: 'Secret' }]
+  const stops = [
+    { title: 'Own key steps', scenario: 'chord-join-50', beats },
+    { title: 'Embedded', scenario: { ...OWN_LECTURE.sections[0].stops[2].scenario, beats } },
+    { title: 'Inherited key steps', scenario: 'chord-join-50' },
+  ]
+  await openLectureFile(page, { ...OWN_LECTURE, sections: [{ title: 'S', stops }] })
+  await lecture.share(page).click()
+  await expect(common.infoNotices(page)).toBeVisible()
+  const link = await page.evaluate(() => navigator.clipboard.readText())
+  const shared = JSON.stringify(decompressFromUrl(link.split('~')[1], 1e6).value)
+  expect(shared).toContain('Public')
+  expect(shared).not.toMatch(/Secret|"notes"/)
+})
+
+test('screens have running numbers, and a typed number opens its screen', async ({ page }) => {
+  await presentOwnLecture(page, 2)
+  await expect(lecture.screenNumber(page)).toHaveText('2')
+  // The fifth screen follows an optional stop, which has no numbers.
+  await page.keyboard.type('56')
+  await page.keyboard.press('Backspace')
+  await page.keyboard.press('Enter')
+  await expectScreen(page, OWN_SCREENS[4])
+  await expect(lecture.screenNumber(page)).toHaveText('5')
+  await page.keyboard.type('99')
+  await page.keyboard.press('Enter')
+  await expect(common.infoNotices(page)).toContainText('99')
+  await page.keyboard.type('3')
+  await page.keyboard.press('Escape')
+  await page.keyboard.type('1')
+  await page.keyboard.press('Enter')
+  await expectScreen(page, OWN_SCREENS[0])
+  await expect(page.locator('[data-mode="presenter"]')).toBeVisible()
+})
+
+for (const id of ['lecture-1', 'lecture-2'])
+  test(`the core of ${id} has 50 screens, and ends with the summary`, async ({ page }) => {
+    await open(page, `#/${id}`)
+    await expect(lecture.wholeVersion(page)).toHaveAttribute('aria-pressed', 'true')
+    await lecture.coreVersion(page).click()
+    await expect(lecture.coreVersion(page)).toHaveAttribute('aria-pressed', 'true')
+    await lecture.start(page).click()
+    await expect(lecture.screenNumber(page)).toHaveText('1')
+    await page.keyboard.type('50')
+    await page.keyboard.press('Enter')
+    await expect(lecture.screenNumber(page)).toHaveText('50')
+    await expect(page.locator('main[data-text-screen]')).toBeVisible()
+    await page.keyboard.press('PageDown')
+    await expect(lecture.endNote(page)).toBeVisible()
+  })

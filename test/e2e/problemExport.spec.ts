@@ -104,3 +104,13 @@ test('a long export can be canceled', async ({ page }) => {
   await expect(problemExport.download(page)).toBeFocused()
   expect(downloads).toEqual([])
 })
+
+test('each export starts from its own large seed, which the answer key records', async ({ page }) => {
+  await openDialog(page, 'html')
+  const seed = await problemExport.firstSeed(page).inputValue()
+  expect(Number(seed)).toBeGreaterThanOrEqual(1e9)
+  expect(String((await downloadExport(page, problemExport.downloadKey)).content)).toContain(seed)
+  await page.keyboard.press('Escape')
+  await teachPage.exportProblems(page).click()
+  await expect(problemExport.firstSeed(page)).not.toHaveValue(seed)
+})

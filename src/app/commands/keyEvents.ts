@@ -111,7 +111,7 @@ const TEXT_INPUT_SELECTOR =
   'textarea, select, [contenteditable]:not([contenteditable=false]), ' +
   '[role=textbox], [role=searchbox], [role=combobox], [role=spinbutton]'
 
-function isTyping(target: EventTarget | null): boolean {
+export function isTyping(target: EventTarget | null): boolean {
   return target instanceof Element && target.closest(TEXT_INPUT_SELECTOR) !== null
 }
 
@@ -157,6 +157,6 @@ const OPEN_DIALOG_SELECTOR =
   'dialog[open], [role=dialog]:not(dialog, [hidden], [data-state=closed]), ' +
   '[role=alertdialog]:not(dialog, [hidden], [data-state=closed]), [role=menu]:not([hidden], [data-state=closed])'
 
-function isDialogOpen(): boolean {
+export function isDialogOpen(): boolean {
   return document.querySelector(OPEN_DIALOG_SELECTOR) !== null
 }

@@ -12,6 +12,7 @@ import { OfflineStatus } from '../offline/OfflineStatus.tsx'
 import { addHistoryEntry } from '../routing/links.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 import { editLecture } from './editor/openDraft.ts'
+import { LectureLengthControl } from './LectureLengthControl.tsx'
 import styles from './LecturePage.module.css'
 import { LectureSectionOverview } from './LectureSectionOverview.tsx'
 import { countScreensBefore, findAdjacentScreen, withLectureStopIncluded } from './lectureScreens.ts'
@@ -54,8 +55,7 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
   useTimelineKeyboardShortcuts({
     forward: () => (isChapter && !mainView.getState().presenting ? study() : continueLecture(lecture, current)),
   })
-  const setIncluded = (section: number, stop: number, isIncluded: boolean) =>
-    useLecture.setState({ id, lecture: withLectureStopIncluded(lecture, section, stop, isIncluded), screen: current })
+  const select = (changed: LectureDocument) => useLecture.setState({ id, lecture: changed, screen: current })
   return (
     <main className={styles.page} tabIndex={-1} data-ready="true" data-lecture={id.split('/')[0]}>
       <SharedSvgDefs />
@@ -68,6 +68,9 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
             {formatCount(estimateStudyMinutes(stops.map(({ stop }) => stop)), 'minute')} to study. A {noun} covers one
             idea. Each press of → shows the next screen.
           </p>
+          <div className={styles.length}>
+            <LectureLengthControl lecture={lecture} onChange={select} />
+          </div>
           <OfflineStatus />
           {progress && (
             <p className={styles.result}>
@@ -130,7 +133,7 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
           screenCount={screens.filter((screen) => screen.section === i).length}
           currentStop={current?.section === i ? current.stop : undefined}
           onOpen={(stop) => openStop(i, stop)}
-          onInclude={(stop, isIncluded) => setIncluded(i, stop, isIncluded)}
+          onInclude={(stop, isIncluded) => select(withLectureStopIncluded(lecture, i, stop, isIncluded))}
         />
       ))}
     </main>

@@ -1,4 +1,9 @@
-import { type LectureDocument, type LectureScreen, listLectureScreens } from '../../engine/lecture/lecture.ts'
+import {
+  type LectureDocument,
+  type LectureScreen,
+  type LectureStop,
+  listLectureScreens,
+} from '../../engine/lecture/lecture.ts'
 import type { LectureKeyStep } from '../../engine/lecture/lectureKeyStep.ts'
 import { findLectureStopOfScreen } from './lectureStore.ts'
 
@@ -57,20 +62,27 @@ export function formatLectureBreadcrumb(lecture: LectureDocument, screen: Lectur
   return stop === undefined ? lecture.title : `${lecture.sections[screen.section]?.title} · ${stop.title}`
 }
 
-/** Returns a copy of the lecture in which one stop is included in the presentation or left out of it. */
-export function withLectureStopIncluded(
+/** Returns a copy of the lecture in which some of its stops are included in the presentation or left out of it. */
+export function withStopsIncluded(
   lecture: LectureDocument,
-  sectionIndex: number,
-  stopIndex: number,
+  stops: readonly LectureStop[],
   isIncluded: boolean,
 ): LectureDocument {
-  const sections = lecture.sections.map((section, i) => ({
+  const sections = lecture.sections.map((section) => ({
     ...section,
-    stops: section.stops.map((stop, j) => {
-      if (i !== sectionIndex || j !== stopIndex) return stop
+    stops: section.stops.map((stop) => {
+      if (!stops.includes(stop)) return stop
       const { optional: _, ...included } = stop
       return isIncluded ? included : { ...included, optional: true }
     }),
   }))
   return { ...lecture, sections }
 }
+
+export const withLectureStopIncluded = (
+  lecture: LectureDocument,
+  section: number,
+  stop: number,
+  isIncluded: boolean,
+): LectureDocument =>
+  withStopsIncluded(lecture, lecture.sections[section]?.stops.slice(stop, stop + 1) ?? [], isIncluded)

@@ -8,8 +8,10 @@ import { usePlayer } from '../../store/player/player.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { getRunOfMainSession, mainSession, type SessionState } from '../../store/session/session.ts'
 import { mainView, type ViewState } from '../../store/view.ts'
+import { useScreenNumber } from '../presenter/screenNumberStore.ts'
 import { writeCurrentViewToUrl } from '../routing/links.ts'
-import { findKeyStepOfScreen, formatLectureBreadcrumb } from './lectureScreens.ts'
+import { handleTypedScreenNumber } from './goToTypedScreen.ts'
+import { countScreensBefore, findKeyStepOfScreen, formatLectureBreadcrumb } from './lectureScreens.ts'
 import { saveLecturePosition } from './lectureStorage.ts'
 import {
   findLectureStopOfScreen,
@@ -43,6 +45,7 @@ export function syncLectureWithPage(): void {
   useLecture.subscribe(writeScreenToUrl)
   mainView.subscribe(onViewChange)
   mainSession.subscribe(onSessionChange)
+  window.addEventListener('keydown', handleTypedScreenNumber, { capture: true })
 }
 
 function writeScreenToUrl({ screen, isLoading }: LectureProgress, before: LectureProgress): void {
@@ -66,6 +69,9 @@ function publishScreen(): void {
   const isWhatIf = stop && run && (run.branch > 0 || !runsSameScenarioAsLectureStop(run, stop))
   const question = isWhatIf ? undefined : (current?.choices ?? current?.answer)
   if (setLectureKeySteps(stop && { stop, current, onSelect })) mainSession.getState().refreshFrame()
+  useScreenNumber.setState({
+    current: isShown && !stop?.optional ? countScreensBefore(lecture, screen) + 1 : undefined,
+  })
   useCurrentLectureStopStore.setState({
     topic: isShown ? formatLectureBreadcrumb(lecture, screen) : undefined,
     page:

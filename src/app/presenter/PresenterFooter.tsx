@@ -4,6 +4,7 @@ import { setPresenterMode, useIsPresenting } from '../../store/view.ts'
 import { stepCommands } from '../commands/stepCommands.ts'
 import styles from './PresenterFooter.module.css'
 import { openSpeakerViewBesidePresentation } from './presenterMode.ts'
+import { useScreenNumber } from './screenNumberStore.ts'
 
 interface PresenterFooterProps extends ComponentProps<'section'> {
   /** The question to the class. */
@@ -29,6 +30,7 @@ export function PresenterFooter({
   ...attributes
 }: PresenterFooterProps) {
   const presenting = useIsPresenting()
+  const { current, typed } = useScreenNumber()
   return (
     <section
       className={isCompact ? styles.compact : styles.footer}
@@ -37,7 +39,14 @@ export function PresenterFooter({
       {...attributes}
     >
       <p className={styles.caption}>
-        {question === undefined ? (
+        {current !== undefined && (
+          <span className={styles.number} role="img" aria-label={`Screen ${current}`} data-screen-number>
+            {current}
+          </span>
+        )}
+        {typed !== '' ? (
+          <b role="status">Press Enter to go to screen {typed}</b>
+        ) : question === undefined ? (
           <span>{status}</span>
         ) : (
           <>

@@ -36,6 +36,8 @@ export interface LectureStop {
   readonly figures?: readonly string[]
   /** If true, presenting and exporting skip this stop. */
   readonly optional?: boolean
+  /** If true, the short version of the lecture leaves out this stop. */
+  readonly extended?: boolean
   /** The name of a built-in scenario, or a whole scenario. */
   readonly scenario?: string | Scenario
   /** A page that is not a run, as `LAB/PAGE`. */

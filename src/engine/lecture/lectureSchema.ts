@@ -31,6 +31,10 @@ const stop = strictObjectSchema({
     limitedListSchema(textSchema(20), 20, 'figures'),
   ),
   optional: optionalField('If true, presenting and exporting skip this stop.', v.boolean()),
+  extended: optionalField(
+    'If true, the overview offers a short version of the lecture without this stop.',
+    v.boolean(),
+  ),
   scenario: optionalField('The name of a built-in scenario, or a whole scenario.', scenario),
   page: optionalField(
     'A page that is not a run, such as "mesos/sharing" or the live system "quorum/live".',

@@ -33,6 +33,9 @@ export const lecture = {
   include: (scope: Scope, title: string) => scope.getByRole('checkbox', { name: title }),
   topicLine: (scope: Scope) => scope.locator('[data-topic-line]'),
   sectionTitle: (scope: Scope) => scope.locator('main[data-section] h1'),
+  screenNumber: (scope: Scope) => scope.locator('[data-screen-number]'),
+  wholeVersion: button(/^Whole lecture/),
+  coreVersion: button(/^Core/),
   endNote: byText('End of the lecture'),
 }
 

@@ -9,7 +9,7 @@ import { countScreensBefore } from '../lectureScreens.ts'
 
 export const MINUTE_ms = 60_000
 
-/** At this pace, a lecture of 85 screens, the limit for a built-in lecture, fits into a 90-minute class. */
+/** At this pace, a lecture of 90 screens, the limit for a built-in lecture, fits into a 90-minute class. */
 export const MINUTES_PER_LECTURE_SCREEN = 1
 
 /** Estimates how many minutes it takes to present some sections, including their title screens. */

@@ -1,0 +1,26 @@
+import type { LectureDocument } from '../../engine/lecture/lecture.ts'
+import { SegmentedControl } from '../../ui/controls/SegmentedControl.tsx'
+import { withStopsIncluded } from './lectureScreens.ts'
+import { estimateLectureMinutes } from './speaker/schedule.ts'
+
+interface LectureLengthControlProps {
+  lecture: LectureDocument
+  onChange(lecture: LectureDocument): void
+}
+
+/** Includes or leaves out all extended stops at once. A lecture without such stops has only one length. */
+export function LectureLengthControl({ lecture, onChange }: LectureLengthControlProps) {
+  const stops = lecture.sections.flatMap((section) => section.stops).filter(({ extended }) => extended)
+  if (stops.length === 0) return null
+  const withExtendedStops = (isIncluded: boolean) => withStopsIncluded(lecture, stops, isIncluded)
+  const minutes = (isWhole: boolean) => estimateLectureMinutes(withExtendedStops(isWhole).sections)
+  const omitted = stops.filter(({ optional }) => optional).length
+  return (
+    <SegmentedControl<string>
+      label="Length of the lecture"
+      options={{ whole: `Whole lecture, ${minutes(true)} min`, core: `Core, ${minutes(false)} min` }}
+      value={omitted === 0 ? 'whole' : omitted === stops.length ? 'core' : 'custom'}
+      onChange={(length) => onChange(withExtendedStops(length === 'whole'))}
+    />
+  )
+}
