@@ -221,3 +221,19 @@ for (const id of ['lecture-1', 'lecture-2'])
     await page.keyboard.press('PageDown')
     await expect(lecture.endNote(page)).toBeVisible()
   })
+
+test('a stop that is ticked in the core keeps its checkbox, and the whole lecture keeps its short link', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await open(page, '#/lecture-1')
+  await lecture.coreVersion(page).click()
+  await lecture.optionalStops(page).first().click()
+  await lecture.include(page, 'An overlap of one replica').check()
+  await expect(lecture.include(page, 'An overlap of one replica')).toBeFocused()
+  await lecture.wholeVersion(page).click()
+  await lecture.share(page).click()
+  await expect(common.infoNotices(page)).toBeVisible()
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/#\/lecture-1$/)
+})

@@ -19,7 +19,7 @@ export function SpeakerNotesOptions({ choice, onChange }: Props): ReactElement {
   )
   return (
     <fieldset className={styles.notes}>
-      <legend>Speaker notes contain the answers to the questions.</legend>
+      <legend>Speaker notes contain the answers to discussion questions.</legend>
       {checkbox('inSlides', 'Include speaker notes in the slides')}
       {checkbox('inHandout', 'Include speaker notes in the handout')}
     </fieldset>

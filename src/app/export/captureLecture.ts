@@ -38,15 +38,16 @@ export async function captureLecture<Picture>(
       }
       const { question } = keyStep
       const notes = [keyStep.notes, ...listSolutionNotes(keyStep)].filter(Boolean).join(' ') || undefined
-      const content = separatesText ? await readSlideContent(lecture, screen) : undefined
+      const fail = (error: Error): never => {
+        throw new Error(`screen ${i + 1} (“${topic}”) could not be drawn: ${error.message}`)
+      }
+      const content = separatesText ? await readSlideContent(lecture, screen).catch(fail) : undefined
       if (separatesText && findLectureStopOfScreen(lecture, screen)?.text) {
         const headline = sentenceToText(parseKeyStepHeadline(keyStep.claim, []))
         exported.push({ topic, headline, question, notes, content: content ?? {} })
         continue
       }
-      const captured = frame.capture(lecture, screen, content === undefined).catch((error: Error) => {
-        throw new Error(`screen ${i + 1} (“${topic}”) could not be drawn: ${error.message}`)
-      })
+      const captured = frame.capture(lecture, screen, content === undefined).catch(fail)
       const { headline, highlights, picture, altText } = await progress.unlessCanceled(captured)
       exported.push({ topic, headline, highlights, question, notes, picture: await convert(picture), altText, content })
     }

@@ -1,6 +1,7 @@
 import { BookOpen, Download, Link, Pencil, Play } from 'lucide-react'
 import { type LectureDocument, type LectureScreen, listLectureScreens } from '../../engine/lecture/lecture.ts'
 import { estimateStudyMinutes } from '../../engine/lecture/studyTime.ts'
+import { areEqualAsJson } from '../../engine/record/difference.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { findTopicOfNextChapter } from '../../labs/topics.ts'
 import { mainView, type PageRoute, setPresenterMode } from '../../store/view.ts'
@@ -55,7 +56,11 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
   useTimelineKeyboardShortcuts({
     forward: () => (isChapter && !mainView.getState().presenting ? study() : continueLecture(lecture, current)),
   })
-  const select = (changed: LectureDocument) => useLecture.setState({ id, lecture: changed, screen: current })
+  const select = (changed: LectureDocument) => {
+    // A built-in lecture is recognized by its identity, and only then has its short link.
+    const isOriginal = areEqualAsJson(listLectureScreens(changed), listLectureScreens(page.lecture))
+    useLecture.setState({ id, lecture: isOriginal ? page.lecture : changed, screen: current })
+  }
   return (
     <main className={styles.page} tabIndex={-1} data-ready="true" data-lecture={id.split('/')[0]}>
       <SharedSvgDefs />

@@ -22,8 +22,10 @@ export function LectureSectionOverview(props: LectureSectionOverviewProps) {
   const { section, number, screenCount, finished, currentStop, onOpen, onInclude } = props
   // Ticking an optional stop includes it in the lecture. The stop still stays in the list of optional stops, so that
   // its checkbox keeps the focus and can be cleared again.
-  const [wasOptional] = useState(() => section.stops.map(({ optional }) => optional === true))
+  const [wasOptional, setWasOptional] = useState<readonly boolean[]>([])
   const stops = section.stops.map((stop, index) => ({ stop, index }))
+  if (stops.some(({ stop, index }) => stop.optional && !wasOptional[index]))
+    setWasOptional(stops.map(({ stop, index }) => Boolean(stop.optional || wasOptional[index])))
   const optionalStops = stops.filter(({ stop, index }) => stop.optional || wasOptional[index])
   return (
     <section className={styles.section} aria-label={section.title}>

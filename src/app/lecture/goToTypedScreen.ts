@@ -3,6 +3,7 @@ import { NOTICE_UNTIL_STEP_CHANGES, showInfoNotice } from '../../store/notices.t
 import { usePreferences } from '../../store/preferences.ts'
 import { mainView } from '../../store/view.ts'
 import { isDialogOpen, isTyping } from '../commands/keyEvents.ts'
+import { useBlankScreen } from '../presenter/presenterMode.ts'
 import { useScreenNumber } from '../presenter/screenNumberStore.ts'
 import { isInLecture, useLecture } from './lectureStore.ts'
 import { showScreenOfOpenLecture } from './showScreenOfOpenLecture.ts'
@@ -18,6 +19,7 @@ export function handleTypedScreenNumber(event: KeyboardEvent): void {
   const isListening =
     mainView.getState().presenting &&
     isInLecture() &&
+    !useBlankScreen.getState().isBlank &&
     usePreferences.getState().letterKeys &&
     !(event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target) || isDialogOpen())
   // No number starts with 0, so that key still resets the zoom.
