@@ -17,7 +17,7 @@ export function formatLecturePath(lecture: LectureDocument): string {
 }
 
 const withoutNotes = <KeyStep extends ScenarioKeyStep>(beats: readonly KeyStep[]) =>
-  beats.map(({ notes: _, ...keyStep }) => keyStep)
+  beats.map((keyStep) => ({ ...keyStep, notes: undefined }))
 
 /** Removes the speaker notes, including those in the key steps of embedded scenarios. */
 function withoutSpeakerNotes(lecture: LectureDocument): LectureDocument {
