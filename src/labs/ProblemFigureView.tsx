@@ -1,5 +1,7 @@
-import { createElement } from 'react'
+import { createElement, useRef } from 'react'
 import { type FigureColorName, type ProblemFigure, toSvgElementOfShape } from '../problems/figure.ts'
+import { useIsPresenting } from '../store/view.ts'
+import { useElementSize } from '../ui/hooks/useElementSize.ts'
 
 const LINE_COLORS: Readonly<Record<FigureColorName, string>> = {
   ink: 'var(--ink)',
@@ -26,10 +28,17 @@ const TEXT_COLORS: Readonly<Record<FigureColorName, string>> = {
   wrong: 'var(--fail-ink)',
 }
 
-/** Draws a problem's figure in the colors of the current theme. */
+const MIN_PROJECTED_TEXT_SIZE = 13
+
+/** Draws a problem's figure in the colors of the current theme. For an audience, its shapes shrink, but not its text. */
 export function ProblemFigureView({ figure }: { figure: ProblemFigure }) {
+  const svg = useRef<SVGSVGElement>(null)
+  const size = useElementSize(svg)
+  const scale = size?.width ? Math.min(size.width / figure.width, size.height / figure.height) : 1
+  const minTextSize = useIsPresenting() ? MIN_PROJECTED_TEXT_SIZE / scale : 0
   return (
     <svg
+      ref={svg}
       viewBox={`0 0 ${figure.width} ${figure.height}`}
       role="img"
       aria-label={figure.description}
@@ -37,7 +46,8 @@ export function ProblemFigureView({ figure }: { figure: ProblemFigure }) {
     >
       {figure.shapes.map((shape, key) => {
         const { tag, attributes, text } = toSvgElementOfShape(shape, shape.kind === 'text' ? TEXT_COLORS : LINE_COLORS)
-        return createElement(tag, { key, ...attributes }, text)
+        const fontSize = 'fontSize' in attributes ? Math.max(attributes.fontSize, minTextSize) : undefined
+        return createElement(tag, { key, ...attributes, fontSize }, text)
       })}
     </svg>
   )

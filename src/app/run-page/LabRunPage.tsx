@@ -8,7 +8,7 @@ import { currentConclusion, currentKeyStepHeadline } from '../../store/player/ke
 import { useIsSteppingByKeySteps } from '../../store/player/player.ts'
 import { BackgroundRenderer } from '../../store/player/shownRun.tsx'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
-import { usePresenterZoom } from '../../store/presenterZoom.ts'
+import { useFigureTextScale } from '../../store/presenterZoom.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { getRunOfMainSession, useLoadedRun } from '../../store/session/session.ts'
 import { useCauseExperiments } from '../../store/session/testCauses.ts'
@@ -57,14 +57,6 @@ import { useUnreachedKeyStepWarning } from './useUnreachedKeyStepWarning.ts'
 
 export { RUN_PAGE_FEATURES }
 
-/** In presenter mode, a figure without a sidebar is this many times larger than a figure beside the code. */
-const FULL_WIDTH_ZOOM = 1.433
-/**
- * The zoom of the figure in presenter mode when a panel, such as "What if?", is open beside it. The figure keeps almost
- * its full size.
- */
-const ZOOM_BESIDE_PANEL = 1.29
-
 interface Props {
   readonly lab: Pick<Lab, 'id' | 'title'>
   readonly views: LabViews
@@ -102,7 +94,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   const isKeyStepMode = useIsSteppingByKeySteps()
   const logicalTime = useLogicalTimeSettings()
   const diagramHeadline = useHeadlineIfSelectionChanged()
-  const pageZoom = usePresenterZoom()
+  const zoom = useFigureTextScale()
   const figure = useRef<HTMLDivElement>(null)
   usePrintScaling(figure)
   const run = useInertWhileNavigating()
@@ -141,7 +133,6 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   const SidebarWrapper = panel ? WholeRunScope : Fragment
   const hasSidebar = hasSummary || shownPane !== undefined
   const isFullWidth = presenting && !hasSidebar && !hasActivity
-  const zoom = pageZoom * (isFullWidth ? FULL_WIDTH_ZOOM : presenting && panel ? ZOOM_BESIDE_PANEL : 1)
   const hasIntro = opened.cursor === 0 && revealsFuture && !panel && !logicalTime && views.intro?.isFor(opened)
   const Intro = hasIntro ? views.intro?.Screen : undefined
   const hasConclusion = !hasActivity && currentConclusion(opened) !== undefined

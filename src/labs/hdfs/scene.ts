@@ -49,7 +49,7 @@ export function buildHdfsScene(input: HdfsSceneInput, followedBlock?: BlockId) {
   const viewModel = getViewModel(frame, config, !frame.next && input.keyStep?.isDerived === false)
   const blocks = distinctItems(viewModel.datanodes.flatMap((datanode) => idsOfItems(datanode.blocks)))
   const diagram = chooseDiagram(input, viewModel)
-  if (diagram) return { ...diagram, viewModel, blocks, space: createFigureSpace(box, 1) }
+  if (diagram) return { ...diagram, viewModel, blocks, space: createFigureSpace(box, textScale) }
 
   const bottom = toggles.placement ? PLACEMENT_BOARD_HEIGHT * textScale : 0
   const zoom = clamp((box.height - bottom) / NOMINAL_SIZE.height, textScale, box.width / NOMINAL_SIZE.width)

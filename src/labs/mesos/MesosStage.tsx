@@ -90,7 +90,7 @@ function ClusterStage({ opened }: { opened: MesosRun }) {
       nodeUnder={map && ((at) => findMesosNodeAt(scene, at))}
       staticShapes={
         chart ? (
-          <TimeChart size={box} {...chart} />
+          <TimeChart size={space} {...chart} />
         ) : (
           <MesosFigure
             scene={scene}

@@ -44,7 +44,9 @@ export function buildThreadsScene(input: ThreadsSceneInput) {
   const isSummary = keyStep?.isDerived === false && !frame.next && !keyStep.subjects.nodes?.includes(actor)
   const picture: ThreadsViewModel = isSummary ? { frame, survey } : current
   const { space, panel } = divideBox(input)
-  const plan = layOutThreads(survey, { x: 0, y: 0, width: space.width, height: space.height })
+  // An audience has no Code pane.
+  const isProjected = input.maxTextScale > 1
+  const plan = layOutThreads(survey, { x: 0, y: 0, width: space.width, height: space.height }, isProjected)
   const boxOf = (address: unknown) => plan.nodes.get(String(address)) as CenteredBox
   const routes = visibleMessages(frame).map(({ record, look }) => ({
     record,

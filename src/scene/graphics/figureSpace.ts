@@ -57,10 +57,10 @@ export interface FigureDesign {
 }
 
 /** Chooses the zoom of a figure, and returns the space inside its margins. */
-export function fitFigureIntoBox({ box, maxTextScale }: FigureArea, design: FigureDesign): FigureSpace {
+export function fitFigureIntoBox({ box, textScale, maxTextScale }: FigureArea, design: FigureDesign): FigureSpace {
   const limit = (maxZoom: number, { width, height }: Size) => Math.min(maxZoom, box.width / width, box.height / height)
   const largeTextZoom = maxTextScale > 1 ? (design.largeTextZoom ?? maxTextScale) : 1
-  const zoom = Math.max(1, limit(design.maxZoom, design.size), limit(largeTextZoom, design.compactSize))
+  const zoom = Math.max(1, textScale, limit(design.maxZoom, design.size), limit(largeTextZoom, design.compactSize))
   const bottom = maxTextScale > 1 || isNarrowBox(box) ? 6 : 16
   const space = createFigureSpace(box, zoom, { left: getDefaultMargin(box), bottom, ...design.margins })
   const { width = 0, height = 0 } = design.minSize ?? {}

@@ -17,6 +17,7 @@ import {
   type TimeChartPoint,
   type TimeChartRow,
 } from './timeChartRows.ts'
+import { getTimeChartSpacing } from './timeChartSpacing.ts'
 
 interface TimeChartProps {
   readonly name: string
@@ -52,7 +53,7 @@ export function TimeChart({
 }: TimeChartProps) {
   const isNarrow = isNarrowBox(size)
   const hasDisks = rows.some(({ files }) => files)
-  const [margin, fontSize] = isNarrow ? [12, 13] : [32, Math.max(15, size.width / 90)]
+  const { isLow, margin, fontSize, nowY, labelY, top, axisHeight } = getTimeChartSpacing(size)
   const [nameWidth, diskWidth] = hasDisks
     ? isNarrow
       ? [50, 86]
@@ -61,14 +62,15 @@ export function TimeChart({
   const smallFontSize = Math.max(13, fontSize - 2)
   const [diskX, axisX] = [margin + nameWidth + 6, margin + nameWidth + diskWidth + (hasDisks ? 32 : 12)]
   const height = Math.min(
-    size.height - 96,
+    size.height - top - 1.8 * axisHeight,
     sum(rows, ({ minSlots = 1 }) => minSlots * MAX_ROW_HEIGHT),
   )
-  const area = { x: margin, y: 56, width: size.width - 2 * margin, height }
+  const area = { x: margin, y: top, width: size.width - 2 * margin, height }
+  const [bottom, axisY] = [top + height + 4, top + height + axisHeight]
   const axis_s = axisStep_s * Math.max(1, Math.ceil(now_s / axisStep_s))
   const axis = createTimeAxis(axis_s, events_s)
   const xAt = (time_s: number) => axisX + (size.width - margin - axisX) * axis.fractionAt(time_s)
-  const gap = rows.length > 7 ? 4 : rows.length > 2 ? 10 : 24
+  const gap = rows.length > (isLow ? 4 : 7) ? 4 : rows.length > 2 ? 10 : 24
   const unit = (height - gap * (rows.length - 1)) / sumTimeChartWeights(rows)
   const rowAt = (i: number) => ({
     ...area,
@@ -105,10 +107,10 @@ export function TimeChart({
       {marker && (
         <g className={styles.marker}>
           {/* The line skips the first row, where it would cross the master's labels. */}
-          <path d={`M${xAt(marker.time_s)} 32V${area.y}m0 ${rowAt(0).height}V${height + 60}`} />
+          <path d={`M${xAt(marker.time_s)} ${labelY - 8}V${top}m0 ${rowAt(0).height}V${bottom}`} />
           <FigureText
             x={xAt(marker.time_s) - 8}
-            y={40}
+            y={labelY}
             anchor="end"
             size={fontSize}
             tone="strong"
@@ -116,7 +118,10 @@ export function TimeChart({
           />
         </g>
       )}
-      <path className={styles.now} d={`M${xAt(now_s)} ${marker && marker.time_s > now_s ? 50 : 32}V${height + 60}`} />
+      <path
+        className={styles.now}
+        d={`M${xAt(now_s)} ${labelY + (marker && marker.time_s > now_s ? 10 : -8)}V${bottom}`}
+      />
       {links.map(drawLink)}
       {rows.map(({ node, titles, subtitles = [], look = 'plain', colors, bars, files = [], heartbeats_s }, i) => {
         const row = rowAt(i)
@@ -143,7 +148,7 @@ export function TimeChart({
               weight={500}
               text={subtitle || ''}
             />
-            {files.slice(0, row.height > 40 ? 2 : 1).map((line, lineIndex, lines) =>
+            {files.slice(0, row.height > 34 ? 2 : 1).map((line, lineIndex, lines) =>
               line.map(({ look, labels, colors }, k) => {
                 const disk = rowOfRect({ ...row, x: diskX, width: diskWidth }, lines.length, 4, lineIndex)
                 const box = columnOfRect(disk, Math.max(TIME_CHART_FILES_PER_LINE, line.length), 4, k)
@@ -162,22 +167,22 @@ export function TimeChart({
           </g>
         )
       })}
-      {hasDisks && <FigureText x={diskX} y={40} size={fontSize} tone="muted" weight={500} text="Local disk" />}
+      {hasDisks && <FigureText x={diskX} y={labelY} size={fontSize} tone="muted" weight={500} text="Local disk" />}
       {rows.some((row) => row.heartbeats_s?.length) && (
-        <FigureText x={margin} y={18} size={fontSize} tone="message" weight={700} text="● Heartbeat" />
+        <FigureText x={margin} y={nowY} size={fontSize} tone="message" weight={700} text="● Heartbeat" />
       )}
-      {legend && <FigureText x={margin} y={height + 78} size={fontSize} text={legend} />}
+      {legend && <FigureText x={margin} y={axisY} size={fontSize} text={legend} />}
       {axis.shortened && (
         <path
           className={styles.axisBreak}
-          d={axisBreakPath(xAt(axis.shortened.from_s), xAt(axis.shortened.to_s), height + 66)}
+          d={axisBreakPath(xAt(axis.shortened.from_s), xAt(axis.shortened.to_s), bottom + 6)}
         />
       )}
       {axis.labels.map(({ time_s, text }) => (
         <FigureText
           key={time_s}
           x={xAt(time_s)}
-          y={height + 78}
+          y={axisY}
           anchor="middle"
           size={fontSize}
           tone="muted"
@@ -187,7 +192,7 @@ export function TimeChart({
       ))}
       <FigureText
         x={xAt(now_s)}
-        y={18}
+        y={nowY}
         anchor={now_s > 0.7 * axis_s ? 'end' : 'middle'}
         size={1.2 * fontSize}
         tone="strong"

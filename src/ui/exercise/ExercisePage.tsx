@@ -1,5 +1,5 @@
 import { ArrowRight } from 'lucide-react'
-import type { ReactNode } from 'react'
+import { type ReactNode, useRef } from 'react'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { openExerciseAsRun, type UnvalidatedExerciseScenario } from '../../store/url/openExerciseAsRun.ts'
@@ -8,6 +8,7 @@ import { NarrationOrLectureHeadline } from '../narration/Narration.tsx'
 import type { NodeChipStyleGetter } from '../narration/NodeChip.tsx'
 import { getPlainNodeChipStyle } from '../narration/NodeChip.tsx'
 import { LabPageFrame } from '../page/LabPageFrame.tsx'
+import { useOmittedDetail } from '../page/useOmittedDetail.ts'
 import { useScreenToggles } from '../page/useScreenToggles.ts'
 import { flushUrlState } from '../page/useUrlState.ts'
 import styles from './ExercisePage.module.css'
@@ -46,6 +47,8 @@ export function ExercisePage(props: ExercisePageProps) {
     figure,
     children,
   } = props
+  const answer = useRef<HTMLDivElement>(null)
+  useOmittedDetail(answer)
   const needsControls = useScreenToggles().controls
   return (
     <LabPageFrame
@@ -96,9 +99,18 @@ export function ExercisePage(props: ExercisePageProps) {
           {fields}
         </form>
         {note && <div className={styles.note}>{note}</div>}
-        <div className={styles.answer} data-testid="exercise-answer">
-          {figure && <div className={styles.figure}>{figure}</div>}
-          <div className={styles.sections}>{children}</div>
+        <div ref={answer} className={styles.answer} data-testid="exercise-answer">
+          {figure && (
+            <div className={styles.figure} data-detail="figure">
+              {figure}
+            </div>
+          )}
+          <div className={styles.sections}>
+            {children}
+            <p className={styles.omissionNote} data-omission-note hidden>
+              Part of the answer does not fit on this screen.
+            </p>
+          </div>
         </div>
       </div>
     </LabPageFrame>
@@ -119,15 +131,19 @@ interface ExerciseSectionProps {
  */
 export function ExerciseSection({ title, subtitle, explanation, children }: ExerciseSectionProps) {
   return (
-    <div className={styles.section}>
+    <div className={styles.section} data-detail="section">
       <h2>
-        {title} {subtitle && <span>{subtitle}</span>}
+        {title} {subtitle && <span data-detail="explanation">{subtitle}</span>}
       </h2>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll this region */}
       <section className={styles.content} tabIndex={0} aria-label={title}>
         {children}
       </section>
-      {explanation && <p className={styles.explanation}>{explanation}</p>}
+      {explanation && (
+        <p className={styles.explanation} data-detail="explanation">
+          {explanation}
+        </p>
+      )}
     </div>
   )
 }

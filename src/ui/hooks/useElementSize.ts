@@ -10,7 +10,7 @@ export interface ElementSize {
 export type HtmlElementRef = RefObject<HTMLElement | null>
 
 /** Returns the element's size and updates it on resize. Returns undefined before the first layout. */
-export function useElementSize(ref: HtmlElementRef): ElementSize | undefined {
+export function useElementSize(ref: RefObject<Element | null>): ElementSize | undefined {
   const [size, setSize] = useState<ElementSize>()
   useLayoutEffect(() => {
     const element = ref.current

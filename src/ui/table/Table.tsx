@@ -5,7 +5,10 @@ import styles from './Table.module.css'
  * A column's header, which may have attributes. With `field`, the column's cells get a `data-field` attribute. `false`
  * hides the column.
  */
-type ColumnTitle = string | false | (Omit<ComponentProps<'th'>, 'title'> & { title: ReactNode; field?: string })
+type ColumnTitle =
+  | string
+  | false
+  | (Omit<ComponentProps<'th'>, 'title'> & { title: ReactNode; field?: string; 'data-detail'?: string })
 
 /** The cells of a row, one for each column. The first is the row's header. The object form adds data attributes. */
 type TableRow =

@@ -20,7 +20,11 @@ export async function findLayoutProblems(): Promise<LayoutProblem[]> {
   }
   /** Smaller overlaps come from rounding and are not noticeable. */
   const TOLERANCE_PX = 2
-  const MIN_FONT_PX = 13
+  /** The back row of a lecture hall needs 18 px text and 28 px answers on a screen of 1280 x 720. */
+  const hallScale = document.querySelector('[data-mode="presenter"]')
+    ? Math.min(innerWidth / 1280, innerHeight / 720)
+    : 0
+  const MIN_FONT_PX = Math.max(13, 18 * hallScale)
   const MIN_TARGET_PX = matchMedia('(pointer: coarse)').matches ? 38 : 24
   /** A text truncated with an ellipsis is meaningless below this width. */
   const MIN_TRUNCATED_WIDTH_PX = 40

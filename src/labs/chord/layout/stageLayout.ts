@@ -44,14 +44,15 @@ export interface ChordStageContent {
 /** A larger box enlarges the text, up to `MAX_ENLARGEMENT`. */
 const NORMAL_BOX = { width: 1366, height: 552 } as const
 const MAX_ENLARGEMENT = 1.3
-/** The text scale is limited so that the box is at least this large after scaling. */
-const MIN_SCALED_BOX = { width: 600, height: 340 } as const
 const MARGIN = { wide: 32, narrow: 12, narrowText: 18 } as const
 const CARD_WIDTH = { full: 212, short: 212, compact: 132 } as const
 /** The smallest boxes in which three cards of each size fit beside a ring. */
 const MIN_BOX_FOR_CARDS = { width: 760, full: 490, short: 350, compact: 250 } as const
-/** A panel narrower than `complete` omits the last column of a finger table. */
-const PANEL_WIDTH = { min: 280, complete: 340, max: 488, share: 0.42 } as const
+/**
+ * A panel narrower than `complete` omits the last column of a finger table.
+ * In a box narrower than `minBox`, it goes below the ring.
+ */
+const PANEL_WIDTH = { min: 280, complete: 340, max: 488, share: 0.42, minBox: 620 } as const
 /** Cards and successor lists have more rows than a finger table, which wraps if its identifiers are long. */
 const HEIGHT_BELOW_RING = { oneLine: 88, rows: 106, wrapped: 140, maxBitsInOneLine: 10 } as const
 /** The space around the ring: for pointers only, for arcs, for node labels, and for replicas or machine letters. */
@@ -72,8 +73,7 @@ const SUMMARY_WIDTH = { min: 264, max: 340 } as const
 export function layOutChordStage(box: Size, textScale: number, content: ChordStageContent): ChordStageLayout {
   const { bits, virtualNodes, replicas } = content.config
   const timesAsLarge = ({ width, height }: Size) => Math.min(box.width / width, box.height / height)
-  const wanted = clamp(timesAsLarge(NORMAL_BOX), textScale, MAX_ENLARGEMENT)
-  const textSpace = createFigureSpace(box, clamp(wanted, 1, timesAsLarge(MIN_SCALED_BOX)))
+  const textSpace = createFigureSpace(box, Math.max(textScale, clamp(timesAsLarge(NORMAL_BOX), 1, MAX_ENLARGEMENT)))
   const aside = layOutAside(textSpace, content)
 
   const free = { ...viewportBounds(textSpace) }
@@ -135,7 +135,8 @@ function layOutAside(
   const wraps = aside === 'panel' && config.bits > HEIGHT_BELOW_RING.maxBitsInOneLine
   // At the end, the summary takes height, and the ring matters more than a table that no step uses anymore.
   const minHeight = MIN_NARROW_BOX.height[wraps ? 'wrapped' : isAtEnd && aside === 'panel' ? 'panelAtEnd' : aside]
-  if (isNarrowBox({ width }) && height >= minHeight) {
+  const isCrowded = aside === 'panel' ? width < PANEL_WIDTH.minBox : isNarrowBox({ width })
+  if (isCrowded && height >= minHeight) {
     const below = HEIGHT_BELOW_RING[wraps ? 'wrapped' : aside === 'cards' || hasLists ? 'rows' : 'oneLine']
     const x = aside === 'cards' ? MARGIN.narrowText : margin
     const rect = { x, y: height - below, width: width - 2 * x, height: below }

@@ -2,6 +2,7 @@ import { lastPseudocodeLineId } from '../../../engine/record/step.ts'
 import { findPseudocodeLine } from '../../../narration/stepSentence.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useLoadedRun } from '../../../store/session/session.ts'
+import { useIsPresenting } from '../../../store/view.ts'
 import { usePermissions } from '../../../ui/page/usePermissions.ts'
 import { CodePane } from '../../../ui/panes/CodePane.tsx'
 import type { WaitingCaller } from '../../../ui/panes/PseudocodeListing.tsx'
@@ -12,12 +13,14 @@ const STABILIZATION_PROCEDURES = ['stabilize', 'pred', 'notify']
 /** The pseudocode. Before the first step, it shows the procedure that the run begins with. */
 export function ChordCodePane() {
   const opened = useLoadedRun()
-  const { canInspect } = usePermissions()
+  // On a projector, three procedures would crowd the figure.
+  const isPresenting = useIsPresenting()
+  const showsGroup = !usePermissions().canInspect && !isPresenting
   return (
     <CodePane
       idleProcedure={opened?.cursor === 0 ? firstProcedure(opened) : undefined}
-      procedureGroup={canInspect ? undefined : STABILIZATION_PROCEDURES}
-      caller={opened && canInspect ? findWaitingCaller(opened) : undefined}
+      procedureGroup={showsGroup ? STABILIZATION_PROCEDURES : undefined}
+      caller={opened && !showsGroup ? findWaitingCaller(opened) : undefined}
     />
   )
 }

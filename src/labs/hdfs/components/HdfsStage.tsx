@@ -42,7 +42,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   useMainMoveSelector(racks ? selectMovesOfHdfs : selectStatesWithoutMessages)
   const Actions = config.input === undefined ? HdfsActionBar : JobActionBar
   const datanodes = namesOfItems(viewModel.datanodes)
-  const size = input.box
+  const size = space
   function drawScene() {
     switch (scene.kind) {
       case 'racks':

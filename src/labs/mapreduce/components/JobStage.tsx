@@ -53,7 +53,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   const stage = useStage(useMapReduceToggles().toggles)
   const views = useViewsOfJob(opened)
   const input = useSceneInput(opened, stage)
-  const { frame, config, box, selected, toggles } = input
+  const { frame, config, selected, toggles } = input
   const { cursor } = frame
   const word = useFollowedWord()
   const follow = useView((view) => view.followWord)
@@ -104,8 +104,8 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
       staticShapes={
         // biome-ignore lint/a11y/noStaticElementInteractions: the sidebar has a button for each word, and a search field
         <g onClick={followClickedWord}>
-          {schedule && <TimeChart name="schedule" size={box} {...schedule} />}
-          {hasOverview && <ExecutionOverviewDiagram job={model} box={box} />}
+          {schedule && <TimeChart name="schedule" size={space} {...schedule} />}
+          {hasOverview && <ExecutionOverviewDiagram job={model} box={space} />}
           {machines && <MachinesFigure scene={machines} />}
           {columns && <JobFigure drawing={columns} toggles={toggles} onFocus={chooseFocus} />}
         </g>

@@ -1,4 +1,5 @@
 import type { PropsWithChildren } from 'react'
+import { idsOfItems } from '../../../engine/text/collections.ts'
 import type { OverlayScene } from '../scene.ts'
 import { CanDistanceChart } from './can/CanDistanceChart.tsx'
 import { CanFigureSideNote, CanSpaceBorder } from './can/CanSpaceBorder.tsx'
@@ -39,7 +40,7 @@ export function OverlayPanels({ picture, plan, explained: request }: OverlayScen
   if (plan.kind === 'can')
     return (
       <>
-        <CanSpaceBorder plan={plan} dimensions={rules.dimensions} />
+        <CanSpaceBorder plan={plan} dimensions={rules.dimensions} route={idsOfItems(picture.request?.hops ?? [])} />
         <CanFigureSideNote plan={plan} />
         {request && plan.panel && <CanDistanceChart request={request} rules={rules} box={plan.panel} />}
       </>

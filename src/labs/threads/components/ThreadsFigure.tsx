@@ -11,14 +11,10 @@ import {
 import { paintLine, paintShape } from '../../../scene/graphics/tones.ts'
 import { LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
 import { type CenteredBox, curveBetweenShapes, curveOfWaitForGraphEdge } from '../layout/threadsLayout.ts'
-import {
-  formatSharedObjectValue,
-  formatThreadLocals,
-  THREAD_PHASE_LABELS,
-  type ThreadsViewModel,
-} from '../model/threadsViewModel.ts'
+import { formatSharedObjectValue, type ThreadsViewModel } from '../model/threadsViewModel.ts'
 import type { ThreadsScene } from '../scene.ts'
 import { DiningPhilosophers } from './DiningPhilosophers.tsx'
+import { ThreadContent } from './ThreadContent.tsx'
 import { BlockedOnLine, ThreadShape, ThreadsText, WaitForGraphArrow } from './threadShapes.tsx'
 
 /** Draws the dining philosophers at their table, and any other program as threads above their shared memory. */
@@ -52,7 +48,6 @@ function SharedMemoryFigure({ scene }: { scene: ThreadsScene }) {
       {band && <rect {...paintShape('background')} {...rectCenteredAt(band, band.width, band.height)} rx={12} />}
       {survey.threads.map((seen) => {
         const { name, holds, waitsAt } = seen
-        const locals = formatThreadLocals(seen).join('  ')
         const isDead = blockedForever.includes(name)
         return (
           <g key={name}>
@@ -73,18 +68,7 @@ function SharedMemoryFigure({ scene }: { scene: ThreadsScene }) {
               <BlockedOnLine isDead={isDead} d={curveToSvgPath(curveBetweenShapes(at(name), cell(waitsAt)))} />
             )}
             <ThreadShape scene={scene} thread={seen}>
-              <ThreadsText x={0} y={-18} size={17} tone="strong" text={name} />
-              <ThreadsText x={0} y={1.5} text={THREAD_PHASE_LABELS[seen.phase]} />
-              <ThreadsText
-                x={0}
-                y={20}
-                size={14}
-                font="code"
-                tone="strong"
-                text={
-                  estimateTextWidth(locals, 14, 'code') > at(name).width - 8 ? locals.replaceAll(' = ', '=') : locals
-                }
-              />
+              <ThreadContent scene={scene} thread={seen} />
             </ThreadShape>
           </g>
         )

@@ -21,6 +21,8 @@ interface ThreadsLayout {
   /** The box of each thread, and one box for the whole shared memory. */
   readonly nodes: ReadonlyMap<string, CenteredBox>
   readonly cells: ReadonlyMap<string, CenteredBox>
+  /** Whether each thread's box has space for its program. */
+  readonly hasPrograms?: boolean
   /** Present only for the dining philosophers. */
   readonly table?: DiningTableLayout
 }
@@ -42,7 +44,15 @@ export function pointAtDiningSeat({ x, y, seats }: DiningTableLayout, seat: numb
   return { x: x - radius * Math.sin(angle), y: y - radius * Math.cos(angle) }
 }
 
-export function layOutThreads({ code, memory }: ThreadsSnapshot, area: PixelRect): ThreadsLayout {
+/** The box of a thread that shows its program, and the smallest area that has space for such boxes. */
+const PROGRAM_BOX = { width: 190, height: 132, maxLines: 3, maxCharacters: 16, minAreaHeight: 320 } as const
+
+/** @param wantsPrograms whether the threads should show their programs, if those are short enough. */
+export function layOutThreads(
+  { code, memory }: ThreadsSnapshot,
+  area: PixelRect,
+  wantsPrograms = false,
+): ThreadsLayout {
   const middle = rectCenter(area)
   if (memory.setup.program === 'philosophers') {
     const radius = Math.min(area.width, area.height) / 2 - PHILOSOPHER_RADIUS - 6
@@ -80,10 +90,19 @@ export function layOutThreads({ code, memory }: ThreadsSnapshot, area: PixelRect
     }
   }
   const band = { x: middle.x, y: bottom - 48, width: area.width, height: 96 }
-  // Leave space above the threads for the wait-for arrows.
-  const threads = row(code.threads, top + Math.min(60, height * 0.13) + 35, 120, 70)
+  const hasPrograms =
+    wantsPrograms &&
+    code.lines.size <= PROGRAM_BOX.maxLines &&
+    [...code.lines.values()].every(({ text }) => text.length <= PROGRAM_BOX.maxCharacters) &&
+    area.width >= code.threads.length * (PROGRAM_BOX.width + 8) &&
+    height >= PROGRAM_BOX.minAreaHeight
+  const threads = hasPrograms
+    ? row(code.threads, top + 12 + PROGRAM_BOX.height / 2, PROGRAM_BOX.width, PROGRAM_BOX.height)
+    : // Leave space above the threads for the wait-for arrows.
+      row(code.threads, top + Math.min(60, height * 0.13) + 35, 120, 70)
   return {
     area,
+    hasPrograms,
     nodes: new Map([...threads, [SHARED_MEMORY_ADDRESS, band]]),
     cells: new Map(row(shared, bottom - 66, 72, 42)),
   }

@@ -43,11 +43,11 @@ export function ExerciseFingerTables({ solution }: { solution: ChordExerciseSolu
                 </th>
               ))}
               {/* In an exercise about a failure, nodes also store replicas, but this column lists only owned keys. */}
-              <th scope="col" rowSpan={2} className={styles.first}>
+              <th scope="col" rowSpan={2} className={styles.first} data-detail="column">
                 {answer.kind === 'fail' ? 'Keys owned' : 'Keys stored'}
               </th>
             </tr>
-            <tr className={styles.subheadings}>
+            <tr className={styles.subheadings} data-detail="column">
               {numbers.map((number) => (
                 <Fragment key={number}>
                   <th scope="col" className={styles.first}>
@@ -63,20 +63,29 @@ export function ExerciseFingerTables({ solution }: { solution: ChordExerciseSolu
         {rows.map((row) => {
           const tone = chipStyleOfExerciseNode(solution, row.id)
           const followed = hops.find(({ from }) => from === row.id)?.fingerIndex
+          const isInvolved =
+            tone === 'joining' || followed !== undefined || row.fingers.some(({ old }) => old !== undefined)
           return (
-            <tr key={row.id} className={tone === 'joining' ? styles.joining : undefined} data-table-of={row.id}>
+            <tr
+              key={row.id}
+              className={tone === 'joining' ? styles.joining : undefined}
+              data-table-of={row.id}
+              data-detail={isInvolved ? undefined : 'row'}
+            >
               <th scope="row">
                 <NodeChip address={row.id} tone={tone} />
               </th>
               {row.fingers.map((finger, i) => (
                 <Fragment key={i}>
-                  <td className={`${styles.first} ${styles.start}`}>{finger.start}</td>
+                  <td className={`${styles.first} ${styles.start}`}>
+                    <span data-detail="column">{finger.start}</span>
+                  </td>
                   <td className={styles.entry}>
                     <FingerEntry finger={finger} isFollowed={i === followed} />
                   </td>
                 </Fragment>
               ))}
-              <td className={styles.first}>
+              <td className={styles.first} data-detail="column">
                 <OwnedKeys row={row} movedKeys={answer.kind === 'lookup' ? [] : answer.movedKeys} />
               </td>
             </tr>

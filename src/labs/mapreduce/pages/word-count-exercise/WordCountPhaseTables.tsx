@@ -84,11 +84,15 @@ export function WordCountPhaseTables({
       >
         <Table
           className={styles.table}
-          titles={['Map task and split', 'Map output', ...range(reducers).map(partitionTitle)]}
+          titles={[
+            { title: 'Map task and split', 'data-detail': 'column' },
+            'Map output',
+            ...range(reducers).map(partitionTitle),
+          ]}
         >
           {answer.maps.map(({ split, emitted, partitions }, task) => (
             <tr key={task}>
-              <th scope="row">
+              <th scope="row" data-detail="column">
                 Map task {task} <q dir="auto">{split}</q>
               </th>
               <ListCell title="Map output" field="emitted" items={emitted} {...following} />

@@ -7,7 +7,7 @@ import {
   MESOS_DESIGN_TIME_SLIDER_MAX_s,
 } from '../../../../page-models/mesos/design/urlState.ts'
 import { mapRecordValues } from '../../../../protocols/collections.ts'
-import { createFigureSpace, isNarrowBox, type Size, toSvgTransform } from '../../../../scene/graphics/figureSpace.ts'
+import { isNarrowBox, type Size } from '../../../../scene/graphics/figureSpace.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../../ui/controls/NumberStepper.tsx'
@@ -18,14 +18,13 @@ import { usePageBox } from '../../../../ui/page/pageBox.ts'
 import { usePermissions } from '../../../../ui/page/usePermissions.ts'
 import { useScreenToggles } from '../../../../ui/page/useScreenToggles.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
-import { useFigureArea } from '../../../../ui/stage/zoom/figureZoom.ts'
 import { VERTICAL_ARROW_DIRECTIONS } from '../../../../ui/verticalArrowKeys.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { SCHEDULER_WORKLOAD_LABELS } from '../schedulers/labels.ts'
 import { ALLOCATION_RULE_LABELS } from './fairnessMapFigure.tsx'
 import { MESOS_DESIGN_FIGURES_BY_NAME } from './figures.ts'
 import styles from './MesosDesignPage.module.css'
-import { DESIGN_PANEL_SIZE } from './panel.tsx'
+import { choosePanelArrangement, DESIGN_PANEL_SIZE } from './panel.tsx'
 import { useMesosDesignState } from './useMesosDesignState.ts'
 
 const FIGURE_TITLES = mapRecordValues(MESOS_DESIGN_FIGURES_BY_NAME, ({ title }) => title)
@@ -87,13 +86,15 @@ export function MesosDesignPage(props: LabPageProps) {
       set({ offer: offer > offerCount ? MAX_EXAMPLE_OFFERS + 1 : offer })
     },
   }
-  const { textScale } = useFigureArea()
   // Stacked panels need scrolling, so only a narrow page stacks them, and not a wide page beside a question.
   const isNarrow = usePageBox(isNarrowBox)
+  const isFixed = usePageBox((box) => box.isFixed)
   const hasSlider = setting === 'split' || setting === 'length_s' || setting === 'timeout_s' || setting === 'memory_gb'
   const drawFigure = (box: Size) => {
     const maxHeight = (isNarrow && isTask && setting && MAX_TASK_CHART_HEIGHTS[setting]) || Infinity
-    const space = createFigureSpace({ ...box, height: Math.min(box.height, maxHeight) }, textScale)
+    const arrangement = isNarrow ? 'stacked' : isFixed ? choosePanelArrangement(box, stackedHeights) : 'sideBySide'
+    const heightOf = (i: number) => (arrangement === 'stacked' && stackedHeights?.[i]) || DESIGN_PANEL_SIZE.height
+    const shownPanels = { sideBySide: panels, stacked: stackedPanels, firstOnly: panels.slice(0, 1) }[arrangement]
     return (
       <div
         className={styles.panels}
@@ -101,21 +102,16 @@ export function MesosDesignPage(props: LabPageProps) {
         aria-label={title}
         {...offerSelectionProps}
         data-design-figure={state.figure}
+        data-arrangement={arrangement}
         data-flows={(isNarrow && !draw) || undefined}
       >
         {draw ? (
           <svg aria-hidden="true">
-            <g transform={toSvgTransform(space)} fontWeight={450}>
-              {draw(space, set)}
-            </g>
+            <g fontWeight={450}>{draw({ ...box, height: Math.min(box.height, maxHeight) }, set)}</g>
           </svg>
         ) : (
-          (isNarrow ? stackedPanels : panels).map((panel, i) => (
-            <svg
-              key={i}
-              viewBox={`0 0 ${DESIGN_PANEL_SIZE.width} ${(isNarrow && stackedHeights?.[i]) || DESIGN_PANEL_SIZE.height}`}
-              aria-hidden="true"
-            >
+          shownPanels.map((panel, i) => (
+            <svg key={i} viewBox={`0 0 ${DESIGN_PANEL_SIZE.width} ${heightOf(i)}`} aria-hidden="true">
               {panel}
             </svg>
           ))

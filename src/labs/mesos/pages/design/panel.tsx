@@ -1,4 +1,4 @@
-import { range } from 'd3-array'
+import { range, sum } from 'd3-array'
 import type { ReactNode } from 'react'
 import { CPUS_PER_EXAMPLE_NODE } from '../../../../page-models/mesos/design/partitionModel.ts'
 import type { MesosDesignUrlState } from '../../../../page-models/mesos/design/urlState.ts'
@@ -35,6 +35,16 @@ export const PANEL_TEXT = {
   plain: { size: 22, tone: 'strong' },
   muted: { size: 20, className: styles.note },
 } as const
+
+/** At a smaller scale, a panel's text would be under 13 px. Stacked panels enlarge their smallest text. */
+const MIN_PANEL_SCALES = { sideBySide: 13 / PANEL_TEXT.muted.size, stacked: 13 / PANEL_TEXT.plain.size }
+const PANEL_GAP = 16
+
+/** Returns the first arrangement in which the panels are legible in a box that cannot scroll. */
+export function choosePanelArrangement(box: Size, stackedHeights: readonly number[] = [Infinity]) {
+  if (box.width - PANEL_GAP >= 2 * MIN_PANEL_SCALES.sideBySide * DESIGN_PANEL_SIZE.width) return 'sideBySide'
+  return box.height >= MIN_PANEL_SCALES.stacked * sum(stackedHeights) ? 'stacked' : 'firstOnly'
+}
 
 export const PANEL_PAINT = {
   box: paintShape('plain', 2),

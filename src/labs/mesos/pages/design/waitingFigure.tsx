@@ -3,6 +3,7 @@ import { getMesosOperationsAbout } from '../../../../protocols/mesos/result.ts'
 import { mesosNodesWithRole } from '../../../../protocols/mesos/world.ts'
 import { isNarrowBox } from '../../../../scene/graphics/figureSpace.ts'
 import { TimeChart } from '../../../../ui/diagram/TimeChart.tsx'
+import { getTimeChartSpacing } from '../../../../ui/diagram/timeChartSpacing.ts'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import { buildOfferTimeChart } from '../../layout/offerTimeChart.ts'
 import { getFillOfExampleFramework } from '../../model/frameworkStyle.ts'
@@ -42,14 +43,15 @@ export function buildWaitingFigure(run: MesosWaitingRun, length_s?: number): Mes
         watchedFramework: 'Pregel',
         hungFramework: showsTasks ? undefined : 'Hadoop',
       })
+      const { margin, labelY, fontSize } = getTimeChartSpacing(size)
       return (
         <>
           <TimeChart size={size} {...chart} />
           {!showsTasks &&
             OFFER_LEGEND.map(({ text, x, ...colors }) => (
-              <g key={text} transform={`translate(${x + (width < MIN_WIDTH_FOR_PLOTS ? 12 : 32)} 40)`}>
+              <g key={text} transform={`translate(${x + margin} ${labelY})`}>
                 <rect y={-7} width={14} height={14} rx={3} {...colors} />
-                <FigureText x={20} y={0} text={text} size={width < MIN_WIDTH_FOR_PLOTS ? 13 : 15} />
+                <FigureText x={20} y={0} text={text} size={Math.min(15, fontSize)} />
               </g>
             ))}
           {hasPlots && (

@@ -1,3 +1,4 @@
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { COORDINATE_AXIS_NAMES, COORDINATE_SPACE_WIDTH } from '../../../../protocols/overlays/can/zones.ts'
 import { rectCenter } from '../../../../scene/graphics/geometry.ts'
 import { paintLine, TONES } from '../../../../scene/graphics/tones.ts'
@@ -10,16 +11,22 @@ import { DHT_FIGURE_LINE_HEIGHT, estimateDhtTextWidth } from '../../layout/overl
 interface CanSpaceBorderProps {
   plan: CanLayout
   dimensions: number
+  /** The nodes that the current request has visited. */
+  route: readonly DhtId[]
 }
+
+/** Around a smaller square, the numbers would crowd the route. Its border names only the nodes of the route. */
+const MIN_DETAILED_WIDTH = 320
 
 /**
  * Draws the border around CAN's square. The space wraps around, so each side of the border names the nodes at the
  * opposite edge. Also draws the coordinates and, with more than two dimensions, a caption that says which 2-D slice is
  * shown.
  */
-export function CanSpaceBorder({ plan: { square, tiles, slice }, dimensions }: CanSpaceBorderProps) {
+export function CanSpaceBorder({ plan: { square, tiles, slice }, dimensions, route }: CanSpaceBorderProps) {
   const { x, y, width, height } = square
   const isStrip = dimensions === 1
+  const isDetailed = width >= MIN_DETAILED_WIDTH
   const beyond = tiles.flatMap(({ id, zone: { low, high }, box, isDead }) =>
     [
       low[0] === 0 && { ...box, x: x + width, width: CAN_BORDER_WIDTH },
@@ -38,12 +45,13 @@ export function CanSpaceBorder({ plan: { square, tiles, slice }, dimensions }: C
       />
       {beyond.map(
         ({ id, cell }, i) =>
+          (isDetailed || route.includes(id)) &&
           estimateDhtTextWidth(id) + 3 < cell.width &&
           cell.height >= DHT_FIGURE_LINE_HEIGHT && (
             <SmallFigureText key={i} {...rectCenter(cell)} anchor="middle" tone="muted" text={id} />
           ),
       )}
-      {(width < 160 ? [0, 1] : [0, 0.25, 0.5, 0.75, 1]).map((part) => (
+      {(isDetailed ? [0, 0.25, 0.5, 0.75, 1] : [0, 1]).map((part) => (
         <g key={part}>
           <SmallFigureText
             x={x + part * width}

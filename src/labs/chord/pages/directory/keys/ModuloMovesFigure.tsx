@@ -27,7 +27,8 @@ const NEW_NODE = { ...paintShape('joining', 1.5), strokeDasharray: '5 3.5' }
 
 /** Shows modulo hashing before and after a join or leave, with an arrow for each key that moves. */
 export function ModuloMovesFigure({ keys, counts, isApplied, selected }: ModuloMovesFigureProps) {
-  const isNarrow = usePageBox(({ width }) => width < 500)
+  // A projected page is too low for the wide layout, whose text would have to shrink.
+  const isNarrow = usePageBox(({ width, isFixed }) => isFixed || width < 500)
   const { size, rows, arrows, middle } = layOutModuloMoves(keys, counts, isNarrow)
   const moves = isApplied ? arrows : []
   const moved = new Set(moves.map(({ key }) => key))

@@ -1,0 +1,59 @@
+import { sum } from 'd3-array'
+import { useLayoutEffect } from 'react'
+import type { HtmlElementRef } from '../hooks/useElementSize.ts'
+import { useFontsLoaded } from '../hooks/useFontsLoaded.ts'
+import { usePageBox } from './pageBox.ts'
+
+/** The values of the attribute `data-detail`, in the order in which a crowded screen leaves them out. */
+const DETAILS = ['explanation', 'column', 'row', 'figure', 'section'] as const
+const ROUNDING_PX = 1
+
+/**
+ * An audience cannot scroll, and cannot read smaller text. So on a page that must fit the screen, this hook hides the
+ * details inside `content` until the rest fits. While data is hidden, the element with `data-omission-note` is shown.
+ */
+export function useOmittedDetail(content: HtmlElementRef): void {
+  const { isFixed } = usePageBox()
+  useFontsLoaded()
+  // Any render may change the content.
+  useLayoutEffect(() => (isFixed && content.current ? omitDetailUntilContentFits(content.current) : undefined))
+}
+
+/** Returns a function that shows everything again. */
+function omitDetailUntilContentFits(content: HTMLElement): () => void {
+  const findAll = (selector: string) => [...content.querySelectorAll<HTMLElement>(selector)]
+  const page = content.closest('main') ?? content
+  const tables = findAll(':has(> table)')
+  const [note] = findAll('[data-omission-note]')
+  const data = findAll('tbody tr, [data-detail="section"]')
+  const hidden = new Set<HTMLElement>()
+
+  function setHidden(elements: readonly HTMLElement[], isHidden: boolean): void {
+    for (const element of elements) {
+      element.style.display = isHidden ? 'none' : ''
+      if (isHidden) hidden.add(element)
+      else hidden.delete(element)
+    }
+    if (note) note.hidden = !data.some((element) => hidden.has(element))
+  }
+  const measureExcessHeight = () => Math.max(0, page.scrollHeight - page.clientHeight - ROUNDING_PX)
+  const measureExcess = () =>
+    measureExcessHeight() + sum(tables, (table) => Math.max(0, table.scrollWidth - table.clientWidth - ROUNDING_PX))
+
+  // The first section holds the answer itself.
+  const groups = DETAILS.map((detail) => findAll(`[data-detail="${detail}"]`).slice(detail === 'section' ? 1 : 0))
+  const omitted: HTMLElement[][] = []
+  for (const group of groups) {
+    if (measureExcess() === 0) break
+    setHidden(group, true)
+    omitted.unshift(group)
+  }
+  // A later omission may have made an earlier one needless.
+  const remaining = measureExcess()
+  for (const group of omitted) {
+    setHidden(group, false)
+    if (measureExcess() > remaining) setHidden(group, true)
+  }
+  for (const row of findAll('tbody tr').reverse()) if (measureExcessHeight() > 0) setHidden([row], true)
+  return () => setHidden([...hidden], false)
+}
