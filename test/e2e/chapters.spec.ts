@@ -110,7 +110,7 @@ for (const id of CHAPTER_IDS) {
   test(`${id} can be presented, each task has its controls, and nothing collides`, async ({ page }) => {
     test.slow()
     const file = await publicLecture(id)
-    await page.setViewportSize({ width: 1366, height: 768 })
+    await page.setViewportSize({ width: 1280, height: 720 })
     await open(page, `#/${id}`)
     await lecture.start(page).click()
     const problems: string[] = []
@@ -118,13 +118,15 @@ for (const id of CHAPTER_IDS) {
       for (const screen of listLectureScreens(file)) {
         const stop = file.sections[screen.section].stops[screen.stop]
         const keyStep = stop?.beats[screen.keyStep]
-        // The remaining stops look different in each run.
-        if (stop?.practice) break
-        await expectScreen(page, keyStep ? headlinePattern(keyStep.claim) : file.sections[screen.section].title)
+        if (stop?.practice) await expect(page.locator(`[data-problem^="${stop.practice}/"] svg`).first()).toBeVisible()
+        else await expectScreen(page, keyStep ? headlinePattern(keyStep.claim) : file.sections[screen.section].title)
         await expect(page.locator('main[inert], [aria-busy=true]')).toHaveCount(0)
         await waitUntilReady(page)
-        problems.push(...(await findCollisions(page, `${stop?.title}, screen ${screen.keyStep + 1}`)))
-        if (keyStep?.task && (stop.page || keyStep.show?.controls))
+        const found = await findCollisions(page, `${stop?.title}, screen ${screen.keyStep + 1}`)
+        // A practice problem and a live system look different in each run, so only their text size is checked.
+        const isRandom = stop?.practice || isLiveSystemPage(stop?.page)
+        problems.push(...found.filter((problem) => !isRandom || problem.includes(': words of')))
+        if (keyStep?.task && !isRandom && (stop.page || keyStep.show?.controls))
           if (!(await study.pageControls(page).count())) problems.push(`${stop.title}: the task has no controls`)
         await pressToNextScreen(page, keyStep)
       }

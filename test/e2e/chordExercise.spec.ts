@@ -1,5 +1,6 @@
 import { chordExercise as exercise } from './locators/chord.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { findCollisions } from './support/findCollisions.ts'
+import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -45,4 +46,28 @@ test('"Step through it" keeps the finger rule and the numbering', async ({ page 
   await expect(page.locator('[data-fingers="7"] [aria-current] [data-field="node"]')).toHaveText('25')
   await page.goBack()
   await expect(exercise.hops(page)).toHaveCount(1)
+})
+
+// The ring is that of figure 2 in Stoica et al., "Chord", IEEE/ACM Transactions on Networking, 2003.
+test('a projector shows all finger tables of ten nodes, and only the changed tables of a larger ring', async ({
+  page,
+}) => {
+  const ring = '#/chord/exercise/m=6&joins=26&nodes=1,8,14,21,32,38,42,48,51,56'
+  const rows = page.locator('[data-table-of]:visible')
+  const note = page.getByText('does not fit on this screen')
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await open(page, ring)
+  await enterPresenterMode(page)
+  await expect(rows).toHaveCount(11)
+  for (const change of await page.locator('[data-changed-finger]').all())
+    await expect(change).toBeInViewport({ ratio: 1 })
+  await expect(note).toBeHidden()
+  expect(await findCollisions(page, 'ten nodes')).toEqual([])
+
+  await open(page, `${ring},3,5,11,35,40,45,54,60,62`)
+  await expect(note).toBeVisible()
+  await expect(rows.last()).toBeInViewport({ ratio: 1 })
+  await expect(page.locator('[data-changed-finger]:not(:visible)')).toHaveCount(0)
+  await page.keyboard.press('Escape')
+  await expect(rows).toHaveCount(20)
 })

@@ -16,6 +16,7 @@ import { lastStep } from './support/stepping.ts'
 const LAPTOP = { width: 1366, height: 768 }
 const PHONE = { width: 390, height: 844 }
 
+const PROJECTOR = { width: 1280, height: 720 }
 const LECTURE_HALL = { width: 1920, height: 1080 }
 /** The single steps that are checked for layout shifts, before the key steps. `LAYOUT=all` checks every step. */
 const SINGLE_STEPS = process.env.LAYOUT === 'all' ? Number.POSITIVE_INFINITY : 5
@@ -100,7 +101,7 @@ test.describe(() => {
 })
 
 // A lecture is shown on a projector in class, and students go through it again on their phones.
-for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE })) {
+for (const [device, viewport] of Object.entries({ projector: PROJECTOR, phone: PHONE })) {
   for (const id of LECTURE_IDS) {
     test(`on a ${device}, one key shows every screen of ${id}, and nothing collides`, async ({ page }) => {
       test.slow()
@@ -115,7 +116,7 @@ for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE }
           const shown = stops[stop]?.beats[keyStep]
           // The previous screen stays until this one has loaded.
           await expectScreen(page, shown ? headlinePattern(shown.claim) : title)
-          if (device === 'laptop') {
+          if (device === 'projector') {
             await expect(lecture.topicLine(page)).toContainText(shown ? `${title} · ${stops[stop].title}` : file.title)
             if (stops[stop]?.text && shown.question) await expect(page.getByText(shown.question)).toBeVisible()
           }
