@@ -1,7 +1,8 @@
 import { createElement, useRef } from 'react'
 import { type FigureColorName, type ProblemFigure, toSvgElementOfShape } from '../problems/figure.ts'
-import { useIsPresenting } from '../store/view.ts'
+import { wantsLargeText } from '../scene/graphics/figureSpace.ts'
 import { useElementSize } from '../ui/hooks/useElementSize.ts'
+import { useFigureArea } from '../ui/stage/zoom/figureZoom.ts'
 
 const LINE_COLORS: Readonly<Record<FigureColorName, string>> = {
   ink: 'var(--ink)',
@@ -35,7 +36,7 @@ export function ProblemFigureView({ figure }: { figure: ProblemFigure }) {
   const svg = useRef<SVGSVGElement>(null)
   const size = useElementSize(svg)
   const scale = size?.width ? Math.min(size.width / figure.width, size.height / figure.height) : 1
-  const minTextSize = useIsPresenting() ? MIN_PROJECTED_TEXT_SIZE / scale : 0
+  const minTextSize = wantsLargeText(useFigureArea()) ? MIN_PROJECTED_TEXT_SIZE / scale : 0
   return (
     <svg
       ref={svg}

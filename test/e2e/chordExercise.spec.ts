@@ -54,7 +54,7 @@ test('a projector shows all finger tables of ten nodes, and only the changed tab
 }) => {
   const ring = '#/chord/exercise/m=6&joins=26&nodes=1,8,14,21,32,38,42,48,51,56'
   const rows = page.locator('[data-table-of]:visible')
-  const note = page.getByText('does not fit on this screen')
+  const note = page.locator('[data-omission-note]')
   await page.setViewportSize({ width: 1280, height: 720 })
   await open(page, ring)
   await enterPresenterMode(page)

@@ -1,6 +1,6 @@
 import type { ThreadsMessage, ThreadsNodeState } from '../../protocols/threads/state.ts'
 import { formatThreadsMessage } from '../../protocols/threads/text.ts'
-import { fitFigureIntoBox, getDefaultMargin, isNarrowBox } from '../../scene/graphics/figureSpace.ts'
+import { fitFigureIntoBox, getDefaultMargin, isNarrowBox, wantsLargeText } from '../../scene/graphics/figureSpace.ts'
 import { candidatePositionsAlongPaths, placeMessages } from '../../scene/graphics/messagePlacement.ts'
 import type { SceneInput } from '../../scene/sceneInput.ts'
 import { visibleMessages } from '../../scene/visibleMessages.ts'
@@ -45,8 +45,7 @@ export function buildThreadsScene(input: ThreadsSceneInput) {
   const picture: ThreadsViewModel = isSummary ? { frame, survey } : current
   const { space, panel } = divideBox(input)
   // An audience has no Code pane.
-  const isProjected = input.maxTextScale > 1
-  const plan = layOutThreads(survey, { x: 0, y: 0, width: space.width, height: space.height }, isProjected)
+  const plan = layOutThreads(survey, { x: 0, y: 0, width: space.width, height: space.height }, wantsLargeText(input))
   const boxOf = (address: unknown) => plan.nodes.get(String(address)) as CenteredBox
   const routes = visibleMessages(frame).map(({ record, look }) => ({
     record,

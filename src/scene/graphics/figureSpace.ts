@@ -15,6 +15,9 @@ export interface FigureArea {
   readonly maxTextScale: number
 }
 
+/** Whether the page asks for text that an audience can read. */
+export const wantsLargeText = ({ maxTextScale }: FigureArea): boolean => maxTextScale > 1
+
 /** A figure's own coordinates. A layout uses only the size, and the stage applies the one transform to the screen. */
 export interface FigureSpace extends Size {
   /** Screen pixels per figure unit. */

@@ -1,11 +1,12 @@
 import { lastPseudocodeLineId } from '../../../engine/record/step.ts'
 import { findPseudocodeLine } from '../../../narration/stepSentence.ts'
+import { wantsLargeText } from '../../../scene/graphics/figureSpace.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useLoadedRun } from '../../../store/session/session.ts'
-import { useIsPresenting } from '../../../store/view.ts'
 import { usePermissions } from '../../../ui/page/usePermissions.ts'
 import { CodePane } from '../../../ui/panes/CodePane.tsx'
 import type { WaitingCaller } from '../../../ui/panes/PseudocodeListing.tsx'
+import { useFigureArea } from '../../../ui/stage/zoom/figureZoom.ts'
 
 /** If the user cannot open other procedures, the pane shows these three procedures together, as CS162 slide 14 does. */
 const STABILIZATION_PROCEDURES = ['stabilize', 'pred', 'notify']
@@ -13,9 +14,9 @@ const STABILIZATION_PROCEDURES = ['stabilize', 'pred', 'notify']
 /** The pseudocode. Before the first step, it shows the procedure that the run begins with. */
 export function ChordCodePane() {
   const opened = useLoadedRun()
-  // On a projector, three procedures would crowd the figure.
-  const isPresenting = useIsPresenting()
-  const showsGroup = !usePermissions().canInspect && !isPresenting
+  // In large text, three procedures would crowd the figure.
+  const hasLargeText = wantsLargeText(useFigureArea())
+  const showsGroup = !usePermissions().canInspect && !hasLargeText
   return (
     <CodePane
       idleProcedure={opened?.cursor === 0 ? firstProcedure(opened) : undefined}
