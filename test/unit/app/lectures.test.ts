@@ -52,6 +52,94 @@ describe('the built-in lectures', () => {
   })
 })
 
+const projectedText = ({ claim, body }) =>
+  [claim, body?.paragraph, ...(body?.list ?? [])].join(' ').replace(/[*[\]]/g, '')
+
+/** Returns the projected text of a figure's default screens, without the notes, and the values that they check. */
+function readFigure(figure: string) {
+  const stops = lectures.flatMap(defaultStops).filter(({ figures }) => figures?.includes(figure))
+  const screens = stops.flatMap(({ beats }) => beats)
+  return { text: screens.map(projectedText).join(' '), checks: screens.flatMap(({ check }) => check) }
+}
+
+// The command `lecture` verifies each check against the engine, in test/unit/cli/lecture.test.ts.
+describe('the projected screens', () => {
+  test.each([
+    [
+      'Q1',
+      'CS162 slide 24.3',
+      ['Every write quorum overlaps every read quorum'],
+      { 'operations.0.acks': ['N1', 'N2'], 'operations.4.acks': ['N1', 'N3'] },
+    ],
+    [
+      'Q3',
+      'CS162 slide 24.5',
+      ['N1 and N3', 'N3 and N4', 'only N3'],
+      { 'operations.2.answers.0.value': null, 'operations.2.answers.1.value': 'V14' },
+    ],
+    ['Q4', 'CS162 slide 24.3', ['W + R > N + 1', 'latency and availability'], { 'operations.0.status': 'unavailable' }],
+    [
+      'D3',
+      'CS162 slide 24.10',
+      ['8: keys 5 to 8', '15: keys 9 to 15', '20: keys 16 to 20', '4 owns keys 59 to 4'],
+      { 'nodes.8.predecessor': 4, 'nodes.20.predecessor': 15 },
+    ],
+    [
+      'D5',
+      'CS162 slide 24.12',
+      ['CAN is', 'In Pastry', 'Tapestry also routes', 'In Kademlia', 'hops in Chord'],
+      {
+        'chord.mean.hops': 5,
+        'can.mean.hops': 13,
+        'pastry.mean.hops': 4,
+        'tapestry.mean.hops': 4,
+        'kademlia.mean.hops': 2,
+      },
+    ],
+    ['K3', 'Extreme Computing, on caches', ['Memcached', 'Dynamo', 'BigTable', 'shards', 'replicas'], {}],
+    [
+      'H1',
+      'Extreme Computing, on the design of GFS',
+      ['64 MB', 'three replicas', 'One master', 'No data caching', 'Simple API', 'record append'],
+      { block_sizes_mb: [64, 64, 42] },
+    ],
+    [
+      'H3',
+      'Extreme Computing, on the namenode',
+      ['namespace', 'permissions', 'heartbeats', 're-replication', 'Rebalancing', 'Garbage collection'],
+      {},
+    ],
+  ])('show all of figure %s (%s)', (figure, _source, phrases, values) => {
+    const { text, checks } = readFigure(figure)
+    expect(phrases.filter((phrase) => !text.includes(phrase))).toEqual([])
+    for (const [path, equals] of Object.entries(values)) expect(checks).toContainEqual({ path, equals })
+  })
+
+  test.each([
+    ['M7', 'dominant share is its largest fraction'],
+    ['K5', 'term (its period as leader)'],
+    ['K6', 'vector clock counts the writes'],
+    ['H2', '64 bytes, not 64 MB'],
+  ])('explain a label of figure %s: %s', (figure, explanation) => {
+    expect(readFigure(figure).text).toContain(explanation)
+  })
+
+  test.each(lectures)('of the summary of $title use no term that only an extended stop introduces', (lecture) => {
+    const textOf = (stops) =>
+      stops
+        .flatMap(({ beats }) => beats.map(projectedText))
+        .join(' ')
+        .toLowerCase()
+    const summary = textOf(lecture.sections.at(-1).stops)
+    const stops = defaultStops({ sections: lecture.sections.slice(0, -1) })
+    const core = textOf(stops.filter(({ extended }) => !extended)) + lecture.sections.map((section) => section.summary)
+    const terms = stops.flatMap(({ beats }) =>
+      beats.flatMap(({ claim }) => claim.toLowerCase().match(/(?<=\*)\w[^*]*\w(?=\*)/g) ?? []),
+    )
+    expect(terms.filter((term) => summary.includes(term) && !core.includes(term))).toEqual([])
+  })
+})
+
 describe('moving through a lecture', () => {
   const stop = (count: number, optional = false) => ({ title: '', optional, beats: Array(count).fill({ at: 'start' }) })
   const lecture = {
