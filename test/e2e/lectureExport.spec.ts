@@ -116,6 +116,13 @@ test('the HTML file presents the lecture from disk, with keys, touch and hidden 
   await expect(headline).toHaveText(HEADLINES[2])
   await expect(headline.locator('mark')).toHaveText('joined')
   await expect(audience.locator('#blank')).toBeHidden()
+  // The lecture has no screen 56.
+  for (const key of ['5', '6', 'Enter']) await audience.keyboard.press(key)
+  await expect(headline).toHaveText(HEADLINES[2])
+  for (const key of ['5', '6', 'Backspace', 'Enter']) await audience.keyboard.press(key)
+  await expect(headline).toHaveText(HEADLINES[4])
+  for (const key of ['3', 'Escape', '2', 'Enter']) await speaker.keyboard.press(key)
+  await expect(headline).toHaveText(HEADLINES[1])
   await audience.keyboard.press('p')
   await audience.waitForFunction(() => document.fullscreenElement !== null)
   expect(problems).toEqual([])

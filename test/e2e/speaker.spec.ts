@@ -140,6 +140,11 @@ test('in the user’s own lecture, the speaker window shows the notes, the quest
     await expectScreen(next, following)
   }
   await expect(notes).toContainText(onPage.notes)
+  await speaker.keyboard.type('29')
+  await expect(speaker.getByRole('status').filter({ hasText: '29' })).toBeVisible()
+  await speaker.keyboard.press('Backspace')
+  await speaker.keyboard.press('Enter')
+  await expectScreen(page, 'Before the join')
   await speaker.keyboard.press('r')
   await expect(speakerView.qrDialog(page)).toBeVisible()
   await speaker.close()

@@ -1,40 +1,16 @@
 import { listLectureScreens } from '../../engine/lecture/lecture.ts'
 import { NOTICE_UNTIL_STEP_CHANGES, showInfoNotice } from '../../store/notices.ts'
-import { usePreferences } from '../../store/preferences.ts'
 import { mainView } from '../../store/view.ts'
-import { isDialogOpen, isTyping } from '../commands/keyEvents.ts'
 import { useBlankScreen } from '../presenter/presenterMode.ts'
-import { useScreenNumber } from '../presenter/screenNumberStore.ts'
 import { isInLecture, useLecture } from './lectureStore.ts'
 import { showScreenOfOpenLecture } from './showScreenOfOpenLecture.ts'
+import { readTypedScreenNumber } from './typedScreenNumber.ts'
 
-const MAX_DIGITS = 5
-
-/** While a lecture is presented, a number followed by Enter opens that screen. Any other key discards the digits. */
+/** While a lecture is presented, a number followed by Enter opens that screen. */
 export function handleTypedScreenNumber(event: KeyboardEvent): void {
-  const { key } = event
-  const { typed } = useScreenNumber.getState()
-  // Some keyboards need Shift for their digits.
-  if (key === 'Shift') return
-  const isListening =
-    mainView.getState().presenting &&
-    isInLecture() &&
-    !useBlankScreen.getState().isBlank &&
-    usePreferences.getState().letterKeys &&
-    !(event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target) || isDialogOpen())
-  // No number starts with 0, so that key still resets the zoom.
-  const isDigit = isListening && /^[1-9]\d*$/.test(typed + key)
-  const endsOrEdits = isListening && typed !== '' && ['Enter', 'Escape', 'Backspace'].includes(key)
-  const next = isDigit
-    ? (typed + key).slice(0, MAX_DIGITS)
-    : endsOrEdits && key === 'Backspace'
-      ? typed.slice(0, -1)
-      : ''
-  if (next !== typed) useScreenNumber.setState({ typed: next })
-  if (!isDigit && !endsOrEdits) return
-  event.preventDefault()
-  event.stopImmediatePropagation()
-  if (key === 'Enter') openScreenByNumber(Number(typed))
+  const isEnabled = mainView.getState().presenting && isInLecture() && !useBlankScreen.getState().isBlank
+  const number = readTypedScreenNumber(event, isEnabled)
+  if (number !== undefined) openScreenByNumber(number)
 }
 
 function openScreenByNumber(number: number): void {

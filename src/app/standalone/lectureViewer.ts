@@ -6,11 +6,13 @@ import type { ExportedScreen } from '../export/exportedScreen.ts'
  */
 export function startExportedLectureViewer(): void {
   const MIN_SWIPE_px = 50
+  const MAX_DIGITS = 5
   const find = (id: string, page = document) => page.getElementById(id) as HTMLElement
   const screens: readonly ExportedScreen<string>[] = JSON.parse(find('screens').textContent ?? '')
   const indexInUrl = () => Math.max(0, Math.min(screens.length, Number.parseInt(location.hash.slice(1), 10) || 1) - 1)
   let index = indexInUrl()
   let isBlank = false
+  let typed = ''
   let speakerWindow: Window | null = null
 
   function highlightHeadline({ headline, highlights = [] }: ExportedScreen<string>): (string | Node)[] {
@@ -21,6 +23,11 @@ export function startExportedLectureViewer(): void {
     return [...parts, headline.slice(highlights.at(-1)?.[1] ?? 0)]
   }
 
+  function describePosition(isSpeaker: boolean): string {
+    if (typed === '') return `${index + 1} of ${screens.length}${isBlank && isSpeaker ? ' (blank)' : ''}`
+    return Number(typed) > screens.length ? `There is no screen ${typed}` : `Press Enter to go to screen ${typed}`
+  }
+
   function render(page: Document): void {
     const screen = screens[index]
     if (screen === undefined) return
@@ -28,7 +35,7 @@ export function startExportedLectureViewer(): void {
     for (const id of ['topic', 'summary', 'question'] as const) write(id, screen[id])
     find('headline', page).replaceChildren(...highlightHeadline(screen))
     const isSpeaker = page !== document
-    write('position', `${index + 1} of ${screens.length}${isBlank && isSpeaker ? ' (blank)' : ''}`)
+    write('position', describePosition(isSpeaker))
     page.body.toggleAttribute('data-section', screen.picture === undefined)
     const picture = find('picture', page)
     picture.replaceChildren()
@@ -101,11 +108,27 @@ export function startExportedLectureViewer(): void {
     s: openSpeakerWindow,
   }
 
+  /** A number followed by Enter opens that screen, and any other key discards it. Returns whether it used the key. */
+  function typeScreenNumber(key: string): boolean {
+    const isDigit = /^[1-9]\d*$/.test(typed + key)
+    // Some keyboards need Shift for their digits.
+    if (key === 'Shift' || (!isDigit && typed === '')) return false
+    const target = Number(typed) - 1
+    typed = isDigit ? (typed + key).slice(0, MAX_DIGITS) : key === 'Backspace' ? typed.slice(0, -1) : ''
+    if (key === 'Enter' && target < screens.length) {
+      isBlank = false
+      goTo(target)
+    } else renderAll()
+    return isDigit || key === 'Enter' || key === 'Backspace'
+  }
+
   function listen(page: Document): void {
     page.addEventListener('keydown', (event) => {
+      if (event.ctrlKey || event.metaKey || event.altKey) return
+      if (typeScreenNumber(event.key)) return event.preventDefault()
       const action = keyActions[event.key.toLowerCase()]
       const pressesButton = event.key === ' ' && page.activeElement?.tagName === 'BUTTON'
-      if (action === undefined || pressesButton || event.ctrlKey || event.metaKey || event.altKey) return
+      if (action === undefined || pressesButton) return
       event.preventDefault()
       action()
     })

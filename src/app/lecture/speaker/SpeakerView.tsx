@@ -25,6 +25,7 @@ import { SpeakerClock } from './SpeakerClock.tsx'
 import { SpeakerPoll } from './SpeakerPoll.tsx'
 import styles from './SpeakerView.module.css'
 import { computeProgressInScreens, type LectureProgressInScreens } from './schedule.ts'
+import { TypedScreenNumber } from './TypedScreenNumber.tsx'
 import { type PresentationConnection, usePresentationConnection } from './usePresentationConnection.ts'
 
 /** The preview of the presentation window is rendered at this width and then scaled down. */
@@ -77,7 +78,7 @@ export function SpeakerView() {
     <main className={styles.speaker} data-ready={shown !== undefined}>
       <h1 className="visually-hidden">Speaker view</h1>
       <div className={styles.stage}>
-        <SpeakerHeader shown={shown} progress={progress} />
+        <SpeakerHeader shown={shown} progress={progress} onOpenScreen={connection.openScreen} />
         <div className={styles.screen}>
           {name === undefined ? (
             <NoPresentationMessage shown={shown} />
@@ -145,15 +146,18 @@ interface ShownLectureProps {
 function SpeakerHeader({
   shown,
   progress,
+  onOpenScreen,
 }: {
   shown: PresentationState | undefined
   progress: LectureProgressInScreens | undefined
+  onOpenScreen: PresentationConnection['openScreen']
 }) {
   const { keySteps = [], pace } = shown ?? {}
   return (
     <p className={styles.head}>
       <b>{shown?.title ?? 'Clusterscope'}</b>
       {shown?.isBlank && <b role="status">The audience sees a blank screen. Press K to show it again.</b>}
+      {progress && <TypedScreenNumber screenCount={progress.all} onEnter={onOpenScreen} />}
       {progress && (
         <span>
           Screen {Math.min(progress.done + 1, progress.all)} of {progress.all}

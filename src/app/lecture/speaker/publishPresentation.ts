@@ -1,4 +1,4 @@
-import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
+import { type LectureDocument, listLectureScreens } from '../../../engine/lecture/lecture.ts'
 import { findById } from '../../../engine/text/collections.ts'
 import { parseKeyStepHeadline } from '../../../narration/story/keyStepClaims.ts'
 import { getVisibleRun } from '../../../store/activeLayer.ts'
@@ -34,6 +34,7 @@ import {
   formatLectureBreadcrumb,
 } from '../lectureScreens.ts'
 import { findLectureStopOfScreen, isInLecture, useLecture } from '../lectureStore.ts'
+import { showScreenOfOpenLecture } from '../showScreenOfOpenLecture.ts'
 import { BROWSER_WINDOW_ID } from './openSpeakerView.ts'
 import type { PresentationState } from './presentationState.ts'
 import type { SpeakerViewChannel, SpeakerViewRequest } from './speakerChannel.ts'
@@ -66,6 +67,7 @@ export function createPresentationPublisher(channel: SpeakerViewChannel): Presen
     })
   }
   const onRequest = (request: SpeakerViewRequest) => {
+    if (request.kind === 'screen') return openForwardedScreen(request.number)
     if (request.kind === 'run') return runForwardedCommand(request.command)
     if (request.kind === 'votes') return recordForwardedVoteCount(request.entry)
     hasSubscriber = true
@@ -92,6 +94,14 @@ function recordForwardedVoteCount(entry: VoteCountEntry): void {
   const { lecture, screen } = useLecture.getState()
   const question = lecture && screen && findQuestionOfScreen(lecture, screen)
   if (question !== undefined) recordVoteCount(question, entry)
+}
+
+function openForwardedScreen(number: number): void {
+  const screen = listLectureScreens(useLecture.getState().lecture ?? { sections: [] })[number - 1]
+  if (screen === undefined || useImageCaptureStatus.getState().isCapturing) return
+  setScreenBlank(false)
+  useDialogs.getState().close()
+  void showScreenOfOpenLecture(screen)
 }
 
 function runForwardedCommand(id: string): void {

@@ -36,6 +36,7 @@ export type SpeakerViewMessage =
   | { readonly kind: 'lecture'; readonly from: string; readonly lecture: LectureDocument }
   /** An empty `to` addresses all windows. */
   | { readonly kind: 'who' | 'present' | 'show'; readonly to: string }
+  | { readonly kind: 'screen'; readonly to: string; readonly number: number }
   | { readonly kind: 'run'; readonly to: string; readonly command: string }
   | { readonly kind: 'votes'; readonly to: string; readonly entry: VoteCountEntry }
 

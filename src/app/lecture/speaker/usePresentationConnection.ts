@@ -13,6 +13,8 @@ export interface PresentationConnection {
   readonly shown: PresentationState | undefined
   /** The lecture that is open in the window. */
   readonly lecture: LectureDocument | undefined
+  /** Opens the lecture's screen with this running number. */
+  readonly openScreen: (number: number) => void
   /** Runs the command with this ID in the presentation window. */
   readonly run: (command: string) => void
   readonly sendVotes: (entry: VoteCountEntry) => void
@@ -57,6 +59,7 @@ export function usePresentationConnection(): PresentationConnection {
     newChannel.send({ kind: opener === '' ? 'who' : 'present', to: opener })
     return newChannel.close
   }, [])
+  const openScreen = (number: number) => name && channel.current?.send({ kind: 'screen', to: name, number })
   const run = useCallback(
     (command: string) => {
       if (name !== undefined) channel.current?.send({ kind: 'run', to: name, command })
@@ -64,5 +67,5 @@ export function usePresentationConnection(): PresentationConnection {
     [name],
   )
   const sendVotes = (entry: VoteCountEntry) => name && channel.current?.send({ kind: 'votes', to: name, entry })
-  return { name, shown, lecture, run, sendVotes }
+  return { name, shown, lecture, openScreen, run, sendVotes }
 }
