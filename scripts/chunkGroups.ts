@@ -55,6 +55,13 @@ const CHUNK_GROUPS: readonly ChunkGroup[] = [
   { name: 'checker', test: CHECKER, priority: 2 },
   // Few lessons show a chart, and none has the timeline of a lab page.
   { name: 'charts', test: /src\/ui\/(?:chart\/|page\/PageTimeline)/, priority: 2 },
+  // The first load lists the name of every chunk, so these tiny shared modules do not get one each.
+  {
+    name: 'lectureHelpers',
+    test: /src\/(?:app\/lecture\/(?:typedScreenNumber|activity\/solutionNotes|speaker\/schedule)|engine\/lecture\/task|problems\/hints)\.ts$/,
+    includeDependenciesRecursively: false,
+    priority: 2,
+  },
   // One chunk for each lab and its protocol, because they are always used together.
   { name: (path) => path.match(/(\w+)\/(?:protocol|views)\.ts$/)?.[1] ?? null, priority: 1 },
 ]

@@ -5,6 +5,7 @@ import type { Page } from '@playwright/test'
 import { strFromU8, unzipSync } from 'fflate'
 import { PDFDocument } from 'pdf-lib'
 import { PNG } from 'pngjs'
+import { PROBLEM_TYPES } from '../../src/problems/problemTypes.ts'
 import { exportedLecture, exporting } from './locators/exporting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { downloadExport } from './support/downloadExport.ts'
@@ -207,7 +208,7 @@ test('an export that waits for a scenario can be canceled, and the dialog still 
   )
 })
 
-test('in PowerPoint, lists and choices are text, an answer follows its question, and an image keeps its colors', async ({
+test('in PowerPoint, lists, choices and tasks are text, an answer follows its question, and an image keeps its colors', async ({
   page,
 }) => {
   test.slow()
@@ -224,6 +225,8 @@ test('in PowerPoint, lists and choices are text, an answer follows its question,
     { text: 'Node 44', explanation: 'It comes first.' },
     { text: 'Node 58', correct: true, explanation: 'It follows node 50.' },
   ]
+  const goals = [{ says: 'Node 50 is down.', check: [{ path: 'nodes.50.alive', equals: false }] }]
+  const task = { goals, how: 'Click a node.', success: 'Crash node 50.' }
   const stops = [
     { title: 'Text', text: true, beats: [{ claim: 'A list', body }] },
     {
@@ -234,6 +237,8 @@ test('in PowerPoint, lists and choices are text, an answer follows its question,
         { at: 'end', claim: 'Joined' },
       ],
     },
+    { title: 'Task', scenario: 'chord-join-50', beats: [{ at: 'end', claim: 'Crash a node', task }] },
+    { title: 'Practice', practice: 'chord-lookup', beats: [{ at: '7', claim: 'Try it' }] },
   ]
   await openLectureExportDialog(page, { ...LECTURE, sections: [{ title: 'S', stops }] })
   const parts = unzipSync((await downloadExport(page, exporting.slides)).content)
@@ -244,13 +249,18 @@ test('in PowerPoint, lists and choices are text, an answer follows its question,
           ({ textContent }) => textContent,
         ),
       ),
-    [2, 3, 4, 5].map((number) => strFromU8(parts[`ppt/slides/slide${number}.xml`])),
+    [2, 3, 4, 5, 6, 7, 8, 9].map((number) => strFromU8(parts[`ppt/slides/slide${number}.xml`])),
   )
+  const problem = (await PROBLEM_TYPES.find(({ id }) => id === 'chord-lookup').load())(7)
   expect(slides).toEqual([
     ['A list', 'S · Text', USER_TEXT, 'A bold item', '2'],
     ['Which successor?', 'S · Vote', 'A. Node 44', 'B. Node 58', '3'],
     ['Which successor?', 'S · Vote', 'A. Node 44', 'B. Node 58 ✓', 'It follows node 50.', '3'],
     ['Joined', 'S · Vote', '4'],
+    ['Crash a node', 'S · Task', 'Click a node.', 'Goal: Node 50 is down.', '5'],
+    ['Crash a node', 'S · Task', 'Solution: Crash node 50.', '5'],
+    expect.arrayContaining(['S · Practice', ...problem.parts.map(({ label }) => label), '6']),
+    expect.arrayContaining([...problem.parts.map(({ explanation }) => expect.stringContaining(explanation)), '6']),
   ])
   expect(strFromU8(parts['ppt/slides/slide2.xml'])).toMatch(/<a:buChar[^>]*><\/a:pPr>(?:(?!<a:pPr).)* item</)
   expect(Object.values(parts).some((bytes) => gradient.equals(bytes))).toBe(true)

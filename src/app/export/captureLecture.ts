@@ -6,6 +6,7 @@ import { findKeyStepOfScreen, formatLectureBreadcrumb } from '../lecture/lecture
 import { findLectureStopOfScreen } from '../lecture/lectureStore.ts'
 import { openScreenCaptureIframe } from './captureFrame.ts'
 import type { ExportedScreen } from './exportedScreen.ts'
+import { createPracticeSlide } from './practiceSlide.ts'
 import type { ProgressReporter } from './progressReporter.ts'
 import { readSlideContent } from './slideContent.ts'
 import type { SvgImage } from './stageImage.ts'
@@ -41,8 +42,16 @@ export async function captureLecture<Picture>(
       const fail = (error: Error): never => {
         throw new Error(`screen ${i + 1} (“${topic}”) could not be drawn: ${error.message}`)
       }
-      const content = separatesText ? await readSlideContent(lecture, screen).catch(fail) : undefined
-      if (separatesText && findLectureStopOfScreen(lecture, screen)?.text) {
+      const stop = findLectureStopOfScreen(lecture, screen)
+      if (separatesText && stop?.practice !== undefined) {
+        const slide = await progress.unlessCanceled(createPracticeSlide(stop.practice, keyStep.at, convert).catch(fail))
+        exported.push({ topic, question, notes, ...slide })
+        continue
+      }
+      const content = separatesText
+        ? await progress.unlessCanceled(readSlideContent(lecture, screen).catch(fail))
+        : undefined
+      if (separatesText && stop?.text) {
         const headline = sentenceToText(parseKeyStepHeadline(keyStep.claim, []))
         exported.push({ topic, headline, question, notes, content: content ?? {} })
         continue

@@ -20,6 +20,8 @@ export interface ExportedScreen<Picture = PaletteImage> {
   readonly altText?: string
   /** Only for PowerPoint. The picture then omits these parts, and a text screen has no picture. */
   readonly content?: SlideContent | undefined
+  /** Only for PowerPoint. Replaces the figure on the slide that is added for the answer. */
+  readonly answerFigure?: { readonly picture: Picture; readonly altText: string }
 }
 
 export const isTitleScreen = ({ picture, content }: ExportedScreen<unknown>): boolean =>

@@ -1,8 +1,12 @@
-import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
-import type { QuestionChoice, TextScreenBody } from '../../engine/lecture/lectureKeyStep.ts'
+import type { LectureDocument, LectureScreen, LectureStop } from '../../engine/lecture/lecture.ts'
+import type { LectureTask, QuestionChoice, TextScreenBody } from '../../engine/lecture/lectureKeyStep.ts'
+import { withChallengeDefaults } from '../../engine/lecture/task.ts'
+import { valueAtResultPath } from '../../engine/run/resultSnapshot.ts'
 import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
 import { findQuestionOfScreen } from '../lecture/activity/questionState.ts'
 import { findKeyStepOfScreen } from '../lecture/lectureScreens.ts'
+import { findLectureStopOfScreen } from '../lecture/lectureStore.ts'
+import { loadScenarioOfLectureStop } from '../lecture/loadScenarioOfLectureStop.ts'
 
 /** The parts of a screen that a PowerPoint file keeps apart from the figure, so that they stay editable. */
 export interface SlideContent extends Omit<TextScreenBody, 'image'> {
@@ -11,21 +15,51 @@ export interface SlideContent extends Omit<TextScreenBody, 'image'> {
   readonly choices?: readonly QuestionChoice[] | undefined
   /** `shown` marks the correct choices. `next` asks for one more slide that does so. */
   readonly answer?: 'shown' | 'next' | undefined
+  /** Replaces the text on that slide. */
+  readonly answerText?: Omit<TextScreenBody, 'image'>
 }
 
-/** Returns undefined if the screen has only a figure. A task's panel stays in its picture. */
+/** Returns undefined if the screen has only a figure. */
 export async function readSlideContent(
   lecture: LectureDocument,
   screen: LectureScreen,
 ): Promise<SlideContent | undefined> {
   const { body, task } = findKeyStepOfScreen(lecture, screen) ?? {}
   const question = findQuestionOfScreen(lecture, screen)
-  if (task !== undefined || (body === undefined && question === undefined)) return undefined
+  if (task === undefined && body === undefined && question === undefined) return undefined
   return {
     ...body,
     image: body?.image && { ...body.image, ...(await convertImage(body.image.src)) },
     choices: question?.choices,
     answer: question?.isAnswerScreen ? 'shown' : question?.hasAnswerScreen === false ? 'next' : undefined,
+    ...(task && (await readTask(task, body, findLectureStopOfScreen(lecture, screen)?.scenario))),
+  }
+}
+
+/** Adds the goals, instructions, settings and code of a task to the screen's own text. The solution follows. */
+async function readTask(
+  written: LectureTask,
+  body: TextScreenBody | undefined,
+  source: LectureStop['scenario'],
+): Promise<SlideContent> {
+  const scenario = source === undefined ? undefined : await loadScenarioOfLectureStop(source)
+  const { goals = [], how, settings = [], functions = [], success, solution } = withChallengeDefaults(written, scenario)
+  const formatCode = (config: unknown) =>
+    functions.flatMap((name) => {
+      const text = valueAtResultPath(config, ['job', name])
+      return typeof text === 'string' ? `${name} = ${text}` : []
+    })
+  const joinLines = (...lines: (string | undefined)[]) => lines.filter(Boolean).join('\n') || undefined
+  return {
+    paragraph: joinLines(body?.paragraph, how),
+    list: [
+      ...(body?.list ?? []),
+      ...goals.map(({ says }) => `*Goal*: ${says}`),
+      ...settings.map(({ label }) => `*Setting to change*: ${label}`),
+    ],
+    code: joinLines(body?.code, ...formatCode(scenario?.config)),
+    answer: success === undefined ? undefined : 'next',
+    answerText: { paragraph: `Solution: ${success}`, list: [], code: joinLines(...formatCode(solution?.config)) },
   }
 }
 

@@ -39,7 +39,9 @@ export async function createSlideDeck(
   for (const [i, screen] of screens.entries()) {
     const { content } = screen
     addSlide(file, screen, i + 1)
-    if (content?.answer === 'next') addSlide(file, { ...screen, content: { ...content, answer: 'shown' } }, i + 1)
+    if (content?.answer !== 'next') continue
+    const answered = { ...content, ...content.answerText, answer: 'shown' } as const
+    addSlide(file, { ...screen, ...screen.answerFigure, content: answered }, i + 1)
   }
   return repairArchive((await file.write({ outputType: 'uint8array' })) as Uint8Array)
 }
