@@ -13,7 +13,10 @@ export interface SceneKeyStep {
   readonly isDerived: boolean
   /** Whether it is the story's conclusion, which is about the whole run. */
   readonly isConclusion: boolean
-  /** Whether it asks a question, whose answer the figure must not give away. */
+  /**
+   * Whether it asks a question. The figure then shows the state, but none of its own conclusions from that state, such
+   * as a data race or the place where a lookup will end.
+   */
   readonly isQuestion: boolean
   /** The paths in the run's result that its checks read. */
   readonly checkedPaths: readonly string[]

@@ -123,6 +123,7 @@ function chooseFocus(
 /** Makes the decisions that do not depend on the camera or the pointer. */
 function describeStep(input: ChordSceneInput, isStatePaneOpen: boolean, isMomentShown: boolean) {
   const { frame, recording, config, box, textScale, toggles, keySteps = [] } = input
+  const question = input.keyStep?.isQuestion ? input.keyStep : undefined
   const cache = getRunCache(recording)
   const clicked = input.chosen as DhtId | undefined
   // A guided screen's headline says what to look at, so its last step does not sum up the whole run.
@@ -158,7 +159,9 @@ function describeStep(input: ChordSceneInput, isStatePaneOpen: boolean, isMoment
     snapshot,
     panel: panel.kind,
     comparison: panel.comparison,
-    table: panel.table,
+    // The table's comparison of each finger with the key would answer a question about the next hop.
+    table: question && panel.table ? { ...panel.table, search: undefined, soughtKey: undefined } : panel.table,
+    keysGivenInQuestion: question && (question.subjects.keys ?? []),
     selected: listOwner ?? panel.table?.owner ?? (input.selected as DhtId | undefined),
     running: isAboutOtherNodes ? undefined : (findNodeThatRuns(highlights.stepFocus.lastStep) as DhtId | undefined),
     hasHeadline: keySteps.some(({ step, isDerived }) => step === cursor && !isDerived),

@@ -54,5 +54,6 @@ export function buildThreadsScene(input: ThreadsSceneInput) {
     mayOverlap: true,
     candidates: () => candidatePositionsAlongPaths([curveBetweenShapes(boxOf(record.from), boxOf(record.to))]),
   }))
-  return { space, panel, picture, plan, chosen, messages: placeMessages(routes) }
+  const racedVariable = keyStep?.isQuestion ? undefined : survey.race?.on
+  return { space, panel, racedVariable, picture, plan, chosen, messages: placeMessages(routes) }
 }

@@ -8,6 +8,7 @@ import { finishedRunOf } from '../session/finishedRunOf.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../session/openRun.ts'
 import { findDisplayedKeyStep, type PlayerPosition } from './keyStepDisplay.ts'
 import { currentConclusion, keyStepsOfRun } from './keySteps.ts'
+import { lectureKeyStepsOf } from './lectureKeySteps.ts'
 
 export const subjectsOfKeyStep = (lab: string, { subjects, claim }: LectureKeyStep): KeyStepSubjects =>
   subjects ?? findSubjectsOfHeadline(lab, claim) ?? {}
@@ -18,6 +19,19 @@ function withoutWording(lab: string, keyStep: KeyStepWithStepNumber): SceneKeySt
   const checkedPaths = definition.check.map(({ path }) => path)
   const isQuestion = definition.choices !== undefined
   return { step, subjects: subjectsOfKeyStep(lab, definition), isDerived, isConclusion, isQuestion, checkedPaths }
+}
+
+/**
+ * Returns the lecture's question about the frame. Its answer must also stay hidden in All messages mode, and if
+ * `in_flight` makes the figure show the step before the question.
+ */
+function findOpenQuestion(opened: LoadedRun): KeyStepWithStepNumber | undefined {
+  const current: LectureKeyStep | undefined = lectureKeyStepsOf(opened)?.current
+  if (current?.choices === undefined) return undefined
+  const lastStep = opened.cursor + Number(opened.frame.featuredMessages !== undefined)
+  return keyStepsOfRun(opened).find(
+    ({ definition, step }) => definition === current && step >= opened.cursor && step <= lastStep,
+  )
 }
 
 const sceneKeySteps = new WeakMap<readonly KeyStepWithStepNumber[], readonly SceneKeyStep[]>()
@@ -31,7 +45,7 @@ export function describeRunForScene<State, Config>(
   const { frame, scenario, recording, cursor } = opened
   const all = keyStepsOfRun(opened)
   const keySteps = getOrCompute(sceneKeySteps, all, () => all.map((keyStep) => withoutWording(scenario.lab, keyStep)))
-  const displayed = findDisplayedKeyStep(opened, player)
+  const displayed = findOpenQuestion(opened) ?? findDisplayedKeyStep(opened, player)
   const isAtEnd = recording.complete && cursor > 0 && cursor === recording.length
   return {
     frame,

@@ -61,6 +61,8 @@ export interface ChordStageInputs {
   readonly isOutcome?: boolean
   /** Whether the ring fills a small box, in which larger keys beside it would be cut off. */
   readonly isTight?: boolean
+  /** During a question, the keys that it gives. The position of any other sought key would show the key's owner. */
+  readonly keysGivenInQuestion?: readonly string[] | undefined
   /** The node that the user has clicked. */
   readonly clicked: DhtId | undefined
 }
@@ -136,7 +138,8 @@ export function buildChordStageShapes(viewport: RingViewport, inputs: ChordStage
     ...shapes,
     pointers: toggles.neighbors || shown.pointers ? shapes.pointers.filter(isPointerShown) : [],
     fingers: fingers ? highlightFingers(shapes, fingers, isLookup && !toggles.receiver) : shapes.fingers,
-    keys: keys.filter(({ at, tone }) => {
+    keys: keys.filter(({ key, at, tone }) => {
+      if (tone === 'target' && inputs.keysGivenInQuestion?.includes(String(key)) === false) return false
       // Idle keys would disturb the patterns that tell the machines apart, and they play no part in a search of fingers.
       if (toggles.stores || ((layout.lettered || (fingers && distances)) && tone === 'faint')) return false
       if (tone === 'identifier' && (hidesNextRequest || !toggles.messages || runChanges)) return false
@@ -200,6 +203,7 @@ function chooseShadedInterval({
   clicked,
   runChanges,
   isOutcome,
+  keysGivenInQuestion,
 }: ChordStageInputs): ShadedInterval | undefined {
   if (fingers?.highlight?.tone === 'selected') {
     const { table, highlight } = fingers
@@ -211,7 +215,7 @@ function chooseShadedInterval({
   if (unavailable && (clicked ?? unavailable.to) === unavailable.to) return unavailable
   const tested = runChanges ? undefined : findIntervalTestedInStep(frame.last, frame.recording)
   if (tested || fingers || toggles.lists) return tested
-  const opening = findOpeningRequest(frame)
+  const opening = keysGivenInQuestion ? undefined : findOpeningRequest(frame)
   const owner = clicked ?? (opening?.do === 'get' ? findKeyOwner(opening.key, liveDhtNodes(frame)) : undefined)
   if (owner === undefined || !isNodeUp(frame, owner)) return undefined
   return getKeyRangeInterval(owner, frame.state(owner)?.predecessor)

@@ -35,7 +35,7 @@ const SYNCHRONIZER_PAINT = { ...paintShape('plain', 1.5), fill: 'var(--paper)' }
 function SharedMemoryFigure({ scene }: { scene: ThreadsScene }) {
   const { picture, plan } = scene
   const { survey, actor, lastAccess, mail } = picture
-  const { blockedForever, race } = survey
+  const { blockedForever } = survey
   const at = (name: string) => plan.nodes.get(name) as CenteredBox
   const cell = (name: string) => plan.cells.get(name) as CenteredBox
   const band = plan.nodes.get(SHARED_MEMORY_ADDRESS)
@@ -82,7 +82,7 @@ function SharedMemoryFigure({ scene }: { scene: ThreadsScene }) {
         const isChanged = lastAccess?.on === name && lastAccess.op !== 'read' && !lastAccess.answer.waits
         // The last arrival resets the barrier's count at once.
         const text = kind === 'barrier' && isChanged ? 'open' : formatSharedObjectValue(survey, name)
-        const isRaced = race?.on === name
+        const isRaced = scene.racedVariable === name
         return (
           <g key={name} transform={`translate(${formatSvgPoint(spot)})`} data-shared={name}>
             <rect

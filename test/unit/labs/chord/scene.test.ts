@@ -28,3 +28,22 @@ test.each([
   }
   await expect(formatScene(scene)).toMatchFileSnapshot(`scenes/${name}-${index}-${area}.txt`)
 })
+
+async function createSceneBuilder(name: string, index: number) {
+  const scenario = publicScenario(name)
+  const input = (await listSceneInputs(scenario, listChordToggles(scenario.config)))[index]
+  return (isQuestion: boolean, keys?: string[]) =>
+    buildChordScene({ ...input, keyStep: { ...input.keyStep, isQuestion, subjects: { keys } } })
+}
+
+test('a question shows the position of the sought key only if that key is one of its subjects', async () => {
+  const build = await createSceneBuilder('chord-lookup-37', 1)
+  const targetOf = ({ shapes }) => shapes.keys.find(({ tone }) => tone === 'target')?.key
+  expect([build(false), build(true), build(true, ['37'])].map(targetOf)).toEqual([37, undefined, 37])
+})
+
+test('during a question, the finger table does not compare its fingers with the key', async () => {
+  const build = await createSceneBuilder('chord-lookup-54', 2)
+  expect(build(false).fingers.table.soughtKey).toBe(54)
+  expect(build(true).fingers.table).toMatchObject({ soughtKey: undefined, search: undefined })
+})

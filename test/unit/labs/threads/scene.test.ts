@@ -20,3 +20,9 @@ test('the last key step shows the last access only if the thread is one of its s
   expect(buildThreadsScene(input).picture.actor).toBe('B')
   expect(buildThreadsScene({ ...input, keyStep: { ...input.keyStep, subjects: {} } }).picture.actor).toBeUndefined()
 })
+
+test('a data race is labeled, except during a question', async () => {
+  const inputs = await listSceneInputs(publicScenario('threads-counter'), TOGGLES)
+  const input = inputs.find((candidate) => buildThreadsScene(candidate).racedVariable === 'counter')
+  expect(buildThreadsScene({ ...input, keyStep: { ...input.keyStep, isQuestion: true } }).racedVariable).toBeUndefined()
+})
