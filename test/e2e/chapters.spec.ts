@@ -12,7 +12,8 @@ import { expectNoViolations } from './support/accessibility.ts'
 import { downloadExport } from './support/downloadExport.ts'
 import { findCollisions } from './support/findCollisions.ts'
 import { findHiddenContent } from './support/findHiddenContent.ts'
-import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
+import { findUnreadableActivity } from './support/findUnreadableActivity.ts'
+import { expect, open, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
 import { headlinePattern } from './support/headlinePattern.ts'
 import { expectScreen, openLectureFile, pressToNextScreen } from './support/lectures.ts'
 import { withoutPainting } from './support/painting.ts'
@@ -126,9 +127,10 @@ for (const id of CHAPTER_IDS) {
         // A practice problem and a live system look different in each run, so only their text size is checked.
         const isRandom = stop?.practice || isLiveSystemPage(stop?.page)
         problems.push(...found.filter((problem) => !isRandom || problem.includes(': words of')))
+        problems.push(...(await findUnreadableActivity(page, stop?.title)))
         if (keyStep?.task && !isRandom && (stop.page || keyStep.show?.controls))
           if (!(await study.pageControls(page).count())) problems.push(`${stop.title}: the task has no controls`)
-        await pressToNextScreen(page, keyStep)
+        await pressToNextScreen(page, file, screen)
       }
     })
     expect(problems).toEqual([])
@@ -406,10 +408,15 @@ test('a presented question goes through two votes, and shows both histograms onl
   await expect(page.locator('main img')).toHaveAttribute('alt', 'One pixel')
   await page.keyboard.press('ArrowRight')
   await expectScreen(page, 'Which node changes first?')
-  await question.hands(page, 'A', 1).fill('30')
+  await expect(question.choices(page)).toHaveCount(CHOICES.length)
+  await expect(question.hands(page, 'A', 1)).toBeHidden()
+  await page.keyboard.press('h')
+  await expect(question.hands(page, 'A', 1)).toBeFocused()
+  await page.keyboard.type('30')
   await page.keyboard.press('Enter')
   await page.keyboard.type('10')
-  await page.keyboard.press('PageDown')
+  await expectNoViolations(page, 'the fields for counting hands')
+  await page.keyboard.press('g')
   await expect(question.phase(page)).toHaveAttribute('data-phase', 'Discuss')
 
   const opening = context.waitForEvent('page')
@@ -426,6 +433,42 @@ test('a presented question goes through two votes, and shows both histograms onl
   await expectScreen(page, 'The join is complete')
   await expect(question.bars(page)).toHaveText([/30 \(75%\)/, /4 \(10%\)/, /10 \(25%\)/, /36 \(90%\)/])
   await expectNoViolations(page, 'two histograms')
+  await question.phaseButton(speaker, 'Vote').click()
+  await expectScreen(page, 'Which node changes first?')
+  await expect(question.phase(page)).toHaveAttribute('data-phase', 'Vote')
+  await question.phaseButton(page, 'Discuss').click()
+  await question.phaseButton(page, 'Reveal').click()
+  await expectScreen(page, 'The join is complete')
+})
+
+test('a vote on the owner of a key hides the key, also while its message is in flight', async ({ page }) => {
+  const marker = page.locator('[data-figure] [data-key="37"]')
+  await openAsUser(page, '#/lecture-1/screen/lookup/1')
+  await page.keyboard.press('p')
+  await expect(page.locator('[data-figure]')).toContainText('lookup(37)')
+  await expect(marker).toHaveCount(0)
+  await page.keyboard.press('PageDown')
+  await expect(question.phase(page)).toHaveAttribute('data-phase', 'Reveal')
+  await expect(marker).toBeVisible()
+})
+
+test('a vote hides the data race, and Page Down goes straight to the answer', async ({ page }) => {
+  const race = page.locator('[data-shared]').getByText('race')
+  await openAsUser(page, '#/lecture-2/screen/shared-data/1')
+  await page.keyboard.press('p')
+  await expect(question.phase(page)).toHaveAttribute('data-phase', 'Vote')
+  await expect(page.locator('[data-shared]')).toHaveText(/counter/)
+  await expect(race).toBeHidden()
+  await page.keyboard.press('PageDown')
+  await expect(question.phase(page)).toHaveAttribute('data-phase', 'Reveal')
+  await page.keyboard.press('PageUp')
+  await expect(question.phase(page)).toHaveAttribute('data-phase', 'Vote')
+  await expect(race).toBeHidden()
+  // All messages mode has no key steps, but the question is still open.
+  await page.keyboard.press('b')
+  await expect(race).toBeHidden()
+  await question.phaseButton(page, 'Reveal').click()
+  await expect(question.phase(page)).toHaveAttribute('data-phase', 'Reveal')
 })
 
 test('an export has the text, the image and the choices, and the answer in its notes', async ({ page }) => {

@@ -123,7 +123,7 @@ for (const [device, viewport] of Object.entries({ projector: PROJECTOR, phone: P
           await expect(page.locator('main[inert], [aria-busy=true]')).toHaveCount(0)
           await waitUntilReady(page)
           found.push(...(await findCollisions(page, `screen ${number + 1}`)))
-          await pressToNextScreen(page, shown)
+          await pressToNextScreen(page, file, { section, stop, keyStep })
         }
       })
       await expect(lecture.endNote(page)).toBeVisible()

@@ -2,6 +2,7 @@ import { ChevronLeft, ChevronRight, NotebookText, X } from 'lucide-react'
 import type { ComponentProps, ReactNode } from 'react'
 import { setPresenterMode, useIsPresenting } from '../../store/view.ts'
 import { stepCommands } from '../commands/stepCommands.ts'
+import { useFooterControls } from './footerControlsStore.ts'
 import styles from './PresenterFooter.module.css'
 import { openSpeakerViewBesidePresentation } from './presenterMode.ts'
 import { useScreenNumber } from './screenNumberStore.ts'
@@ -31,6 +32,7 @@ export function PresenterFooter({
 }: PresenterFooterProps) {
   const presenting = useIsPresenting()
   const { current, typed } = useScreenNumber()
+  const { controls } = useFooterControls()
   return (
     <section
       className={isCompact ? styles.compact : styles.footer}
@@ -46,6 +48,8 @@ export function PresenterFooter({
         )}
         {typed !== '' ? (
           <b role="status">Press Enter to go to screen {typed}</b>
+        ) : controls ? (
+          controls
         ) : question === undefined ? (
           <span>{status}</span>
         ) : (

@@ -4,10 +4,13 @@ import { create } from 'zustand'
 import type { TaskGoalVerdict } from '../../engine/lecture/task.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { Button } from '../../ui/controls/Button.tsx'
+import { createFitContentRef } from '../../ui/dom/fitContent.ts'
 import styles from './TaskPanel.module.css'
 
 /** The number of hints revealed, by the text of the task. The counts persist when the student opens another run. */
 const useRevealedHints = create<Readonly<Record<string, number>>>()(() => ({}))
+
+const fitTask = createFitContentRef(['no-heading', 'no-instruction', 'one-reason'])
 
 interface TaskPanelProps {
   /** The task, in one sentence. */
@@ -41,7 +44,7 @@ export function TaskPanel(props: TaskPanelProps) {
   const isSolved = metCount === goals.length
   return (
     <div className={styles.panel}>
-      <div className={styles.body} tabIndex={-1}>
+      <div ref={fitTask} className={styles.body} tabIndex={-1}>
         {showsTask && <h2 className={styles.task}>{task}</h2>}
         <div className={styles.controls} data-control>
           {props.controls}

@@ -25,7 +25,9 @@ export const study = {
 export const question = {
   choices: (scope: Scope) => scope.getByRole('list', { name: 'Choices' }).getByRole('listitem'),
   revealWarning: byRole('heading', 'Choose an answer, or press → to reveal it'),
-  phase: (scope: Scope) => scope.locator('[data-phase]'),
+  phase: (scope: Scope) => scope.locator('div[data-phase]'),
+  phaseButton: (scope: Scope, name: string) =>
+    scope.getByRole('group', { name: 'Phases' }).getByRole('button', { name, exact: true }),
   hands: (scope: Scope, letter: string, vote: 1 | 2) =>
     scope.getByRole('textbox', { name: `Hands for ${letter} in the ${vote === 1 ? 'first' : 'second'} vote` }),
   bars: (scope: Scope) => scope.locator('[data-round]'),

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
-import type { LectureKeyStep } from '../../../src/engine/lecture/lectureKeyStep.ts'
+import { findQuestionOfScreen } from '../../../src/app/lecture/activity/questionState.ts'
+import type { LectureDocument, LectureScreen } from '../../../src/engine/lecture/lecture.ts'
 import { publicLecture } from '../../support/lectures.ts'
 import { publicText } from '../../support/scenarios.ts'
 import type { Scope } from '../locators/common.ts'
@@ -15,11 +16,11 @@ export async function firstStopOnPage(id: string, page: string) {
   return stop
 }
 
-/** Presses → until the next screen. A question first goes through its vote, its discussion and its second vote. */
-export async function pressToNextScreen(page: Page, keyStep: LectureKeyStep | undefined) {
-  for (const phase of keyStep?.choices ? ['Discuss', 'Vote again'] : []) {
+/** Presses → until the next screen. A question without an answer screen first reveals its answer in place. */
+export async function pressToNextScreen(page: Page, file: LectureDocument, screen: LectureScreen) {
+  if (findQuestionOfScreen(file, screen)?.hasAnswerScreen === false) {
     await page.keyboard.press('ArrowRight')
-    await expect(page.locator(`[data-phase="${phase}"]`)).toBeVisible()
+    await expect(page.locator('[data-phase="Reveal"]')).toBeVisible()
   }
   await page.keyboard.press('ArrowRight')
 }

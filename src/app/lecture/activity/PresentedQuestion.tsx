@@ -1,6 +1,11 @@
 import { Check } from 'lucide-react'
+import { useEffect, useLayoutEffect, useRef } from 'react'
+import { createFitContentRef } from '../../../ui/dom/fitContent.ts'
+import { useFooterControls } from '../../presenter/footerControlsStore.ts'
 import { stepThroughLecture } from '../lectureStore.ts'
-import styles from './QuestionPanel.module.css'
+import { goToPollPhase } from './goToPollPhase.ts'
+import { CountHandsButton, PollPhaseButtons } from './PollControls.tsx'
+import styles from './PresentedQuestion.module.css'
 import {
   formatChoiceLetter,
   getQuestionState,
@@ -8,7 +13,10 @@ import {
   POLL_PHASES,
   REVEAL_PHASE,
   recordVoteCount,
+  SECOND_VOTE_PHASE,
+  updateQuestionState,
   useQuestionStates,
+  VOTE_PHASE,
   type VoteCounts,
 } from './questionState.ts'
 import { VoteCountInput } from './VoteCountInput.tsx'
@@ -19,50 +27,89 @@ const INSTRUCTIONS = [
   'Raise your hand for your final choice.',
 ]
 
+/** The details go before the answers become too small for the back row. */
+const fitChoices = createFitContentRef(['large', 'medium', 'small', 'brief', 'smaller', 'smallest'])
+
 const countAllVotes = (counts: VoteCounts): number =>
   Object.values(counts).reduce<number>((sum, count = 0) => sum + count, 0)
 
 /** A question in presenter mode. The histograms appear only with the answer, so that they do not sway the second vote. */
 export function PresentedQuestion({ question }: { question: LectureQuestion }) {
-  const { phase: stored, votes } = useQuestionStates((states) => getQuestionState(question, states))
-  const phase = question.isAnswerScreen ? REVEAL_PHASE : stored
+  const { phase: stored, votes, isCounting = false } = useQuestionStates((states) => getQuestionState(question, states))
+  const { choices, isAnswerScreen, spokenQuestion } = question
+  const phase = isAnswerScreen ? REVEAL_PHASE : stored
   const isRevealed = phase === REVEAL_PHASE
-  const round = phase === 0 ? 0 : phase === 2 ? 1 : undefined
+  const round = phase === VOTE_PHASE ? 0 : phase === SECOND_VOTE_PHASE ? 1 : undefined
   const hasVotes = votes.some((counts) => countAllVotes(counts) > 0)
+  useLayoutEffect(() => {
+    // After the answer, the footer is needed for the next question to the class.
+    if (isAnswerScreen && spokenQuestion !== undefined) return
+    const toggleCounting = () => updateQuestionState(question, { isCounting: !isCounting })
+    useFooterControls.setState({
+      controls: (
+        <>
+          <PollPhaseButtons phase={phase} onSelect={(next) => goToPollPhase(question, next)} />
+          {round !== undefined && <CountHandsButton isPressed={isCounting} onToggle={toggleCounting} />}
+        </>
+      ),
+    })
+    return () => useFooterControls.setState({ controls: undefined })
+  })
   return (
-    <div className={styles.panel} data-phase={POLL_PHASES[phase]}>
-      <ol className={styles.phases} aria-label="Phases" data-control>
-        {POLL_PHASES.map((name, i) => (
-          <li key={name} aria-current={i === phase ? 'step' : undefined}>
-            {name}
-          </li>
-        ))}
-      </ol>
+    <div ref={fitChoices} className={styles.panel} data-phase={POLL_PHASES[phase]}>
       <ol className={styles.choices} aria-label="Choices">
-        {question.choices.map(({ text, correct, explanation }, choice) => (
+        {choices.map(({ text, correct, explanation }, choice) => (
           <li key={choice} data-verdict={isRevealed ? (correct ? 'correct' : 'other') : undefined}>
             <div className={styles.row}>
-              <span className={styles.tick}>{formatChoiceLetter(choice)}</span>
-              <span className={styles.text}>{text}</span>
-              {isRevealed && correct && <Check size={18} strokeWidth={2.6} role="img" aria-label="Correct" />}
-              {round !== undefined && (
-                <VoteCountInput
-                  round={round}
-                  choice={choice}
-                  count={votes[round][choice]}
-                  onChange={(entry) => recordVoteCount(question, entry)}
-                  onStep={stepThroughLecture}
-                />
-              )}
+              <span className={styles.letter}>{formatChoiceLetter(choice)}</span>
+              <span className={styles.text} data-answer>
+                {text}
+              </span>
+              {isRevealed && correct && <Check size={18} strokeWidth={3} role="img" aria-label="Correct" />}
             </div>
-            {isRevealed && votes.map((counts, i) => <VoteBar key={i} round={i} counts={counts} choice={choice} />)}
-            {isRevealed && correct && !hasVotes && <p className={styles.explanation}>{explanation}</p>}
+            {isRevealed && hasVotes && (
+              <div className={styles.bars}>
+                {votes.map((counts, i) => (
+                  <VoteBar key={i} round={i} counts={counts} choice={choice} />
+                ))}
+              </div>
+            )}
+            {isRevealed && correct && <p className={styles.explanation}>{explanation}</p>}
           </li>
         ))}
       </ol>
-      <p className={styles.instruction} role="status">
-        {INSTRUCTIONS[phase]}
-      </p>
+      {isCounting && round !== undefined ? (
+        <HandCounts key={round} question={question} round={round} counts={votes[round]} />
+      ) : (
+        <p className={styles.instruction} role="status">
+          {(phase === VOTE_PHASE && spokenQuestion) || INSTRUCTIONS[phase]}
+        </p>
+      )}
+    </div>
+  )
+}
+
+/** The fields have a row of their own, so that the answers keep their width. */
+function HandCounts({ question, round, counts }: { question: LectureQuestion; round: 0 | 1; counts: VoteCounts }) {
+  const row = useRef<HTMLDivElement>(null)
+  // Without the focus, the digits would choose a screen. The speaker view's preview must not take the focus.
+  useEffect(() => {
+    if (document.hasFocus()) row.current?.querySelector('input')?.focus()
+  }, [])
+  return (
+    <div ref={row} className={styles.counts} data-control>
+      {question.choices.map((_, choice) => (
+        <span key={choice}>
+          {formatChoiceLetter(choice)}
+          <VoteCountInput
+            round={round}
+            choice={choice}
+            count={counts[choice]}
+            onChange={(entry) => recordVoteCount(question, entry)}
+            onStep={stepThroughLecture}
+          />
+        </span>
+      ))}
     </div>
   )
 }
@@ -73,11 +120,8 @@ function VoteBar({ round, counts, choice }: { round: number; counts: VoteCounts;
   const share = `${Math.round((100 * count) / total)}%`
   return (
     <p className={styles.bar} data-round={round}>
-      Vote {round + 1}
-      <span>
-        <i style={{ width: share }} />
-      </span>
-      {count} ({share})
+      Vote {round + 1}: {count} ({share})
+      <i style={{ width: share }} />
     </p>
   )
 }

@@ -10,6 +10,8 @@ export interface LectureQuestion {
   readonly screen: LectureScreen
   readonly claim: string
   readonly choices: readonly QuestionChoice[]
+  /** The screen's own question to the class, which has no choices. */
+  readonly spokenQuestion: string | undefined
   /** Whether the screen comes after the question and shows its answer. */
   readonly isAnswerScreen: boolean
   /** Whether the screen after the question shows its answer. */
@@ -17,22 +19,22 @@ export interface LectureQuestion {
 }
 
 export function findQuestionOfScreen(lecture: LectureDocument, screen: LectureScreen): LectureQuestion | undefined {
-  const { id = '', claim = '', choices, answer } = findKeyStepOfScreen(lecture, screen) ?? {}
+  const { id = '', claim = '', choices, answer, question: spokenQuestion } = findKeyStepOfScreen(lecture, screen) ?? {}
   if (choices === undefined && !answer) return undefined
   const neighbor = findAdjacentScreen(lecture, screen, choices ? 1 : -1)
   if (choices !== undefined) {
     const hasAnswerScreen = neighbor !== undefined && findKeyStepOfScreen(lecture, neighbor)?.answer === true
-    return { id, screen, claim, choices, isAnswerScreen: false, hasAnswerScreen }
+    return { id, screen, claim, choices, spokenQuestion, isAnswerScreen: false, hasAnswerScreen }
   }
   const question = neighbor && findQuestionOfScreen(lecture, neighbor)
-  return question && { ...question, isAnswerScreen: true }
+  return question && { ...question, spokenQuestion, isAnswerScreen: true }
 }
 
 export const formatChoiceLetter = (index: number): string => String.fromCodePoint(65 + index)
 
 /** The phases of peer instruction, in order. */
 export const POLL_PHASES = ['Vote', 'Discuss', 'Vote again', 'Reveal'] as const
-export const REVEAL_PHASE = POLL_PHASES.length - 1
+export const [VOTE_PHASE, DISCUSS_PHASE, SECOND_VOTE_PHASE, REVEAL_PHASE] = [0, 1, 2, 3]
 
 /** The raised hands for each choice. A count is missing until the lecturer types it. */
 export type VoteCounts = Readonly<Record<number, number | undefined>>
@@ -40,12 +42,16 @@ export type VoteCounts = Readonly<Record<number, number | undefined>>
 export interface QuestionState {
   /** An index into `POLL_PHASES`. Only presenter mode uses it. */
   readonly phase: number
+  /** Whether the lecturer has chosen the discussion or the second vote. Otherwise the arrow keys skip both. */
+  readonly hasSecondRound?: boolean
+  /** Whether the audience's screen has the fields for counting hands. */
+  readonly isCounting?: boolean
   readonly votes: readonly [first: VoteCounts, second: VoteCounts]
   /** The index of the student's choice. */
   readonly picked?: number
 }
 
-const UNANSWERED: QuestionState = { phase: 0, votes: [{}, {}] }
+const UNANSWERED: QuestionState = { phase: VOTE_PHASE, votes: [{}, {}] }
 
 /** The states of the open lecture's questions, by their headline and choices. */
 export const useQuestionStates = create<Readonly<Record<string, QuestionState>>>()(() => ({}))
@@ -75,12 +81,17 @@ export function recordVoteCount(question: LectureQuestion, { round, choice, coun
   updateQuestionState(question, { votes })
 }
 
+export function setPollPhase(question: LectureQuestion, phase: number): void {
+  updateQuestionState(question, phase === REVEAL_PHASE ? { phase } : { phase, hasSecondRound: phase !== VOTE_PHASE })
+}
+
 /** Moves a presented question to its next (1) or previous (-1) phase. Returns false if there is no such phase. */
 export function stepThroughPoll(question: LectureQuestion, direction: -1 | 1): boolean {
-  const phase = getQuestionState(question).phase + direction
+  const { phase, hasSecondRound } = getQuestionState(question)
+  const next = phase + direction * (hasSecondRound ? 1 : REVEAL_PHASE - VOTE_PHASE)
   // If the answer has its own screen, that screen is the last phase.
   const lastPhase = REVEAL_PHASE - Number(question.hasAnswerScreen)
-  if (question.isAnswerScreen || phase < 0 || phase > lastPhase) return false
-  updateQuestionState(question, { phase })
+  if (question.isAnswerScreen || next < VOTE_PHASE || next > lastPhase) return false
+  setPollPhase(question, next)
   return true
 }

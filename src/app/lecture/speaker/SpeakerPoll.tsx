@@ -1,9 +1,9 @@
 import { useState } from 'react'
+import { PollPhaseButtons } from '../activity/PollControls.tsx'
 import {
   formatChoiceLetter,
   getQuestionState,
   type LectureQuestion,
-  POLL_PHASES,
   REVEAL_PHASE,
   type VoteCountEntry,
 } from '../activity/questionState.ts'
@@ -11,7 +11,7 @@ import { VoteCountInput } from '../activity/VoteCountInput.tsx'
 import styles from './SpeakerView.module.css'
 import type { PresentationConnection } from './usePresentationConnection.ts'
 
-/** The phase of a question, and fields for both votes. The audience sees the counts only with the answer. */
+/** The phases of a question, and fields for both votes. The audience sees the counts only with the answer. */
 export function SpeakerPoll({
   question,
   connection,
@@ -28,7 +28,7 @@ export function SpeakerPoll({
   }
   return (
     <section className={styles.poll} aria-label="Votes" onBlur={() => setTyped(undefined)}>
-      <h2>Phase: {POLL_PHASES[question.isAnswerScreen ? REVEAL_PHASE : phase]}</h2>
+      <PollPhaseButtons phase={question.isAnswerScreen ? REVEAL_PHASE : phase} onSelect={connection.startPollPhase} />
       <span>Vote 1</span>
       <span>Vote 2</span>
       {question.choices.map(({ text }, choice) => (

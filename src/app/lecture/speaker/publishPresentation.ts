@@ -21,12 +21,8 @@ import { useDialogs } from '../../dialogs/dialogStore.ts'
 import { useImageCaptureStatus } from '../../export/useImageCaptureStatus.ts'
 import { presentWithoutFullScreen, setScreenBlank, useBlankScreen } from '../../presenter/presenterMode.ts'
 import { getCurrentLink, toAbsoluteLink } from '../../routing/shareLinks.ts'
-import {
-  findQuestionOfScreen,
-  recordVoteCount,
-  useQuestionStates,
-  type VoteCountEntry,
-} from '../activity/questionState.ts'
+import { goToPollPhase } from '../activity/goToPollPhase.ts'
+import { findQuestionOfScreen, recordVoteCount, useQuestionStates } from '../activity/questionState.ts'
 import {
   findAdjacentScreen,
   findKeyStepOfScreen,
@@ -69,7 +65,7 @@ export function createPresentationPublisher(channel: SpeakerViewChannel): Presen
   const onRequest = (request: SpeakerViewRequest) => {
     if (request.kind === 'screen') return openForwardedScreen(request.number)
     if (request.kind === 'run') return runForwardedCommand(request.command)
-    if (request.kind === 'votes') return recordForwardedVoteCount(request.entry)
+    if (request.kind === 'votes' || request.kind === 'phase') return applyPollRequest(request)
     hasSubscriber = true
     sentLecture = undefined
     const { page } = mainView.getState()
@@ -90,10 +86,12 @@ export function createPresentationPublisher(channel: SpeakerViewChannel): Presen
   return { onRequest, stop: combineCleanups(...stores.map((store) => store.subscribe(publish))) }
 }
 
-function recordForwardedVoteCount(entry: VoteCountEntry): void {
+function applyPollRequest(request: Extract<SpeakerViewRequest, { kind: 'votes' | 'phase' }>): void {
   const { lecture, screen } = useLecture.getState()
   const question = lecture && screen && findQuestionOfScreen(lecture, screen)
-  if (question !== undefined) recordVoteCount(question, entry)
+  if (question === undefined) return
+  if (request.kind === 'votes') recordVoteCount(question, request.entry)
+  else goToPollPhase(question, request.phase)
 }
 
 function openForwardedScreen(number: number): void {

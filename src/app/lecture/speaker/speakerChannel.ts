@@ -39,6 +39,7 @@ export type SpeakerViewMessage =
   | { readonly kind: 'screen'; readonly to: string; readonly number: number }
   | { readonly kind: 'run'; readonly to: string; readonly command: string }
   | { readonly kind: 'votes'; readonly to: string; readonly entry: VoteCountEntry }
+  | { readonly kind: 'phase'; readonly to: string; readonly phase: number }
 
 /** A message from the speaker view to a presentation window. */
 export type SpeakerViewRequest = Extract<SpeakerViewMessage, { readonly to: string }>

@@ -18,6 +18,7 @@ export interface PresentationConnection {
   /** Runs the command with this ID in the presentation window. */
   readonly run: (command: string) => void
   readonly sendVotes: (entry: VoteCountEntry) => void
+  readonly startPollPhase: (phase: number) => void
 }
 
 /** Connects to the window that opened the speaker view. If that window closes, connects to the next one that opens. */
@@ -67,5 +68,6 @@ export function usePresentationConnection(): PresentationConnection {
     [name],
   )
   const sendVotes = (entry: VoteCountEntry) => name && channel.current?.send({ kind: 'votes', to: name, entry })
-  return { name, shown, lecture, openScreen, run, sendVotes }
+  const startPollPhase = (phase: number) => name && channel.current?.send({ kind: 'phase', to: name, phase })
+  return { name, shown, lecture, openScreen, run, sendVotes, startPollPhase }
 }
