@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test'
-
 import { listLectureScreens } from '../../src/engine/lecture/lecture.ts'
 import { LECTURE_IDS, publicLecture } from '../support/lectures.ts'
 import { publicText } from '../support/scenarios.ts'
 import { lecture } from './locators/presenting.ts'
 import { findCollisions } from './support/findCollisions.ts'
+import { findUnreadableActivity } from './support/findUnreadableActivity.ts'
 import { enterPresenterMode, expect, open, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
 import { headlinePattern } from './support/headlinePattern.ts'
 import { labContents } from './support/labContents.ts'
@@ -123,6 +123,7 @@ for (const [device, viewport] of Object.entries({ projector: PROJECTOR, phone: P
           await expect(page.locator('main[inert], [aria-busy=true]')).toHaveCount(0)
           await waitUntilReady(page)
           found.push(...(await findCollisions(page, `screen ${number + 1}`)))
+          if (device === 'projector') found.push(...(await findUnreadableActivity(page, `screen ${number + 1}`)))
           await pressToNextScreen(page, file, { section, stop, keyStep })
         }
       })

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react'
 import { useCurrentLectureStopStore } from '../../../store/presentedStop.ts'
+import { createFitContentRef } from '../../../ui/dom/fitContent.ts'
 import { findKeyStepOfScreen } from '../lectureScreens.ts'
 import { findLectureStopOfScreen, useLecture } from '../lectureStore.ts'
 import { ScreenBody } from '../ScreenBody.tsx'
@@ -8,6 +9,8 @@ import styles from './ActivityPanel.module.css'
 import { LectureTaskPanel } from './LectureTaskPanel.tsx'
 import { QuestionPanel } from './QuestionPanel.tsx'
 import { findQuestionOfScreen } from './questionState.ts'
+
+const fitText = createFitContentRef(['medium', 'small'])
 
 /** The text, question or task of a lecture's screen, beside its run or page. */
 export function ActivityPanel() {
@@ -33,7 +36,13 @@ export function ActivityPanel() {
       <div>
         {body && (
           // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a long text
-          <div className={`${text.content} ${text.beside}`} role="group" aria-label="Content" tabIndex={0}>
+          <div
+            ref={fitText}
+            className={`${text.content} ${text.beside}`}
+            role="group"
+            aria-label="Content"
+            tabIndex={0}
+          >
             <ScreenBody body={body} />
           </div>
         )}

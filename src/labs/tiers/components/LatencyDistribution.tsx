@@ -13,7 +13,9 @@ import { useLoadTestProgressStore } from '../load-test/loadTestStore.ts'
 import { formatPercentOneDecimal } from '../model/text.ts'
 import type { WebTiersScene } from '../scene.ts'
 
-const DOT = 4.4
+/** The distance between two dots grows with the height of their histogram. */
+const DOT_PITCH = { min: 4.4, shareOfHeight: 1 / 26 }
+const ENLARGEMENT = 1.35
 const BINS = 12
 
 export const LATENCY_DOT_PAINTS = {
@@ -90,6 +92,19 @@ export function LoadTestLatencyDistribution({
   )
 }
 
+/** Fills the whole figure with the latencies of the load test. */
+export function EnlargedLatencyDistribution(scene: WebTiersScene) {
+  const [width, height] = [scene.space.width / ENLARGEMENT, scene.space.height / ENLARGEMENT - 20]
+  const layout = { ...scene.layout, width, height, border: 0, isTiny: false }
+  const xOf = (ms: number) => 8 + Math.min(1, ms / scene.span_ms) * (width - 32)
+  return (
+    <g transform={`scale(${ENLARGEMENT})`}>
+      <LoadTestLatencyDistribution {...scene} {...{ layout, xOf }} hasDots />
+      <FigureText x={width / 2} y={height + 11} anchor="middle" size={13} text="Reply time. A dot is 1% of requests." />
+    </g>
+  )
+}
+
 type DotsProps = Pick<WebTiersScene, 'xOf' | 'span_ms'> & {
   tally: MultiTierLoadTestStats
   height: number
@@ -103,20 +118,21 @@ type DotsProps = Pick<WebTiersScene, 'xOf' | 'span_ms'> & {
  */
 function Dots({ tally, height, below, isHedged, xOf, span_ms }: DotsProps) {
   const width = (xOf(span_ms) - xOf(0)) / BINS
-  const across = Math.max(1, Math.round(width / DOT))
+  const pitch = Math.max(DOT_PITCH.min, DOT_PITCH.shareOfHeight * height)
+  const across = Math.max(1, Math.round(width / pitch))
   const bins = [
     ...group(tally.percentiles_ms.slice(0, -1), (ms) => Math.min(BINS - 1, Math.floor((ms / span_ms) * BINS))),
   ]
   const heightAbove = (bin: number) => height - 4 - ((BINS - 1 - bin) * width < 115 ? below : 0)
-  const rise = minOverItems(bins, ([bin, dots]) => heightAbove(bin) / Math.ceil(dots.length / across), DOT)
+  const rise = minOverItems(bins, ([bin, dots]) => heightAbove(bin) / Math.ceil(dots.length / across), pitch)
   return bins.flatMap(([bin, dots]) =>
     dots.map((ms, i) => (
       <circle
         key={`${bin} ${i}`}
         {...LATENCY_DOT_PAINTS[ms >= SLOW_REPLY_THRESHOLD_ms ? 'slow' : isHedged ? 'hedged' : 'fast']}
         cx={xOf(0) + (bin + ((i % across) + 0.5) / across) * width}
-        cy={-3 - Math.floor(i / across) * rise}
-        r={1.9}
+        cy={-0.7 * pitch - Math.floor(i / across) * rise}
+        r={0.43 * pitch}
       />
     )),
   )

@@ -15,7 +15,7 @@ import { buildWebTiersScene, type WebTiersScene } from '../scene.ts'
 import { WEB_TIERS_TOGGLES } from '../toggles.ts'
 import { useWebTiersRun, type WebTiersRun } from '../typedRun.ts'
 import styles from './figure.module.css'
-import { LoadTestLatencyDistribution } from './LatencyDistribution.tsx'
+import { EnlargedLatencyDistribution, LoadTestLatencyDistribution } from './LatencyDistribution.tsx'
 import { ReplyTimeBars } from './ReplyTimeBars.tsx'
 import { ShardCacheIndicators } from './ShardCacheIndicators.tsx'
 import { WebTiersActionBar } from './WebTiersActionBar.tsx'
@@ -51,14 +51,20 @@ function Stage({ run }: { run: WebTiersRun }) {
       moment={moment}
       staticShapes={
         <g className={styles.figure} data-key-object>
-          <TiersHeadings {...scene} />
-          {!scene.layout.isTiny && <ShardCacheIndicators {...scene} />}
-          <WebTiersNodeShapes {...scene} />
-          <ReplyTimeBars {...scene} />
-          <LoadTestLatencyDistribution {...scene} hasDots={input.toggles.crowd} />
+          {input.toggles.histogram ? (
+            <EnlargedLatencyDistribution {...scene} />
+          ) : (
+            <>
+              <TiersHeadings {...scene} />
+              {!scene.layout.isTiny && <ShardCacheIndicators {...scene} />}
+              <WebTiersNodeShapes {...scene} />
+              <ReplyTimeBars {...scene} />
+              <LoadTestLatencyDistribution {...scene} hasDots={input.toggles.crowd} />
+            </>
+          )}
         </g>
       }
-      messages={scene.messages}
+      messages={input.toggles.histogram ? [] : scene.messages}
       tableView={<WebTiersTableView model={scene.model} />}
       actions={<WebTiersActionBar config={input.config} />}
     />
