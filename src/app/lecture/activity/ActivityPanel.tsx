@@ -35,12 +35,12 @@ export function ActivityPanel() {
     >
       <div>
         {body && (
-          // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a long text
           <div
             ref={fitText}
             className={`${text.content} ${text.beside}`}
             role="group"
             aria-label="Content"
+            // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a long text
             tabIndex={0}
           >
             <ScreenBody body={body} />
