@@ -6,6 +6,7 @@ import { VitePWA } from 'vite-plugin-pwa'
 import { breakpointsPlugin } from './scripts/breakpointsPlugin.ts'
 import { createChunkGroups } from './scripts/chunkGroups.ts'
 import { firstLoadPlugin } from './scripts/firstLoadPlugin.ts'
+import { katexFontsPlugin } from './scripts/katexFontsPlugin.ts'
 import { lectureOutlinesPlugin } from './scripts/lectureOutlinesPlugin.ts'
 import { manual } from './scripts/manual/plugin.ts'
 import { omitModalMenusPlugin } from './scripts/omitModalMenusPlugin.ts'
@@ -75,6 +76,7 @@ export default defineConfig({
   plugins: [
     react(),
     breakpointsPlugin(),
+    katexFontsPlugin(),
     strictContentSecurityPolicy(),
     scenarioTextsPlugin(),
     thumbnailsPlugin(),

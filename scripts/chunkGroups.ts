@@ -10,9 +10,9 @@ const READERS =
 /** The search for states. Of all lessons, only those about threads run it without being asked. */
 const CHECKER =
   /src\/engine\/checker\/(?:storage\/(?!plainData)|state(?:Space|Vector)|interleavings|successor|symmetry|actionExecutor|node(?:Transitions|Inputs)|operationHistories|trackedWorld|earlyTimeouts|memoryBudget)/
-/** Only exports and the user's own code need these packages, so a lesson must not load them. */
+/** Only exports, formulas and the user's own code need these packages, so a lesson must not load them. */
 const LARGE_PACKAGES =
-  /hashes\/(?:sha2|_u64)|pdf-lib|pako|acorn|quickjs|codemirror|lezer|style-mod|w3c-keyname|crelt|find-cluster-break/
+  /hashes\/(?:sha2|_u64)|katex|pdf-lib|pako|acorn|quickjs|codemirror|lezer|style-mod|w3c-keyname|crelt|find-cluster-break/
 
 /** A group whose `name` and `test` receive the result of `toModulePath` instead of the module id. */
 interface ChunkGroup extends Omit<Rolldown.CodeSplittingGroup, 'name' | 'test'> {

@@ -25,6 +25,8 @@ interface PresentedStop {
   readonly hasActivity: boolean
   /** Whether the page is in self-study mode, which hides the controls that the lecture has not asked for. */
   readonly isStudying: boolean
+  /** Whether `$…$` in the text of the screen is a formula. */
+  readonly hasFormulas?: boolean | undefined
 }
 
 /** The stop (one example in a lecture) that is on screen. Its fields are undefined or false outside a lecture. */

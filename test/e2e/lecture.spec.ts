@@ -186,6 +186,19 @@ test('a link for students has no speaker notes, not even those of an embedded sc
   expect(shared).not.toMatch(/Secret|"notes"/)
 })
 
+test('a screen reader hears the formula of a choice, and its exponent is legible in a hall', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  const choices = ['$2^{i-1}$', '$i$'].map((text, i) => ({ text, correct: i === 0, explanation: 'Because.' }))
+  const stops = [{ title: 'Fingers', scenario: 'chord-join-50', beats: [{ at: 'start', claim: 'How far?', choices }] }]
+  await openLectureFile(page, { ...OWN_LECTURE, formulas: true, sections: [{ title: 'S', stops }] })
+  await lecture.stop(page, stops[0].title).click()
+  await expect(page.getByRole('button', { name: '2^(i − 1)' })).toBeVisible()
+  await page.keyboard.press('p')
+  const exponent = page.locator('[data-phase] .msupsub .mathnormal')
+  const readSize = () => exponent.evaluate((i) => Number.parseFloat(getComputedStyle(i).fontSize) * i.currentCSSZoom)
+  await expect.poll(readSize).toBeGreaterThanOrEqual(18)
+})
+
 test('screens have running numbers, and a typed number opens its screen', async ({ page }) => {
   await presentOwnLecture(page, 2)
   await expect(lecture.screenNumber(page)).toHaveText('2')

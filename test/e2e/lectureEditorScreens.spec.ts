@@ -257,3 +257,23 @@ test('Highlight keeps the selection, so that a second click does not mark other 
   await editor.highlight(page).click()
   await expect(editor.headline(page)).toHaveValue('one two three')
 })
+
+test('a new lecture typesets formulas, reports a bad formula, and can turn formulas off', async ({ page }) => {
+  await open(page, '#/editor')
+  await expect(editor.formulas(page)).toBeChecked()
+  await add(page, editor.addTextItem)
+  const headline = 'Node $a *b* [c]$ pays $5 and $10.'
+  await editor.headline(page).fill(headline)
+  await editor.paragraph(page).fill('$\\vec{v}$ and $\\frac{1}{$')
+  const preview = editor.preview(page)
+  const labels = preview.locator('[data-testid=narration] math')
+  await expect(labels).toHaveAttribute('aria-label', 'a ∗ b ∗ [c]')
+  await expect(preview.locator('[data-text-screen]')).toContainText('and $\\frac{1}{$')
+  await expect(editor.formulaError(page)).toContainText('$\\frac{1}{$')
+  expect((await save(page)).formulas).toBe(true)
+
+  await editor.formulas(page).uncheck()
+  await expect(editor.formulaError(page)).toHaveCount(0)
+  await expect(plainNarration(preview)).toHaveText(headline.replaceAll('*', ''))
+  expect(await save(page)).not.toHaveProperty('formulas')
+})

@@ -265,3 +265,27 @@ test('in PowerPoint, lists, choices and tasks are text, an answer follows its qu
   expect(strFromU8(parts['ppt/slides/slide2.xml'])).toMatch(/<a:buChar[^>]*><\/a:pPr>(?:(?!<a:pPr).)* item</)
   expect(Object.values(parts).some((bytes) => gradient.equals(bytes))).toBe(true)
 })
+
+test('exports typeset formulas, and PowerPoint keeps the simple ones as text', async ({ page, browser }, testInfo) => {
+  test.slow()
+  const body = { list: ['Takes $\\log_2 N$ hops', '$\\frac{N}{2}$'] }
+  const beats = [{ claim: 'A quorum has *$\\frac{N+1}{2}$ nodes*.', notes: 'Say $\\sqrt{2}$.', body }]
+  const sections = [{ title: 'Sizes', stops: [{ title: 'Quorums', text: true, beats }] }]
+  await openLectureExportDialog(page, { ...LECTURE, formulas: true, sections })
+  const parts = unzipSync((await downloadExport(page, exporting.slides)).content)
+  const slide = strFromU8(parts['ppt/slides/slide2.xml'])
+  expect(slide).toContain('<a:t>log</a:t>')
+  expect(slide).toContain('descr="N/2"')
+  expect(slide).not.toContain('$')
+  expect(strFromU8(parts['ppt/notesSlides/notesSlide2.xml'])).toContain('Say √2.')
+
+  const [pdf, html] = [testInfo.outputPath('lecture.pdf'), testInfo.outputPath('lecture.html')]
+  writeFileSync(pdf, (await downloadExport(page, exporting.pdfSlides)).content)
+  writeFileSync(html, (await downloadExport(page, exporting.htmlFile)).content)
+  const audience = await browser.newPage({ offline: true })
+  await audience.goto(`${pathToFileURL(html).href}#2`)
+  expect(await audience.locator('h1 mark > svg').getAttribute('aria-label')).toBe('(N + 1)/2')
+  await audience.context().close()
+  test.skip(!isInstalled('pdftotext', '-v'), 'pdftotext is not installed')
+  expect(execFileSync('pdftotext', ['-raw', pdf, '-'], { encoding: 'utf8' })).toContain('(N + 1)/2')
+})

@@ -45,7 +45,9 @@ function listChoices(lecture: LectureDocument, notesChoice: SpeakerNotesExportSe
     make: async (progress) => {
       const builder = new LectureHtmlBuilder()
       const screens = await captureLecture(lecture, async ({ svg }) => builder.extractStyles(svg), progress)
-      return [builder.build(title, keepSpeakerNotesIf(notesChoice.inSlides, screens))]
+      const exported = keepSpeakerNotesIf(notesChoice.inSlides, screens)
+      await builder.typesetFormulas(exported)
+      return [builder.build(title, exported)]
     },
   }
   const file: ExportFormat = {

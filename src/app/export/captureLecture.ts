@@ -1,5 +1,6 @@
 import { type LectureDocument, listLectureScreens } from '../../engine/lecture/lecture.ts'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
+import { changeOutsideFormulas } from '../../narration/story/formulaMarkup.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { listSolutionNotes } from '../lecture/activity/solutionNotes.ts'
 import { findKeyStepOfScreen, formatLectureBreadcrumb } from '../lecture/lectureScreens.ts'
@@ -52,7 +53,9 @@ export async function captureLecture<Picture>(
         ? await progress.unlessCanceled(readSlideContent(lecture, screen).catch(fail))
         : undefined
       if (separatesText && stop?.text) {
-        const headline = sentenceToText(parseKeyStepHeadline(keyStep.claim, []))
+        const headline = changeOutsideFormulas(keyStep.claim, lecture.formulas, (claim) =>
+          sentenceToText(parseKeyStepHeadline(claim, [])),
+        )
         exported.push({ topic, headline, question, notes, content: content ?? {} })
         continue
       }
@@ -63,5 +66,5 @@ export async function captureLecture<Picture>(
   } finally {
     frame.close()
   }
-  return exported
+  return lecture.formulas ? exported.map((screen) => ({ ...screen, hasFormulas: true })) : exported
 }

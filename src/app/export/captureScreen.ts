@@ -82,7 +82,7 @@ export async function captureShownScreen(title: string, includesPanel = true): P
   finishAnimations()
   const narration = main.querySelector('[data-testid="narration"]')
   // The visible narration shortens long words. The text for screen readers, which follows it, is complete.
-  const headline = narration?.nextElementSibling?.textContent || title
+  const headline = narration?.nextElementSibling?.getAttribute('data-source') || title
   const highlights = findHeadlineHighlights(narration, headline)
   const parts = findContentParts(main, [...main.querySelectorAll(FRAME_SELECTOR), ...(narration ? [narration] : [])])
   if (includesPanel) parts.push(...document.querySelectorAll('[data-activity] > div'))
@@ -143,8 +143,11 @@ function describeRun(main: Element, { frame, protocol }: LoadedRun): string[] {
 function describeText({ svg }: SvgImage): string {
   // Parsing a style element would violate the page's Content Security Policy.
   const withoutStyles = svg.replace(/<style\b.*?<\/style>/gs, '')
-  const texts = new DOMParser().parseFromString(withoutStyles, 'image/svg+xml').querySelectorAll('text')
-  const labels = new Set(Array.from(texts, ({ textContent }) => textContent?.trim() ?? ''))
+  // A formula is a group of single glyphs, and its label has the whole formula.
+  const texts = new DOMParser()
+    .parseFromString(withoutStyles, 'image/svg+xml')
+    .querySelectorAll('g[aria-label], text:not(g[aria-label] *)')
+  const labels = new Set(Array.from(texts, (text) => text.getAttribute('aria-label') ?? text.textContent.trim()))
   return formatList('Text in the picture', [...labels].filter(Boolean), 40)
 }
 

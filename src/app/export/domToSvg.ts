@@ -9,7 +9,7 @@ interface Origin {
 
 /** Controls and screen reader text, which the image leaves out. */
 export const NOT_EXPORTED_SELECTOR =
-  '[data-control], [data-view-menu], [data-asks-why], [role="note"][data-explains], .visually-hidden, fieldset, [role="status"], dialog'
+  '[data-control], [data-view-menu], [data-asks-why], [role="note"][data-explains], .visually-hidden, .katex-mathml, fieldset, [role="status"], dialog'
 
 /**
  * Converts a DOM subtree to SVG. SVG elements are copied, canvases become images, and boxes and text are drawn at their
@@ -20,6 +20,8 @@ export function convertDomToSvg(element: Element, origin: Origin): SVGElement {
   const style = getComputedStyle(element)
   if (style.display === 'none' || element.matches(NOT_EXPORTED_SELECTOR)) return group
   if (style.opacity !== '1') group.setAttribute('opacity', style.opacity)
+  const formula = element.getAttribute('data-formula')
+  if (formula !== null) group.setAttribute('aria-label', formula)
   const { left, top, width, height } = getElementRectInViewport(element)
   const [x, y] = [left - origin.left, top - origin.top]
   if (element instanceof SVGSVGElement) {
@@ -31,7 +33,9 @@ export function convertDomToSvg(element: Element, origin: Origin): SVGElement {
     const viewBox = element.getAttribute('viewBox') ?? `0 0 ${width / zoom} ${height / zoom}`
     // Do not apply these styles twice: `x` and `y` already include the transform, and `group` has the opacity.
     for (const name of ['transform', 'opacity']) copy.removeAttribute(name)
-    for (const [name, value] of Object.entries({ x, y, width, height, viewBox, overflow: 'visible' }))
+    // The line above a square root is a slice of a very long drawing.
+    const overflow = element.matches('[preserveAspectRatio$="slice"]') ? 'hidden' : 'visible'
+    for (const [name, value] of Object.entries({ x, y, width, height, viewBox, overflow }))
       copy.setAttribute(name, String(value))
     group.append(copy)
   } else if (element instanceof HTMLCanvasElement) {

@@ -24,7 +24,8 @@ export async function embedFontFaces(svg: Element): Promise<string> {
       if (data === undefined) return ''
       const family = unquoteFamily(style.getPropertyValue('font-family'))
       const weight = style.getPropertyValue('font-weight')
-      return `@font-face{font-family:"${family}";font-weight:${weight};src:url(${data}) format("woff2")}`
+      const slant = style.getPropertyValue('font-style') || 'normal'
+      return `@font-face{font-family:"${family}";font-weight:${weight};font-style:${slant};src:url(${data}) format("woff2")}`
     }),
   )
   return rules.join('')

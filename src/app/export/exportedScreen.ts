@@ -16,6 +16,8 @@ export interface ExportedScreen<Picture = PaletteImage> {
   readonly summary?: string
   readonly question?: string
   readonly notes?: string
+  /** Whether `$…$` is a formula, except in the topic line and in the title of a section. */
+  readonly hasFormulas?: boolean | undefined
   readonly picture?: Picture
   readonly altText?: string
   /** Only for PowerPoint. The picture then omits these parts, and a text screen has no picture. */

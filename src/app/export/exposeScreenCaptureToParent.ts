@@ -1,4 +1,5 @@
 import type { LectureDocument } from '../../engine/lecture/lecture.ts'
+import { changeOutsideFormulas } from '../../narration/story/formulaMarkup.ts'
 import { stripHeadlineMarkup } from '../../narration/story/keyStepClaims.ts'
 import { findKeyStepOfScreen } from '../lecture/lectureScreens.ts'
 import { showLectureScreenAndWait } from '../lecture/presentLecture.ts'
@@ -15,7 +16,8 @@ export function exposeScreenCaptureToParent(): void {
     copy ??= structuredClone(lecture)
     await showLectureScreenAndWait(copy, screen)
     await waitForPaint()
-    return captureShownScreen(stripHeadlineMarkup(findKeyStepOfScreen(copy, screen)?.claim ?? ''), includesPanel)
+    const claim = findKeyStepOfScreen(copy, screen)?.claim ?? ''
+    return captureShownScreen(changeOutsideFormulas(claim, copy.formulas, stripHeadlineMarkup), includesPanel)
   }
   window.frameElement?.dispatchEvent(new CustomEvent(CAPTURE_READY_EVENT, { detail: capture }))
 }

@@ -1,6 +1,6 @@
 import { sum } from 'd3-array'
 import type PptxGenJS from 'pptxgenjs'
-import { HEADLINE_HIGHLIGHT_MARKUP_REGEX } from '../../narration/story/keyStepClaims.ts'
+import { splitBoldPhrases } from '../../narration/story/formulaMarkup.ts'
 import { wrapText } from '../../scene/graphics/fitText.ts'
 import { stripControlCharacters } from '../../ui/dom/xml.ts'
 import { formatChoiceLetter } from '../lecture/activity/questionState.ts'
@@ -17,17 +17,21 @@ interface Paragraph {
 const FONT_SIZES = [24, 22, 20, 18, 16, 14, 12, 10, 8]
 const LINE_HEIGHT = 1.2
 const PARAGRAPH_GAP = 0.5
-const BULLET_INDENT = 22
+export const BULLET_INDENT = 22
+export const CODE_FONT = 'Courier New'
 
-function listParagraphs({ paragraph, list = [], code, choices = [], answer }: SlideContent): Paragraph[] {
+function listParagraphs(
+  { paragraph, list = [], code, choices = [], answer }: SlideContent,
+  hasFormulas?: boolean,
+): Paragraph[] {
   const muted = { color: EXPORT_COLORS.mutedText }
   return [
     ...(paragraph?.split('\n').map((line) => ({ parts: [line] })) ?? []),
     ...list.map((item) => ({
-      parts: item.split(HEADLINE_HIGHLIGHT_MARKUP_REGEX).map((part, i) => (i % 2 === 1 ? part.slice(1, -1) : part)),
+      parts: splitBoldPhrases(item, hasFormulas),
       style: { bullet: { indent: BULLET_INDENT } },
     })),
-    ...(code?.split('\n').map((line) => ({ parts: [line], style: { fontFace: 'Courier New' }, isCode: true })) ?? []),
+    ...(code?.split('\n').map((line) => ({ parts: [line], style: { fontFace: CODE_FONT }, isCode: true })) ?? []),
     ...choices.flatMap(({ text, correct, explanation }, i): Paragraph[] => {
       const letter = `${formatChoiceLetter(i)}. `
       if (answer !== 'shown') return [{ parts: ['', letter, text] }]
@@ -39,8 +43,12 @@ function listParagraphs({ paragraph, list = [], code, choices = [], answer }: Sl
 }
 
 /** Returns the text of a slide as PowerPoint paragraphs, in the largest size that fits into `box`. */
-export function formatSlideText(content: SlideContent, box: PageRectangle): PptxGenJS.TextProps[] {
-  const paragraphs = listParagraphs(content)
+export function formatSlideText(
+  content: SlideContent,
+  box: PageRectangle,
+  hasFormulas?: boolean,
+): PptxGenJS.TextProps[] {
+  const paragraphs = listParagraphs(content, hasFormulas)
   const gapOf = ({ isCode }: Paragraph) => (isCode ? 0 : PARAGRAPH_GAP)
   const heightAt = (size: number) =>
     sum(paragraphs, (paragraph) => {

@@ -1,10 +1,13 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import PptxGenJS from 'pptxgenjs'
 import { filterRecord } from '../../engine/text/collections.ts'
+import { hasFormulaMarkup } from '../../narration/story/formulaMarkup.ts'
 import { stripControlCharacters } from '../../ui/dom/xml.ts'
 import { encodeBase64 } from '../shell/base64.ts'
+import { formatFormulasAsText } from './captureFormulas.ts'
 import { EXPORT_AUTHOR_NAME, type ExportedScreen, formatSpeakerNotes, isTitleScreen } from './exportedScreen.ts'
-import { encodePalettePng } from './paletteImage.ts'
+import { encodePalettePng, type PaletteImage } from './paletteImage.ts'
+import { layOutTextWithFormulas } from './slideFormulas.ts'
 import {
   chooseSlideFontSizes,
   divideSlideBody,
@@ -21,7 +24,7 @@ const SECTION_MASTER = 'Section title'
 
 /**
  * Creates a PowerPoint file with one slide for each screen, and one more for an answer that has no screen. All text
- * stays editable, except inside the figures.
+ * stays editable, except inside the figures and in paragraphs with a formula such as a fraction.
  */
 export async function createSlideDeck(
   title: string,
@@ -38,10 +41,10 @@ export async function createSlideDeck(
   defineMaster(file, SECTION_MASTER, SLIDE_LAYOUT_RECTANGLES.sectionTitle, 'middle')
   for (const [i, screen] of screens.entries()) {
     const { content } = screen
-    addSlide(file, screen, i + 1)
+    await addSlide(file, screen, i + 1)
     if (content?.answer !== 'next') continue
     const answered = { ...content, ...content.answerText, answer: 'shown' } as const
-    addSlide(file, { ...screen, ...screen.answerFigure, content: answered }, i + 1)
+    await addSlide(file, { ...screen, ...screen.answerFigure, content: answered }, i + 1)
   }
   return repairArchive((await file.write({ outputType: 'uint8array' })) as Uint8Array)
 }
@@ -62,51 +65,75 @@ function defineMaster(file: PptxGenJS, title: string, box: PageRectangle, valign
 }
 
 /** @param number the screen's running number. PowerPoint's own numbers would also count the added answers. */
-function addSlide(file: PptxGenJS, screen: ExportedScreen, number: number): void {
-  const { topic, headline, summary, question } = screen
+async function addSlide(file: PptxGenJS, screen: ExportedScreen, number: number): Promise<void> {
+  const { topic, headline, summary, question, hasFormulas } = screen
   const isTitle = isTitleScreen(screen)
   const sizes = chooseSlideFontSizes(screen)
   const slide = file.addSlide({ masterName: isTitle ? SECTION_MASTER : KEY_STEP_MASTER })
   const addText = (text: string | undefined, box: PageRectangle, style: PptxGenJS.TextPropsOptions) =>
     text && slide.addText(stripControlCharacters(text), { ...toInches(box), margin: 0, ...style })
   const muted = { color: EXPORT_COLORS.mutedText }
-  slide.addText(stripControlCharacters(headline), { placeholder: 'headline', fontSize: sizes.headline })
+  const addProse = async (text: string | undefined, box: PageRectangle, style: PptxGenJS.TextPropsOptions) =>
+    hasFormulas && text && hasFormulaMarkup(text)
+      ? addTextWithFormulas(slide, [{ text: stripControlCharacters(text) }], box, style)
+      : addText(text, box, style)
+  const title = { placeholder: 'headline', fontSize: sizes.headline }
+  if (hasFormulas && !isTitle && hasFormulaMarkup(headline))
+    await addProse(headline, SLIDE_LAYOUT_RECTANGLES.headline, { ...title, fontFace: 'Georgia', valign: 'top' })
+  else slide.addText(stripControlCharacters(headline), title)
   addText(topic, isTitle ? SLIDE_LAYOUT_RECTANGLES.sectionTopic : SLIDE_LAYOUT_RECTANGLES.topic, {
     ...muted,
     fontSize: sizes.topic,
   })
-  addText(summary, SLIDE_LAYOUT_RECTANGLES.sectionSummary, { ...muted, fontSize: sizes.summary, valign: 'top' })
-  addBody(slide, screen)
+  await addProse(summary, SLIDE_LAYOUT_RECTANGLES.sectionSummary, { ...muted, fontSize: sizes.summary, valign: 'top' })
+  await addBody(slide, screen)
   addText(String(number), SLIDE_LAYOUT_RECTANGLES.number, { ...muted, fontSize: sizes.number, align: 'right' })
-  addText(question, SLIDE_LAYOUT_RECTANGLES.question, {
+  await addProse(question, SLIDE_LAYOUT_RECTANGLES.question, {
     color: EXPORT_COLORS.text,
     fontSize: sizes.question,
     bold: true,
   })
-  slide.addNotes(stripControlCharacters(formatSpeakerNotes(screen)))
+  const notes = formatSpeakerNotes(screen)
+  slide.addNotes(stripControlCharacters(hasFormulas ? await formatFormulasAsText(notes) : notes))
 }
 
-function addBody(
+const toPngUrl = (image: PaletteImage) => `data:image/png;base64,${encodeBase64(encodePalettePng(image))}`
+
+async function addTextWithFormulas(
   slide: PptxGenJS.Slide,
-  { headline, picture, altText = headline, content = {} }: ExportedScreen,
-): void {
+  text: readonly PptxGenJS.TextProps[],
+  area: PageRectangle,
+  style: PptxGenJS.TextPropsOptions,
+): Promise<void> {
+  for (const { box, runs, image } of await layOutTextWithFormulas(text, area, style)) {
+    const options = { ...toInches(box), margin: 0, ...style }
+    if (image === undefined) {
+      slide.addText(runs, options)
+      continue
+    }
+    const altText = runs.map((run) => run.text).join('')
+    // The slide keeps an invisible title, for PowerPoint's outline and for screen readers.
+    if (style.placeholder) slide.addText(altText, { ...options, color: 'FFFFFF', fontSize: 8 })
+    slide.addImage({ data: toPngUrl(image), altText, ...toInches(box) })
+  }
+}
+
+async function addBody(
+  slide: PptxGenJS.Slide,
+  { headline, picture, altText = headline, content = {}, hasFormulas }: ExportedScreen,
+): Promise<void> {
   const { image, paragraph, list, code, choices } = content
   const hasText = Boolean(paragraph || list?.length || code || choices)
   const boxes = divideSlideBody(picture !== undefined, hasText, image !== undefined)
   const addImage = (data: string, alt: string, box: PageRectangle) =>
     slide.addImage({ data, altText: stripControlCharacters(alt), ...toInches(box) })
-  if (picture)
-    addImage(
-      `data:image/png;base64,${encodeBase64(encodePalettePng(picture))}`,
-      altText,
-      fitPictureOnSlide(picture, boxes.figure),
-    )
-  if (hasText)
-    slide.addText(formatSlideText(content, boxes.text), {
-      ...toInches(boxes.text),
-      margin: 0,
-      valign: picture ? 'middle' : 'top',
-    })
+  if (picture) addImage(toPngUrl(picture), altText, fitPictureOnSlide(picture, boxes.figure))
+  if (hasText) {
+    const runs = formatSlideText(content, boxes.text, hasFormulas)
+    const valign = picture ? 'middle' : 'top'
+    if (hasFormulas) await addTextWithFormulas(slide, runs, boxes.text, { valign })
+    else slide.addText(runs, { ...toInches(boxes.text), margin: 0, valign })
+  }
   if (image) addImage(image.src, image.alt, fitPictureOnSlide(image, boxes.image))
 }
 

@@ -25,7 +25,12 @@ export function captureElementImage(element: Element, title: string): Promise<Sv
 }
 
 /** Captures the parts of `elements` that lie in an area of the viewport. */
-export async function captureAreaImage(elements: readonly Element[], area: DOMRect, title: string): Promise<SvgImage> {
+export async function captureAreaImage(
+  elements: readonly Element[],
+  area: DOMRect,
+  title: string,
+  background?: string,
+): Promise<SvgImage> {
   const { width, height } = area
   const drawing = createSvgElement('g', {}, ...elements.map((element) => convertDomToSvg(element, area)))
   const { backgroundColor, fontFeatureSettings } = getComputedStyle(document.body)
@@ -39,7 +44,7 @@ export async function captureAreaImage(elements: readonly Element[], area: DOMRe
     { width, height, viewBox: `0 0 ${width} ${height}`, 'text-rendering': 'geometricPrecision' },
     createSvgElement('title', {}, title),
     definitions,
-    createSvgElement('rect', { width, height, fill: toRgbColor(backgroundColor) }),
+    createSvgElement('rect', { width, height, fill: toRgbColor(background ?? backgroundColor) }),
     drawing,
   )
   return { svg: serializeSvg(svg), width, height }

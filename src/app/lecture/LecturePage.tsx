@@ -6,6 +6,7 @@ import { formatCount } from '../../engine/text/plural.ts'
 import { findTopicOfNextChapter } from '../../labs/topics.ts'
 import { mainView, type PageRoute, setPresenterMode } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
+import { HasFormulasContext } from '../../ui/formula/TextWithFormulas.tsx'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { openLectureExport } from '../export/openLectureExport.ts'
@@ -128,19 +129,21 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
           </Button>
         </div>
       </header>
-      {mistakes.length > 0 && <MistakeReview mistakes={mistakes} onOpen={study} />}
-      {lecture.sections.map((section, i) => (
-        <LectureSectionOverview
-          key={i}
-          section={section}
-          number={i + 1}
-          finished={finished}
-          screenCount={screens.filter((screen) => screen.section === i).length}
-          currentStop={current?.section === i ? current.stop : undefined}
-          onOpen={(stop) => openStop(i, stop)}
-          onInclude={(stop, isIncluded) => select(withLectureStopIncluded(lecture, i, stop, isIncluded))}
-        />
-      ))}
+      <HasFormulasContext value={lecture.formulas === true}>
+        {mistakes.length > 0 && <MistakeReview mistakes={mistakes} onOpen={study} />}
+        {lecture.sections.map((section, i) => (
+          <LectureSectionOverview
+            key={i}
+            section={section}
+            number={i + 1}
+            finished={finished}
+            screenCount={screens.filter((screen) => screen.section === i).length}
+            currentStop={current?.section === i ? current.stop : undefined}
+            onOpen={(stop) => openStop(i, stop)}
+            onInclude={(stop, isIncluded) => select(withLectureStopIncluded(lecture, i, stop, isIncluded))}
+          />
+        ))}
+      </HasFormulasContext>
     </main>
   )
 }

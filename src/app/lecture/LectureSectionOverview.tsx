@@ -2,6 +2,7 @@ import { Check } from 'lucide-react'
 import { useState } from 'react'
 import type { LectureSection, LectureStop } from '../../engine/lecture/lecture.ts'
 import { formatCount } from '../../engine/text/plural.ts'
+import { TextWithFormulas } from '../../ui/formula/TextWithFormulas.tsx'
 import styles from './LecturePage.module.css'
 import { LectureStopThumbnail } from './StopThumbnail.tsx'
 
@@ -33,7 +34,11 @@ export function LectureSectionOverview(props: LectureSectionOverviewProps) {
         <h2>
           {number}. {section.title}
         </h2>
-        {section.summary && <p>{section.summary}</p>}
+        {section.summary && (
+          <p>
+            <TextWithFormulas text={section.summary} />
+          </p>
+        )}
         <small>
           {formatCount(screenCount, 'screen')}
           {screenCount > 0 && ', including the title'}
@@ -70,7 +75,8 @@ export function LectureSectionOverview(props: LectureSectionOverviewProps) {
                     />
                   </label>
                   <button type="button" onClick={() => onOpen(index)}>
-                    <b>{stop.title}</b> {stop.question} <small>{formatStopDetails(stop)}</small>
+                    <b>{stop.title}</b> <TextWithFormulas text={stop.question} />{' '}
+                    <small>{formatStopDetails(stop)}</small>
                   </button>
                 </li>
               ))}
@@ -104,7 +110,11 @@ function StopCard({ stop, isCurrent, isFinished, onOpen }: StopCardProps) {
         )}
         {stop.title}
       </b>
-      {stop.question && <span>{stop.question}</span>}
+      {stop.question && (
+        <span>
+          <TextWithFormulas text={stop.question} />
+        </span>
+      )}
       <small>{formatStopDetails(stop)}</small>
     </button>
   )

@@ -1,22 +1,34 @@
 import type { CSSProperties } from 'react'
 import type { TextScreenBody } from '../../engine/lecture/lectureKeyStep.ts'
-import { HEADLINE_HIGHLIGHT_MARKUP_REGEX } from '../../narration/story/keyStepClaims.ts'
+import { splitBoldPhrases } from '../../narration/story/formulaMarkup.ts'
+import { TextWithFormulas, useHasFormulas } from '../../ui/formula/TextWithFormulas.tsx'
 import styles from './TextScreenPage.module.css'
 
 /** The paragraph, list, code and image of a screen. */
 export function ScreenBody({ body: { paragraph, list, code, image } }: { body: TextScreenBody }) {
+  const hasFormulas = useHasFormulas()
   return (
     <>
       {(paragraph || list) && (
         <div className={styles.text}>
-          {paragraph && <p>{paragraph}</p>}
+          {paragraph && (
+            <p>
+              <TextWithFormulas text={paragraph} />
+            </p>
+          )}
           {list && (
             <ul>
               {list.map((item, i) => (
                 <li key={i}>
-                  {item
-                    .split(HEADLINE_HIGHLIGHT_MARKUP_REGEX)
-                    .map((part, j) => (j % 2 === 1 ? <b key={j}>{part.slice(1, -1)}</b> : part))}
+                  {splitBoldPhrases(item, hasFormulas).map((part, j) =>
+                    j % 2 === 1 ? (
+                      <b key={j}>
+                        <TextWithFormulas text={part} />
+                      </b>
+                    ) : (
+                      <TextWithFormulas key={j} text={part} />
+                    ),
+                  )}
                 </li>
               ))}
             </ul>

@@ -1,4 +1,5 @@
 import type { PageRoute } from '../../store/view.ts'
+import { TextWithFormulas } from '../../ui/formula/TextWithFormulas.tsx'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { PresenterFooter } from '../presenter/PresenterFooter.tsx'
 import frame from '../presenter/PresenterFrame.module.css'
@@ -33,7 +34,11 @@ export function SectionTitlePage({ page }: { page: Extract<PageRoute, { kind: 's
               Section {presented.indexOf(section) + 1} of {presented.length}
             </p>
             <h1>{section.title}</h1>
-            {section.summary && <p className={styles.summary}>{section.summary}</p>}
+            {section.summary && (
+              <p className={styles.summary}>
+                <TextWithFormulas text={section.summary} />
+              </p>
+            )}
           </div>
           <ol aria-label="Topics of this section" data-long={stops.length > MAX_STOPS_IN_ONE_COLUMN}>
             {stops.map(({ title }, i) => (

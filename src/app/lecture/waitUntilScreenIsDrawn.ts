@@ -14,7 +14,7 @@ const MAX_WAIT_ms = 30_000
 const POLL_INTERVAL_ms = 30
 
 const BUSY_SELECTOR =
-  'main[aria-busy="true"], main :is([aria-busy="true"], [data-running="true"], [data-measured="false"])'
+  'main[aria-busy="true"], main :is([aria-busy="true"], [data-running="true"], [data-measured="false"]), [data-formula-slot][aria-busy]'
 
 /** Resolves when the run or page on screen has its results and has stopped moving, or when `isWanted` turns false. */
 export async function waitUntilScreenIsDrawn(isWanted: () => boolean): Promise<void> {
@@ -41,5 +41,7 @@ export async function waitUntilScreenIsDrawn(isWanted: () => boolean): Promise<v
 
 function isComputing(): boolean {
   const progressBars = [...document.querySelectorAll<HTMLProgressElement>('main progress:not([data-running])')]
+  // A formula requests its fonts only when it has been typeset.
+  if (document.fonts.status === 'loading') return true
   return document.querySelector(BUSY_SELECTOR) !== null || progressBars.some(({ position }) => position < 1)
 }

@@ -1,10 +1,10 @@
 import { useEffect } from 'react'
-import { stripHeadlineMarkup } from '../../narration/story/keyStepClaims.ts'
 import type { ExerciseType } from '../../problems/definition.ts'
 import { gradeProblemAnswers, parseStudentAnswers } from '../../problems/marking.ts'
 import type { PracticeProblem } from '../../problems/problem.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { useIsPresenting } from '../../store/view.ts'
+import { PlainHeadline } from '../../ui/formula/PlainHeadline.tsx'
 import { AnswerWithSecondTry } from './AnswerWithSecondTry.tsx'
 import { NewProblemButton } from './NewProblemButton.tsx'
 import { ProblemSetScore } from './ProblemSetScore.tsx'
@@ -40,9 +40,11 @@ export function PracticeProblemView({ type, problem }: { type: ExerciseType; pro
     <ProblemSheet
       problem={problem}
       title={
-        lectureHeadline
-          ? stripHeadlineMarkup(lectureHeadline)
-          : `Practice · ${type.title}${isPresenting ? ` · seed ${problem.seed}` : ''}`
+        lectureHeadline ? (
+          <PlainHeadline claim={lectureHeadline} />
+        ) : (
+          `Practice · ${type.title}${isPresenting ? ` · seed ${problem.seed}` : ''}`
+        )
       }
       gradedEntries={final?.entries}
       draftEntries={(tries?.secondTry ?? tries)?.entries}

@@ -17,7 +17,7 @@ const HdfsRepairFigure = lazyComponent(
 interface Props {
   readonly problem: PracticeProblem
   /** Without a title, the page has its own heading, and the focus stays where it is. */
-  readonly title?: string
+  readonly title?: ReactNode
   /** The student's final entries. With them, the figure shows the solution. */
   readonly gradedEntries: readonly string[] | undefined
   readonly draftEntries?: readonly string[]

@@ -1,6 +1,7 @@
 import { ChevronLeft, ChevronRight, NotebookText, X } from 'lucide-react'
 import type { ComponentProps, ReactNode } from 'react'
 import { setPresenterMode, useIsPresenting } from '../../store/view.ts'
+import { TextWithFormulas } from '../../ui/formula/TextWithFormulas.tsx'
 import { stepCommands } from '../commands/stepCommands.ts'
 import { useFooterControls } from './footerControlsStore.ts'
 import styles from './PresenterFooter.module.css'
@@ -54,7 +55,10 @@ export function PresenterFooter({
           <span>{status}</span>
         ) : (
           <>
-            <span>Question</span> <b data-long={question.length > MAX_LARGE_QUESTION_LENGTH || undefined}>{question}</b>
+            <span>Question</span>{' '}
+            <b data-long={question.length > MAX_LARGE_QUESTION_LENGTH || undefined}>
+              <TextWithFormulas text={question} />
+            </b>
           </>
         )}
       </p>

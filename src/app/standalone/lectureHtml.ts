@@ -1,9 +1,11 @@
 import { sha256 } from '@noble/hashes/sha2.js'
+import { hasFormulaMarkup } from '../../narration/story/formulaMarkup.ts'
+import { captureInlineFormula, splitAtHighlights, typesetText } from '../export/captureFormulas.ts'
 import { EXPORT_AUTHOR_NAME, type ExportedScreen } from '../export/exportedScreen.ts'
 import { encodeBase64 } from '../shell/base64.ts'
 import { escapeHtmlText, toScriptSafeJson } from './htmlEscaping.ts'
 import viewerCss from './lectureViewer.css?raw'
-import { startExportedLectureViewer } from './lectureViewer.ts'
+import { startExportedLectureViewer, type TypesetText } from './lectureViewer.ts'
 
 const VIEWER_MARKUP = `<main>
 <p id="topic" dir="auto"></p>
@@ -33,6 +35,7 @@ const VIEWER_MARKUP = `<main>
  */
 export class LectureHtmlBuilder {
   readonly #pictureRules = new Set<string>()
+  readonly #typesetTexts: TypesetText[] = []
 
   /** Returns the SVG image without its style element, and remembers the element's rules. */
   extractStyles(svg: string): string {
@@ -40,6 +43,22 @@ export class LectureHtmlBuilder {
       for (const rule of css.split(/(?<=})/)) this.#pictureRules.add(rule)
       return ''
     })
+  }
+
+  /** Draws the formulas in the texts of the screens. The pictures already have theirs. */
+  async typesetFormulas(screens: readonly ExportedScreen<string>[]): Promise<void> {
+    for (const { hasFormulas, picture, headline, highlights, summary, question, notes } of screens) {
+      const headlines = picture === undefined ? [] : [headline, ...splitAtHighlights(headline, highlights)]
+      for (const text of hasFormulas ? new Set([...headlines, summary, question, notes]) : []) {
+        if (text === undefined || !hasFormulaMarkup(text)) continue
+        const parts = (await typesetText(text)).map(async (part) => {
+          if (typeof part === 'string') return part
+          const image = await captureInlineFormula(part)
+          return { ...image, svg: this.extractStyles(image.svg) }
+        })
+        this.#typesetTexts.push([text, await Promise.all(parts)])
+      }
+    }
   }
 
   /**
@@ -74,10 +93,11 @@ export class LectureHtmlBuilder {
 <noscript>This lecture needs JavaScript.</noscript>
 ${VIEWER_MARKUP}
 <script type="application/json" id="screens">${toScriptSafeJson(screens)}</script>
+<script type="application/json" id="formulas">${toScriptSafeJson(this.#typesetTexts)}</script>
 <script>${script}</script>
 </body>
 </html>
-<!-- The fonts Inter, Source Serif 4 and JetBrains Mono are licensed under the SIL Open Font License 1.1. -->
+<!-- The fonts Inter, Source Serif 4, JetBrains Mono and KaTeX are licensed under the SIL Open Font License 1.1. -->
 `
   }
 }

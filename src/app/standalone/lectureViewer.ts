@@ -1,4 +1,8 @@
+import type { InlineFormulaImage } from '../export/captureFormulas.ts'
 import type { ExportedScreen } from '../export/exportedScreen.ts'
+
+/** A text that has formulas, and the parts that replace it. */
+export type TypesetText = readonly [source: string, parts: readonly (string | InlineFormulaImage)[]]
 
 /**
  * The script of an exported lecture. The file contains the source text of this function, so the function must not use
@@ -9,18 +13,31 @@ export function startExportedLectureViewer(): void {
   const MAX_DIGITS = 5
   const find = (id: string, page = document) => page.getElementById(id) as HTMLElement
   const screens: readonly ExportedScreen<string>[] = JSON.parse(find('screens').textContent ?? '')
+  const typesetTexts = new Map(JSON.parse(find('formulas').textContent ?? '') as TypesetText[])
+  const parseSvg = (svg: string) => new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement
   const indexInUrl = () => Math.max(0, Math.min(screens.length, Number.parseInt(location.hash.slice(1), 10) || 1) - 1)
   let index = indexInUrl()
   let isBlank = false
   let typed = ''
   let speakerWindow: Window | null = null
 
+  function typeset(text: string): (string | Node)[] {
+    return (typesetTexts.get(text) ?? [text]).map((part) => {
+      if (typeof part === 'string') return part
+      const formula = Object.assign(parseSvg(part.svg), { role: 'img', ariaLabel: part.altText })
+      const size = { width: `${part.width}em`, height: `${part.height}em`, verticalAlign: `${-part.depth}em` }
+      Object.assign(formula.style, size, { maxWidth: '100%', overflow: 'visible' })
+      return formula
+    })
+  }
+
   function highlightHeadline({ headline, highlights = [] }: ExportedScreen<string>): (string | Node)[] {
-    const parts = highlights.flatMap(([start, end], i) => [
-      headline.slice(highlights[i - 1]?.[1] ?? 0, start),
-      Object.assign(document.createElement('mark'), { textContent: headline.slice(start, end) }),
-    ])
-    return [...parts, headline.slice(highlights.at(-1)?.[1] ?? 0)]
+    const parts = highlights.flatMap(([start, end], i) => {
+      const mark = document.createElement('mark')
+      mark.append(...typeset(headline.slice(start, end)))
+      return [...typeset(headline.slice(highlights[i - 1]?.[1] ?? 0, start)), mark]
+    })
+    return [...parts, ...typeset(headline.slice(highlights.at(-1)?.[1] ?? 0))]
   }
 
   function describePosition(isSpeaker: boolean): string {
@@ -31,7 +48,7 @@ export function startExportedLectureViewer(): void {
   function render(page: Document): void {
     const screen = screens[index]
     if (screen === undefined) return
-    const write = (id: string, text = '') => find(id, page).replaceChildren(text)
+    const write = (id: string, text = '') => find(id, page).replaceChildren(...typeset(text))
     for (const id of ['topic', 'summary', 'question'] as const) write(id, screen[id])
     find('headline', page).replaceChildren(...highlightHeadline(screen))
     const isSpeaker = page !== document
@@ -40,7 +57,7 @@ export function startExportedLectureViewer(): void {
     const picture = find('picture', page)
     picture.replaceChildren()
     picture.ariaLabel = screen.altText ?? ''
-    if (screen.picture) picture.append(new DOMParser().parseFromString(screen.picture, 'image/svg+xml').documentElement)
+    if (screen.picture) picture.append(parseSvg(screen.picture))
     find('blank', page).hidden = isSpeaker || !isBlank
     // The audience's window never contains the notes or the next headline.
     if (!isSpeaker) return

@@ -12,6 +12,8 @@ export interface LectureDocument {
   readonly id: string
   readonly title: string
   readonly summary?: string
+  /** If true, `$…$` in the lecture's text is a formula. */
+  readonly formulas?: boolean
   readonly sections: readonly LectureSection[]
 }
 

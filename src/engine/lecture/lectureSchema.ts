@@ -64,6 +64,7 @@ export const lectureSchema = strictObjectSchema({
   id: optionalField('Identifies the lecture in the progress of students, even after it is renamed.', lectureIdSchema),
   title: withDescription('The title of the lecture.', title),
   summary: optionalField('One or two sentences for the overview of the lecture.', textSchema(500)),
+  formulas: optionalField('If true, `$…$` in the text of the lecture is a formula in TeX notation.', v.boolean()),
   sections: withDescription('The sections, in order.', limitedListSchema(section, LECTURE_LIMITS.sections, 'sections')),
 })
 

@@ -5,6 +5,7 @@ import { describeAllowedChallengeActions } from '../../store/session/allowedMove
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession, useLoadedRun } from '../../store/session/session.ts'
 import { useIsPresenting } from '../../store/view.ts'
+import { TextWithFormulas } from '../../ui/formula/TextWithFormulas.tsx'
 import { InFlightMessageList } from '../../ui/panes/InFlightMessageList.tsx'
 import { describeUserAction } from '../../ui/timeline/actionText.ts'
 import { type ChallengeAttempt, evaluateChallengeAttempt, listChallengeAttempts } from './evaluateAttempts.ts'
@@ -56,7 +57,13 @@ export function AllowedChallengeMoves({ allowed = [], how }: { allowed?: Scenari
     : ''
   return (
     <>
-      <p>{how ?? (allowed.length > 0 && `You may ${describeAllowedChallengeActions(allowed)}.${instruction}`)}</p>
+      <p>
+        {how !== undefined ? (
+          <TextWithFormulas text={how} />
+        ) : (
+          allowed.length > 0 && `You may ${describeAllowedChallengeActions(allowed)}.${instruction}`
+        )}
+      </p>
       {offersMessages && (
         <div className={styles.flying} role="group" aria-label="Messages in flight">
           <InFlightMessageList minShown={3} />

@@ -5,6 +5,7 @@ import type { TaskGoalVerdict } from '../../engine/lecture/task.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { createFitContentRef } from '../../ui/dom/fitContent.ts'
+import { TextWithFormulas } from '../../ui/formula/TextWithFormulas.tsx'
 import styles from './TaskPanel.module.css'
 
 /** The number of hints revealed, by the text of the task. The counts persist when the student opens another run. */
@@ -59,8 +60,12 @@ export function TaskPanel(props: TaskPanelProps) {
                 <span className={styles.tick} role="img" aria-label={met ? 'Met:' : 'Not met:'}>
                   {met && <Check size={14} strokeWidth={2.6} />}
                 </span>
-                {says}
-                {!met && reason && <p className={styles.prose}>{reason}</p>}
+                <TextWithFormulas text={says} />
+                {!met && reason && (
+                  <p className={styles.prose}>
+                    <TextWithFormulas text={reason} />
+                  </p>
+                )}
               </li>
             ))}
           </ul>
@@ -71,7 +76,7 @@ export function TaskPanel(props: TaskPanelProps) {
           </div>
         )}
         <p className={`${styles.prose} ${styles.outcome}`} role="status" data-solved={isSolved}>
-          {outcome}
+          <TextWithFormulas text={outcome} />
         </p>
         <div aria-live="polite">
           {hintCount > 0 && !isSolved && (
@@ -79,7 +84,9 @@ export function TaskPanel(props: TaskPanelProps) {
               <h3>
                 Hint {hintCount} of {hints.length}
               </h3>
-              <p className={styles.prose}>{hints[hintCount - 1]}</p>
+              <p className={styles.prose}>
+                <TextWithFormulas text={hints[hintCount - 1]} />
+              </p>
             </div>
           )}
         </div>

@@ -1,7 +1,9 @@
 import { Fragment, type ReactNode, type Ref, useContext } from 'react'
 import { type Sentence, type SentenceSegment, sentenceToText } from '../../engine/record/stepNote.ts'
+import { restoreFormulas } from '../../narration/story/formulaMarkup.ts'
 import { truncateLabel } from '../../scene/graphics/fitText.ts'
 import { sentenceSegmentToMentionedItem } from '../../scene/mention.ts'
+import { TextWithFormulas, useHasFormulas } from '../formula/TextWithFormulas.tsx'
 import { TextWithGlossaryTerms } from '../highlight/TextWithGlossaryTerms.tsx'
 import { LectureHeadlineContext } from './lectureClaimContext.ts'
 import styles from './Narration.module.css'
@@ -27,6 +29,7 @@ interface NarrationProps {
 export function Narration({ sentence, spoken = sentence, isLive = true, isOutdated, toneOf }: NarrationProps) {
   const toneInRun = useNodeChipStyle()
   const paragraph = useSentenceBreaks(sentenceToText(sentence))
+  const spokenText = sentenceToText(useHasFormulas() ? restoreFormulas(spoken) : spoken)
 
   return (
     <>
@@ -38,8 +41,8 @@ export function Narration({ sentence, spoken = sentence, isLive = true, isOutdat
         data-testid="narration"
         aria-hidden="true"
       />
-      <p className="visually-hidden" aria-live={isLive ? 'polite' : 'off'}>
-        {sentenceToText(spoken)}
+      <p className="visually-hidden" aria-live={isLive ? 'polite' : 'off'} data-source={spokenText}>
+        <TextWithFormulas text={spokenText} />
       </p>
     </>
   )
@@ -60,6 +63,7 @@ export function NarrationWithoutAriaLive({
   ...attributes
 }: Omit<NarrationProps, 'spoken' | 'isLive' | 'isOutdated'> & { ref?: Ref<HTMLParagraphElement> }) {
   const text = sentenceToText(sentence)
+  const hasFormulas = useHasFormulas()
   // The key gives the browser's page translation a whole new paragraph, instead of only the changed words.
   return (
     <p
@@ -67,7 +71,7 @@ export function NarrationWithoutAriaLive({
       className={`${styles.narration} ${text.length > MAX_SENTENCE_LENGTH ? styles.long : ''}`}
       {...attributes}
     >
-      <SentenceSegments sentence={sentence} toneOf={toneOf} />
+      <SentenceSegments sentence={hasFormulas ? restoreFormulas(sentence) : sentence} toneOf={toneOf} />
     </p>
   )
 }
@@ -81,20 +85,22 @@ function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: No
     const before = sentence[i - 1]
     return isNode(sentence[i]) && typeof before === 'string' && NOUN_OF_NODE.test(before)
   }
+  const renderSentences = (text: string) =>
+    text.split(SPACE_BETWEEN_SENTENCES).map((part, j) => (
+      <Fragment key={j}>
+        {j > 0 && ' '}
+        {j > 0 && <br hidden />}
+        {keepValuesWhole(truncateLongWords(part), (words) => (
+          <SentenceText text={words} />
+        ))}
+      </Fragment>
+    ))
   return sentence.map((segment, i) => {
-    if (typeof segment === 'string')
-      return (followsNoun(i + 1) ? segment.trimEnd() : segment).split(SPACE_BETWEEN_SENTENCES).map((part, j) => (
-        <Fragment key={`${i}.${j}`}>
-          {j > 0 && ' '}
-          {j > 0 && <br hidden />}
-          {keepValuesWhole(
-            truncateLongWords(j === 0 && isNode(sentence[i - 1]) ? part.replace(LEADING_PUNCTUATION, '') : part),
-            (text) => (
-              <SentenceText text={text} />
-            ),
-          )}
-        </Fragment>
-      ))
+    if (typeof segment === 'string') {
+      const trimmed = followsNoun(i + 1) ? segment.trimEnd() : segment
+      const text = isNode(sentence[i - 1]) ? trimmed.replace(LEADING_PUNCTUATION, '') : trimmed
+      return <TextWithFormulas key={i} text={text} renderText={renderSentences} />
+    }
     const next = sentence[i + 1]
     const first = isNode(segment) && sentence.findIndex((other) => isNode(other) && other.node === segment.node) === i
     const piece = <Piece key={i} segment={segment} toneOf={toneOf} first={first} />
@@ -199,7 +205,7 @@ function Piece({ segment, first, toneOf }: PieceProps) {
     )
   return (
     <mark {...mention} dir="auto" className={segment.change.length > MAX_LINE_LENGTH ? styles.wraps : undefined}>
-      {keepValuesWhole(truncateLongWords(segment.change))}
+      <TextWithFormulas text={segment.change} renderText={(words) => keepValuesWhole(truncateLongWords(words))} />
     </mark>
   )
 }

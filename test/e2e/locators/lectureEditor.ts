@@ -67,6 +67,8 @@ export const editor = {
   stopHandle: (scope: Scope, title: string) => button(`Move stop “${title}”`)(scope),
   include: (scope: Scope, title: string) => byRole('checkbox', `Include “${title}”`)(scope),
   includeSection: (scope: Scope, title: string) => byRole('checkbox', `Include all stops of “${title}”`)(scope),
+  formulas: byRole('checkbox', 'Typeset $…$ as a formula'),
+  formulaError: byText(/^The formula .* has an error/),
   undo: button('Undo'),
   continueEarlierDraft: button('Continue that draft'),
   moveKeyStepUp: button('Move key step up'),

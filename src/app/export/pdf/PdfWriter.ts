@@ -12,13 +12,16 @@ import {
   rgb,
   StandardFonts,
 } from 'pdf-lib'
+import { hasFormulaMarkup } from '../../../narration/story/formulaMarkup.ts'
 import { sumOverItems } from '../../../protocols/collections.ts'
 import { stripControlCharacters } from '../../../ui/dom/xml.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { formatFormulasAsText } from '../captureFormulas.ts'
 import { EXPORT_AUTHOR_NAME } from '../exportedScreen.ts'
 import type { PaletteImage } from '../paletteImage.ts'
 import { EXPORT_COLORS, type PageRectangle } from '../slideLayout.ts'
 import { drawAsPdfMarkedContent, PdfStructure, type PdfTag } from './PdfStructure.ts'
+import { rasterizeTextWithFormulas } from './rasterizeFormulas.ts'
 import type { TextRasterizer } from './rasterizeText.ts'
 import { PDF_LINE_HEIGHT, type PdfTextStyle, splitTextRangesAtLineBreaks, wrapTextToWidth } from './wrapText.ts'
 
@@ -94,17 +97,33 @@ export class PdfWriter {
       }
       for (const [i, line] of lines.entries()) {
         const options = { x, y: page.getHeight() - y - size * (1 + PDF_LINE_HEIGHT * i), size, font }
-        if (image === undefined) {
-          page.drawText(line, { ...options, color: toPdfColor(style.color) })
-          continue
-        }
-        // Invisible letters on top of the image represent the real text, so that readers can search and copy it.
-        const substitute = Array.from(line, (letter) => (hasGlyph(letter) ? letter : '?')).join('')
-        const drawSubstitute = () => page.drawText(substitute, { ...options, opacity: 0 })
-        drawAsPdfMarkedContent(page, 'Span', `/ActualText ${PDFHexString.fromText(line).toString()}`, drawSubstitute)
+        if (image === undefined) page.drawText(line, { ...options, color: toPdfColor(style.color) })
+        else drawInvisibleText(page, line, options)
       }
     }
     return { height, draw: (page, x, y) => this.#structure.addElement(page, tag, () => drawLines(page, x, y)) }
+  }
+
+  /** Like `text`, but typesets the formulas. A text that has a formula becomes an image that fits into `box`. */
+  async textWithFormulas(
+    text: string,
+    style: PdfTextStyle,
+    box: ElementSize,
+    tag: PdfTag = 'P',
+  ): Promise<PdfLayoutBlock> {
+    const picture = hasFormulaMarkup(text) ? await rasterizeTextWithFormulas(text, style, box) : undefined
+    if (picture === undefined) return this.text(text, style, box.width, tag)
+    const { image, width, height } = picture
+    const plainText = normalizeText(await formatFormulasAsText(text))
+    const lines = wrapTextToWidth(plainText, width, ({ length }) => (length * style.size) / 2)
+    const draw = (page: PDFPage, x: number, y: number) => {
+      this.#drawImage(page, image, { x, y, width, height })
+      for (const [i, line] of lines.entries()) {
+        const baseline = page.getHeight() - y - (height * (i + 0.8)) / lines.length
+        drawInvisibleText(page, line, { x, y: baseline, size: style.size, font: this.#fonts[style.font] })
+      }
+    }
+    return { height, draw: (page, x, y) => this.#structure.addElement(page, tag, () => draw(page, x, y)) }
   }
 
   picture(image: PaletteImage, size: ElementSize, altText: string): PdfLayoutBlock {
@@ -167,6 +186,18 @@ export class PdfWriter {
       popGraphicsState(),
     )
   }
+}
+
+/** Invisible letters on top of an image represent the real text, so that readers can search and copy it. */
+function drawInvisibleText(
+  page: PDFPage,
+  line: string,
+  options: { x: number; y: number; size: number; font: PDFFont },
+): void {
+  const known = new Set(options.font.getCharacterSet())
+  const substitute = Array.from(line, (letter) => (known.has(letter.codePointAt(0) ?? 0) ? letter : '?')).join('')
+  const drawSubstitute = () => page.drawText(substitute, { ...options, opacity: 0 })
+  drawAsPdfMarkedContent(page, 'Span', `/ActualText ${PDFHexString.fromText(line).toString()}`, drawSubstitute)
 }
 
 const normalizeText = (text: string): string => stripControlCharacters(text).replace(/[^\S\n]+/g, ' ')

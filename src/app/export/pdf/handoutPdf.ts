@@ -11,6 +11,7 @@ const MARGIN = 42
 const WIDTH = PAPER.width - 2 * MARGIN
 const HEIGHT = PAPER.height - 2 * MARGIN
 const MAX_PICTURE_HEIGHT = 230
+const MAX_FORMULA_TEXT_SIZE = { width: WIDTH, height: HEIGHT / 3 } as const
 const BLOCK_GAP = 5
 const ENTRY_GAP = 14
 /** The distance between the ruled lines for handwritten notes. */
@@ -38,7 +39,7 @@ export async function createHandoutPdf(
   rasterizeText: TextRasterizer,
 ): Promise<Uint8Array<ArrayBuffer>> {
   const writer = await PdfWriter.create(title, rasterizeText)
-  const pages = paginate(createEntries(writer, title, screens))
+  const pages = paginate(await createEntries(writer, title, screens))
   for (const [i, entries] of pages.entries()) {
     const page = writer.addPage(PAPER)
     drawEntries(writer, page, entries)
@@ -52,17 +53,25 @@ export async function createHandoutPdf(
 /**
  * Creates one entry for each key step. A section title is part of the next entry, so that no page ends with a title.
  */
-function createEntries(writer: PdfWriter, title: string, screens: readonly ExportedScreen[]): HandoutEntry[] {
+async function createEntries(
+  writer: PdfWriter,
+  title: string,
+  screens: readonly ExportedScreen[],
+): Promise<HandoutEntry[]> {
   const write = (text: string | undefined, style: PdfTextStyle, tag?: 'H1' | 'H2') =>
     text ? [writer.text(text, style, WIDTH, tag)] : []
   const entries: HandoutEntry[] = []
   let sectionTitle: HandoutEntry = []
   for (const [
     i,
-    { topic, headline, highlights, summary, question, notes, picture, altText = headline },
+    { topic, headline, highlights, summary, question, notes, picture, altText = headline, hasFormulas },
   ] of screens.entries()) {
+    const writeProse = async (text: string | undefined, style: PdfTextStyle, tag?: 'H2') =>
+      text && hasFormulas
+        ? [await writer.textWithFormulas(text, style, MAX_FORMULA_TEXT_SIZE, tag)]
+        : write(text, style, tag)
     if (picture === undefined) {
-      sectionTitle = [...write(headline, STYLES.section, 'H1'), ...write(summary, STYLES.notes)]
+      sectionTitle = [...write(headline, STYLES.section, 'H1'), ...(await writeProse(summary, STYLES.notes))]
       continue
     }
     const size = scaleToFit(picture, { width: WIDTH, height: MAX_PICTURE_HEIGHT })
@@ -70,11 +79,11 @@ function createEntries(writer: PdfWriter, title: string, screens: readonly Expor
       ...(entries.length === 0 ? write(title, STYLES.title, 'H1') : []),
       ...sectionTitle,
       ...write(`Screen ${i + 1} of ${screens.length} · ${topic}`, STYLES.muted),
-      ...write(headline, { ...STYLES.headline, highlights }, 'H2'),
+      ...(await writeProse(headline, { ...STYLES.headline, highlights }, 'H2')),
       writer.picture(picture, size, altText),
-      ...write(question, STYLES.question),
+      ...(await writeProse(question, STYLES.question)),
       // Without its line breaks, even the longest note fits on a page.
-      ...write(notes?.replace(/\s+/g, ' '), STYLES.notes),
+      ...(await writeProse(notes?.replace(/\s+/g, ' '), STYLES.notes)),
     ])
     sectionTitle = []
   }

@@ -11,7 +11,7 @@ export type TextRasterizer = (
 const PIXELS_PER_POINT = 3
 
 /** These fonts look like the standard PDF fonts around the image. */
-const FONT_FAMILIES = { serif: '"Times New Roman", Times, serif', sans: 'Helvetica, Arial, sans-serif' } as const
+export const FONT_FAMILIES = { serif: '"Times New Roman", Times, serif', sans: 'Helvetica, Arial, sans-serif' } as const
 
 /** Renders text on a canvas, which can use any font installed on this computer. */
 export const rasterizeText: TextRasterizer = (text, { font, size, color }, width) => {

@@ -1,3 +1,4 @@
+import { formatFormulasAsText } from '../captureFormulas.ts'
 import { type ExportedScreen, formatSpeakerNotes } from '../exportedScreen.ts'
 import {
   chooseSlideFontSizes,
@@ -12,6 +13,13 @@ import { PdfWriter } from './PdfWriter.ts'
 import type { TextRasterizer } from './rasterizeText.ts'
 import type { PdfTextStyle } from './wrapText.ts'
 
+/** The boxes whose text can have formulas. */
+const PROSE_BOXES: readonly PageRectangle[] = [
+  SLIDE_LAYOUT_RECTANGLES.headline,
+  SLIDE_LAYOUT_RECTANGLES.sectionSummary,
+  SLIDE_LAYOUT_RECTANGLES.question,
+]
+
 /** Creates a PDF file with one 16:9 page for each screen. The speaker notes are comments. */
 export async function createSlidesPdf(
   title: string,
@@ -19,15 +27,15 @@ export async function createSlidesPdf(
   rasterizeText: TextRasterizer,
 ): Promise<Uint8Array<ArrayBuffer>> {
   const writer = await PdfWriter.create(title, rasterizeText)
-  for (const [i, screen] of screens.entries()) addSlidePage(writer, screen, i + 1)
+  for (const [i, screen] of screens.entries()) await addSlidePage(writer, screen, i + 1)
   return writer.save()
 }
 
-function addSlidePage(writer: PdfWriter, screen: ExportedScreen, number: number): void {
+async function addSlidePage(writer: PdfWriter, screen: ExportedScreen, number: number): Promise<void> {
   const { topic, headline, highlights, summary, question, picture, altText = headline } = screen
   const page = writer.addPage(SLIDE_SIZE)
   const sizes = chooseSlideFontSizes(screen)
-  const write = (
+  const write = async (
     text: string | undefined,
     box: PageRectangle,
     style: PdfTextStyle,
@@ -35,32 +43,40 @@ function addSlidePage(writer: PdfWriter, screen: ExportedScreen, number: number)
     tag?: PdfTag,
   ) => {
     if (!text) return
-    const block = writer.text(text, style, box.width, tag)
+    const block =
+      screen.hasFormulas && PROSE_BOXES.includes(box)
+        ? await writer.textWithFormulas(text, style, box, tag)
+        : writer.text(text, style, box.width, tag)
     block.draw(page, box.x, box.y + (isCentered ? (box.height - block.height) / 2 : 0))
   }
   const muted = (size: number): PdfTextStyle => ({ font: 'sans', size, color: EXPORT_COLORS.mutedText })
   const headlineStyle: PdfTextStyle = { font: 'serif', size: sizes.headline, color: EXPORT_COLORS.text, highlights }
-  write(topic, picture ? SLIDE_LAYOUT_RECTANGLES.topic : SLIDE_LAYOUT_RECTANGLES.sectionTopic, muted(sizes.topic), true)
+  await write(
+    topic,
+    picture ? SLIDE_LAYOUT_RECTANGLES.topic : SLIDE_LAYOUT_RECTANGLES.sectionTopic,
+    muted(sizes.topic),
+    true,
+  )
   if (picture) {
-    write(headline, SLIDE_LAYOUT_RECTANGLES.headline, headlineStyle, false, 'H2')
+    await write(headline, SLIDE_LAYOUT_RECTANGLES.headline, headlineStyle, false, 'H2')
     const box = fitPictureOnSlide(picture)
     writer.picture(picture, box, altText).draw(page, box.x, box.y)
   } else {
-    write(headline, SLIDE_LAYOUT_RECTANGLES.sectionTitle, headlineStyle, true, 'H1')
-    write(summary, SLIDE_LAYOUT_RECTANGLES.sectionSummary, muted(sizes.summary), false)
+    await write(headline, SLIDE_LAYOUT_RECTANGLES.sectionTitle, headlineStyle, true, 'H1')
+    await write(summary, SLIDE_LAYOUT_RECTANGLES.sectionSummary, muted(sizes.summary), false)
   }
-  write(
+  await write(
     question,
     SLIDE_LAYOUT_RECTANGLES.question,
     { font: 'bold', size: sizes.question, color: EXPORT_COLORS.text },
     true,
   )
-  write(
+  await write(
     String(number),
     { ...SLIDE_LAYOUT_RECTANGLES.number, x: SLIDE_LAYOUT_RECTANGLES.number.x + 34 },
     muted(sizes.number),
     true,
   )
   const notes = formatSpeakerNotes(screen)
-  if (notes !== '') writer.addNotes(page, notes)
+  if (notes !== '') writer.addNotes(page, screen.hasFormulas ? await formatFormulasAsText(notes) : notes)
 }

@@ -15,6 +15,7 @@ import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/resultCalc
 import { type LoadedRun, scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useLoadedRun } from '../../../store/session/session.ts'
 import { type PageRoute, showPageInMainView, useView } from '../../../store/view.ts'
+import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
 import { useLabViews } from '../../shell/labLoaders.ts'
 import { returnToLectureScreen } from '../lectureStore.ts'
 import { recordSolvedTask } from '../study/recordStudy.ts'
@@ -125,7 +126,7 @@ function TaskOnPage({ stop, keyStep, task, page }: TaskProps & { page: Extract<P
       outcome={useTaskOutcome(task, goals, false)}
       hints={task.hints}
       hasAttempted={isChanged}
-      how={task.how}
+      how={task.how && <TextWithFormulas text={task.how} />}
       onTryAgain={isChanged ? returnToLectureScreen : undefined}
       onShowSolution={solved === undefined ? undefined : () => showPageInMainView({ ...page, rest: solved })}
     />

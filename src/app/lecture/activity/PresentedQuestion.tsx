@@ -1,6 +1,7 @@
 import { Check } from 'lucide-react'
 import { useEffect, useLayoutEffect, useRef } from 'react'
 import { createFitContentRef } from '../../../ui/dom/fitContent.ts'
+import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
 import { useFooterControls } from '../../presenter/footerControlsStore.ts'
 import { stepThroughLecture } from '../lectureStore.ts'
 import { goToPollPhase } from './goToPollPhase.ts'
@@ -63,7 +64,7 @@ export function PresentedQuestion({ question }: { question: LectureQuestion }) {
             <div className={styles.row}>
               <span className={styles.letter}>{formatChoiceLetter(choice)}</span>
               <span className={styles.text} data-answer>
-                {text}
+                <TextWithFormulas text={text} />
               </span>
               {isRevealed && correct && <Check size={18} strokeWidth={3} role="img" aria-label="Correct" />}
             </div>
@@ -74,7 +75,11 @@ export function PresentedQuestion({ question }: { question: LectureQuestion }) {
                 ))}
               </div>
             )}
-            {isRevealed && correct && <p className={styles.explanation}>{explanation}</p>}
+            {isRevealed && correct && (
+              <p className={styles.explanation}>
+                <TextWithFormulas text={explanation} />
+              </p>
+            )}
           </li>
         ))}
       </ol>

@@ -1,8 +1,10 @@
 import { Check, X } from 'lucide-react'
 import { useEffect, useState } from 'react'
+import { changeOutsideFormulas } from '../../../narration/story/formulaMarkup.ts'
 import { stripHeadlineMarkup } from '../../../narration/story/keyStepClaims.ts'
 import { useIsStudying } from '../../../store/presentedStop.ts'
 import { useIsPresenting } from '../../../store/view.ts'
+import { TextWithFormulas, useHasFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
 import { findStudiedAnswer } from '../../progress/lectureProgress.ts'
 import { stepThroughLecture, useLecture } from '../lectureStore.ts'
 import { useRevealWarning } from '../study/protectAnswers.ts'
@@ -31,6 +33,7 @@ const REVEAL_WARNING = 'Choose an answer, or press → to reveal it'
 function StudiedQuestion({ question }: { question: LectureQuestion }) {
   const { id, claim, choices, isAnswerScreen, hasAnswerScreen } = question
   const isStudying = useIsStudying()
+  const hasFormulas = useHasFormulas()
   useEffect(() => {
     if (isStudying) recordSeenQuestion(id)
   }, [id, isStudying])
@@ -56,7 +59,13 @@ function StudiedQuestion({ question }: { question: LectureQuestion }) {
         data-warning={isWarned || undefined}
         aria-live={isAnswerScreen ? undefined : 'polite'}
       >
-        {isAnswerScreen ? findLastSentence(claim) : isWarned ? REVEAL_WARNING : 'Make a prediction'}
+        {isAnswerScreen ? (
+          <TextWithFormulas text={changeOutsideFormulas(claim, hasFormulas, findLastSentence)} />
+        ) : isWarned ? (
+          REVEAL_WARNING
+        ) : (
+          'Make a prediction'
+        )}
       </h2>
       <ol className={styles.choices} aria-label="Choices">
         {choices.map(({ text, correct, explanation }, i) => {
@@ -72,7 +81,9 @@ function StudiedQuestion({ question }: { question: LectureQuestion }) {
                 onClick={() => choose(i)}
               >
                 <span className={styles.tick}>{Icon && <Icon size={14} strokeWidth={2.6} />}</span>
-                <span className={styles.text}>{text}</span>
+                <span className={styles.text}>
+                  <TextWithFormulas text={text} />
+                </span>
                 {verdict && (
                   <small>
                     {correct
@@ -85,15 +96,21 @@ function StudiedQuestion({ question }: { question: LectureQuestion }) {
                   </small>
                 )}
               </button>
-              {isExplained && <p className={styles.explanation}>{explanation}</p>}
+              {isExplained && (
+                <p className={styles.explanation}>
+                  <TextWithFormulas text={explanation} />
+                </p>
+              )}
             </li>
           )
         })}
       </ol>
       <p className="visually-hidden" role="status">
-        {isRevealed &&
-          choices[picked] &&
-          `${choices[picked].correct ? 'Correct.' : 'Incorrect.'} ${choices[picked].explanation}`}
+        {isRevealed && choices[picked] && (
+          <TextWithFormulas
+            text={`${choices[picked].correct ? 'Correct.' : 'Incorrect.'} ${choices[picked].explanation}`}
+          />
+        )}
       </p>
     </div>
   )

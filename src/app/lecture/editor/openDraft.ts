@@ -55,7 +55,7 @@ export async function ensureOpenDraft(): Promise<void> {
 
 /** Two lectures that start from the same template must not share the progress of their students. */
 const createDraftOfNewLecture = (template: LectureWithOptionalIds) =>
-  createLectureDraft({ ...template, id: createRandomLectureId('lecture') })
+  createLectureDraft({ ...template, formulas: true, id: createRandomLectureId('lecture') })
 
 /** Returns a stored draft as a lecture. If the draft is invalid, reports the reason and returns undefined. */
 export async function readLectureOfDraft(id: string): Promise<LectureDocument | undefined> {

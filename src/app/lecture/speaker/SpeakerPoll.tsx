@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
 import { PollPhaseButtons } from '../activity/PollControls.tsx'
 import {
   formatChoiceLetter,
@@ -34,7 +35,7 @@ export function SpeakerPoll({
       {question.choices.map(({ text }, choice) => (
         <div key={choice}>
           <p>
-            <b>{formatChoiceLetter(choice)}</b> {text}
+            <b>{formatChoiceLetter(choice)}</b> <TextWithFormulas text={text} />
           </p>
           {([0, 1] as const).map((round) => (
             <VoteCountInput

@@ -4,6 +4,7 @@ import { parseKeyStepHeadline } from '../../../narration/story/keyStepClaims.ts'
 import { usePreferences } from '../../../store/preferences.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { combineCleanups, listenToWindow } from '../../../ui/dom/listenToWindow.ts'
+import { HasFormulasContext, TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
 import { useMeasuredWidth } from '../../../ui/hooks/useElementSize.ts'
 import { NarrationWithoutAriaLive } from '../../../ui/narration/Narration.tsx'
 import { KeyCaps } from '../../commands/KeyCaps.tsx'
@@ -77,40 +78,47 @@ export function SpeakerView() {
   return (
     <main className={styles.speaker} data-ready={shown !== undefined}>
       <h1 className="visually-hidden">Speaker view</h1>
-      <div className={styles.stage}>
-        <SpeakerHeader shown={shown} progress={progress} onOpenScreen={connection.openScreen} />
-        <div className={styles.screen}>
-          {name === undefined ? (
-            <NoPresentationMessage shown={shown} />
-          ) : (
-            shown && (
-              <PresentationMirror key={name} name={name} link={shown.link} isInLecture={shown.position !== undefined} />
-            )
-          )}
+      <HasFormulasContext value={shown?.position !== undefined && lecture?.formulas === true}>
+        <div className={styles.stage}>
+          <SpeakerHeader shown={shown} progress={progress} onOpenScreen={connection.openScreen} />
+          <div className={styles.screen}>
+            {name === undefined ? (
+              <NoPresentationMessage shown={shown} />
+            ) : (
+              shown && (
+                <PresentationMirror
+                  key={name}
+                  name={name}
+                  link={shown.link}
+                  isInLecture={shown.position !== undefined}
+                />
+              )
+            )}
+          </div>
+          {shown && <Notes shown={shown} lecture={lecture} />}
+          {shown && <KeyStepOutline shown={shown} lecture={lecture} />}
         </div>
-        {shown && <Notes shown={shown} lecture={lecture} />}
-        {shown && <KeyStepOutline shown={shown} lecture={lecture} />}
-      </div>
-      <div className={styles.side}>
-        <SpeakerClock progress={progress} />
-        {shown && <NextPreview shown={shown} lecture={lecture} name={name} />}
-        {shown &&
-          (question ? (
-            <SpeakerPoll question={question} connection={connection} />
-          ) : (
-            <QrSection shown={shown} run={run} />
-          ))}
-        <dl className={styles.keys}>
-          {SHORTCUT_HINTS.map(({ keys, words }) => (
-            <div key={words}>
-              <dt>
-                <KeyCaps keys={keys[0] === 'k' && periodBlanksScreen ? [...keys, '.'] : keys} />
-              </dt>
-              <dd>{words}</dd>
-            </div>
-          ))}
-        </dl>
-      </div>
+        <div className={styles.side}>
+          <SpeakerClock progress={progress} />
+          {shown && <NextPreview shown={shown} lecture={lecture} name={name} />}
+          {shown &&
+            (question ? (
+              <SpeakerPoll question={question} connection={connection} />
+            ) : (
+              <QrSection shown={shown} run={run} />
+            ))}
+          <dl className={styles.keys}>
+            {SHORTCUT_HINTS.map(({ keys, words }) => (
+              <div key={words}>
+                <dt>
+                  <KeyCaps keys={keys[0] === 'k' && periodBlanksScreen ? [...keys, '.'] : keys} />
+                </dt>
+                <dd>{words}</dd>
+              </div>
+            ))}
+          </dl>
+        </div>
+      </HasFormulasContext>
     </main>
   )
 }
@@ -197,13 +205,25 @@ function Notes({ shown, lecture }: ShownLectureProps) {
   const solution = listSolutionNotes((lecture && screen && findKeyStepOfScreen(lecture, screen)) ?? {})
   return (
     <section className={styles.notes} aria-label="Notes" tabIndex={-1}>
-      {definition?.question && <p className={styles.ask}>Ask the class: {definition.question}</p>}
+      {definition?.question && (
+        <p className={styles.ask}>
+          Ask the class: <TextWithFormulas text={definition.question} />
+        </p>
+      )}
       {shown.claim && <NarrationWithoutAriaLive sentence={shown.claim} toneOf={plainTone} />}
-      {summary && <p className={styles.say}>{summary}</p>}
-      {definition?.notes && <p className={styles.say}>{definition.notes}</p>}
+      {summary && (
+        <p className={styles.say}>
+          <TextWithFormulas text={summary} />
+        </p>
+      )}
+      {definition?.notes && (
+        <p className={styles.say}>
+          <TextWithFormulas text={definition.notes} />
+        </p>
+      )}
       {solution.map((note) => (
         <p key={note} className={styles.say}>
-          {note}
+          <TextWithFormulas text={note} />
         </p>
       ))}
     </section>
@@ -216,7 +236,9 @@ function KeyStepOutline({ shown, lecture }: ShownLectureProps) {
     <ol className={styles.line} aria-label="Key steps">
       {buildSpeakerOutline(shown, lecture).map(({ name, tense, isStop }, i) => (
         <li key={i} data-tense={tense} data-stop={isStop} aria-current={tense === 'now' ? 'step' : undefined}>
-          <span>{name}</span>
+          <span>
+            <TextWithFormulas text={name} />
+          </span>
         </li>
       ))}
     </ol>

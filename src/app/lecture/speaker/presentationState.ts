@@ -1,6 +1,7 @@
 import type { LectureDocument, LectureScreen } from '../../../engine/lecture/lecture.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import type { ScenarioKeyStep } from '../../../engine/scenario/scenario.ts'
+import { changeOutsideFormulas } from '../../../narration/story/formulaMarkup.ts'
 import { shortenKeyStepHeadline } from '../../../narration/story/keyStepClaims.ts'
 import type { SteppingMode } from '../../../store/player/stops.ts'
 import type { QuestionState } from '../activity/questionState.ts'
@@ -75,7 +76,11 @@ export function buildSpeakerOutline(
   const now = countReachedKeySteps(shown) - 1
   const items = shown.keySteps.map(({ definition }, i): SpeakerOutlineItem => {
     const tense = i < now ? 'past' : i === now ? 'now' : 'future'
-    return { name: shortenKeyStepHeadline(definition.claim), tense, isStop: false }
+    return {
+      name: changeOutsideFormulas(definition.claim, lecture?.formulas, shortenKeyStepHeadline),
+      tense,
+      isStop: false,
+    }
   })
   const next = lecture && shown.position && findScreenOutsideCurrentStop(lecture, shown.position.screen, 1)
   const name = next && (findLectureStopOfScreen(lecture, next) ?? lecture.sections[next.section])?.title

@@ -1,7 +1,8 @@
 import { Check, X } from 'lucide-react'
 import type { LectureScreen } from '../../../engine/lecture/lecture.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { stripHeadlineMarkup } from '../../../narration/story/keyStepClaims.ts'
+import { PlainHeadline } from '../../../ui/formula/PlainHeadline.tsx'
+import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
 import page from '../LecturePage.module.css'
 import styles from './MistakeReview.module.css'
 import type { StudiedAnswer } from './studyStops.ts'
@@ -26,18 +27,24 @@ export function MistakeReview({ mistakes, onOpen }: MistakeReviewProps) {
               Step {stopNumber}
               {title && `: ${title}`}
             </button>
-            <h3>{stripHeadlineMarkup(claim)}</h3>
+            <h3>
+              <PlainHeadline claim={claim} />
+            </h3>
             <div className={styles.wrong}>
               <X size={16} role="img" aria-label="Your answer" />
-              {chosen.text}
+              <TextWithFormulas text={chosen.text} />
             </div>
             {choices
               .filter(({ correct }) => correct)
               .map(({ text, explanation }) => (
                 <div key={text}>
                   <Check size={16} role="img" aria-label="Correct answer" />
-                  <b>{text}</b>
-                  <span>{explanation}</span>
+                  <b>
+                    <TextWithFormulas text={text} />
+                  </b>
+                  <span>
+                    <TextWithFormulas text={explanation} />
+                  </span>
                 </div>
               ))}
           </li>

@@ -8,6 +8,7 @@ import { useLectureEditor } from '../editorStore.ts'
 import { findAdjacentDropTarget } from '../model/draftEdits.ts'
 import type { DraftItemId } from '../model/lectureDraft.ts'
 import styles from './EditorForm.module.css'
+import { FormulaErrors } from './FormulaErrors.tsx'
 
 interface TextFieldProps {
   readonly label: string
@@ -18,11 +19,13 @@ interface TextFieldProps {
   readonly maxLength: number
   /** The number of lines. Without it, the field has one line. */
   readonly rows?: number
+  /** Whether the text is shown without formulas, as a title or a program is. */
+  readonly isPlain?: boolean
   /** @param typedField identifies this field, so that Undo reverts all typing in it at once. */
   onType(text: string, typedField: string): void
 }
 
-export function LectureEditorTextField({ label, hint, value = '', maxLength, rows, onType }: TextFieldProps) {
+export function LectureEditorTextField({ label, hint, value = '', maxLength, rows, isPlain, onType }: TextFieldProps) {
   const id = useId()
   const items = [value].flat()
   const tooLong = items.find(({ length }) => length > maxLength)
@@ -40,6 +43,7 @@ export function LectureEditorTextField({ label, hint, value = '', maxLength, row
       {hint && <small id={`${id}-hint`}>{hint}</small>}
       {rows === undefined ? <input {...props} /> : <textarea {...props} rows={rows} />}
       <TextTooLongWarning text={tooLong ?? ''} maxLength={maxLength} />
+      {!isPlain && <FormulaErrors text={props.value} />}
     </div>
   )
 }
@@ -71,6 +75,19 @@ export function LectureEditorSwitch({ label, isOn, onToggle }: { label: string; 
     <button type="button" role="switch" aria-checked={isOn} className={styles.switch} onClick={onToggle}>
       {label}
     </button>
+  )
+}
+
+export function LectureEditorCheckbox(props: {
+  label: string
+  isChecked: boolean
+  onChange(isChecked: boolean): void
+}) {
+  return (
+    <label className={styles.check}>
+      <input type="checkbox" checked={props.isChecked} onChange={({ target }) => props.onChange(target.checked)} />
+      {props.label}
+    </label>
   )
 }
 

@@ -1,20 +1,23 @@
 import { Highlighter } from 'lucide-react'
 import { useId, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { HEADLINE_HIGHLIGHT_MARKUP_REGEX } from '../../../../narration/story/keyStepClaims.ts'
+import { splitBoldPhrases } from '../../../../narration/story/formulaMarkup.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { TextTooLongWarning } from '../../../../ui/controls/TextTooLongWarning.tsx'
+import { useHasFormulas } from '../../../../ui/formula/TextWithFormulas.tsx'
 import { findSubjectsOfHeadline } from '../../../../upgrade/subjectsOfHeadline.ts'
 import { editKeyStep } from '../editorStore.ts'
 import { MAX_HEADLINE_LENGTH, rewordKeyStep, toggleHeadlineHighlight } from '../model/headlineMarkup.ts'
 import type { DraftKeyStep } from '../model/lectureDraft.ts'
 import styles from './EditorForm.module.css'
+import { FormulaErrors } from './FormulaErrors.tsx'
 
 /**
  * The field for a key step's headline. A text area cannot highlight words, so a copy of the text behind it does that.
  */
 export function HeadlineField({ keyStep, lab = '' }: { keyStep: DraftKeyStep; lab: string | undefined }) {
   const id = useId()
+  const hasFormulas = useHasFormulas()
   const input = useRef<HTMLTextAreaElement>(null)
   const { claim, originalClaim } = keyStep
   // Half-typed names must not accumulate, so each edit starts from the key step as it was opened.
@@ -43,9 +46,9 @@ export function HeadlineField({ keyStep, lab = '' }: { keyStep: DraftKeyStep; la
       <small id={`${id}-hint`}>*asterisks* mark a highlight</small>
       <div className={styles.headline}>
         <p aria-hidden="true">
-          {claim
-            .split(HEADLINE_HIGHLIGHT_MARKUP_REGEX)
-            .map((part, i) => (i % 2 === 1 ? <mark key={i}>{part}</mark> : part))}{' '}
+          {splitBoldPhrases(claim, hasFormulas).map((part, i) =>
+            i % 2 === 1 ? <mark key={i}>{`*${part}*`}</mark> : part,
+          )}{' '}
         </p>
         <textarea
           ref={input}
@@ -80,6 +83,7 @@ export function HeadlineField({ keyStep, lab = '' }: { keyStep: DraftKeyStep; la
           </Button>
         </p>
       )}
+      <FormulaErrors text={claim} />
       <TextTooLongWarning text={claim} maxLength={MAX_HEADLINE_LENGTH} />
     </div>
   )

@@ -48,6 +48,7 @@ export function KeyStepForm({ section, stop, keyStep, analysis, error }: Props) 
       <Fragment key={id}>
         <LectureEditorTextField
           label="Title"
+          isPlain
           hint="for the whole stop"
           value={stop.title}
           maxLength={LECTURE_LIMITS.title}
@@ -113,6 +114,7 @@ export function KeyStepForm({ section, stop, keyStep, analysis, error }: Props) 
         />
         <LectureEditorTextField
           label="Your slides"
+          isPlain
           hint="such as “slides 15 to 28”"
           value={stop.slides}
           maxLength={LECTURE_LIMITS.title}

@@ -1,8 +1,8 @@
 import { Plus, TriangleAlert } from 'lucide-react'
 import { flushSync } from 'react-dom'
 import { idsOfItems } from '../../../../engine/text/collections.ts'
-import { stripHeadlineMarkup } from '../../../../narration/story/keyStepClaims.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
+import { PlainHeadline } from '../../../../ui/formula/PlainHeadline.tsx'
 import type { LectureStopAnalysis } from '../analyzeLectureStop.ts'
 import { editDraft } from '../editorStore.ts'
 import { describeKeyStepProblem } from '../model/describeKeyStepProblem.ts'
@@ -54,7 +54,10 @@ export function KeyStepListOfLectureStop({ section, stop, current, analysis }: P
           return (
             <li key={id} className={styles.row} data-item={id} data-key-step-row>
               <button type="button" className={styles.select} {...button}>
-                <b>{i + 1}</b> <span>{stripHeadlineMarkup(keyStep.claim)}</span>{' '}
+                <b>{i + 1}</b>{' '}
+                <span>
+                  <PlainHeadline claim={keyStep.claim} />
+                </span>{' '}
                 {problem && (
                   <small>
                     <TriangleAlert size={15} />

@@ -17,7 +17,7 @@ import {
 import { LECTURE_TEXT_LIMITS } from '../model/longTexts.ts'
 import { AddToLectureMenu } from './AddToLectureMenu.tsx'
 import { DragHandle, getSelectRowButtonProps } from './DragHandle.tsx'
-import { LectureEditorTextField } from './FormControls.tsx'
+import { LectureEditorCheckbox, LectureEditorTextField } from './FormControls.tsx'
 import styles from './LectureEditorOutline.module.css'
 
 /** The list of sections and stops. Tab reaches only the selected row, and the arrow keys select another row. */
@@ -38,10 +38,16 @@ export function LectureEditorOutline({ draft, selected }: { draft: LectureDraft;
       <div className={styles.summary}>
         <LectureEditorTextField
           label="Lecture summary"
+          isPlain
           hint="on section screens"
           value={draft.summary}
           maxLength={LECTURE_TEXT_LIMITS.lecture.summary}
           onType={(text, typedField) => editDraft((old) => ({ ...old, summary: text || undefined }), { typedField })}
+        />
+        <LectureEditorCheckbox
+          label="Typeset $…$ as a formula"
+          isChecked={draft.formulas === true}
+          onChange={(isChecked) => editDraft((old) => ({ ...old, formulas: isChecked || undefined }))}
         />
       </div>
       <div className={styles.heading}>

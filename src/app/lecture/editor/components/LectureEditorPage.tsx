@@ -4,6 +4,7 @@ import { EXERCISE_PAGES } from '../../../../labs/topics.ts'
 import { showLoadErrorNotice } from '../../../../store/notices.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { combineCleanups, listenToWindow } from '../../../../ui/dom/listenToWindow.ts'
+import { HasFormulasContext } from '../../../../ui/formula/TextWithFormulas.tsx'
 import { LectureScreenPreview } from '../../LectureScreenPreview.tsx'
 import { useIsChoosingLectureStep } from '../choosingStep.ts'
 import { startChoosingLectureStep } from '../editorActions.ts'
@@ -68,7 +69,7 @@ function EditorColumns({ draft }: { draft: LectureDraft }) {
   const analysisState = useLectureStopAnalysis(stop?.text || stop?.practice ? undefined : stop)
   const isEmpty = listDraftStops(draft).length === 0
   return (
-    <>
+    <HasFormulasContext value={draft.formulas === true}>
       <LectureEditorOutline draft={draft} selected={(stop ?? section)?.id} />
       <section className={styles.middle} aria-label="Preview and key steps">
         <div className={styles.heading}>
@@ -122,6 +123,6 @@ function EditorColumns({ draft }: { draft: LectureDraft }) {
         </div>
       </section>
       {showsDrafts && <DraftsDialog onClose={() => setShowsDrafts(false)} />}
-    </>
+    </HasFormulasContext>
   )
 }

@@ -19,6 +19,7 @@ export function LectureSectionForm({ draft, section }: { draft: LectureDraft; se
       </div>
       <LectureEditorTextField
         label="Title"
+        isPlain
         value={section.title}
         maxLength={LECTURE_LIMITS.title}
         onType={(title, field) => edit({ title }, field)}

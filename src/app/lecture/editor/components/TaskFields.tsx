@@ -147,6 +147,7 @@ function RequiredValueField({ label, value, sample, onChange }: RequiredValuePro
   return (
     <LectureEditorTextField
       label={`Required value: ${label}`}
+      isPlain
       value={isCurrent ? typed : formatValueOfKeyStepCheck(value)}
       maxLength={Infinity}
       onType={(text, field) => {

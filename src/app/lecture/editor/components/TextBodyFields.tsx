@@ -42,6 +42,7 @@ export function TextBodyFields({ keyStep: { id, body = {} } }: { keyStep: DraftK
       />
       <LectureEditorTextField
         label="Code"
+        isPlain
         hint="shown, never run"
         rows={2}
         value={code}
@@ -55,6 +56,7 @@ export function TextBodyFields({ keyStep: { id, body = {} } }: { keyStep: DraftK
         {image && (
           <LectureEditorTextField
             label="Alt text (describes the image)"
+            isPlain
             hint={<RemovePartButton name="the image" onRemove={() => edit({ image: undefined })} />}
             rows={2}
             value={image.alt}

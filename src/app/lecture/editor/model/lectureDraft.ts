@@ -48,6 +48,7 @@ interface DraftLocation {
 export const EMPTY_LECTURE: LectureWithOptionalIds = {
   schema: LECTURE_SCHEMA_VERSION,
   title: 'Untitled lecture',
+  formulas: true,
   sections: [{ title: 'Introduction', stops: [] }],
 }
 
