@@ -277,3 +277,11 @@ test('a new lecture typesets formulas, reports a bad formula, and can turn formu
   await expect(plainNarration(preview)).toHaveText(headline.replaceAll('*', ''))
   expect(await save(page)).not.toHaveProperty('formulas')
 })
+
+test('a stop can leave the core of a lecture and return to it', async ({ page }) => {
+  await openStops(page, { title: 'Detail', text: true, beats: [{ claim: 'More' }] })
+  await editor.core(page, 'Detail').uncheck()
+  expect((await savedStops(page))[0].extended).toBe(true)
+  await editor.core(page, 'Detail').check()
+  expect((await savedStops(page))[0]).not.toHaveProperty('extended')
+})

@@ -66,6 +66,7 @@ export const editor = {
   keySteps: (scope: Scope) => scope.locator('[data-key-step-row] [data-select]'),
   stopHandle: (scope: Scope, title: string) => button(`Move stop “${title}”`)(scope),
   include: (scope: Scope, title: string) => byRole('checkbox', `Include “${title}”`)(scope),
+  core: (scope: Scope, title: string) => byRole('checkbox', `Core stop: “${title}”`)(scope),
   includeSection: (scope: Scope, title: string) => byRole('checkbox', `Include all stops of “${title}”`)(scope),
   formulas: byRole('checkbox', 'Typeset $…$ as a formula'),
   formulaError: byText(/^The formula .* has an error/),

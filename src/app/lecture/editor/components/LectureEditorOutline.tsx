@@ -124,6 +124,8 @@ function StopRow({
 }) {
   const title = formatTitleOrUntitled(stop)
   const toggle = () => editDraft((draft) => updateDraftStop(draft, stop.id, { optional: !stop.optional || undefined }))
+  const toggleCore = () =>
+    editDraft((draft) => updateDraftStop(draft, stop.id, { extended: !stop.extended || undefined }))
   return (
     <li className={styles.stop} data-item={stop.id} data-outline-row data-is-optional={stop.optional}>
       <DragHandle id={stop.id} name={`stop “${title}”`} dropSelector="[data-outline-row]" tabIndex={button.tabIndex} />
@@ -149,6 +151,16 @@ function StopRow({
           </small>
         </span>
       </button>
+      <label className={styles.core} title="The overview offers a short version, which has only the core stops">
+        <input
+          type="checkbox"
+          aria-label={`Core stop: “${title}”`}
+          checked={!stop.extended}
+          tabIndex={button.tabIndex}
+          onChange={toggleCore}
+        />
+        Core
+      </label>
     </li>
   )
 }

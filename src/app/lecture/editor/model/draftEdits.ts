@@ -46,7 +46,7 @@ export function updateDraftSection(
 export function updateDraftStop(
   draft: LectureDraft,
   id: DraftItemId,
-  fields: Partial<Pick<LectureStop, 'title' | 'question' | 'slides' | 'optional' | 'practice'>>,
+  fields: Partial<Pick<LectureStop, 'title' | 'question' | 'slides' | 'optional' | 'extended' | 'practice'>>,
 ): LectureDraft {
   return mapStops(draft, (stop) => (stop.id === id ? { ...stop, ...fields } : stop))
 }
