@@ -186,6 +186,22 @@ test('a link for students has no speaker notes, not even those of an embedded sc
   expect(shared).not.toMatch(/Secret|"notes"/)
 })
 
+test('the link to a step has no speaker notes of an embedded scenario', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  const beats = [{ at: 'start', claim: 'Public', check: [{ path: 'nodes.44.successor', equals: 58 }], notes: 'Secret' }]
+  const stops = [{ title: 'Embedded', scenario: { ...OWN_LECTURE.sections[0].stops[2].scenario, beats } }]
+  await openLectureFile(page, { ...OWN_LECTURE, sections: [{ title: 'S', stops }] })
+  await lecture.stop(page, stops[0].title).click()
+  await expectScreen(page, 'Public')
+  await page.keyboard.press('ControlOrMeta+k')
+  await lecture.copyStepLinkOption(page).click()
+  await expect(common.infoNotices(page)).toBeVisible()
+  const link = await page.evaluate(() => navigator.clipboard.readText())
+  const shared = JSON.stringify(decompressFromUrl(link.split('~')[1].split('/')[0], 1e6).value)
+  expect(shared).toContain('Public')
+  expect(shared).not.toContain('Secret')
+})
+
 test('a screen reader hears the formula of a choice, and its exponent is legible in a hall', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   const choices = ['$2^{i-1}$', '$i$'].map((text, i) => ({ text, correct: i === 0, explanation: 'Because.' }))

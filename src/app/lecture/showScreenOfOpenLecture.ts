@@ -5,6 +5,7 @@ import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { findLabById } from '../../labs/registry.ts'
 import { setVisibleStackLayer } from '../../store/activeLayer.ts'
 import { isLectureExportIframe, isLecturePreviewIframe } from '../../store/embedded.ts'
+import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, useNotices } from '../../store/notices.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { runsSameScenarioAsLectureStop } from '../../store/player/lectureKeySteps.ts'
@@ -20,6 +21,7 @@ import { findKeyStepOfScreen } from './lectureScreens.ts'
 import { findLectureStopOfScreen, useLecture } from './lectureStore.ts'
 import { loadScenarioOfLectureStop } from './loadScenarioOfLectureStop.ts'
 import { formatScreenPath } from './routing/screenPaths.ts'
+import { hasNotesInLink, withoutNotesInScenario } from './speakerNotes.ts'
 import { findUnseenQuestionScreen } from './study/protectAnswers.ts'
 
 /** Returns the number of the step that a key step shows, or undefined if that step is not recorded. */
@@ -94,7 +96,8 @@ async function showRun(stop: LectureStop, keyStep: ScenarioKeyStep | undefined, 
   const { opened, switchTo } = mainSession.getState()
   // Self-study mode recognizes a stop's own scenario by its title, so the same run with another title is opened again.
   const hasSameTitle = typeof stop.scenario !== 'object' || stop.scenario.title === opened?.scenario.title
-  if (opened !== undefined && hasSameTitle && runsSameScenarioAsLectureStop(opened, stop)) {
+  const mustHideNotes = typeof stop.scenario === 'object' && opened !== undefined && hasNotesInLink(opened.scenario)
+  if (opened !== undefined && hasSameTitle && !mustHideNotes && runsSameScenarioAsLectureStop(opened, stop)) {
     switchTo(0)
     setVisibleStackLayer(undefined)
     showPageInMainView(undefined)
@@ -111,8 +114,14 @@ async function openRunOfStop({ scenario }: LectureStop, isCurrent: () => boolean
     isPreview: isLecturePreviewIframe && !isLectureExportIframe,
   })
   const lab = findLab(loaded.lab)
-  await Promise.all([loadLabWithContents(lab), loadLabViews(lab)])
+  await Promise.all([
+    loadLabWithContents(lab),
+    loadLabViews(lab),
+    loaded.basedOn && loadBuiltInScenario(loaded.basedOn),
+  ])
   if (!isCurrent()) return
   const source = { builtIn: typeof scenario === 'string' ? scenario : undefined }
-  await openScenario(loaded, source, undefined, undefined, { throwsErrors: true })
+  // The QR code and the link to a step contain an embedded scenario. The speaker view reads the stop's notes instead.
+  const shown = source.builtIn === undefined && hasNotesInLink(loaded) ? withoutNotesInScenario(loaded) : loaded
+  await openScenario(shown, source, undefined, undefined, { throwsErrors: true })
 }

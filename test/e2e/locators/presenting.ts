@@ -28,6 +28,7 @@ export const lecture = {
   start: button('Present'),
   resume: button(/^Continue at screen/),
   share: button('Share'),
+  copyStepLinkOption: byRole('option', 'Copy link to this step'),
   stop: (scope: Scope, title: string) => scope.getByRole('button', { name: title }).first(),
   optionalStops: byText(/\d optional stop/),
   include: (scope: Scope, title: string) => scope.getByRole('checkbox', { name: title }),

@@ -1,5 +1,4 @@
 import { type LectureDocument, type LectureStop, lectureToJsonValue } from '../../../engine/lecture/lecture.ts'
-import type { ScenarioKeyStep } from '../../../engine/scenario/scenario.ts'
 import { showErrorNotice } from '../../../store/notices.ts'
 import { MAX_LINK_LENGTH } from '../../../store/url/link.ts'
 import { compressForUrl } from '../../../store/url/urlCompression.ts'
@@ -7,6 +6,7 @@ import { copyToClipboardAndNotify, toAbsoluteLink } from '../../routing/shareLin
 import { formatTitleOrUntitled } from '../editor/draftList.ts'
 import { USER_LECTURE_ID } from '../lectureStore.ts'
 import { findBuiltInLectureId } from '../loadLecture.ts'
+import { withoutNotes, withoutNotesInScenario } from '../speakerNotes.ts'
 
 /**
  * Returns the URL path that opens a lecture's overview. For a lecture that is not built in, the path contains the whole
@@ -16,18 +16,12 @@ export function formatLecturePath(lecture: LectureDocument): string {
   return `/${findBuiltInLectureId(lecture) ?? `${USER_LECTURE_ID}/~${compressForUrl(lectureToJsonValue(lecture))}`}`
 }
 
-const withoutNotes = <KeyStep extends ScenarioKeyStep>(beats: readonly KeyStep[]) =>
-  beats.map((keyStep) => ({ ...keyStep, notes: undefined }))
-
 /** Removes the speaker notes, including those in the key steps of embedded scenarios. */
 function withoutSpeakerNotes(lecture: LectureDocument): LectureDocument {
   const forStudents = ({ scenario, beats, ...stop }: LectureStop): LectureStop => ({
     ...stop,
     ...(scenario && {
-      scenario:
-        typeof scenario === 'object' && scenario.beats
-          ? { ...scenario, beats: withoutNotes(scenario.beats) }
-          : scenario,
+      scenario: typeof scenario === 'object' ? withoutNotesInScenario(scenario) : scenario,
     }),
     beats: withoutNotes(beats),
   })
