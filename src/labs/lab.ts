@@ -160,7 +160,7 @@ export interface LabViews<State = unknown, Config = unknown>
   readonly Stage: ComponentType
   /** Lists the toggles of the figure that a key step's `show` can switch on or off. */
   listToggles?(scenario: Scenario<Config>): readonly FigureToggle[]
-  /** The content of the header's Settings menu. */
+  /** The content of the header's Settings menu. Presenter mode shows the controls outside `SecondarySettings`. */
   readonly Parameters: ComponentType
   /** Settings for the side-by-side comparison, where a run has half the space and no sidebar. */
   readonly compareView?: {

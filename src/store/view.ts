@@ -50,6 +50,8 @@ export interface ViewState {
    */
   readonly markedMessages: ReadonlySet<MessageId>
   readonly presenting: boolean
+  /** Whether presenter mode shows the main settings of the run or page. */
+  readonly isChangingSettings?: boolean
   /**
    * Whether the page may show the steps after the cursor. False in Predict mode, where the user guesses the next step.
    * Components read this value from `Frame.revealsFuture`.

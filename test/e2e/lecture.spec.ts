@@ -3,8 +3,9 @@ import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../src/page-models/resultCal
 import { compressForUrl, decompressFromUrl } from '../../src/store/url/urlCompression.ts'
 import { common } from './locators/common.ts'
 import { actions } from './locators/manualActions.ts'
-import { keySteps, lecture } from './locators/presenting.ts'
-import { expect, open, setHash, test } from './support/fixtures.ts'
+import { keySteps, lecture, presenter, SENTENCES_WITH_W_1, speakerView } from './locators/presenting.ts'
+import { expectNoViolations } from './support/accessibility.ts'
+import { expect, open, openAsUser, setHash, test } from './support/fixtures.ts'
 import { chooseLectureFile, expectScreen, OWN_LECTURE, OWN_SCREENS, openLectureFile } from './support/lectures.ts'
 import { modelOf, plainNarration } from './support/model.ts'
 import { lastStep, pressTo } from './support/stepping.ts'
@@ -265,4 +266,63 @@ test('a stop that is ticked in the core keeps its checkbox, and the whole lectur
   await lecture.share(page).click()
   await expect(common.infoNotices(page)).toBeVisible()
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/#\/lecture-1$/)
+})
+
+test('a lecturer changes W to 1, steps to the consequence, and returns with one key', async ({ page, context }) => {
+  await openAsUser(page, '#/lecture-1/screen/write-and-read-quorums/1')
+  await page.keyboard.press('p')
+  const opening = context.waitForEvent('page')
+  await page.keyboard.press('s')
+  const mirror = speakerView.mirror(await opening)
+  const headline = await plainNarration(page).textContent()
+  const url = page.url()
+  await expect(plainNarration(mirror)).toHaveText(headline)
+  await page.keyboard.press('e')
+  const settings = presenter.settings(page)
+  await expect(settings.getByRole('group')).toHaveCount(3)
+  await presenter.decreaseW(settings).click()
+  for (const scope of [page, mirror]) {
+    await expect(common.narration(scope)).toContainText(SENTENCES_WITH_W_1.write)
+    await expect(presenter.settings(scope).getByRole('status')).toHaveText(['3', '1', '2'])
+  }
+  await expectNoViolations(page)
+  await page.keyboard.press('PageDown')
+  await expect(common.narration(page)).toContainText(SENTENCES_WITH_W_1.read)
+  await page.keyboard.press('End')
+  await expect(common.narration(page)).toContainText(SENTENCES_WITH_W_1.outcome)
+  await page.keyboard.press('e')
+  for (const scope of [page, mirror]) {
+    await expect(plainNarration(scope)).toHaveText(headline)
+    await expect(presenter.changeSetting(scope)).toBeVisible()
+  }
+  await expect(page).toHaveURL(url)
+})
+
+test('a page of a lecture shows its settings on request, and Esc returns to the screen', async ({ page }) => {
+  await openAsUser(page, '#/lecture-1/screen/five-lookup-services/1')
+  await page.keyboard.press('p')
+  const nodes = presenter.nodeCount(page)
+  await expect(nodes).toBeHidden()
+  const headline = await plainNarration(page).textContent()
+  await presenter.changeSetting(page).click()
+  await nodes.press('ArrowDown')
+  await expect(plainNarration(page)).not.toHaveText(headline)
+  await page.keyboard.press('Escape')
+  await expect(plainNarration(page)).toHaveText(headline)
+  await expect(nodes).toBeHidden()
+  await expect(presenter.changeSetting(page)).toBeVisible()
+})
+
+test('Page Down steps through the changed run while a dropdown has the focus', async ({ page }) => {
+  await openAsUser(page, '#/lecture-1/screen/lookup/1')
+  await page.keyboard.press('p')
+  await presenter.changeSetting(page).click()
+  const routing = presenter.routing(page)
+  await routing.press('ArrowDown')
+  await expect(routing).toHaveValue('finger')
+  const step = await page.locator('main').getAttribute('data-step')
+  await page.keyboard.press('PageDown')
+  await expect(page.locator('main')).not.toHaveAttribute('data-step', step)
+  await page.keyboard.press('e')
+  await expect(routing).toHaveCount(0)
 })

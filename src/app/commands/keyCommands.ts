@@ -13,7 +13,12 @@ import { entryToRedo, entryToUndo } from '../../store/session/undoHistory.ts'
 import { mainView, type ViewState } from '../../store/view.ts'
 import { redoLastAction, undoLastAction } from '../../ui/timeline/controls/undoRedo.ts'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
-import { openSpeakerViewBesidePresentation, setScreenBlank, togglePresenterMode } from '../presenter/presenterMode.ts'
+import {
+  openSpeakerViewBesidePresentation,
+  presenterSettings,
+  setScreenBlank,
+  togglePresenterMode,
+} from '../presenter/presenterMode.ts'
 import { isNavigationPending } from '../routing/pendingNavigation.ts'
 import { endTour, isTourActive } from '../tour/tourStore.ts'
 import {
@@ -95,6 +100,12 @@ export const commandsWithShortcuts: readonly AppCommand[] = [
       keys: ['c'],
       run: togglePseudocode,
       enabled: () => isRunActive() && view().presenting,
+    },
+    settings: {
+      title: 'Change a setting in presenter mode, or return',
+      keys: ['e'],
+      run: () => presenterSettings.toggle?.(),
+      enabled: () => presenterSettings.toggle !== undefined,
     },
     blank: {
       title: 'Blank the screen in presenter mode',

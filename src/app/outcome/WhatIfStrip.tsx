@@ -6,6 +6,7 @@ import { useIsStudying, useLectureTask } from '../../store/presentedStop.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { isInLecture, returnToLectureScreen, useLecture } from '../lecture/lectureStore.ts'
+import { discardSettingChanges } from '../presenter/settingChanges.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 import { forgetAskedQuestion, useAskedQuestion } from './askedQuestion.ts'
 import { describeChangesOfRun } from './describeChanges.ts'
@@ -23,6 +24,7 @@ export function WhatIfStrip({ opened }: { opened?: LoadedRun }) {
   const hasLesson = asked?.lessonPath ?? opened?.source.builtIn ?? (opened && findLessonToReturnTo(opened))
   const goBack = () => {
     forgetAskedQuestion()
+    if (discardSettingChanges()) return
     if (isLecture) returnToLectureScreen()
     else if (asked?.lessonPath !== undefined) navigateToPath(asked.lessonPath)
     else if (opened !== undefined) returnToOriginalRun(opened)

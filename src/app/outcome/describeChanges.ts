@@ -12,6 +12,7 @@ import {
 } from '../../narration/story/editDescription.ts'
 import { findActionsAddedByUser } from '../../narration/story/finishedRun.ts'
 import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
+import { findChangedScenarioOfStop } from '../../store/player/lectureKeySteps.ts'
 import { builtInScenarioNameOf, type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { describeUserAction } from '../../ui/timeline/actionText.ts'
 import { ACTION_VERBS_IN_PAST_TENSE, describeRequest } from './actionPhrases.ts'
@@ -24,7 +25,8 @@ export function describeChangesOfRun(opened: LoadedRun): string | undefined {
   const { protocol, branch } = opened
   const scenario = scenarioOfCurrentBranch(opened)
   const builtIn = getCachedBuiltInScenario(builtInScenarioNameOf(opened))
-  const lesson = builtIn?.lab === scenario.lab && builtIn.beats !== undefined ? builtIn : undefined
+  const ofLecture = branch === 0 ? findChangedScenarioOfStop(opened) : undefined
+  const lesson = ofLecture ?? (builtIn?.lab === scenario.lab && builtIn.beats !== undefined ? builtIn : undefined)
   if (scenario.goal !== undefined || (branch === 0 && (lesson === undefined || opened.source.builtIn))) return undefined
   if (opened.tree.branch(branch).origin?.way) return 'the events happen in the order that the model checker found'
   const original = lesson ?? opened.scenario

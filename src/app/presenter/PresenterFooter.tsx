@@ -5,6 +5,7 @@ import { TextWithFormulas } from '../../ui/formula/TextWithFormulas.tsx'
 import { stepCommands } from '../commands/stepCommands.ts'
 import { useFooterControls } from './footerControlsStore.ts'
 import styles from './PresenterFooter.module.css'
+import { PresenterSettings } from './PresenterSettings.tsx'
 import { openSpeakerViewBesidePresentation } from './presenterMode.ts'
 import { useScreenNumber } from './screenNumberStore.ts'
 
@@ -83,6 +84,7 @@ export function PresenterFooter({
       >
         <ChevronRight />
       </button>
+      {presenting && <PresenterSettings buttonClass={styles.button} />}
       {presenting && (
         <button
           type="button"

@@ -9,6 +9,9 @@ import { openSpeakerView } from '../lecture/speaker/openSpeakerView.ts'
 /** Whether the projected screen is black, so that the class looks at the lecturer. */
 export const useBlankScreen = create(() => ({ isBlank: false }))
 
+/** The footer sets `toggle` while its screen has settings, so that their code is not part of the first load. */
+export const presenterSettings: { toggle?: () => void } = {}
+
 export const setScreenBlank = (isBlank: boolean): void => useBlankScreen.setState({ isBlank })
 
 /**
@@ -63,7 +66,10 @@ function exitFullScreen(): void {
 function onFullScreenChange(): void {
   if (document.fullscreenElement || !hasRequestedFullScreen) return
   hasRequestedFullScreen = false
-  const isCovered = useDialogs.getState().open !== undefined || useCurrentPanel.getState().id !== undefined
+  const isCovered =
+    useDialogs.getState().open !== undefined ||
+    useCurrentPanel.getState().id !== undefined ||
+    mainView.getState().isChangingSettings
   if (useBlankScreen.getState().isBlank) setScreenBlank(false)
   else if (!isCovered) setPresenterMode(false)
 }

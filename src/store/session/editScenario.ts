@@ -5,7 +5,9 @@ import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../notices.ts'
 import { hasKeySteps } from '../player/keySteps.ts'
 import { isSteppingByKeySteps, stopPlayback } from '../player/player.ts'
 import { goToFirstKeyStepWhenReady } from '../player/steppingMode.ts'
+import { mainView } from '../view.ts'
 import { describeAllowedChallengeActions } from './allowedMoves.ts'
+import { keepMomentAfterEdit } from './keepMoment.ts'
 import type { LoadedRun, SessionSnapshot } from './openRun.ts'
 import { mainSession, showRemovedActionsNotice } from './session.ts'
 import { applyScenarioEdit } from './userEdits.ts'
@@ -49,7 +51,7 @@ function editRedirected(
  * Changes a parameter and runs the scenario again. Shows an error notice if the value is invalid.
  *
  * @param cursor the step to show afterward. By default, the current step number is kept if possible. In Key steps mode,
- * the default is the first key step.
+ * the default is the first key step. With the settings of presenter mode, it is the same moment in the new run.
  */
 export function editScenario<Config>(
   parameterName: string,
@@ -66,11 +68,13 @@ export function editScenario<Config>(
   if (editTarget === undefined) stopPlayback()
   const builtIn = opened?.source.builtIn
   const edited = (old: Scenario) => asEdited(old, change(old as Scenario<Config>), builtIn)
-  const restarts = !editTarget && !cursor && isSteppingByKeySteps() && opened && hasKeySteps(opened)
+  const keepsMoment = mainView.getState().isChangingSettings && !editTarget && cursor === undefined
+  const restarts = !keepsMoment && !editTarget && !cursor && isSteppingByKeySteps() && opened && hasKeySteps(opened)
   const errors = editTarget
     ? editRedirected(editTarget, edited)
     : mainSession.getState().edit(edited, restarts ? 0 : cursor, parameterName)
   if (restarts && errors.length === 0) void goToFirstKeyStepWhenReady(opened)
+  if (keepsMoment && opened && errors.length === 0) keepMomentAfterEdit(opened)
   if (errors.length === 0) return
   showErrorNotice(
     `This value for ${parameterName} is not valid in this scenario`,

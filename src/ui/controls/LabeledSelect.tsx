@@ -13,7 +13,7 @@ export interface ChoiceControlProps<V extends string> {
 export function LabeledSelect<V extends string>({ label, options, value, onChange }: ChoiceControlProps<V>) {
   return (
     <label className={styles.choice}>
-      {label}
+      <span>{label}</span>
       <select aria-label={label} value={value} onChange={({ target }) => onChange(target.value as V)}>
         {Object.entries<string>(options).map(([name, text]) => (
           <option key={name} value={name}>

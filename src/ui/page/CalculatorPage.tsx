@@ -9,7 +9,7 @@ import { InvariantStatusIcon } from '../invariants/InvariantStatusIcon.tsx'
 import { NarrationOrLectureHeadline } from '../narration/Narration.tsx'
 import styles from './CalculatorPage.module.css'
 import { LabPageFooter, LabPageFrame } from './LabPageFrame.tsx'
-import { useScreenToggles } from './useScreenToggles.ts'
+import { useIsChangingSettings, useScreenToggles } from './useScreenToggles.ts'
 
 /**
  * The layout of a page that shows computed results: a sentence above a figure or its table view, a sidebar, and a
@@ -92,13 +92,21 @@ export function CalculatorPage({
 interface CalculatorSectionProps {
   title: string
   showInPresenterMode?: true
+  /** Presenter mode shows the section while the lecturer changes the settings. */
+  hasMainSettings?: true
   children: ReactNode
 }
 
 /** A section of the sidebar or the footer. Presenter mode hides it unless `showInPresenterMode` is set. */
-export function CalculatorSection({ title, showInPresenterMode, children }: CalculatorSectionProps) {
+export function CalculatorSection({ title, showInPresenterMode, hasMainSettings, children }: CalculatorSectionProps) {
+  const showsSettings = useIsChangingSettings() && hasMainSettings
   return (
-    <section className={styles.section} aria-label={title} data-aside={showInPresenterMode ? undefined : true}>
+    <section
+      className={styles.section}
+      aria-label={title}
+      data-aside={showInPresenterMode || showsSettings ? undefined : true}
+      data-main-settings={showsSettings || undefined}
+    >
       <h2>{title}</h2>
       {children}
     </section>

@@ -3,6 +3,7 @@ import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { useIsPresenting } from '../../store/view.ts'
 import styles from './LabPageFrame.module.css'
 import { TopicLink } from './TopicLink.tsx'
+import { useIsChangingSettings } from './useScreenToggles.ts'
 
 /** The course topic that the open lab page belongs to. */
 export const LabPageTopicContext = createContext<{ title: string; path: string } | undefined>(undefined)
@@ -22,6 +23,8 @@ interface LabPageFrameProps extends ComponentProps<'div'> {
   settings?: ReactNode
   /** The figure. */
   children: ReactNode
+  /** Whether `actions` are the page's settings. Presenter mode then shows them below the figure on request. */
+  areActionsSettings?: true
   /** A row of controls below the figure. */
   tools?: ReactNode
   /** The details to the right of the figure. */
@@ -36,11 +39,12 @@ interface LabPageFrameProps extends ComponentProps<'div'> {
  * frame sets `--min-figure-height`.
  */
 export function LabPageFrame(props: LabPageFrameProps) {
-  const { title, subtitle, topicLine, narration, ...others } = props
+  const { title, subtitle, topicLine, narration, areActionsSettings, ...others } = props
   const { actions, settings, children, tools, sidebar, footer, className, ...rest } = others
   const topic = useContext(LabPageTopicContext)
   // Presenter mode has its own topic line.
   const isPresenting = useIsPresenting()
+  const areActionsBelow = useIsChangingSettings() && areActionsSettings
   const studiedTopic = useCurrentLectureStopStore((stop) => (stop.isStudying ? stop.topic : undefined))
   return (
     <div className={`${styles.frame} ${className ?? ''}`} data-projected {...rest}>
@@ -55,13 +59,13 @@ export function LabPageFrame(props: LabPageFrameProps) {
           )}
           <div className={styles.sentence}>{narration}</div>
         </div>
-        {actions && <div className={styles.actions}>{actions}</div>}
+        {actions && !areActionsBelow && <div className={styles.actions}>{actions}</div>}
       </div>
       {settings && <div className={styles.settings}>{settings}</div>}
       <div className={styles.figure} data-page-figure>
         {children}
       </div>
-      {tools && <div className={styles.tools}>{tools}</div>}
+      {(tools || areActionsBelow) && <div className={styles.tools}>{areActionsBelow ? actions : tools}</div>}
       {sidebar && <div className={styles.sidebar}>{sidebar}</div>}
       {footer}
     </div>

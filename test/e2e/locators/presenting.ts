@@ -14,6 +14,11 @@ export const keySteps = {
 export const presenter = {
   start: button('Present'),
   exit: button('Exit presenter mode'),
+  changeSetting: button('Change a setting'),
+  settings: byRole('group', 'Settings'),
+  decreaseW: button('decrease Write quorum W'),
+  nodeCount: byRole('combobox', 'Nodes'),
+  routing: byRole('combobox', 'Routing'),
   stepBack: button('Step back'),
   periodSetting: byRole('checkbox', /^Blank the screen with the period/),
   /** The keys that the shortcut help lists for blanking the screen. */
@@ -54,4 +59,11 @@ export const speakerView = {
   restartClock: button('Restart the timer'),
   reopen: button('Reopen the presentation'),
   qrDialog: byRole('dialog', 'QR code for this step'),
+}
+
+/** Parts of the sentences of the first quorum example with W = 1. */
+export const SENTENCES_WITH_W_1 = {
+  write: 'it needs W = 1 acknowledgment',
+  read: 'The first read',
+  outcome: 'A read can miss an acknowledged write',
 }

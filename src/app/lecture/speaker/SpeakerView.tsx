@@ -131,12 +131,13 @@ const SHORTCUT_HINTS = [
   { keys: ['b'], words: 'Key steps / All messages' },
 ] as const
 
-/** Forwards the shortcuts for stepping, the QR code and the blank screen to the presentation window. */
+/** Forwards the shortcuts for stepping, the QR code, the blank screen and the settings to the presentation window. */
 function useForwardedKeys(run: PresentationConnection['run']): void {
   useEffect(() => {
     const press = (event: KeyboardEvent) => {
       const command = findCommandForKeyEvent(event)
-      if (command === undefined || (command.group !== 'steps' && !['qr', 'blank'].includes(command.id))) return
+      if (command === undefined || (command.group !== 'steps' && !['qr', 'blank', 'settings'].includes(command.id)))
+        return
       event.preventDefault()
       run(command.id)
     }

@@ -7,6 +7,7 @@ import type { PresentationState } from './presentationState.ts'
 export const FIELDS_SYNCED_TO_SPEAKER_VIEW = [
   'selected',
   'presenting',
+  'isChangingSettings',
   'revealsFuture',
   'posedQuestion',
   'pane',

@@ -1,3 +1,4 @@
+import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
 import { DelayAndSeedFields } from '../../dht/DelayAndSeedFields.tsx'
 import { useChordScenario } from '../typedRun.ts'
 import { ChordProtocolFields } from './ChordProtocolFields.tsx'
@@ -10,7 +11,9 @@ export function ChordParameterControls() {
   return (
     <>
       <ChordProtocolFields config={scenario.config} />
-      <DelayAndSeedFields latency={scenario.network.latency_ms} />
+      <SecondarySettings>
+        <DelayAndSeedFields latency={scenario.network.latency_ms} />
+      </SecondarySettings>
     </>
   )
 }

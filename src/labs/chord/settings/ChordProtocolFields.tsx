@@ -3,6 +3,7 @@ import { clamp } from '../../../scene/graphics/geometry.ts'
 import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
 import { editChordConfig } from '../typedRun.ts'
 
 const VARIANTS = { lecture: 'Lecture slides', paper: 'Chord paper (2003)', corrected: 'Corrected (Zave 2017)' } as const
@@ -18,36 +19,40 @@ export function ChordProtocolFields({ config }: { config: ChordConfig }) {
   const minSuccessors = variant === 'corrected' ? 2 : 1
   return (
     <>
-      <LabeledSelect
-        label="Protocol"
-        options={VARIANTS}
-        value={variant}
-        // The corrected protocol requires a successor list of at least two nodes.
-        onChange={(chosen) =>
-          editChordConfig('the protocol', (old) => ({
-            variant: chosen,
-            successors: chosen === 'corrected' ? Math.max(2, old.successors) : old.successors,
-          }))
-        }
-      />
+      <SecondarySettings>
+        <LabeledSelect
+          label="Protocol"
+          options={VARIANTS}
+          value={variant}
+          // The corrected protocol requires a successor list of at least two nodes.
+          onChange={(chosen) =>
+            editChordConfig('the protocol', (old) => ({
+              variant: chosen,
+              successors: chosen === 'corrected' ? Math.max(2, old.successors) : old.successors,
+            }))
+          }
+        />
+      </SecondarySettings>
       <LabeledSelect label="Routing" options={ROUTINGS} {...bind('routing', 'the routing')} />
-      {config.routing === 'finger' && (
-        <>
-          <LabeledSelect
-            label="Finger to follow"
-            options={FINGER_RULES}
-            value={config.fingerRule ?? 'beforeKey'}
-            onChange={(fingerRule) => editChordConfig('the finger rule', () => ({ fingerRule }))}
-          />
-          <LabeledSelect
-            label="Finger numbers"
-            options={FIRST_FINGERS}
-            value={config.firstFinger === 1 ? '1' : '0'}
-            onChange={(first) => editChordConfig('the finger numbers', () => ({ firstFinger: Number(first) }))}
-          />
-        </>
-      )}
-      <LabeledSelect label="Lookup style" options={MODES} {...bind('mode', 'the lookup style')} />
+      <SecondarySettings>
+        {config.routing === 'finger' && (
+          <>
+            <LabeledSelect
+              label="Finger to follow"
+              options={FINGER_RULES}
+              value={config.fingerRule ?? 'beforeKey'}
+              onChange={(fingerRule) => editChordConfig('the finger rule', () => ({ fingerRule }))}
+            />
+            <LabeledSelect
+              label="Finger numbers"
+              options={FIRST_FINGERS}
+              value={config.firstFinger === 1 ? '1' : '0'}
+              onChange={(first) => editChordConfig('the finger numbers', () => ({ firstFinger: Number(first) }))}
+            />
+          </>
+        )}
+        <LabeledSelect label="Lookup style" options={MODES} {...bind('mode', 'the lookup style')} />
+      </SecondarySettings>
       <NumberStepper
         label="Successor list"
         title="Number of successors that each node keeps"

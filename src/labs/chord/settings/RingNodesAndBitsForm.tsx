@@ -3,6 +3,7 @@ import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
 import { builtInScenarioNameOf } from '../../../store/session/openRun.ts'
 import { handlePasteIntoListField } from '../../../ui/controls/pasteHandlers.ts'
+import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
 import { createMaxLengthInputValidator } from '../../../ui/controls/TextTooLongWarning.tsx'
 import type { ChordRun } from '../typedRun.ts'
 import { editChordScenario, useChordRun } from '../typedRun.ts'
@@ -31,7 +32,11 @@ interface Draft {
 export function RingNodesAndBitsForm() {
   const opened = useChordRun()
   // Opening another scenario discards the text that was being typed.
-  return opened === undefined ? null : <Fields key={builtInScenarioNameOf(opened)} opened={opened} />
+  return opened === undefined ? null : (
+    <SecondarySettings>
+      <Fields key={builtInScenarioNameOf(opened)} opened={opened} />
+    </SecondarySettings>
+  )
 }
 
 function Fields({ opened: { scenario, frame } }: { opened: ChordRun }) {

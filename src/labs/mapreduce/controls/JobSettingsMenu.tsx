@@ -5,6 +5,7 @@ import { createConfigInputPropsFactory } from '../../../store/session/editConfig
 import { Button } from '../../../ui/controls/Button.tsx'
 import { LabeledCheckbox } from '../../../ui/controls/LabeledCheckbox.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 import { explainWhyRecordedJobIsFixed } from '../recorded/PrerecordedJobCommandsPopup.tsx'
 import { editMapReduceConfig } from '../typedRun.ts'
@@ -31,7 +32,16 @@ export function JobSettingsMenu({ config }: { config: MapReduceConfig }) {
   const edit = editMapReduceConfig
   const recorded = prerecordedJobOf(config)
   const bind = createConfigInputPropsFactory(config)
-  return (
+  const combiner = (
+    <LabeledCheckbox
+      className={styles.check}
+      label="Use a combiner"
+      checked={config.combiner}
+      disabled={recorded !== undefined}
+      onChange={(isChecked) => edit('combiner', { combiner: isChecked })}
+    />
+  )
+  const menu = (
     <Popup trigger={<Button>Job settings…</Button>} side="bottom" aria-label="Job settings">
       <div className={styles.form}>
         {recorded ? (
@@ -47,13 +57,7 @@ export function JobSettingsMenu({ config }: { config: MapReduceConfig }) {
               ' A job with its own partition function ignores this setting.'}
           </SelectWithHint>
         )}
-        <LabeledCheckbox
-          className={styles.check}
-          label="Use a combiner"
-          checked={config.combiner}
-          disabled={recorded !== undefined}
-          onChange={(isChecked) => edit('combiner', { combiner: isChecked })}
-        />
+        {combiner}
         <LabeledCheckbox
           className={styles.check}
           label="Start backup tasks for stragglers"
@@ -92,4 +96,5 @@ export function JobSettingsMenu({ config }: { config: MapReduceConfig }) {
       </div>
     </Popup>
   )
+  return <SecondarySettings except={combiner}>{menu}</SecondarySettings>
 }

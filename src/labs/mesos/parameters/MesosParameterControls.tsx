@@ -16,6 +16,7 @@ import { toAgentSpecs } from '../../../protocols/mesos/scenario/specs.ts'
 import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
 import { editMesosConfig, useMesosScenario } from '../typedRun.ts'
 import { AgentResourceControls } from './AgentResourceControls.tsx'
 import { editRoleQuota, listRoleQuotas } from './frameworkSettings.ts'
@@ -77,7 +78,10 @@ export function MesosParameterControls() {
         max={MESOS_LIMITS.agents}
         onChange={(count) => editMesosConfig('agents', (old) => withAgentCount(old, count))}
       />
-      <AgentResourceControls config={config} />
+      <SecondarySettings>
+        <AgentResourceControls config={config} />
+      </SecondarySettings>
+
       <NumberStepper
         label="Frameworks"
         title="Number of frameworks that share the cluster"
@@ -102,20 +106,22 @@ function MasterParameters({ config }: { config: MesosConfig }) {
         options={ALLOCATOR_TITLES}
         {...bind('allocator', 'the allocation module')}
       />
-      <LabeledSelect
-        label="Frameworks register"
-        options={REGISTRATION_TITLES}
-        {...bind('registration', 'the registration')}
-      />
-      {hasWholeInterval && (
-        <NumberStepper
-          label="Interval (s)"
-          title="How often the master offers free resources to the frameworks, in seconds"
-          max={60}
-          {...bind('allocation_interval_s', 'the allocation interval')}
+      <SecondarySettings>
+        <LabeledSelect
+          label="Frameworks register"
+          options={REGISTRATION_TITLES}
+          {...bind('registration', 'the registration')}
         />
-      )}
-      <QuotaParameters />
+        {hasWholeInterval && (
+          <NumberStepper
+            label="Interval (s)"
+            title="How often the master offers free resources to the frameworks, in seconds"
+            max={60}
+            {...bind('allocation_interval_s', 'the allocation interval')}
+          />
+        )}
+        <QuotaParameters />
+      </SecondarySettings>
     </>
   )
 }

@@ -6,6 +6,7 @@ import { OVERLAYS_BY_NAME } from '../../../protocols/overlays/overlaysByName.ts'
 import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
 import { DelayAndSeedFields } from '../../dht/DelayAndSeedFields.tsx'
 import { minIdentifierBits } from '../../dht/minIdentifierBits.ts'
 import { bitsPerIdDigit, countOverlayNodes, withOverlayConfig, withOverlayNodeCount } from '../model/scenarioEdits.ts'
@@ -54,16 +55,18 @@ export function OverlayParameterControls() {
         value={String(count)}
         onChange={(chosen) => editOverlayScenario('nodes', (old) => withOverlayNodeCount(old, Number(chosen)))}
       />
-      {others}
-      <NumberStepper
-        label="ID bits"
-        title="Number of bits in an ID"
-        {...bind('bits', 'bits')}
-        min={minIdentifierBits(scenario)}
-        max={32}
-        step={bitsPerIdDigit(config)}
-      />
-      <DelayAndSeedFields latency={scenario.network.latency_ms} />
+      <SecondarySettings>
+        {others}
+        <NumberStepper
+          label="ID bits"
+          title="Number of bits in an ID"
+          {...bind('bits', 'bits')}
+          min={minIdentifierBits(scenario)}
+          max={32}
+          step={bitsPerIdDigit(config)}
+        />
+        <DelayAndSeedFields latency={scenario.network.latency_ms} />
+      </SecondarySettings>
     </>
   )
 }

@@ -4,6 +4,7 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
+import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
 import { rerunWithQuorumConfig } from '../actions/editSizes.ts'
 import { withQuorumConfig } from '../actions/scenarioEdits.ts'
 import { editQuorumScenario, type QuorumScenario } from '../typedRun.ts'
@@ -54,34 +55,36 @@ export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
   const bind = createConfigInputPropsFactory(config, rerunWithQuorumConfig)
   return (
     <>
-      <LabeledSelect
-        label="Replication"
-        options={votes ? SCHEMES_WITH_VOTES : SCHEMES}
-        value={scheme}
-        onChange={(chosen) => editQuorumScenario('the replication scheme', (old) => withScheme(old, chosen))}
-      />
-      {scheme === 'quorum' && (
-        <>
-          <LabeledSelect label="Versions" options={VERSIONS} {...bind('versions', 'the kind of versions')} />
-          <LabeledSelect label="Read repair" options={READS} {...bind('read', 'the read repair policy')} />
-          <LabeledSelect
-            label="Quorum type"
-            options={votes ? QUORUMS_WITH_VOTES : QUORUMS}
-            value={sloppy ? (hintedHandoff ? 'handoff' : 'sloppy') : hintedHandoff ? 'hints' : 'strict'}
-            onChange={(chosen) =>
-              rerunWithQuorumConfig('the quorum type', {
-                sloppy: chosen === 'sloppy' || chosen === 'handoff',
-                hintedHandoff: chosen === 'hints' || chosen === 'handoff',
-              })
-            }
-          />
-          <LabeledSelect
-            label="Without a quorum"
-            options={UNREACHABLE}
-            {...bind('unreachable', 'the behavior without a quorum')}
-          />
-        </>
-      )}
+      <SecondarySettings>
+        <LabeledSelect
+          label="Replication"
+          options={votes ? SCHEMES_WITH_VOTES : SCHEMES}
+          value={scheme}
+          onChange={(chosen) => editQuorumScenario('the replication scheme', (old) => withScheme(old, chosen))}
+        />
+        {scheme === 'quorum' && (
+          <>
+            <LabeledSelect label="Versions" options={VERSIONS} {...bind('versions', 'the kind of versions')} />
+            <LabeledSelect label="Read repair" options={READS} {...bind('read', 'the read repair policy')} />
+            <LabeledSelect
+              label="Quorum type"
+              options={votes ? QUORUMS_WITH_VOTES : QUORUMS}
+              value={sloppy ? (hintedHandoff ? 'handoff' : 'sloppy') : hintedHandoff ? 'hints' : 'strict'}
+              onChange={(chosen) =>
+                rerunWithQuorumConfig('the quorum type', {
+                  sloppy: chosen === 'sloppy' || chosen === 'handoff',
+                  hintedHandoff: chosen === 'hints' || chosen === 'handoff',
+                })
+              }
+            />
+            <LabeledSelect
+              label="Without a quorum"
+              options={UNREACHABLE}
+              {...bind('unreachable', 'the behavior without a quorum')}
+            />
+          </>
+        )}
+      </SecondarySettings>
       {scheme === 'leader' && (
         <LabeledSelect
           label="Leader replies"

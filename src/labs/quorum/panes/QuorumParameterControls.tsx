@@ -3,6 +3,7 @@ import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
 import { editQuorumSizes } from '../actions/editSizes.ts'
 import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
@@ -67,8 +68,10 @@ export function QuorumParameterControls({ hasSizes = true }) {
     <>
       {hasSizes && <SizeSteppers config={scenario.config} />}
       <QuorumPolicyFields config={scenario.config} />
-      <DelayStepper scenario={scenario} />
-      <SeedStepper />
+      <SecondarySettings>
+        <DelayStepper scenario={scenario} />
+        <SeedStepper />
+      </SecondarySettings>
     </>
   )
 }

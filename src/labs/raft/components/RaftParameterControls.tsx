@@ -5,6 +5,7 @@ import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
 import { getMinRaftServerCount, withRaftServerCount } from '../model/scenarioEdits.ts'
 import type { RaftRun } from '../typedRun.ts'
@@ -34,6 +35,15 @@ export function RaftParameterControls() {
   if (scenario?.lab !== 'raft') return null
   const { config } = scenario
   const bind = createConfigInputPropsFactory(config)
+  const [minTimeout, extraTimeout, ...others] = NUMERIC_PARAMETERS.map(([field, label, presets, format]) => (
+    <LabeledSelect
+      key={field}
+      label={label}
+      options={createRecord([...presets, config[field]], (value) => format(value))}
+      value={String(config[field])}
+      onChange={(value) => editScenarioConfig(`“${label}”`, { [field]: Number(value) })}
+    />
+  ))
   return (
     <>
       <NumberStepper
@@ -44,30 +54,26 @@ export function RaftParameterControls() {
         max={MAX_RAFT_SERVERS}
         onChange={(count) => editRaftScenario('servers', (old) => withRaftServerCount(old, count))}
       />
-      {NUMERIC_PARAMETERS.map(([field, label, presets, format]) => (
+      {minTimeout}
+      {extraTimeout}
+      <SecondarySettings>
+        {others}
+        {SWITCHES.map(([field, label]) => (
+          <LabeledSelect
+            key={field}
+            label={label}
+            options={{ off: 'Off', on: 'On' }}
+            value={config[field] ? 'on' : 'off'}
+            onChange={(value) => editScenarioConfig(`“${label}”`, { [field]: value === 'on' })}
+          />
+        ))}
         <LabeledSelect
-          key={field}
-          label={label}
-          options={createRecord([...presets, config[field]], (value) => format(value))}
-          value={String(config[field])}
-          onChange={(value) => editScenarioConfig(`“${label}”`, { [field]: Number(value) })}
+          label="Membership changes"
+          options={{ joint: 'Joint consensus', single: 'One server at a time', direct: 'Direct (unsafe)' }}
+          {...bind('membership', 'membership')}
         />
-      ))}
-      {SWITCHES.map(([field, label]) => (
-        <LabeledSelect
-          key={field}
-          label={label}
-          options={{ off: 'Off', on: 'On' }}
-          value={config[field] ? 'on' : 'off'}
-          onChange={(value) => editScenarioConfig(`“${label}”`, { [field]: value === 'on' })}
-        />
-      ))}
-      <LabeledSelect
-        label="Membership changes"
-        options={{ joint: 'Joint consensus', single: 'One server at a time', direct: 'Direct (unsafe)' }}
-        {...bind('membership', 'membership')}
-      />
-      <SeedStepper />
+        <SeedStepper />
+      </SecondarySettings>
     </>
   )
 }

@@ -2,6 +2,7 @@ import { distinctItems } from '../../../engine/text/collections.ts'
 import { type SparkConfig, sparkExecutorNames } from '../../../protocols/spark/config.ts'
 import { MAX_SPARK_EXECUTORS } from '../../../protocols/spark/format.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
 import { withChangedSparkConfig } from '../editor/editedSparkScenario.ts'
 import { ProgramEditorButton } from '../editor/ProgramEditorButton.tsx'
 import { editSparkScenario, useSparkRun } from '../typedRun.ts'
@@ -35,7 +36,9 @@ export function SparkParameterControls() {
         max={MAX_SPARK_EXECUTORS}
         onChange={setCount}
       />
-      <ProgramEditorButton label="Edit the input" />
+      <SecondarySettings>
+        <ProgramEditorButton label="Edit the input" />
+      </SecondarySettings>
     </>
   )
 }

@@ -2,6 +2,7 @@ import { createRecord } from '../../../engine/text/collections.ts'
 import type { SubprotocolName } from '../../../protocols/stack/addresses.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
 import { minMachineCount, withMachineCount, withSubprotocolConfig } from '../edits.ts'
 import { editCombinedSystemsScenario, useCombinedSystemsScenario } from '../typedRun.ts'
@@ -55,16 +56,18 @@ export function StackParameters() {
           onChange={setting(label, part, field)}
         />
       ))}
-      {timingSettings.map(([label, part, field, value, presets]) => (
-        <LabeledSelect
-          key={field}
-          label={label}
-          options={createRecord([...presets, value], (s) => `${s} s`)}
-          value={String(value)}
-          onChange={setting(label, part, field)}
-        />
-      ))}
-      <SeedStepper />
+      <SecondarySettings>
+        {timingSettings.map(([label, part, field, value, presets]) => (
+          <LabeledSelect
+            key={field}
+            label={label}
+            options={createRecord([...presets, value], (s) => `${s} s`)}
+            value={String(value)}
+            onChange={setting(label, part, field)}
+          />
+        ))}
+        <SeedStepper />
+      </SecondarySettings>
     </>
   )
 }

@@ -6,6 +6,7 @@ import { SHARED_MEMORY_ADDRESS, type SharedMemoryState } from '../../../protocol
 import { getRunBeingEdited } from '../../../store/session/editScenario.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
 import { editThreadsScenario, useThreadsScenario } from '../typedRun.ts'
 
@@ -57,12 +58,14 @@ export function ThreadsParameters() {
         value={setup.variant}
         onChange={(variant) => edit('the variant', (old) => ({ ...old, variant }))}
       />
-      <LabeledSelect
-        label="Program"
-        options={TITLES}
-        value={setup.program}
-        onChange={(program) => edit('the program', ({ scheduler }) => ({ program, rounds: 1, scheduler }))}
-      />
+      <SecondarySettings>
+        <LabeledSelect
+          label="Program"
+          options={TITLES}
+          value={setup.program}
+          onChange={(program) => edit('the program', ({ scheduler }) => ({ program, rounds: 1, scheduler }))}
+        />
+      </SecondarySettings>
       {min < max && (
         <NumberStepper
           label={capitalize(noun)}
@@ -82,7 +85,9 @@ export function ThreadsParameters() {
           onChange={(rounds) => edit('rounds', (old) => ({ ...old, rounds }))}
         />
       )}
-      <SeedStepper />
+      <SecondarySettings>
+        <SeedStepper />
+      </SecondarySettings>
     </>
   )
 }

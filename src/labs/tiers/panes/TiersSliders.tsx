@@ -1,6 +1,7 @@
 import { compareNumbers, distinctItems } from '../../../engine/text/collections.ts'
 import { formatProbabilityAsOneInN } from '../../../protocols/tiers/parameters.ts'
 import { DiscreteValueSlider } from '../../../ui/controls/DiscreteValueSlider.tsx'
+import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
 import { editWebTiersSettings, minAllowedShardsAndReplicas } from '../edits.ts'
 import { useWebTiersRun } from '../typedRun.ts'
 import styles from './panes.module.css'
@@ -12,10 +13,12 @@ interface Setting {
   readonly letter: string
   readonly description: string
   readonly stops: readonly number[]
+  /** Whether presenter mode offers the setting. */
+  readonly isMain?: true
   readonly text?: (value: number) => string
 }
 
-const FAN_OUT: Setting = { name: 'fanOut', letter: 'k', description: 'Shards per page', stops: COUNTS }
+const FAN_OUT: Setting = { name: 'fanOut', letter: 'k', description: 'Shards per page', stops: COUNTS, isMain: true }
 
 const OTHER_SETTINGS: readonly Setting[] = [
   {
@@ -31,9 +34,10 @@ const OTHER_SETTINGS: readonly Setting[] = [
     description: 'Hedge after',
     stops: [0, 10, 20, 30, 40, 60, 80],
     text: (ms) => (ms > 0 ? `${ms} ms` : 'never'),
+    isMain: true,
   },
   { name: 'shards', letter: 'n', description: 'Shards', stops: COUNTS },
-  { name: 'replicas', letter: 'r', description: 'Replicas', stops: [1, 2, 3] },
+  { name: 'replicas', letter: 'r', description: 'Replicas', stops: [1, 2, 3], isMain: true },
   { name: 'cacheSize', letter: 'c', description: 'Cache size', stops: [0, 1, 2, 5, 10, 20, 50, 100] },
   { name: 'skew', letter: 's', description: 'Popularity skew', stops: [0, 0.5, 1, 1.5, 2, 3] },
 ]
@@ -50,12 +54,12 @@ function Sliders({ settings }: { settings: readonly Setting[] }) {
   const minimums = minAllowedShardsAndReplicas(run.scenario)
   return (
     <div className={styles.sliders}>
-      {settings.map(({ name, letter, description, stops, text = String }) => {
+      {settings.map(({ name, letter, description, stops, text = String, isMain }) => {
         const value = run.scenario.config[name]
         const values = distinctItems([...stops, value])
           .filter((item) => item >= (minimums[name] ?? 0))
           .sort(compareNumbers)
-        return (
+        const slider = (
           <DiscreteValueSlider
             key={name}
             letter={letter}
@@ -66,6 +70,7 @@ function Sliders({ settings }: { settings: readonly Setting[] }) {
             onChange={(to) => editWebTiersSettings(description, { [name]: to })}
           />
         )
+        return isMain ? slider : <SecondarySettings key={name}>{slider}</SecondarySettings>
       })}
     </div>
   )

@@ -1,4 +1,5 @@
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
+import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
 import { editWebTiersSettings } from '../edits.ts'
 import { useWebTiersScenario } from '../typedRun.ts'
@@ -11,19 +12,21 @@ export function WebTiersParameters() {
     config && (
       <>
         <WebTiersSlidersExceptFanOut />
-        <LabeledSelect
-          label="Initial caches"
-          options={{ warm: 'Warm (filled)', cold: 'Cold (empty)' }}
-          value={config.warm ? 'warm' : 'cold'}
-          onChange={(start) => editWebTiersSettings('the initial caches', { warm: start === 'warm' })}
-        />
-        <LabeledSelect
-          label="Updates"
-          options={{ wait: 'Wait for all replicas', background: 'In the background' }}
-          value={config.updates}
-          onChange={(updates) => editWebTiersSettings('updates', { updates })}
-        />
-        <SeedStepper />
+        <SecondarySettings>
+          <LabeledSelect
+            label="Initial caches"
+            options={{ warm: 'Warm (filled)', cold: 'Cold (empty)' }}
+            value={config.warm ? 'warm' : 'cold'}
+            onChange={(start) => editWebTiersSettings('the initial caches', { warm: start === 'warm' })}
+          />
+          <LabeledSelect
+            label="Updates"
+            options={{ wait: 'Wait for all replicas', background: 'In the background' }}
+            value={config.updates}
+            onChange={(updates) => editWebTiersSettings('updates', { updates })}
+          />
+          <SeedStepper />
+        </SecondarySettings>
       </>
     )
   )

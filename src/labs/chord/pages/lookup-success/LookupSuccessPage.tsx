@@ -43,7 +43,7 @@ function LookupSuccessPage({ curves, ...props }: LabPageProps & { curves: readon
       tools={null}
       sidebar={
         <>
-          <CalculatorSection title="Settings">
+          <CalculatorSection title="Settings" hasMainSettings>
             <DiscreteValueSlider
               letter="p"
               description="Crashed nodes"

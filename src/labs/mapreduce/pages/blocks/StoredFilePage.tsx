@@ -40,7 +40,7 @@ export function StoredFilePage(props: LabPageProps) {
       }
       footer={
         <>
-          <CalculatorSection title="File">
+          <CalculatorSection title="File" hasMainSettings>
             <DiscreteValueSlider
               letter="S"
               description="size of the file"

@@ -47,7 +47,7 @@ export function ScaleOutPage(props: LabPageProps) {
       }
       footer={
         <>
-          <CalculatorSection title="Job">
+          <CalculatorSection title="Job" hasMainSettings>
             <DiscreteValueSlider
               letter="M"
               description="map tasks"

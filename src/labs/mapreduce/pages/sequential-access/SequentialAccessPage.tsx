@@ -17,6 +17,7 @@ import { formatByteSize, formatLargeNumber, formatReadableDuration } from '../..
 import { LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
 import { usePageBox } from '../../../../ui/page/pageBox.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
+import { useIsChangingSettings } from '../../../../ui/page/useScreenToggles.ts'
 import { Table } from '../../../../ui/table/Table.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import { buildAccessTimeChart } from './chart.ts'
@@ -31,6 +32,7 @@ import styles from './SequentialAccessPage.module.css'
 export function SequentialAccessPage(props: LabPageProps) {
   const [update, set] = usePageState(props, databaseWorkloadUrlCodec)
   const isFixed = usePageBox((box) => box.isFixed)
+  const isChangingSettings = useIsChangingSettings()
   const chart = useMemo(() => buildAccessTimeChart(update), [update])
   const { records, bytes, seek_ms, rate_mb_s, percent } = update
   const all = formatByteSize(records * bytes)
@@ -41,7 +43,8 @@ export function SequentialAccessPage(props: LabPageProps) {
       data-percent={percent}
       settings={
         <form
-          data-aside
+          data-aside={!isChangingSettings || undefined}
+          data-in-row={isChangingSettings || undefined}
           className={styles.setup}
           aria-label="Parameters"
           noValidate
@@ -55,11 +58,12 @@ export function SequentialAccessPage(props: LabPageProps) {
               onChange={(to) => set({ [name]: to })}
             />
           ))}
-          <p className={styles.note}>
+          <p className={styles.note} data-aside>
             {formatLargeNumber(records)} records, {all} in total, on one disk.
           </p>
           <LabeledCheckbox
             className={styles.showBars}
+            data-aside
             label="Compare the two times as bars"
             checked={update.show === 'bars'}
             onChange={(isChecked) => set({ show: isChecked ? 'bars' : undefined })}

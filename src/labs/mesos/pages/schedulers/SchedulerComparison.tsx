@@ -38,6 +38,7 @@ export function SchedulerComparison({ title, outcomes, wanted_us, isReady, onGo,
         />
       }
       actions={children}
+      areActionsSettings
       footer={
         outcomes && <SchedulerComparisonTimeline outcomes={outcomes} now_us={now_us} last_us={last_us} onGo={onGo} />
       }

@@ -17,6 +17,7 @@ import { LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
 import { PageTimeline } from '../../../../ui/page/PageTimeline.tsx'
 import { usePagePlayback } from '../../../../ui/page/usePagePlayback.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
+import { useIsChangingSettings } from '../../../../ui/page/useScreenToggles.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { AgentUsageGrid } from '../../components/agent-map/AgentUsageGrid.tsx'
 import { type AgentCellViewModel, describeAgentCell } from '../../model/agentUsage.ts'
@@ -56,6 +57,7 @@ export function ClusterSharingPage(props: LabPageProps) {
   const canTry = !playing && now_s >= earliest_s && now_s < CLUSTER_SHARING_DURATION_s
   const forecasts = useStarvationRemedyForecasts(applied, now_s, tried, canTry && history !== undefined)
 
+  const isChangingSettings = useIsChangingSettings()
   const snapshot = history?.[now_s]
 
   const done = tried === undefined || forecasts[tried] !== undefined || !canTry
@@ -70,7 +72,9 @@ export function ClusterSharingPage(props: LabPageProps) {
         />
       }
       footer={
-        snapshot && (
+        // The timeline is the chart's axis, so it does not fit a chart that has the remedies beside it.
+        snapshot &&
+        !isChangingSettings && (
           <PageTimeline playback={playback} quantity="Time" milestone="event" marks={ARRIVAL_MARKS} isChartAxis />
         )
       }
@@ -79,8 +83,8 @@ export function ClusterSharingPage(props: LabPageProps) {
       data-seconds={now_s}
     >
       {history && snapshot && (
-        <div className={styles.figure}>
-          <div className={styles.upper} data-aside>
+        <div className={styles.figure} data-side-by-side={isChangingSettings || undefined}>
+          <div className={styles.upper} data-aside={!isChangingSettings || undefined}>
             <StarvationRemedyPicker
               {...state}
               history={history}
@@ -88,7 +92,7 @@ export function ClusterSharingPage(props: LabPageProps) {
               earliest_s={earliest_s}
               onChange={set}
             />
-            <SharingAgentMap snapshot={snapshot} now_s={now_s} />
+            {!isChangingSettings && <SharingAgentMap snapshot={snapshot} now_s={now_s} />}
           </div>
           <div className={styles.lower}>
             <ul className={`${playbackStyles.legend} ${styles.legend}`}>

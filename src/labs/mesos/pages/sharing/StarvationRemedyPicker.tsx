@@ -77,7 +77,7 @@ export function StarvationRemedyPicker(props: StarvationRemedyPickerProps) {
         </Button>
         {last && <Button onClick={undo}>Undo the change at {last.at_s} s</Button>}
       </div>
-      <p className={styles.why}>
+      <p className={styles.why} data-aside={now_s >= earliest_s || undefined}>
         {now_s < earliest_s
           ? `You can make a change from ${earliest_s} s onward.`
           : STARVATION_REMEDY_EXPLANATIONS[tried ?? last?.remedy ?? 'nothing']}

@@ -84,6 +84,7 @@ export function DhtComparisonPage(props: LabPageProps) {
         />
       }
       actions={<DhtComparisonControls state={state} comparison={comparison} onChange={set} />}
+      areActionsSettings
       footer={
         comparison && (
           <DhtComparisonTimeline comparison={comparison} step={step} onGo={go}>

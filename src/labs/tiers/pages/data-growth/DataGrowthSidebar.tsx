@@ -46,7 +46,7 @@ export function DataGrowthSidebar({ settings, onChange }: DataGrowthSidebarProps
   )
   return (
     <>
-      <CalculatorSection title="Year and cluster size">
+      <CalculatorSection title="Year and cluster size" hasMainSettings>
         {slider('year', 't', 'Year', String)}
         {slider('machines', 'n', 'Machines', formatChartNumber)}
       </CalculatorSection>

@@ -30,7 +30,7 @@ export function OwnOrRentSidebar({ plan, costs, onChange }: OwnOrRentSidebarProp
   )
   return (
     <>
-      <CalculatorSection title="Machines and example prices">
+      <CalculatorSection title="Machines and example prices" hasMainSettings>
         <ParameterSlider
           letter="n"
           description="Owned"

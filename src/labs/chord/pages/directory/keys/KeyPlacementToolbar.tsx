@@ -15,6 +15,7 @@ import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import { Button } from '../../../../../ui/controls/Button.tsx'
 import { LabeledCheckbox } from '../../../../../ui/controls/LabeledCheckbox.tsx'
 import { NumberStepper } from '../../../../../ui/controls/NumberStepper.tsx'
+import { SecondarySettings } from '../../../../../ui/controls/SecondarySettings.tsx'
 import styles from '../Toolbar.module.css'
 
 interface KeyPlacementToolbarProps {
@@ -62,20 +63,22 @@ export function KeyPlacementToolbar({ state, keys, asTable, onChange, onEdit, on
         {...DIRECTORY_KEY_COUNT_LIMITS}
         onChange={(count) => onEdit({ keys: count })}
       />
-      <NumberStepper
-        label="Seed"
-        title="Random seed. The same seed gives the same keys."
-        value={state.seed}
-        min={0}
-        max={MAX_KEY_PLACEMENT_RANDOM_SEED}
-        onChange={(seed) => onEdit({ seed })}
-      />
-      <LabeledCheckbox
-        className={styles.check}
-        label="Table view"
-        checked={asTable}
-        onChange={(isChecked) => onTable(isChecked)}
-      />
+      <SecondarySettings>
+        <NumberStepper
+          label="Seed"
+          title="Random seed. The same seed gives the same keys."
+          value={state.seed}
+          min={0}
+          max={MAX_KEY_PLACEMENT_RANDOM_SEED}
+          onChange={(seed) => onEdit({ seed })}
+        />
+        <LabeledCheckbox
+          className={styles.check}
+          label="Table view"
+          checked={asTable}
+          onChange={(isChecked) => onTable(isChecked)}
+        />
+      </SecondarySettings>
     </>
   )
 }
