@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { remapUserActionsByEventName } from '../../src/engine/run/realignActions.ts'
-import { parseScenario } from '../../src/engine/scenario/parse.ts'
+import { parseScenario } from '../../src/engine/scenario/parseScenario.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../src/narration/registry.ts'
 import { withPublicFiles } from '../support/scenarios.ts'
 

@@ -1,4 +1,4 @@
-import { parseScenario } from '../../src/engine/scenario/parse.ts'
+import { parseScenario } from '../../src/engine/scenario/parseScenario.ts'
 import { scenarioFormats } from '../../src/narration/registry.ts'
 
 /** The fields of a document that fail validation, without the wording of the errors. */

@@ -7,7 +7,8 @@ import {
   type ValidationFailure,
   withSpellingSuggestions,
 } from '../scenario/createExpectedGotError.ts'
-import { parseJsonDocument, validateNestingDepth } from '../scenario/jsonDocument.ts'
+import { parseJsonDocument } from '../scenario/jsonDocument.ts'
+import { validateNestingDepth } from '../scenario/nestingDepth.ts'
 import { isObject } from '../scenario/schemaHelpers.ts'
 import { fieldsOf } from '../text/fields.ts'
 import { LECTURE_SCHEMA_VERSION } from './lecture.ts'

@@ -13,7 +13,7 @@ import {
   type ValidationFailure,
   withSpellingSuggestions,
 } from './createExpectedGotError.ts'
-import { parseJsonDocument, validateNestingDepth } from './jsonDocument.ts'
+import { validateNestingDepth } from './nestingDepth.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario, toScenarioDocument } from './scenario.ts'
 import { isObject } from './schemaHelpers.ts'
 import type { ScenarioLintWarning } from './warning.ts'
@@ -94,15 +94,6 @@ export interface ScenarioWithShorthandExpanded {
 }
 
 export type ScenarioParseResult = { readonly ok: true; readonly scenario: Scenario } | ValidationFailure
-
-/** Parses and validates a scenario from JSON text. Returns either the whole scenario or all validation errors. */
-export function parseScenario(
-  text: string,
-  formats: Readonly<Record<string, ScenarioParsingRules>>,
-): ScenarioParseResult {
-  const parsed = parseJsonDocument(text, 'scenario', MAX_SCENARIO_CHARACTERS)
-  return parsed.ok ? validateScenario(parsed.document, formats) : failWith(parsed.error)
-}
 
 /** Validates a scenario that has already been parsed into an object. */
 export function validateScenario(

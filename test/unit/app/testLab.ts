@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { parseScenario } from '../../../src/engine/scenario/parse.ts'
+import { parseScenario } from '../../../src/engine/scenario/parseScenario.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import type { Lab, LabContents, LabViews } from '../../../src/labs/lab.ts'
 import { scenarioFormats } from '../../../src/narration/registry.ts'

@@ -6,12 +6,8 @@ import {
   formatErrorSentences,
   formatValueForError,
 } from '../../../src/engine/scenario/createExpectedGotError.ts'
-import {
-  MAX_SCENARIO_CHARACTERS,
-  parseScenario,
-  serializeScenario,
-  validateScenario,
-} from '../../../src/engine/scenario/parse.ts'
+import { MAX_SCENARIO_CHARACTERS, serializeScenario, validateScenario } from '../../../src/engine/scenario/parse.ts'
+import { parseScenario } from '../../../src/engine/scenario/parseScenario.ts'
 import { toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
 import { narratedChordProtocol } from '../../../src/narration/chord/protocol.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../src/narration/registry.ts'

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import { formatErrorLines, type ValidationError } from '../../../../src/engine/scenario/createExpectedGotError.ts'
-import { parseScenario } from '../../../../src/engine/scenario/parse.ts'
+import { parseScenario } from '../../../../src/engine/scenario/parseScenario.ts'
 import { validateCliParameters } from '../../../../src/experiments/parameterValues.ts'
 import { loadExperiment } from '../../../../src/experiments/registry.ts'
 import { scenarioFormats } from '../../../../src/narration/registry.ts'

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { parseScenario, serializeScenario } from '../../../../../src/engine/scenario/parse.ts'
+import { serializeScenario } from '../../../../../src/engine/scenario/parse.ts'
+import { parseScenario } from '../../../../../src/engine/scenario/parseScenario.ts'
 import {
   type ChordVariantRun,
   recordChordVariantRuns,
