@@ -71,6 +71,11 @@ export function PseudocodeListing({
   const others = listing.filter((other) => !shown.some(({ procedure }) => procedure === other))
   const shownRows = shown.reduce((rows, { procedure }) => rows + 1 + procedure.lines.length, 0)
   const rowsOfPanel = Math.min(PANEL_ROWS, listing.length + maxOverItems(listing, ({ lines }) => lines.length, 0))
+  const columns = maxOverItems(
+    shown.flatMap(({ procedure }) => procedure.lines),
+    ({ text }) => text.length,
+    0,
+  )
   const box = useRef<HTMLElement>(null)
   const height = useElementSize(box)?.height
   // Scroll the running line into view if the pane is too short for the whole listing.
@@ -90,7 +95,7 @@ export function PseudocodeListing({
     <section
       ref={box}
       className={styles.listing}
-      style={{ '--rows': rowsOfPanel } as CSSProperties}
+      style={{ '--rows': rowsOfPanel, '--columns': columns } as CSSProperties}
       aria-label="Pseudocode"
       data-listing
       data-compact={(listing.length > 1 && !nodesAtLine?.size) || undefined}

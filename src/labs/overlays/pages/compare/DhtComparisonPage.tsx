@@ -24,6 +24,7 @@ import { LabeledCheckbox } from '../../../../ui/controls/LabeledCheckbox.tsx'
 import { NarrationOrLectureHeadline } from '../../../../ui/narration/Narration.tsx'
 import { LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
+import { useScreenToggles } from '../../../../ui/page/useScreenToggles.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import { runCancelable } from '../../../runCancelable.ts'
@@ -31,6 +32,7 @@ import { DhtComparisonColumn } from './DhtComparisonColumn.tsx'
 import { DhtComparisonControls } from './DhtComparisonControls.tsx'
 import styles from './DhtComparisonPage.module.css'
 import { DhtComparisonTimeline } from './DhtComparisonTimeline.tsx'
+import { MeanCostTable } from './MeanCostTable.tsx'
 import { describeDhtLookupStep, formatDhtStepLabel, narrateDhtComparison } from './model/narration.ts'
 
 const MANY_NODES = 1000
@@ -66,6 +68,7 @@ export function DhtComparisonPage(props: LabPageProps) {
   const { networks, means, share } = useDhtNetworks(nodes, fail)
   const comparison = useMemo(() => networks && runSameLookupInAllDhts(networks, { key, from }), [networks, key, from])
   const [asTable, setAsTable] = useState(false)
+  const showsMeans = useScreenToggles().means
   // Messages are animated only when the user moves one step forward.
   const [hasStepped, setStepped] = useState(false)
   const step = Math.min(state.step, comparison?.end ?? 0)
@@ -103,6 +106,8 @@ export function DhtComparisonPage(props: LabPageProps) {
         <section className={styles.tables} aria-label="Table view of the lookups" tabIndex={0}>
           <DhtComparisonTables comparison={comparison} step={step} means={means} />
         </section>
+      ) : showsMeans ? (
+        comparison && means && <MeanCostTable runs={comparison.runs} means={means} />
       ) : (
         <div className={styles.columns}>
           {comparison?.runs.map((lookup, i) => (
