@@ -44,8 +44,13 @@ export async function captureLecture<Picture>(
         throw new Error(`screen ${i + 1} (“${topic}”) could not be drawn: ${error.message}`)
       }
       const stop = findLectureStopOfScreen(lecture, screen)
+      const claim = changeOutsideFormulas(keyStep.claim, lecture.formulas, (text) =>
+        sentenceToText(parseKeyStepHeadline(text, [])),
+      )
       if (separatesText && stop?.practice !== undefined) {
-        const slide = await progress.unlessCanceled(createPracticeSlide(stop.practice, keyStep.at, convert).catch(fail))
+        const slide = await progress.unlessCanceled(
+          createPracticeSlide(stop.practice, keyStep.at, claim, convert).catch(fail),
+        )
         exported.push({ topic, question, notes, ...slide })
         continue
       }
@@ -53,10 +58,7 @@ export async function captureLecture<Picture>(
         ? await progress.unlessCanceled(readSlideContent(lecture, screen).catch(fail))
         : undefined
       if (separatesText && stop?.text) {
-        const headline = changeOutsideFormulas(keyStep.claim, lecture.formulas, (claim) =>
-          sentenceToText(parseKeyStepHeadline(claim, [])),
-        )
-        exported.push({ topic, headline, question, notes, content: content ?? {} })
+        exported.push({ topic, headline: claim, question, notes, content: content ?? {} })
         continue
       }
       const captured = frame.capture(lecture, screen, content === undefined).catch(fail)

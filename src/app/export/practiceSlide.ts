@@ -13,12 +13,13 @@ import type { SvgImage } from './stageImage.ts'
 export async function createPracticeSlide<Picture>(
   typeId: string,
   seed: string,
+  headline: string,
   convert: (image: SvgImage) => Promise<Picture>,
 ): Promise<Omit<ExportedScreen<Picture>, 'topic'>> {
   const generate = await PROBLEM_TYPES.find(({ id }) => id === typeId)?.load()
   if (generate === undefined) throw new Error(`there is no problem type named “${typeId}”.`)
   const problem = withoutProblemHints(generate(seed ? Number(seed) : findSeedToContinue(typeId)))
-  const { headline, rules, code, partsTitle, parts } = problem
+  const { rules, code, partsTitle, parts } = problem
   const draw = async (figure: ProblemFigure) => ({
     picture: await convert({ svg: formatFigureSvg(figure), width: figure.width, height: figure.height }),
     altText: figure.description,
@@ -27,11 +28,11 @@ export async function createPracticeSlide<Picture>(
     (part) => `*${formatLabeledValue(part.label, formatCorrectAnswerAsInputText(part))}.* ${part.explanation}`,
   )
   return {
-    headline: stripHeadlineMarkup(headline),
+    headline,
     ...(await draw(problem.draw())),
     answerFigure: await draw(drawProblemSolution(problem)),
     content: {
-      paragraph: `${rules}\n${partsTitle}`,
+      paragraph: `${stripHeadlineMarkup(problem.headline)}\n${rules}\n${partsTitle}`,
       list: parts.map(({ label, input }) =>
         input.kind === 'choice' ? `${label} (${input.options.join(' / ')})` : label,
       ),

@@ -1,6 +1,6 @@
 import type { LectureDocument, LectureScreen, LectureStop } from '../../engine/lecture/lecture.ts'
 import type { LectureTask, QuestionChoice, TextScreenBody } from '../../engine/lecture/lectureKeyStep.ts'
-import { withChallengeDefaults } from '../../engine/lecture/task.ts'
+import { withChallengeDefaults, withTaskSettings } from '../../engine/lecture/task.ts'
 import { valueAtResultPath } from '../../engine/run/resultSnapshot.ts'
 import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
 import { findQuestionOfScreen } from '../lecture/activity/questionState.ts'
@@ -59,7 +59,11 @@ async function readTask(
     ],
     code: joinLines(body?.code, ...formatCode(scenario?.config)),
     answer: success === undefined ? undefined : 'next',
-    answerText: { paragraph: `Solution: ${success}`, list: [], code: joinLines(...formatCode(solution?.config)) },
+    answerText: {
+      paragraph: `Solution: ${success}`,
+      list: [],
+      code: joinLines(...formatCode(withTaskSettings({}, solution?.config))),
+    },
   }
 }
 

@@ -8,7 +8,8 @@ import { readTypedScreenNumber } from './typedScreenNumber.ts'
 
 /** While a lecture is presented, a number followed by Enter opens that screen. */
 export function handleTypedScreenNumber(event: KeyboardEvent): void {
-  const isEnabled = mainView.getState().presenting && isInLecture() && !useBlankScreen.getState().isBlank
+  const { presenting, isChangingSettings } = mainView.getState()
+  const isEnabled = presenting && !isChangingSettings && isInLecture() && !useBlankScreen.getState().isBlank
   const number = readTypedScreenNumber(event, isEnabled)
   if (number !== undefined) openScreenByNumber(number)
 }

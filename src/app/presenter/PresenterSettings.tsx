@@ -72,7 +72,7 @@ const hasVisibleControlOnPage = (): boolean =>
 /** Whether a focused control would change its value on a key that the lecturer presses to step or to return. */
 function isKeyTakenByControl({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
   if (ctrlKey || metaKey || altKey) return false
-  if (target instanceof HTMLSelectElement) return /^(Page|Arrow(Left|Right)|Home|End|[a-z.]$)/i.test(key)
+  if (target instanceof HTMLSelectElement) return /^(Page|Arrow(Left|Right)|Home|End|[ek.]$)/i.test(key)
   return target instanceof HTMLInputElement && key.startsWith('Page')
 }
 

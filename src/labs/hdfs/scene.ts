@@ -4,7 +4,7 @@ import { getOrCompute } from '../../protocols/collections.ts'
 import type { BlockId } from '../../protocols/hdfs/state.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
-import { createFigureSpace, isNarrowBox } from '../../scene/graphics/figureSpace.ts'
+import { createChartSpace, createFigureSpace, isNarrowBox } from '../../scene/graphics/figureSpace.ts'
 import { clamp } from '../../scene/graphics/geometry.ts'
 import { memoizeLast } from '../../scene/memoizeLast.ts'
 import type { SceneInput } from '../../scene/sceneInput.ts'
@@ -49,7 +49,7 @@ export function buildHdfsScene(input: HdfsSceneInput, followedBlock?: BlockId) {
   const viewModel = getViewModel(frame, config, !frame.next && input.keyStep?.isDerived === false)
   const blocks = distinctItems(viewModel.datanodes.flatMap((datanode) => idsOfItems(datanode.blocks)))
   const diagram = chooseDiagram(input, viewModel)
-  if (diagram) return { ...diagram, viewModel, blocks, space: createFigureSpace(box, textScale) }
+  if (diagram) return { ...diagram, viewModel, blocks, space: createChartSpace(input) }
 
   const bottom = toggles.placement ? PLACEMENT_BOARD_HEIGHT * textScale : 0
   const zoom = clamp((box.height - bottom) / NOMINAL_SIZE.height, textScale, box.width / NOMINAL_SIZE.width)

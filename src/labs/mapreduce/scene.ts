@@ -8,7 +8,7 @@ import type { FinishedJobRun } from '../../narration/mapreduce/story/jobSummary.
 import { plannedJobsOf } from '../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
-import { createFigureSpace, isNarrowBox, type Size } from '../../scene/graphics/figureSpace.ts'
+import { createChartSpace, isNarrowBox, type Size } from '../../scene/graphics/figureSpace.ts'
 import { memoizeLast } from '../../scene/memoizeLast.ts'
 import type { SceneInput } from '../../scene/sceneInput.ts'
 import { buildOutcomeScheduleChart } from './diagrams/outcomeScheduleChart.ts'
@@ -160,7 +160,7 @@ export function buildJobScene(input: JobSceneInput, extras: JobSceneExtras = {})
           },
         )
   return {
-    space: columns?.layout.space ?? machines?.space ?? createFigureSpace(input.box, input.textScale),
+    space: columns?.layout.space ?? machines?.space ?? createChartSpace(input),
     model,
     focus,
     columns,

@@ -8,7 +8,7 @@ import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
 import { leadingMasterState, mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import { NO_RESOURCES, subtractResources, sumResources } from '../../protocols/mesos/resources.ts'
 import type { AgentState, MesosMasterState, MesosNodeState } from '../../protocols/mesos/state.ts'
-import { createFigureSpace, isNarrowBox } from '../../scene/graphics/figureSpace.ts'
+import { createChartSpace, isNarrowBox } from '../../scene/graphics/figureSpace.ts'
 import { type Point, rectContains } from '../../scene/graphics/geometry.ts'
 import { memoizeLast } from '../../scene/memoizeLast.ts'
 import type { SceneInput } from '../../scene/sceneInput.ts'
@@ -177,7 +177,7 @@ export function buildMesosScene(input: MesosSceneInput, { finishedRun, maxAgents
   const suffixes = undrawn > 0 ? [` · ${formatCountWithSeparators(undrawn, 'message')} in flight`, ''] : ['']
   const active = focus.nodes.length > MAX_MAP_OUTLINES ? [] : focus.nodes
   return {
-    space: chart ? createFigureSpace(box, input.textScale) : layout.space,
+    space: chart ? createChartSpace(input) : layout.space,
     box,
     layout,
     agentNames,

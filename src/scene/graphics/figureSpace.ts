@@ -46,6 +46,10 @@ export const createFigureSpace = (box: Size, zoom: number, margins: Margins = {}
   return { zoom, origin: { x: left, y: top }, width, height }
 }
 
+/** The space of a chart that fills its box. An embed asks for smaller text, but a chart's text is already the smallest. */
+export const createChartSpace = ({ box, textScale }: FigureArea): FigureSpace =>
+  createFigureSpace(box, Math.max(1, textScale))
+
 export interface FigureDesign {
   /** In a larger box, the figure is enlarged by up to `maxZoom`. */
   readonly size: Size

@@ -41,6 +41,7 @@ export function PresentedQuestion({ question }: { question: LectureQuestion }) {
   const phase = isAnswerScreen ? REVEAL_PHASE : stored
   const isRevealed = phase === REVEAL_PHASE
   const round = phase === VOTE_PHASE ? 0 : phase === SECOND_VOTE_PHASE ? 1 : undefined
+  const classQuestion = phase === VOTE_PHASE && spokenQuestion
   const hasVotes = votes.some((counts) => countAllVotes(counts) > 0)
   useLayoutEffect(() => {
     // After the answer, the footer is needed for the next question to the class.
@@ -86,8 +87,8 @@ export function PresentedQuestion({ question }: { question: LectureQuestion }) {
       {isCounting && round !== undefined ? (
         <HandCounts key={round} question={question} round={round} counts={votes[round]} />
       ) : (
-        <p className={styles.instruction} role="status">
-          {(phase === VOTE_PHASE && spokenQuestion) || INSTRUCTIONS[phase]}
+        <p className={styles.instruction} role="status" data-question={classQuestion ? true : undefined}>
+          <TextWithFormulas text={classQuestion || (INSTRUCTIONS[phase] ?? '')} />
         </p>
       )}
     </div>

@@ -10,11 +10,15 @@ interface VoteCountInputProps extends VoteCountEntry {
 
 /** A field for the number of raised hands. Enter moves to the next choice of the same vote. */
 export function VoteCountInput({ round, choice, count, onChange, onStep }: VoteCountInputProps) {
-  const onKeyDown = ({ key, currentTarget }: KeyboardEvent<HTMLInputElement>) => {
+  const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
+    const { key, currentTarget } = event
     // At the end of the number, → cannot move the caret, so it steps as it does everywhere else.
     const isPastEnd = key === 'ArrowRight' && currentTarget.selectionStart === currentTarget.value.length
-    if (!isPastEnd && !['Enter', 'PageDown', 'PageUp'].includes(key)) return
+    if (!isPastEnd && !['Enter', 'PageDown', 'PageUp', 'Escape'].includes(key)) return
+    event.preventDefault()
     currentTarget.blur()
+    // Esc gives the keys back to the presentation.
+    if (key === 'Escape') return
     if (key !== 'Enter') onStep(key === 'PageUp' ? -1 : 1)
     else document.querySelector<HTMLElement>(`[data-votes="${round}/${choice + 1}"]`)?.focus()
   }

@@ -92,6 +92,7 @@ export function stepThroughPoll(question: LectureQuestion, direction: -1 | 1): b
   // If the answer has its own screen, that screen is the last phase.
   const lastPhase = REVEAL_PHASE - Number(question.hasAnswerScreen)
   if (question.isAnswerScreen || next < VOTE_PHASE || next > lastPhase) return false
-  setPollPhase(question, next)
+  // A step back to the first vote keeps the discussion, so the next step does not reveal the answer.
+  updateQuestionState(question, { phase: next })
   return true
 }
