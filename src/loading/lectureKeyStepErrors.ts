@@ -1,24 +1,44 @@
+import type { AssignmentSettings } from '../engine/lecture/lecture.ts'
 import type { LectureFile } from '../engine/lecture/lectureSchema.ts'
 import { createExpectedGotError, type ValidationError } from '../engine/scenario/createExpectedGotError.ts'
 
 type FileStop = LectureFile['sections'][number]['stops'][number]
 
 /** Finds the fields of key steps that do not fit their kind of stop. The player would have to ignore them. */
-export function findKeyStepErrors({ scenario, page, text, practice, beats = [] }: FileStop, stopPath: string) {
+export function findKeyStepErrors(
+  { scenario, page, text, practice, beats = [] }: FileStop,
+  stopPath: string,
+  assignment?: AssignmentSettings,
+) {
+  const isStudentCopy = assignment?.student_copy === true
   const hasFigure = scenario !== undefined || page !== undefined
-  return beats.flatMap(({ id, at, check, body, choices, answer, task }, i): ValidationError[] => {
+  return beats.flatMap(({ id, points, at, check, body, choices, answer, task }, i): ValidationError[] => {
     const path = `${stopPath}.beats[${i}]`
     if (hasFigure && at === undefined) return [createExpectedGotError(`${path}.at`, 'a text', at)]
     const { actions, config, at: solvedPage } = task?.solution ?? {}
+    const unexplained = isStudentCopy ? -1 : (choices ?? []).findIndex(({ explanation }) => explanation === undefined)
+    if (unexplained >= 0)
+      return [createExpectedGotError(`${path}.choices[${unexplained}].explanation`, 'a text', undefined)]
+    const isItem = choices || task || (practice && assignment)
     const rules: readonly (readonly [isBroken: unknown, field: string, text: string])[] = [
-      [id && !choices && !task, 'id', 'only a question or a task has an ID'],
+      [id && !isItem, 'id', 'only a question or a task has an ID'],
+      [points !== undefined && !isItem, 'points', 'only a question, a task or an assignment’s problem has points'],
+      [
+        task?.hidden_input !== undefined && !task.functions,
+        'task.hidden_input',
+        'only a task with functions has a hidden input',
+      ],
       [practice && body, 'body', 'a practice problem cannot have a body'],
       [text && at, 'at', 'a text screen has no step to show'],
       [practice && at && !/^\d{1,15}$/.test(at), 'at', 'expected the seed of a problem, such as "4821"'],
       [!hasFigure && check.length > 0, 'check', 'only a run or a page has results to check'],
       [!hasFigure && task, 'task', 'a task needs a run or a page'],
       [practice && choices, 'choices', 'a practice problem cannot also be a question'],
-      [choices && !choices.some(({ correct }) => correct), 'choices', 'expected a choice with "correct": true'],
+      [
+        choices && !isStudentCopy && !choices.some(({ correct }) => correct),
+        'choices',
+        'expected a choice with "correct": true',
+      ],
       [
         [choices, answer, task].filter(Boolean).length > 1,
         '',

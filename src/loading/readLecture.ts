@@ -1,4 +1,4 @@
-import type { LectureDocument, LectureStop } from '../engine/lecture/lecture.ts'
+import type { AssignmentSettings, LectureDocument, LectureStop } from '../engine/lecture/lecture.ts'
 import { type LectureStopWithOptionalId, listWrittenIds, withLectureIds } from '../engine/lecture/lectureIds.ts'
 import type { LectureKeyStep } from '../engine/lecture/lectureKeyStep.ts'
 import type { LectureFile } from '../engine/lecture/lectureSchema.ts'
@@ -45,11 +45,14 @@ export async function readLecture(text: string, catalog: ContentAvailableToLectu
   const { $schema: _location, ...file } = parsed.file
   const read = await Promise.all(
     file.sections.map(({ stops }, i) =>
-      Promise.all(stops.map((stop, j) => readStop(stop, `sections[${i}].stops[${j}]`, catalog))),
+      Promise.all(stops.map((stop, j) => readStop(stop, `sections[${i}].stops[${j}]`, catalog, file.assignment))),
     ),
   )
   const errors = read.flat().flatMap((stop) => (Array.isArray(stop) ? stop : []))
   errors.push(...findAnswersWithoutQuestion(file), ...findRepeatedIds(file))
+  // An ID that followed from the title would change with it, and the hand-ins would no longer match.
+  if (file.assignment && file.id === undefined)
+    errors.push(createExpectedGotError('id', 'the ID of the assignment', undefined))
   if (errors.length > 0) return { ok: false, errors: withSpellingSuggestions(errors) }
   const lecture = withLectureIds({
     ...file,
@@ -88,13 +91,14 @@ async function readStop(
   stop: FileStop,
   path: string,
   catalog: ContentAvailableToLectures,
+  assignment: AssignmentSettings | undefined,
 ): Promise<LectureStopWithOptionalId | ValidationError[]> {
   const { scenario, beats: written, ...rest } = stop
   const { page, text, practice } = rest
   if ([scenario, page, text, practice].filter((source) => source !== undefined).length !== 1) {
     return [{ path, text: 'expected exactly one of the fields "scenario", "page", "text" and "practice"' }]
   }
-  const errors = findKeyStepErrors(stop, path)
+  const errors = findKeyStepErrors(stop, path, assignment)
   if (errors.length > 0) return errors
   const beats = written?.map((keyStep) => ({ ...keyStep, at: keyStep.at ?? '' }))
   const withKeySteps = (source: Pick<LectureStop, 'scenario'>, keySteps: readonly LectureKeyStep[] | undefined) =>

@@ -14,6 +14,7 @@ export const layers = [
   'page-models',
   'scene',
   'problems',
+  'assignments',
   'store',
   'ui',
   'features',
@@ -52,13 +53,14 @@ export const mayImport: Record<Layer, readonly Layer[]> = {
   experiments: ['experiments', ...CORE],
   'page-models': ['page-models', 'experiments', ...CORE],
   problems: ['scene', ...MODELS],
+  assignments: ['assignments', ...MODELS],
   scene: ['scene', 'narration', 'protocols', 'engine'],
   store: ['store', 'scene', ...CORE],
   ui: ['ui', 'store', 'scene', 'narration', 'protocols', 'engine'],
   features: ['features', 'ui', 'store', 'scene', ...CORE],
   labs: ['labs', 'features', 'ui', 'store', 'scene', 'sandbox', ...MODELS],
   app: layers,
-  cli: ['cli', ...MODELS],
+  cli: ['cli', 'assignments', ...MODELS],
 }
 
 export const importsOnlyLayersBelow =

@@ -36,7 +36,7 @@ function listParagraphs(
       const letter = `${formatChoiceLetter(i)}. `
       if (answer !== 'shown') return [{ parts: ['', letter, text] }]
       return correct
-        ? [{ parts: ['', `${letter}${text} ✓`] }, { parts: [explanation] }]
+        ? [{ parts: ['', `${letter}${text} ✓`] }, { parts: [explanation ?? ''] }]
         : [{ parts: [letter + text], style: muted }]
     }),
   ]

@@ -3,6 +3,7 @@ import {
   integerSchema,
   keyStepSchema,
   limitedListSchema,
+  numberSchema,
   runResultCheckListSchema,
   textSchema,
 } from '../scenario/schema.ts'
@@ -21,6 +22,8 @@ export const LECTURE_SCREEN_LIMITS = {
   goals: 10,
   goal: 100,
   how: 120,
+  hiddenInput: 20_000,
+  points: 1_000,
 } as const
 
 const limits = LECTURE_SCREEN_LIMITS
@@ -61,7 +64,10 @@ const body = strictObjectSchema({
 const choice = strictObjectSchema({
   text: withDescription('The choice.', textSchema(limits.choice)),
   correct: optionalField('If true, the choice is correct.', v.boolean()),
-  explanation: withDescription('The reason why the choice is correct or wrong.', explanation),
+  explanation: optionalField(
+    'The reason why the choice is correct or wrong. Only a students’ copy may omit it.',
+    explanation,
+  ),
 })
 
 const goal = strictObjectSchema({
@@ -123,6 +129,10 @@ const task = strictObjectSchema({
     'The functions of a MapReduce job that the student can edit and run in the panel.',
     limitedListSchema(v.picklist(['map', 'reduce', 'combine', 'partition', 'compare']), 5, 'functions'),
   ),
+  hidden_input: optionalField(
+    'In an assignment, a second input text for the grader. On it, the student’s `functions` must give the same output as those of the `solution`.',
+    textSchema(limits.hiddenInput),
+  ),
   solution: optionalField(
     'A sample solution: `actions` to add or `config` fields to change in a run, or `at` for a page.',
     strictObjectSchema({
@@ -137,7 +147,11 @@ const task = strictObjectSchema({
 })
 
 export const lectureKeyStepSchema = strictObjectSchema({
-  id: optionalField('Identifies a question or task, even after its headline has changed.', lectureIdSchema),
+  id: optionalField(
+    'Identifies a question, a task or an assignment’s problem, even after its headline has changed.',
+    lectureIdSchema,
+  ),
+  points: optionalField('The points of an assignment’s item. The default is 1.', numberSchema(0, limits.points)),
   ...keyStepSchema.entries,
   at: optionalField(
     'In a run, the step to show, as in the key steps of a scenario. On a page, the part of the URL after the name of the page. For a practice problem, its seed (by default, each student gets a new problem).',

@@ -14,7 +14,16 @@ export interface LectureDocument {
   readonly summary?: string
   /** If true, `$…$` in the lecture's text is a formula. */
   readonly formulas?: boolean
+  /** If present, the lecture's questions, practice problems and tasks are the items of an assignment. */
+  readonly assignment?: AssignmentSettings
   readonly sections: readonly LectureSection[]
+}
+
+export interface AssignmentSettings {
+  /** Whether the students' copy has the hints of tasks and problems. */
+  readonly hints?: boolean
+  /** True in the students' copy, which has no answers and cannot be used for grading. */
+  readonly student_copy?: true
 }
 
 export interface LectureSection {

@@ -32,8 +32,8 @@ export function deriveIdFromTitle(title: string): string {
   return isWhole ? words : `id-${hashTextForId(title)}`
 }
 
-/** Returns the ID of a question or task whose file gives it none. This rule must never change either. */
-export const deriveIdFromHeadline = (kind: 'question' | 'task', claim: string): string =>
+/** Returns the ID of a question, task or problem whose file gives it none. This rule must never change either. */
+export const deriveIdFromHeadline = (kind: 'question' | 'task' | 'problem', claim: string): string =>
   `${kind}-${hashTextForId(claim)}`
 
 type Titled = { readonly title: string }
@@ -78,10 +78,11 @@ export function withLectureIds(lecture: LectureWithOptionalIds): LectureDocument
     // The ID is the first field in a saved file.
     return Object.assign({ id }, item, { id })
   }
-  const withKeyStepId = (keyStep: LectureKeyStep) =>
-    keyStep.choices || keyStep.task
-      ? withId(keyStep, deriveIdFromHeadline(keyStep.choices ? 'question' : 'task', keyStep.claim))
-      : keyStep
+  function withKeyStepId(keyStep: LectureKeyStep, { practice }: LectureStopWithOptionalId): LectureKeyStep {
+    if (keyStep.choices || keyStep.task)
+      return withId(keyStep, deriveIdFromHeadline(keyStep.choices ? 'question' : 'task', keyStep.claim))
+    return practice && lecture.assignment ? withId(keyStep, deriveIdFromHeadline('problem', practice)) : keyStep
+  }
   const idsOfTitles = lecture.sections.flatMap(({ stops }) => stops.map(({ title }) => deriveIdFromTitle(title)))
   const sections = lecture.sections.map((section) => ({
     ...withId(section, `section-${deriveIdFromTitle(section.title)}`),
@@ -90,7 +91,7 @@ export function withLectureIds(lecture: LectureWithOptionalIds): LectureDocument
       const short = deriveIdFromTitle(stop.title)
       const isUnique = idsOfTitles.indexOf(short) === idsOfTitles.lastIndexOf(short)
       const wanted = isUnique ? short : deriveIdFromTitle(formatTitlePathOfStop(section, stop))
-      return { ...withId(stop, wanted), beats: stop.beats.map(withKeyStepId) }
+      return { ...withId(stop, wanted), beats: stop.beats.map((keyStep) => withKeyStepId(keyStep, stop)) }
     }),
   }))
   const { schema, id = deriveIdFromTitle(lecture.title), ...fields } = lecture

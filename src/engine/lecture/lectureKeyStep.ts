@@ -2,8 +2,10 @@ import type { RunResultCheck, ScenarioKeyStep } from '../scenario/scenario.ts'
 
 /** One screen of a lecture. It has at most one of `choices` and `task`. */
 export interface LectureKeyStep extends ScenarioKeyStep {
-  /** Identifies a question or task. Other screens have no ID. */
+  /** Identifies a question, a task, or an assignment's practice problem. Other screens have no ID. */
   readonly id?: string
+  /** The points of an assignment's item. The default is 1. */
+  readonly points?: number
   /** The content below the headline of a text screen, or beside the figure of a run or page. */
   readonly body?: TextScreenBody
   /** Makes the headline a question. */
@@ -24,7 +26,8 @@ export interface TextScreenBody {
 export interface QuestionChoice {
   readonly text: string
   readonly correct?: boolean
-  readonly explanation: string
+  /** Only the students' copy of an assignment has none. */
+  readonly explanation?: string
 }
 
 /** Asks the student to change the run or page. A challenge provides the goals, hints and solution that are omitted. */
@@ -40,6 +43,8 @@ export interface LectureTask {
   readonly settings?: readonly TaskSetting[]
   /** The functions of a MapReduce job that the student can edit in the task panel. */
   readonly functions?: readonly string[]
+  /** A second input for the job. On it, the student's functions must give the same output as the solution's. */
+  readonly hidden_input?: string
   readonly solution?: TaskSolution
 }
 

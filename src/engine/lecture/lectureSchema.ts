@@ -65,6 +65,13 @@ export const lectureSchema = strictObjectSchema({
   title: withDescription('The title of the lecture.', title),
   summary: optionalField('One or two sentences for the overview of the lecture.', textSchema(500)),
   formulas: optionalField('If true, `$…$` in the text of the lecture is a formula in TeX notation.', v.boolean()),
+  assignment: optionalField(
+    'Makes the lecture an assignment, whose items are its questions, practice problems and tasks. It then needs an `id`.',
+    strictObjectSchema({
+      hints: optionalField('If true, the students’ copy has hints.', v.boolean()),
+      student_copy: optionalField('Marks the students’ copy, which has no answers.', v.literal(true)),
+    }),
+  ),
   sections: withDescription('The sections, in order.', limitedListSchema(section, LECTURE_LIMITS.sections, 'sections')),
 })
 

@@ -1,0 +1,36 @@
+import type { ScenarioAction } from '../engine/scenario/scenario.ts'
+
+export const HAND_IN_SCHEMA_VERSION = 'clusterscope-handin/1'
+
+/** The text of the chosen choice, so that the teacher can reorder the choices later. */
+export type QuestionAnswer = string
+
+export interface ProblemAnswer {
+  /** The seed of the problem that the student saw. The grader computes the seed itself, and only compares the two. */
+  readonly seed: number
+  /** The text that the student entered for each part. */
+  readonly entries: readonly string[]
+}
+
+export interface TaskAnswer {
+  /** The actions that the student added to the run, each with its `at_step`. */
+  readonly moves?: readonly ScenarioAction[]
+  /** The values of the task's settings, by their `name`. */
+  readonly settings?: Readonly<Record<string, unknown>>
+  /** The source of the task's functions, by their name. */
+  readonly functions?: Readonly<Record<string, string>>
+  /** The URL state of a task on a page. */
+  readonly at?: string
+}
+
+export type ItemAnswer = QuestionAnswer | ProblemAnswer | TaskAnswer
+
+/** The file that a student hands in. It holds answers, never scores. */
+export interface HandIn {
+  readonly schema: typeof HAND_IN_SCHEMA_VERSION
+  /** The `id` of the assignment. */
+  readonly assignment: string
+  readonly student: string
+  /** The answers by item ID. In a file from a student, each must be validated for its item. */
+  readonly answers: Readonly<Record<string, unknown>>
+}
