@@ -14,10 +14,6 @@ export function formatFieldName(name: string, labels: FieldLabels = {}): string 
   return name.replaceAll(/_|(?=[A-Z])/g, ' ').toLowerCase()
 }
 
-/** Turns a name such as `fixFingers` into the words `fix fingers`. */
-export const splitCamelCase = (name: string): string =>
-  name.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
-
 /**
  * Formats a list index as an ordinal, such as "3rd entry" for index 2. A plain number could mislead, because some
  * protocols count from 0 and others from 1.

@@ -1,4 +1,4 @@
-import { describeAllowedChallengeActions } from '../../src/store/session/allowedMoves.ts'
+import { describeAllowedChallengeActions } from '../../src/narration/challengeMoves.ts'
 import { common } from './locators/common.ts'
 import { challenge } from './locators/exercises.ts'
 import { actions } from './locators/manualActions.ts'

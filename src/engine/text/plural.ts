@@ -12,6 +12,10 @@ export function formatCountWithSeparators(count: number, singular: string, plura
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
+/** Turns a name such as `fixFingers` into the words `fix fingers`. */
+export const splitCamelCase = (name: string): string =>
+  name.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
+
 const NUMBER_FORMAT = new Intl.NumberFormat('en')
 
 /** Formats a number with thousands separators: "12,000". */

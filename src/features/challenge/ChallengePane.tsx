@@ -1,7 +1,7 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { PhraseTable } from '../../engine/text/phraseTable.ts'
+import { describeAllowedChallengeActions } from '../../narration/challengeMoves.ts'
 import { jumpToStep, pausePlayback, usePlayer } from '../../store/player/player.ts'
-import { describeAllowedChallengeActions } from '../../store/session/allowedMoves.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession, useLoadedRun } from '../../store/session/session.ts'
 import { useIsPresenting } from '../../store/view.ts'

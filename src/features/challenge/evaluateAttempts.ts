@@ -1,7 +1,8 @@
 import { recordingStepLimit } from '../../engine/record/recordingStepLimit.ts'
 import { type ChallengeGoalVerdict, evaluateChallengeGoal } from '../../engine/run/goal.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { countRemainingChallengeMoves, userActionsInBranch } from '../../store/session/allowedMoves.ts'
+import { countRemainingChallengeMoves } from '../../narration/challengeMoves.ts'
+import { userActionsInBranch } from '../../store/session/allowedMoves.ts'
 import type { Branch, BranchId } from '../../store/session/branchTree.ts'
 import type { SessionSnapshot } from '../../store/session/openRun.ts'
 

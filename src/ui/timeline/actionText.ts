@@ -1,8 +1,8 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { withoutItem } from '../../engine/text/collections.ts'
+import { splitCamelCase } from '../../engine/text/plural.ts'
 import type { NarratableProtocol } from '../../narration/stepSentence.ts'
-import { splitCamelCase } from '../../scene/fieldNames.ts'
 
 /** Describes an action in the imperative: `drop notify(50)`, `crash 58`, `join 50 through 15`. */
 export function describeUserAction(

@@ -1,10 +1,11 @@
 /** @module-tag slow */
+
 import { describe, expect, test } from 'vitest'
 import { evaluateChallengeGoal } from '../../../src/engine/run/goal.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
+import { countRemainingChallengeMoves } from '../../../src/narration/challengeMoves.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
-import { countRemainingChallengeMoves } from '../../../src/store/session/allowedMoves.ts'
 import { findSolutions } from '../../support/challengeMoves.ts'
 import { chordDocument, publicScenario, publicScenarioNames, read } from '../../support/scenarios.ts'
 import { rejectedPaths } from './rejectedPaths.ts'

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest'
 import type { Scenario, ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { evaluateChallengeAttempt, listChallengeAttempts } from '../../../src/features/challenge/evaluateAttempts.ts'
-import { describeAllowedChallengeActions } from '../../../src/store/session/allowedMoves.ts'
+import { describeAllowedChallengeActions } from '../../../src/narration/challengeMoves.ts'
 import { mainSession } from '../../../src/store/session/session.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 

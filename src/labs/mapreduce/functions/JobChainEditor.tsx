@@ -2,6 +2,7 @@ import { sum } from 'd3-array'
 import { ArrowRight, Plus } from 'lucide-react'
 import { Fragment, useId, useRef } from 'react'
 import { JOB_LIMITS, type UserJob } from '../../../protocols/mapreduce/jobSchema.ts'
+import { OPTIONAL_JOB_FUNCTION_NAMES } from '../../../protocols/mapreduce/user-functions/editableJobs.ts'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { LabeledCheckbox } from '../../../ui/controls/LabeledCheckbox.tsx'
@@ -14,7 +15,6 @@ import {
   JOB_FUNCTION_NAMES_IN_EDITOR,
   type MapInputSource,
   OPTIONAL_FUNCTION_TEMPLATES,
-  OPTIONAL_JOB_FUNCTION_NAMES,
   type OptionalFunctionName,
   PASS_THROUGH_JOB_TEMPLATE,
 } from './functionTemplates.ts'

@@ -1,10 +1,12 @@
 import type { UserJob } from '../../../protocols/mapreduce/jobSchema.ts'
-import type { MapInputMode } from '../../../protocols/mapreduce/state.ts'
 import type { JobFunctionName } from '../../../protocols/mapreduce/text/failures.ts'
+import {
+  type OPTIONAL_JOB_FUNCTION_NAMES,
+  SUM_FUNCTION_SOURCE,
+} from '../../../protocols/mapreduce/user-functions/editableJobs.ts'
 
 /** The functions of a job, in the order in which the editor shows them. */
 export const JOB_FUNCTION_NAMES_IN_EDITOR = ['map', 'reduce', 'combine', 'partition', 'compare'] as const
-export const OPTIONAL_JOB_FUNCTION_NAMES = ['combine', 'partition', 'compare'] as const
 
 export type OptionalFunctionName = (typeof OPTIONAL_JOB_FUNCTION_NAMES)[number]
 
@@ -28,12 +30,8 @@ export function describeJobFunction(name: JobFunctionName, input: MapInputSource
   return name === 'map' ? MAP_EXPLANATIONS[input] : EXPLANATIONS[name]
 }
 
-const SUM = `(key, values) => {
-  emit(key, values.reduce((sum, value) => sum + value, 0))
-}`
-
 export const OPTIONAL_FUNCTION_TEMPLATES: Readonly<Record<OptionalFunctionName, string>> = {
-  combine: SUM,
+  combine: SUM_FUNCTION_SOURCE,
   partition: `(key, reducers) => {
   // A key such as ["Oslo", 12] is placed by its first part.
   const text = String(Array.isArray(key) ? key[0] : key)
@@ -46,18 +44,6 @@ export const OPTIONAL_FUNCTION_TEMPLATES: Readonly<Record<OptionalFunctionName, 
   // This sorts numbers by value (2 before 10), and text from A to Z.
   return Number(a) - Number(b) || (a < b ? -1 : a > b ? 1 : 0)
 }`,
-}
-
-/** The built-in job, written as a user would write it. */
-export function createWordCountJobSource(mode: MapInputMode): UserJob {
-  const map =
-    mode === 'pairs'
-      ? '(key, value) => {\n  emit(key, value)\n}'
-      : `(file, line) => {
-  const words = line.match(/\\S+/g) ?? []
-  for (const word of words) emit(word, 1)
-}`
-  return { map, reduce: SUM }
 }
 
 /** The job that "Add a job" appends. It passes the previous job's rows through. */
