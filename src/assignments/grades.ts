@@ -36,3 +36,6 @@ export interface ClassGrades {
   readonly students: readonly StudentGrade[]
   readonly rejected: readonly RejectedFile[]
 }
+
+/** The grade of one answer. `share` is the fraction of the item's points that the answer earns. */
+export type AnswerVerdict = Pick<ItemGrade, 'reason' | 'answer' | 'mistake'> & { readonly share: number }

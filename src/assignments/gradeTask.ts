@@ -1,0 +1,80 @@
+import { evaluateTaskInRun, evaluateTaskOnPage, type TaskGoalVerdict } from '../engine/lecture/task.ts'
+import { recordingStepLimit } from '../engine/record/recordingStepLimit.ts'
+import type { Scenario } from '../engine/scenario/scenario.ts'
+import { haveSameJsonText } from '../engine/text/canonical.ts'
+import { thrownErrorMessage } from '../engine/text/errorMessage.ts'
+import { getLoadedProtocol } from '../narration/registry.ts'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../page-models/resultCalculators.ts'
+import type { AnswerVerdict } from './grades.ts'
+import { createModelTaskAnswer } from './modelAnswers.ts'
+import { createTaskAttempt, type TaskAttempt } from './taskAttempt.ts'
+import { RefusedAnswerError, type TaskSetup } from './taskSetup.ts'
+
+const notSolved = (reason: string, mistake = reason): AnswerVerdict => ({
+  share: 0,
+  answer: 'Not solved',
+  reason,
+  mistake,
+})
+
+export const describeReplayError = (error: unknown): string =>
+  error instanceof RefusedAnswerError ? error.message : `The answer cannot be replayed: ${thrownErrorMessage(error)}`
+
+/** Replays an untrusted answer. No error escapes, so that one answer cannot stop the grading of a class. */
+export async function gradeTaskAnswer(setup: TaskSetup, answer: unknown): Promise<AnswerVerdict> {
+  try {
+    return await gradeAttempt(setup, await createTaskAttempt(setup, answer))
+  } catch (error) {
+    return { ...notSolved(describeReplayError(error)), answer: 'Not allowed' }
+  }
+}
+
+async function gradeAttempt(setup: TaskSetup, attempt: TaskAttempt): Promise<AnswerVerdict> {
+  const { task, item } = setup
+  const { scenario, at } = attempt
+  if (scenario ? scenario === setup.scenario : at === item.keyStep.at) return notSolved('The answer changes nothing.')
+  if (scenario && task.functions) {
+    const failure = (await import('./jobFunctions.ts')).describeFirstFunctionFailure(scenario)
+    if (failure) return notSolved(failure)
+  }
+  const verdicts = await evaluateAttempt(setup, attempt)
+  if (verdicts.length === 0) return notSolved('This task has no goals, so it cannot be graded.')
+  const missed = verdicts.filter(({ met }) => !met)
+  const { says, reason } = missed.find((goal) => goal.reason) ?? missed[0] ?? {}
+  if (says !== undefined) {
+    const goal = `Missed goal: ${says.replace(/(?<![.!?])$/, '.')}`
+    return reason ? notSolved(`${goal} ${reason}`, reason) : notSolved(goal)
+  }
+  if (scenario && task.hidden_input !== undefined && !(await matchesSolutionOnHiddenInput(setup, scenario)))
+    // The reason quotes no output or error, because those would reveal the input.
+    return notSolved('The functions meet the goals on the given input, but give a wrong output on a second input.')
+  return { share: 1, answer: 'Solved', reason: 'Every goal is met.' }
+}
+
+/** Evaluates the goals as the task panel does. */
+export async function evaluateAttempt(setup: TaskSetup, { scenario, at }: TaskAttempt): Promise<TaskGoalVerdict[]> {
+  const { goals = [] } = setup.task
+  if (scenario === undefined) {
+    const computeResults = await PAGE_RESULTS_CALCULATOR_LOADERS[setup.item.stop.page ?? '']?.()
+    return evaluateTaskOnPage(goals, (await computeResults?.(at)) ?? {})
+  }
+  const protocol = getLoadedProtocol(scenario.lab)
+  return evaluateTaskInRun(goals, protocol, scenario, recordingStepLimit(protocol))
+}
+
+const hiddenOutputs = new WeakMap<TaskSetup, string[] | undefined>()
+
+/** Returns the sample solution's output on the hidden input, or undefined if its job fails. */
+export async function runSolutionOnHiddenInput(setup: TaskSetup): Promise<string[] | undefined> {
+  if (!hiddenOutputs.has(setup)) {
+    const { runOnHiddenInput } = await import('./jobFunctions.ts')
+    const { scenario } = await createTaskAttempt(setup, await createModelTaskAnswer(setup))
+    hiddenOutputs.set(setup, scenario && runOnHiddenInput(scenario, setup.task))
+  }
+  return hiddenOutputs.get(setup)
+}
+
+async function matchesSolutionOnHiddenInput(setup: TaskSetup, attempt: Scenario): Promise<boolean> {
+  const { runOnHiddenInput } = await import('./jobFunctions.ts')
+  return haveSameJsonText(runOnHiddenInput(attempt, setup.task), await runSolutionOnHiddenInput(setup))
+}

@@ -1,0 +1,49 @@
+import { isFailureRoundUrl, isLiveSystemPage, type LectureDocument } from '../engine/lecture/lecture.ts'
+import { thrownErrorMessage } from '../engine/text/errorMessage.ts'
+import { capitalize } from '../engine/text/plural.ts'
+import { checkTaskInRun } from '../page-models/checkTask.ts'
+import { evaluateAttempt, gradeTaskAnswer, runSolutionOnHiddenInput } from './gradeTask.ts'
+import { type AssignmentItem, listAssignmentItems } from './items.ts'
+import { createModelTaskAnswer } from './modelAnswers.ts'
+import { findStepOfItem, loadTaskSetup, type ScenarioLoadingOption } from './taskSetup.ts'
+
+export interface AssignmentProblem {
+  /** Absent if the problem concerns the whole assignment. */
+  readonly itemId?: string
+  readonly reason: string
+}
+
+/** Lists the reasons why the grader could not grade the teacher's assignment fairly. */
+export async function findAssignmentProblems(
+  assignment: LectureDocument,
+  options: ScenarioLoadingOption,
+): Promise<AssignmentProblem[]> {
+  const items = listAssignmentItems(assignment)
+  if (items.length === 0) return [{ reason: 'The assignment has no question, practice problem or task.' }]
+  const problems: AssignmentProblem[] = []
+  for (const item of items.filter(({ kind }) => kind === 'task')) {
+    const reason = await explainWhyTaskCannotBeReplayed(item, options).catch(thrownErrorMessage)
+    if (reason) problems.push({ itemId: item.id, reason })
+  }
+  return problems
+}
+
+async function explainWhyTaskCannotBeReplayed(item: AssignmentItem, options: ScenarioLoadingOption) {
+  const { at } = item.keyStep
+  if (isLiveSystemPage(item.stop.page) && !isFailureRoundUrl(at))
+    return 'A task on a live system cannot be replayed, because its gauges never stop changing.'
+  const setup = await loadTaskSetup(item, options)
+  const { task, scenario, step } = setup
+  if (!task.goals?.length) return 'The task has no goals.'
+  if (!task.solution) return 'The task has no sample solution, so its goals may be impossible to meet.'
+  if (scenario && findStepOfItem(item, scenario) === undefined) return `The run never reaches the task’s step “${at}”.`
+  const unchanged = await evaluateAttempt(setup, scenario ? { scenario } : { at })
+  if (unchanged.every(({ met }) => met)) return 'The goals are met before the student changes anything.'
+  const fault = scenario && checkTaskInRun(task, scenario, step)
+  if (fault) return `${capitalize(fault.replace(/\.$/, ''))}.`
+  const { share, reason } = await gradeTaskAnswer(setup, await createModelTaskAnswer(setup))
+  if (share < 1) return `The sample solution would earn no points. ${reason}`
+  if (task.hidden_input !== undefined && !(await runSolutionOnHiddenInput(setup))?.join(''))
+    return 'The sample solution fails on the hidden input, or gives no output for it.'
+  return undefined
+}
