@@ -6,7 +6,7 @@ import { estimateStudyMinutes } from '../src/engine/lecture/studyTime.ts'
 const MODULE_ID = 'virtual:lecture-outlines'
 const FOLDER = 'public/lectures'
 
-/** A Vite plugin that gives the home page and the command palette the contents of the built-in lectures. */
+/** A Vite plugin that gives the home page and the command palette the contents of the built-in lectures and chapters. */
 export function lectureOutlinesPlugin(): Plugin {
   return {
     name: 'lecture-outlines',
@@ -17,6 +17,7 @@ export function lectureOutlinesPlugin(): Plugin {
         .filter((file) => file.endsWith('.json'))
         .sort()
         .map((file) => JSON.parse(readFileSync(`${FOLDER}/${file}`, 'utf8')) as LectureDocument)
+        .filter(({ assignment }) => assignment === undefined)
         .map((lecture) => ({
           ...lecture,
           minutes: estimateStudyMinutes(lecture.sections.flatMap(({ stops }) => stops)),

@@ -9,10 +9,13 @@ const FOLDER = new URL('../../public/lectures/', import.meta.url)
 /** The two lectures of the course. */
 export const LECTURE_IDS = ['lecture-1', 'lecture-2']
 
-/** Every built-in lecture file: the two lectures and the chapters. */
-export const LECTURE_AND_CHAPTER_IDS = readdirSync(FOLDER)
+const FILE_IDS = readdirSync(FOLDER)
   .filter((file) => file.endsWith('.json'))
   .map((file) => file.replace('.json', ''))
+
+export const ASSIGNMENT_IDS = FILE_IDS.filter((id) => id.startsWith('assignment-'))
+
+export const LECTURE_AND_CHAPTER_IDS = FILE_IDS.filter((id) => !ASSIGNMENT_IDS.includes(id))
 
 export const CHAPTER_IDS = LECTURE_AND_CHAPTER_IDS.filter((id) => id.startsWith('chapter-'))
 

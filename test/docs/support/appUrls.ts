@@ -9,7 +9,7 @@ import { EXERCISE_TYPES } from '../../../src/problems/exerciseTypes.ts'
 import { findStepByEventHash } from '../../../src/store/url/eventHash.ts'
 import { type ParsedLink, parseLink } from '../../../src/store/url/link.ts'
 import { resolveLink } from '../../../src/store/url/resolveLink.ts'
-import { LECTURE_AND_CHAPTER_IDS, publicLecture } from '../../support/lectures.ts'
+import { ASSIGNMENT_IDS, LECTURE_AND_CHAPTER_IDS, publicLecture } from '../../support/lectures.ts'
 import { publicScenario, withPublicFiles } from '../../support/scenarios.ts'
 import { checkLabPage } from './labPages.ts'
 import { linksOf } from './links.ts'
@@ -40,7 +40,7 @@ export async function checkAppUrls(page: Page): Promise<string[]> {
 async function checkAppPath(path: string): Promise<readonly string[]> {
   if (path === '/' || path === '/teach') return []
   const [, labId, pageId = '', ...rest] = path.split('/')
-  if (LECTURE_AND_CHAPTER_IDS.includes(labId)) {
+  if ([...LECTURE_AND_CHAPTER_IDS, ...ASSIGNMENT_IDS].includes(labId)) {
     const parsed = parseLecturePath(path)
     const namesScreen = (parsed.target ?? parsed.position) !== undefined
     return !namesScreen || findScreenOfPath(await publicLecture(labId), parsed) ? [] : ['no such screen']
