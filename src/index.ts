@@ -15,6 +15,9 @@ import type { DefaultMessage, ProtocolDefinition } from './libraryProtocolTypes.
 import type {
   CheckOptions,
   CheckResult,
+  ClassGrades,
+  GradeOptions,
+  HandInFile,
   HistoryJudgement,
   Operation,
   ProtocolOptions,
@@ -46,16 +49,22 @@ export type {
   CheckBounds,
   CheckOptions,
   CheckResult,
+  ClassGrades,
+  GradeOptions,
+  HandInFile,
   HistoryJudgement,
+  ItemGrade,
   Operation,
   ProtocolOptions,
   RecordedNode,
   RecordedRun,
+  RejectedFile,
   RunExplanation,
   RunOptions,
   RunResult,
   Scalar,
   ScenarioWarning,
+  StudentGrade,
   TraceStep,
 } from './libraryTypes.ts'
 
@@ -163,6 +172,23 @@ export function linearizability(
 ): HistoryJudgement {
   const text = typeof history === 'string' ? history : history.map((item) => JSON.stringify(item)).join('\n')
   return JSON.parse(parseHistoryAndCheckLinearizability(text, initial).json) as HistoryJudgement
+}
+
+/**
+ * Grades hand-ins by replaying their answers. A file that cannot be graded is listed in `rejected`.
+ *
+ * @param assignment the teacher's assignment, as the text of its file or as an object.
+ * @param files hand-ins, or zip files of hand-ins.
+ * @returns the object that `grade FILE HAND-INS…` prints.
+ */
+export async function grade(
+  assignment: string | object,
+  files: readonly HandInFile[],
+  options: GradeOptions = {},
+): Promise<ClassGrades> {
+  const { gradeClass, loadAssignmentFromText } = await import('./cli/portable/gradeClass.ts')
+  const text = typeof assignment === 'string' ? assignment : JSON.stringify(assignment)
+  return gradeClass(await loadAssignmentFromText(text), files, options)
 }
 
 function withScenario<Result>(

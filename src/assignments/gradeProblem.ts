@@ -49,9 +49,9 @@ export function gradeProblemAnswer(problem: PracticeProblem, answer: unknown, is
   }
 }
 
-/** Matches a number or a name such as w3, unless it is a constant in a formula such as N + 1, and the word that is a key. */
-const PERSONAL_VALUE = /(?<!\b[A-Z] [+−] )\b[A-Za-z]?\d+(?:[.,]\d+)*|(?<=\bkey )“[^”]*”/g
+/** Matches a number, a name such as w3, or the letter of a key, but no constant in a formula such as N + 1. */
+const PERSONAL_VALUE = /(?<!\b[A-Z] [+−] )\b[A-Za-z]?\d+(?:[.,]\d+)*|(?<=\b[Kk]ey )[a-z]\b/g
 
 /** Replaces the values of one student's problem by an ellipsis, so that the same mistake always has the same text. */
-export const withoutPersonalValues = (sentence: string): string =>
+const withoutPersonalValues = (sentence: string): string =>
   sentence.replace(PERSONAL_VALUE, '…').replace(/…(?:(?:, | and | or | → )…)+/g, '…')

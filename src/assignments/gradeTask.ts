@@ -5,6 +5,7 @@ import { haveSameJsonText } from '../engine/text/canonical.ts'
 import { thrownErrorMessage } from '../engine/text/errorMessage.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../page-models/resultCalculators.ts'
+import { cacheByIdentity } from '../protocols/collections.ts'
 import type { AnswerVerdict } from './grades.ts'
 import { createModelTaskAnswer } from './modelAnswers.ts'
 import { createTaskAttempt, type TaskAttempt } from './taskAttempt.ts'
@@ -62,19 +63,21 @@ export async function evaluateAttempt(setup: TaskSetup, { scenario, at }: TaskAt
   return evaluateTaskInRun(goals, protocol, scenario, recordingStepLimit(protocol))
 }
 
-const hiddenOutputs = new WeakMap<TaskSetup, string[] | undefined>()
-
-/** Returns the sample solution's output on the hidden input, or undefined if its job fails. */
-export async function runSolutionOnHiddenInput(setup: TaskSetup): Promise<string[] | undefined> {
-  if (!hiddenOutputs.has(setup)) {
-    const { runOnHiddenInput } = await import('./jobFunctions.ts')
+/** Returns the sample solution's output on the hidden input, or undefined if its job fails or the input is invalid. */
+export const runSolutionOnHiddenInput = cacheByIdentity(async (setup: TaskSetup): Promise<string[] | undefined> => {
+  const { runOnHiddenInput } = await import('./jobFunctions.ts')
+  try {
     const { scenario } = await createTaskAttempt(setup, await createModelTaskAnswer(setup))
-    hiddenOutputs.set(setup, scenario && runOnHiddenInput(scenario, setup.task))
+    return scenario && runOnHiddenInput(scenario, setup.task)
+  } catch (error) {
+    if (error instanceof RefusedAnswerError) return undefined
+    throw error
   }
-  return hiddenOutputs.get(setup)
-}
+})
 
 async function matchesSolutionOnHiddenInput(setup: TaskSetup, attempt: Scenario): Promise<boolean> {
   const { runOnHiddenInput } = await import('./jobFunctions.ts')
-  return haveSameJsonText(runOnHiddenInput(attempt, setup.task), await runSolutionOnHiddenInput(setup))
+  const expected = await runSolutionOnHiddenInput(setup)
+  // A faulty hidden input is the teacher's mistake, which `findAssignmentProblems` reports.
+  return expected === undefined || haveSameJsonText(runOnHiddenInput(attempt, setup.task), expected)
 }

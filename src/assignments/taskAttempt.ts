@@ -1,5 +1,6 @@
 import type { TaskSetting } from '../engine/lecture/lectureKeyStep.ts'
 import { withTaskSettings } from '../engine/lecture/task.ts'
+import { remapUserActionsByEventName, withEventNames } from '../engine/run/realignActions.ts'
 import { valueAtResultPath } from '../engine/run/resultSnapshot.ts'
 import { markScenarioChangedAtStep, type Scenario } from '../engine/scenario/scenario.ts'
 import { isObject } from '../engine/scenario/schemaHelpers.ts'
@@ -8,9 +9,10 @@ import { findByName, isEmptyRecord } from '../engine/text/collections.ts'
 import { fieldsOf } from '../engine/text/fields.ts'
 import { quoteUserInput } from '../engine/text/parsedInput.ts'
 import { loadScenarioDependencies } from '../loading/loadScenarioDependencies.ts'
+import { getLoadedProtocol } from '../narration/registry.ts'
 import { findChangedFixedPageField } from '../page-models/fixedPageFields.ts'
 import { validateAttempt, withStudentMoves } from './taskMoves.ts'
-import { DAMAGED_ANSWER_TEXT, type RunTaskSetup, refuseAnswer, type TaskSetup } from './taskSetup.ts'
+import { DAMAGED_ANSWER_TEXT, type RunTaskSetup, recordScenario, refuseAnswer, type TaskSetup } from './taskSetup.ts'
 
 /** The run or the URL state of a page that a student's answer leads to. */
 export type TaskAttempt =
@@ -36,7 +38,23 @@ export async function createTaskAttempt(setup: TaskSetup, answer: unknown): Prom
   const runSetup = { ...setup, scenario }
   const edited = await withStudentFunctions(runSetup, withStudentSettings(runSetup, settings), functions)
   const isSame = toCanonicalJson(edited.config) === toCanonicalJson(scenario.config)
-  return { scenario: withStudentMoves(runSetup, isSame ? scenario : markScenarioChangedAtStep(edited, 0), moves) }
+  return { scenario: withStudentMoves(runSetup, isSame ? scenario : withRealignedScript(edited, scenario), moves) }
+}
+
+/** Like an edit in the player, keeps the scenario's own user actions on their events, and removes a stray drop. */
+function withRealignedScript(edited: Scenario, original: Scenario): Scenario {
+  const changed = markScenarioChangedAtStep(edited, 0)
+  if (original.actions.every(({ at_step }) => at_step === undefined)) return changed
+  const recording = recordScenario(original)
+  const actions = original.actions.map((action) =>
+    action.at_step === undefined || action.at_event !== undefined ? action : withEventNames(action, recording),
+  )
+  const { scenario, strays } = remapUserActionsByEventName(
+    getLoadedProtocol(edited.lab),
+    { ...changed, actions },
+    original,
+  )
+  return { ...scenario, actions: scenario.actions.filter((one) => one.message === undefined || !strays.includes(one)) }
 }
 
 async function checkUrlState({ item, task }: TaskSetup, at: unknown): Promise<string> {

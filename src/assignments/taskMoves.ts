@@ -1,3 +1,4 @@
+import { recordingStepLimit } from '../engine/record/recordingStepLimit.ts'
 import { remapUserActionsByEventName } from '../engine/run/realignActions.ts'
 import { ScenarioRun } from '../engine/run/run.ts'
 import { formatErrorSentences } from '../engine/scenario/createExpectedGotError.ts'
@@ -125,7 +126,7 @@ function checkPreconditions(attempt: Scenario, moves: readonly ScenarioAction[])
     if (at_step === undefined) continue
     if (at_step < previousStep) refuseAnswer('The moves are not in the order of their steps.')
     previousStep = at_step
-    run.toEnd(at_step)
+    run.toEnd(Math.min(at_step, recordingStepLimit(protocol)))
     const [error] = formatErrorSentences(protocol.script?.checkPreconditions?.(move, run.kernel) ?? [])
     if (error) refuseAnswer(`A move is not possible at its step. ${error}`)
   }

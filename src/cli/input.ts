@@ -3,8 +3,9 @@ import { basename } from 'node:path'
 import { MAX_SCENARIO_CHARACTERS } from '../engine/scenario/parse.ts'
 import { decodeTextFile, decodeToUtf8 } from '../engine/text/decode.ts'
 import { formatDidYouMean } from '../engine/text/didYouMean.ts'
-import { listBuiltInScenarioNames, resolveInputPath } from './installation.ts'
+import { resolveInputPath } from './installation.ts'
 import { InputError } from './portable/inputError.ts'
+import { listBuiltInScenarioNames } from './portable/packageFiles.ts'
 
 /**
  * Reads the text of a file, or of standard input for `-`, and detects its encoding. Notes about the encoding go to
@@ -42,7 +43,7 @@ async function readBytes(file: string, max: number): Promise<Buffer<ArrayBuffer>
   }
 }
 
-function describeReadError(file: string, code: string | undefined): string {
+export function describeReadError(file: string, code: string | undefined): string {
   if (code === 'EISDIR') return 'this is a folder, not a file'
   if (code === 'EACCES') return 'you do not have permission to read this file'
   if (code !== 'ENOENT') return `the file cannot be read (${code})`

@@ -1,5 +1,5 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { basename, resolve } from 'node:path'
+import { existsSync, readFileSync, statSync } from 'node:fs'
+import { resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { isInstalledPackage, packageRootUrl, publicFolderUrl } from './portable/packageFiles.ts'
 
@@ -14,12 +14,6 @@ export function readPackageVersion(): string {
 
 /** Returns the absolute path of a static file, such as `texts/declaration.txt`. */
 export const resolvePublicFile = (name: string): string => resolve(fileURLToPath(publicFolderUrl()), name)
-
-/** Returns the names of the built-in scenarios, in the form that `run` accepts. */
-export const listBuiltInScenarioNames = (): string[] =>
-  readdirSync(resolvePublicFile('scenarios'))
-    .filter((file) => file.endsWith('.json'))
-    .map((file) => basename(file, '.json'))
 
 /**
  * Returns the folder in which the user typed the command. `npm run` changes the working directory, and stores the
@@ -40,5 +34,7 @@ export function resolveInputPath(name: string): string {
     resolvePublicFile(`scenarios/${name}.json`),
     resolvePublicFile(`lectures/${name}.json`),
   ]
-  return candidates.find((candidate) => existsSync(candidate)) ?? name
+  const existing = candidates.filter((candidate) => existsSync(candidate))
+  // A folder of hand-ins may well have the name of its built-in assignment.
+  return existing.find((candidate) => !statSync(candidate).isDirectory()) ?? existing[0] ?? name
 }

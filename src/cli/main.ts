@@ -44,7 +44,13 @@ function formatVerbHelp(
     ...Object.entries(verb.switches ?? {}).map(([option, about]) => formatOptionHelp(`--${option}`, about)),
   ]
   const operands = verb.needsOperand || operand === undefined ? verb.operand : operand
-  const usage = [cliCommandPrefix, name, operands, ...(lines.length > 0 ? ['[--option value ...]'] : [])]
+  const usage = [
+    cliCommandPrefix,
+    name,
+    operands,
+    verb.moreOperands ?? '',
+    ...(lines.length > 0 ? ['[--option value ...]'] : []),
+  ]
   return [`Usage: ${withoutItem(usage, '').join(' ')}`, ...verb.description, ...lines].join('\n')
 }
 
@@ -85,10 +91,12 @@ async function runVerb(name: string, verb: CliSubcommand, args: readonly string[
   if ('help' in options || '-h' in options) return printAndSucceed(`${formatVerbHelp(name, verb, operand, known)}\n`)
   const errors = validateCliOptions(options, Object.keys(known), switches)
   throwIfInputIsInvalid(errors)
-  const hasValidOperands = more.length === 0 && (operand === undefined ? !verb.needsOperand : verb.operand !== '')
+  const hasValidOperands =
+    (more.length === 0 || verb.moreOperands !== undefined) &&
+    (operand === undefined ? !verb.needsOperand : verb.operand !== '')
   if (hasValidOperands) {
     startProgressWatchdog()
-    return verb.run(operand ?? '', options)
+    return verb.run(operand ?? '', options, more)
   }
   const taken = verb.operand === '' ? 'no file argument' : `exactly one ${verb.operand} argument`
   return reportInvalidInput(`The verb ${name} takes ${taken}.\n${formatVerbHelp(name, verb, operand, known)}`)

@@ -10,6 +10,8 @@ export interface CliSubcommand {
   /** The name of the positional argument, such as `FILE`. Empty if the verb takes none. */
   readonly operand: string
   readonly needsOperand: boolean
+  /** The name of any further positional arguments, such as `FILES…`. Most verbs take none. */
+  readonly moreOperands?: string
   /** The help text, one string per line. */
   readonly description: readonly string[]
   /** Options with a value. */
@@ -17,7 +19,7 @@ export interface CliSubcommand {
   /** Options without a value. */
   readonly switches?: OptionSpecs
   /** Returns the exit status. */
-  readonly run: (operand: string, options: CliOptionValues) => Promise<number>
+  readonly run: (operand: string, options: CliOptionValues, moreOperands: readonly string[]) => Promise<number>
 }
 
 /** A subcommand that parses its own arguments and prints its own help, because it follows another program's syntax. */
@@ -158,6 +160,17 @@ export const CLI_SUBCOMMANDS: Readonly<Record<string, CliSubcommand | CliSubcomm
     ],
     options: async () => (await import('./problem.ts')).problemCliOptions,
     run: async (type, options) => (await import('./problem.ts')).runProblemCommand(type, options),
+  },
+  grade: {
+    operand: 'FILE',
+    needsOperand: true,
+    moreOperands: 'HAND-INS…',
+    description: [
+      'grades hand-ins, given as files, folders or zip files after FILE, and prints the scores as one JSON object;',
+      'FILE is the teacher’s assignment, or a built-in one such as assignment-chord',
+    ],
+    options: async () => (await import('./grade.ts')).gradeCliOptions,
+    run: async (file, options, paths) => (await import('./grade.ts')).runGradeCommand(file, paths, options),
   },
   page: {
     operand: '',

@@ -3,14 +3,17 @@ import { haveSameJsonText } from '../engine/text/canonical.ts'
 /** Reads the values of a URL state that a task has no control for, by their names in a sentence. */
 type FixedFieldsReader = (urlState: string) => Promise<Readonly<Record<string, unknown>>>
 
-/** A page that is not listed offers a control for every value that its results depend on. */
+/** Only a page's components know which controls a task hides. A value that is not listed here is accepted. */
 const FIXED_FIELDS_READERS: Readonly<Record<string, FixedFieldsReader>> = {
   async 'chord/directory'(urlState) {
-    const { part, keys } = (await import('./chord/directory/directoryState.ts')).directoryPageUrlCodec.read(urlState)
-    return { section: part, 'set of keys': [keys.keys, keys.seed] }
+    return { section: (await import('./chord/directory/directoryState.ts')).directoryPageUrlCodec.read(urlState).part }
   },
   async 'mesos/design'(urlState) {
     return { figure: (await import('./mesos/design/urlState.ts')).mesosDesignUrlCodec.read(urlState).figure }
+  },
+  async 'mapreduce/exercise'(urlState) {
+    const { wordCountExerciseUrlCodec } = await import('./mapreduce/word-count-exercise/wordCountExercise.ts')
+    return { 'handling of case and punctuation': wordCountExerciseUrlCodec.read(urlState).words }
   },
   async 'mapreduce/hdfs-disks'(urlState) {
     return { 'number of days': (await import('./hdfs/diskFailures.ts')).diskFailuresUrlCodec.read(urlState).days }

@@ -6,8 +6,8 @@
  * as in the baseline. docs/speed.md says which times are CPU times. The absolute nanoseconds apply only to this
  * machine at this moment.
  *
- * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, spin, bugs, problems, spark,
- * operations, wordcount, streaming, trace, page, phone, live. By default, all parts run. The last three need
+ * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, spin, bugs, problems, grade,
+ * spark, operations, wordcount, streaming, trace, page, phone, live. By default, all parts run. The last three need
  * `npm run build`.
  */
 import { writeFileSync } from 'node:fs'
@@ -25,6 +25,7 @@ import {
   randomLookupRequests,
   runEngineLookups,
 } from './fingers.ts'
+import { benchmarkGrading } from './grading.ts'
 import { measureEventCost, RING_WORKLOADS } from './growth.ts'
 import { benchmarkLiveSystems } from './live.ts'
 import { compareWithBaseline, heapUsed, median, type Ratio } from './measure.ts'
@@ -344,6 +345,7 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   bugs: () => benchmarkTimeToFindBugs(note),
   spin: () => benchmarkAgainstSpin(note),
   problems,
+  grade: () => benchmarkGrading(note),
   spark: () => benchmarkSparkPageRank(note),
   wordcount,
   streaming,

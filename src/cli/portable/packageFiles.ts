@@ -19,6 +19,12 @@ export const packageRootUrl = (): URL => new URL(isInstalledPackage ? '../' : '.
 /** The folder of static files, such as scenarios and texts. The build copies these files into the built page. */
 export const publicFolderUrl = (): URL => new URL(isInstalledPackage ? 'dist/' : 'public/', packageRootUrl())
 
+/** Returns the names of the built-in scenarios, in the form that `run` accepts. In a browser, there are none. */
+export function listBuiltInScenarioNames(): string[] {
+  const files = globalThis.process?.getBuiltinModule?.('fs').readdirSync(new URL('scenarios', publicFolderUrl())) ?? []
+  return files.filter((file) => file.endsWith('.json')).map((file) => file.slice(0, -'.json'.length))
+}
+
 /** Reads a text that ships with the package, such as `texts/sonnets.txt`. Throws an InputError if that fails. */
 export async function readBundledTextFile(path: string): Promise<string> {
   const fs = globalThis.process?.getBuiltinModule?.('fs')

@@ -247,7 +247,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
       ",
         "Unknown verb "rn". Did you mean run?
       ",
-        "Unknown verb "constructor". The verbs are run, trace, explain, check, shiviz, linearizable, wordcount, streaming, spark, experiment, lecture, problem, page.
+        "Unknown verb "constructor". The verbs are run, trace, explain, check, shiviz, linearizable, wordcount, streaming, spark, experiment, lecture, problem, grade, page.
       ",
       ]
     `)
