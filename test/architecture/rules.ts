@@ -67,8 +67,8 @@ export const importsOnlyLayersBelow =
   (layer: Layer): Rule =>
   (edge) => {
     if (layerOf(edge.from) !== layer || !edge.to.startsWith('src/')) return undefined
-    // This file imports nothing, so it lies below every layer.
-    if (edge.typeOnly && edge.to === 'src/libraryProtocolTypes.ts') return undefined
+    // These files import nothing, so they lie below every layer.
+    if (edge.typeOnly && ['src/libraryProtocolTypes.ts', 'src/libraryTypes.ts'].includes(edge.to)) return undefined
     const target = layerOf(edge.to)
     return target && mayImport[layer].includes(target) ? undefined : `${layer} may not import ${target ?? edge.to}`
   }

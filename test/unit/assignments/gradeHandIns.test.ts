@@ -29,6 +29,10 @@ const fingers: LectureStop = {
 }
 const ASSIGNMENT = createAssignment(question('fresh'), fingers)
 
+/** One hand-in, written by Python's `zipfile` with every Zip64 record. fflate cannot write those. */
+const ZIP64_BASE64 =
+  'UEsDBC0AAAAIAAAAIQDDu37d//////////8GABQAYS5qc29uAQAQAFYAAAAAAAAATAAAAAAAAAAly0EKgCAQRuG7zLqItt5GdEipGcVfcSHePant43uD4AKLJUPuaahc4FLmPVj1UY+TNrJAvFRY60IhCfdU7tVRm/8jPqbo6yYz5nwBUEsBAi0DLQAAAAgAAAAhAMO7ft3//////////wYAHAAAAAAAAAAAAIAB/////2EuanNvbgEAGABWAAAAAAAAAEwAAAAAAAAAAAAAAAAAAABQSwYGLAAAAAAAAAAtAC0AAAAAAAAAAAABAAAAAAAAAAEAAAAAAAAAUAAAAAAAAACEAAAAAAAAAFBLBgcAAAAA1AAAAAAAAAABAAAAUEsFBgAAAAABAAEAUAAAAIQAAAAAAA=='
+
 type Contents = Record<string, string | Uint8Array>
 const grade = (contents: Contents, assignment: LectureDocument = ASSIGNMENT, options = {}) =>
   gradeHandIns(
@@ -162,6 +166,11 @@ describe('files', () => {
       'moodle/Zoë Lee_17_assignsubmission_file_/final (2).txt',
     ])
     expect(rejected).toEqual([{ file: 'canvas/kim_12_346_report.pdf', reason: containing('PDF') }])
+  })
+
+  test('a zip file may have its sizes and offsets in Zip64 fields', async () => {
+    const content = Buffer.from(ZIP64_BASE64, 'base64')
+    expect((await grade({ content })).students).toMatchObject([{ id: 's1', file: 'content/a.json' }])
   })
 
   /** Returns a zip file whose entries each declare one byte, but unpack to almost the limit of a hand-in. */
