@@ -48,6 +48,7 @@ const HomePage = lazyComponent(async () => (await import('./home/HomePage.tsx'))
 const TopicPage = lazyComponent(async () => (await import('./topic/TopicPage.tsx')).TopicPage)
 const SummaryPage = lazyComponent(async () => (await import('./topic/TopicSummaryPage.tsx')).TopicSummaryPage)
 const TeachPage = lazyComponent(async () => (await import('./teach/TeachPage.tsx')).TeachPage)
+const GradingPage = lazyComponent(async () => (await import('./assignments/results/GradingPage.tsx')).GradingPage)
 const LecturePage = lazyComponent(async () => (await import('./lecture/LecturePage.tsx')).LecturePage)
 const SectionPage = lazyComponent(async () => (await import('./lecture/SectionTitlePage.tsx')).SectionTitlePage)
 const EditorPage = lazyComponent(
@@ -125,6 +126,7 @@ function AppShell() {
         {page?.kind === 'home' && <HomePage />}
         {page?.kind === 'topic' && <PageOfTopic key={page.id} {...page} />}
         {page?.kind === 'teach' && <TeachPage />}
+        {page?.kind === 'grade' && <GradingPage rest={page.rest} />}
         {page?.kind === 'lecture' && <LecturePage key={page.id} page={page} />}
         {page?.kind === 'editor' && <EditorPage />}
         {page?.kind === 'practice' && <PracticePage rest={page.rest} />}

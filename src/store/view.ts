@@ -16,6 +16,8 @@ export type PageRoute =
   | { readonly kind: 'topic'; readonly id: string; readonly isSummary: boolean }
   /** The page for instructors. */
   | { readonly kind: 'teach' }
+  /** The class results. `rest` is the rest of the URL, which may name a built-in assignment: `/assignment-chord`. */
+  | { readonly kind: 'grade'; readonly rest: string }
   /** The lecture editor. */
   | { readonly kind: 'editor' }
   /** The Practice page. `rest` is the rest of the URL, such as `/chord-fingers/4821`. */

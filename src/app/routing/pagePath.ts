@@ -9,7 +9,7 @@ export function formatPagePath(page: PageRoute): string {
   if (page.kind === 'section') return page.path
   if (page.kind === 'editor' || page.kind === 'teach') return `/${page.kind}`
   if (page.kind === 'topic') return `${formatTopicPath(page)}${page.isSummary ? '/summary' : ''}`
-  if (page.kind === 'practice') return `/practice${page.rest}`
+  if (page.kind === 'practice' || page.kind === 'grade') return `/${page.kind}${page.rest}`
   return page.kind === 'home' ? '/' : `/${page.id}`
 }
 
@@ -17,8 +17,8 @@ export function formatPagePath(page: PageRoute): string {
 export function parseFixedPagePath(path: string): PageRoute | undefined {
   if (path === '/editor') return { kind: 'editor' }
   if (path === '/teach') return { kind: 'teach' }
-  const rest = /^\/practice(\/.*|)$/.exec(path)?.[1]
-  if (rest !== undefined) return { kind: 'practice', rest }
+  const [, kind, rest = ''] = /^\/(practice|grade)(\/.*|)$/.exec(path) ?? []
+  if (kind === 'practice' || kind === 'grade') return { kind, rest }
   const [, id, summary] = /^\/topics\/([\w-]+)(\/summary)?$/.exec(path) ?? []
   const topic = findById(COURSE_TOPICS, id)
   return topic && { kind: 'topic', id: topic.id, isSummary: summary !== undefined && topic.chapter !== undefined }

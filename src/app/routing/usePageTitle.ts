@@ -36,6 +36,7 @@ function formatDocumentTitle(
 ): string | undefined {
   if (shown?.kind === 'editor') return 'Lecture editor · Clusterscope'
   if (shown?.kind === 'teach') return 'Teach · Clusterscope'
+  if (shown?.kind === 'grade') return 'Grade hand-ins · Clusterscope'
   if (shown?.kind === 'topic')
     return `${shown.isSummary ? 'Summary · ' : ''}${findById(COURSE_TOPICS, shown.id)?.title} · Clusterscope`
   // The Practice page sets its own title, because the problem types are loaded with that page.

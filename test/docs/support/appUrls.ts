@@ -38,13 +38,14 @@ export async function checkAppUrls(page: Page): Promise<string[]> {
 
 /** Tries the routes in the app's order: home, Teach, a lecture, a topic, Practice, a page of a lab, and a run. */
 async function checkAppPath(path: string): Promise<readonly string[]> {
-  if (path === '/' || path === '/teach') return []
+  if (path === '/' || path === '/teach' || path === '/grade') return []
   const [, labId, pageId = '', ...rest] = path.split('/')
   if ([...LECTURE_AND_CHAPTER_IDS, ...ASSIGNMENT_IDS].includes(labId)) {
     const parsed = parseLecturePath(path)
     const namesScreen = (parsed.target ?? parsed.position) !== undefined
     return !namesScreen || findScreenOfPath(await publicLecture(labId), parsed) ? [] : ['no such screen']
   }
+  if (labId === 'grade') return (await publicLecture(pageId)).assignment ? [] : ['no such assignment']
   if (labId === 'topics') {
     const topic = COURSE_TOPICS.find(({ id }) => id === pageId)
     return topic && (rest.length === 0 || (rest.join('/') === 'summary' && topic.chapter)) ? [] : ['no such topic page']
