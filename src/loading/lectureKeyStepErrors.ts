@@ -28,6 +28,7 @@ export function findKeyStepErrors(
         'task.hidden_input',
         'only a task with functions has a hidden input',
       ],
+      [task?.allowed && !isStudentCopy, 'task.allowed', 'only a students’ copy has this field; set it in the scenario'],
       [practice && body, 'body', 'a practice problem cannot have a body'],
       [text && at, 'at', 'a text screen has no step to show'],
       [practice && at && !/^\d{1,15}$/.test(at), 'at', 'expected the seed of a problem, such as "4821"'],

@@ -109,6 +109,15 @@ const setting = strictObjectSchema({
   unit: optionalField('The unit that follows each value, such as `s`.', textSchema(8)),
 })
 
+const allowedMove = strictObjectSchema({
+  do: withDescription('The kind of action.', textSchema(40)),
+  times: withDescription('How many times the student may use the action.', integerSchema(1, 1_000)),
+  nodes: optionalField(
+    'The nodes that the action may be applied to. By default, any node.',
+    limitedListSchema(v.union([v.string(), v.number()], 'the name of a node'), 100, 'nodes'),
+  ),
+})
+
 const task = strictObjectSchema({
   goals: optionalField(
     "The goals. The default is the goal of the stop's challenge.",
@@ -120,6 +129,10 @@ const task = strictObjectSchema({
   moves: optionalField(
     'The number of actions after which the run continues to its end. The default is 1, or all moves of a challenge.',
     integerSchema(1, 100),
+  ),
+  allowed: optionalField(
+    'Only in a students’ copy: the moves that the grader accepts, as in a challenge.',
+    limitedListSchema(allowedMove, 100, 'allowed moves'),
   ),
   settings: optionalField(
     'Fields of `config` that the student can set in the panel, each with `name`, `label` and `values`.',

@@ -1,4 +1,4 @@
-import type { RunResultCheck, ScenarioKeyStep } from '../scenario/scenario.ts'
+import type { AllowedChallengeAction, RunResultCheck, ScenarioKeyStep } from '../scenario/scenario.ts'
 
 /** One screen of a lecture. It has at most one of `choices` and `task`. */
 export interface LectureKeyStep extends ScenarioKeyStep {
@@ -40,6 +40,8 @@ export interface LectureTask {
   readonly success?: string
   /** The number of actions after which the run continues to its end. */
   readonly moves?: number
+  /** In the students' copy of an assignment, the moves that the grader accepts. The list may be empty. */
+  readonly allowed?: readonly AllowedChallengeAction[]
   readonly settings?: readonly TaskSetting[]
   /** The functions of a MapReduce job that the student can edit in the task panel. */
   readonly functions?: readonly string[]

@@ -1,0 +1,71 @@
+import type { LectureDocument, LectureSection, LectureStop } from '../engine/lecture/lecture.ts'
+import type { LectureKeyStep, LectureTask, TaskGoal } from '../engine/lecture/lectureKeyStep.ts'
+import { withChallengeDefaults } from '../engine/lecture/task.ts'
+import type { Scenario } from '../engine/scenario/scenario.ts'
+import { listAllowedTaskMoves } from './allowedTaskMoves.ts'
+
+interface StudentCopyOptions {
+  loadScenario(scenario: string | Scenario): Promise<Scenario>
+}
+
+/** Copies only the named fields, so that a field which the format gets later cannot reach students by accident. */
+const pick = <Source extends object>(source: Source, ...fields: readonly (keyof Source)[]): object =>
+  Object.fromEntries(fields.filter((field) => source[field] !== undefined).map((field) => [field, source[field]]))
+
+/** Returns the JSON value of the file that students get: the items of an assignment, without any answers. */
+export async function createStudentCopy(assignment: LectureDocument, options: StudentCopyOptions): Promise<unknown> {
+  const hasHints = assignment.assignment?.hints === true
+  const copySection = async (section: LectureSection) => {
+    // An answer screen can be a stop of its own.
+    const stops = section.stops.filter(({ optional, beats }) => !optional && beats.some(({ answer }) => !answer))
+    return {
+      ...pick(section, 'id', 'title', 'summary'),
+      stops: await Promise.all(stops.map((stop) => copyStop(stop, hasHints, options))),
+    }
+  }
+  const sections = await Promise.all(assignment.sections.map(copySection))
+  return {
+    ...pick(assignment, 'schema', 'id', 'title', 'summary', 'formulas'),
+    assignment: { hints: hasHints, student_copy: true },
+    sections: sections.filter(({ stops }) => stops.length > 0),
+  }
+}
+
+async function copyStop(stop: LectureStop, hasHints: boolean, { loadScenario }: StudentCopyOptions) {
+  const scenario = stop.scenario === undefined ? undefined : await loadScenario(stop.scenario)
+  // The name of a built-in scenario would lead the player to its solution, or to key steps that explain a task's run.
+  const keepsName =
+    typeof stop.scenario === 'string' &&
+    !(scenario?.goal ?? scenario?.hints ?? scenario?.solution) &&
+    !stop.beats.some(({ task }) => task)
+  return {
+    ...pick(stop, 'id', 'title', 'question', 'slides', 'page', 'text', 'practice'),
+    ...(scenario && { scenario: keepsName ? stop.scenario : copyScenario(scenario) }),
+    beats: stop.beats.filter(({ answer }) => !answer).map((keyStep) => copyKeyStep(keyStep, scenario, hasHints)),
+  }
+}
+
+const copyScenario = (scenario: Scenario) => ({
+  ...pick(scenario, 'schema', 'lab', 'title', 'seed', 'network', 'config', 'actions'),
+  ...pick(scenario, 'without', 'instead', 'until_ms', 'choices', 'allowed'),
+  ...(scenario.goal && { goal: { says: scenario.goal.says, parts: scenario.goal.parts.map(copyGoal) } }),
+})
+
+const copyGoal = (goal: TaskGoal) => pick(goal, 'says', 'check', 'ever')
+
+const copyKeyStep = (keyStep: LectureKeyStep, scenario: Scenario | undefined, hasHints: boolean) => ({
+  ...pick(keyStep, 'id', 'points', 'at', 'label', 'claim', 'body', 'subjects', 'show', 'in_flight', 'logical_time'),
+  ...(keyStep.choices && { choices: keyStep.choices.map((choice) => pick(choice, 'text')) }),
+  ...(keyStep.task && { task: copyTask(keyStep.task, scenario, hasHints) }),
+})
+
+function copyTask(written: LectureTask, scenario: Scenario | undefined, hasHints: boolean) {
+  const task = withChallengeDefaults(written, scenario)
+  return {
+    ...pick(task, 'how', 'moves', 'settings', 'functions'),
+    ...(task.goals && { goals: task.goals.map(copyGoal) }),
+    ...(hasHints && pick(task, 'hints')),
+    // The allowed moves can follow from the sample solution, which the copy lacks.
+    ...(scenario && { allowed: listAllowedTaskMoves(written, scenario) }),
+  }
+}
