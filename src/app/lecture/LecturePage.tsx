@@ -9,6 +9,8 @@ import { Button } from '../../ui/controls/Button.tsx'
 import { HasFormulasContext } from '../../ui/formula/TextWithFormulas.tsx'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
+import { AssignmentOverview } from '../assignments/teacher/AssignmentOverview.tsx'
+import { isOwnAssignment } from '../assignments/teacher/isOwnAssignment.ts'
 import { openLectureExport } from '../export/openLectureExport.ts'
 import { OfflineStatus } from '../offline/OfflineStatus.tsx'
 import { addHistoryEntry } from '../routing/links.ts'
@@ -57,6 +59,7 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
   useTimelineKeyboardShortcuts({
     forward: () => (isChapter && !mainView.getState().presenting ? study() : continueLecture(lecture, current)),
   })
+  if (isOwnAssignment(lecture)) return <AssignmentOverview assignment={lecture} />
   const select = (changed: LectureDocument) => {
     // A built-in lecture is recognized by its identity, and only then has its short link.
     const isOriginal = areEqualAsJson(listLectureScreens(changed), listLectureScreens(page.lecture))

@@ -1,6 +1,7 @@
 import pictures from 'virtual:home-pictures'
 import outlines from 'virtual:lecture-outlines'
 import { BookOpen, ClipboardList, Play, Plus, Printer } from 'lucide-react'
+import { useState } from 'react'
 import type { LectureDocument } from '../../engine/lecture/lecture.ts'
 import { findById } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
@@ -8,12 +9,15 @@ import { CORE_TOPICS } from '../../labs/topics.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { userManualUrl } from '../../ui/manualUrl.ts'
+import { openGrading } from '../assignments/results/openGrading.ts'
+import { HandOutDialog } from '../assignments/teacher/HandOutActions.tsx'
+import { CreateAndGradeRows, PreparedAssignments } from '../assignments/teacher/TeachPageAssignments.tsx'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
 import { openLectureExport } from '../export/openLectureExport.ts'
 import { PrerenderedSvg } from '../home/PrerenderedSvg.tsx'
 import { type LectureOutline, TOPIC_THUMBNAIL_SIZE } from '../home/thumbnailData.ts'
 import { chooseLectureFile } from '../lecture/editor/draftCommands.ts'
-import { formatTitleOrUntitled, listLectureDrafts } from '../lecture/editor/draftList.ts'
+import { type DraftListEntry, formatTitleOrUntitled, listLectureDrafts } from '../lecture/editor/draftList.ts'
 import {
   editBuiltInLecture,
   editEmptyLecture,
@@ -41,25 +45,29 @@ function withLoaded(loading: Promise<LectureDocument | undefined>, use: (lecture
 
 const presentBuiltInLecture = (id: string) => withLoaded(loadBuiltInLecture(id), presentLecture)
 
-/** Everything for instructors: the prepared lectures, the chapters, their own lectures, and exports of problems. */
+/** Everything for instructors: the prepared lectures, the chapters, their own lectures, assignments and exports. */
 export function TeachPage() {
   return (
-    <GuidePage id="teach" title="Teach" description="Present in class, build your own lecture and export problems.">
+    <GuidePage id="teach" title="Teach" description="Present in class, build your own lecture and create assignments.">
       <div className={styles.columns}>
         <div className={styles.lectures}>
           <PreparedLectures />
           <ChaptersToPresent />
           <OwnLectures />
+          <PreparedAssignments />
         </div>
         <aside className={`${guide.panel} ${styles.aside}`}>
-          <h2>For your course</h2>
-          <p>Students need no account, and no data leaves their browser.</p>
+          <h2>Assignments</h2>
+          <p>Students open a link and hand in a file.</p>
+          <CreateAndGradeRows />
           <LinkRow
             Icon={Printer}
             label="Export problems"
             hint="Worksheet, Moodle XML or QTI"
             onClick={createDialogOpener('export-problems')}
           />
+          <h2>For your course</h2>
+          <p>Students need no account, and no data leaves their browser.</p>
           <LinkRow Icon={ClipboardList} label="Mock exam" hint="Share or export a whole exam" path="/practice/exam" />
           <LinkRow
             Icon={BookOpen}
@@ -130,7 +138,7 @@ function OwnLectures() {
   return (
     <section>
       <div className={styles.heading}>
-        <h2>Your lectures</h2>
+        <h2>Your lectures{drafts.some(({ isAssignment }) => isAssignment) && ' and assignments'}</h2>
         <Button weight="quiet" onClick={chooseLectureFile}>
           Open a lecture file…
         </Button>
@@ -139,23 +147,37 @@ function OwnLectures() {
           New lecture
         </Button>
       </div>
-      {drafts.length === 0 && <small>The lectures that you create or edit in this browser appear here.</small>}
+      {drafts.length === 0 && (
+        <small>The lectures and assignments that you create or edit in this browser appear here.</small>
+      )}
       <ul className={styles.drafts}>
         {drafts.map((draft) => (
-          <li key={draft.id} className={styles.actions} aria-label={formatTitleOrUntitled(draft)}>
-            <bdi>{formatTitleOrUntitled(draft)}</bdi>
-            <Button weight="quiet" onClick={() => withLoaded(readLectureOfDraft(draft.id), presentLecture)}>
-              Present
-            </Button>
-            <Button weight="quiet" onClick={() => void reopenDraftInEditor(draft.id)}>
-              Edit
-            </Button>
-            <Button weight="quiet" onClick={() => withLoaded(readLectureOfDraft(draft.id), openLectureExport)}>
-              Export…
-            </Button>
-          </li>
+          <DraftRow key={draft.id} draft={draft} />
         ))}
       </ul>
     </section>
+  )
+}
+
+function DraftRow({ draft }: { draft: DraftListEntry }) {
+  const [handedOut, setHandedOut] = useState<LectureDocument>()
+  const title = formatTitleOrUntitled(draft)
+  const button = (label: string, action: (lecture: LectureDocument) => void) => (
+    <Button weight="quiet" onClick={() => withLoaded(readLectureOfDraft(draft.id), action)}>
+      {label}
+    </Button>
+  )
+  return (
+    <li className={styles.actions} aria-label={title}>
+      <bdi>
+        {title} {draft.isAssignment && <small>Assignment</small>}
+      </bdi>
+      {draft.isAssignment ? button('Hand out…', setHandedOut) : button('Present', presentLecture)}
+      <Button weight="quiet" onClick={() => void reopenDraftInEditor(draft.id)}>
+        Edit
+      </Button>
+      {draft.isAssignment ? button('Grade', openGrading) : button('Export…', openLectureExport)}
+      {handedOut && <HandOutDialog assignment={handedOut} onClose={() => setHandedOut(undefined)} />}
+    </li>
   )
 }

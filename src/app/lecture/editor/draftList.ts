@@ -1,13 +1,14 @@
 import { DraftStore } from '../../../store/drafts/DraftStore.ts'
 
 /** One entry in the list of drafts. The menus need only this list, so it is stored separately from the drafts. */
-interface DraftListEntry {
+export interface DraftListEntry {
   readonly id: string
   readonly title: string
   /** The title of the lecture that the draft started as. Older drafts lack this field. */
   readonly originalTitle?: string
   /** False for an unchanged copy, which is discarded when the user starts another draft. */
   readonly isEdited: boolean
+  readonly isAssignment?: boolean
 }
 
 /** The parts of a stored draft. They are not validated yet. */

@@ -25,6 +25,7 @@ export function storeDraft(id: string, draft: LectureDraft, isEdited: boolean): 
     title: draft.title,
     originalTitle: stored?.originalTitle ?? stored?.title ?? draft.title,
     isEdited,
+    ...(draft.assignment && { isAssignment: true }),
   }
   const { lecture, longTexts } = truncateOverlongFields(draftToLecture(draft))
   const content = { file: lectureToJsonValue(lecture), originalClaims: listOriginalHeadlines(draft), longTexts }

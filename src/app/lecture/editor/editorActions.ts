@@ -1,4 +1,9 @@
-import { type LectureStop, listLectureScreens, serializeLecture } from '../../../engine/lecture/lecture.ts'
+import {
+  type LectureDocument,
+  type LectureStop,
+  listLectureScreens,
+  serializeLecture,
+} from '../../../engine/lecture/lecture.ts'
 import type { LectureStopWithOptionalId } from '../../../engine/lecture/lectureIds.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../../store/notices.ts'
@@ -11,7 +16,6 @@ import { openScenario } from '../../routing/openScenario.ts'
 import { useLecture } from '../lectureStore.ts'
 import { loadScenarioOfLectureStop } from '../loadScenarioOfLectureStop.ts'
 import { presentLecture } from '../presentLecture.ts'
-import { copyLectureLink } from '../routing/lectureLink.ts'
 import { useIsChoosingLectureStep } from './choosingStep.ts'
 import { formatTitleOrUntitled } from './draftList.ts'
 import { showDraftNotice } from './draftNotice.ts'
@@ -127,12 +131,13 @@ export function openExportDialogForDraft(draft: LectureDraft): void {
   else showErrorNotice('This lecture has nothing to export', ['Include at least one stop.'], NOTICE_UNTIL_PAGE_CHANGES)
 }
 
+/** Calls `action` with the draft as a lecture, unless the user must shorten a text first. */
+export function withLectureOfDraft(draft: LectureDraft, action: (lecture: LectureDocument) => unknown): void {
+  if (confirmTextsFit(draft)) action(draftToLecture(draft))
+}
+
 export function saveDraftAsFile(draft: LectureDraft): void {
   if (!confirmTextsFit(draft)) return
   const name = formatFileName(formatTitleOrUntitled(draft))
   downloadFile(name, 'application/json', serializeLecture(draftToLecture(draft)))
-}
-
-export function copyLinkToDraft(draft: LectureDraft): void {
-  if (confirmTextsFit(draft)) copyLectureLink(draftToLecture(draft))
 }

@@ -65,7 +65,8 @@ export function showDraft(draftId: string, draft: LectureDraft, isStored: boolea
 export function startDraft(draft: LectureDraft): void {
   for (const { id, isEdited } of listLectureDrafts()) if (isEdited === false) deleteStoredDraft(id)
   const draftId = createDraftId()
-  showDraft(draftId, draft, storeDraft(draftId, draft, false))
+  // An assignment can be handed out without any edit, and its hand-ins can be graded only with this draft.
+  showDraft(draftId, draft, storeDraft(draftId, draft, draft.assignment !== undefined))
 }
 
 export function selectDraftItem(selected: DraftItemId): void {
@@ -83,7 +84,9 @@ export function editDraft(change: (draft: LectureDraft) => LectureDraft, options
   if (changed === draft) return false
   const parsed = parseLectureFile(serializeLecture(truncateOverlongFields(draftToLecture(changed)).lecture))
   const errors = parsed.ok
-    ? parsed.file.sections.flatMap(({ stops }) => stops.flatMap((stop) => findKeyStepErrors(stop, stop.title)))
+    ? parsed.file.sections.flatMap(({ stops }) =>
+        stops.flatMap((stop) => findKeyStepErrors(stop, stop.title, changed.assignment)),
+      )
     : parsed.errors
   if (errors.length > 0) {
     showErrorNotice('This change exceeds a limit of lecture files', formatErrorLines(errors))

@@ -8,6 +8,7 @@ import { findTopicOfChapter } from '../../../labs/topics.ts'
 import { readTextFile } from '../../../store/loading/readTextFile.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showLoadErrorNotice, useNotices } from '../../../store/notices.ts'
 import { downloadFile } from '../../../ui/dom/download.ts'
+import { BUILT_IN_ASSIGNMENTS } from '../../assignments/teacher/builtInAssignments.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
 import { PREPARED_LECTURES } from '../lectureTitles.ts'
 import { loadBuiltInLecture, parseLectureFileText, showLectureWarnings } from '../loadLecture.ts'
@@ -15,7 +16,7 @@ import { formatTitleOrUntitled, lectureDraftStore, listLectureDrafts } from './d
 import { showDraftNotice } from './draftNotice.ts'
 import { deleteStoredDraft, findLastOpenDraft, readStoredDraft } from './draftStorage.ts'
 import { showDraft, startDraft, useLectureEditor } from './editorStore.ts'
-import { createLectureDraft, createRandomLectureId, EMPTY_LECTURE } from './model/lectureDraft.ts'
+import { createLectureDraft, createRandomLectureId, EMPTY_LECTURE, type LectureDraft } from './model/lectureDraft.ts'
 import { restoreOverlongFields } from './model/longTexts.ts'
 
 /** The size limit of a lecture is in characters, and one character takes up to 3 bytes in UTF-8. */
@@ -53,9 +54,13 @@ export async function ensureOpenDraft(): Promise<void> {
   if (id === undefined || !(await loadStoredDraft(id))) startDraft(createDraftOfNewLecture(EMPTY_LECTURE))
 }
 
-/** Two lectures that start from the same template must not share the progress of their students. */
+/** Two lectures that start from the same template must not share the progress or the hand-ins of their students. */
 const createDraftOfNewLecture = (template: LectureWithOptionalIds) =>
-  createLectureDraft({ ...template, formulas: true, id: createRandomLectureId('lecture') })
+  createLectureDraft({
+    ...template,
+    formulas: true,
+    id: createRandomLectureId(template.assignment ? 'assignment' : 'lecture'),
+  })
 
 /** Returns a stored draft as a lecture. If the draft is invalid, reports the reason and returns undefined. */
 export async function readLectureOfDraft(id: string): Promise<LectureDocument | undefined> {
@@ -69,16 +74,29 @@ export async function reopenDraftInEditor(id: string): Promise<void> {
   if (useLectureEditor.getState().draftId === id || (await loadStoredDraft(id))) navigateToPath('/editor')
 }
 
+export function editNewDraft(draft: LectureDraft): void {
+  startDraft(draft)
+  navigateToPath('/editor')
+}
+
+/** Starts a different assignment with the same items. */
+export const editCopyOfAssignment = (assignment: LectureDocument): void =>
+  editNewDraft(createDraftOfNewLecture({ ...assignment, title: `Copy of ${assignment.title}` }))
+
 /** Opens a copy of a lecture as a new draft. If the user has changed an earlier copy, offers to continue that draft. */
 export function editLecture(lecture: LectureWithOptionalIds): void {
+  if (lecture.assignment?.student_copy) {
+    const lines = ['It has no answers. Open the teacher’s file of this assignment instead.']
+    return void showErrorNotice('The students’ copy cannot be edited', lines, NOTICE_UNTIL_PAGE_CHANGES)
+  }
   const earlier = listLectureDrafts().find(
     ({ isEdited, title, originalTitle = title }) => isEdited && originalTitle === lecture.title,
   )
   const isTemplate =
     lecture === EMPTY_LECTURE ||
-    (findById(PREPARED_LECTURES, lecture.id) ?? findTopicOfChapter(lecture.id ?? '')) !== undefined
-  startDraft(isTemplate ? createDraftOfNewLecture(lecture) : createLectureDraft(lecture))
-  navigateToPath('/editor')
+    (findById([...PREPARED_LECTURES, ...BUILT_IN_ASSIGNMENTS], lecture.id) ?? findTopicOfChapter(lecture.id ?? '')) !==
+      undefined
+  editNewDraft(isTemplate ? createDraftOfNewLecture(lecture) : createLectureDraft(lecture))
   if (earlier === undefined || lecture === EMPTY_LECTURE) return
   const copyId = useLectureEditor.getState().draftId
   const continueEarlierDraft = async () => {

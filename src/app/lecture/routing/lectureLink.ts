@@ -2,6 +2,8 @@ import { type LectureDocument, type LectureStop, lectureToJsonValue } from '../.
 import { showErrorNotice } from '../../../store/notices.ts'
 import { MAX_LINK_LENGTH } from '../../../store/url/link.ts'
 import { compressForUrl } from '../../../store/url/urlCompression.ts'
+import { copyStudentLink, prepareHandOut } from '../../assignments/teacher/handOut.ts'
+import { isOwnAssignment } from '../../assignments/teacher/isOwnAssignment.ts'
 import { copyToClipboardAndNotify, toAbsoluteLink } from '../../routing/shareLinks.ts'
 import { formatTitleOrUntitled } from '../editor/draftList.ts'
 import { USER_LECTURE_ID } from '../lectureStore.ts'
@@ -10,9 +12,11 @@ import { withoutNotes, withoutNotesInScenario } from '../speakerNotes.ts'
 
 /**
  * Returns the URL path that opens a lecture's overview. For a lecture that is not built in, the path contains the whole
- * lecture in compressed form.
+ * lecture in compressed form. The path of a teacher's assignment works only in this tab, so that a URL from the address
+ * bar cannot give the answers away.
  */
 export function formatLecturePath(lecture: LectureDocument): string {
+  if (isOwnAssignment(lecture)) return `/${USER_LECTURE_ID}`
   return `/${findBuiltInLectureId(lecture) ?? `${USER_LECTURE_ID}/~${compressForUrl(lectureToJsonValue(lecture))}`}`
 }
 
@@ -33,6 +37,10 @@ function withoutSpeakerNotes(lecture: LectureDocument): LectureDocument {
 
 /** Copies the students' link to a lecture, unless the link is so long that the app would refuse to open it. */
 export function copyLectureLink(lecture: LectureDocument, suffix = ''): void {
+  if (isOwnAssignment(lecture)) {
+    void prepareHandOut(lecture).then((prepared) => copyStudentLink(lecture, prepared))
+    return
+  }
   // A built-in lecture is public, and its link has only its name.
   const isBuiltIn = findBuiltInLectureId(lecture) !== undefined
   const path = formatLecturePath(isBuiltIn ? lecture : withoutSpeakerNotes(lecture)) + suffix

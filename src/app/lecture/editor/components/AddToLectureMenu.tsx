@@ -1,8 +1,10 @@
 import { ChevronDown, Plus } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import type { LectureStopWithOptionalId } from '../../../../engine/lecture/lectureIds.ts'
+import type { LectureSectionWithOptionalIds, LectureStopWithOptionalId } from '../../../../engine/lecture/lectureIds.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
+import { addAssignmentSections } from '../../../assignments/teacher/assignmentDraft.ts'
+import { ChooseItemsDialog } from '../../../assignments/teacher/ChooseItemsDialog.tsx'
 import { AppMenu, AppMenuItem, AppMenuSeparator } from '../../../shell/AppMenu.tsx'
 import { addStopAfterSelection } from '../editorActions.ts'
 import { editDraft } from '../editorStore.ts'
@@ -12,9 +14,16 @@ import { createDraftSection, type DraftItemId } from '../model/lectureDraft.ts'
 import { NEW_PRACTICE_STOP, NEW_QUESTION_STOP, NEW_TEXT_STOP } from '../model/newScreens.ts'
 import { AddLectureStopDialog } from './AddLectureStopDialog.tsx'
 
-export function AddToLectureMenu({ selected }: { selected: DraftItemId | undefined }) {
+export function AddToLectureMenu({
+  selected,
+  isAssignment,
+}: {
+  selected: DraftItemId | undefined
+  isAssignment: boolean
+}) {
   /** The search text with which the dialog opens. Undefined while the dialog is closed. */
   const [query, setQuery] = useState<string>()
+  const [isChoosingItems, setIsChoosingItems] = useState(false)
   const trigger = useRef<HTMLButtonElement>(null)
   const needsHeadline = useRef(false)
   const addSection = () => {
@@ -35,8 +44,15 @@ export function AddToLectureMenu({ selected }: { selected: DraftItemId | undefin
   }
   const closeDialog = () => {
     // The menu item that opened the dialog no longer exists, so the dialog cannot return the focus to it.
-    flushSync(() => setQuery(undefined))
+    flushSync(() => {
+      setQuery(undefined)
+      setIsChoosingItems(false)
+    })
     trigger.current?.focus()
+  }
+  const addItems = (sections: readonly LectureSectionWithOptionalIds[]) => {
+    editDraft((draft) => addAssignmentSections(draft, sections), { announcement: 'Added the items.' })
+    closeDialog()
   }
   return (
     <>
@@ -51,18 +67,24 @@ export function AddToLectureMenu({ selected }: { selected: DraftItemId | undefin
         align="end"
         onCloseAutoFocus={focusHeadlineOfNewStop}
       >
+        {isAssignment && (
+          <AppMenuItem hint="Problems, questions and tasks by topic" onSelect={() => setIsChoosingItems(true)}>
+            Prepared items…
+          </AppMenuItem>
+        )}
         <AppMenuItem hint="A built-in scenario or page" onSelect={() => setQuery('')}>
           Stop…
         </AppMenuItem>
         <AppMenuItem onSelect={addStop(NEW_TEXT_STOP)}>Text screen</AppMenuItem>
         <AppMenuItem onSelect={addStop(NEW_QUESTION_STOP)}>Question with choices</AppMenuItem>
         <AppMenuItem onSelect={addStop(NEW_PRACTICE_STOP)}>Practice problem</AppMenuItem>
-        <AppMenuItem onSelect={() => setQuery('Live system:')}>Live system…</AppMenuItem>
+        {!isAssignment && <AppMenuItem onSelect={() => setQuery('Live system:')}>Live system…</AppMenuItem>}
         <AppMenuSeparator />
         <AppMenuItem hint="A group of stops with a title screen" onSelect={addSection}>
           Section
         </AppMenuItem>
       </AppMenu>
+      {isChoosingItems && <ChooseItemsDialog isNew={false} onChoose={addItems} onClose={closeDialog} />}
       {query !== undefined && <AddLectureStopDialog initialQuery={query} onClose={closeDialog} />}
     </>
   )

@@ -2,6 +2,8 @@ import { Fragment } from 'react'
 import { LECTURE_LIMITS } from '../../../../engine/lecture/lectureSchema.ts'
 import { SCENARIO_LIMITS } from '../../../../engine/scenario/schema.ts'
 import { type FigureToggle, TABLE_VIEW_TOGGLE } from '../../../../ui/stage/figureViews.tsx'
+import { AssignmentItemFields } from '../../../assignments/teacher/AssignmentItemFields.tsx'
+import type { AssignmentProblems } from '../../../assignments/teacher/useAssignmentProblems.ts'
 import { editDraft, editKeyStep } from '../editorStore.ts'
 import { updateDraftStop } from '../model/draftEdits.ts'
 import { MAX_HEADLINE_LENGTH } from '../model/headlineMarkup.ts'
@@ -28,9 +30,11 @@ interface Props extends LectureStopAnalysisState {
   readonly section: DraftSection
   readonly stop: DraftLectureStop
   readonly keyStep: DraftKeyStep
+  /** Undefined unless the draft is an assignment. */
+  readonly problems: AssignmentProblems | undefined
 }
 
-export function KeyStepForm({ section, stop, keyStep, analysis, error }: Props) {
+export function KeyStepForm({ section, stop, keyStep, problems, analysis, error }: Props) {
   const { id, show, in_flight, choices, task } = keyStep
   const editStop = (fields: Partial<DraftLectureStop>, typedField: string) =>
     editDraft((draft) => updateDraftStop(draft, stop.id, fields), { typedField })
@@ -54,6 +58,9 @@ export function KeyStepForm({ section, stop, keyStep, analysis, error }: Props) 
           maxLength={LECTURE_LIMITS.title}
           onType={(title, field) => editStop({ title }, field)}
         />
+        {problems && (choices || task || stop.practice) && (
+          <AssignmentItemFields keyStep={keyStep} isProblem={stop.practice !== undefined} problems={problems} />
+        )}
         {!stop.practice && <KeyStepKindControl section={section} keyStep={keyStep} hasFigure={hasFigure} />}
         <HeadlineField keyStep={keyStep} lab={analysis?.lab} />
         {choices && <QuestionChoiceFields id={id} choices={choices} />}
@@ -68,7 +75,7 @@ export function KeyStepForm({ section, stop, keyStep, analysis, error }: Props) 
           ) : (
             <TextBodyFields keyStep={keyStep} />
           ))}
-        {(keyStep.question !== undefined || !(choices || task)) && (
+        {(keyStep.question !== undefined || !(choices || task || problems)) && (
           <LectureEditorTextField
             label="Question for the class"
             rows={2}

@@ -1,7 +1,10 @@
 import { type ComponentProps, useEffect, useRef } from 'react'
+import { type AssignmentItem, listAssignmentItems } from '../../../../assignments/items.ts'
 import { countNonOptionalLectureStops, listLectureScreens } from '../../../../engine/lecture/lecture.ts'
-import { idsOfItems } from '../../../../engine/text/collections.ts'
+import { findById, idsOfItems } from '../../../../engine/text/collections.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
+import { formatTotalPoints, ITEM_KIND_LABELS } from '../../../assignments/teacher/itemText.ts'
+import type { AssignmentProblems } from '../../../assignments/teacher/useAssignmentProblems.ts'
 import { LectureStopThumbnail } from '../../StopThumbnail.tsx'
 import { estimateLectureMinutes, MINUTES_PER_LECTURE_SCREEN } from '../../speaker/schedule.ts'
 import { formatTitleOrUntitled } from '../draftList.ts'
@@ -20,10 +23,16 @@ import { DragHandle, getSelectRowButtonProps } from './DragHandle.tsx'
 import { LectureEditorCheckbox, LectureEditorTextField } from './FormControls.tsx'
 import styles from './LectureEditorOutline.module.css'
 
+interface Props {
+  readonly draft: LectureDraft
+  readonly selected: DraftItemId | undefined
+  readonly problems: AssignmentProblems
+}
+
 /** The list of sections and stops. Tab reaches only the selected row, and the arrow keys select another row. */
-export function LectureEditorOutline({ draft, selected }: { draft: LectureDraft; selected: DraftItemId | undefined }) {
+export function LectureEditorOutline({ draft, selected, problems }: Props) {
   const list = useRef<HTMLDivElement>(null)
-  const stops = listDraftStops(draft)
+  const items = draft.assignment && listAssignmentItems(draft)
   const ids = idsOfItems(listOutlineItems(draft))
   useEffect(() => {
     const row = list.current?.querySelector(`[data-select="${selected}"]`)
@@ -37,9 +46,9 @@ export function LectureEditorOutline({ draft, selected }: { draft: LectureDraft;
     <section className={styles.outline} aria-label="Sections and stops">
       <div className={styles.summary}>
         <LectureEditorTextField
-          label="Lecture summary"
+          label={items ? 'Instructions for students' : 'Lecture summary'}
           isPlain
-          hint="on section screens"
+          hint={items ? undefined : 'on section screens'}
           value={draft.summary}
           maxLength={LECTURE_TEXT_LIMITS.lecture.summary}
           onType={(text, typedField) => editDraft((old) => ({ ...old, summary: text || undefined }), { typedField })}
@@ -49,10 +58,17 @@ export function LectureEditorOutline({ draft, selected }: { draft: LectureDraft;
           isChecked={draft.formulas === true}
           onChange={(isChecked) => editDraft((old) => ({ ...old, formulas: isChecked || undefined }))}
         />
+        {draft.assignment && (
+          <LectureEditorCheckbox
+            label="Students get the hints"
+            isChecked={draft.assignment.hints === true}
+            onChange={(hints) => editDraft((old) => ({ ...old, assignment: { ...old.assignment, hints } }))}
+          />
+        )}
       </div>
       <div className={styles.heading}>
         <h2>Sections and stops</h2>
-        <AddToLectureMenu selected={selected} />
+        <AddToLectureMenu selected={selected} isAssignment={items !== undefined} />
       </div>
       <p id="outline-keys" hidden>
         The up and down arrow keys select another row.
@@ -69,29 +85,48 @@ export function LectureEditorOutline({ draft, selected }: { draft: LectureDraft;
               />
               <SectionCheckbox section={section} tabIndex={section.id === selected ? 0 : -1} />
               <button type="button" {...selectButtonProps(section.id)}>
-                <b>{formatTitleOrUntitled(section)}</b> <small>{estimateLectureMinutes([section])} min</small>
+                <b>{formatTitleOrUntitled(section)}</b>{' '}
+                {!items && <small>{estimateLectureMinutes([section])} min</small>}
               </button>
             </div>
             <ul aria-label={formatTitleOrUntitled(section)}>
               {section.stops.map((stop) => (
-                <StopRow key={stop.id} stop={stop} button={selectButtonProps(stop.id)} />
+                <StopRow
+                  key={stop.id}
+                  stop={stop}
+                  button={selectButtonProps(stop.id)}
+                  items={items?.filter((item) => item.stop === stop)}
+                  problems={problems}
+                />
               ))}
             </ul>
           </div>
         ))}
       </div>
-      <div className={styles.total}>
-        <b>Total: {estimateLectureMinutes(draft.sections)} min</b>
-        <span>
-          {countNonOptionalLectureStops(draft)} of {formatCount(stops.length, 'stop')},{' '}
-          {formatCount(listLectureScreens(draft).length, 'screen')}
-        </span>
-        <small>
-          Each key step and each section title is one screen of about{' '}
-          {formatCount(MINUTES_PER_LECTURE_SCREEN, 'minute')}.
-        </small>
-      </div>
+      {items ? (
+        <div className={styles.total}>
+          <b>Total: {formatTotalPoints(items)}</b>
+          <span>{formatCount(items.length, 'item')}</span>
+        </div>
+      ) : (
+        <LectureTotal draft={draft} />
+      )}
     </section>
+  )
+}
+
+function LectureTotal({ draft }: { draft: LectureDraft }) {
+  return (
+    <div className={styles.total}>
+      <b>Total: {estimateLectureMinutes(draft.sections)} min</b>
+      <span>
+        {countNonOptionalLectureStops(draft)} of {formatCount(listDraftStops(draft).length, 'stop')},{' '}
+        {formatCount(listLectureScreens(draft).length, 'screen')}
+      </span>
+      <small>
+        Each key step and each section title is one screen of about {formatCount(MINUTES_PER_LECTURE_SCREEN, 'minute')}.
+      </small>
+    </div>
   )
 }
 
@@ -115,13 +150,24 @@ function SectionCheckbox({ section, tabIndex }: { section: DraftSection; tabInde
   )
 }
 
-function StopRow({
-  stop,
-  button,
-}: {
-  stop: DraftLectureStop
-  button: ComponentProps<'button'> & { tabIndex: number }
-}) {
+interface StopRowProps {
+  readonly stop: DraftLectureStop
+  readonly button: ComponentProps<'button'> & { tabIndex: number }
+  /** The stop's items. Undefined unless the draft is an assignment. */
+  readonly items: readonly AssignmentItem[] | undefined
+  readonly problems: AssignmentProblems
+}
+
+function describeStop({ optional, beats }: DraftLectureStop, items: StopRowProps['items']): string {
+  if (optional) return 'Not included'
+  const screens = formatCount(beats.length, 'screen')
+  if (items === undefined) return `${screens} · ${beats.length * MINUTES_PER_LECTURE_SCREEN} min`
+  const kinds = new Set(items.map(({ kind }) => ITEM_KIND_LABELS[kind]))
+  return `${[...kinds].join(', ') || screens} · ${formatTotalPoints(items)}`
+}
+
+function StopRow({ stop, button, items, problems }: StopRowProps) {
+  const isRefused = problems.some(({ itemId }) => findById(items ?? [], itemId))
   const title = formatTitleOrUntitled(stop)
   const toggle = () => editDraft((draft) => updateDraftStop(draft, stop.id, { optional: !stop.optional || undefined }))
   const toggleCore = () =>
@@ -144,23 +190,21 @@ function StopRow({
         </span>
         <span>
           <b>{title}</b>{' '}
-          <small>
-            {stop.optional
-              ? 'Not included'
-              : `${formatCount(stop.beats.length, 'screen')} · ${stop.beats.length * MINUTES_PER_LECTURE_SCREEN} min`}
-          </small>
+          <small data-is-refused={isRefused}>{isRefused ? 'Cannot be graded' : describeStop(stop, items)}</small>
         </span>
       </button>
-      <label className={styles.core} title="The overview offers a short version, which has only the core stops">
-        <input
-          type="checkbox"
-          aria-label={`Core stop: “${title}”`}
-          checked={!stop.extended}
-          tabIndex={button.tabIndex}
-          onChange={toggleCore}
-        />
-        Core
-      </label>
+      {!items && (
+        <label className={styles.core} title="The overview offers a short version, which has only the core stops">
+          <input
+            type="checkbox"
+            aria-label={`Core stop: “${title}”`}
+            checked={!stop.extended}
+            tabIndex={button.tabIndex}
+            onChange={toggleCore}
+          />
+          Core
+        </label>
+      )}
     </li>
   )
 }

@@ -5,6 +5,7 @@ import { showLoadErrorNotice } from '../../../../store/notices.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { combineCleanups, listenToWindow } from '../../../../ui/dom/listenToWindow.ts'
 import { HasFormulasContext } from '../../../../ui/formula/TextWithFormulas.tsx'
+import { useAssignmentProblems } from '../../../assignments/teacher/useAssignmentProblems.ts'
 import { LectureScreenPreview } from '../../LectureScreenPreview.tsx'
 import { useIsChoosingLectureStep } from '../choosingStep.ts'
 import { startChoosingLectureStep } from '../editorActions.ts'
@@ -67,14 +68,15 @@ function EditorColumns({ draft }: { draft: LectureDraft }) {
   const location = locateDraftItem(draft, selected) ?? locateDraftItem(draft, draft.sections[0]?.id)
   const { section, stop, keyStep } = location ?? {}
   const analysisState = useLectureStopAnalysis(stop?.text || stop?.practice ? undefined : stop)
+  const problems = useAssignmentProblems(lecture)
   const isEmpty = listDraftStops(draft).length === 0
   return (
     <HasFormulasContext value={draft.formulas === true}>
-      <LectureEditorOutline draft={draft} selected={(stop ?? section)?.id} />
+      <LectureEditorOutline draft={draft} selected={(stop ?? section)?.id} problems={problems} />
       <section className={styles.middle} aria-label="Preview and key steps">
         <div className={styles.heading}>
           <h2>Preview</h2>
-          <span className={styles.subtitle}>as it will be projected</span>
+          {!draft.assignment && <span className={styles.subtitle}>as it will be projected</span>}
           <span className={isStored ? styles.saved : styles.unsaved}>
             {isStored ? 'Draft saved in this browser' : 'Draft not saved: the storage is full or blocked'}
           </span>
@@ -98,19 +100,27 @@ function EditorColumns({ draft }: { draft: LectureDraft }) {
         {section && stop && keyStep && (
           <KeyStepListOfLectureStop section={section} stop={stop} current={keyStep} analysis={analysisState.analysis} />
         )}
-        <fieldset className={styles.exercises}>
-          <legend>Add an exercise with your own numbers</legend>
-          {EXERCISE_PAGES.map(({ subject, lab, page }) => (
-            <Button key={subject} onClick={() => void startChoosingLectureStep({ page: `${lab}/${page}` })}>
-              {subject}
-            </Button>
-          ))}
-        </fieldset>
+        {!draft.assignment && (
+          <fieldset className={styles.exercises}>
+            <legend>Add an exercise with your own numbers</legend>
+            {EXERCISE_PAGES.map(({ subject, lab, page }) => (
+              <Button key={subject} onClick={() => void startChoosingLectureStep({ page: `${lab}/${page}` })}>
+                {subject}
+              </Button>
+            ))}
+          </fieldset>
+        )}
       </section>
       <section className={styles.form} aria-label="Selected screen">
         <div className={styles.fields}>
           {section && stop && keyStep ? (
-            <KeyStepForm section={section} stop={stop} keyStep={keyStep} {...analysisState} />
+            <KeyStepForm
+              section={section}
+              stop={stop}
+              keyStep={keyStep}
+              problems={draft.assignment && problems}
+              {...analysisState}
+            />
           ) : (
             section && <LectureSectionForm draft={draft} section={section} />
           )}

@@ -1,12 +1,31 @@
-import { Download, Link, type LucideIcon, Monitor, Pencil, Presentation, Redo2, Undo2 } from 'lucide-react'
-import type { ComponentProps } from 'react'
+import {
+  ClipboardCheck,
+  Download,
+  Eye,
+  Link,
+  type LucideIcon,
+  Monitor,
+  Pencil,
+  Presentation,
+  Redo2,
+  Send,
+  Undo2,
+} from 'lucide-react'
+import { type ComponentProps, useState } from 'react'
+import type { LectureDocument } from '../../../../engine/lecture/lecture.ts'
 import { LECTURE_LIMITS } from '../../../../engine/lecture/lectureSchema.ts'
 import { BREAKPOINTS } from '../../../../ui/breakpoints.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { TextTooLongWarning } from '../../../../ui/controls/TextTooLongWarning.tsx'
 import { useMediaQuery } from '../../../../ui/hooks/useMediaQuery.ts'
-import { copyLinkToDraft, openExportDialogForDraft, presentDraft, saveDraftAsFile } from '../editorActions.ts'
+import { openGrading } from '../../../assignments/results/openGrading.ts'
+import { openAsStudent } from '../../../assignments/student/openAsStudent.ts'
+import { HandOutDialog } from '../../../assignments/teacher/HandOutActions.tsx'
+import { saveTeacherFile } from '../../../assignments/teacher/handOut.ts'
+import { copyLectureLink } from '../../routing/lectureLink.ts'
+import { openExportDialogForDraft, presentDraft, saveDraftAsFile, withLectureOfDraft } from '../editorActions.ts'
 import { editDraft, redoDraftEdit, undoDraftEdit, useLectureEditor } from '../editorStore.ts'
+import type { LectureDraft } from '../model/lectureDraft.ts'
 import styles from './LectureEditorToolbar.module.css'
 
 /** The lecture's title and the commands for the whole lecture. They move to the page if the header is too narrow. */
@@ -18,7 +37,7 @@ export function LectureEditorToolbar({ placement }: { placement: 'header' | 'pag
     <div className={`${styles.toolbar} ${styles[placement]}`}>
       <label className={styles.title}>
         <input
-          aria-label="Lecture title"
+          aria-label={draft.assignment ? 'Assignment title' : 'Lecture title'}
           value={draft.title}
           aria-invalid={draft.title.length > LECTURE_LIMITS.title}
           onChange={({ target }) => editDraft((old) => ({ ...old, title: target.value }), { typedField: 'title' })}
@@ -28,11 +47,30 @@ export function LectureEditorToolbar({ placement }: { placement: 'header' | 'pag
       <TextTooLongWarning text={draft.title} maxLength={LECTURE_LIMITS.title} />
       <Tool Icon={Undo2} label="Undo" weight="quiet" aria-disabled={undoStack.length === 0} onClick={undoDraftEdit} />
       <Tool Icon={Redo2} label="Redo" weight="quiet" aria-disabled={redoStack.length === 0} onClick={redoDraftEdit} />
-      <Tool Icon={Presentation} label="Export slides" onClick={() => openExportDialogForDraft(draft)} />
-      <Tool Icon={Download} label="Save file" onClick={() => saveDraftAsFile(draft)} />
-      <Tool Icon={Link} label="Share link" onClick={() => copyLinkToDraft(draft)} />
-      <Tool Icon={Monitor} label="Present" weight="solid" onClick={() => presentDraft(draft)} />
+      {draft.assignment ? <AssignmentTools draft={draft} /> : <LectureTools draft={draft} />}
     </div>
+  )
+}
+
+const LectureTools = ({ draft }: { draft: LectureDraft }) => (
+  <>
+    <Tool Icon={Presentation} label="Export slides" onClick={() => openExportDialogForDraft(draft)} />
+    <Tool Icon={Download} label="Save file" onClick={() => saveDraftAsFile(draft)} />
+    <Tool Icon={Link} label="Share link" onClick={() => withLectureOfDraft(draft, copyLectureLink)} />
+    <Tool Icon={Monitor} label="Present" weight="solid" onClick={() => presentDraft(draft)} />
+  </>
+)
+
+function AssignmentTools({ draft }: { draft: LectureDraft }) {
+  const [handedOut, setHandedOut] = useState<LectureDocument>()
+  return (
+    <>
+      <Tool Icon={Eye} label="Try it as a student" onClick={() => withLectureOfDraft(draft, openAsStudent)} />
+      <Tool Icon={Download} label="Save file" onClick={() => withLectureOfDraft(draft, saveTeacherFile)} />
+      <Tool Icon={ClipboardCheck} label="Grade" onClick={() => withLectureOfDraft(draft, openGrading)} />
+      <Tool Icon={Send} label="Hand out…" weight="solid" onClick={() => withLectureOfDraft(draft, setHandedOut)} />
+      {handedOut && <HandOutDialog assignment={handedOut} onClose={() => setHandedOut(undefined)} />}
+    </>
   )
 }
 

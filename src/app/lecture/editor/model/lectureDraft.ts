@@ -15,7 +15,7 @@ import type { LectureKeyStep } from '../../../../engine/lecture/lectureKeyStep.t
 import { idsOfItems } from '../../../../engine/text/collections.ts'
 import { isKeyStepAfterQuestion } from '../../../../loading/lectureKeyStepErrors.ts'
 
-/** The ID of a section, stop or key step. In the editor, every key step has an ID, but files keep it only for questions and tasks. */
+/** The ID of a section, stop or key step. In the editor, every key step has an ID, but files keep it only for questions, tasks and an assignment's problems. */
 export type DraftItemId = string
 
 export interface DraftKeyStep extends LectureKeyStep {
@@ -53,7 +53,7 @@ export const EMPTY_LECTURE: LectureWithOptionalIds = {
 }
 
 /** The ID is random, so that a new item never inherits the progress or the links of a deleted item. */
-export const createRandomLectureId = (kind: 'lecture' | 'section' | 'stop' | 'screen'): string =>
+export const createRandomLectureId = (kind: 'lecture' | 'assignment' | 'section' | 'stop' | 'screen'): string =>
   `${kind}-${Array.from(crypto.getRandomValues(new Uint16Array(3)), (part) => part.toString(36)).join('')}`
 
 /** Creates a new key step. A copy of a key step gets its own ID. */
@@ -114,17 +114,23 @@ function withoutBlankLines(lines: readonly string[] | undefined): string[] | und
  */
 export function draftToLecture(draft: LectureDraft): LectureDocument {
   const toSection = (section: DraftSection) => {
-    const toKeyStep = ({ id, originalClaim: _claim, ...keyStep }: DraftKeyStep): LectureKeyStep => {
+    const toKeyStep = ({ id, originalClaim: _claim, ...keyStep }: DraftKeyStep, stop: LectureStop): LectureKeyStep => {
       const { answer, body, choices, task } = keyStep
+      const isItem = choices || task || (stop.practice && draft.assignment)
       return {
-        ...((choices || task) && { id }),
+        ...(isItem && { id }),
         ...keyStep,
+        ...(!isItem && keyStep.points !== undefined && { points: undefined }),
         ...(answer && !followsQuestion(section, id) && { answer: undefined }),
         ...(body?.list && { body: { ...body, list: withoutBlankLines(body.list) } }),
         ...(task?.hints?.length && { task: { ...task, hints: withoutBlankLines(task.hints) } }),
       }
     }
-    return { ...section, stops: section.stops.map((stop) => ({ ...stop, beats: stop.beats.map(toKeyStep) })) }
+    const toStop = (stop: DraftLectureStop) => ({
+      ...stop,
+      beats: stop.beats.map((keyStep) => toKeyStep(keyStep, stop)),
+    })
+    return { ...section, stops: section.stops.map(toStop) }
   }
   return { ...draft, sections: draft.sections.map(toSection) }
 }

@@ -1,0 +1,71 @@
+import { useState } from 'react'
+import { LECTURE_SCREEN_LIMITS } from '../../../engine/lecture/keyStepSchema.ts'
+import styles from '../../lecture/editor/components/EditorForm.module.css'
+import { LectureEditorSwitch, LectureEditorTextField } from '../../lecture/editor/components/FormControls.tsx'
+import { editKeyStep } from '../../lecture/editor/editorStore.ts'
+import type { DraftKeyStep } from '../../lecture/editor/model/lectureDraft.ts'
+import { createSharedSeed } from './assignmentDraft.ts'
+import type { AssignmentProblems } from './useAssignmentProblems.ts'
+
+interface Props {
+  readonly keyStep: DraftKeyStep
+  readonly isProblem: boolean
+  readonly problems: AssignmentProblems
+}
+
+/** The editor's fields that only an assignment's item has, and the reasons why the item cannot be graded. */
+export function AssignmentItemFields({ keyStep, isProblem, problems }: Props) {
+  const { id, at, points = 1, task } = keyStep
+  const reasons = problems.filter(({ itemId }) => itemId === id).map(({ reason }) => reason)
+  return (
+    <>
+      {reasons.length > 0 && (
+        <p className={styles.warning} role="alert">
+          <b>This item cannot be graded.</b> {reasons.join(' ')}
+        </p>
+      )}
+      <PointsField points={points} onChange={(changed, field) => editKeyStep(id, { points: changed }, field)} />
+      {isProblem && (
+        <div className={styles.group}>
+          <LectureEditorSwitch
+            label="Personal numbers"
+            isOn={at === ''}
+            onToggle={() => editKeyStep(id, { at: at === '' ? createSharedSeed() : '' })}
+          />
+          <p className={styles.note}>
+            {at === '' ? 'The numbers follow from the student’s ID.' : 'Every student gets the numbers in the preview.'}
+          </p>
+        </div>
+      )}
+      {task?.functions && (
+        <>
+          <LectureEditorTextField
+            label="Hidden input"
+            hint="optional"
+            isPlain
+            rows={3}
+            value={task.hidden_input}
+            maxLength={LECTURE_SCREEN_LIMITS.hiddenInput}
+            onType={(text, field) => editKeyStep(id, { task: { ...task, hidden_input: text || undefined } }, field)}
+          />
+          <p className={styles.note}>
+            Students do not get this text. On it, their functions must give the same output as the sample solution.
+          </p>
+        </>
+      )}
+    </>
+  )
+}
+
+function PointsField({ points, onChange }: { points: number; onChange(points: number, typedField: string): void }) {
+  // The typed text stays as long as it means the points, so that the user can type the "1." of "1.5".
+  const [typed, setTyped] = useState<string>()
+  const parse = (text: string) => Number(text.replace(',', '.'))
+  const type = (text: string, field: string) => {
+    if (!/^(\d+([.,]\d{0,2})?)?$/.test(text) || parse(text) > LECTURE_SCREEN_LIMITS.points) return
+    setTyped(text)
+    onChange(parse(text), field)
+  }
+  const value = typed !== undefined && parse(typed) === points ? typed : String(points)
+  return <LectureEditorTextField label="Points" isPlain value={value} maxLength={Infinity} onType={type} />
+}

@@ -1,0 +1,87 @@
+import { ClipboardCheck, Download, Eye, KeyRound, Link } from 'lucide-react'
+import { useEffect, useState } from 'react'
+import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
+import { Dialog } from '../../dialogs/Dialog.tsx'
+import { LinkRow } from '../../topic/LinkRow.tsx'
+import { openGrading } from '../results/openGrading.ts'
+import { openAsStudent } from '../student/openAsStudent.ts'
+import styles from './HandOutActions.module.css'
+import {
+  copyStudentLink,
+  downloadStudentCopy,
+  type PreparedHandOut,
+  prepareHandOut,
+  saveTeacherFile,
+} from './handOut.ts'
+
+/** Everything that a teacher does with a finished assignment. `onAction` is called before each action. */
+export function HandOutActions({ assignment, onAction }: { assignment: LectureDocument; onAction?(): void }) {
+  // The copy is prepared before the click, because Safari allows the clipboard only directly after a click.
+  const [prepared, setPrepared] = useState<PreparedHandOut & { readonly source: LectureDocument }>()
+  useEffect(() => {
+    void prepareHandOut(assignment).then((result) => setPrepared({ ...result, source: assignment }))
+  }, [assignment])
+  const act = (action: (assignment: LectureDocument) => unknown) => () => {
+    onAction?.()
+    action(assignment)
+  }
+  return (
+    <div className={styles.actions}>
+      {prepared?.source !== assignment ? (
+        <p role="status">Checking that every item can be graded…</p>
+      ) : prepared.refusals.length > 0 ? (
+        <div role="alert">
+          <b>This assignment cannot be handed out yet</b>
+          <ul>
+            {prepared.refusals.map((refusal, i) => (
+              <li key={i}>{refusal}</li>
+            ))}
+          </ul>
+        </div>
+      ) : (
+        <>
+          <LinkRow
+            Icon={Link}
+            label="Copy the students’ link"
+            hint="It has no answers. After an edit, hand out a new link."
+            onClick={act(() => copyStudentLink(assignment, prepared))}
+          />
+          <LinkRow
+            Icon={Download}
+            label="Download the students’ copy"
+            hint="Students open this file in Clusterscope instead of the link."
+            onClick={act(() => downloadStudentCopy(assignment, prepared.studentCopy))}
+          />
+        </>
+      )}
+      <LinkRow
+        Icon={KeyRound}
+        label="Save the teacher’s file"
+        hint="It holds the answers, and you need it for grading."
+        onClick={act(saveTeacherFile)}
+      />
+      <LinkRow
+        Icon={Eye}
+        label="Try it as a student"
+        hint="Answer the items, and get a hand-in to test with."
+        onClick={act(openAsStudent)}
+      />
+      <LinkRow
+        Icon={ClipboardCheck}
+        label="Grade hand-ins"
+        hint="Open the students’ files and get a table of scores."
+        onClick={act(openGrading)}
+      />
+    </div>
+  )
+}
+
+export function HandOutDialog({ assignment, onClose }: { assignment: LectureDocument; onClose(): void }) {
+  return (
+    <Dialog title="Hand out the assignment" onClose={onClose}>
+      <div className={styles.dialogBody}>
+        <HandOutActions assignment={assignment} onAction={onClose} />
+      </div>
+    </Dialog>
+  )
+}

@@ -1,0 +1,65 @@
+import { ClipboardCheck, Plus } from 'lucide-react'
+import { useState } from 'react'
+import { findById } from '../../../engine/text/collections.ts'
+import { COURSE_TOPICS } from '../../../labs/catalog.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { editBuiltInLecture, editNewDraft } from '../../lecture/editor/openDraft.ts'
+import { copyToClipboardAndNotify, toAbsoluteLink } from '../../routing/shareLinks.ts'
+import styles from '../../teach/TeachPage.module.css'
+import { LinkRow } from '../../topic/LinkRow.tsx'
+import { createAssignmentDraft } from './assignmentDraft.ts'
+import { BUILT_IN_ASSIGNMENTS } from './builtInAssignments.ts'
+import { ChooseItemsDialog } from './ChooseItemsDialog.tsx'
+
+export function CreateAndGradeRows() {
+  const [isCreating, setIsCreating] = useState(false)
+  return (
+    <>
+      <LinkRow
+        Icon={Plus}
+        label="Create an assignment"
+        hint="Choose the topics and items."
+        onClick={() => setIsCreating(true)}
+      />
+      <LinkRow Icon={ClipboardCheck} label="Grade hand-ins" hint="Get a table of scores." path="/grade" />
+      {isCreating && (
+        <ChooseItemsDialog
+          isNew
+          onChoose={(sections, title) => editNewDraft(createAssignmentDraft(title, sections))}
+          onClose={() => setIsCreating(false)}
+        />
+      )}
+    </>
+  )
+}
+
+export function PreparedAssignments() {
+  return (
+    <section>
+      <div className={styles.heading}>
+        <h2>Prepared assignments</h2>
+        <small>Each takes about 30 minutes. Their answers are public.</small>
+      </div>
+      <ul className={styles.drafts}>
+        {BUILT_IN_ASSIGNMENTS.map(({ id, topic }) => {
+          const title = findById(COURSE_TOPICS, topic)?.title
+          const copyLink = () => copyToClipboardAndNotify('link', toAbsoluteLink(`/${id}`), `the ${title} assignment`)
+          return (
+            <li key={id} className={styles.actions} aria-label={`${title} assignment`}>
+              <bdi>
+                <a href={`#/${id}`}>{title}</a>
+              </bdi>
+              <Button weight="quiet" onClick={() => void copyLink()}>
+                Copy the students’ link
+              </Button>
+              <Button weight="quiet" onClick={() => editBuiltInLecture(id)}>
+                Edit a copy
+              </Button>
+              <a href={`#/grade/${id}`}>Grade</a>
+            </li>
+          )
+        })}
+      </ul>
+    </section>
+  )
+}

@@ -1,0 +1,31 @@
+import { useEffect, useEffectEvent, useState } from 'react'
+import { listAssignmentItems } from '../../../assignments/items.ts'
+import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
+import { loadAssignmentProblems } from './handOut.ts'
+
+export type AssignmentProblems = Awaited<ReturnType<typeof loadAssignmentProblems>>
+
+const TYPING_PAUSE_ms = 400
+
+/** Finds the items of a draft that the grader cannot grade. Editing a title or a headline does not run the tasks again. */
+export function useAssignmentProblems(lecture: LectureDocument): AssignmentProblems {
+  const [problems, setProblems] = useState<AssignmentProblems>([])
+  const key =
+    lecture.assignment &&
+    JSON.stringify(
+      listAssignmentItems(lecture).map(({ id, keyStep: { at, choices, task } }) => [id, at, choices, task]),
+    )
+  const findProblems = useEffectEvent(() => loadAssignmentProblems(lecture))
+  useEffect(() => {
+    if (key === undefined) return
+    let isCurrent = true
+    const show = (found: AssignmentProblems) => isCurrent && setProblems(found)
+    // Handing out repeats the check, and reports it if the check itself fails.
+    const timer = setTimeout(() => void findProblems().then(show, () => show([])), TYPING_PAUSE_ms)
+    return () => {
+      isCurrent = false
+      clearTimeout(timer)
+    }
+  }, [key])
+  return problems
+}

@@ -1,0 +1,46 @@
+import type { Page } from '@playwright/test'
+import { assignmentEditor, handOut, newAssignment } from '../locators/assignmentTeacher.ts'
+import { common } from '../locators/common.ts'
+import { downloadExport } from './downloadExport.ts'
+import { expect, open } from './fixtures.ts'
+
+interface AssignmentChoices {
+  readonly title: string
+  readonly topics: readonly string[]
+  /** The titles of the items. By default, the assignment has the items that the dialog proposes. */
+  readonly items?: readonly string[]
+}
+
+/** Creates an assignment on the Teach page, and leaves it open in the editor. */
+export async function createAssignment(page: Page, { title, topics, items }: AssignmentChoices) {
+  await open(page, '#/teach')
+  await newAssignment.open(page).click()
+  await newAssignment.title(page).fill(title)
+  await newAssignment.topics(page).first().uncheck()
+  for (const topic of topics) await newAssignment.topic(page, topic).check()
+  await expect(newAssignment.create(page)).toBeEnabled()
+  if (items) {
+    for (const item of await newAssignment.items(page).all()) await item.uncheck()
+    for (const item of items) await newAssignment.item(page, item).check()
+  }
+  await newAssignment.create(page).click()
+  await expect(assignmentEditor.title(page)).toHaveValue(title)
+}
+
+/** Returns the students' link of the assignment in the editor. */
+export async function copyStudentLink(page: Page): Promise<string> {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await assignmentEditor.handOut(page).click()
+  await handOut.copyLink(page.getByRole('dialog')).click()
+  await expect(common.infoNotices(page).last()).toBeVisible()
+  return page.evaluate(() => navigator.clipboard.readText())
+}
+
+async function downloadFromEditor(page: Page, button: typeof handOut.downloadCopy) {
+  await assignmentEditor.handOut(page).click()
+  return downloadExport(page, button)
+}
+
+export const downloadStudentCopy = (page: Page) => downloadFromEditor(page, handOut.downloadCopy)
+
+export const saveTeacherFile = (page: Page) => downloadFromEditor(page, handOut.saveTeacherFile)
