@@ -13,7 +13,8 @@ const MAX_REQUESTS_PER_KIND = 20
  * kinds of actions in the sample solution, but cause no more faults than the solution does.
  */
 export function listAllowedTaskMoves(task: LectureTask, scenario: Scenario): AllowedChallengeAction[] {
-  if (scenario.allowed) return [...scenario.allowed]
+  const listed = task.allowed ?? scenario.allowed
+  if (listed) return [...listed]
   const { actions = [] } = withChallengeDefaults(task, scenario).solution ?? {}
   const verbs = actions.map((action) => normalizeVerb(String(action.do)))
   return distinctItems(verbs).map((verb) => {
@@ -21,3 +22,7 @@ export function listAllowedTaskMoves(task: LectureTask, scenario: Scenario): All
     return { do: verb, times: FAULT_ACTIONS.has(verb) ? times : Math.max(times, MAX_REQUESTS_PER_KIND) }
   })
 }
+
+/** One move on the node "all" would do the work of many moves, so only the sample solution can permit it. */
+export const mayTargetAllNodes = ({ may_target_all, solution }: LectureTask): boolean =>
+  may_target_all ?? solution?.actions?.some(({ node }) => node === 'all') === true

@@ -2,7 +2,7 @@ import type { LectureDocument, LectureSection, LectureStop } from '../engine/lec
 import type { LectureKeyStep, LectureTask, TaskGoal } from '../engine/lecture/lectureKeyStep.ts'
 import { withChallengeDefaults } from '../engine/lecture/task.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import { listAllowedTaskMoves } from './allowedTaskMoves.ts'
+import { listAllowedTaskMoves, mayTargetAllNodes } from './allowedTaskMoves.ts'
 
 interface StudentCopyOptions {
   loadScenario(scenario: string | Scenario): Promise<Scenario>
@@ -67,5 +67,6 @@ function copyTask(written: LectureTask, scenario: Scenario | undefined, hasHints
     ...(hasHints && pick(task, 'hints')),
     // The allowed moves can follow from the sample solution, which the copy lacks.
     ...(scenario && { allowed: listAllowedTaskMoves(written, scenario) }),
+    ...(mayTargetAllNodes(task) && { may_target_all: true }),
   }
 }

@@ -17,7 +17,7 @@ import { quoteUserInput } from '../engine/text/parsedInput.ts'
 import { countRemainingChallengeMoves, describeAllowedChallengeActions } from '../narration/challengeMoves.ts'
 import { getLoadedProtocol, scenarioFormats } from '../narration/registry.ts'
 import { createFinishedRun } from '../narration/story/finishedRun.ts'
-import { listAllowedTaskMoves } from './allowedTaskMoves.ts'
+import { listAllowedTaskMoves, mayTargetAllNodes } from './allowedTaskMoves.ts'
 import { DAMAGED_ANSWER_TEXT, findStepOfItem, type RunTaskSetup, recordScenario, refuseAnswer } from './taskSetup.ts'
 
 /** Fields that only the author of a scenario can write. */
@@ -60,7 +60,11 @@ function branchWith(start: Scenario, moves: readonly ScenarioAction[]): Scenario
 /** Whether the move may be the wait that the player adds by itself if a run ends before a consequence shows. */
 function isAutomaticWait({ task, scenario }: RunTaskSetup, move: ScenarioAction): boolean {
   const isOpenEnded = !scenario.allowed && canAppendActions(scenario)
-  return move.do === 'advance' && isOpenEnded && !task.solution?.actions?.some((action) => action.do === 'advance')
+  return (
+    move.do === 'advance' &&
+    isOpenEnded &&
+    !listAllowedTaskMoves(task, scenario).some((action) => action.do === 'advance')
+  )
 }
 
 const canAppendActions = ({ goal, until_ms }: Scenario) => goal === undefined && until_ms === undefined
@@ -70,8 +74,7 @@ function checkKindsOfMoves(setup: RunTaskSetup, moves: readonly ScenarioAction[]
   const allowed = listAllowedTaskMoves(task, scenario)
   const rule =
     allowed.length === 0 ? 'This task allows no moves.' : `You may only ${describeAllowedChallengeActions(allowed)}.`
-  // One move on the node "all" would do the work of many moves.
-  const mayTargetAll = task.solution?.actions?.some(({ node }) => node === 'all')
+  const mayTargetAll = mayTargetAllNodes(task)
   const own = moves.filter((move) => !isAutomaticWait(setup, move))
   for (const move of own) {
     if (countRemainingChallengeMoves(allowed, [move]) !== undefined && (move.node !== 'all' || mayTargetAll)) continue

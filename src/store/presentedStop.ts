@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { LectureKeyStep } from '../engine/lecture/lectureKeyStep.ts'
+import type { LectureKeyStep, LectureTask } from '../engine/lecture/lectureKeyStep.ts'
 
 /**
  * The key steps of a lecture for a page without a run, such as a calculator. Each key step's `at` holds the page's
@@ -25,6 +25,8 @@ interface PresentedStop {
   readonly hasActivity: boolean
   /** Whether the page is in self-study mode, which hides the controls that the lecture has not asked for. */
   readonly isStudying: boolean
+  /** Whether the screen belongs to the students' copy of an assignment. */
+  readonly isAssignment?: boolean
   /** Whether `$…$` in the text of the screen is a formula. */
   readonly hasFormulas?: boolean | undefined
 }
@@ -40,5 +42,11 @@ export const useCurrentLectureStopStore = create<PresentedStop>()(() => ({
 }))
 
 export const useIsStudying = (): boolean => useCurrentLectureStopStore((stop) => stop.isStudying)
+
+/** Returns the task on screen if it is graded by replay. Its run then changes only through the task's allowed moves. */
+export function getGradedTask(): LectureTask | undefined {
+  const task = useCurrentLectureStopStore.getState().task?.task
+  return task?.allowed && task
+}
 
 export const useLectureTask = () => useCurrentLectureStopStore((stop) => stop.task)

@@ -2,7 +2,7 @@ import { Monitor, Settings2 } from 'lucide-react'
 import { Suspense, useRef } from 'react'
 import { setPredictMode, useIsInPredictMode } from '../../features/predict/quizControls.ts'
 import type { LabViews, LabWithContents } from '../../labs/lab.ts'
-import { useIsStudying } from '../../store/presentedStop.ts'
+import { useCurrentLectureStopStore, useIsStudying } from '../../store/presentedStop.ts'
 import { useSession } from '../../store/session/session.ts'
 import type { PageRoute } from '../../store/view.ts'
 import { BREAKPOINTS } from '../../ui/breakpoints.ts'
@@ -41,7 +41,8 @@ interface Props {
 export function AppHeader({ lab, page, views }: Props) {
   const isRun = lab !== undefined && page === undefined
   const isStudying = useIsStudying()
-  const isPresentable = isRun || isStudying || page?.kind === 'lab' || page?.kind === 'practice'
+  const isAssignment = useCurrentLectureStopStore((stop) => stop.isAssignment)
+  const isPresentable = !isAssignment && (isRun || isStudying || page?.kind === 'lab' || page?.kind === 'practice')
   const isShareable = isPresentable || page?.kind === 'topic'
   const isChallenge = useSession(({ opened }) => opened?.scenario.goal !== undefined)
   const hasSettings = views !== undefined && !isChallenge
@@ -57,7 +58,7 @@ export function AppHeader({ lab, page, views }: Props) {
     isFolded && { label: 'Topics', run: () => topicsMenu.onOpenChange(true) },
     isFolded && { label: 'Teach', run: () => navigateToPath('/teach') },
     isFolded && hasSettings && { label: 'Settings', run: () => settingsMenu.onOpenChange(true) },
-    isFolded && { label: 'Share', run: () => shareMenu.onOpenChange(true) },
+    isFolded && !isAssignment && { label: 'Share', run: () => shareMenu.onOpenChange(true) },
     isPhone && isPresentable && { label: 'Present (P)', run: enterPresenterMode },
     isPhone && isPredicting && { label: 'Stop predicting (Q)', run: () => setPredictMode(false) },
   ].filter((item) => item !== false)

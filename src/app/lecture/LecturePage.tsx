@@ -1,5 +1,10 @@
 import { BookOpen, Download, Link, Pencil, Play } from 'lucide-react'
-import { type LectureDocument, type LectureScreen, listLectureScreens } from '../../engine/lecture/lecture.ts'
+import {
+  isStudentCopy,
+  type LectureDocument,
+  type LectureScreen,
+  listLectureScreens,
+} from '../../engine/lecture/lecture.ts'
 import { estimateStudyMinutes } from '../../engine/lecture/studyTime.ts'
 import { areEqualAsJson } from '../../engine/record/difference.ts'
 import { formatCount } from '../../engine/text/plural.ts'
@@ -7,6 +12,7 @@ import { findTopicOfNextChapter } from '../../labs/topics.ts'
 import { mainView, type PageRoute, setPresenterMode } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { HasFormulasContext } from '../../ui/formula/TextWithFormulas.tsx'
+import { lazyComponent } from '../../ui/lazyComponent.ts'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { AssignmentOverview } from '../assignments/teacher/AssignmentOverview.tsx'
@@ -28,8 +34,21 @@ import { useLectureProgress } from './study/recordStudy.ts'
 import { studyLecture } from './study/studyLecture.ts'
 import { listStudiedAnswers, listStudyStops } from './study/studyStops.ts'
 
-/** The overview of a lecture: its sections and stops, and the buttons to present, edit, share and export it. */
+const StudentAssignmentPage = lazyComponent(
+  async () => (await import('../assignments/student/StudentAssignmentPage.tsx')).StudentAssignmentPage,
+)
+
 export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lecture' }> }) {
+  const { id, lecture } = page
+  return isStudentCopy(lecture) ? (
+    <StudentAssignmentPage id={id} assignment={lecture} />
+  ) : (
+    <LectureOverview page={page} />
+  )
+}
+
+/** The overview of a lecture: its sections and stops, and the buttons to present, edit, share and export it. */
+function LectureOverview({ page }: { page: Extract<PageRoute, { kind: 'lecture' }> }) {
   const { id } = page
   const open = useLecture()
   const lecture = (open.id === id ? open.lecture : undefined) ?? page.lecture

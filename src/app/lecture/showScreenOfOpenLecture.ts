@@ -14,6 +14,7 @@ import { whenRunMeetsCondition } from '../../store/player/steppingMode.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { isRunPageOpen, showPageInMainView } from '../../store/view.ts'
+import { findItemOfScreen } from '../assignments/student/currentItem.ts'
 import { addHistoryEntry, navigateWithoutHistoryEntry } from '../routing/links.ts'
 import { openScenario } from '../routing/openScenario.ts'
 import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
@@ -58,7 +59,8 @@ export async function showScreenOfOpenLecture(requested: LectureScreen): Promise
     }
     try {
       if (stop === undefined || stop.text) showWithoutFigure(screen)
-      else if (stop.practice !== undefined) await showProblem(stop.practice, keyStep?.at, isCurrent)
+      else if (stop.practice !== undefined)
+        await showProblem(stop.practice, findItemOfScreen(lecture, screen)?.seed.toString() ?? keyStep?.at, isCurrent)
       else if (stop.page === undefined) await showRun(stop, keyStep, isCurrent)
       else await showLabPage(stop.page, keyStep?.at ?? '', isCurrent)
     } catch (error) {

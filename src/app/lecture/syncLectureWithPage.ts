@@ -1,3 +1,4 @@
+import { isStudentCopy } from '../../engine/lecture/lecture.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import {
   lectureKeyStepsOf,
@@ -7,7 +8,7 @@ import {
 import { usePlayer } from '../../store/player/player.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { getRunOfMainSession, mainSession, type SessionState } from '../../store/session/session.ts'
-import { mainView, type ViewState } from '../../store/view.ts'
+import { mainView, setPresenterMode, type ViewState } from '../../store/view.ts'
 import { useScreenNumber } from '../presenter/screenNumberStore.ts'
 import { writeCurrentViewToUrl } from '../routing/links.ts'
 import { handleTypedScreenNumber } from './goToTypedScreen.ts'
@@ -86,13 +87,18 @@ function publishScreen(): void {
     task: current?.task && (!isLoading || current === useCurrentLectureStopStore.getState().task) ? current : undefined,
     fixedToggles: isStudying || current?.task ? current?.show : undefined,
     hasActivity: !stop?.text && Boolean(question ?? current?.task ?? current?.body),
+    isAssignment: isShown && isStudentCopy(lecture),
     hasFormulas: isShown && lecture.formulas,
     isStudying: isShown && isStudying && !mainView.getState().presenting,
   })
 }
 
 function onViewChange({ page, presenting }: ViewState, before: ViewState): void {
-  if (presenting !== before.presenting) {
+  const shown =
+    page?.kind === 'lecture' ? page.lecture : isLectureScreenShown() ? useLecture.getState().lecture : undefined
+  // A students' copy has no answers to reveal to a class.
+  if (presenting && isStudentCopy(shown)) setPresenterMode(false)
+  else if (presenting !== before.presenting) {
     saveLecturePosition()
     publishScreen()
     const { screen, isStudying } = useLecture.getState()

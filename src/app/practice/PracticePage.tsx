@@ -6,9 +6,10 @@ import type { ExerciseDefinition, ExerciseType } from '../../problems/definition
 import { EXERCISE_TYPES } from '../../problems/exerciseTypes.ts'
 import type { PracticeProblem } from '../../problems/problem.ts'
 import { PROBLEM_TYPES } from '../../problems/problemTypes.ts'
-import { useIsStudying } from '../../store/presentedStop.ts'
+import { useCurrentLectureStopStore, useIsStudying } from '../../store/presentedStop.ts'
 import { setPresenterMode, useIsPresenting } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
+import { lazyComponent } from '../../ui/lazyComponent.ts'
 import { MockExamPage } from './exam/MockExamPage.tsx'
 import { NewProblemButton } from './NewProblemButton.tsx'
 import styles from './PracticePage.module.css'
@@ -17,6 +18,10 @@ import { ProblemExercise } from './ProblemExercise.tsx'
 import { ProblemTypeList } from './ProblemTypeList.tsx'
 import { formatProblemPath, parsePracticeRoute } from './practiceRoute.ts'
 import { findSeedToContinue, practiceProgressStore, usePracticeProgress } from './practiceStore.ts'
+
+const ProblemOfAssignment = lazyComponent(
+  async () => (await import('../assignments/student/ProblemOfAssignment.tsx')).ProblemOfAssignment,
+)
 
 interface LoadedProblem {
   readonly type: ExerciseType
@@ -36,6 +41,7 @@ export function PracticePage({ rest }: { rest: string }) {
   const loaded = useLoadedProblem(route.type, seed, exerciseQuery !== undefined)
   const presenting = useIsPresenting()
   const isStudying = useIsStudying()
+  const isAssignment = useCurrentLectureStopStore((stop) => stop.isAssignment)
   useEffect(() => practiceProgressStore.syncWithOtherTabs(), [])
   useEffect(() => {
     if (route.ok && route.seed === undefined && route.exerciseQuery === undefined) continuePractice(route.type)
@@ -74,6 +80,8 @@ export function PracticePage({ rest }: { rest: string }) {
               query={exerciseQuery}
             />
           )
+        ) : loaded?.problem && isAssignment ? (
+          <ProblemOfAssignment problem={loaded.problem} />
         ) : loaded?.problem ? (
           <PracticeProblemView key={`${loaded.type.id}/${loaded.seed}`} type={loaded.type} problem={loaded.problem} />
         ) : (

@@ -68,6 +68,10 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
       const errors = importProgress(text)
       return errors.length > 0 ? showError(errors) : undefined
     }
+    if (/"schema"\s*:\s*"clusterscope-handin/.test(text)) {
+      const errors = await (await import('../assignments/student/openHandIn.ts')).openHandIn(text, isCurrent)
+      return errors.length > 0 && isCurrent() ? showError(errors) : undefined
+    }
     if (looksLikeLectureFile(text)) {
       const errors = await (await import('../lecture/routing/lectureRoute.ts')).openLectureFile(text, isCurrent)
       return errors.length > 0 && isCurrent() ? showError(errors) : undefined

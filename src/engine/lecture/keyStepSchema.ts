@@ -134,6 +134,7 @@ const task = strictObjectSchema({
     'Only in a students’ copy: the moves that the grader accepts, as in a challenge.',
     limitedListSchema(allowedMove, 100, 'allowed moves'),
   ),
+  may_target_all: optionalField('Only in a students’ copy: a move may have the node "all".', v.literal(true)),
   settings: optionalField(
     'Fields of `config` that the student can set in the panel, each with `name`, `label` and `values`.',
     limitedListSchema(setting, 4, 'settings'),

@@ -26,6 +26,9 @@ export interface AssignmentSettings {
   readonly student_copy?: true
 }
 
+export const isStudentCopy = (lecture: LectureDocument | undefined): boolean =>
+  lecture?.assignment?.student_copy === true
+
 export interface LectureSection {
   readonly id: string
   readonly title: string

@@ -42,6 +42,8 @@ export interface LectureTask {
   readonly moves?: number
   /** In the students' copy of an assignment, the moves that the grader accepts. The list may be empty. */
   readonly allowed?: readonly AllowedChallengeAction[]
+  /** In the students' copy, whether a move may have the node "all". */
+  readonly may_target_all?: true
   readonly settings?: readonly TaskSetting[]
   /** The functions of a MapReduce job that the student can edit in the task panel. */
   readonly functions?: readonly string[]

@@ -12,15 +12,23 @@ import { AllowedChallengeMoves } from '../../../features/challenge/ChallengePane
 import { TaskPanel } from '../../../features/challenge/TaskPanel.tsx'
 import { findLabById } from '../../../labs/registry.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/resultCalculators.ts'
+import { useCurrentLectureStopStore } from '../../../store/presentedStop.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useLoadedRun } from '../../../store/session/session.ts'
 import { type PageRoute, showPageInMainView, useView } from '../../../store/view.ts'
 import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
+import { lazyComponent } from '../../../ui/lazyComponent.ts'
 import { useLabViews } from '../../shell/labLoaders.ts'
 import { returnToLectureScreen } from '../lectureStore.ts'
 import { recordSolvedTask } from '../study/recordStudy.ts'
 import { TaskSettingControl } from './TaskSettingControl.tsx'
 import { describeTaskAttempt, showResultOfAttempt, showTaskSolution } from './taskAttempt.ts'
+
+const SavedTaskAnswer = lazyComponent(
+  async () => (await import('../../assignments/student/SavedTaskAnswer.tsx')).SavedTaskAnswer,
+)
+
+const useIsAssignment = () => useCurrentLectureStopStore((stop) => stop.isAssignment)
 
 /** Whether a goal is met, and the student can meet the others one after another without losing it. */
 export const hasLastingProgress = ({ goals = [] }: LectureTask, verdicts: readonly TaskGoalVerdict[]): boolean =>
@@ -77,6 +85,7 @@ function TaskInRun({ stop, keyStep, task: written, opened }: TaskProps & { opene
   const outcome = useTaskOutcome(task, goals, isMiss)
   useEffect(() => showResultOfAttempt(attempt, stop, keyStep), [attempt, stop, keyStep])
   const { settings = [], functions, solution } = task
+  const isAssignment = useIsAssignment()
   const { TaskCodeEditor, TaskControls } = useLabViews(findLabById(scenario.lab)) ?? {}
   return (
     <TaskPanel
@@ -94,13 +103,19 @@ function TaskInRun({ stop, keyStep, task: written, opened }: TaskProps & { opene
           <Suspense>{TaskControls && !isFinished && <TaskControls opened={opened} />}</Suspense>
         </>
       }
-      how={<AllowedChallengeMoves allowed={isFinished ? [] : scenario.allowed} how={task.how} />}
+      how={<AllowedChallengeMoves allowed={isFinished ? [] : (task.allowed ?? scenario.allowed)} how={task.how} />}
       editor={
         functions && <Suspense>{TaskCodeEditor && <TaskCodeEditor opened={opened} functions={functions} />}</Suspense>
       }
       onTryAgain={isChanged || hasMoved ? returnToLectureScreen : undefined}
       onShowSolution={solution && (() => void showTaskSolution(solution))}
-    />
+    >
+      {isAssignment && (
+        <Suspense>
+          <SavedTaskAnswer attempt={isChanged ? opened : undefined} looksSolved={goals.every(({ met }) => met)} />
+        </Suspense>
+      )}
+    </TaskPanel>
   )
 }
 
@@ -119,6 +134,7 @@ function TaskOnPage({ stop, keyStep, task, page }: TaskProps & { page: Extract<P
   const isChanged = rest !== keyStep.at
   const goals = isChanged ? verdicts : verdicts.map(({ says, met }) => ({ says, met }))
   const solved = task.solution?.at
+  const isAssignment = useIsAssignment()
   return (
     <TaskPanel
       task={keyStep.claim}
@@ -129,6 +145,12 @@ function TaskOnPage({ stop, keyStep, task, page }: TaskProps & { page: Extract<P
       how={task.how && <TextWithFormulas text={task.how} />}
       onTryAgain={isChanged ? returnToLectureScreen : undefined}
       onShowSolution={solved === undefined ? undefined : () => showPageInMainView({ ...page, rest: solved })}
-    />
+    >
+      {isAssignment && (
+        <Suspense>
+          <SavedTaskAnswer attempt={isChanged ? rest : undefined} />
+        </Suspense>
+      )}
+    </TaskPanel>
   )
 }

@@ -5,6 +5,8 @@ import { stripHeadlineMarkup } from '../../../narration/story/keyStepClaims.ts'
 import { useIsStudying } from '../../../store/presentedStop.ts'
 import { useIsPresenting } from '../../../store/view.ts'
 import { TextWithFormulas, useHasFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
+import { AssignmentQuestion } from '../../assignments/student/AssignmentQuestion.tsx'
+import { useItemOnScreen } from '../../assignments/student/currentItem.ts'
 import { findStudiedAnswer } from '../../progress/lectureProgress.ts'
 import { stepThroughLecture, useLecture } from '../lectureStore.ts'
 import { useRevealWarning } from '../study/protectAnswers.ts'
@@ -21,7 +23,10 @@ import {
 
 /** The choices of a question. A student answers it directly, and a class goes through peer instruction. */
 export function QuestionPanel({ question }: { question: LectureQuestion }) {
-  return useIsPresenting() ? (
+  const item = useItemOnScreen()
+  const isPresenting = useIsPresenting()
+  if (item) return <AssignmentQuestion item={item} />
+  return isPresenting ? (
     <PresentedQuestion question={question} />
   ) : (
     <StudiedQuestion key={formatQuestionKey(question)} question={question} />

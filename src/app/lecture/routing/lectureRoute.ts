@@ -1,4 +1,4 @@
-import type { LectureDocument, LectureScreen } from '../../../engine/lecture/lecture.ts'
+import { isStudentCopy, type LectureDocument, type LectureScreen } from '../../../engine/lecture/lecture.ts'
 import { LECTURE_LIMITS } from '../../../engine/lecture/lectureSchema.ts'
 import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
@@ -7,11 +7,13 @@ import { switchSteppingMode } from '../../../store/player/player.ts'
 import { MAX_LINK_LENGTH } from '../../../store/url/link.ts'
 import { decompressFromUrl } from '../../../store/url/urlCompression.ts'
 import type { PageRoute } from '../../../store/view.ts'
+import { readStudentId } from '../../assignments/student/studentWork.ts'
 import type { LinkOpeningError } from '../../routing/linkTarget.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
 import type { LecturePathOpening } from '../../routing/UrlPathOpener.ts'
 import { isInLecture, USER_LECTURE_ID, useLecture } from '../lectureStore.ts'
 import { loadBuiltInLecture, parseLectureFileText, showLectureWarnings, showNoticeOnPage } from '../loadLecture.ts'
+import { loadScenarioOfLectureStop } from '../loadScenarioOfLectureStop.ts'
 import { showScreenOfOpenLecture } from '../showScreenOfOpenLecture.ts'
 import { findUnseenQuestionScreen } from '../study/protectAnswers.ts'
 import { findScreenToContinue, startStudying } from '../study/studyLecture.ts'
@@ -41,13 +43,19 @@ export async function openLecturePath(
   syncLectureWithPage()
   if (path.length > MAX_LINK_LENGTH) return refuseLink(LINK_PROBLEMS.tooLarge)
   const parsed = parseLecturePath(path)
-  const { name, isStudying, changedView } = parsed
+  const { name } = parsed
   const open = useLecture.getState()
   const isOpen = open.id === name || (name === USER_LECTURE_ID && open.id.startsWith(`${USER_LECTURE_ID}/`))
   const id = isOpen ? open.id : name
   const lecture = (isOpen ? open.lecture : undefined) ?? (await loadLectureByName(name))
   if ('lines' in lecture) return lecture
   if (!isCurrent()) return undefined
+  const isAssignment = isStudentCopy(lecture)
+  if (isAssignment && (parsed.target === undefined || readStudentId(lecture.id) === undefined))
+    return { kind: 'lecture', id, lecture }
+  const isStudying = parsed.isStudying || isAssignment
+  // An assignment shows the student's saved answer, and a link must not replace that answer.
+  const changedView = isAssignment ? undefined : parsed.changedView
   const namesScreen = (parsed.target ?? parsed.position) !== undefined
   const screen = namesScreen ? findScreenOfPath(lecture, parsed) : isStudying && findScreenToContinue(id, lecture)
   if (!screen) {
@@ -78,20 +86,37 @@ async function showChangedScreen(screen: LectureScreen, view: string, openView: 
   if (isInLecture() && !view.includes('/all-messages')) switchSteppingMode('keySteps')
 }
 
-async function loadLectureByName(name: string): Promise<LectureDocument | LinkOpeningError> {
+/** Loads the lecture that a URL names. The name of a built-in assignment leads to its students' copy. */
+export async function loadLectureByName(name: string): Promise<LectureDocument | LinkOpeningError> {
   const [id = '', data] = name.split('/')
   try {
-    if (id !== USER_LECTURE_ID) return await loadBuiltInLecture(id)
+    if (id !== USER_LECTURE_ID) {
+      const builtIn = await loadBuiltInLecture(id)
+      if (!builtIn.assignment) return builtIn
+      const { createStudentCopy } = await import('../../../assignments/studentCopy.ts')
+      return await readLinkedLecture(await createStudentCopy(builtIn, { loadScenario: loadScenarioOfLectureStop }))
+    }
     if (data === undefined) {
       return { title: 'This lecture is not open in this tab', lines: ['Open the lecture file or its link again.'] }
     }
     const unpacked = decompressFromUrl(data.replace(/^~/, ''), LECTURE_LIMITS.characters)
     if (!unpacked.ok) return refuseLink(LINK_PROBLEMS[unpacked.reason])
-    const read = await parseLectureFileText(JSON.stringify(unpacked.value))
-    return read.ok ? read.lecture : refuseLink(...formatErrorLines(read.errors))
+    return await readLinkedLecture(unpacked.value)
   } catch (error) {
     return { title: 'Could not load the lecture', lines: [thrownErrorMessage(error)], canRetry: true }
   }
+}
+
+async function readLinkedLecture(value: unknown): Promise<LectureDocument | LinkOpeningError> {
+  const read = await parseLectureFileText(JSON.stringify(value))
+  return read.ok ? read.lecture : refuseLink(...formatErrorLines(read.errors))
+}
+
+/** Makes a lecture the open lecture of this tab, and shows its overview at the URL path `id`. */
+export function openLectureOverview(id: string, lecture: LectureDocument): void {
+  syncLectureWithPage()
+  useLecture.setState({ id, lecture, screen: undefined, isActive: false })
+  navigateToPath(`/${id}`)
 }
 
 /** Opens the overview of a lecture file. Returns the validation errors, or an empty list if the file is valid. */
@@ -99,12 +124,10 @@ export async function openLectureFile(text: string, isCurrent: () => boolean): P
   const read = await parseLectureFileText(text)
   if (!read.ok) return formatErrorLines(read.errors)
   if (!isCurrent()) return []
-  syncLectureWithPage()
   // A URL that holds the lecture stays valid in the browser's history after another lecture is opened.
   const link = formatLecturePath(read.lecture)
   const id = link.length <= MAX_LINK_LENGTH ? link.slice(1) : USER_LECTURE_ID
-  useLecture.setState({ id, lecture: read.lecture, screen: undefined, isActive: false })
-  navigateToPath(`/${id}`)
+  openLectureOverview(id, read.lecture)
   showLectureWarnings(read.warnings, (page) => page?.kind === 'lecture' && page.id === id)
   return []
 }

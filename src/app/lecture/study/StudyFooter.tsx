@@ -1,12 +1,16 @@
 import { ArrowRight, ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react'
 import { useEffect } from 'react'
 import type { LectureDocument, LectureScreen } from '../../../engine/lecture/lecture.ts'
-import { isFailureRoundUrl, isLiveSystemPage } from '../../../engine/lecture/lecture.ts'
+import { isFailureRoundUrl, isLiveSystemPage, isStudentCopy } from '../../../engine/lecture/lecture.ts'
 import { estimateStudyMinutes } from '../../../engine/lecture/studyTime.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { IconButton } from '../../../ui/controls/IconButton.tsx'
 import transport from '../../../ui/timeline/controls/PlaybackControls.module.css'
+import { useItemOnScreen } from '../../assignments/student/currentItem.ts'
+import { listStudentItems, type StudentItem } from '../../assignments/student/itemAnswers.ts'
+import { formatItemKind, isItemDone } from '../../assignments/student/itemLabels.ts'
+import { readStudentId } from '../../assignments/student/studentWork.ts'
 import { findFinalTry } from '../../practice/practiceProgress.ts'
 import { usePracticeProgress } from '../../practice/practiceStore.ts'
 import { runStepKey } from '../../presenter/PresenterFooter.tsx'
@@ -14,7 +18,7 @@ import { findQuestionOfScreen, getQuestionState, useQuestionStates } from '../ac
 import { findAdjacentScreen, findKeyStepOfScreen } from '../lectureScreens.ts'
 import { findLectureStopOfScreen, useLecture } from '../lectureStore.ts'
 import { showScreenOfOpenLecture } from '../showScreenOfOpenLecture.ts'
-import { openStudiedStopInLab } from './leaveStudy.ts'
+import { openOverviewOfStudiedLecture, openStudiedStopInLab } from './leaveStudy.ts'
 import { warnBeforeRevealingAnswer } from './protectAnswers.ts'
 import { recordCurrentStop, useOpenLectureProgress, useSolvedTask } from './recordStudy.ts'
 import { ScrollDownButton } from './ScrollDownButton.tsx'
@@ -47,12 +51,16 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
   const isUnanswered = useQuestionStates(
     (states) => question !== undefined && getQuestionState(question, states).picked === undefined,
   )
-  const isQuiet = isOpen || isUnanswered
+  const item = useItemOnScreen()
+  const isQuiet = item ? !isItemDone(item) : isOpen || isUnanswered
+  const items = isStudentCopy(lecture) ? listStudentItems(lecture, readStudentId(lecture.id) ?? '') : undefined
+  const progress = useOpenLectureProgress()
+  const finished = items ? listAnsweredStops(items) : (progress?.finished ?? [])
   const skipLabel = question?.hasAnswerScreen ? 'Reveal' : 'Skip'
   return (
     <section
       className={styles.footer}
-      aria-label="Chapter navigation"
+      aria-label={items ? 'Assignment navigation' : 'Chapter navigation'}
       data-study-screen={`${index + 1}.${screen.keyStep}`}
     >
       <div className={transport.transport}>
@@ -92,30 +100,51 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
         </button>
       </div>
       <p className={styles.counter}>
-        <b>{index + 1}</b> of {stops.length}
+        {items ? (
+          item && (
+            <>
+              Item <b>{item.number}</b> of {items.length}
+            </>
+          )
+        ) : (
+          <>
+            <b>{index + 1}</b> of {stops.length}
+          </>
+        )}
       </p>
-      <StudyProgressBar lecture={lecture} stops={stops} current={stops[index]} />
+      <StudyProgressBar lecture={lecture} stops={stops} current={stops[index]} finished={finished} />
       <ScrollDownButton />
       <p className={styles.remaining}>
-        About {estimateStudyMinutes(stops.slice(index).map(({ stop }) => stop))} min left
+        {items
+          ? item && formatItemKind(item)
+          : `About ${estimateStudyMinutes(stops.slice(index).map(({ stop }) => stop))} min left`}
       </p>
-      <Button weight="quiet" className={styles.lab} disabled={stop?.text} onClick={openStudiedStopInLab}>
-        Open in the lab
+      <Button
+        weight="quiet"
+        className={styles.lab}
+        disabled={!items && stop?.text}
+        onClick={items ? openOverviewOfStudiedLecture : openStudiedStopInLab}
+      >
+        {items ? 'All items' : 'Open in the lab'}
         <ArrowRight size={15} />
       </Button>
     </section>
   )
 }
 
+const listAnsweredStops = (items: readonly StudentItem[]): string[] =>
+  items.filter(({ stop }) => items.every((item) => item.stop !== stop || isItemDone(item))).map(({ stop }) => stop.id)
+
 interface StudyProgressBarProps {
   readonly lecture: LectureDocument
   readonly stops: readonly StudyStop[]
   readonly current: StudyStop | undefined
+  /** The IDs of the finished stops. */
+  readonly finished: readonly string[]
 }
 
 /** One group for each section, and one segment for each stop. */
-function StudyProgressBar({ lecture, stops, current }: StudyProgressBarProps) {
-  const finished = useOpenLectureProgress()?.finished ?? []
+function StudyProgressBar({ lecture, stops, current, finished }: StudyProgressBarProps) {
   // A section with few stops still needs space for its title.
   const minWidth = `min(88px, ${70 / lecture.sections.length}%)`
   return (

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { LectureScreen } from '../../../engine/lecture/lecture.ts'
+import { isStudentCopy, type LectureScreen } from '../../../engine/lecture/lecture.ts'
 import { createArray } from '../../../engine/text/collections.ts'
 import { mainView } from '../../../store/view.ts'
 import { findStudiedAnswer } from '../../progress/lectureProgress.ts'
@@ -9,7 +9,7 @@ import { readLectureProgress } from './recordStudy.ts'
 
 function findStudiedQuestion(screen: LectureScreen | undefined): LectureQuestion | undefined {
   const { lecture, isStudying } = useLecture.getState()
-  return lecture && screen && isStudying && !mainView.getState().presenting
+  return lecture && screen && isStudying && !isStudentCopy(lecture) && !mainView.getState().presenting
     ? findQuestionOfScreen(lecture, screen)
     : undefined
 }

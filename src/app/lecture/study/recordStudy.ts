@@ -36,11 +36,12 @@ export function useOpenLectureProgress(): LectureStudyProgress | undefined {
   return useLectureProgress(id, lecture)
 }
 
-/** Changes the progress of the open lecture. A lecture that is presented or previewed records nothing. */
+/** Changes the progress of the open lecture. A lecture that is presented or previewed records nothing, nor does an assignment. */
 function record(change: (progress: LectureProgressChange, stopId: string) => Partial<LectureProgressChange>): void {
   const { id, lecture, screen } = useLecture.getState()
   const stop = lecture && screen && findLectureStopOfScreen(lecture, screen)
-  if (!useCurrentLectureStopStore.getState().isStudying || lecture === undefined || stop === undefined) return
+  const { isStudying, isAssignment } = useCurrentLectureStopStore.getState()
+  if (!isStudying || isAssignment || lecture === undefined || stop === undefined) return
   updateLectureStudyProgress(toStudiedLecture(id, lecture), (progress) => change(progress, stop.id))
 }
 

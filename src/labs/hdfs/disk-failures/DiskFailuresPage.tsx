@@ -48,8 +48,10 @@ export function DiskFailuresPage(props: LabPageProps) {
   const [start, solution] = [taskStep?.at, taskStep?.task?.solution?.at].map((at) =>
     typeof at === 'string' ? diskFailuresUrlCodec.read(at) : undefined,
   )
+  // The students' copy of an assignment has no solution, but a goal can name the age.
+  const ageInGoal = taskStep?.task?.goals?.flatMap(({ check }) => check).find(({ path }) => path === 'days')?.equals
   // A task that is solved without another age needs no slider for it, which leaves more height to the figure.
-  const isAgeFixed = solution?.days === days && start?.days === days
+  const isAgeFixed = (solution?.days ?? ageInGoal) === days && start?.days === days
   const [tries, setTries] = useState<readonly string[]>([])
   const { canExplore } = usePermissions()
   // A written headline without a task is about one run.

@@ -1,0 +1,26 @@
+import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
+import styles from '../../lecture/activity/QuestionPanel.module.css'
+import type { ItemOnScreen } from './currentItem.ts'
+
+/** The choices of an assignment's question. They are buttons, because → would change a radio button's answer. */
+export function AssignmentQuestion({ item: { keyStep, answer, save } }: { item: ItemOnScreen }) {
+  return (
+    <div className={styles.panel}>
+      <h2 className={styles.heading} aria-live="polite">
+        {answer === undefined ? 'Choose one answer' : 'Your answer is saved. You can change it.'}
+      </h2>
+      <ol className={styles.choices} aria-label="Choices">
+        {keyStep.choices?.map(({ text }, i) => (
+          <li key={i}>
+            <button type="button" className={styles.row} aria-pressed={text === answer} onClick={() => save(text)}>
+              <span className={styles.tick} />
+              <span className={styles.text}>
+                <TextWithFormulas text={text} />
+              </span>
+            </button>
+          </li>
+        ))}
+      </ol>
+    </div>
+  )
+}

@@ -1,0 +1,66 @@
+import { Download } from 'lucide-react'
+import { useState } from 'react'
+import { HAND_IN_SCHEMA_VERSION } from '../../../assignments/handIn.ts'
+import { serializeHandIn } from '../../../assignments/parseHandIn.ts'
+import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { ModalDialog } from '../../../ui/dialog/ModalDialog.tsx'
+import { downloadFile } from '../../../ui/dom/download.ts'
+import { ItemList } from './ItemList.tsx'
+import { type StudentItem, toAnswersById } from './itemAnswers.ts'
+import { isItemDone } from './itemLabels.ts'
+import styles from './StudentAssignmentPage.module.css'
+
+const MAX_FILE_NAME_PART_LENGTH = 40
+
+const toFileNamePart = (text: string): string =>
+  (text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).join('-').slice(0, MAX_FILE_NAME_PART_LENGTH)
+
+interface HandInDialogProps {
+  readonly assignment: LectureDocument
+  readonly studentId: string
+  readonly items: readonly StudentItem[]
+  onOpen(item: StudentItem): void
+  onClose(): void
+}
+
+/** Lists the items that are not finished, and downloads the hand-in. */
+export function HandInDialog({ assignment, studentId, items, onOpen, onClose }: HandInDialogProps) {
+  const [isDownloaded, setIsDownloaded] = useState(false)
+  const unfinished = items.filter((item) => !isItemDone(item))
+  const fileName = `${toFileNamePart(assignment.title)}_${toFileNamePart(studentId)}.json`
+  const download = () => {
+    const answers = toAnswersById(items)
+    const text = serializeHandIn({
+      schema: HAND_IN_SCHEMA_VERSION,
+      assignment: assignment.id,
+      student: studentId,
+      answers,
+    })
+    downloadFile(fileName, 'application/json', text)
+    setIsDownloaded(true)
+  }
+  return (
+    <ModalDialog title="Hand in" onClose={onClose}>
+      <div className={styles.form}>
+        <p>
+          You hand in as <b>{studentId}</b>.{' '}
+          {unfinished.length === 0
+            ? 'You have answered every item.'
+            : `You have not finished ${formatCount(unfinished.length, 'item')}:`}
+        </p>
+        {unfinished.length > 0 && <ItemList label="Unfinished items" items={unfinished} isCompact onOpen={onOpen} />}
+        <Button weight="solid" onClick={download}>
+          <Download size={16} />
+          Download the hand-in
+        </Button>
+        <p role="status">
+          {isDownloaded
+            ? `Now send ${fileName} to your teacher. If you change an answer, hand in again.`
+            : 'Clusterscope sends nothing. Give the file to your teacher, for example through your course’s website.'}
+        </p>
+      </div>
+    </ModalDialog>
+  )
+}

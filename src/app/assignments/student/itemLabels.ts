@@ -1,0 +1,21 @@
+import { formatCount } from '../../../engine/text/plural.ts'
+import type { StudentItem } from './itemAnswers.ts'
+
+const KIND_NAMES = { question: 'Question', problem: 'Problem', task: 'Task' } as const
+
+export const formatItemKind = ({ kind, points }: StudentItem): string =>
+  `${KIND_NAMES[kind]} · ${formatCount(points, 'point')}`
+
+export const formatItemTitle = ({ number, stop }: StudentItem): string => `${number}. ${stop.title}`
+
+export const isItemDone = ({ answer, meetsGoals }: StudentItem): boolean =>
+  answer !== undefined && meetsGoals !== false && !hasEmptyEntry(answer)
+
+const hasEmptyEntry = (answer: StudentItem['answer']): boolean =>
+  typeof answer === 'object' && 'entries' in answer && answer.entries.some((entry) => entry.trim() === '')
+
+export function describeItemStatus({ answer, meetsGoals }: StudentItem): string {
+  if (answer === undefined) return 'Not answered'
+  if (meetsGoals !== undefined) return meetsGoals ? 'Goals met' : 'Goals not met'
+  return hasEmptyEntry(answer) ? 'Partly answered' : 'Answered'
+}

@@ -1,0 +1,76 @@
+import * as v from 'valibot'
+import { create } from 'zustand'
+import type { ItemAnswer } from '../../../assignments/handIn.ts'
+import { normalizeStudentId } from '../../../assignments/items.ts'
+import { DraftStore } from '../../../store/drafts/DraftStore.ts'
+
+const workSchema = v.object({
+  /** By item ID. The answer to an item that the teacher has removed stays, because the item may return. */
+  answers: v.record(v.string(), v.unknown()),
+  /** By item ID, whether the answer to a task met every goal when the player last ran it. */
+  meetsGoals: v.record(v.string(), v.boolean()),
+})
+
+export type StudentWork = v.InferOutput<typeof workSchema>
+
+const works = new DraftStore('assignmentWork.', v.parser(workSchema))
+const lastStudents = new DraftStore('assignmentStudent.', v.parser(v.string()))
+const overviewPaths = new DraftStore('assignmentPath.', v.parser(v.string()))
+
+/** The student of each assignment in this tab. Another tab must not change the student in the middle of an answer. */
+const studentsOfTab = new Map<string, string | undefined>()
+
+/** A component that reads students or their work calls this hook, so that it renders again after a change. */
+export const useWorkRevision = create<number>()(() => 0)
+
+const announceWorkChange = (): void => useWorkRevision.setState((revision) => revision + 1, true)
+
+export const watchWorkInOtherTabs = (): (() => void) => works.watchOtherTabs(announceWorkChange)
+
+export function readStudentId(assignmentId: string): string | undefined {
+  if (studentsOfTab.get(assignmentId) === undefined) studentsOfTab.set(assignmentId, lastStudents.read(assignmentId))
+  return studentsOfTab.get(assignmentId)
+}
+
+export function setStudentId(assignmentId: string, studentId: string): void {
+  studentsOfTab.set(assignmentId, studentId)
+  lastStudents.write(assignmentId, studentId, false, STORAGE_NOTICE)
+  announceWorkChange()
+}
+
+const STORAGE_NOTICE = {
+  kind: 'info',
+  title: 'The browser cannot store your answers',
+  lines: ['A reload clears them. Click “Hand in” before you leave. You can open that file later to continue.'],
+} as const
+
+const formatWorkId = (assignmentId: string, studentId: string) => `${assignmentId}/${normalizeStudentId(studentId)}`
+
+export const readWork = (assignmentId: string, studentId: string): StudentWork =>
+  works.read(formatWorkId(assignmentId, studentId)) ?? { answers: {}, meetsGoals: {} }
+
+export const isWorkUnsaved = (assignmentId: string, studentId: string): boolean =>
+  works.isUnsaved(formatWorkId(assignmentId, studentId))
+
+/** Replaces some answers, and keeps the others. */
+export function saveAnswers(
+  assignmentId: string,
+  studentId: string,
+  answers: Readonly<Record<string, ItemAnswer>>,
+  meetsGoals: StudentWork['meetsGoals'] = {},
+): void {
+  const old = readWork(assignmentId, studentId)
+  const stillTrue = Object.entries(old.meetsGoals).filter(([id]) => !Object.hasOwn(answers, id))
+  const work = {
+    answers: { ...old.answers, ...answers },
+    meetsGoals: { ...Object.fromEntries(stillTrue), ...meetsGoals },
+  }
+  works.write(formatWorkId(assignmentId, studentId), work, true, STORAGE_NOTICE)
+  announceWorkChange()
+}
+
+/** Stores the URL path of the version that was opened last, so that a hand-in can lead back to its assignment. */
+export const rememberAssignmentPath = (assignmentId: string, path: string): void =>
+  void overviewPaths.write(assignmentId, path, false, STORAGE_NOTICE)
+
+export const readAssignmentPath = (assignmentId: string): string | undefined => overviewPaths.read(assignmentId)

@@ -1,0 +1,196 @@
+import type { Page } from '@playwright/test'
+import { gradeHandIns } from '../../src/assignments/grade.ts'
+import { getSeedOfProblem, listAssignmentItems } from '../../src/assignments/items.ts'
+import { createStudentCopy } from '../../src/assignments/studentCopy.ts'
+import { type LectureDocument, lectureToJsonValue } from '../../src/engine/lecture/lecture.ts'
+import type { Scenario } from '../../src/engine/scenario/scenario.ts'
+import { formatStudentAnswer } from '../../src/problems/marking.ts'
+import { PROBLEM_TYPES } from '../../src/problems/problemTypes.ts'
+import { publicLecture, readLectureText } from '../support/lectures.ts'
+import { student } from './locators/assignmentStudent.ts'
+import { common } from './locators/common.ts'
+import { practice } from './locators/practice.ts'
+import { task } from './locators/study.ts'
+import { expectNoViolations } from './support/accessibility.ts'
+import { enterStudentId, handIn, openHandIn, openItem, showStudentOverview } from './support/assignmentStudent.ts'
+import { expect, open, test } from './support/fixtures.ts'
+import { openLectureFile } from './support/lectures.ts'
+
+test.use({ fresh: true })
+
+const [MOVE, QUESTION, PAGE, SETTING, FUNCTIONS, PROBLEM] = [0, 1, 2, 3, 4, 5]
+const loadScenario = async (scenario: string | Scenario) => scenario as Scenario
+
+async function copyStops(chapter: string, ...ids: string[]) {
+  const { sections } = lectureToJsonValue(await publicLecture(chapter)) as LectureDocument
+  return sections.flatMap(({ stops }) => stops).filter(({ id }) => ids.includes(id))
+}
+
+const stops = [
+  ...(await copyStops('chapter-hdfs', 'one-disk-fails', 'how-many-replicas')),
+  ...(await copyStops('chapter-quorums', 'five-replicas')),
+  ...(await copyStops('chapter-mapreduce', 'your-own-job')),
+  { title: 'A lookup', practice: 'chord-lookup' },
+]
+const file = { schema: 'clusterscope-lecture/1', id: 'homework', title: 'Homework 1', assignment: {} }
+const assignment = await readLectureText(JSON.stringify({ ...file, sections: [{ title: 'Storage', stops }] }))
+const copy = (await createStudentCopy(assignment, { loadScenario })) as LectureDocument
+const items = listAssignmentItems(assignment)
+
+async function startAssignment(page: Page) {
+  await openLectureFile(page, copy)
+  await enterStudentId(page, 'Ada 17')
+}
+
+async function chooseAnswer(page: Page, choice: number) {
+  await openItem(page, QUESTION)
+  await student.choices(page).nth(choice).click()
+}
+
+async function solveProblem(page: Page) {
+  const generate = await PROBLEM_TYPES.find(({ id }) => id === 'chord-lookup')?.load?.()
+  const problem = generate?.(getSeedOfProblem(assignment.id, items[PROBLEM] as (typeof items)[0], 'Ada 17'))
+  await openItem(page, PROBLEM)
+  for (const [i, { expected }] of (problem?.parts ?? []).entries())
+    await practice.fields(page).nth(i).fill(formatStudentAnswer(expected))
+}
+
+test('a student solves every kind of item, finds the work after a reload, and earns full marks', async ({ page }) => {
+  const panel = task.panel(page)
+  const expectSolved = async () => {
+    await expect(task.solved(panel)).toBeVisible()
+    await expect(student.savedTask(panel, 'met')).toBeVisible()
+    await expect(task.showSolution(page).or(task.hint(page))).toHaveCount(0)
+  }
+  await startAssignment(page)
+  await solveProblem(page)
+  await expect(practice.check(page).or(practice.newProblem(page)).or(practice.hint(page))).toHaveCount(0)
+  await chooseAnswer(page, 0)
+  await student.choices(page).nth(1).click()
+  await expect(page.locator('[data-verdict]')).toHaveCount(0)
+  await expectNoViolations(page, 'a question of an assignment')
+  await openItem(page, MOVE)
+  await task.machine(page, 'w2').click({ position: { x: 20, y: 10 } })
+  await student.destroyDisk(page).click()
+  await expectSolved()
+  await openItem(page, PAGE)
+  await task.riskCell(page, '3 daily').click()
+  await expectSolved()
+  await openItem(page, SETTING)
+  await student.settingValue(panel, '4').click()
+  await expectSolved()
+  await openItem(page, FUNCTIONS)
+  await task.code(panel, 'map').fill("(file, line) => { for (const word of line.split(' ')) emit(word, file) }")
+  await task.code(panel, 'reduce').fill('(key, values) => { emit(key, values) }')
+  await task.runFunctions(panel).click()
+  await expectSolved()
+
+  await page.reload()
+  await expectSolved()
+  for (const item of [MOVE, PAGE, SETTING]) {
+    await openItem(page, item)
+    await expectSolved()
+  }
+  await openItem(page, PROBLEM)
+  await expect(practice.fields(page).first()).not.toHaveValue('')
+  const { name, content } = await handIn(page)
+  expect(name).toBe('homework-1_ada-17.json')
+  const { students } = await gradeHandIns(assignment, [{ name, content }], { loadScenario })
+  expect(students[0]?.items.filter(({ score, max }) => score < max)).toEqual([])
+  expect(students).toMatchObject([{ id: 'Ada 17', score: 6 }])
+  expect(await page.evaluate(() => Object.keys(localStorage).filter((key) => /practice|study/i.test(key)))).toEqual([])
+})
+
+test('a solved task outlasts Try again and a worse attempt, and a forbidden move is refused', async ({ page }) => {
+  await startAssignment(page)
+  await openItem(page, SETTING)
+  const panel = task.panel(page)
+  await student.settingValue(panel, '2').click()
+  await expect(student.savedTask(panel, 'missed')).toBeVisible()
+  await student.settingValue(panel, '4').click()
+  await expect(student.savedTask(panel, 'met')).toBeVisible()
+  await task.tryAgain(panel).click()
+  await student.settingValue(panel, '3').click()
+  await expect(task.solved(panel)).toHaveCount(0)
+  await student.showSavedAnswer(panel).click()
+  await expect(task.solved(panel)).toBeVisible()
+  await student.replicas(page).first().click()
+  await common.crashItem(page).click()
+  await expect(student.refusedMove(page)).toBeVisible()
+  await page.keyboard.press('p')
+  await expect(student.footer(page)).toBeVisible()
+  const { answers } = JSON.parse(String((await handIn(page)).content))
+  expect(Object.values(answers)).toEqual([{ settings: { r: 4 } }])
+})
+
+test('the ID comes first, and another ID changes the personal problem without losing any work', async ({ page }) => {
+  await openLectureFile(page, copy)
+  await student.items(page).first().click()
+  await expect(student.missingId(page)).toBeVisible()
+  await expect(student.id(page)).toBeFocused()
+  await enterStudentId(page, 'Ada 17')
+  await chooseAnswer(page, 1)
+  await solveProblem(page)
+  await showStudentOverview(page)
+  await expectNoViolations(page, 'the overview of an assignment')
+  for (const [id, status] of [
+    ['Ada 71', student.status.none],
+    ['ada 17', student.status.answered],
+  ] as const) {
+    await student.changeId(page).click()
+    await expect(student.otherNumbersWarning(page)).toBeVisible()
+    await student.id(page).fill(id)
+    await page.keyboard.press('Enter')
+    await expect(student.items(page).nth(PROBLEM)).toHaveText(status)
+    await expect(student.items(page).nth(QUESTION)).toHaveText(student.status.answered)
+  }
+  const edited = {
+    ...copy,
+    title: 'Homework 1b',
+    sections: [{ title: 'All', stops: copy.sections[0]?.stops.slice(1) }],
+  }
+  await openLectureFile(page, edited)
+  await student.handIn(page).click()
+  await expect(student.unfinished(page)).toHaveCount(3)
+})
+
+test('a hand-in restores the work, and asks before it replaces another answer', async ({ page }) => {
+  await startAssignment(page)
+  await chooseAnswer(page, 0)
+  const handedIn = await handIn(page)
+  await chooseAnswer(page, 2)
+  for (const [decision, choice] of [
+    [student.keepOwnAnswers, 2],
+    [student.useAnswersOfFile, 0],
+  ] as const) {
+    await page.evaluate(() => sessionStorage.clear())
+    await page.goto('about:blank')
+    await open(page, '#/')
+    await openHandIn(page, handedIn)
+    await decision(page).click()
+    await openItem(page, QUESTION)
+    await expect(student.choices(page).nth(choice)).toHaveAttribute('aria-pressed', 'true')
+  }
+
+  await page.evaluate(() => [localStorage, sessionStorage].map((storage) => storage.clear()))
+  await page.goto('about:blank')
+  await open(page, '#/')
+  await openHandIn(page, handedIn)
+  await expect(student.openAssignmentFirst(page)).toBeVisible()
+  await openLectureFile(page, copy)
+  await openHandIn(page, handedIn)
+  await expect(student.items(page).nth(QUESTION)).toHaveText(student.status.answered)
+})
+
+test('a student whose browser stores nothing is warned, and can still hand in', async ({ page }) => {
+  await page.addInitScript(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('The storage is full.', 'QuotaExceededError')
+    }
+  })
+  await startAssignment(page)
+  await chooseAnswer(page, 1)
+  await showStudentOverview(page)
+  await expect(student.storageWarning(page)).toBeVisible()
+  expect(String((await handIn(page)).content)).toContain(items[QUESTION]?.keyStep.choices?.[1]?.text)
+})
